@@ -213,8 +213,8 @@ fn searching_for_a_property_that_is_not_guaranteed_is_an_error() {
     }
     let asked = link("1/load-balancer?algorithm=round-robin");
     let properties = || vec!["least-busy".to_owned()];
-    let explored = fault_search::Question { properties: properties(), ..fault_search::Question::of(&asked) };
-    let checked = order_search::Question { properties: properties(), ..order_search::Question::of(&asked) };
+    let explored = fault_search::SearchRequest { properties: properties(), ..fault_search::SearchRequest::of(&asked) };
+    let checked = order_search::CheckRequest { properties: properties(), ..order_search::CheckRequest::of(&asked) };
     for bad in [explored.ask(Catalogue(CATALOGUE)).err(), checked.ask(Catalogue(CATALOGUE)).err()] {
         let sentence = bad.unwrap().sentence();
         assert!(sentence.en.contains(expected) && sentence.zh.contains("不保证该性质"), "{sentence}");

@@ -6,7 +6,7 @@ use faultline::protocols::{CATALOGUE, Protocol};
 use faultline::scenario::catalogue::{Catalogue, Listed};
 use faultline::scenario::run::Run;
 use faultline::sim::show::{
-    Condition, ConditionKind, Holder, LockState, Panel, Queue, ResourceWrite, Standing, WaitsOn,
+    Condition, ConditionKind, Holder, LockState, Panel, Queue, ResourceWrite, WaitsOn, WriterStatus,
 };
 use faultline::sim::time::Instant;
 use faultline::sim::trace::{NodeId, StretchKind};
@@ -39,7 +39,7 @@ fn holder(queue: &Queue) -> Option<&Holder> {
 }
 
 /// Every write of a run: its client, whether it was accepted, and its status.
-fn writes(run: &Run) -> Vec<(&'static str, bool, Standing)> {
+fn writes(run: &Run) -> Vec<(&'static str, bool, WriterStatus)> {
     let scene = run.scene(run.len() - 1);
     let summary = |write: &ResourceWrite| (run.topology.name(write.node), write.accepted, write.standing);
     queue(&scene.panels).writes.iter().map(summary).collect()
@@ -94,15 +94,17 @@ fn a_stale_overwrite_is_marked_at_the_violation() {
             _ => None,
         };
         let scene = run.scene(run.len() - 1);
-        let mut overtaken =
-            queue(&scene.panels).writes.iter().filter(|write| write.accepted && write.standing == Standing::Overtaken);
+        let mut overtaken = queue(&scene.panels)
+            .writes
+            .iter()
+            .filter(|write| write.accepted && write.standing == WriterStatus::Overtaken);
         assert_eq!(overtaken.next().map(|write| write.at), broken, "{}", listed.entry.id);
     }
 }
 
 #[test]
 fn writes_are_marked_by_the_order_of_grants() {
-    use Standing::{Current, Overtaken, Stale};
+    use WriterStatus::{Current, Overtaken, Stale};
     assert_eq!(writes(&run("redis-lock-calm")), [("c1", true, Current), ("c2", true, Current)]);
     assert_eq!(writes(&run("redis-lock-pause")), [("c2", true, Current), ("c1", true, Overtaken)]);
     assert_eq!(writes(&run("redis-lock-pause-fenced")), [("c2", true, Current), ("c1", false, Overtaken)]);

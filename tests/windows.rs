@@ -10,7 +10,7 @@ use faultline::scenario::Scenario;
 use faultline::scenario::catalogue::{Catalogue, Listed};
 use faultline::scenario::link::Link;
 use faultline::scenario::notation::Notation;
-use faultline::scenario::run::{Judged, Run};
+use faultline::scenario::run::{PropertyVerdict, Run};
 use faultline::scenario::side_by_side::carry;
 use faultline::scenario::window::{left_open, long_enough, told};
 use faultline::sim::driver::Limits;
@@ -20,7 +20,7 @@ use faultline::sim::trace::{Ending, FaultIndex, NodeId};
 use faultline::state::breaking::purpose::{Purpose, by_effect};
 use faultline::state::headline::Headline;
 use faultline::state::variation::changed_settings;
-use faultline::state::verdict::Standing;
+use faultline::state::verdict::PropertyStatus;
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
@@ -90,7 +90,7 @@ fn splits_all_nodes(run: &Run) -> bool {
 }
 
 fn failures(run: &Run) -> usize {
-    let fails = |judged: &&Judged| matches!(judged.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. });
+    let fails = |judged: &&PropertyVerdict| matches!(judged.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. });
     run.verdicts.iter().filter(fails).count()
 }
 
@@ -118,8 +118,8 @@ fn broken_rules(listed: &Listed, change: &Change, before: &Run, after: &Run) -> 
     }
     if let Some(Headline { asked, also, more }) = Headline::of(after) {
         let is_earned = asked.judged.verdict == Verdict::Holds && triggered(0);
-        require(asked.standing != Standing::Holds || is_earned, "a tick covers the whole run and every fault");
-        let named = usize::from(asked.standing <= Standing::Open) + usize::from(also.is_some());
+        require(asked.standing != PropertyStatus::Holds || is_earned, "a tick covers the whole run and every fault");
+        let named = usize::from(asked.standing <= PropertyStatus::Open) + usize::from(also.is_some());
         require(named + more == failures(after) && (named > 0 || more == 0), "the headline hides no failure");
     }
     if !matches!(change, Change::Protocol(_)) {

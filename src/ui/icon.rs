@@ -1,6 +1,6 @@
 //! Icons: 1.5 px strokes on a 16 px grid, in the colour and size of the text.
 
-use faultline::state::verdict::Standing;
+use faultline::state::verdict::PropertyStatus;
 use yew::prelude::*;
 
 pub const PLAY: &str = "M4 2.5v11l9-5.5z";
@@ -40,13 +40,13 @@ pub fn icon(path: &'static str) -> Html {
 }
 
 /// A property's status icon. The shapes are distinguishable without colour.
-pub fn glyph(status: Standing) -> Html {
+pub fn glyph(status: PropertyStatus) -> Html {
     let (class, path) = match status {
-        Standing::Violated => ("glyph violated", CLOSE),
-        Standing::Open => ("glyph open", "M4 2h8M4 14h8M5 2c0 6 6 6 6 12M11 2c0 6-6 6-6 12"),
-        Standing::Undecided => ("glyph", "M3 8h2M7 8h2M11 8h2"),
-        Standing::Seen => ("glyph", "M8 5.5a2.5 2.5 0 1 0 0 5a2.5 2.5 0 1 0 0-5"),
-        Standing::Holds => ("glyph holds", "M2 8.5 6 12.5 14 3.5"),
+        PropertyStatus::Violated => ("glyph violated", CLOSE),
+        PropertyStatus::Open => ("glyph open", "M4 2h8M4 14h8M5 2c0 6 6 6 6 12M11 2c0 6-6 6-6 12"),
+        PropertyStatus::Undecided => ("glyph", "M3 8h2M7 8h2M11 8h2"),
+        PropertyStatus::Seen => ("glyph", "M8 5.5a2.5 2.5 0 1 0 0 5a2.5 2.5 0 1 0 0-5"),
+        PropertyStatus::Holds => ("glyph holds", "M2 8.5 6 12.5 14 3.5"),
     };
     html! { <svg {class} width="1rem" height="1rem" viewBox="0 0 16 16" aria-hidden="true"><path d={path} /></svg> }
 }

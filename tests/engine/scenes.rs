@@ -9,13 +9,13 @@ use faultline::sim::clock::Clock;
 use faultline::sim::driver::{Driver, Limits};
 use faultline::sim::node::Node;
 use faultline::sim::recorder::{Recording, Status, Watcher};
-use faultline::sim::show::{Condition, Face};
+use faultline::sim::show::{Condition, NodeStatus};
 use faultline::sim::time::{Instant, Span};
 use faultline::sim::trace::{NodeId, Step, StepKind, StretchKind, Trace};
 use std::sync::Arc;
 
 /// A node's state as observed during the run.
-type Seen = (Option<Face>, Status, Vec<Condition>, Clock);
+type Seen = (Option<NodeStatus>, Status, Vec<Condition>, Clock);
 
 struct NoWatcher;
 

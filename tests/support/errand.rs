@@ -1,7 +1,7 @@
 //! A fixture protocol for unit tests of links, runs and the command line: a caller sends a request to workers, which
 //! persist it and respond.
 
-use faultline_check::{Judgement, Monitor, Property, PropertyKind, Says, View};
+use faultline_check::{Monitor, MonitorOutput, Property, PropertyKind, VerdictTexts, View};
 use faultline_protocol::entry::{Change, Suggestion};
 use faultline_protocol::parameter::Choice;
 use faultline_protocol::{
@@ -13,7 +13,7 @@ use faultline_sim::node::process;
 use faultline_sim::payload::{Named, Subject, Tone};
 use faultline_sim::random::Distribution;
 use faultline_sim::role::{Durable, Role, Turn};
-use faultline_sim::show::{Face, Mood};
+use faultline_sim::show::{NodeStatus, StatusKind};
 use faultline_sim::time::Span;
 use faultline_sim::topology::{NodeSpec, Position, Topology};
 use faultline_sim::trace::NodeId;
@@ -124,8 +124,8 @@ impl Role for Node {
 
     fn fire(&mut self, _timer: &Patience, _turn: &mut Turn<Self>) {}
 
-    fn face(&self, _disk: &Notes) -> Face {
-        Face { word: Text::new("calm", "平静"), mood: Mood::Idle }
+    fn face(&self, _disk: &Notes) -> NodeStatus {
+        NodeStatus { word: Text::new("calm", "平静"), mood: StatusKind::Idle }
     }
 }
 
@@ -134,10 +134,10 @@ impl Role for Node {
 struct Answered;
 
 impl Monitor for Answered {
-    fn observe(&mut self, view: &View) -> Judgement {
+    fn observe(&mut self, view: &View) -> MonitorOutput {
         match view.delivered() {
-            Some(message) if message.name.kind == "all-done" => Judgement::Met,
-            _ => Judgement::Unchanged,
+            Some(message) if message.name.kind == "all-done" => MonitorOutput::Met,
+            _ => MonitorOutput::Unchanged,
         }
     }
     fn hash_into(&self, _hasher: &mut Hasher) {}
@@ -248,7 +248,7 @@ impl Protocol for Errand {
             id: "answered",
             kind: PropertyKind::Sometimes,
             title: Text::new("Somebody answers", "有人应答"),
-            says: Says {
+            says: VerdictTexts {
                 so_far: Text::new("Nobody has answered yet", "还没有人应答"),
                 broken: Text::new("Nobody answered", "没有人应答"),
                 held: Text::new("Somebody answered", "有人应答了"),

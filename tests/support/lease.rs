@@ -255,11 +255,11 @@ impl Role for Server {
         found
     }
 
-    fn face(&self, _disk: &Loans) -> Face {
+    fn face(&self, _disk: &Loans) -> NodeStatus {
         match (self.leaseholder, self.grace) {
-            (Some(_), _) => Face::new("lent", "已借出", Mood::Busy),
-            (None, true) => Face::new("waiting", "等待中", Mood::Waiting),
-            (None, false) => Face::new("free", "空闲", Mood::Idle),
+            (Some(_), _) => NodeStatus::new("lent", "已借出", StatusKind::Busy),
+            (None, true) => NodeStatus::new("waiting", "等待中", StatusKind::Waiting),
+            (None, false) => NodeStatus::new("free", "空闲", StatusKind::Idle),
         }
     }
 }
@@ -382,12 +382,12 @@ impl Role for Client {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match (self.held, self.asking) {
-            (Some(Held { until: Some(_), .. }), _) => Face::new("holds", "持有", Mood::Holding),
-            (Some(_), _) => Face::new("granted", "已获批", Mood::Busy),
-            (None, true) => Face::new("waits", "等待", Mood::Waiting),
-            (None, false) => Face::new("thinks", "思考", Mood::Idle),
+            (Some(Held { until: Some(_), .. }), _) => NodeStatus::new("holds", "持有", StatusKind::Holding),
+            (Some(_), _) => NodeStatus::new("granted", "已获批", StatusKind::Busy),
+            (None, true) => NodeStatus::new("waits", "等待", StatusKind::Waiting),
+            (None, false) => NodeStatus::new("thinks", "思考", StatusKind::Idle),
         }
     }
 
@@ -440,71 +440,73 @@ impl Role for Store {
         turn.send_connected(from, Message::Stored { token });
     }
 
-    fn face(&self, _disk: &Records<Written>) -> Face {
-        Face::new("ready", "就绪", Mood::Idle)
+    fn face(&self, _disk: &Records<Written>) -> NodeStatus {
+        NodeStatus::new("ready", "就绪", StatusKind::Idle)
     }
 }
 
 // ---------------------------------------------------------------------------------------------------------------------
 // Properties
 
-const ONE_BELIEVER: Claim =
+const ONE_BELIEVER: PropertySpec =
     always("one-believer", "No two clients believe that they hold the lock", "不会有两个客户端同时认为自己持有锁")
         .so_far("One believer at a time so far", "目前同一时刻最多一人自认持锁")
         .broken("Two believe that they hold the lock", "两个客户端都以为自己持锁")
         .held("One believer at a time", "同一时刻最多一人自认持锁");
-const FENCED: Claim = always("fenced", "The store never goes back to an older token", "存储不会接受比已见更旧的令牌")
-    .so_far("The newest token stands so far", "目前最新的令牌还在")
-    .broken("The store took an older token", "存储接受了更旧的令牌")
-    .held("The newest token stands", "最新的令牌还在");
-const SERVED: Claim = eventually("served", "Every client gets all its turns", "每个客户端最终都轮完")
+const FENCED: PropertySpec =
+    always("fenced", "The store never goes back to an older token", "存储不会接受比已见更旧的令牌")
+        .so_far("The newest token stands so far", "目前最新的令牌还在")
+        .broken("The store took an older token", "存储接受了更旧的令牌")
+        .held("The newest token stands", "最新的令牌还在");
+const SERVED: PropertySpec = eventually("served", "Every client gets all its turns", "每个客户端最终都轮完")
     .so_far("Not every client has had its turns yet", "还有客户端没轮完")
     .broken("A client has not had its turns", "有客户端没轮完")
     .held("Every client had its turns", "客户端都轮完了");
-const CONTENDED: Claim = sometimes("contended", "Somebody waits while another holds the lock", "有人持锁时另有人等待")
-    .so_far("Nobody has waited for a holder yet", "还没有人要等别人放锁")
-    .broken("Nobody had to wait for a holder", "没有人要等别人放锁")
-    .held("One had to wait for another", "有人要等别人放锁");
+const CONTENDED: PropertySpec =
+    sometimes("contended", "Somebody waits while another holds the lock", "有人持锁时另有人等待")
+        .so_far("Nobody has waited for a holder yet", "还没有人要等别人放锁")
+        .broken("Nobody had to wait for a holder", "没有人要等别人放锁")
+        .held("One had to wait for another", "有人要等别人放锁");
 
-fn one_believer(_: &mut (), view: &View) -> Judgement {
+fn one_believer(_: &mut (), view: &View) -> MonitorOutput {
     let believers = view.all::<Client>().filter(|(node, client)| client.is_some_and(|it| it.believes(view.now(*node))));
     match believers.map(|(node, _)| number_of(node)).collect::<Vec<_>>()[..] {
-        [one, other, ..] => Judgement::Broken(say!(
+        [one, other, ..] => MonitorOutput::Broken(say!(
             "c{one} and c{other} both believe that they hold the lock",
             "c{one} 和 c{other} 都认为自己持有锁"
         )),
-        _ => Judgement::Unchanged,
+        _ => MonitorOutput::Unchanged,
     }
 }
 
 /// Keeps its own copy of the newest token, so that a lost disk record cannot hide a violation.
-fn fenced(newest: &mut Option<(u32, NodeId)>, view: &View) -> Judgement {
+fn fenced(newest: &mut Option<(u32, NodeId)>, view: &View) -> MonitorOutput {
     let Some(&Written { token, by }) = view.wrote().and_then(|record| record.get()) else {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     };
     match newest.replace((token, by)) {
-        Some((newest, other)) if token < newest || (token == newest && other != by) => Judgement::Broken(say!(
+        Some((newest, other)) if token < newest || (token == newest && other != by) => MonitorOutput::Broken(say!(
             "The store accepted token {token} after token {newest}",
             "存储在令牌 {newest} 之后又接受了令牌 {token}"
         )),
-        _ => Judgement::Unchanged,
+        _ => MonitorOutput::Unchanged,
     }
 }
 
-fn served(_: &mut (), view: &View) -> Judgement {
+fn served(_: &mut (), view: &View) -> MonitorOutput {
     match view.all::<Client>().find(|(_, client)| !client.is_some_and(Client::is_done)) {
-        None => Judgement::Met,
+        None => MonitorOutput::Met,
         Some((node, _)) => {
             let number = number_of(node);
-            Judgement::Pending(say!("c{number} has not had all its turns", "c{number} 还没有轮完"))
+            MonitorOutput::Pending(say!("c{number} has not had all its turns", "c{number} 还没有轮完"))
         }
     }
 }
 
-fn contended(_: &mut (), view: &View) -> Judgement {
+fn contended(_: &mut (), view: &View) -> MonitorOutput {
     match view.node::<Server>(SERVER) {
-        Some((Some(server), _)) if server.leaseholder.is_some() && !server.queue.is_empty() => Judgement::Met,
-        _ => Judgement::Unchanged,
+        Some((Some(server), _)) if server.leaseholder.is_some() && !server.queue.is_empty() => MonitorOutput::Met,
+        _ => MonitorOutput::Unchanged,
     }
 }
 

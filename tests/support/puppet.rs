@@ -9,7 +9,7 @@ use faultline::sim::payload::{Named, Subject};
 use faultline::sim::random::Distribution;
 use faultline::sim::recorder::{Recording, Watcher};
 use faultline::sim::role::{Durable, Role, Turn};
-use faultline::sim::show::{Face, Mood};
+use faultline::sim::show::{NodeStatus, StatusKind};
 use faultline::sim::time::{Instant, Span};
 use faultline::sim::topology::{LinkSpec, NodeSpec, Position, Topology};
 use faultline::sim::trace::{Ending, NodeId, Step, StepKind, Trace};
@@ -155,8 +155,8 @@ impl Role for Puppet {
     fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Puppet>) -> bool {
         key == "poke" && self.react(On::Intervene, "poked".into(), turn)
     }
-    fn face(&self, _disk: &Disk) -> Face {
-        Face { word: Text::same("here"), mood: Mood::Idle }
+    fn face(&self, _disk: &Disk) -> NodeStatus {
+        NodeStatus { word: Text::same("here"), mood: StatusKind::Idle }
     }
 }
 

@@ -1,6 +1,6 @@
 //! Comparisons of load balancing and hashing algorithms.
 
-use faultline_protocol::comparison::{Column, Comparison, Load, Trial, Way};
+use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Trial};
 use faultline_protocol::prelude::*;
 
 /// Latency by load balancing algorithm.
@@ -12,14 +12,11 @@ pub static BALANCING: Comparison = Comparison {
         "轮询、随机、最少活跃、一致性哈希：哪种算法的延迟最高？",
     ),
     about: Text::new(
-        "Three providers with two workers each, a mean arrival interval of 3.5 ms and a mean service time of 15 ms: \
-         about 70% utilisation. Each number is the median over seeds and opens its run; p99 is over one run's 300 \
-         requests.",
+        "Three providers with two workers each, a mean arrival interval of 3.5 ms and a mean service time of 15 ms: about 70% utilisation. Each number is the median across seeds; click it to open that run. The p99 is measured over one run's 300 requests.",
         "三个提供者，各有两个工作线程；请求平均间隔 3.5 ms，平均处理耗时 15 ms，利用率约 70%。每个数字都是多次运行（不同随机种子）的中位数，点击可打开对应的那次运行；p99 按单次运行的 300 个请求统计。",
     ),
     advice: Text::new(
-        "For stateless providers, use least active or two choices: they avoid a slow one. For key affinity, use \
-         consistent hashing with bounded loads.",
+        "For stateless providers, use least active or power of two choices: both avoid a slow provider. For key affinity, use consistent hashing with bounded loads.",
         "提供者无状态时，用最少活跃或随机二选一，可以避开慢节点。同一个键要固定发往同一个提供者时，用有界负载的一致性哈希。",
     ),
     ways: &[
@@ -45,8 +42,7 @@ pub static BALANCING: Comparison = Comparison {
         Trial {
             title: Text::new("One provider is five times slower", "一个提供者慢了五倍"),
             note: Text::new(
-                "Round robin, random and hashing keep sending it a third of all requests, though it works at a \
-                 fifth of the others' speed.",
+                "Round robin, random and hashing keep sending the slow provider a third of all requests, though it works at a fifth of the others' speed.",
                 "轮询、随机和哈希仍把三分之一的请求发给它，而它的速度只有其他提供者的五分之一。",
             ),
             loads: &[Load::of(Text::same(""), SLOW)],
@@ -55,9 +51,8 @@ pub static BALANCING: Comparison = Comparison {
         Trial {
             title: Text::new("Half of all requests are for one key", "一半请求访问同一个键"),
             note: Text::new(
-                "A hash sends all requests for a key to one provider, however even the ring is. With a bound, the \
-                 excess spills to the next one.",
-                "哈希把同一个键的请求全部发给一个提供者，环再均匀也没用；有界负载会把超出上限的部分交给环上的下一个。",
+                "Hashing sends all requests for a key to one provider, however evenly the ring is balanced. With bounded loads, the excess spills over to the next provider.",
+                "哈希算法会把同一个键的请求全部发给一个提供者，哈希环再均匀也无法分散；有界负载的一致性哈希则会把超出上限的请求转给环上的下一个提供者。",
             ),
             loads: &[Load::of(Text::same(""), HOT)],
             columns: LATENCIES,
@@ -79,8 +74,7 @@ pub static HASHING: Comparison = Comparison {
         "四个提供者，60 个键。理想情况下，下线一个只迁移四分之一，约 15 个；加入第五个只迁移五分之一，约 12 个。某个键的下一次请求发往其他提供者，即计为迁移。",
     ),
     advice: Text::new(
-        "Use ketama, Maglev or rendezvous when membership changes, jump hash when only the last provider does, and \
-         modulo when the count is fixed.",
+        "Use ketama, Maglev or rendezvous if any provider can join or leave, jump hash if providers are added or removed only at the end, and modulo if the provider count is fixed.",
         "提供者会增减时，用 ketama、Maglev 或 rendezvous；只在末尾增减时，用跳跃哈希；数量固定时，用取模。",
     ),
     ways: &[
@@ -107,9 +101,7 @@ pub static HASHING: Comparison = Comparison {
         Trial {
             title: Text::new("The second of four providers leaves", "四个提供者中的第二个下线"),
             note: Text::new(
-                "Modulo moves most keys. So does jump hash, which renumbers every later provider. Envoy's ring \
-                 keeps its size, so the remaining providers gain virtual nodes and exchange some keys. nginx's \
-                 ip_hash keeps the slot of a server marked down.",
+                "Modulo moves most keys. So does jump hash, which renumbers every later provider. Envoy's ring has a fixed size, so the remaining providers gain virtual nodes and exchange some keys. nginx's ip_hash keeps the slot of a server that is marked down.",
                 "取模会迁移大部分键。跳跃哈希也一样，因为后面的提供者都要重新编号。Envoy 的虚拟节点总数固定，其余提供者的虚拟节点会增加，彼此之间也会迁移一些键。nginx 的 ip_hash 会为标记为 down 的服务器保留位置。",
             ),
             loads: &[Load::of(Text::same(""), LEFT)],
@@ -118,9 +110,8 @@ pub static HASHING: Comparison = Comparison {
         Trial {
             title: Text::new("A fifth provider joins", "加入第五个提供者"),
             note: Text::new(
-                "All but modulo remap keys only to the new provider; Maglev nearly so, Envoy's ring less so. nginx's ip_hash does so because the new server was already listed as down.",
-                "除取模外，键都只迁给新加入的提供者；Maglev 基本如此，Envoy 的环差一些。nginx 的 ip_hash 能做到，是因为新服务器早已以 down 状态\
-                 写在配置里。",
+                "Every algorithm except modulo remaps keys only to the new provider, with a few exceptions under Maglev and more under Envoy's ring. nginx's ip_hash manages this because the new server was already listed as down.",
+                "除取模外，各算法都只把键迁给新加入的提供者；Maglev 基本如此，Envoy 的哈希环稍差一些。nginx 的 ip_hash 能做到，是因为新服务器早已以 down 状态写在配置里。",
             ),
             loads: &[Load::of(Text::same(""), JOINED)],
             columns: &[Column::Cost("keys-moved"), Column::Cost("busiest")],
@@ -161,6 +152,6 @@ const KEYED: &[&str] = &["providers=4", "requests=600", "keys=60", "until=60s"];
 const LEFT: &[&str] = &["providers=4", "requests=600", "keys=60", "until=60s", "do=p2@3s:leave"];
 const JOINED: &[&str] = &["providers=4", "standby=1", "requests=600", "keys=60", "until=60s", "do=p5@3s:join"];
 
-const fn way(name: Text, parameters: &'static [&'static str]) -> Way {
-    Way { name, protocol: "load-balancer", parameters, accidents: &[] }
+const fn way(name: Text, parameters: &'static [&'static str]) -> ComparedStrategy {
+    ComparedStrategy { name, protocol: "load-balancer", parameters, accidents: &[] }
 }

@@ -5,6 +5,7 @@ extern crate faultline_protocol as faultline;
 
 pub mod cache_beside_database;
 pub mod cache_under_load;
+mod deprecated;
 
 faultline_protocol::family![cache_beside_database::CacheBesideDatabase, cache_under_load::CacheUnderLoad,];
 

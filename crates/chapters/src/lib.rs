@@ -1,6 +1,7 @@
 //! Tutorial chapters. Each goes from a run without faults to a guess, a fix, a search for remaining violations and a task.
 //! Their text is in `<id>.chapter.toml` beside each protocol; tests check everything that it says about a run.
 
+mod deprecated;
 mod list;
 pub mod live;
 #[cfg(test)]
@@ -17,6 +18,9 @@ use serde::{Deserialize, Serialize};
 
 pub use list::{CHAPTERS, Chapters};
 
+#[doc(hidden)]
+pub use crate::deprecated::root::*;
+
 pub struct Chapter {
     /// Its page's folder: the subject's English name in lower case, with hyphens.
     pub id: &'static str,
@@ -28,7 +32,7 @@ pub struct Chapter {
     /// The normal case, without faults.
     pub calm: Story,
     pub guess: Guess,
-    pub cure: Cure,
+    pub cure: Fix,
     pub table: Option<Table>,
     /// A search for violations that remain after the fix.
     pub search: Search<'static>,
@@ -70,7 +74,7 @@ pub struct Guess {
 }
 
 /// The fix: the same run with one change, under which the guess's property holds.
-pub struct Cure {
+pub struct Fix {
     pub title: Text,
     pub words: Text,
     /// The labels of the variants without and with the fix.

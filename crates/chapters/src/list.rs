@@ -2,7 +2,7 @@
 //!
 //! The files name events, and only running a story tells which index a name has. So the list is built on first use.
 
-use crate::{Attempt, Chapter, Cure, FollowUp, Guess, Row, Search, Step, Story, Table, Task};
+use crate::{Attempt, Chapter, Fix, FollowUp, Guess, Row, Search, Step, Story, Table, Task};
 use faultline_catalogue::CATALOGUE;
 use faultline_protocol::Expected;
 use faultline_scenario::catalogue::Catalogue;

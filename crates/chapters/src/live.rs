@@ -7,7 +7,7 @@ use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::default_search::{self, Coverage, Request};
-use faultline_scenario::fault_search::{self, Account, Break, Question, Standing, counted, grouped, in_words};
+use faultline_scenario::fault_search::{self, Account, Break, SearchRequest, SearchStatus, counted, grouped, in_words};
 use faultline_scenario::link::Link;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::parsing::Read;
@@ -20,6 +20,9 @@ use faultline_sim::fault::Fault;
 use faultline_text::Text;
 use faultline_text::say;
 use serde::{Deserialize, Serialize};
+
+#[doc(hidden)]
+pub use crate::deprecated::live::*;
 
 /// A search draws at most this many of the runs that it tries.
 pub const PICTURES_MAX: u64 = 36;
@@ -45,7 +48,7 @@ pub enum Order<'a> {
 #[derive(Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Report {
-    Tried(Tried),
+    Tried(StartedRun),
     Outcome(Outcome),
     /// The request is invalid.
     Refused(Text),
@@ -53,7 +56,7 @@ pub enum Report {
 
 /// A run that a search has begun.
 #[derive(Serialize)]
-pub struct Tried {
+pub struct StartedRun {
     pub link: String,
     pub faults: Text,
     /// An SVG element.
@@ -96,37 +99,37 @@ pub fn answer(order: &str, catalogue: Catalogue, post: &mut dyn FnMut(String)) {
 
 impl Search<'_> {
     /// The whole search; see [`Order::Search`].
-    pub fn outcome(&self, catalogue: Catalogue, draw_every: u64, draw: &mut dyn FnMut(Tried)) -> Read<Outcome> {
+    pub fn outcome(&self, catalogue: Catalogue, draw_every: u64, draw: &mut dyn FnMut(StartedRun)) -> Read<Outcome> {
         if self.faults.is_empty() {
             return self.by_default_search(catalogue, draw_every > 0, draw);
         }
-        let question = Question {
+        let question = SearchRequest {
             properties: vec![self.property.to_owned()],
             faults: self.faults.to_owned(),
             at_most: Some(self.at_most),
-            ..Question::of(&asking(self.run, self.property, catalogue)?)
+            ..SearchRequest::of(&asking(self.run, self.property, catalogue)?)
         };
         let mut search = fault_search::Search::new(question.ask(catalogue)?);
         let mut drawn = 0;
-        while search.go_on(1) == Standing::Searching {
+        while search.go_on(1) == SearchStatus::Searching {
             if draw_every > 0 && search.runs() >= drawn + draw_every {
                 drawn = search.runs();
                 let progress = search.progress();
-                draw(Tried::of(&search.ask().scenario, &progress.trying, progress.sentence(search.ask(), 0)));
+                draw(StartedRun::of(&search.ask().scenario, &progress.trying, progress.sentence(search.ask(), 0)));
             }
         }
         Ok(Outcome::of(&search))
     }
 
     /// Its length is not known in advance, so ever fewer of its runs are drawn.
-    fn by_default_search(&self, catalogue: Catalogue, draws: bool, draw: &mut dyn FnMut(Tried)) -> Read<Outcome> {
+    fn by_default_search(&self, catalogue: Catalogue, draws: bool, draw: &mut dyn FnMut(StartedRun)) -> Read<Outcome> {
         let request = Request::of(&asking(self.run, self.property, catalogue)?);
         let mut search = default_search::Search::new(&request, catalogue)?;
         let (mut pictures, mut next) = (0, 0);
         while !search.go_on(1) {
             if draws && pictures < PICTURES_MAX && search.runs() >= next {
                 (pictures, next) = (pictures + 1, search.runs() + search.runs() / 4 + 1);
-                draw(Tried::of(search.scenario(), search.latest(), search.report().summary));
+                draw(StartedRun::of(search.scenario(), search.latest(), search.report().summary));
             }
         }
         let report = search.report();
@@ -143,13 +146,13 @@ impl Search<'_> {
     }
 }
 
-impl Tried {
-    fn of(scenario: &Scenario, added: &[Fault], progress: Text) -> Tried {
+impl StartedRun {
+    fn of(scenario: &Scenario, added: &[Fault], progress: Text) -> StartedRun {
         let mut scenario = scenario.clone();
         scenario.faults.extend_from_slice(added);
         let run = Run::within(scenario, Limits { events_max: DRAWN_EVENTS_MAX, ..Limits::default() });
         let words = Words::new(run.scenario.protocol, &run.topology);
-        Tried {
+        StartedRun {
             faults: joined(added.iter().map(|fault| words.fault(fault))),
             picture: Thumbnail::of(&run).svg(),
             progress,
@@ -164,8 +167,8 @@ impl Outcome {
         let (ask, counted, grouped) = (search.ask(), counted(runs, "run"), grouped(runs));
         let says = &ask.properties[0].says;
         let Some(found) = breaks.into_iter().next() else {
-            let (headline, held) = (say!("Undecided after {counted}", "已运行 {grouped} 次，尚无结论"), &says.held);
-            let is_decided = standing == Standing::Covered && open.is_empty();
+            let (headline, held) = (say!("Inconclusive after {counted}", "已运行 {grouped} 次，尚无结论"), &says.held);
+            let is_decided = standing == SearchStatus::Covered && open.is_empty();
             let headline = if is_decided {
                 say!("{counted} checked. {held}", "已检查 {grouped} 次运行：{}", held.zh)
             } else {

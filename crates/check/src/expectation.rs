@@ -1,13 +1,13 @@
 //! The expected verdicts of a scenario.
 
-use crate::Claim;
+use crate::PropertySpec;
 
 /// A property's expected verdict, derived from the protocol's sources before looking at the run.
 #[derive(Clone, Copy)]
 pub struct Expectation {
     pub property: &'static str,
     /// Other properties with the same verdict and reason.
-    pub alike: &'static [Claim],
+    pub alike: &'static [PropertySpec],
     pub verdict: Expected,
     /// The source or argument for the verdict.
     pub because: &'static str,
@@ -52,7 +52,7 @@ impl Expectations {
 }
 
 /// Builders for expectations: `AGREEMENT.violated("…")`.
-impl Claim {
+impl PropertySpec {
     pub const fn holds(self, because: &'static str) -> Expectation {
         Claims(self, &[]).holds(because)
     }
@@ -71,7 +71,7 @@ impl Claim {
 }
 
 /// A group of properties that usually share a verdict and its reason.
-pub struct Claims(pub Claim, pub &'static [Claim]);
+pub struct Claims(pub PropertySpec, pub &'static [PropertySpec]);
 
 impl Claims {
     pub const fn holds(self, because: &'static str) -> Expectation {

@@ -2,6 +2,8 @@
 
 pub mod chart;
 pub mod collapse;
+#[doc(hidden)]
+pub mod deprecated;
 pub mod expectation;
 pub mod guarantees;
 mod intern;
@@ -16,6 +18,9 @@ mod watching;
 pub mod worlds;
 
 pub use measure::{Extent, Measure, Unit, measures};
-pub use property::{Claim, always, eventually, sometimes};
-pub use property::{Judgement, Monitor, Property, PropertyKind, Says, Verdict, View};
+pub use property::{Monitor, MonitorOutput, Property, PropertyKind, Verdict, VerdictTexts, View};
+pub use property::{PropertySpec, always, eventually, sometimes};
 pub use watching::{Outstanding, watching};
+
+#[doc(hidden)]
+pub use crate::deprecated::property::*;

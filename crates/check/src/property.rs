@@ -13,6 +13,9 @@ use std::cell::Cell;
 use std::fmt;
 use std::sync::Arc;
 
+#[doc(hidden)]
+pub use crate::deprecated::property::*;
+
 /// The temporal kind of a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum PropertyKind {
@@ -41,7 +44,7 @@ pub struct Property {
     pub kind: PropertyKind,
     /// A short sentence, for lists: "No two databases decide differently".
     pub title: Text,
-    pub says: Says,
+    pub says: VerdictTexts,
     /// The paper, manual or source code that guarantees it, or a short argument.
     pub source: &'static str,
     /// Creates a monitor in its initial state.
@@ -49,7 +52,7 @@ pub struct Property {
 }
 
 /// The verdict sentences of a property. Each must be true of every run with that verdict, including an empty run.
-pub struct Says {
+pub struct VerdictTexts {
     /// `always`: not violated so far. `eventually`: pending. `sometimes`: not seen so far.
     pub so_far: Text,
     /// `always`: violated. `eventually`: still pending when the run ends. `sometimes`: never seen.
@@ -60,7 +63,7 @@ pub struct Says {
 
 /// A property's declaration without its monitor: the constant that mistakes, scenarios and verdicts refer to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Claim {
+pub struct PropertySpec {
     pub id: &'static str,
     kind: PropertyKind,
     title: Pair,
@@ -73,44 +76,44 @@ pub struct Claim {
 /// English and Chinese.
 type Pair = (&'static str, &'static str);
 
-const fn claim(kind: PropertyKind, id: &'static str, title: Pair) -> Claim {
-    Claim { id, kind, title, so_far: title, broken: title, held: title, source: "" }
+const fn claim(kind: PropertyKind, id: &'static str, title: Pair) -> PropertySpec {
+    PropertySpec { id, kind, title, so_far: title, broken: title, held: title, source: "" }
 }
 
 /// Declares an invariant: true at every step.
-pub const fn always(id: &'static str, en: &'static str, zh: &'static str) -> Claim {
+pub const fn always(id: &'static str, en: &'static str, zh: &'static str) -> PropertySpec {
     claim(PropertyKind::Always, id, (en, zh))
 }
 
 /// Declares a liveness property: becomes true before the run is quiescent.
-pub const fn eventually(id: &'static str, en: &'static str, zh: &'static str) -> Claim {
+pub const fn eventually(id: &'static str, en: &'static str, zh: &'static str) -> PropertySpec {
     claim(PropertyKind::Eventually, id, (en, zh))
 }
 
 /// Declares a reachability property: becomes true in some run.
-pub const fn sometimes(id: &'static str, en: &'static str, zh: &'static str) -> Claim {
+pub const fn sometimes(id: &'static str, en: &'static str, zh: &'static str) -> PropertySpec {
     claim(PropertyKind::Sometimes, id, (en, zh))
 }
 
-/// Builders for the verdict sentences: see [`Says`].
-impl Claim {
-    pub const fn so_far(mut self, en: &'static str, zh: &'static str) -> Claim {
+/// Builders for the verdict sentences: see [`VerdictTexts`].
+impl PropertySpec {
+    pub const fn so_far(mut self, en: &'static str, zh: &'static str) -> PropertySpec {
         self.so_far = (en, zh);
         self
     }
 
-    pub const fn broken(mut self, en: &'static str, zh: &'static str) -> Claim {
+    pub const fn broken(mut self, en: &'static str, zh: &'static str) -> PropertySpec {
         self.broken = (en, zh);
         self
     }
 
-    pub const fn held(mut self, en: &'static str, zh: &'static str) -> Claim {
+    pub const fn held(mut self, en: &'static str, zh: &'static str) -> PropertySpec {
         self.held = (en, zh);
         self
     }
 
     /// The paper, manual or source code that guarantees it, or a short argument.
-    pub const fn source(mut self, source: &'static str) -> Claim {
+    pub const fn source(mut self, source: &'static str) -> PropertySpec {
         self.source = source;
         self
     }
@@ -120,13 +123,13 @@ impl Claim {
         const fn text((en, zh): Pair) -> Text {
             Text::new(en, zh)
         }
-        let Claim { id, kind, title, so_far, broken, held, source } = self;
-        let says = Says { so_far: text(so_far), broken: text(broken), held: text(held) };
+        let PropertySpec { id, kind, title, so_far, broken, held, source } = self;
+        let says = VerdictTexts { so_far: text(so_far), broken: text(broken), held: text(held) };
         Property { id, kind, title: text(title), says, source, monitor }
     }
 }
 
-impl fmt::Display for Claim {
+impl fmt::Display for PropertySpec {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(self.id)
     }
@@ -140,7 +143,7 @@ impl Property {
 
     /// The verdict sentence, given whether the property is satisfied and whether the run has ended.
     pub fn said(&self, is_so: bool, has_ended: bool) -> &Text {
-        let Says { so_far, broken, held } = &self.says;
+        let VerdictTexts { so_far, broken, held } = &self.says;
         match (self.kind, is_so, has_ended) {
             (PropertyKind::Always, true, false) => so_far,
             (PropertyKind::Always, false, _) => broken,
@@ -223,7 +226,7 @@ impl<'a> View<'a> {
 /// A monitor's output for one step. An `always` monitor returns `Broken` or `Unchanged`; the others return `Met` once
 /// their goal is reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Judgement {
+pub enum MonitorOutput {
     Unchanged,
     /// The property is irrecoverably violated, with a one-sentence reason.
     Broken(Text),
@@ -235,7 +238,7 @@ pub enum Judgement {
 
 /// A state machine that checks one property over a run.
 pub trait Monitor: Send + Sync {
-    fn observe(&mut self, view: &View) -> Judgement;
+    fn observe(&mut self, view: &View) -> MonitorOutput;
     /// Hashes the monitor's state, which is part of the model checker's state.
     fn hash_into(&self, hasher: &mut Hasher);
     fn cloned(&self) -> Box<dyn Monitor>;

@@ -1,6 +1,6 @@
 //! Helpers for writing a monitor as a function over its state.
 
-use super::{Judgement, Monitor, View};
+use super::{Monitor, MonitorOutput, View};
 use faultline_sim::fingerprint::{Hasher, hash_into};
 use faultline_text::Text;
 use serde::Serialize;
@@ -9,11 +9,11 @@ use serde::Serialize;
 struct Watching<Memory> {
     memory: Memory,
     #[serde(skip)]
-    judge: fn(&mut Memory, &View) -> Judgement,
+    judge: fn(&mut Memory, &View) -> MonitorOutput,
 }
 
 impl<Memory: Clone + Serialize + Send + Sync + 'static> Monitor for Watching<Memory> {
-    fn observe(&mut self, view: &View) -> Judgement {
+    fn observe(&mut self, view: &View) -> MonitorOutput {
         (self.judge)(&mut self.memory, view)
     }
 
@@ -29,7 +29,7 @@ impl<Memory: Clone + Serialize + Send + Sync + 'static> Monitor for Watching<Mem
 /// A monitor with initial state `memory` and step function `judge`.
 pub fn watching<Memory: Clone + Serialize + Send + Sync + 'static>(
     memory: Memory,
-    judge: fn(&mut Memory, &View) -> Judgement,
+    judge: fn(&mut Memory, &View) -> MonitorOutput,
 ) -> Box<dyn Monitor> {
     Box::new(Watching { memory, judge })
 }
@@ -54,11 +54,11 @@ impl<T: Clone + PartialEq> Outstanding<T> {
     }
 
     /// Reports the first pending obligation if it has changed.
-    pub fn judge(&mut self, first: Option<T>, why: impl FnOnce(T) -> Text) -> Judgement {
+    pub fn judge(&mut self, first: Option<T>, why: impl FnOnce(T) -> Text) -> MonitorOutput {
         if std::mem::replace(&mut self.has_begun, true) && first == self.first {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         self.first.clone_from(&first);
-        first.map_or(Judgement::Met, |first| Judgement::Pending(why(first)))
+        first.map_or(MonitorOutput::Met, |first| MonitorOutput::Pending(why(first)))
     }
 }

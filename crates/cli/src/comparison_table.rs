@@ -4,10 +4,10 @@ use super::compare::rounded;
 use super::table::write_table;
 use super::{FINE, Failure};
 use faultline_export::json;
-use faultline_protocol::comparison::{Column, Comparison, Load, Searched, Trial, Way};
+use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Searched, Trial};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::comparison_table::{ComparisonTable, Figure, Tabulation, failed, figure, link};
-use faultline_scenario::many_seeds::Survey;
+use faultline_scenario::many_seeds::SweepResults;
 use faultline_scenario::searched_table::{self, Cell};
 use faultline_scenario::share::Share;
 use serde_json::{Value, json};
@@ -79,7 +79,7 @@ fn rows<'a>(
     comparison: &'static Comparison,
     compared: &'a ComparisonTable,
     trial: usize,
-) -> impl Iterator<Item = (&'static Way, &'static Load, &'a Survey)> {
+) -> impl Iterator<Item = (&'static ComparedStrategy, &'static Load, &'a SweepResults)> {
     let loads = comparison.trials[trial].loads;
     comparison.ways.iter().enumerate().flat_map(move |(strategy_index, strategy)| {
         let cells = loads.iter().enumerate();
@@ -115,7 +115,7 @@ fn write_trial(
 }
 
 /// The text of one table cell.
-fn format_cell(sweep: &Survey, column: Column) -> String {
+fn format_cell(sweep: &SweepResults, column: Column) -> String {
     match figure(sweep, column) {
         None => "-".to_owned(),
         Some(Figure::Cost(spread)) => match spread.quantiles {
@@ -131,7 +131,7 @@ fn format_cell(sweep: &Survey, column: Column) -> String {
     }
 }
 
-fn to_json(trial: &Trial, strategy: &Way, load: &Load, sweep: &Survey) -> Value {
+fn to_json(trial: &Trial, strategy: &ComparedStrategy, load: &Load, sweep: &SweepResults) -> Value {
     let figures: Vec<Value> = trial
         .columns
         .iter()

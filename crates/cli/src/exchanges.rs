@@ -6,15 +6,15 @@ use faultline_check::{Property, PropertyKind};
 use faultline_export::json;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::exchanges::{Ask, STEPS_MAX, Search};
-use faultline_scenario::fault_search::Aim;
+use faultline_scenario::exchanges::{STEPS_MAX, Search, SearchParameters};
+use faultline_scenario::fault_search::StopCondition;
 use faultline_scenario::link::Link;
 use faultline_scenario::share::Share;
 use serde_json::{Value, json};
 use std::io::Write;
 use std::time::{Duration, Instant};
 
-fn request(options: &Options, catalogue: Catalogue) -> Result<Ask, Failure> {
+fn request(options: &Options, catalogue: Catalogue) -> Result<SearchParameters, Failure> {
     if options.faults.is_some() || options.at_most.is_some() || options.from.is_some() {
         let message = "--by exchanges starts from the initial state and injects its own faults: remove --faults, --at-most and --from";
         return Err(input_error(message.to_owned()));
@@ -40,7 +40,7 @@ fn request(options: &Options, catalogue: Catalogue) -> Result<Ask, Failure> {
         return Err(input_error(format!("{id} has no property that --by exchanges can check: try --by faults")));
     }
     let steps_max = options.steps.unwrap_or(STEPS_MAX);
-    Ok(Ask { scenario, properties, aim: Aim::Each, steps_max, share: Share::WHOLE })
+    Ok(SearchParameters { scenario, properties, aim: StopCondition::Each, steps_max, share: Share::WHOLE })
 }
 
 pub(super) fn explore(options: &Options, catalogue: Catalogue, out: &mut dyn Write) -> Result<i32, Failure> {

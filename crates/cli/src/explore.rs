@@ -10,7 +10,7 @@ use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::default_search::STEPS_DEFAULT;
 use faultline_scenario::fault_search::{
-    Aim, Ask, BY_ORDER, Budget, FAULTS_IN_ALL_MAX, Found, Progress, Search, Standing,
+    BY_ORDER, Budget, FAULTS_IN_ALL_MAX, Found, Progress, Search, SearchParameters, SearchStatus, StopCondition,
 };
 use faultline_scenario::link::Link;
 use faultline_scenario::notation::Notation;
@@ -139,9 +139,9 @@ impl<'a> Options<'a> {
         Ok(link)
     }
 
-    fn request(&self, catalogue: Catalogue) -> Result<Ask, Failure> {
+    fn request(&self, catalogue: Catalogue) -> Result<SearchParameters, Failure> {
         let Link { scenario, at, .. } = self.link(catalogue)?;
-        let mut ask = Ask { from: at, aim: Aim::Each, ..Ask::of(scenario) };
+        let mut ask = SearchParameters { from: at, aim: StopCondition::Each, ..SearchParameters::of(scenario) };
         if !self.properties.is_empty() {
             ask.properties = self.properties.iter().map(|id| property(&ask.scenario, id)).collect::<Result<_, _>>()?;
         }
@@ -197,13 +197,13 @@ fn exhaustively(options: &Options, catalogue: Catalogue, out: &mut dyn Write) ->
     } else {
         write_report(&ask, &progress, &found, &cost, out)?;
     }
-    Ok(options.exit_code(!found.is_empty(), progress.standing == Standing::Covered))
+    Ok(options.exit_code(!found.is_empty(), progress.standing == SearchStatus::Covered))
 }
 
 fn verdict(property: &Property, progress: &Progress, found: &[Found]) -> &'static str {
     if found.iter().any(|found| found.property.id == property.id) {
         "violated"
-    } else if progress.standing == Standing::Covered {
+    } else if progress.standing == SearchStatus::Covered {
         "not-violated"
     } else {
         "not-judged"
@@ -217,7 +217,7 @@ pub(super) fn faults_of(found: &Found) -> Vec<String> {
     found.added.iter().map(|fault| notation.write(fault)).collect()
 }
 
-fn budget_of(ask: &Ask) -> String {
+fn budget_of(ask: &SearchParameters) -> String {
     ask.budget.write(&ask.scenario.protocol.topology(&ask.scenario.values))
 }
 
@@ -226,7 +226,7 @@ pub(super) fn per_second(runs: u64, elapsed: Duration) -> u64 {
 }
 
 fn write_report(
-    ask: &Ask,
+    ask: &SearchParameters,
     progress: &Progress,
     found: &[Found],
     cost: &Cost,
@@ -268,7 +268,7 @@ pub(super) fn write_found(found: &Found, out: &mut dyn Write) -> Result<(), Fail
     Ok(())
 }
 
-fn to_json(ask: &Ask, progress: &Progress, found: &[Found], cost: &Cost) -> Value {
+fn to_json(ask: &SearchParameters, progress: &Progress, found: &[Found], cost: &Cost) -> Value {
     let properties: Vec<Value> = ask
         .properties
         .iter()

@@ -54,7 +54,7 @@ fn png(export: &Export) -> Result<Vec<u8>, Failure> {
 }
 
 fn gif(export: &Export) -> Result<Vec<u8>, Failure> {
-    let film = faultline_export::film::Film::of(export).map_err(failure)?;
+    let film = faultline_export::film::GifLayout::of(export).map_err(failure)?;
     let (width, height, pixels) = render(export, film.sheet(), 1.0)?;
     let mut cut = film.cut(width, height, &pixels, &export.address, true).map_err(failure)?;
     while !cut.go_on().map_err(failure)? {}

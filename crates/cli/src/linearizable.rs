@@ -4,7 +4,7 @@ use super::options::{self, Parsed};
 use super::{FINE, Failure, UNEXPECTED, help, input};
 use clap::{Arg, ArgMatches, Command, ValueHint};
 use faultline_check::jepsen::{self, BadLine, Nil, Places, Reading, Recorded, Specification};
-use faultline_check::linearizable::{Effort, Judged, Linearizability, judge};
+use faultline_check::linearizable::{CheckResult, Effort, Linearizability, judge};
 use faultline_export::history::explanation;
 use faultline_text::Text;
 use serde_json::{Value, json};
@@ -15,8 +15,8 @@ const CONFIGURATIONS_DEFAULT: u64 = 5_000_000;
 const CONFIGURATIONS_MAX: u64 = 1_000_000_000;
 
 /// A verdict with the statistics and the explanation that go with it.
-struct CheckResult {
-    judged: Judged,
+struct Analysis {
+    judged: CheckResult,
     operations: usize,
     indeterminate: usize,
     nil_reads: usize,
@@ -103,7 +103,7 @@ fn quoted(value: &str) -> String {
     if is_plain { value.to_owned() } else { format!("'{value}'") }
 }
 
-fn check(reading: &Reading, recorded: &Recorded, configurations_max: u64) -> CheckResult {
+fn check(reading: &Reading, recorded: &Recorded, configurations_max: u64) -> Analysis {
     let judged = judge(&reading.keys(), &recorded.history, configurations_max);
     let calls = recorded.history.calls();
     let (first, why) = match judged.verdict {
@@ -114,10 +114,10 @@ fn check(reading: &Reading, recorded: &Recorded, configurations_max: u64) -> Che
         _ => (None, None),
     };
     let indeterminate = calls.iter().filter(|call| call.answer.is_none()).count();
-    CheckResult { judged, operations: calls.len(), indeterminate, nil_reads: recorded.nil_reads, first, why }
+    Analysis { judged, operations: calls.len(), indeterminate, nil_reads: recorded.nil_reads, first, why }
 }
 
-fn to_json(result: &CheckResult, reading: &Reading, otherwise: Option<&str>) -> Value {
+fn to_json(result: &Analysis, reading: &Reading, otherwise: Option<&str>) -> Value {
     let linearizable = match result.judged.verdict {
         Linearizability::Linearizable(_) => Value::from(true),
         Linearizability::Not { .. } => Value::from(false),
@@ -146,12 +146,12 @@ fn to_json(result: &CheckResult, reading: &Reading, otherwise: Option<&str>) -> 
 }
 
 fn write_result(
-    result: &CheckResult,
+    result: &Analysis,
     reading: &Reading,
     otherwise: Option<&str>,
     out: &mut dyn Write,
 ) -> Result<(), Failure> {
-    let CheckResult { judged, operations, indeterminate, nil_reads, first, why } = result;
+    let Analysis { judged, operations, indeterminate, nil_reads, first, why } = result;
     let verdict = match judged.verdict {
         Linearizability::Linearizable(_) => "linearizable",
         Linearizability::Not { .. } => "not linearizable",

@@ -3,7 +3,7 @@
 use super::options::{self, Parsed, number};
 use super::{FINE, Failure, help, input, providers};
 use clap::{Arg, ArgMatches, Command, ValueHint};
-use faultline_components::balancing::algorithms::{Looks, MAGLEV_SIZE_MAX, is_prime};
+use faultline_components::balancing::algorithms::{AlgorithmInput, MAGLEV_SIZE_MAX, is_prime};
 use faultline_components::balancing::{Algorithm, Balancer, Fleet, Picker, Request, Settings};
 use faultline_sim::random::draw;
 use serde_json::{Value, json};
@@ -71,7 +71,7 @@ pub(super) fn pick(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, F
     let mut router = Router { algorithm, picker: algorithm.picker(&settings), fleet, seed, json, picks };
     match arguments.text("keys") {
         Some(file) => router.route(read_keys(file, algorithm).map_err(Failure::Input)?.into_iter(), out)?,
-        None if algorithm.looks() == Looks::AtKey => {
+        None if algorithm.looks() == AlgorithmInput::AtKey => {
             let name = algorithm.key();
             return Err(Failure::Input(format!(
                 "{name} hashes keys: pass --keys with a file of one key per line, or -"

@@ -8,7 +8,7 @@ use faultline_export::json;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
 use faultline_scenario::load_test::REQUESTS_MAX;
-use faultline_scenario::many_seeds::{Quantiles, SEEDS_MAX, Sampling, Spread, Survey, Tally};
+use faultline_scenario::many_seeds::{Quantiles, SEEDS_MAX, Sampling, Spread, SweepResults, Tally};
 use serde_json::{Value, json};
 use std::io::Write;
 use std::time::Instant;
@@ -62,7 +62,7 @@ fn first_failure(scenario: &Scenario, tally: &Tally) -> Option<String> {
     Some(Link::of(Scenario { seed, ..scenario.clone() }).to_string())
 }
 
-fn write_table(scenario: &Scenario, sweep: &Survey, seconds: f64, out: &mut dyn Write) -> Result<(), Failure> {
+fn write_table(scenario: &Scenario, sweep: &SweepResults, seconds: f64, out: &mut dyn Write) -> Result<(), Failure> {
     writeln!(out, "scenario  {}", Link::of(scenario.clone()))?;
     writeln!(out, "seeds     {} from {}, {} events in {seconds:.3} s", sweep.done, scenario.seed, sweep.events)?;
     writeln!(out)?;
@@ -96,7 +96,7 @@ fn write_table(scenario: &Scenario, sweep: &Survey, seconds: f64, out: &mut dyn 
     Ok(())
 }
 
-fn to_json(scenario: &Scenario, sweep: &Survey, seconds: f64) -> Value {
+fn to_json(scenario: &Scenario, sweep: &SweepResults, seconds: f64) -> Value {
     let costs: Vec<Value> = sweep
         .costs
         .iter()

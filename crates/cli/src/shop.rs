@@ -6,7 +6,7 @@ use clap::{Arg, Command};
 use faultline_export::json;
 use faultline_scenario::fault_search::grouped;
 use faultline_scenario::shop::{
-    Data, Design, Findings, LOAD_LEGEND, Layout, PATH, Part, Saturation, Study, Technique, Usage, rounded_down,
+    Data, Design, Findings, LOAD_LEGEND, Layout, PATH, Saturation, Study, Technique, TierKind, Usage, rounded_down,
 };
 use serde_json::{Value, json};
 use std::io::Write;
@@ -79,20 +79,20 @@ fn write(findings: &Findings, out: &mut dyn Write) -> Result<(), Failure> {
 }
 
 /// A tier's name in JSON, which scripts rely on.
-fn tier_id(part: Part) -> &'static str {
+fn tier_id(part: TierKind) -> &'static str {
     match part {
-        Part::Servers(Data::All) => "server",
-        Part::Servers(Data::Goods) => "goods service",
-        Part::Servers(Data::Orders) => "order service",
-        Part::Cache => "cache",
-        Part::Index => "search index",
-        Part::Queue => "queue",
-        Part::Database(Data::All) => "database",
-        Part::Database(Data::Goods) => "goods database",
-        Part::Database(Data::Orders) => "order database",
-        Part::Copies(Data::All) => "copies",
-        Part::Copies(Data::Goods) => "goods copies",
-        Part::Copies(Data::Orders) => "order copies",
+        TierKind::Servers(Data::All) => "server",
+        TierKind::Servers(Data::Goods) => "goods service",
+        TierKind::Servers(Data::Orders) => "order service",
+        TierKind::Cache => "cache",
+        TierKind::Index => "search index",
+        TierKind::Queue => "queue",
+        TierKind::Database(Data::All) => "database",
+        TierKind::Database(Data::Goods) => "goods database",
+        TierKind::Database(Data::Orders) => "order database",
+        TierKind::Copies(Data::All) => "copies",
+        TierKind::Copies(Data::Goods) => "goods copies",
+        TierKind::Copies(Data::Orders) => "order copies",
     }
 }
 

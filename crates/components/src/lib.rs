@@ -16,6 +16,7 @@ pub mod consensus;
 pub mod crc16;
 mod crc32;
 pub mod database;
+mod deprecated;
 pub mod flexible;
 pub mod leading;
 pub mod load;

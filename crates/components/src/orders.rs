@@ -84,11 +84,11 @@ impl<T> Orders<T> {
         (!self.lost_its_memory).then(|| self.waiting.first().map(|(first, _)| *first).or(to_place))
     }
 
-    pub fn face(&self) -> Face {
+    pub fn face(&self) -> NodeStatus {
         match self.unanswered() {
-            None => Face { word: Text::new("restarted", "已重启"), mood: Mood::Idle },
-            Some(None) => Face { word: Text::new("done", "完成"), mood: Mood::Idle },
-            Some(Some(_)) => Face { word: Text::new("waiting", "等待中"), mood: Mood::Waiting },
+            None => NodeStatus { word: Text::new("restarted", "已重启"), mood: StatusKind::Idle },
+            Some(None) => NodeStatus { word: Text::new("done", "完成"), mood: StatusKind::Idle },
+            Some(Some(_)) => NodeStatus { word: Text::new("waiting", "等待中"), mood: StatusKind::Waiting },
         }
     }
 }

@@ -1,6 +1,6 @@
 //! A comparison of the consensus protocols under the same faults.
 
-use faultline_protocol::comparison::{Column, Comparison, Load, Trial, Way};
+use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Trial};
 use faultline_protocol::prelude::*;
 
 pub static CONSENSUS: Comparison = Comparison {
@@ -35,7 +35,7 @@ pub static CONSENSUS: Comparison = Comparison {
             "multi-paxos",
             &["heartbeat=50ms", "election=150ms", "spread=150ms", "commands=20"],
         ),
-        Way {
+        ComparedStrategy {
             name: Text::new("Single-decree Paxos", "Basic Paxos"),
             protocol: "paxos",
             parameters: &[],
@@ -47,12 +47,8 @@ pub static CONSENSUS: Comparison = Comparison {
         Trial {
             title: Text::new("No faults", "没有故障"),
             note: Text::new(
-                "A request takes two round trips: client to leader, and leader to a majority. In Paxos both go to a \
-                 majority, and the client is co-located with the proposer. More servers add messages, not latency. \
-                 The Raft and Multi-Paxos counts include five seconds of heartbeats; Paxos has none.",
-                "一个请求需要两个 RTT：客户端到 Leader，Leader 到多数派。\
-                 Paxos 的两个 RTT 都发往多数派，客户端与 Proposer 在同一节点。增加服务器只增加消息数，不增加延迟。\
-                 Raft 和 Multi-Paxos 的消息数含 5 秒的心跳，Paxos 没有心跳。",
+                "A request takes two round trips: client to leader, and leader to a majority. In Paxos both round trips go to a majority, and the client is co-located with the proposer. Adding servers increases the message count, but not the latency. The Raft and Multi-Paxos message counts include five seconds of heartbeats; Paxos has no heartbeats.",
+                "一个请求需要两个 RTT：客户端到 Leader，Leader 到多数派。Paxos 的客户端与 Proposer 在同一节点，两个 RTT 都发生在 Proposer 与多数派之间。增加服务器只增加消息数，不增加延迟。Raft 和 Multi-Paxos 的消息数包含 5 秒内的心跳，Paxos 没有心跳。",
             ),
             loads: &[load(Text::new("3 servers", "3 台服务器"), 0), load(Text::new("5 servers", "5 台服务器"), 1)],
             columns: &[Column::Cost("answer-time"), Column::Cost("messages-per-answer")],
@@ -118,8 +114,8 @@ const SINGLE_DECREE_FAULTS: &[&[&str]] = &[
     &["proposers=1", "slow-disk=2"],
 ];
 
-const fn replicated_log(name: Text, protocol: &'static str, parameters: &'static [&'static str]) -> Way {
-    Way { name, protocol, parameters, accidents: REPLICATED_LOG_FAULTS }
+const fn replicated_log(name: Text, protocol: &'static str, parameters: &'static [&'static str]) -> ComparedStrategy {
+    ComparedStrategy { name, protocol, parameters, accidents: REPLICATED_LOG_FAULTS }
 }
 
 const fn load(name: Text, index: usize) -> Load {

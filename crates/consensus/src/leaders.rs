@@ -1,6 +1,6 @@
 //! A comparison of leader election by consensus and by distributed lock.
 
-use faultline_protocol::comparison::{Column, Comparison, Load, Trial, Way};
+use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Trial};
 use faultline_protocol::prelude::*;
 
 pub static LEADERS: Comparison = Comparison {
@@ -20,8 +20,7 @@ pub static LEADERS: Comparison = Comparison {
          每个数字都是多次运行的中位数，点击可打开对应的那次运行。",
     ),
     advice: Text::new(
-        "Any of these can have two nodes that both believe they are the leader (split brain). In Raft and Paxos the old leader can't \
-         commit anything, because a majority rejects it. With a lock, the resource has to reject it: use fencing tokens.",
+        "With any of these, two nodes can both believe that they are the leader (split brain). In Raft and Paxos the old leader can't commit anything, because a majority rejects it. With a lock, the protected resource must reject the old holder: use fencing tokens.",
         "任何方案都可能出现两个节点同时自认为是 Leader（脑裂）。在 Raft 和 Paxos 中，旧 Leader 得不到多数派确认，无法提交；使用锁时，只能由资源方通过 fencing token 拒绝旧 Leader。",
     ),
     ways: &[
@@ -55,10 +54,8 @@ pub static LEADERS: Comparison = Comparison {
     trials: &[Trial {
         title: Text::new("Crashes and partitions", "宕机与网络分区"),
         note: Text::new(
-            "Raft's time with two leaders is 0 only with CheckQuorum: a leader that doesn't hear from a majority within an election timeout steps down, in these runs before its successor is elected. That depends on timing and is not guaranteed. Without CheckQuorum, as in the Raft chapter's stale read and in this Multi-Paxos, the old leader remains until the partition heals. A lock changes hands only when its lease or session expires, and a partitioned holder may not notice. If the Redis primary crashes before it replicates the lock, Sentinel promotes a replica that grants the lock again.",
-            "Raft 只有开启 CheckQuorum 时，两个 Leader 并存的时间才是 0：Leader 在一个选举超时内收不到多数派的响应就主动退位，在这些运行里都早于新 Leader 当选。\
-             这取决于时序，并不是保证。没有 CheckQuorum 时（Raft 一章里读到旧值的例子和这里的 Multi-Paxos 都是如此），旧 Leader 要到分区恢复才退位。\
-             锁要等租期或会话过期才会易主，被隔离的持锁者可能毫不知情。Redis 主库若在把锁复制到从库之前宕机，Sentinel 提升的新主库会再次授予这把锁。",
+            "Raft's time with two leaders is 0 only with CheckQuorum: a leader that doesn't hear from a majority within an election timeout steps down. In these runs it does so before its successor is elected, but that depends on timing and is not guaranteed. Without CheckQuorum (as in the Raft chapter's stale read, and in this Multi-Paxos implementation), the old leader doesn't step down until the partition heals. A lock changes hands only when its lease or session expires, and a partitioned holder may not notice. If the Redis primary crashes before it replicates the lock, Sentinel promotes a replica that grants the lock again.",
+            "Raft 只有开启 CheckQuorum 时，两个 Leader 并存的时间才是 0：Leader 在一个选举超时内收不到多数派的响应，就会主动退位。在这些运行中，退位都早于新 Leader 当选，但这取决于时序，协议并不保证。没有 CheckQuorum 时（Raft 一章里读到旧值的例子和这里的 Multi-Paxos 都是如此），旧 Leader 要到分区恢复才退位。锁要等租期或会话过期后才能被其他客户端获取，而被隔离的持锁者可能感知不到。如果 Redis 主库在把锁复制到从库之前宕机，Sentinel 提升的新主库会再次授予这把锁。",
         ),
         loads: &[
             Load { name: Text::new("leader crashes", "Leader 宕机"), link: RUN_LENGTH, accident: Some(0) },
@@ -86,6 +83,6 @@ const fn strategy(
     protocol: &'static str,
     parameters: &'static [&'static str],
     accidents: &'static [&'static [&'static str]],
-) -> Way {
-    Way { name, protocol, parameters, accidents }
+) -> ComparedStrategy {
+    ComparedStrategy { name, protocol, parameters, accidents }
 }

@@ -4,6 +4,7 @@
 extern crate faultline_protocol as faultline;
 
 pub mod comparison;
+mod deprecated;
 pub mod leaders;
 pub mod multi_paxos;
 pub mod paxos;

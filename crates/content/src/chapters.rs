@@ -96,7 +96,7 @@ fn guess(tree: &Tree, node: Node) -> Result<String> {
 fn cure(tree: &Tree, node: Node) -> Result<String> {
     node.with_keys(&["title", "words", "without", "with", "run", "trade-off"])?;
     Ok(format!(
-        "Cure {{ {}, run: {}, is_trade_off: {} }}",
+        "Fix {{ {}, run: {}, is_trade_off: {} }}",
         texts(node, &["title", "words", "without", "with"])?,
         tree.link(node.get("run")?)?,
         node.optional("trade-off").map_or(Ok(false), Node::boolean)?

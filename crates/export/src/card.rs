@@ -6,7 +6,7 @@ use faultline_picture::flow::Layout;
 use faultline_picture::flow::ruler::RULER_RIGHT_PX;
 use faultline_picture::letters::wrapped;
 use faultline_picture::panel::Dock;
-use faultline_picture::svg::{self, Inks, TOKENS};
+use faultline_picture::svg::{self, ColourScheme, TOKENS};
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::run::Run;
 use faultline_text::Language;
@@ -73,7 +73,7 @@ fn flow(run: &Run, language: Language, wide: f64, high: f64) -> (String, f64) {
     let above_px = dock(1.0).map_or(0.0, |dock| dock.flow.y) + RULER_RIGHT_PX;
     let scale = SCALE_MAX.min(high / (above_px + run.topology.nodes.len() as f64 * LANE_PX_MIN + 4.0));
     let framing = Framing::resting(run, Orientation::Right, Dock::rest(dock(scale), (wide / scale, high / scale)));
-    let (sheet, view) = (framing.sheet(run, language), framing.view(Inks::Light, "", ""));
+    let (sheet, view) = (framing.sheet(run, language), framing.view(ColourScheme::Light, "", ""));
     (svg::write_in(&Layout { panel: dock(scale), ..view.layout(&sheet) }, &sheet, &view), scale)
 }
 

@@ -8,10 +8,13 @@ use super::picture::{Framing, with_panel};
 use super::{Export, too_long};
 use faultline_picture::flow::Area;
 use faultline_picture::flow::camera::NIB_PX;
-use faultline_picture::svg::{self, Extras, Inks, TOKENS, View};
+use faultline_picture::svg::{self, ColourScheme, Extras, TOKENS, View};
 use faultline_text::Text;
 use faultline_text::say;
 use gif::{AnyExtension, DisposalMethod, Encoder, Frame, Repeat};
+
+#[doc(hidden)]
+pub use crate::deprecated::film::*;
 
 /// The frame duration while the playhead moves, in milliseconds.
 const STEP_MS: f64 = 80.0;
@@ -27,7 +30,7 @@ const PIXELS_MAX: f64 = 16_000_000.0;
 const COMMENT: AnyExtension = AnyExtension(0xFE);
 
 /// A GIF that is laid out but not yet encoded.
-pub struct Film {
+pub struct GifLayout {
     sheet: String,
     width: u32,
     height: u32,
@@ -80,10 +83,10 @@ struct Moment {
     caption: Option<usize>,
 }
 
-impl Film {
+impl GifLayout {
     /// Fails if the range is too long for a GIF.
-    pub fn of(export: &Export) -> Result<Film, Text> {
-        let inks = if export.inks == Inks::Dark { Inks::Dark } else { Inks::Light };
+    pub fn of(export: &Export) -> Result<GifLayout, Text> {
+        let inks = if export.inks == ColourScheme::Dark { ColourScheme::Dark } else { ColourScheme::Light };
         let framing = Framing::for_export(export)?;
         let (sheet, timeline, title) =
             (framing.sheet(export.run, export.language), Timeline::of(export, &framing)?, export.title());
@@ -118,7 +121,7 @@ impl Film {
         }
         let beneath = (beneath + "</g>" + &atlas.svg, atlas.bottom);
         let view = View { extras: Extras { beneath, ..Extras::default() }, ..view };
-        Ok(Film {
+        Ok(GifLayout {
             sheet: svg::write_in(&layout, &sheet, &view),
             width: width as u32,
             height: height as u32,
@@ -143,7 +146,7 @@ impl Film {
     }
 
     /// Starts encoding from the sprite sheet's RGBA pixels. Fails if they don't match its size.
-    pub fn cut(self, width: u32, height: u32, pixels: &[u8], address: &str, repeats: bool) -> Result<Cut, Text> {
+    pub fn cut(self, width: u32, height: u32, pixels: &[u8], address: &str, repeats: bool) -> Result<GifEncoder, Text> {
         let fits = (width, height) == (self.width, self.height) && is_picture(width, height, pixels);
         if !fits {
             return Err(render_error());
@@ -160,7 +163,7 @@ impl Film {
             Ok::<_, gif::EncodingError>(encoder)
         };
         let encoder = begin().map_err(|_| render_error())?;
-        Ok(Cut { film: self, picture, encoder, previous: Vec::new(), done: 0 })
+        Ok(GifEncoder { film: self, picture, encoder, previous: Vec::new(), done: 0 })
     }
 
     /// A frame as palette indices: 0 is the background, 1 the foreground.
@@ -191,8 +194,8 @@ impl Film {
 }
 
 /// An incremental GIF encoder.
-pub struct Cut {
-    film: Film,
+pub struct GifEncoder {
+    film: GifLayout,
     picture: Vec<u8>,
     encoder: Encoder<Vec<u8>>,
     /// The previous frame.
@@ -200,7 +203,7 @@ pub struct Cut {
     done: usize,
 }
 
-impl Cut {
+impl GifEncoder {
     /// Encodes the next frame, and returns whether it was the last.
     pub fn go_on(&mut self) -> Result<bool, Text> {
         let moments = &self.film.moments;
@@ -238,9 +241,9 @@ fn render_error() -> Text {
 }
 
 /// The value of a colour token.
-fn colour(name: &str, inks: Inks) -> Colour {
+fn colour(name: &str, inks: ColourScheme) -> Colour {
     let token = TOKENS.iter().find(|(own, ..)| *own == name);
-    let hexadecimal = token.map_or("#000000", |(_, light, dark)| if inks == Inks::Dark { dark } else { light });
+    let hexadecimal = token.map_or("#000000", |(_, light, dark)| if inks == ColourScheme::Dark { dark } else { light });
     let value = u32::from_str_radix(&hexadecimal[1..], 16).unwrap_or_default();
     [(value >> 16) as u8, (value >> 8) as u8, value as u8]
 }

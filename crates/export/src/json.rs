@@ -4,7 +4,7 @@ use super::Export;
 use faultline_check::Verdict;
 use faultline_scenario::link::Link;
 use faultline_scenario::notation::Notation;
-use faultline_scenario::run::{Judged, Run, Scene};
+use faultline_scenario::run::{PropertyVerdict, Run, Scene};
 use faultline_scenario::transcript::{ending_word, loss_word};
 use faultline_sim::name::{LocalName, MessageName};
 use faultline_sim::trace::{FaultIndex, Step, StepKind};
@@ -104,7 +104,7 @@ fn fault(run: &Run, index: FaultIndex) -> Value {
 }
 
 /// One property with its verdict, and the one expected if there is one.
-pub fn verdict(judged: &Judged, expected: Option<&str>) -> Value {
+pub fn verdict(judged: &PropertyVerdict, expected: Option<&str>) -> Value {
     let (at_event, why) = match &judged.verdict {
         Verdict::Violated { at, why } => (Value::from(*at), text(why)),
         Verdict::NotYet { why } => (Value::Null, text(why)),

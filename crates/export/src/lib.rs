@@ -4,6 +4,7 @@
 mod animated;
 pub mod card;
 pub mod carrier;
+mod deprecated;
 pub mod encoding;
 pub mod film;
 pub mod history;
@@ -17,12 +18,15 @@ mod table;
 mod tests;
 pub mod wire;
 
-use faultline_picture::svg::Inks;
+use faultline_picture::svg::ColourScheme;
 use faultline_scenario::link::{Link, Range};
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::say;
 use faultline_text::{Language, Text};
+
+#[doc(hidden)]
+pub use crate::deprecated::root::*;
 
 /// An export format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -68,20 +72,20 @@ impl Form {
 
 /// An inclusive range of a run's events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Part {
+pub struct EventRange {
     pub first: EventIndex,
     pub last: EventIndex,
 }
 
-impl Part {
+impl EventRange {
     /// The events in a time range. `None` if there are none.
-    pub fn of(run: &Run, range: Range) -> Option<Part> {
+    pub fn of(run: &Run, range: Range) -> Option<EventRange> {
         let at = |event: &u32| run.trace.steps[*event as usize].at;
         let events = &run.trace.events;
         let first = range.from.map_or(0, |from| events.partition_point(|event| at(event) < from));
         let end = range.to.map_or(events.len(), |to| events.partition_point(|event| at(event) <= to));
         let last = end.checked_sub(1).filter(|last| *last >= first)?;
-        Some(Part { first: first as EventIndex, last: last as EventIndex })
+        Some(EventRange { first: first as EventIndex, last: last as EventIndex })
     }
 
     pub fn events(self) -> std::ops::RangeInclusive<EventIndex> {
@@ -101,22 +105,22 @@ pub struct Export<'a> {
     pub link: &'a Link,
     /// The link to embed, with the page's URL if that is known.
     pub address: String,
-    pub part: Part,
+    pub part: EventRange,
     pub language: Language,
     /// The colour theme.
-    pub inks: Inks,
+    pub inks: ColourScheme,
 }
 
 impl<'a> Export<'a> {
     /// Exports the link's `play` range, in its language and theme. Fails if the range has no events.
     pub fn of(run: &'a Run, link: &'a Link) -> Result<Export<'a>, Text> {
         use faultline_scenario::link::Theme;
-        let part = Part::of(run, link.play.unwrap_or_default()).ok_or_else(nothing_happens)?;
+        let part = EventRange::of(run, link.play.unwrap_or_default()).ok_or_else(nothing_happens)?;
         let language = link.language.unwrap_or(Language::English);
         let inks = match link.theme {
-            None => Inks::Both,
-            Some(Theme::Light) => Inks::Light,
-            Some(Theme::Dark) => Inks::Dark,
+            None => ColourScheme::Both,
+            Some(Theme::Light) => ColourScheme::Light,
+            Some(Theme::Dark) => ColourScheme::Dark,
         };
         Ok(Export { run, link, address: link.to_string(), part, language, inks })
     }

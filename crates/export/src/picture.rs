@@ -1,11 +1,11 @@
 //! Static SVG export. By default it shows the page's resting frame, which spans from the cause to the decisive event.
 
-use super::{Export, Part, too_long};
+use super::{EventRange, Export, too_long};
 use faultline_picture::flow::ruler::RULER_RIGHT_PX;
 use faultline_picture::flow::sheet::LEAD_PX;
 use faultline_picture::flow::{Layout, Sheet};
 use faultline_picture::panel::Dock;
-use faultline_picture::svg::{self, Extras, HEADS_RIGHT_PX, Inks, View};
+use faultline_picture::svg::{self, ColourScheme, Extras, HEADS_RIGHT_PX, View};
 use faultline_picture::{Axis, Flow, Geometry, Orientation, Scale};
 use faultline_scenario::run::Run;
 use faultline_text::{Language, Text};
@@ -25,7 +25,7 @@ pub(super) struct Framing {
     /// The part of the axis that is drawn, in pixels along it.
     pub window: (f64, f64),
     /// The events that are shown as past.
-    pub part: Part,
+    pub part: EventRange,
 }
 
 impl Framing {
@@ -37,13 +37,13 @@ impl Framing {
         let last = run.story().decisive;
         let start = camera.start(axis.px(run.trace.event(last).at));
         let framing =
-            Framing { axis, flow, geometry, window: (start, start + camera.view), part: Part { first: 0, last } };
+            Framing { axis, flow, geometry, window: (start, start + camera.view), part: EventRange { first: 0, last } };
         framing.starting_at(run, start)
     }
 
     fn starting_at(self, run: &Run, start: f64) -> Framing {
         let first = if start > 0.0 { run.trace.event_at(self.axis.instant(start)) + 1 } else { 0 };
-        let part = Part { first: first.min(self.part.last), ..self.part };
+        let part = EventRange { first: first.min(self.part.last), ..self.part };
         Framing { window: (start, self.window.1), part, ..self }
     }
 
@@ -81,7 +81,7 @@ impl Framing {
     }
 
     /// The window, with the playhead at its last event. Its length is whole pixels.
-    pub fn view<'a>(&self, inks: Inks, title: &'a str, address: &'a str) -> View<'a> {
+    pub fn view<'a>(&self, inks: ColourScheme, title: &'a str, address: &'a str) -> View<'a> {
         let (from, zoom) = (self.window.0, self.geometry.zoom);
         let window = (from, from + ((self.window.1 - from) * zoom).round() / zoom);
         View { inks, at: Some(self.part.last), window, title, address, extras: Extras::default() }

@@ -39,13 +39,13 @@ fn delivered(trace: &Trace) -> usize {
 #[test]
 fn a_part_holds_the_events_between_two_instants() {
     let (run, _) = made("1/2pc-all-yes");
-    let whole = Part::of(&run, Range::default()).unwrap();
-    assert_eq!(whole, Part { first: 0, last: run.len() - 1 });
+    let whole = EventRange::of(&run, Range::default()).unwrap();
+    assert_eq!(whole, EventRange { first: 0, last: run.len() - 1 });
     let at = |event| run.trace.event(event).at;
-    let part = Part::of(&run, Range { from: Some(at(5)), to: Some(at(9)) }).unwrap();
+    let part = EventRange::of(&run, Range { from: Some(at(5)), to: Some(at(9)) }).unwrap();
     assert!(part.contains(5) && part.contains(9));
     assert!(part.events().all(|event| (at(5)..=at(9)).contains(&at(event))));
-    assert_eq!(Part::of(&run, Range { from: Some(at(9)), to: Some(at(5)) }), None);
+    assert_eq!(EventRange::of(&run, Range { from: Some(at(9)), to: Some(at(5)) }), None);
 }
 
 #[test]

@@ -5,6 +5,9 @@ use faultline_scenario::link::BYTES_MAX;
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 
+#[doc(hidden)]
+pub use crate::deprecated::wire::*;
+
 /// How many bytes at each end of a file are searched for its link.
 pub const BYTES_READ_MAX: usize = BYTES_MAX + 16 * 1024;
 
@@ -46,12 +49,12 @@ pub enum Work {
 #[derive(Serialize, Deserialize)]
 pub struct Report {
     pub number: u32,
-    pub news: News,
+    pub news: ExportStatus,
 }
 
 /// The status of a request.
 #[derive(Serialize, Deserialize)]
-pub enum News {
+pub enum ExportStatus {
     /// GIF frames encoded, or configurations of a history explored.
     Progress { done: u32, of: u32 },
     /// Done. The result is attached.

@@ -1,7 +1,7 @@
 //! A measured comparison of the locks.
 
 use faultline_components::locking::claim;
-use faultline_protocol::comparison::{Column, Comparison, Load, Trial, Way};
+use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Trial};
 use faultline_protocol::prelude::*;
 
 /// All locks, with both recipes of the Redis lock.
@@ -13,28 +13,29 @@ pub static LOCKS: Comparison = Comparison {
         "Redis 还是 ZooKeeper？memcached 和 RedLock 的开销又如何？",
     ),
     about: Text::new(
-        "Each client acquires the lock once, works for 1 s and writes. Latency is 1 ms; TTLs and \
-         ZooKeeper's session timeout are 30 s; polling clients retry within 200 ms. Each number is the \
-         median over the seeds and links to its run.",
+        "Each client acquires the lock once, works for 1 s and writes. Latency is 1 ms; TTLs and ZooKeeper's session timeout are 30 s; polling clients retry within 200 ms. Each number is the median across seeds and links to the corresponding run.",
         "每个客户端加锁一次，执行业务 1 s 后写入。网络延迟 1 ms；TTL 和 ZooKeeper 会话超时都是 30 s；\
          轮询间隔不超过 200 ms。数字是多次运行的中位数，点击可打开对应的运行。",
     ),
     advice: Text::new(
-        "Use Redis if the lock only avoids duplicate work, with Redisson under high contention. Use \
-         ZooKeeper if you need a fair lock. If the lock protects data, add fencing tokens to either.",
+        "Use Redis if the lock is only there to avoid duplicate work, and Redisson if contention is high. Use ZooKeeper if you need a fair lock. If the lock protects data, add fencing tokens in either case.",
         "只为避免重复执行，用 Redis，竞争激烈时用 Redisson；需要公平锁，用 ZooKeeper。要保证数据正确，\
          两者都要加 fencing token。",
     ),
     ways: &[
-        Way::of(Text::same("memcached add"), "memcached-lock", &["turns=1"]),
-        Way::of(Text::same("Redis SET NX PX"), "redis-lock", &["turns=1"]),
-        Way::of(
+        ComparedStrategy::of(Text::same("memcached add"), "memcached-lock", &["turns=1"]),
+        ComparedStrategy::of(Text::same("Redis SET NX PX"), "redis-lock", &["turns=1"]),
+        ComparedStrategy::of(
             Text::new("Redisson: Pub/Sub and watchdog", "Redisson：订阅 + 看门狗"),
             "redis-lock",
             &["turns=1", "recipe=redisson", "watchdog=on"],
         ),
-        Way::of(Text::new("RedLock, five instances", "RedLock，五个节点"), "redlock", &["turns=1"]),
-        Way::of(Text::new("ZooKeeper queue", "ZooKeeper 排队"), "zookeeper-lock", &["turns=1", "session=30s"]),
+        ComparedStrategy::of(Text::new("RedLock, five instances", "RedLock，五个节点"), "redlock", &["turns=1"]),
+        ComparedStrategy::of(
+            Text::new("ZooKeeper queue", "ZooKeeper 排队"),
+            "zookeeper-lock",
+            &["turns=1", "session=30s"],
+        ),
     ],
     searched: None,
     trials: &[
@@ -56,8 +57,7 @@ pub static LOCKS: Comparison = Comparison {
             title: Text::new("A client crashes after 1.5 s", "客户端在 1.5 s 时宕机"),
             note: Text::new(
                 "Two clients arrive within 2 s. A crashed holder's lock is freed only when its TTL or session expires. Only runs in which the crashed client held the lock are counted.",
-                "两个客户端在 2 s 内先后加锁。持有者宕机后，要等 TTL 或会话过期，锁才释放。\
-                 只统计宕机时正持锁的运行。",
+                "两个客户端在 2 s 内先后请求加锁。持有者宕机后，要等 TTL 或会话过期，锁才会释放。只统计客户端在持锁期间宕机的那些运行。",
             ),
             loads: &[Load::of(Text::same(""), &["think=2s", "until=120s", "crash=c1@1.5s"])],
             columns: &[Column::Cost("freed-after"), Column::Failed(claim::ONE_HOLDER.id)],
@@ -65,13 +65,8 @@ pub static LOCKS: Comparison = Comparison {
         Trial {
             title: Text::new("A client is paused for 45 s", "客户端停顿 45 s"),
             note: Text::new(
-                "The pause outlasts every TTL and session. RedLock passes not because of its five instances, but \
-                 because its client checks the lease before writing. The Redis and memcached locks do the same \
-                 with “On lease expiry” set to “stop”. Without fencing, a pause between the check and the write \
-                 defeats them all.",
-                "停顿超过了所有 TTL 和会话超时。RedLock 不出错，不是因为有五个节点，\
-                 而是它的客户端写入前会检查租期；Redis 锁和 memcached 锁把“租期结束时”设为“停止执行”也一样。\
-                 若停顿发生在检查与写入之间，只有 fencing token 能防住。",
+                "The pause outlasts every TTL and session. RedLock passes not because of its five instances, but because its client checks the lease before writing. The Redis and memcached locks do the same with “On lease expiry” set to “stop”. Without fencing, none of these locks is safe against a pause between the check and the write.",
+                "停顿时长超过了所有 TTL 和会话超时。RedLock 不出错，不是因为有五个节点，而是因为它的客户端写入前会检查租期；Redis 锁和 memcached 锁把“租期结束时”设为“停止执行”，效果也一样。若停顿发生在检查与写入之间，只有 fencing token 能防住。",
             ),
             loads: &[
                 Load::of(

@@ -4,6 +4,7 @@
 extern crate faultline_protocol as faultline;
 
 pub mod comparison;
+mod deprecated;
 pub mod memcached_lock;
 pub mod redis_lock;
 pub mod redlock;

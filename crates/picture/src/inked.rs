@@ -2,7 +2,7 @@
 //! selectors, and fall back to black, so each element gets its CSS as presentation attributes. A picture for both
 //! themes also has the dark colours in a media query, which only browsers apply.
 
-use super::svg::{Inks, TOKENS};
+use super::svg::{ColourScheme, TOKENS};
 use std::collections::BTreeMap;
 
 /// The style sheet of the marks: the page links the same file.
@@ -35,10 +35,10 @@ struct Rule {
 /// The declarations that apply to one element.
 type Declarations = BTreeMap<&'static str, &'static str>;
 
-/// Inlines the styles. Returns the SVG and, for [`Inks::Both`], the dark theme's rules.
-pub(super) fn inline_styles(picture: &str, inks: Inks) -> (String, String) {
+/// Inlines the styles. Returns the SVG and, for [`ColourScheme::Both`], the dark theme's rules.
+pub(super) fn inline_styles(picture: &str, inks: ColourScheme) -> (String, String) {
     let rules = rules();
-    let is_dark = inks == Inks::Dark;
+    let is_dark = inks == ColourScheme::Dark;
     let mut known: BTreeMap<String, Declarations> = BTreeMap::new();
     let mut text = String::with_capacity(2 * picture.len());
     for (number, tag) in picture.split('<').enumerate() {
@@ -54,7 +54,7 @@ pub(super) fn inline_styles(picture: &str, inks: Inks) -> (String, String) {
         write(&mut text, declarations, is_dark);
         text.push_str(rest);
     }
-    let dark = if inks == Inks::Both { dark_rules(&known) } else { String::new() };
+    let dark = if inks == ColourScheme::Both { dark_rules(&known) } else { String::new() };
     (text, dark)
 }
 

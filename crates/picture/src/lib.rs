@@ -5,6 +5,7 @@
 
 pub mod axis;
 pub mod chart;
+mod deprecated;
 pub mod flow;
 pub mod history;
 mod inked;

@@ -282,7 +282,7 @@ mod tests {
     mod still {
         use faultline_sim::payload::{Named, Subject};
         use faultline_sim::role::{Diskless, Role, Turn};
-        use faultline_sim::show::{Face, Mood};
+        use faultline_sim::show::{NodeStatus, StatusKind};
         use faultline_sim::trace::NodeId;
         use faultline_text::Text;
         use serde::Serialize;
@@ -312,8 +312,8 @@ mod tests {
             }
             fn receive(&mut self, _: NodeId, _: &Nothing, _: &mut Turn<Self>) {}
             fn fire(&mut self, _: &Nothing, _: &mut Turn<Self>) {}
-            fn face(&self, _: &Diskless) -> Face {
-                Face { word: Text::same("still"), mood: Mood::Idle }
+            fn face(&self, _: &Diskless) -> NodeStatus {
+                NodeStatus { word: Text::same("still"), mood: StatusKind::Idle }
             }
         }
     }

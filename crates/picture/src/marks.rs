@@ -2,7 +2,7 @@
 
 use super::letters;
 use super::path::{Path, written};
-use super::svg::{Inks, TOKENS, escaped, words};
+use super::svg::{ColourScheme, TOKENS, escaped, words};
 
 /// A drawable element.
 #[derive(Clone, Debug, PartialEq)]
@@ -66,14 +66,14 @@ pub(super) struct File<'a> {
 
 impl File<'_> {
     /// The SVG text.
-    pub fn write(&self, marks: &[Group], inks: Inks) -> String {
+    pub fn write(&self, marks: &[Group], inks: ColourScheme) -> String {
         let tokens = |pick: fn(&(&str, &str, &str)) -> String| TOKENS.iter().map(pick).collect::<String>();
         let light = tokens(|(name, light, _)| format!("--{name}:{light};"));
         let dark = tokens(|(name, _, dark)| format!("--{name}:{dark};"));
         let inks = match inks {
-            Inks::Light => format!("svg{{{light}}}"),
-            Inks::Dark => format!("svg{{{dark}}}"),
-            Inks::Both => format!("svg{{{light}}}@media(prefers-color-scheme:dark){{svg{{{dark}}}}}"),
+            ColourScheme::Light => format!("svg{{{light}}}"),
+            ColourScheme::Dark => format!("svg{{{dark}}}"),
+            ColourScheme::Both => format!("svg{{{light}}}@media(prefers-color-scheme:dark){{svg{{{dark}}}}}"),
         };
         let wide = self.width.max(letters::width(self.title) / letters::LABEL_PX * TITLE);
         let (class, top) = (self.class, 2.0 * MARGIN + TITLE);

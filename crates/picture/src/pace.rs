@@ -1,11 +1,12 @@
 //! Playback pacing. The playhead moves at a constant speed, and pauses at each key step so that its narration can be
 //! read.
 
-use super::axis::Axis;
 use super::letters::is_han;
 use faultline_scenario::run::Run;
-use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
+
+#[doc(hidden)]
+pub use crate::deprecated::pace::*;
 
 /// The playhead's normal speed, in pixels along the axis.
 pub const PX_PER_SECOND: f64 = 96.0;
@@ -18,21 +19,10 @@ pub fn px_per_second(distance_px: f64) -> f64 {
     PX_PER_SECOND.max(distance_px * 1_000.0 / TRAVEL_MS_MAX)
 }
 
-#[deprecated = "playback pauses at `Story::steps`"]
-pub fn news(run: &Run) -> Vec<EventIndex> {
-    run.story().steps.clone()
-}
-
 /// How long a reader needs for a sentence, in milliseconds.
 pub fn reading_ms(sentence: &str) -> f64 {
     let letters: f64 = sentence.chars().map(|letter| if is_han(letter) { 120.0 } else { 40.0 }).sum();
     (1_200.0 + letters).min(7_000.0)
-}
-
-#[deprecated = "playback no longer pauses where a repetition begins: use `Axis::repeat`"]
-pub fn folded(run: &Run, axis: &Axis) -> Option<(EventIndex, Instant)> {
-    let (repeat, ..) = axis.repeat()?;
-    Some((run.trace.event_at(repeat.from), repeat.to))
 }
 
 /// How long playback pauses at a key step with this sentence, in milliseconds. A run with very many steps speeds up.
@@ -54,6 +44,7 @@ pub fn next_rest(run: &Run, after: EventIndex) -> Option<EventIndex> {
 mod tests {
     use super::*;
     use crate::Scale;
+    use crate::axis::Axis;
     use faultline_catalogue::CATALOGUE;
     use faultline_scenario::catalogue::Catalogue;
     use faultline_text::Language;

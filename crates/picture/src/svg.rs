@@ -13,18 +13,18 @@ use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Language;
 
+#[doc(hidden)]
+pub use crate::deprecated::svg::*;
+
 /// The width of the column of cards in a file where time runs right.
 pub const HEADS_RIGHT_PX: f64 = 232.0;
-#[deprecated = "see `Layout::cards`"]
-#[doc(hidden)]
-pub const HEADS_DOWN_PX: f64 = 122.0;
 
 /// The font size and the line height of a file's title, and its margin.
 const TITLE_PX: (f64, f64, f64) = (16.0, 22.0, 10.0);
 
 /// The colour theme of a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Inks {
+pub enum ColourScheme {
     Light,
     Dark,
     /// Follows `prefers-color-scheme`.
@@ -60,7 +60,7 @@ pub const TOKENS: [(&str, &str, &str); 23] = [
 
 /// What a picture shows of a sheet.
 pub struct View<'a> {
-    pub inks: Inks,
+    pub inks: ColourScheme,
     /// The playhead's event. Without one there is no playhead, and the cards show the end of the window.
     pub at: Option<EventIndex>,
     /// The visible range, in pixels along the axis.
@@ -85,7 +85,7 @@ pub struct Extras {
 
 impl View<'_> {
     /// All of a sheet.
-    pub fn whole(sheet: &Sheet, inks: Inks) -> View<'static> {
+    pub fn whole(sheet: &Sheet, inks: ColourScheme) -> View<'static> {
         View { inks, at: None, window: (-LEAD_PX, sheet.end()), title: "", address: "", extras: Extras::default() }
     }
 }

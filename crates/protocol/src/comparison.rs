@@ -3,6 +3,9 @@
 use super::Family;
 use faultline_text::Text;
 
+#[doc(hidden)]
+pub use crate::deprecated::comparison::*;
+
 /// The ID of the measure that counts the requests served on the majority side of a partition.
 pub const MAJORITY_SERVED: &str = "majority-requests";
 
@@ -16,7 +19,7 @@ pub struct Comparison {
     pub about: Text,
     /// When to choose which strategy, based on the results.
     pub advice: Text,
-    pub ways: &'static [Way],
+    pub ways: &'static [ComparedStrategy],
     /// A table of model-checking results, shown before the trials.
     pub searched: Option<&'static Searched>,
     pub trials: &'static [Trial],
@@ -41,7 +44,7 @@ pub struct Situation {
 }
 
 /// One of the compared strategies.
-pub struct Way {
+pub struct ComparedStrategy {
     pub name: Text,
     /// The protocol's ID.
     pub protocol: &'static str,
@@ -94,10 +97,10 @@ impl Trial {
     }
 }
 
-impl Way {
+impl ComparedStrategy {
     /// A strategy without faults of its own.
-    pub const fn of(name: Text, protocol: &'static str, parameters: &'static [&'static str]) -> Way {
-        Way { name, protocol, parameters, accidents: &[] }
+    pub const fn of(name: Text, protocol: &'static str, parameters: &'static [&'static str]) -> ComparedStrategy {
+        ComparedStrategy { name, protocol, parameters, accidents: &[] }
     }
 
     /// The link that runs this strategy under a workload.

@@ -6,6 +6,7 @@ pub mod comparison;
 #[doc(hidden)]
 pub mod content;
 pub mod definition;
+mod deprecated;
 pub mod disk;
 pub mod entry;
 pub mod parameter;

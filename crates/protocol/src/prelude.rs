@@ -8,8 +8,11 @@ pub use super::protocol::{Argument, ArgumentKind, ArrowLabel, Family, Interventi
 pub use super::setting::Settings as _;
 pub use super::setting::{Setting, choice, either, mistakes, number, off, on, time, unless, word, wrong};
 pub use crate::{settings, terms};
+#[doc(hidden)]
+pub use faultline_check::deprecated::property::*;
 pub use faultline_check::{
-    Claim, Judgement, Monitor, Outstanding, Property, PropertyKind, View, always, eventually, sometimes, watching,
+    Monitor, MonitorOutput, Outstanding, Property, PropertyKind, PropertySpec, View, always, eventually, sometimes,
+    watching,
 };
 pub use faultline_sim::clock::{LocalTime, WallTime};
 pub use faultline_sim::node::{look, process};

@@ -1,7 +1,7 @@
 //! Typed settings: a parameter's key, range, default and text, declared once beside the field that holds its value.
 
 use super::parameter::{Choice, Choices, Parameter, ParameterKind, Value, Values};
-use faultline_check::Claim;
+use faultline_check::PropertySpec;
 use faultline_sim::time::Span;
 use faultline_text::Text;
 use std::ops::RangeInclusive;
@@ -73,7 +73,7 @@ pub const fn word(key: &'static str, en: &'static str, zh: &'static str) -> Choi
 }
 
 /// A choice that is a deliberate mistake, with the property that it violates.
-pub const fn wrong(key: &'static str, en: &'static str, zh: &'static str, breaks: Claim) -> Choice {
+pub const fn wrong(key: &'static str, en: &'static str, zh: &'static str, breaks: PropertySpec) -> Choice {
     Choice { key, name: Text::new(en, zh), breaks: Some(breaks.id) }
 }
 

@@ -2,7 +2,7 @@
 
 use faultline_components::partition::MAJORITY_SERVED;
 use faultline_components::register::properties::LINEARIZABLE;
-use faultline_protocol::comparison::{Column, Comparison, Load, Trial, Way};
+use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Trial};
 use faultline_protocol::prelude::*;
 
 const COLUMNS: &[Column] = &[
@@ -23,15 +23,11 @@ pub static CAP: Comparison = Comparison {
     family: Family::Replication,
     question: Text::new("The network is partitioned. Which side stays available?", "网络分区了，哪一边还能继续服务？"),
     about: Text::new(
-        "Three servers, about 5 ms apart, replicate one value. Client 1 uses Server 1 and Client 2 uses Server 2; \
-         each reads or writes every 15 ms, with a 100 ms timeout. Each figure is the median over the seeds, and \
-         links to its run.",
-        "三台服务器复制同一个值，彼此延迟约 5 ms。客户端 1 连服务器 1，客户端 2 连服务器 2，每 15 ms 读或写一次，超时 100 ms。每个数字都是多次运行的中位数，点击可打开对应的运行。",
+        "Three servers, with about 5 ms of latency between them, replicate one value. Client 1 uses Server 1 and Client 2 uses Server 2; each reads or writes every 15 ms, with a 100 ms timeout. Each figure is the median over the seeds, and links to its run.",
+        "三台服务器各存有同一个值的副本，彼此之间的延迟约 5 ms。客户端 1 连接服务器 1，客户端 2 连接服务器 2，每 15 ms 读或写一次，超时时间为 100 ms。每个数字都是多次运行的中位数，点击可打开对应的运行。",
     ),
     advice: Text::new(
-        "If stale reads are unacceptable, choose CP: use quorums, and the minority side is unavailable. If \
-         downtime is unacceptable, choose AP: serve on both sides and keep siblings, which the application must \
-         merge.",
+        "If stale reads are unacceptable, choose CP: use quorums, and accept that the minority side is unavailable. If downtime is unacceptable, choose AP: serve requests on both sides and keep siblings, which the application must merge.",
         "不能容忍旧值就选 CP：读写都需多数派确认，代价是少数派一侧不可用。不能容忍停服就选 AP：两侧都继续服务并保留并发版本，代价是应用要合并冲突。",
     ),
     ways: &[
@@ -87,11 +83,8 @@ pub static STORES: Comparison = Comparison {
         "同一次分区，五种存储各放弃了什么？",
     ),
     about: Text::new(
-        "Three servers, about 2 ms apart. Server 1 is the initial leader or primary, if there is one. Client 1 is \
-         on its side of the partition and Client 2 on the other, and both read and write one value. In Raft, \
-         Client 1 increments a counter and Client 2 reads it. Each figure is the median over the seeds, and links \
-         to its run.",
-        "三台服务器，彼此延迟约 2 ms，有主的方案都以服务器 1 为主。客户端 1 在它这一侧，客户端 2 在另一侧，读写同一个值；Raft 保存的是计数器，客户端 1 自增，客户端 2 读。每个数字都是多次运行的中位数，点击可打开对应的运行。",
+        "Three servers have about 2 ms of latency between them. Server 1 is the initial leader or primary, if there is one. Client 1 is on Server 1's side of the partition and Client 2 on the other, and both read and write one value. In Raft, Client 1 increments a counter and Client 2 reads it. Each figure is the median over the seeds, and links to its run.",
+        "三台服务器之间的延迟约 2 ms，有主节点的方案都以服务器 1 为初始主节点。分区后，客户端 1 与服务器 1 在同一侧，客户端 2 在另一侧，两者读写同一个值；Raft 保存的是计数器，由客户端 1 自增、客户端 2 读取。每个数字都是多次运行的中位数，点击可打开对应的运行。",
     ),
     advice: Text::new(
         "A store that accepts writes on the minority side can lose them later. To prevent this, have a second server acknowledge each write, and fence the old leader before promoting a new one.",
@@ -140,8 +133,8 @@ pub static STORES: Comparison = Comparison {
 const PARTITION_WITH_MONITOR: &str = "cut=c1,s1/c2,s2,s3,m@300ms+600ms";
 const LOAD_AND_PARTITION: &[&[&str]] = &[&["clients=load", "requests=58", "latency-model=uniform", PARTITION]];
 
-const fn register(name: Text, parameters: &'static [&'static str]) -> Way {
-    Way::of(name, "partitioned-register", parameters)
+const fn register(name: Text, parameters: &'static [&'static str]) -> ComparedStrategy {
+    ComparedStrategy::of(name, "partitioned-register", parameters)
 }
 
 const fn store(
@@ -149,6 +142,6 @@ const fn store(
     protocol: &'static str,
     parameters: &'static [&'static str],
     accidents: &'static [&'static [&'static str]],
-) -> Way {
-    Way { name, protocol, parameters, accidents }
+) -> ComparedStrategy {
+    ComparedStrategy { name, protocol, parameters, accidents }
 }

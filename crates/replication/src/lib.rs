@@ -4,6 +4,7 @@
 extern crate faultline_protocol as faultline;
 
 pub mod comparison;
+mod deprecated;
 pub mod leader_follower;
 pub mod merging_replicas;
 pub mod partitioned_register;

@@ -1,6 +1,6 @@
 //! Comparisons of the idempotency and ordering strategies under the same faults and seeds.
 
-use faultline_protocol::comparison::{Column, Comparison, Load, Trial, Way};
+use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Trial};
 use faultline_protocol::prelude::*;
 
 const JITTER: &str = "latency-model=uniform";
@@ -92,8 +92,12 @@ const PAID: &[Column] = &[Column::Cost("answer-time"), Column::Guarantees];
 const PAUSE: &[&str] = &["pause=s1@before:db:committed.1+5s"];
 const FIRST_COMMIT: &[&[&str]] = &[&["crash=s1@before:db:committed.1"], PAUSE];
 
-const fn payment(name: Text, parameters: &'static [&'static str], faults: &'static [&'static [&'static str]]) -> Way {
-    Way { name, protocol: "idempotent-request", parameters, accidents: faults }
+const fn payment(
+    name: Text,
+    parameters: &'static [&'static str],
+    faults: &'static [&'static [&'static str]],
+) -> ComparedStrategy {
+    ComparedStrategy { name, protocol: "idempotent-request", parameters, accidents: faults }
 }
 
 pub static ORDERING: Comparison = Comparison {
@@ -167,6 +171,6 @@ pub static ORDERING: Comparison = Comparison {
 
 const APPLIED: &[Column] = &[Column::Cost("longest-wait"), Column::Cost("unfinished"), Column::Guarantees];
 
-const fn steps(name: Text, parameters: &'static [&'static str]) -> Way {
-    Way { name, protocol: "ordered-requests", parameters, accidents: &[] }
+const fn steps(name: Text, parameters: &'static [&'static str]) -> ComparedStrategy {
+    ComparedStrategy { name, protocol: "ordered-requests", parameters, accidents: &[] }
 }

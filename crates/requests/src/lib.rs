@@ -4,6 +4,7 @@
 extern crate faultline_protocol as faultline;
 
 pub mod comparison;
+mod deprecated;
 pub mod idempotent_request;
 pub mod ordered_requests;
 mod show;

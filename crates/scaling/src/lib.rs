@@ -4,6 +4,7 @@
 extern crate faultline_protocol as faultline;
 
 mod cards;
+mod deprecated;
 pub mod peak_shaving;
 pub mod resharding;
 pub mod search_index;

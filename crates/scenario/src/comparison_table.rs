@@ -3,10 +3,10 @@
 use super::Scenario;
 use super::catalogue::Catalogue;
 use super::link::Link;
-use super::many_seeds::{SEEDS_MAX, Sampling, Spread, Survey, Tally};
+use super::many_seeds::{SEEDS_MAX, Sampling, Spread, SweepResults, Tally};
 use super::parsing::Read;
 use super::share::Share;
-use faultline_protocol::comparison::{Column, Comparison, Load, Way};
+use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load};
 use serde::{Deserialize, Serialize};
 
 /// A comparison in progress. [`Tabulation::go_on`] advances it incrementally.
@@ -16,7 +16,7 @@ pub struct Tabulation {
     pending: Vec<Scenario>,
     total: u32,
     sampling: Option<Sampling>,
-    done: Vec<Survey>,
+    done: Vec<SweepResults>,
 }
 
 /// The results of a comparison so far.
@@ -25,7 +25,7 @@ pub struct ComparisonTable {
     /// The total number of cells.
     pub of: u32,
     /// The finished cells, without histograms, ordered by trial, then strategy, then load.
-    pub cells: Vec<Survey>,
+    pub cells: Vec<SweepResults>,
 }
 
 /// The content of one column of a cell.
@@ -38,7 +38,7 @@ pub enum Figure<'a> {
 }
 
 /// Every cell of a comparison, in the order of [`ComparisonTable::cells`].
-fn cells(comparison: &'static Comparison) -> impl Iterator<Item = (&'static Way, &'static Load)> {
+fn cells(comparison: &'static Comparison) -> impl Iterator<Item = (&'static ComparedStrategy, &'static Load)> {
     comparison.trials.iter().flat_map(|trial| {
         let loads = trial.loads.iter();
         comparison.ways.iter().flat_map(move |way| loads.clone().map(move |load| (way, load)))
@@ -46,7 +46,7 @@ fn cells(comparison: &'static Comparison) -> impl Iterator<Item = (&'static Way,
 }
 
 /// The scenario of a strategy under a load, with its default seed.
-fn scenario(way: &Way, load: &Load, catalogue: Catalogue) -> Read<Scenario> {
+fn scenario(way: &ComparedStrategy, load: &Load, catalogue: Catalogue) -> Read<Scenario> {
     Link::read(&way.under(load), catalogue).map(|link| link.scenario)
 }
 
@@ -94,7 +94,7 @@ impl ComparisonTable {
     }
 
     /// The result for a trial, a strategy and a load, given by index, if that cell is done.
-    pub fn cell(&self, comparison: &Comparison, trial: usize, way: usize, load: usize) -> Option<&Survey> {
+    pub fn cell(&self, comparison: &Comparison, trial: usize, way: usize, load: usize) -> Option<&SweepResults> {
         let before: usize = comparison.trials.iter().take(trial).map(|trial| trial.loads.len()).sum();
         let loads = comparison.trials.get(trial)?.loads.len();
         self.cells.get(before * comparison.ways.len() + way * loads + load)
@@ -102,7 +102,7 @@ impl ComparisonTable {
 }
 
 /// A seed sweep's value for a column; `None` if its protocol has no such measure or property.
-pub fn figure(survey: &Survey, column: Column) -> Option<Figure<'_>> {
+pub fn figure(survey: &SweepResults, column: Column) -> Option<Figure<'_>> {
     match column {
         Column::Cost(id) => survey.costs.iter().find(|spread| spread.id == id).map(Figure::Cost),
         Column::Failed(id) => survey.properties.iter().find(|tally| tally.id == id).map(Figure::Failed),
@@ -116,7 +116,7 @@ pub fn failed(tallies: &[Tally]) -> impl Iterator<Item = &Tally> {
 }
 
 /// The link to one run of a cell.
-pub fn link(way: &Way, load: &Load, seed: u64) -> String {
+pub fn link(way: &ComparedStrategy, load: &Load, seed: u64) -> String {
     let link = way.under(load);
     let separator = if link.contains('?') { '&' } else { '?' };
     format!("{link}{separator}seed={seed}")

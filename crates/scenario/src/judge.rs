@@ -1,8 +1,8 @@
 //! Property checking for one run: feeds each step to the monitors and computes the final verdicts.
 
 use super::Scenario;
-use super::run::Judged;
-use faultline_check::{Judgement, Monitor, Property, PropertyKind, Verdict, View};
+use super::run::PropertyVerdict;
+use faultline_check::{Monitor, MonitorOutput, Property, PropertyKind, Verdict, View};
 use faultline_protocol::Protocol;
 use faultline_sim::node::Node;
 use faultline_sim::recorder::Watcher;
@@ -13,6 +13,9 @@ use faultline_text::Text;
 use faultline_text::say;
 use std::mem::discriminant;
 use std::sync::Arc;
+
+#[doc(hidden)]
+pub use crate::deprecated::judge::*;
 
 /// A property's monitor and its latest result.
 struct Monitored {
@@ -41,7 +44,7 @@ enum State {
 }
 
 /// The monitors of one run, and the conditions that only a global observer can see.
-pub struct Judge {
+pub struct RunMonitors {
     protocol: &'static dyn Protocol,
     monitored: Vec<Monitored>,
     witnessed: Vec<(NodeId, Condition)>,
@@ -51,15 +54,15 @@ pub struct Judge {
     pub(super) last_change: Instant,
 }
 
-impl Judge {
-    pub fn new(scenario: &Scenario) -> Judge {
+impl RunMonitors {
+    pub fn new(scenario: &Scenario) -> RunMonitors {
         let monitor = |property: &'static Property| Monitored {
             property,
             monitor: (property.monitor)(),
             state: State::Initial,
             turns: Vec::new(),
         };
-        Judge {
+        RunMonitors {
             protocol: scenario.protocol,
             monitored: scenario.properties().map(monitor).collect(),
             witnessed: Vec::new(),
@@ -69,7 +72,7 @@ impl Judge {
     }
 
     /// The verdicts in property order, and the events that decided them.
-    pub fn finish(self, trace: &Trace, ending: Ending) -> (Vec<Judged>, Vec<EventIndex>) {
+    pub fn finish(self, trace: &Trace, ending: Ending) -> (Vec<PropertyVerdict>, Vec<EventIndex>) {
         let end = if ending == Ending::Horizon { self.until } else { trace.end() };
         let last = trace.events.len().saturating_sub(1) as EventIndex;
         let mut settled = Vec::new();
@@ -93,13 +96,13 @@ impl Judge {
             {
                 settled.extend(monitored.turns.last());
             }
-            verdicts.push(Judged { property: monitored.property, verdict, turns: monitored.turns });
+            verdicts.push(PropertyVerdict { property: monitored.property, verdict, turns: monitored.turns });
         }
         (verdicts, settled)
     }
 }
 
-impl Watcher for Judge {
+impl Watcher for RunMonitors {
     /// Feeds a step to every monitor. A violation is final.
     fn observe(&mut self, step: Step, trace: &Trace, nodes: &[Arc<dyn Node>]) {
         let view = View::new(step, trace, nodes);
@@ -110,10 +113,10 @@ impl Watcher for Judge {
                 continue;
             }
             let state = match monitored.monitor.observe(&view) {
-                Judgement::Unchanged => continue,
-                Judgement::Broken(why) => State::Violated(event, why),
-                Judgement::Met => State::Met,
-                Judgement::Pending(why) => State::Pending(why),
+                MonitorOutput::Unchanged => continue,
+                MonitorOutput::Broken(why) => State::Violated(event, why),
+                MonitorOutput::Met => State::Met,
+                MonitorOutput::Pending(why) => State::Pending(why),
             };
             if discriminant(&state) != discriminant(&monitored.state) {
                 self.last_change = step.at;

@@ -5,6 +5,7 @@ pub mod beat;
 pub mod catalogue;
 pub mod comparison_table;
 pub mod default_search;
+mod deprecated;
 mod event_name;
 pub mod exchanges;
 pub mod fault_search;

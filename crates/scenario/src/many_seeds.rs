@@ -4,7 +4,7 @@
 
 use super::Scenario;
 use super::fault_search::grouped;
-use super::run::{Making, Run};
+use super::run::{IncrementalRun, Run};
 use super::words::span;
 use faultline_check::measure::{Extent, Unit, nearest_rank};
 use faultline_check::{PropertyKind, Verdict};
@@ -16,6 +16,9 @@ use faultline_text::Text;
 use faultline_text::say;
 use serde::{Deserialize, Serialize};
 
+#[doc(hidden)]
+pub use crate::deprecated::many_seeds::*;
+
 /// The maximum number of seeds in a sweep.
 pub const SEEDS_MAX: u32 = 100_000;
 
@@ -26,7 +29,7 @@ const BARS_MAX: u64 = 24;
 pub struct Sampling {
     scenario: Scenario,
     seeds: u32,
-    making: Option<Making>,
+    making: Option<IncrementalRun>,
     done: u32,
     cut: u32,
     events: u64,
@@ -48,7 +51,7 @@ struct Cost {
 
 /// The results of a seed sweep.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Survey {
+pub struct SweepResults {
     /// How many seeds are wanted, from the scenario's own upwards, and how many are done.
     pub seeds: u32,
     pub done: u32,
@@ -160,7 +163,7 @@ impl Sampling {
         let mut left = actions;
         while left > 0 && self.done < self.seeds {
             let next = self.nth(self.done);
-            let making = self.making.get_or_insert_with(|| Making::new(next, Limits::default()));
+            let making = self.making.get_or_insert_with(|| IncrementalRun::new(next, Limits::default()));
             let before = making.events();
             let ended = making.go_on(left);
             left = left.saturating_sub((making.events() - before).max(1));
@@ -209,8 +212,8 @@ impl Sampling {
     }
 
     /// The results so far.
-    pub fn survey(&self) -> Survey {
-        Survey {
+    pub fn survey(&self) -> SweepResults {
+        SweepResults {
             seeds: self.seeds,
             done: self.done,
             until: self.scenario.until,
@@ -223,7 +226,7 @@ impl Sampling {
     }
 }
 
-impl Survey {
+impl SweepResults {
     /// The result or progress, in one sentence.
     pub fn sentence(&self) -> Text {
         let (done, seeds) = (grouped(self.done.into()), grouped(self.seeds.into()));
@@ -376,7 +379,7 @@ mod tests {
         Link::read(link, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario
     }
 
-    fn survey(link: &str, seeds: u32, actions: u32) -> Survey {
+    fn survey(link: &str, seeds: u32, actions: u32) -> SweepResults {
         let mut sampling = Sampling::new(scenario(link), seeds);
         while !sampling.go_on(actions) {}
         sampling.survey()

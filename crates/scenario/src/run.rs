@@ -1,8 +1,8 @@
 //! A finished run: its trace, verdicts, key events and digest, with snapshots for seeking.
 
 use super::Scenario;
-use super::beat::{Beat, beats};
-use super::judge::Judge;
+use super::beat::{KeyEvent, beats};
+use super::judge::RunMonitors;
 use super::replay::Replay;
 use super::story::Story;
 use faultline_check::chart::{self, Chart};
@@ -12,7 +12,7 @@ use faultline_protocol::{self as protocols, Reading};
 use faultline_sim::clock::Clock;
 use faultline_sim::driver::{Act, Driver, Limits, Next};
 use faultline_sim::recorder::{Recording, Status};
-use faultline_sim::show::{Condition, Face, Panel};
+use faultline_sim::show::{Condition, NodeStatus, Panel};
 use faultline_sim::time::Instant;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::{Ending, EventIndex, NodeId, Trace};
@@ -20,6 +20,9 @@ use faultline_sim::world::World;
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 use std::sync::OnceLock;
+
+#[doc(hidden)]
+pub use crate::deprecated::run::*;
 
 /// The initial snapshot interval. Any event can be replayed from the nearest snapshot within one frame.
 pub const SNAPSHOT_EVERY_EVENTS: u32 = 64;
@@ -35,8 +38,8 @@ pub struct Run {
     pub trace: Trace,
     pub ending: Ending,
     /// In the order of the protocol's properties.
-    pub verdicts: Vec<Judged>,
-    pub beats: Vec<Beat>,
+    pub verdicts: Vec<PropertyVerdict>,
+    pub beats: Vec<KeyEvent>,
     pub digest: Digest,
     /// Evenly spaced snapshots. Empty if the run was made in the worker, which then computes the scenes.
     pub(super) snapshots: Vec<Driver>,
@@ -55,7 +58,7 @@ pub(super) struct Precomputed {
 
 /// A property with its verdict on the run.
 #[derive(Clone)]
-pub struct Judged {
+pub struct PropertyVerdict {
     pub property: &'static Property,
     pub verdict: Verdict,
     /// The events at which the property flips between satisfied and unsatisfied.
@@ -91,7 +94,7 @@ pub struct Scene {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct NodeScene {
     /// None while it is down.
-    pub face: Option<Face>,
+    pub face: Option<NodeStatus>,
     pub status: Status,
     pub conditions: Vec<Condition>,
     pub clock: Clock,
@@ -105,7 +108,7 @@ impl Run {
 
     /// Runs the scenario with custom limits.
     pub fn within(scenario: Scenario, limits: Limits) -> Run {
-        let mut making = Making::new(scenario, limits);
+        let mut making = IncrementalRun::new(scenario, limits);
         while !making.go_on(u32::MAX) {}
         making.finish()
     }
@@ -122,14 +125,14 @@ impl Run {
 
     /// The headline property, normally the one that the scenario's question is about. If that one is not checked, or an
     /// added fault violates only others, it is the property with the worst verdict; the earliest violation breaks ties.
-    pub fn asked(&self) -> Option<&Judged> {
-        let rank = |judged: &&Judged| match judged.verdict {
+    pub fn asked(&self) -> Option<&PropertyVerdict> {
+        let rank = |judged: &&PropertyVerdict| match judged.verdict {
             Verdict::Violated { at, .. } => (0, at),
             Verdict::NotYet { .. } => (1, 0),
             Verdict::NotSeen => (2, 0),
             Verdict::Holds => (3, 0),
         };
-        let has_failed = |judged: &&Judged| rank(judged) < (2, 0);
+        let has_failed = |judged: &&PropertyVerdict| rank(judged) < (2, 0);
         let worst = || self.verdicts.iter().min_by_key(rank);
         let Some(about) = &self.scenario.about else { return worst() };
         let Some(asked) = self.verdicts.iter().find(|judged| judged.property.id == about.property) else {
@@ -141,8 +144,8 @@ impl Run {
     }
 
     /// A property's status just after an event, as a sentence. It does not reveal later events.
-    pub fn says(&self, judged: &Judged, event: EventIndex) -> &'static Text {
-        let Judged { property, turns, .. } = judged;
+    pub fn says(&self, judged: &PropertyVerdict, event: EventIndex) -> &'static Text {
+        let PropertyVerdict { property, turns, .. } = judged;
         let is_flipped = turns.partition_point(|turn| *turn <= event) % 2 == 1;
         property.said(property.is_so_at_first() != is_flipped, event + 1 >= self.len())
     }
@@ -259,24 +262,24 @@ impl Run {
 }
 
 /// A run in progress. It advances in slices, so that it does not block the UI thread.
-pub struct Making {
+pub struct IncrementalRun {
     scenario: Scenario,
     topology: Topology,
     driver: Driver,
-    recording: Recording<Judge>,
+    recording: Recording<RunMonitors>,
     snapshots: Vec<Driver>,
     snapshot_every_events: u32,
     ending: Option<Ending>,
 }
 
-impl Making {
-    pub fn new(scenario: Scenario, limits: Limits) -> Making {
+impl IncrementalRun {
+    pub fn new(scenario: Scenario, limits: Limits) -> IncrementalRun {
         let topology = scenario.protocol.topology(&scenario.values);
         let until = Instant::START + scenario.until;
         let driver = Driver::new(&topology, scenario.seed, &scenario.faults, until, limits)
             .following(scenario.schedule.clone(), &topology);
-        let judge = Judge::new(&scenario);
-        Making {
+        let judge = RunMonitors::new(&scenario);
+        IncrementalRun {
             recording: Recording::new(topology.nodes.len(), scenario.faults.len(), judge),
             snapshots: vec![driver.clone()],
             snapshot_every_events: SNAPSHOT_EVERY_EVENTS,

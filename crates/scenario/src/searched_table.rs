@@ -3,26 +3,26 @@
 use super::catalogue::Catalogue;
 use super::fault_search::{counted, grouped};
 use super::link::Link;
-use super::order_search::{Account, Bounds, Judged, OrderSearch, Question};
+use super::order_search::{Account, Bounds, CheckRequest, OrderSearch, VerdictSummary};
 use super::parsing::Read;
 use super::run::Run;
 use faultline_check::measure::{Extent, Measure};
 use faultline_check::worlds::TimerRule;
-use faultline_protocol::comparison::{Comparison, Searched, Situation, Way};
+use faultline_protocol::comparison::{ComparedStrategy, Comparison, Searched, Situation};
 use faultline_sim::time::Span;
 use faultline_text::Text;
 use faultline_text::say;
 
 /// Every cell, grouped by strategy.
-pub fn cells(comparison: &'static Comparison) -> impl Iterator<Item = (&'static Way, &'static Situation)> {
+pub fn cells(comparison: &'static Comparison) -> impl Iterator<Item = (&'static ComparedStrategy, &'static Situation)> {
     let situations = comparison.searched.map_or(&[][..], |searched| searched.situations);
     comparison.ways.iter().flat_map(move |way| situations.iter().map(move |situation| (way, situation)))
 }
 
 /// What a cell asks. Any timer may fire at any moment, so no wait is long enough to be relied on. Clocks are frozen on
 /// purpose: the table asks what is still stale before the TTL expires.
-pub fn question(searched: &Searched, way: &Way, situation: &Situation) -> Question {
-    Question {
+pub fn question(searched: &Searched, way: &ComparedStrategy, situation: &Situation) -> CheckRequest {
+    CheckRequest {
         link: way.under(&situation.load),
         properties: vec![searched.property.to_owned()],
         faults: situation.faults.to_owned(),
@@ -50,9 +50,9 @@ impl Cell {
     /// Of a search that has ended.
     pub fn of(searched: &Searched, account: &Account, catalogue: Catalogue) -> Cell {
         let breaks = account.verdicts.first().and_then(|verdict| match verdict.judged {
-            Judged::Violated(_) => Some(true),
-            Judged::Holds => Some(false),
-            Judged::Seen(_) | Judged::NotSeen | Judged::NotJudged => None,
+            VerdictSummary::Violated(_) => Some(true),
+            VerdictSummary::Holds => Some(false),
+            VerdictSummary::Seen(_) | VerdictSummary::NotSeen | VerdictSummary::NotJudged => None,
         });
         let link = account.broken().and_then(|verdict| Some(verdict.opens.as_ref()?.link.clone()));
         let run = link.as_ref().and_then(|link| Link::read(link, catalogue).ok()).map(|link| Run::of(link.scenario));
@@ -64,7 +64,12 @@ impl Cell {
     ///
     /// # Errors
     /// If the cell's link or faults cannot be read; comparisons are no input, and a test reads every one.
-    pub fn search(searched: &Searched, way: &Way, situation: &Situation, catalogue: Catalogue) -> Read<Cell> {
+    pub fn search(
+        searched: &Searched,
+        way: &ComparedStrategy,
+        situation: &Situation,
+        catalogue: Catalogue,
+    ) -> Read<Cell> {
         let mut search = OrderSearch::new(question(searched, way, situation).ask(catalogue)?);
         while !search.go_on() {}
         Ok(Cell::of(searched, &Account::of(&search), catalogue))

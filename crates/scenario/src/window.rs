@@ -5,7 +5,7 @@
 //! ended, and no property changes any more. Steady background activity, such as polling, does not extend it.
 
 use super::Scenario;
-use super::run::{Making, Run};
+use super::run::{IncrementalRun, Run};
 use super::words::{Words, exactly, span};
 use faultline_check::Verdict;
 use faultline_protocol::Value;
@@ -78,7 +78,8 @@ fn look_ahead(scenario: &Scenario, detects_cycles: bool) -> Option<Lookahead> {
     let horizon = Instant::START + scenario.until;
     let planned = horizon.max(last_fault_end(&scenario.faults));
     let unbounded = Scenario { until: Span::micros(TIME_MAX_MICROS), ..scenario.clone() };
-    let mut making = Making::new(unbounded, Limits { events_max: EVENTS_MAX + EVENTS_AHEAD, ..Limits::default() });
+    let mut making =
+        IncrementalRun::new(unbounded, Limits { events_max: EVENTS_MAX + EVENTS_AHEAD, ..Limits::default() });
     let mut fingerprints = SortedSet::new();
     let mut events_limit = EVENTS_MAX;
     let mut is_cyclic = false;

@@ -2,8 +2,8 @@
 //! the same sources, so the postcard encoding needs no version.
 
 use super::Scenario;
-use super::beat::Beat;
-use super::run::{Digest, Judged, NodeScene, Precomputed, Run, Scene};
+use super::beat::KeyEvent;
+use super::run::{Digest, NodeScene, Precomputed, PropertyVerdict, Run, Scene};
 use faultline_check::Verdict;
 use faultline_sim::clock::Clock;
 use faultline_sim::fingerprint::Hasher;
@@ -33,7 +33,7 @@ pub struct WireRun {
     ending: Ending,
     /// In the order of the checked properties.
     verdicts: Vec<(Verdict, Vec<EventIndex>)>,
-    beats: Vec<Beat>,
+    beats: Vec<KeyEvent>,
     digest: Digest,
     precomputed: Precomputed,
 }
@@ -164,7 +164,7 @@ impl WireRun {
             locals.push(Local { name, payload, due: wire.due });
         }
         let judged = scenario.properties().zip(self.verdicts);
-        let judged = judged.map(|(property, (verdict, turns))| Judged { property, verdict, turns });
+        let judged = judged.map(|(property, (verdict, turns))| PropertyVerdict { property, verdict, turns });
         Some(Run {
             topology: scenario.protocol.topology(&scenario.values),
             trace: Trace {

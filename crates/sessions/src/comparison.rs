@@ -1,6 +1,6 @@
 //! A comparison of session strategies under the same users and faults.
 
-use faultline_protocol::comparison::{Column, Comparison, Load, Trial, Way};
+use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Trial};
 use faultline_protocol::prelude::*;
 
 pub static SESSIONS: Comparison = Comparison {
@@ -16,9 +16,8 @@ pub static SESSIONS: Comparison = Comparison {
          点击可打开对应的那次运行。",
     ),
     advice: Text::new(
-        "Use sticky sessions if forced logouts are acceptable. If sessions must survive a crash, use Spring Session with Redis or a backup on a second server. Use a JWT if the session rarely changes.",
-        "能接受重新登录，用粘性会话；登录态不能丢，用 Spring Session 存 Redis，或在另一台服务器上留备份；\
-         会话很少修改，用 JWT。",
+        "Use sticky sessions if forced logouts are acceptable. If sessions must survive a crash, use Spring Session with Redis, or keep a backup on a second server. Use a JWT if the session rarely changes.",
+        "如果能接受重新登录，就用粘性会话；如果登录态不能丢，就用 Spring Session 存到 Redis，或在另一台服务器上保留备份；如果会话很少修改，可以用 JWT。",
     ),
     ways: &[
         strategy(Text::new("Sticky sessions (cookie)", "Cookie 粘性会话"), &["keeping=memory", "routing=cookie"]),
@@ -85,11 +84,11 @@ pub static SESSIONS: Comparison = Comparison {
 
 const FAULT_COLUMNS: &[Column] = &[Column::Cost("logins-lost"), Column::Cost("latency"), Column::Guarantees];
 
-const fn strategy(name: Text, parameters: &'static [&'static str]) -> Way {
-    Way { name, protocol: "session", parameters, accidents: &[] }
+const fn strategy(name: Text, parameters: &'static [&'static str]) -> ComparedStrategy {
+    ComparedStrategy { name, protocol: "session", parameters, accidents: &[] }
 }
 
 /// A strategy that stores sessions in Redis.
-const fn redis_strategy(name: Text, parameters: &'static [&'static str]) -> Way {
-    Way { name, protocol: "session", parameters, accidents: &[&["crash=r@10s", "restart=r@20s"]] }
+const fn redis_strategy(name: Text, parameters: &'static [&'static str]) -> ComparedStrategy {
+    ComparedStrategy { name, protocol: "session", parameters, accidents: &[&["crash=r@10s", "restart=r@20s"]] }
 }

@@ -4,6 +4,7 @@
 extern crate faultline_protocol as faultline;
 
 pub mod comparison;
+mod deprecated;
 pub mod web_session;
 
 faultline_protocol::family![web_session::WebSession,];

@@ -10,6 +10,7 @@ pub mod clock;
 mod counts;
 pub mod cuts;
 mod delivery;
+mod deprecated;
 pub mod disk;
 pub mod driver;
 pub mod fault;

@@ -4,7 +4,7 @@ use super::clock::LocalTime;
 use super::fingerprint::{Hasher, hash_into};
 use super::payload::Payload;
 use super::role::{Durable, Effect, Now, RecordOf, Role, turn};
-use super::show::{Condition, Face};
+use super::show::{Condition, NodeStatus};
 use super::trace::NodeId;
 use std::any::Any;
 use std::sync::Arc;
@@ -29,7 +29,7 @@ pub trait Node: Send + Sync {
     /// Feeds the node's identity (volatile and durable state) to `hasher`.
     fn hash_into(&self, hasher: &mut Hasher);
     /// The status label, or `None` while the node is down.
-    fn face(&self) -> Option<Face>;
+    fn face(&self) -> Option<NodeStatus>;
     fn conditions(&self, now: LocalTime) -> Vec<Condition>;
     fn as_any(&self) -> &dyn Any;
     fn cloned(&self) -> Arc<dyn Node>;
@@ -132,7 +132,7 @@ impl<R: Role> Node for Process<R> {
         hash_into(&self.unsynced, hasher);
     }
 
-    fn face(&self) -> Option<Face> {
+    fn face(&self) -> Option<NodeStatus> {
         self.role.as_ref().map(|role| role.face(&self.durable))
     }
 

@@ -4,7 +4,7 @@
 use super::clock::{LocalTime, WallTime};
 use super::payload::{Named, Payload};
 use super::random::draw;
-use super::show::{Condition, Face};
+use super::show::{Condition, NodeStatus};
 use super::time::Span;
 use super::trace::NodeId;
 use serde::Serialize;
@@ -93,7 +93,7 @@ pub trait Role: Clone + Serialize + Send + Sync + Sized + 'static {
     }
 
     /// The node's status label.
-    fn face(&self, disk: &Self::Durable) -> Face;
+    fn face(&self, disk: &Self::Durable) -> NodeStatus;
     /// The active conditions, without duplicates: locks held, waits and in-doubt transactions.
     fn conditions(&self, _disk: &Self::Durable, _now: LocalTime) -> Vec<Condition> {
         Vec::new()

@@ -10,6 +10,9 @@ pub use logs::{EntryState, Epoch, LogEntry, Logs, Place, Quorum, QuorumOn, Serve
 pub use shards::{RowState, ShardRows, Shards};
 pub use timeline::{Service, TimedRequest, Timeline};
 
+#[doc(hidden)]
+pub use crate::deprecated::show::*;
+
 use super::payload::{Outcome, Subject};
 use super::time::{Instant, Span};
 use super::trace::NodeId;
@@ -18,7 +21,7 @@ use serde::{Deserialize, Serialize};
 
 /// The category of a node's status. It is never shown by colour alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Mood {
+pub enum StatusKind {
     /// No work in progress.
     Idle,
     /// Working, with no commitment made.
@@ -33,14 +36,14 @@ pub enum Mood {
 
 /// A node's status label: one or two words and a category.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Face {
+pub struct NodeStatus {
     pub word: Text,
-    pub mood: Mood,
+    pub mood: StatusKind,
 }
 
-impl Face {
-    pub const fn new(en: &'static str, zh: &'static str, mood: Mood) -> Face {
-        Face { word: Text::new(en, zh), mood }
+impl NodeStatus {
+    pub const fn new(en: &'static str, zh: &'static str, mood: StatusKind) -> NodeStatus {
+        NodeStatus { word: Text::new(en, zh), mood }
     }
 }
 
@@ -196,7 +199,7 @@ pub struct Queue {
     pub title: Text,
     pub lock: LockState,
     /// Clients that wrongly believe that they hold the lock, oldest first.
-    pub believers: Vec<Believer>,
+    pub believers: Vec<StaleHolder>,
     /// In grant order if the lock is fair, otherwise in arrival order.
     pub waiters: Vec<Waiter>,
     /// Each server's grant, for quorum locks such as Redlock. Otherwise empty.
@@ -256,7 +259,7 @@ pub struct Lease {
 
 /// A stale holder: a client that wrongly believes that it holds the lock.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Believer {
+pub struct StaleHolder {
     pub node: NodeId,
     /// When its belief became false.
     pub since: Instant,
@@ -312,12 +315,12 @@ pub struct ResourceWrite {
     pub fencing_token: Option<u64>,
     /// Whether the resource accepted it.
     pub accepted: bool,
-    pub standing: Standing,
+    pub standing: WriterStatus,
 }
 
 /// The writer's lock status when its write arrived.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Standing {
+pub enum WriterStatus {
     /// The lock had not been granted to a later client.
     Current,
     /// It had, but the resource had accepted no write from that client yet, so fencing cannot detect it.
@@ -338,14 +341,14 @@ pub struct Mailboxes {
 pub struct Mailbox {
     pub node: NodeId,
     pub name: Text,
-    pub letters: Vec<Letter>,
+    pub letters: Vec<QueuedMessage>,
 }
 
 /// A queued message and its state, in a word or two.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Letter {
+pub struct QueuedMessage {
     /// Its display name: `t1`.
     pub name: String,
     pub state: Text,
-    pub mood: Mood,
+    pub mood: StatusKind,
 }

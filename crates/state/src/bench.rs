@@ -1,7 +1,7 @@
 //! The player state: the current run, the playhead and the open panels.
 
 use super::address::CATALOGUE;
-use super::exploring::beside::Beside;
+use super::exploring::beside::SavedRun;
 use super::history::History;
 use super::selection::{Anchor, Selection, Sweep};
 use super::shared::Shared;
@@ -22,6 +22,9 @@ use faultline_text::Text;
 use std::cell::RefCell;
 use std::rc::Rc;
 
+#[doc(hidden)]
+pub use crate::deprecated::bench::*;
+
 /// Playback speed, in percent of 96 px per second.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Speed(pub u16);
@@ -33,7 +36,7 @@ impl Speed {
 
 /// The playback state, apart from the playhead's position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Standing {
+pub struct PlaybackState {
     pub playing: bool,
     pub at_start: bool,
     pub at_end: bool,
@@ -58,7 +61,7 @@ pub struct Preview {
 
 /// The run on the screen.
 #[derive(Clone)]
-pub struct Bench {
+pub struct PlayerState {
     /// The catalogue scenario that it began as.
     pub entry: Option<EntryHandle>,
     /// Whether the link opened with exactly that scenario.
@@ -87,7 +90,7 @@ pub struct Bench {
     /// Whether the compared run has its own settings, not just another protocol.
     pub has_settings: bool,
     /// The user's own run, while a counterexample is shown.
-    pub beside: Option<Shared<Beside>>,
+    pub beside: Option<Shared<SavedRun>>,
     pub playing: bool,
     /// Whether playback passes the current event too fast for its narration to be read.
     pub passes: bool,
@@ -122,11 +125,11 @@ pub struct Bench {
 /// How many earlier runs are kept as thumbnails.
 pub const EARLIER_MAX: usize = 6;
 
-impl Bench {
+impl PlayerState {
     /// Runs and lays out a scenario, with the playhead at its start.
-    pub fn open(scenario: Scenario, entry: Option<EntryHandle>) -> Bench {
+    pub fn open(scenario: Scenario, entry: Option<EntryHandle>) -> PlayerState {
         let run = beginning::begin(scenario.clone());
-        Bench {
+        PlayerState {
             entry,
             as_written: entry.is_some(),
             author: Shared::new(scenario),
@@ -210,7 +213,7 @@ impl Bench {
         self.move_playhead(event, |_| None);
     }
 
-    fn move_playhead(&mut self, event: EventIndex, nearby_scene: impl FnOnce(&Bench) -> Option<Scene>) {
+    fn move_playhead(&mut self, event: EventIndex, nearby_scene: impl FnOnce(&PlayerState) -> Option<Scene>) {
         let event = event.min(self.run.len().saturating_sub(1));
         self.glides = false;
         if event == self.cursor && self.scene.event == event {
@@ -239,8 +242,8 @@ impl Bench {
     }
 
     /// The playback state.
-    pub fn standing(&self) -> Standing {
-        Standing { playing: self.playing, at_start: self.cursor == 0, at_end: self.cursor + 1 >= self.run.len() }
+    pub fn standing(&self) -> PlaybackState {
+        PlaybackState { playing: self.playing, at_start: self.cursor == 0, at_end: self.cursor + 1 >= self.run.len() }
     }
 
     /// The first event that plays.

@@ -1,7 +1,7 @@
 //! Manual scheduling: the user picks the next event of a paused run. A choice is stored as a fault, like any other
 //! edit.
 
-use super::{Bench, Move, State};
+use super::{Move, PlayerState, State};
 use faultline_scenario::next::{Before, Trail, struck_at};
 use faultline_scenario::words::Words;
 use faultline_sim::fault::{FAULTS_MAX, Fault};
@@ -57,7 +57,7 @@ pub fn act(state: &mut State, command: Command) {
 }
 
 /// The choices up to the playhead.
-pub fn trail(bench: &Bench) -> Trail<'_> {
+pub fn trail(bench: &PlayerState) -> Trail<'_> {
     let before = bench.choosing.unwrap_or_else(|| Before::of(&bench.run.scenario));
     Trail { run: &bench.run, before, event: bench.cursor }
 }

@@ -1,14 +1,14 @@
 //! The verdicts under a run's question. They cover the whole run, wherever the playhead is.
 
-use super::verdict::{Standing, decided_at, fails, outcome};
-use faultline_scenario::run::{Judged, Run};
+use super::verdict::{PropertyStatus, decided_at, fails, outcome};
+use faultline_scenario::run::{PropertyVerdict, Run};
 use faultline_scenario::words::instant;
 use faultline_text::{Text, say};
 
 /// One property's verdict, as a sign and a sentence.
 pub struct Line<'a> {
-    pub judged: &'a Judged,
-    pub standing: Standing,
+    pub judged: &'a PropertyVerdict,
+    pub standing: PropertyStatus,
     pub says: &'static Text,
 }
 
@@ -17,11 +17,13 @@ impl Line<'_> {
     pub fn detail(&self, run: &Run, is_upcoming: bool) -> (&'static str, Text) {
         let at = instant(run.trace.event(decided_at(run, self.judged)).at);
         match self.standing {
-            Standing::Violated if is_upcoming => ("is-violated upcoming", say!("Upcoming at {at}", "将在 {at} 发生")),
-            Standing::Violated => ("is-violated", say!("Violation at {at}", "发生在 {at}")),
-            Standing::Open => ("is-unmet", Text::new("At the end of the run", "运行结束时")),
-            Standing::Holds => ("is-held", Text::new("Holds in this run", "本次运行中成立")),
-            Standing::Undecided | Standing::Seen => ("", Text::new("In this run", "本次运行")),
+            PropertyStatus::Violated if is_upcoming => {
+                ("is-violated upcoming", say!("Upcoming at {at}", "将在 {at} 发生"))
+            }
+            PropertyStatus::Violated => ("is-violated", say!("Violation at {at}", "发生在 {at}")),
+            PropertyStatus::Open => ("is-unmet", Text::new("At the end of the run", "运行结束时")),
+            PropertyStatus::Holds => ("is-held", Text::new("Holds in this run", "本次运行中成立")),
+            PropertyStatus::Undecided | PropertyStatus::Seen => ("", Text::new("In this run", "本次运行")),
         }
     }
 }

@@ -5,12 +5,15 @@ use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
 
+#[doc(hidden)]
+pub use crate::deprecated::history::*;
+
 /// How many edits can be undone.
 const UNDO_MAX: usize = 100;
 
 /// A scenario as it was before an edit.
 #[derive(Clone)]
-pub struct Past {
+pub struct UndoEntry {
     pub scenario: Scenario,
     /// The playhead at the time of the edit.
     pub at: Instant,
@@ -22,8 +25,8 @@ pub struct Past {
 /// The undo and redo stacks.
 #[derive(Clone, Default)]
 pub struct History {
-    undo: Vec<Past>,
-    redo: Vec<Past>,
+    undo: Vec<UndoEntry>,
+    redo: Vec<UndoEntry>,
     /// Incremented on every change, for cheap comparison.
     version: u32,
 }
@@ -36,7 +39,7 @@ impl PartialEq for History {
 
 impl History {
     /// Records the state before an edit.
-    pub fn edited(&mut self, before: Past) {
+    pub fn edited(&mut self, before: UndoEntry) {
         self.version += 1;
         self.redo.clear();
         self.undo.push(before);
@@ -46,18 +49,18 @@ impl History {
     }
 
     /// Undoes the last edit: returns the previous scenario and saves `now` for redo.
-    pub fn undo(&mut self, now: Past) -> Option<Past> {
+    pub fn undo(&mut self, now: UndoEntry) -> Option<UndoEntry> {
         let past = self.undo.pop()?;
         self.version += 1;
-        self.redo.push(Past { edit: past.edit.clone(), ..now });
+        self.redo.push(UndoEntry { edit: past.edit.clone(), ..now });
         Some(past)
     }
 
     /// Redoes the last undone edit.
-    pub fn redo(&mut self, now: Past) -> Option<Past> {
+    pub fn redo(&mut self, now: UndoEntry) -> Option<UndoEntry> {
         let past = self.redo.pop()?;
         self.version += 1;
-        self.undo.push(Past { edit: past.edit.clone(), ..now });
+        self.undo.push(UndoEntry { edit: past.edit.clone(), ..now });
         Some(past)
     }
 
@@ -67,7 +70,7 @@ impl History {
     }
 
     /// The scenario before the last edit, and that edit's description.
-    pub fn last(&self) -> Option<&Past> {
+    pub fn last(&self) -> Option<&UndoEntry> {
         self.undo.last()
     }
 

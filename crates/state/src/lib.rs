@@ -6,6 +6,7 @@ pub mod beginning;
 pub mod bench;
 pub mod breaking;
 pub mod choosing;
+mod deprecated;
 pub mod edit;
 pub mod embedding;
 pub mod exploring;
@@ -26,7 +27,12 @@ pub mod verdict;
 pub mod words;
 
 pub use action::{Action, Change, Move, Pointing};
-pub use bench::{Bench, Speed};
+pub use bench::{PlayerState, Speed};
+
+#[doc(hidden)]
+pub use crate::deprecated::bench::*;
+#[doc(hidden)]
+pub use crate::deprecated::root::*;
 
 use exploring::inquiry::Inquiry;
 use faultline_protocol::Entry;
@@ -160,16 +166,16 @@ pub struct Unfolded {
 
 /// An announcement for the live region; the number distinguishes repeats.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Saying {
+pub struct Announcement {
     pub number: u32,
     pub text: Text,
     /// Whether it is also shown as a toast.
     pub notice: bool,
 }
 
-impl Default for Saying {
-    fn default() -> Saying {
-        Saying { number: 0, text: Text::same(""), notice: false }
+impl Default for Announcement {
+    fn default() -> Announcement {
+        Announcement { number: 0, text: Text::same(""), notice: false }
     }
 }
 
@@ -181,9 +187,9 @@ pub struct State {
     pub frame: Frame,
     pub place: Place,
     /// The player state. The front page has one too.
-    pub bench: Bench,
+    pub bench: PlayerState,
     pub unfolded: Unfolded,
-    pub saying: Saying,
+    pub saying: Announcement,
     /// Announce the event at the playhead once its scene is computed.
     pub says_when_shown: bool,
     /// The latest search.

@@ -8,6 +8,9 @@ use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, NodeId, StepIndex};
 use faultline_text::Text;
 
+#[doc(hidden)]
+pub use crate::deprecated::moving::*;
+
 /// The event that a move leads to from `cursor`.
 pub fn destination(run: &Run, cursor: EventIndex, by: Move) -> EventIndex {
     let last = run.len().saturating_sub(1);
@@ -22,19 +25,9 @@ pub fn destination(run: &Run, cursor: EventIndex, by: Move) -> EventIndex {
     }
 }
 
-#[deprecated = "use `Story::next_step`"]
-pub fn next_beat(run: &Run, after: EventIndex) -> Option<EventIndex> {
-    run.story().next_step(after)
-}
-
 /// Where a run opens and where its playback ends: on the decisive event.
 pub fn resting_place(run: &Run) -> EventIndex {
     run.story().decisive
-}
-
-#[deprecated = "use `Story::is_step`"]
-pub fn is_beat(run: &Run, event: EventIndex) -> bool {
-    run.story().is_step(event)
 }
 
 /// The node above or below in the order of the lanes.

@@ -1,14 +1,14 @@
 //! The reducer.
 
 use super::action::{Action, Move};
-use super::bench::{Bench, EARLIER_MAX, Popover, Preview};
+use super::bench::{EARLIER_MAX, PlayerState, Popover, Preview};
 use super::edit::{Edited, edit};
 use super::exploring::command;
-use super::history::Past;
+use super::history::UndoEntry;
 use super::presenting::{self, Command as Present};
 use super::selection::Selection;
 use super::shared::Shared;
-use super::{Change, Place, Saying, Section, State, address, beginning, choosing, moving, words};
+use super::{Announcement, Change, Place, Section, State, address, beginning, choosing, moving, words};
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
 use faultline_scenario::run::Run;
@@ -202,7 +202,7 @@ impl State {
 
     /// Announces a message in the live region.
     pub fn say(&mut self, text: Text) {
-        self.saying = Saying { number: self.saying.number.wrapping_add(1), text, notice: false };
+        self.saying = Announcement { number: self.saying.number.wrapping_add(1), text, notice: false };
         self.says_when_shown = false;
     }
 
@@ -267,8 +267,8 @@ impl State {
         });
     }
 
-    fn past(&self, edit: Text) -> Past {
-        Past { scenario: self.bench.run.scenario.clone(), at: self.bench.at(), event: self.bench.cursor, edit }
+    fn past(&self, edit: Text) -> UndoEntry {
+        UndoEntry { scenario: self.bench.run.scenario.clone(), at: self.bench.at(), event: self.bench.cursor, edit }
     }
 
     /// Continues playback, or jumps to the outcome under reduced motion. A finished run replays from where the edit
@@ -352,7 +352,7 @@ impl State {
     }
 }
 
-impl Bench {
+impl PlayerState {
     /// Clears the ghost and the popover on user input.
     pub fn touch(&mut self) {
         self.touched = true;

@@ -6,7 +6,7 @@ use super::breaking::targets::places;
 use super::embedding::Order;
 use super::headline::Headline;
 use super::selection::Target;
-use super::verdict::Standing;
+use super::verdict::PropertyStatus;
 use super::*;
 use faultline_protocol::Value;
 use faultline_scenario::notation::Notation;
@@ -139,7 +139,7 @@ fn avoiding_a_fault_is_no_fix() {
     let warm = after(&opened, Action::Change(Change::Set("cached", Value::Choice("on"))));
     assert_eq!(
         (headline(&warm).asked.standing, headline(&warm).asked.says),
-        (Standing::Undecided, &words::INCONCLUSIVE)
+        (PropertyStatus::Undecided, &words::INCONCLUSIVE)
     );
 }
 
@@ -165,7 +165,7 @@ fn a_longer_chain_keeps_its_fault_and_its_question() {
     let longer = after(&page("1/service-chain-nine-calls"), Action::Change(Change::Set("depth", Value::Number(5))));
     let run = &longer.bench.run;
     assert_eq!(run.scenario.faults[0].node(), run.topology.named("db"));
-    assert_eq!(headline(&longer).asked.standing, Standing::Violated);
+    assert_eq!(headline(&longer).asked.standing, PropertyStatus::Violated);
     let entry = longer.bench.entry.expect("a catalogue scenario").0;
     assert!(variation::changed_settings(entry, run).is_some_and(|changed| changed.en.ends_with(": 5")));
 }
@@ -174,8 +174,11 @@ fn a_longer_chain_keeps_its_fault_and_its_question() {
 fn the_headline_names_a_failure_beside_a_property_that_holds() {
     let fenced = page("1/redis-lock-pause?fencing=on&t=0ms");
     let Headline { asked, also, .. } = headline(&fenced);
-    assert_eq!(asked.standing, Standing::Holds);
-    assert_eq!(also.map(|also| (also.judged.property.id, also.standing)), Some(("one-holder", Standing::Violated)));
+    assert_eq!(asked.standing, PropertyStatus::Holds);
+    assert_eq!(
+        also.map(|also| (also.judged.property.id, also.standing)),
+        Some(("one-holder", PropertyStatus::Violated))
+    );
 }
 
 #[test]
@@ -184,9 +187,9 @@ fn after_a_fault_the_run_plays_on_or_jumps_to_its_consequence() {
     let inject = |state: &State| after(state, add(state, "crash=c@3.7ms"));
     let moving = inject(&page(link));
     assert!(moving.bench.playing);
-    assert_eq!(headline(&moving).asked.standing, Standing::Open);
+    assert_eq!(headline(&moving).asked.standing, PropertyStatus::Open);
     let still = inject(&address::first(link, Browser { still: true, ..BROWSER }));
-    for Bench { playing, cursor, run, .. } in
+    for PlayerState { playing, cursor, run, .. } in
         [still.bench, inject(&frame(&format!("{link}&embed=1&only=messages"))).bench]
     {
         assert_eq!((playing, cursor), (false, moving::resting_place(&run)));

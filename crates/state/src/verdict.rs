@@ -2,14 +2,17 @@
 
 use super::{beginning, words};
 use faultline_check::{PropertyKind, Verdict};
-use faultline_scenario::run::{Judged, Run};
+use faultline_scenario::run::{PropertyVerdict, Run};
 use faultline_scenario::untriggered::untriggered;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
 
+#[doc(hidden)]
+pub use crate::deprecated::verdict::*;
+
 /// The status of a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Standing {
+pub enum PropertyStatus {
     Violated,
     /// A liveness property that is unmet at the end of the run.
     Open,
@@ -21,60 +24,57 @@ pub enum Standing {
 }
 
 /// A property's status at the end of its run.
-pub fn at_end(judged: &Judged) -> Standing {
+pub fn at_end(judged: &PropertyVerdict) -> PropertyStatus {
     match judged.verdict {
-        Verdict::Violated { .. } => Standing::Violated,
-        Verdict::NotYet { .. } => Standing::Open,
-        Verdict::NotSeen => Standing::Undecided,
+        Verdict::Violated { .. } => PropertyStatus::Violated,
+        Verdict::NotYet { .. } => PropertyStatus::Open,
+        Verdict::NotSeen => PropertyStatus::Undecided,
         Verdict::Holds => held(judged),
     }
 }
 
 /// Whether a property is violated, or still unmet at the end of its run.
-pub fn fails(judged: &Judged) -> bool {
-    at_end(judged) <= Standing::Open
+pub fn fails(judged: &PropertyVerdict) -> bool {
+    at_end(judged) <= PropertyStatus::Open
 }
 
 /// Whether a property may hold only because a fault never triggered.
-fn is_untested(run: &Run, judged: &Judged) -> bool {
-    at_end(judged) == Standing::Holds && untriggered(run).next().is_some()
+fn is_untested(run: &Run, judged: &PropertyVerdict) -> bool {
+    at_end(judged) == PropertyStatus::Holds && untriggered(run).next().is_some()
 }
 
 /// The status of a satisfied property, by its kind.
-fn held(judged: &Judged) -> Standing {
-    if judged.property.kind == PropertyKind::Sometimes { Standing::Seen } else { Standing::Holds }
+fn held(judged: &PropertyVerdict) -> PropertyStatus {
+    if judged.property.kind == PropertyKind::Sometimes { PropertyStatus::Seen } else { PropertyStatus::Holds }
 }
 
 /// A property's status after an event, with its label and reason.
-pub fn at(run: &Run, judged: &Judged, cursor: EventIndex) -> (Standing, Text, Option<Text>) {
+pub fn at(run: &Run, judged: &PropertyVerdict, cursor: EventIndex) -> (PropertyStatus, Text, Option<Text>) {
     let ended = cursor + 1 >= run.len();
     match &judged.verdict {
-        Verdict::Violated { at, why } if *at <= cursor => (Standing::Violated, words::VIOLATED, Some(why.clone())),
-        Verdict::Holds if ended && is_untested(run, judged) => (Standing::Undecided, words::HOLDS_UNTESTED, None),
+        Verdict::Violated { at, why } if *at <= cursor => {
+            (PropertyStatus::Violated, words::VIOLATED, Some(why.clone()))
+        }
+        Verdict::Holds if ended && is_untested(run, judged) => (PropertyStatus::Undecided, words::HOLDS_UNTESTED, None),
         Verdict::Holds if ended => (held(judged), word(judged), None),
-        Verdict::NotYet { why } if ended => (Standing::Open, words::NOT_BY_THE_END, Some(why.clone())),
-        Verdict::NotSeen if ended => (Standing::Undecided, words::NOT_SEEN, None),
-        _ if judged.property.kind == PropertyKind::Always => (Standing::Undecided, words::NOT_BROKEN_YET, None),
-        _ => (Standing::Undecided, words::NOT_YET, None),
+        Verdict::NotYet { why } if ended => (PropertyStatus::Open, words::NOT_BY_THE_END, Some(why.clone())),
+        Verdict::NotSeen if ended => (PropertyStatus::Undecided, words::NOT_SEEN, None),
+        _ if judged.property.kind == PropertyKind::Always => (PropertyStatus::Undecided, words::NOT_BROKEN_YET, None),
+        _ => (PropertyStatus::Undecided, words::NOT_YET, None),
     }
 }
 
 /// A property's sign and sentence for the whole run. It gets a tick only if the run is complete and every fault triggered.
-pub fn outcome(run: &Run, judged: &Judged) -> (Standing, &'static Text) {
+pub fn outcome(run: &Run, judged: &PropertyVerdict) -> (PropertyStatus, &'static Text) {
     match at_end(judged) {
-        Standing::Holds if beginning::is_begun(run) => (Standing::Undecided, const { &words::INCOMPLETE }),
-        _ if is_untested(run, judged) => (Standing::Undecided, const { &words::INCONCLUSIVE }),
+        PropertyStatus::Holds if beginning::is_begun(run) => (PropertyStatus::Undecided, const { &words::INCOMPLETE }),
+        _ if is_untested(run, judged) => (PropertyStatus::Undecided, const { &words::INCONCLUSIVE }),
         standing => (standing, run.says(judged, run.len().saturating_sub(1))),
     }
 }
 
-#[deprecated = "the headline no longer depends on the playhead: use `outcome`"]
-pub fn asked(run: &Run, judged: &Judged, _cursor: EventIndex) -> (Standing, &'static Text) {
-    outcome(run, judged)
-}
-
 /// The event that decided a verdict.
-pub fn decided_at(run: &Run, judged: &Judged) -> EventIndex {
+pub fn decided_at(run: &Run, judged: &PropertyVerdict) -> EventIndex {
     match judged.verdict {
         Verdict::Violated { at, .. } => at,
         _ => run.len().saturating_sub(1),
@@ -82,9 +82,9 @@ pub fn decided_at(run: &Run, judged: &Judged) -> EventIndex {
 }
 
 /// The label of the final verdict.
-pub fn word(judged: &Judged) -> Text {
+pub fn word(judged: &PropertyVerdict) -> Text {
     match judged.verdict {
-        Verdict::Holds if held(judged) == Standing::Seen => words::SEEN,
+        Verdict::Holds if held(judged) == PropertyStatus::Seen => words::SEEN,
         Verdict::Holds => words::HOLDS,
         Verdict::Violated { .. } => words::VIOLATED,
         Verdict::NotYet { .. } => words::NOT_BY_THE_END,
@@ -93,8 +93,8 @@ pub fn word(judged: &Judged) -> Text {
 }
 
 /// The pairs of verdicts that differ between two runs of a protocol.
-pub fn changes<'a>(from: &'a Run, to: &'a Run) -> Vec<(&'a Judged, &'a Judged)> {
-    let there = |judged: &Judged| to.verdicts.iter().find(|other| other.property.id == judged.property.id);
+pub fn changes<'a>(from: &'a Run, to: &'a Run) -> Vec<(&'a PropertyVerdict, &'a PropertyVerdict)> {
+    let there = |judged: &PropertyVerdict| to.verdicts.iter().find(|other| other.property.id == judged.property.id);
     let pairs = from.verdicts.iter().filter_map(|judged| Some((judged, there(judged)?)));
     pairs.filter(|(here, there)| here.verdict.word() != there.verdict.word()).collect()
 }

@@ -2,13 +2,13 @@
 
 pub mod registry;
 
-pub use faultline_check::Claim;
+pub use faultline_check::PropertySpec;
 use faultline_check::Verdict;
 use faultline_check::measure::Measure;
 pub use faultline_scenario::Scenario;
 pub use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::catalogue::Listed;
-use faultline_scenario::fault_search::{Ask, Budget, Search, Standing};
+use faultline_scenario::fault_search::{Budget, Search, SearchParameters, SearchStatus};
 use faultline_scenario::link::Link;
 pub use faultline_scenario::run::Run;
 use std::collections::BTreeMap;
@@ -47,13 +47,14 @@ pub fn scenario(catalogue: Catalogue, link: &str) -> Scenario {
 
 /// Searches for a violation of the property within a fault budget (`crash=1,drop=1`). Returns the counterexample's
 /// link, or `None` if the search is exhausted.
-pub fn can_break(catalogue: Catalogue, link: &str, claim: Claim, faults: &str) -> Option<String> {
+pub fn can_break(catalogue: Catalogue, link: &str, claim: PropertySpec, faults: &str) -> Option<String> {
     let scenario = scenario(catalogue, link);
     let budget = Budget::read(faults, None, scenario.protocol, &scenario.protocol.topology(&scenario.values));
     let budget = budget.unwrap_or_else(|bad| panic!("{faults}: {}", bad.sentence()));
     let properties = vec![scenario.property(claim.id).unwrap()];
-    let (progress, found) = Search::new(Ask { properties, budget, ..Ask::of(scenario) }.watched_out()).finish();
-    assert!(matches!(progress.standing, Standing::Found | Standing::Covered), "{link}: {progress:?}");
+    let (progress, found) =
+        Search::new(SearchParameters { properties, budget, ..SearchParameters::of(scenario) }.watched_out()).finish();
+    assert!(matches!(progress.standing, SearchStatus::Found | SearchStatus::Covered), "{link}: {progress:?}");
     found.first().map(|found| found.link().to_string())
 }
 
@@ -81,7 +82,7 @@ pub fn measure(run: &Run, id: &str) -> Measure {
 }
 
 /// Whether the property holds at the end of the run.
-pub fn holds(run: &Run, claim: Claim) -> bool {
+pub fn holds(run: &Run, claim: PropertySpec) -> bool {
     run.verdicts.iter().find(|judged| judged.property.id == claim.id).unwrap().verdict == Verdict::Holds
 }
 
@@ -100,7 +101,7 @@ macro_rules! family_helpers {
             $crate::Run::of(scenario(link))
         }
 
-        pub fn can_break(link: &str, claim: $crate::Claim, faults: &str) -> Option<String> {
+        pub fn can_break(link: &str, claim: $crate::PropertySpec, faults: &str) -> Option<String> {
             $crate::can_break(FAMILY, link, claim, faults)
         }
     };

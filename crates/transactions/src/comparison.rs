@@ -1,6 +1,6 @@
 //! A measured comparison of the seven distributed transaction protocols on one workload.
 
-use faultline_protocol::comparison::{Column, Comparison, Load, Trial, Way};
+use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Trial};
 use faultline_protocol::prelude::*;
 
 /// Every protocol of the family.
@@ -12,13 +12,8 @@ pub static TRANSACTIONS: Comparison = Comparison {
         "一笔订单跨多个数据库，有七种方案。各自的代价是什么，又保证了什么？",
     ),
     about: Text::new(
-        "All use the same orders, seeds, network and disks. A message takes 0.5 to 1.5 ms and an fsync 0.5 ms. Each \
-         number is the median over the seeds and links to its run. 2PC and 3PC hold row locks, which block other \
-         orders. TCC reserves resources without blocking, and the other four hold nothing. All but 2PC and 3PC \
-         expose intermediate states.",
-        "七种方案的订单、种子、网络和磁盘都相同。消息延迟 0.5–1.5 ms，一次刷盘 0.5 ms。每个数字都是各种子的中位数，\
-         点击可打开对应的运行。2PC 和 3PC 持有行锁，会阻塞其他订单；TCC 只预留资源，不阻塞；其余四种不占用资源。\
-         除 2PC 和 3PC 外，中间状态都对外可见。",
+        "All protocols use the same orders, seeds, network and disks. A message takes 0.5 to 1.5 ms and an fsync 0.5 ms. Each number is the median over the seeds and links to its run. 2PC and 3PC hold row locks, which block other orders. TCC reserves resources without blocking, and the other four neither lock nor reserve anything. All but 2PC and 3PC expose intermediate states.",
+        "七种方案的订单、种子、网络和磁盘都相同。消息延迟 0.5–1.5 ms，一次刷盘 0.5 ms。每个数字都是多个种子运行结果的中位数，点击可打开对应的运行。2PC 和 3PC 持有行锁，会阻塞其他订单；TCC 只预留资源，不阻塞；其余四种不占用资源。除 2PC 和 3PC 外，中间状态都对外可见。",
     ),
     advice: Text::new(
         "Use 2PC if you need strong consistency and can tolerate blocking. Use TCC if resources must be reserved \
@@ -71,9 +66,7 @@ pub static TRANSACTIONS: Comparison = Comparison {
             title: Text::new("Eight orders for one product", "八个订单抢同一件商品"),
             note: Text::new(
                 "Holding locks until the decision serializes the orders, and two orders deadlock if they lock the databases in a different sequence. 2PC recovers after InnoDB's 50 s lock wait timeout, 3PC after its 3 s phase timeout. Protocols that hold no locks run the orders concurrently; a polling relay is limited by its interval.",
-                "锁一直持有到作出决定，订单只能串行执行；两个订单到达各库的顺序不同，还会死锁：\
-                 2PC 靠 InnoDB 的 50 s 锁等待超时解开，3PC 靠 3 s 的阶段超时。不持锁的方案可以并发执行；\
-                 轮询投递的吞吐量受限于轮询间隔。",
+                "锁要一直持有到协调者作出决定，所以订单只能串行执行；如果两个订单在各数据库上的加锁顺序不同，还会死锁：2PC 靠 InnoDB 的 50 s 锁等待超时解除死锁，3PC 靠 3 s 的阶段超时。不持锁的方案可以并发执行；轮询投递的吞吐量受限于轮询间隔。",
             ),
             loads: &[
                 Load::of(Text::new("1 at a time", "一次 1 个"), EIGHT_SEQUENTIAL),
@@ -90,9 +83,8 @@ pub static TRANSACTIONS: Comparison = Comparison {
         Trial {
             title: Text::new("A one-minute crash at the worst moment", "在最坏的时刻宕机一分钟"),
             note: Text::new(
-                "Each protocol gets its worst crash: the coordinator in mid-transaction, the relay before it \
-                 publishes, the producer before it commits its half message, or the receiver of the notification.",
-                "每种方案都取影响最大的宕机：协调者在事务中途宕机，中继在发送前宕机，生产者在提交半消息前宕机，或通知的接收方宕机。",
+                "Each protocol is tested with its worst-case crash: the coordinator in mid-transaction, the relay before it publishes, the producer before it commits its half message, or the receiver of the notification.",
+                "每种方案都选取影响最大的宕机时机：协调者在事务中途宕机，中继在发送前宕机，生产者在提交半消息前宕机，或通知的接收方宕机。",
             ),
             loads: &[Load { name: Text::same(""), link: CRASHED, accident: Some(0) }],
             columns: &[
@@ -112,8 +104,12 @@ const EIGHT_BY_TWO: &[&str] = &["orders=8", "at-once=2", "rows=1", "latency-mode
 const EIGHT_BY_FOUR: &[&str] = &["orders=8", "at-once=4", "rows=1", "latency-model=uniform", "until=10min"];
 const CRASHED: &[&str] = &["orders=1", "latency-model=uniform", "until=10min"];
 
-const fn strategy(name: Text, protocol: &'static str, accidents: &'static [&'static [&'static str]]) -> Way {
-    Way { name, protocol, parameters: &[], accidents }
+const fn strategy(
+    name: Text,
+    protocol: &'static str,
+    accidents: &'static [&'static [&'static str]],
+) -> ComparedStrategy {
+    ComparedStrategy { name, protocol, parameters: &[], accidents }
 }
 
 #[cfg(test)]

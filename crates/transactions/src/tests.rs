@@ -4,7 +4,7 @@ use faultline_check::Verdict;
 use faultline_protocol::prelude::*;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::fault_search::{Ask, Budget, Search, Standing};
+use faultline_scenario::fault_search::{Budget, Search, SearchParameters, SearchStatus};
 use faultline_scenario::link::Link;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::run::Run;
@@ -51,7 +51,7 @@ pub fn count(run: &Run, kind: &str) -> usize {
 
 /// A property's verdict: "holds", "violated" and so on.
 #[track_caller]
-pub fn verdict(run: &Run, property: Claim) -> &'static str {
+pub fn verdict(run: &Run, property: PropertySpec) -> &'static str {
     let judged = run.verdicts.iter().find(|judged| judged.property.id == property.id);
     judged.unwrap_or_else(|| panic!("no property {property}")).verdict.word()
 }
@@ -91,17 +91,17 @@ pub fn search(
     let scenario = link.scenario;
     let topology = scenario.protocol.topology(&scenario.values);
     let budget = Budget::read(faults, Some(at_most), scenario.protocol, &topology);
-    let mut ask = Ask::of(scenario);
+    let mut ask = SearchParameters::of(scenario);
     ask.budget = budget.unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     if !property.is_empty() {
         ask.properties = vec![ask.scenario.property(property).unwrap()];
     }
     let (progress, found) = Search::new(ask).finish();
     assert_eq!(progress.not_replayed, 0);
-    assert!(matches!(progress.standing, Standing::Found | Standing::Covered), "{progress:?}");
+    assert!(matches!(progress.standing, SearchStatus::Found | SearchStatus::Covered), "{progress:?}");
     let broken = found.first()?;
     let run = Run::of(broken.scenario.clone());
-    let is_violated = |judged: &faultline_scenario::run::Judged| {
+    let is_violated = |judged: &faultline_scenario::run::PropertyVerdict| {
         judged.property.id == broken.property.id && matches!(judged.verdict, Verdict::Violated { .. })
     };
     assert!(run.verdicts.iter().any(is_violated), "{} does not replay", broken.link());

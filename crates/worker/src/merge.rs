@@ -1,6 +1,6 @@
 //! Merges the results of workers that share a task. The result does not depend on their number.
 
-use crate::work::{Answer, Task};
+use crate::work::{Task, TaskResult};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::comparison_table::ComparisonTable;
 use faultline_scenario::exchanges::Exploring;
@@ -9,7 +9,7 @@ use faultline_scenario::sweep::Grid;
 use faultline_sim::time::Instant;
 
 /// One worker's partial result, and whether it has finished.
-pub type Part = (Answer, bool);
+pub type Part = (TaskResult, bool);
 
 impl Task {
     /// Whether the task can be split across workers.
@@ -30,23 +30,23 @@ impl Task {
                 let explored = parts.iter().filter_map(|(answer, done)| Some((answer.explored()?, *done)));
                 let ask = question.ask(catalogue).ok()?;
                 let (account, is_done) = Exploring::together(&explored.collect::<Vec<_>>(), &ask);
-                Some((Answer::Explored(account), is_done))
+                Some((TaskResult::Explored(account), is_done))
             }
             Task::Reach(..) => {
                 let reached = parts.iter().filter_map(|(answer, _)| answer.reached());
                 let mut reached: Vec<_> = reached.flatten().copied().collect();
                 reached.sort_unstable_by_key(|(instant, _)| *instant);
-                Some((Answer::Reached(reached), is_done))
+                Some((TaskResult::Reached(reached), is_done))
             }
             Task::FillTable(..) => {
                 let compared: Vec<&ComparisonTable> = parts.iter().filter_map(|(answer, _)| answer.table()).collect();
-                Some((Answer::Table(ComparisonTable::together(&compared)), is_done))
+                Some((TaskResult::Table(ComparisonTable::together(&compared)), is_done))
             }
             Task::Sweep(_) => {
                 let mut grids = parts.iter().filter_map(|(answer, _)| answer.grid());
                 let mut grid = grids.next()?.clone();
                 grids.for_each(|other| grid.merge(other));
-                Some((Answer::Swept(grid), is_done))
+                Some((TaskResult::Swept(grid), is_done))
             }
             Task::DefaultSearch(_)
             | Task::SearchOrders(_)
@@ -57,21 +57,21 @@ impl Task {
     }
 }
 
-impl Answer {
+impl TaskResult {
     fn explored(&self) -> Option<&Account> {
-        if let Answer::Explored(account) = self { Some(account) } else { None }
+        if let TaskResult::Explored(account) = self { Some(account) } else { None }
     }
 
     fn reached(&self) -> Option<&[(Instant, Reached)]> {
-        if let Answer::Reached(reached) = self { Some(reached) } else { None }
+        if let TaskResult::Reached(reached) = self { Some(reached) } else { None }
     }
 
     fn grid(&self) -> Option<&Grid> {
-        if let Answer::Swept(grid) = self { Some(grid) } else { None }
+        if let TaskResult::Swept(grid) = self { Some(grid) } else { None }
     }
 
     fn table(&self) -> Option<&ComparisonTable> {
-        if let Answer::Table(compared) = self { Some(compared) } else { None }
+        if let TaskResult::Table(compared) = self { Some(compared) } else { None }
     }
 }
 
@@ -80,7 +80,7 @@ mod full {
     use super::*;
     use crate::work::Work;
     use faultline_catalogue::CATALOGUE;
-    use faultline_scenario::fault_search::{Aim, Question};
+    use faultline_scenario::fault_search::{SearchRequest, StopCondition};
     use faultline_scenario::link::Link;
     use faultline_scenario::share::Share;
     use faultline_sim::time::Span;
@@ -88,7 +88,7 @@ mod full {
     const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
     /// Runs the task on this many workers, each at a different speed.
-    fn answer(task: &Task, workers: u8) -> Answer {
+    fn answer(task: &Task, workers: u8) -> TaskResult {
         let mut works: Vec<Work> =
             Share::among(workers).map(|share| Work::begin(task, share, KNOWN).expect("a task")).collect();
         let mut parts: Vec<Option<Part>> = vec![None; works.len()];
@@ -106,16 +106,16 @@ mod full {
         }
     }
 
-    fn question(link: &str, property: &str, faults: &str, at_most: u8, aim: Aim) -> Question {
+    fn question(link: &str, property: &str, faults: &str, at_most: u8, aim: StopCondition) -> SearchRequest {
         let link = Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
         let properties = if property.is_empty() { Vec::new() } else { vec![property.to_owned()] };
-        Question { properties, faults: faults.to_owned(), at_most: Some(at_most), aim, ..Question::of(&link) }
+        SearchRequest { properties, faults: faults.to_owned(), at_most: Some(at_most), aim, ..SearchRequest::of(&link) }
     }
 
     fn assert_same_results(task: &Task, name: &str) {
-        let Answer::Explored(alone) = answer(task, 1) else { panic!("a search") };
+        let TaskResult::Explored(alone) = answer(task, 1) else { panic!("a search") };
         for workers in [2, 5] {
-            let Answer::Explored(together) = answer(task, workers) else { panic!("a search") };
+            let TaskResult::Explored(together) = answer(task, workers) else { panic!("a search") };
             assert_eq!(together.breaks, alone.breaks, "{workers} workers, {name}");
             assert_eq!((together.standing, together.covered), (alone.standing, alone.covered), "{workers}, {name}");
         }
@@ -126,14 +126,14 @@ mod full {
         let raft = *CATALOGUE.iter().find(|protocol| protocol.id() == "raft").expect("Raft");
         let parameter = raft.parameters().iter().find(|parameter| parameter.key == "mistake").expect("its mistakes");
         for mistake in parameter.mistakes().filter(|mistake| ["votes-twice", "length-only"].contains(&mistake.key)) {
-            let (_, question) = Question::of_mistake(KNOWN, raft, parameter, mistake);
+            let (_, question) = SearchRequest::of_mistake(KNOWN, raft, parameter, mistake);
             assert_same_results(&Task::SearchFaults(question), mistake.key);
         }
         for (link, property, faults, at_most, aim) in [
-            ("1/2pc?until=1s&participants=2", "", "crash", 2, Aim::First),
-            ("1/3pc?until=3s&participants=2", "", "crash", 1, Aim::Each),
-            ("1/redis-lock?until=5s", "", "pause", 1, Aim::First),
-            ("1/paxos?until=300ms", "", "crash,drop", 1, Aim::First),
+            ("1/2pc?until=1s&participants=2", "", "crash", 2, StopCondition::First),
+            ("1/3pc?until=3s&participants=2", "", "crash", 1, StopCondition::Each),
+            ("1/redis-lock?until=5s", "", "pause", 1, StopCondition::First),
+            ("1/paxos?until=300ms", "", "crash,drop", 1, StopCondition::First),
         ] {
             let task = Task::SearchFaults(question(link, property, faults, at_most, aim));
             assert_same_results(&task, link);
@@ -144,7 +144,7 @@ mod full {
     fn comparisons_do_not_depend_on_the_worker_count() {
         let task = Task::FillTable("consensus".to_owned(), 2);
         assert_eq!(answer(&task, 3), answer(&task, 1));
-        let asked = question("1/2pc?until=3s", "", "crash", 1, Aim::First);
+        let asked = question("1/2pc?until=3s", "", "crash", 1, StopCondition::First);
         let instants = [0, 5, 10, 20, 40, 80].map(|millis| Instant::START + Span::millis(millis));
         let task = Task::Reach(asked, instants.to_vec());
         assert_eq!(answer(&task, 4), answer(&task, 1));

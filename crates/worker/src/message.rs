@@ -4,7 +4,7 @@
 //! encoding, and an attachment (pixels, a file or text), which may be absent. Both sides are built from the same sources,
 //! so the encoding needs no version.
 
-use crate::work::{Answer, Task};
+use crate::work::{Task, TaskResult};
 use faultline_export::wire as export;
 use faultline_scenario::run::Scene;
 use faultline_scenario::share::Share;
@@ -65,7 +65,7 @@ pub enum Report {
     /// A task's progress or final result.
     Worked {
         number: u32,
-        answer: Box<Answer>,
+        answer: Box<TaskResult>,
         done: bool,
         took_micros: u64,
     },

@@ -9,7 +9,7 @@ use faultline_scenario::exchanges::Exploring;
 use faultline_scenario::fault_search::{self, Reach, Reached};
 use faultline_scenario::link::Link;
 use faultline_scenario::load_test::{LoadReport, LoadTest};
-use faultline_scenario::many_seeds::{Sampling, Survey};
+use faultline_scenario::many_seeds::{Sampling, SweepResults};
 use faultline_scenario::order_search::{self, OrderSearch};
 use faultline_scenario::share::Share;
 use faultline_scenario::shop::{Design, Findings, Study};
@@ -18,15 +18,18 @@ use faultline_scenario::window::long_enough;
 use faultline_sim::time::Instant;
 use serde::{Deserialize, Serialize};
 
+#[doc(hidden)]
+pub use crate::deprecated::work::*;
+
 /// A serializable task description.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Task {
     /// Find the fewest faults that violate a property.
-    SearchFaults(fault_search::Question),
+    SearchFaults(fault_search::SearchRequest),
     /// Find the fewest faults needed from each of these instants. The question's own start time is ignored.
-    Reach(fault_search::Question, Vec<Instant>),
+    Reach(fault_search::SearchRequest, Vec<Instant>),
     /// Model-check all interleavings.
-    SearchOrders(order_search::Question),
+    SearchOrders(order_search::CheckRequest),
     /// A seed sweep: run this link's scenario with this many seeds.
     RunSeeds(String, u32),
     /// Run the comparison with this ID over this many seeds.
@@ -43,12 +46,12 @@ pub enum Task {
 
 /// A task's partial or final result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Answer {
+pub enum TaskResult {
     Explored(fault_search::Account),
     /// Sorted by instant.
     Reached(Vec<(Instant, Reached)>),
     Checked(order_search::Account),
-    Sampled(Survey),
+    Sampled(SweepResults),
     Table(ComparisonTable),
     LoadTested(LoadReport),
     Studied(Findings),
@@ -131,17 +134,17 @@ impl Work {
     }
 
     /// The result so far.
-    pub fn answer(&self) -> Answer {
+    pub fn answer(&self) -> TaskResult {
         match self {
-            Work::SearchFaults(exploring) => Answer::Explored(exploring.account()),
-            Work::Reach(reach) => Answer::Reached(reach.reached().collect()),
-            Work::SearchOrders(checking) => Answer::Checked(order_search::Account::of(checking)),
-            Work::RunSeeds(sampling) => Answer::Sampled(sampling.survey()),
-            Work::FillTable(tabulation) => Answer::Table(tabulation.table()),
-            Work::LoadTest(test) => Answer::LoadTested(test.report()),
-            Work::StudyShop(study) => Answer::Studied(study.findings()),
-            Work::DefaultSearch(search) => Answer::Searched(Box::new(search.report())),
-            Work::Sweep(sweep) => Answer::Swept(sweep.grid().clone()),
+            Work::SearchFaults(exploring) => TaskResult::Explored(exploring.account()),
+            Work::Reach(reach) => TaskResult::Reached(reach.reached().collect()),
+            Work::SearchOrders(checking) => TaskResult::Checked(order_search::Account::of(checking)),
+            Work::RunSeeds(sampling) => TaskResult::Sampled(sampling.survey()),
+            Work::FillTable(tabulation) => TaskResult::Table(tabulation.table()),
+            Work::LoadTest(test) => TaskResult::LoadTested(test.report()),
+            Work::StudyShop(study) => TaskResult::Studied(study.findings()),
+            Work::DefaultSearch(search) => TaskResult::Searched(Box::new(search.report())),
+            Work::Sweep(sweep) => TaskResult::Swept(sweep.grid().clone()),
         }
     }
 }

@@ -4,9 +4,9 @@
 use crate::SLICE_MILLIS;
 use crate::port::{self, now_millis};
 use faultline::export::carrier;
-use faultline::export::film::{Cut, Film};
+use faultline::export::film::{GifEncoder, GifLayout};
 use faultline::export::history::{self, Source};
-use faultline::export::wire::{News, Order, Report, Work};
+use faultline::export::wire::{ExportStatus, Order, Report, Work};
 use faultline::export::{Export, Form};
 use faultline::protocols::CATALOGUE;
 use faultline::say;
@@ -22,10 +22,10 @@ pub struct Exporter {
     /// The latest run, kept for an export in another format.
     last_run: Option<Run>,
     /// The GIF being encoded, with its request number.
-    cut: Option<(u32, Cut)>,
+    cut: Option<(u32, GifEncoder)>,
 }
 
-fn report(number: u32, news: News, output: &[u8]) {
+fn report(number: u32, news: ExportStatus, output: &[u8]) {
     port::post(&Response::Export(Report { number, news }), output);
 }
 
@@ -49,13 +49,15 @@ impl Exporter {
                 }
             }
             Work::Read => match carrier::read(&attachment.to_vec(), Catalogue(CATALOGUE)) {
-                Ok(link) => return report(number, News::Carried(link.to_string()), &[]),
-                Err(_) if history::is_likely(&attachment.to_vec()) => return report(number, News::History, &[]),
+                Ok(link) => return report(number, ExportStatus::Carried(link.to_string()), &[]),
+                Err(_) if history::is_likely(&attachment.to_vec()) => {
+                    return report(number, ExportStatus::History, &[]);
+                }
                 Err(error) => Err(error),
             },
             Work::Judge { link, reading } => {
                 let of = history::CONFIGURATIONS_MAX;
-                let progress = |done| report(number, News::Progress { done: done as u32, of }, &[]);
+                let progress = |done| report(number, ExportStatus::Progress { done: done as u32, of }, &[]);
                 let source = link.map_or_else(|| Source::File(attachment.to_vec()), Source::Link);
                 // Numbers and text always encode.
                 history::open(source, reading, &progress)
@@ -64,8 +66,8 @@ impl Exporter {
             Work::Stop => return,
         };
         match output {
-            Ok(output) => report(number, News::Made, &output),
-            Err(error) => report(number, News::Refused(error), &[]),
+            Ok(output) => report(number, ExportStatus::Made, &output),
+            Err(error) => report(number, ExportStatus::Refused(error), &[]),
         }
     }
 
@@ -83,9 +85,9 @@ impl Exporter {
         Export { address, ..Export::of(run, &link)? }.write(form)
     }
 
-    fn film(&mut self, link: &str) -> Result<Film, Text> {
+    fn film(&mut self, link: &str) -> Result<GifLayout, Text> {
         let (link, run) = self.run_of(link)?;
-        Film::of(&Export::of(run, &link)?)
+        GifLayout::of(&Export::of(run, &link)?)
     }
 
     pub fn is_busy(&self) -> bool {
@@ -101,14 +103,14 @@ impl Exporter {
         }
         match done {
             Ok(false) => {
-                report(number, News::Progress { done: cut.done(), of: cut.frames() }, &[]);
+                report(number, ExportStatus::Progress { done: cut.done(), of: cut.frames() }, &[]);
                 self.cut = Some((number, cut));
             }
             Ok(true) => match cut.finish() {
-                Ok(file) => report(number, News::Made, &file),
-                Err(error) => report(number, News::Refused(error), &[]),
+                Ok(file) => report(number, ExportStatus::Made, &file),
+                Err(error) => report(number, ExportStatus::Refused(error), &[]),
             },
-            Err(error) => report(number, News::Refused(error), &[]),
+            Err(error) => report(number, ExportStatus::Refused(error), &[]),
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::{Row, TrialResults, figure};
 use faultline::protocols::comparison::Column;
 use faultline::scenario::comparison_table::{Figure, figure as figure_of};
-use faultline::scenario::many_seeds::{Quantiles, Spread, Survey, Tally};
+use faultline::scenario::many_seeds::{Quantiles, Spread, SweepResults, Tally};
 use faultline::text::Text;
 use yew::prelude::*;
 
@@ -13,7 +13,7 @@ pub fn charts(results: TrialResults) -> Html {
 }
 
 enum Line<'a> {
-    Cost(&'a Spread, &'a Survey),
+    Cost(&'a Spread, &'a SweepResults),
     Failed(&'a Tally),
 }
 

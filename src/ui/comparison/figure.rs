@@ -6,7 +6,7 @@ use crate::ui::views::measures::amount;
 use faultline::protocols::comparison::Column;
 use faultline::say;
 use faultline::scenario::comparison_table::{Figure, failed, figure, link};
-use faultline::scenario::many_seeds::{Spread, Survey, Tally};
+use faultline::scenario::many_seeds::{Spread, SweepResults, Tally};
 use faultline::text::Text;
 use yew::prelude::*;
 
@@ -27,7 +27,7 @@ pub fn name(column: Column, example: Option<Figure<'_>>) -> Text {
 }
 
 /// A measure's median, in short form.
-pub fn cost(app: &AppContext, spread: &Spread, survey: &Survey) -> String {
+pub fn cost(app: &AppContext, spread: &Spread, survey: &SweepResults) -> String {
     match spread.quantiles {
         _ if spread.is_for_ever(survey.done) => app.text(&Text::new("forever", "永久")),
         Some(quantiles) => spread.bound(survey.done).to_owned() + &amount(quantiles.median, spread.unit),

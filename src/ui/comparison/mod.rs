@@ -11,12 +11,12 @@ use super::context::AppContext;
 use super::environment;
 use super::jobs::runner::{JobEvent, JobRunner};
 use super::sharing::snippet;
-use faultline::protocols::comparison::{Column, Comparison, Load, Trial, Way};
+use faultline::protocols::comparison::{Column, ComparedStrategy, Comparison, Load, Trial};
 use faultline::say;
 use faultline::scenario::comparison_table::{self, ComparisonTable};
 use faultline::scenario::fault_search::grouped;
-use faultline::scenario::many_seeds::Survey;
-use faultline::scenario::work::{Answer, Task};
+use faultline::scenario::many_seeds::SweepResults;
+use faultline::scenario::work::{Task, TaskResult};
 use faultline::state::{ComparisonHandle, address};
 use faultline::text::{Language, Text};
 use std::rc::Rc;
@@ -51,7 +51,7 @@ pub fn ComparisonPage(ComparisonPageProps { app, comparison }: &ComparisonPagePr
             known.set(TableState::Nothing);
             let runner = JobRunner::new(Callback::from(move |event| match event {
                 JobEvent::TaskProgress { answer, .. } => {
-                    if let Answer::Table(compared) = *answer {
+                    if let TaskResult::Table(compared) = *answer {
                         known.set(TableState::Some(Rc::new(compared)));
                     }
                 }
@@ -126,11 +126,11 @@ struct TrialResults<'a> {
 /// One strategy under one condition.
 #[derive(Clone, Copy)]
 struct Row<'a> {
-    way: &'static Way,
+    way: &'static ComparedStrategy,
     load: &'static Load,
     /// Whether this is its strategy's first row.
     is_first: bool,
-    survey: Option<&'a Survey>,
+    survey: Option<&'a SweepResults>,
 }
 
 impl<'a> TrialResults<'a> {

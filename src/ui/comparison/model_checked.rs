@@ -4,7 +4,7 @@ use crate::ui::context::AppContext;
 use crate::ui::jobs::runner::{JobEvent, JobRunner};
 use faultline::protocols::comparison::{Comparison, Situation};
 use faultline::scenario::searched_table::{Cell, cells, question};
-use faultline::scenario::work::{Answer, Task};
+use faultline::scenario::work::{Task, TaskResult};
 use faultline::state::ComparisonHandle;
 use faultline::state::address::CATALOGUE;
 use faultline::text::Text;
@@ -36,7 +36,7 @@ fn use_cells(comparison: &'static Comparison) -> UseReducerHandle<Done> {
     let runner = use_memo((), move |()| {
         JobRunner::new(Callback::from(move |event| match (event, comparison.searched) {
             (JobEvent::TaskProgress { answer, done: true, .. }, Some(searched)) => {
-                if let Answer::Checked(account) = *answer {
+                if let TaskResult::Checked(account) = *answer {
                     updates.dispatch(Some(Cell::of(searched, &account, CATALOGUE)));
                 }
             }

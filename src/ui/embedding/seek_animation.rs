@@ -2,7 +2,7 @@
 
 use crate::ui::environment;
 use crate::ui::playhead::Playhead;
-use faultline::state::Bench;
+use faultline::state::PlayerState;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -37,7 +37,7 @@ pub struct SeekAnimation {
 
 impl SeekAnimation {
     /// Animates the playhead to the current event, if the state asks for an animated seek.
-    pub fn follow(&mut self, bench: &Bench, playhead: &Playhead) {
+    pub fn follow(&mut self, bench: &PlayerState, playhead: &Playhead) {
         let to = bench.glides.then(|| bench.axis.px(bench.run.trace.event(bench.cursor).at));
         if to == self.to {
             return;

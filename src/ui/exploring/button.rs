@@ -2,12 +2,12 @@
 
 use crate::ui::context::AppContext;
 use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::Asked;
-use faultline::state::{Action, Bench};
+use faultline::state::exploring::inquiry::SubmittedTask;
+use faultline::state::{Action, PlayerState};
 use yew::prelude::*;
 
 /// A click handler that starts a task about the run on the screen.
-pub fn start_search(app: &AppContext, asked: fn(&Bench) -> Asked) -> Callback<MouseEvent> {
+pub fn start_search(app: &AppContext, asked: fn(&PlayerState) -> SubmittedTask) -> Callback<MouseEvent> {
     let dispatcher = app.dispatcher.clone();
     app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Ask(Box::new(asked(&dispatcher.state().bench)))))
 }

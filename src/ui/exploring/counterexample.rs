@@ -8,7 +8,7 @@ use crate::ui::views::flow::Flow;
 use crate::ui::views::{ViewContext, use_scene};
 use faultline::sim::trace::EventIndex;
 use faultline::state::Action;
-use faultline::state::exploring::beside::{Beside, differences};
+use faultline::state::exploring::beside::{SavedRun, differences};
 use faultline::state::exploring::command::Command;
 use faultline::state::selection::Selection;
 use faultline::state::shared::Shared;
@@ -82,7 +82,7 @@ fn OriginalRun(AppProps { app }: &AppProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct SideProps {
     ctx: ViewContext,
-    beside: Shared<Beside>,
+    beside: Shared<SavedRun>,
 }
 
 #[component]

@@ -4,15 +4,15 @@ use super::fields;
 use super::strip::strip_request;
 use crate::ui::context::{AppContext, AppProps};
 use faultline::check::worlds::TimerRule;
-use faultline::scenario::fault_search::{BY_ORDER, Kind, Question};
+use faultline::scenario::fault_search::{BY_ORDER, Kind, SearchRequest};
 use faultline::scenario::link::Link;
 use faultline::scenario::load_test::{LoadTest, REQUESTS_MAX};
 use faultline::scenario::work::Task;
 use faultline::scenario::{Scenario, order_search};
 use faultline::state::address::CATALOGUE;
 use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::Asked;
-use faultline::state::{Action, Bench};
+use faultline::state::exploring::inquiry::SubmittedTask;
+use faultline::state::{Action, PlayerState};
 use faultline::text::Text;
 use yew::prelude::*;
 
@@ -47,16 +47,16 @@ const SEEDS: u32 = 1_000;
 
 /// The exhaustive search of the run on the screen: any safety property, crashes and dropped messages, and only after the
 /// playhead if wanted. Random walks come first where they suit.
-pub fn asked(bench: &Bench, from_here: bool) -> Asked {
+pub fn asked(bench: &PlayerState, from_here: bool) -> SubmittedTask {
     let from = (from_here && bench.cursor > 0).then(|| bench.at());
     let link = Link { at: from, ..Link::of(bench.run.scenario.clone()) };
-    let question = Question { walks_first: true, ..Question::of(&link) };
-    Asked { from, ..Asked::about(bench, |_| Task::SearchFaults(question)) }
+    let question = SearchRequest { walks_first: true, ..SearchRequest::of(&link) };
+    SubmittedTask { from, ..SubmittedTask::about(bench, |_| Task::SearchFaults(question)) }
 }
 
 impl FormState {
     /// The defaults. They include the original scenario's fault types, even if the user has removed those faults.
-    pub fn of(bench: &Bench) -> FormState {
+    pub fn of(bench: &PlayerState) -> FormState {
         let began = bench.entry.and_then(|entry| CATALOGUE.scenario_of(entry.0));
         let began = began.iter().flat_map(|scenario| &scenario.faults);
         let (kinds, at_most) = Kind::usual(began.chain(&bench.run.scenario.faults));
@@ -104,7 +104,7 @@ impl FormState {
     }
 
     /// The request that this form describes, for the current run.
-    pub fn asked(&self, bench: &Bench) -> Asked {
+    pub fn asked(&self, bench: &PlayerState) -> SubmittedTask {
         let asked = asked(bench, self.from_here && self.mode == Mode::Faults);
         let chosen = self.property(&asked.scenario);
         let properties = || chosen.iter().map(|id| (*id).to_owned()).collect();
@@ -115,19 +115,19 @@ impl FormState {
                 question.properties = properties();
                 Task::SearchFaults(question)
             }
-            (Mode::Orders, _) => Task::SearchOrders(order_search::Question {
+            (Mode::Orders, _) => Task::SearchOrders(order_search::CheckRequest {
                 properties: properties(),
                 faults: self.injected_kinds().map(Kind::key).collect::<Vec<_>>().join(","),
                 at_most: Some(self.at_most),
                 timers: self.timers,
                 bounds: self.bounds,
-                ..order_search::Question::of(&link)
+                ..order_search::CheckRequest::of(&link)
             }),
             (Mode::Seeds, _) => Task::RunSeeds(link.to_string(), self.seeds),
             (Mode::Load, _) => Task::LoadTest(link.to_string(), self.requests),
             (Mode::Faults, other) => other,
         };
-        Asked { task, ..asked }
+        SubmittedTask { task, ..asked }
     }
 }
 

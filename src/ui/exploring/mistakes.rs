@@ -5,12 +5,12 @@ use crate::ui::context::AppContext;
 use faultline::protocols::Parameter;
 use faultline::protocols::parameter::Choice;
 use faultline::say;
-use faultline::scenario::fault_search::Question;
+use faultline::scenario::fault_search::SearchRequest;
 use faultline::scenario::work::Task;
 use faultline::state::Action;
 use faultline::state::address::{self, CATALOGUE};
 use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::Asked;
+use faultline::state::exploring::inquiry::SubmittedTask;
 use faultline::text::Text;
 use yew::prelude::*;
 
@@ -43,9 +43,9 @@ fn row(app: &AppContext, parameter: &'static Parameter, mistake: &'static Choice
     // Mistake keys are unique only within a parameter.
     let mistake_key = (parameter.key, mistake.key);
     let on_press = app.dispatcher.on(move |_: MouseEvent| {
-        let (scenario, question) = Question::of_mistake(CATALOGUE, protocol, parameter, mistake);
+        let (scenario, question) = SearchRequest::of_mistake(CATALOGUE, protocol, parameter, mistake);
         let task = Task::SearchFaults(question);
-        Action::Explore(Command::Ask(Box::new(Asked {
+        Action::Explore(Command::Ask(Box::new(SubmittedTask {
             task,
             scenario,
             from: None,
@@ -87,7 +87,7 @@ fn row(app: &AppContext, parameter: &'static Parameter, mistake: &'static Choice
 /// A link to the catalogue's scenario for the mistake, in case a short search does not find it.
 fn recorded(app: &AppContext, parameter: &Parameter, mistake: &Choice) -> Html {
     let protocol = app.state.bench.run.scenario.protocol;
-    let Some((prefix, listed)) = Question::recorded(CATALOGUE, protocol, parameter, mistake) else {
+    let Some((prefix, listed)) = SearchRequest::recorded(CATALOGUE, protocol, parameter, mistake) else {
         return Html::default();
     };
     html! {

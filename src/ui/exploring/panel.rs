@@ -12,7 +12,7 @@ use faultline::scenario::words::instant;
 use faultline::scenario::work::Task;
 use faultline::state::Action;
 use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::{Asked, under_way};
+use faultline::state::exploring::inquiry::{SubmittedTask, under_way};
 use faultline::text::Text;
 use yew::prelude::*;
 
@@ -51,8 +51,8 @@ pub fn Explore(AppProps { app }: &AppProps) -> Html {
 /// The searches that need no options.
 fn actions(app: &AppContext) -> Html {
     let bench = &app.state.bench;
-    let whole = start_search(app, |bench| Asked::default_search(bench, None));
-    let from_playhead = start_search(app, |bench| Asked::default_search(bench, Some(bench.at())));
+    let whole = start_search(app, |bench| SubmittedTask::default_search(bench, None));
+    let from_playhead = start_search(app, |bench| SubmittedTask::default_search(bench, Some(bench.at())));
     let stop = app.dispatcher.on(|_: MouseEvent| Action::Explore(Command::Stop));
     let (at, is_untimed) = (instant(bench.at()), bench.run.scenario.schedule.is_some());
     let translate = |en, zh| app.text(&Text::new(en, zh));

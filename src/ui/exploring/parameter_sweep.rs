@@ -7,8 +7,8 @@ use faultline::scenario::sweep::{Axis, Cell, Dimension, Grid, Outcome, Request, 
 use faultline::scenario::work::Task;
 use faultline::state::address::CATALOGUE;
 use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::{Asked, Inquiry};
-use faultline::state::{Action, Bench};
+use faultline::state::exploring::inquiry::{Inquiry, SubmittedTask};
+use faultline::state::{Action, PlayerState};
 use faultline::text::Text;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -16,8 +16,8 @@ use yew::prelude::*;
 pub const TITLE: Text = Text::new("Test your own timeouts", "测试你自己的超时配置");
 
 /// The default sweep of the current run.
-pub fn asked(bench: &Bench) -> Asked {
-    Asked::about(bench, |link| Task::Sweep(Request::of(link)))
+pub fn asked(bench: &PlayerState) -> SubmittedTask {
+    SubmittedTask::about(bench, |link| Task::Sweep(Request::of(link)))
 }
 
 pub fn grid(app: &AppContext, inquiry: &Inquiry, request: &Request, grid: &Grid) -> Html {
@@ -82,7 +82,7 @@ fn Axes(AxesProps { app, axes }: &AxesProps) -> Html {
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let mut bad = None;
-            let asked = Asked::about(&app.now().state.bench, |link| {
+            let asked = SubmittedTask::about(&app.now().state.bench, |link| {
                 let request = Request { axes: (*draft).clone(), ..Request::of(link) };
                 bad = Sweep::new(&request, Share::WHOLE, CATALOGUE).err().map(|bad| bad.sentence());
                 Task::Sweep(request)

@@ -10,18 +10,18 @@ use faultline::scenario::fault_search::{Break, grouped, in_words};
 use faultline::scenario::link::Link;
 use faultline::scenario::order_search;
 use faultline::scenario::words::instant;
-use faultline::scenario::work::{Answer, Task};
+use faultline::scenario::work::{Task, TaskResult};
 use faultline::state::Action;
 use faultline::state::address::CATALOGUE;
 use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::{Course, Inquiry};
+use faultline::state::exploring::inquiry::{Inquiry, SearchPhase};
 use faultline::text::Text;
 use yew::prelude::*;
 
 pub fn answer(app: &AppContext, inquiry: &Inquiry) -> Html {
     let result = match (&inquiry.asked.task, &inquiry.answer) {
-        (_, Some(Answer::Searched(searched))) => report(app, inquiry, searched),
-        (Task::Sweep(request), Some(Answer::Swept(swept))) => grid(app, inquiry, request, swept),
+        (_, Some(TaskResult::Searched(searched))) => report(app, inquiry, searched),
+        (Task::Sweep(request), Some(TaskResult::Swept(swept))) => grid(app, inquiry, request, swept),
         _ => advanced(app, inquiry),
     };
     html! { <>{ stale(app, inquiry) }{ result }</> }
@@ -30,7 +30,7 @@ pub fn answer(app: &AppContext, inquiry: &Inquiry) -> Html {
 /// The result of a search that was chosen in the form, or of any search before its first report.
 fn advanced(app: &AppContext, inquiry: &Inquiry) -> Html {
     let found = inquiry.found().filter(|_| !inquiry.is_under_way());
-    let broken = inquiry.broken().filter(|_| inquiry.course == Course::Answered);
+    let broken = inquiry.broken().filter(|_| inquiry.course == SearchPhase::Answered);
     html! {
         <>
             { question(app, inquiry) }
@@ -41,15 +41,15 @@ fn advanced(app: &AppContext, inquiry: &Inquiry) -> Html {
             { larger_budget(app, inquiry) }
             if inquiry.is_under_way() { { progress(app, inquiry) } }
             { match &inquiry.answer {
-                Some(Answer::Explored(account)) => figures(app, &account.figures(inquiry.took_micros)),
-                Some(Answer::Checked(account)) => html! {
+                Some(TaskResult::Explored(account)) => figures(app, &account.figures(inquiry.took_micros)),
+                Some(TaskResult::Checked(account)) => html! {
                     <>
                         { figures(app, &account.figures(inquiry.took_micros)) }
                         { verdicts(app, inquiry, account) }
                     </>
                 },
-                Some(Answer::Sampled(sampled)) => survey(app, inquiry, sampled),
-                Some(Answer::LoadTested(report)) => load(app, inquiry, report),
+                Some(TaskResult::Sampled(sampled)) => survey(app, inquiry, sampled),
+                Some(TaskResult::LoadTested(report)) => load(app, inquiry, report),
                 _ => Html::default(),
             } }
         </>
@@ -120,21 +120,21 @@ fn stale(app: &AppContext, inquiry: &Inquiry) -> Html {
 /// A running search: its progress, the faults being tried, and the shortest counterexample so far.
 fn progress(app: &AppContext, inquiry: &Inquiry) -> Html {
     let summary = match &inquiry.answer {
-        Some(Answer::Explored(account)) => account.sentence.clone(),
-        Some(Answer::Checked(account)) => account.sentence.clone(),
-        Some(Answer::Sampled(survey)) => survey.sentence(),
-        Some(Answer::LoadTested(report)) => report.sentence(),
+        Some(TaskResult::Explored(account)) => account.sentence.clone(),
+        Some(TaskResult::Checked(account)) => account.sentence.clone(),
+        Some(TaskResult::Sampled(survey)) => survey.sentence(),
+        Some(TaskResult::LoadTested(report)) => report.sentence(),
         _ => Text::new("Starting the search", "正在启动搜索"),
     };
     let trying = match &inquiry.answer {
-        Some(Answer::Explored(account)) => in_words(&account.trying, &inquiry.asked.scenario),
+        Some(TaskResult::Explored(account)) => in_words(&account.trying, &inquiry.asked.scenario),
         _ => Vec::new(),
     };
     let trying: Vec<String> = trying.iter().map(|fault| app.text(fault)).collect();
     let shortest = inquiry.little();
     // Existing violations are known after the first run; finding new ones may take long.
     let already = match &inquiry.answer {
-        Some(Answer::Explored(account)) => inquiry.broken_already(account),
+        Some(TaskResult::Explored(account)) => inquiry.broken_already(account),
         _ => Text::same(""),
     };
     html! {
@@ -206,7 +206,7 @@ fn verdicts(app: &AppContext, inquiry: &Inquiry, account: &order_search::Account
     }
     let line = |verdict: &order_search::Verdict| {
         let property = inquiry.property(&verdict.property)?;
-        let unshown = matches!(verdict.judged, order_search::Judged::Violated(_)) && verdict.opens.is_none();
+        let unshown = matches!(verdict.judged, order_search::VerdictSummary::Violated(_)) && verdict.opens.is_none();
         Some(html! {
             <tr key={property.id}>
                 <th scope="row">{ app.text(&property.title) }</th>

@@ -5,7 +5,7 @@ use crate::ui::views::measures::amount;
 use faultline::say;
 use faultline::scenario::Scenario;
 use faultline::scenario::fault_search::{counted, grouped};
-use faultline::scenario::many_seeds::{Bar, Quantiles, Spread, Survey, Tally};
+use faultline::scenario::many_seeds::{Bar, Quantiles, Spread, SweepResults, Tally};
 use faultline::scenario::window::long_enough;
 use faultline::state::Action;
 use faultline::state::exploring::beside::Opening;
@@ -15,7 +15,7 @@ use faultline::text::Text;
 use yew::prelude::*;
 
 /// Properties, then histograms of the measures, then the same data as a table.
-pub fn survey(app: &AppContext, inquiry: &Inquiry, survey: &Survey) -> Html {
+pub fn survey(app: &AppContext, inquiry: &Inquiry, survey: &SweepResults) -> Html {
     if survey.done == 0 {
         return Html::default();
     }
@@ -149,7 +149,7 @@ fn unfinished(spread: &Spread) -> Option<Text> {
 }
 
 /// The quantiles of every measure.
-fn table(app: &AppContext, survey: &Survey) -> Html {
+fn table(app: &AppContext, survey: &SweepResults) -> Html {
     let heads = [
         Text::new("Metric", "指标"),
         Text::new("Runs", "运行次数"),

@@ -7,11 +7,11 @@ use crate::ui::context::AppContext;
 use faultline::say;
 use faultline::scenario::fault_search::{IN_ALL_DEFAULT, Reached};
 use faultline::scenario::words::instant;
-use faultline::scenario::work::{Answer, Task};
+use faultline::scenario::work::{Task, TaskResult};
 use faultline::sim::time::Instant;
 use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::{Asked, Course};
-use faultline::state::{Action, Bench};
+use faultline::state::exploring::inquiry::{SearchPhase, SubmittedTask};
+use faultline::state::{Action, PlayerState};
 use faultline::text::Text;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -20,7 +20,7 @@ use yew::prelude::*;
 const INSTANTS_MAX: usize = 120;
 
 /// The search from the start and from each key step: any safety property, with crashes and dropped messages.
-pub fn strip_request(bench: &Bench) -> Option<Asked> {
+pub fn strip_request(bench: &PlayerState) -> Option<SubmittedTask> {
     let asked = asked(bench, false);
     let Task::SearchFaults(question) = asked.task else { return None };
     let steps = bench.run.story().steps.iter().map(|step| bench.run.trace.event(*step).at);
@@ -28,7 +28,7 @@ pub fn strip_request(bench: &Bench) -> Option<Asked> {
     instants.dedup();
     let every = instants.len().div_ceil(INSTANTS_MAX).max(1);
     let instants = instants.into_iter().step_by(every).collect();
-    Some(Asked { task: Task::Reach(question, instants), ..asked })
+    Some(SubmittedTask { task: Task::Reach(question, instants), ..asked })
 }
 
 /// Adjacent key steps with the same result.
@@ -64,13 +64,13 @@ pub fn strip(app: &AppContext) -> Html {
     let bench = &app.state.bench;
     let close = app.dispatcher.on(|_: MouseEvent| Action::Explore(Command::CloseStrip));
     // An edit invalidates the result.
-    let again =
-        inquiry.asked.scenario != bench.run.scenario || matches!(inquiry.course, Course::Stopped | Course::Lost);
+    let again = inquiry.asked.scenario != bench.run.scenario
+        || matches!(inquiry.course, SearchPhase::Stopped | SearchPhase::Lost);
     let ask = strip_request(bench)
         .filter(|_| again)
         .map(|asked| app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Ask(Box::new(asked.clone())))));
     let reached = match &inquiry.answer {
-        Some(Answer::Reached(reached)) if inquiry.asked.scenario == bench.run.scenario => &reached[..],
+        Some(TaskResult::Reached(reached)) if inquiry.asked.scenario == bench.run.scenario => &reached[..],
         _ => &[],
     };
     html! {

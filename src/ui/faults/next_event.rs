@@ -8,7 +8,7 @@ use crate::ui::scheduler::{self, Cost, Priority};
 use faultline::picture::flow::Sheet;
 use faultline::picture::flow::pending::pending;
 use faultline::say;
-use faultline::scenario::next::{End, Endings, Group, Next, Prospect};
+use faultline::scenario::next::{End, Endings, Group, Next, PossibleEvent};
 use faultline::scenario::words::Words;
 use faultline::sim::fault::Fault;
 use faultline::sim::schedule::Scheduled;
@@ -174,7 +174,7 @@ fn groups(app: &AppContext, next: &Next, outcomes: &[End]) -> Html {
 }
 
 /// An enabled event with its number and outcome.
-fn row(app: &AppContext, prospect: &Prospect, number: usize, end: Option<&End>) -> Html {
+fn row(app: &AppContext, prospect: &PossibleEvent, number: usize, end: Option<&End>) -> Html {
     let fault = prospect.fault.clone();
     let onclick = app.dispatcher.on(move |_: MouseEvent| Action::Choose(Command::Choose(fault.clone())));
     let end = end.and_then(Option::as_ref);

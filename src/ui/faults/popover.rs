@@ -6,7 +6,7 @@ use crate::ui::environment;
 use crate::ui::icon::glyph;
 use faultline::picture::flow::cards::{status, value_text};
 use faultline::say;
-use faultline::scenario::run::Judged;
+use faultline::scenario::run::PropertyVerdict;
 use faultline::scenario::words::{Words, span};
 use faultline::sim::trace::NodeId;
 use faultline::state::bench::Popover as Open;
@@ -263,7 +263,7 @@ fn preview_summary(app: &AppContext) -> Html {
     let bench = &app.state.bench;
     let Some(preview) = &bench.preview else { return Html::default() };
     let changes = verdict::changes(&bench.run, &preview.run);
-    let line = |(before, after): &(&Judged, &Judged)| {
+    let line = |(before, after): &(&PropertyVerdict, &PropertyVerdict)| {
         let (title, was, is) = (&after.property.title, verdict::word(before), verdict::word(after));
         let text = say!("{title}: {was} → {is}", "{title:#}：{was:#} → {is:#}");
         html! { <p class="foreseen">{ glyph(verdict::outcome(&preview.run, after).0) }<span>{ app.text(&text) }</span></p> }

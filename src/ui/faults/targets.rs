@@ -3,7 +3,7 @@
 use crate::ui::environment;
 use faultline::state::breaking::targets;
 use faultline::state::selection::Anchor;
-use faultline::state::{Bench, Pointing};
+use faultline::state::{PlayerState, Pointing};
 
 /// The ID of the selection's outline, which anchors the popover.
 pub const SELECTED_ID: &str = "flow-selected";
@@ -11,7 +11,7 @@ pub const SELECTED_ID: &str = "flow-selected";
 pub const FLOW_ID: &str = "flow";
 
 /// The fault targets that Enter opens the menu for.
-pub fn at_selection(bench: &Bench) -> Pointing {
+pub fn at_selection(bench: &PlayerState) -> Pointing {
     Pointing { targets: targets::selected(bench), anchor: anchor() }
 }
 

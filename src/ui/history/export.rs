@@ -9,7 +9,7 @@ use crate::ui::sharing::raster::{self, Bitmap};
 use faultline::export::history::Opened;
 use faultline::export::wire::Work;
 use faultline::picture::history::{Picture, write};
-use faultline::picture::svg::Inks;
+use faultline::picture::svg::ColourScheme;
 use faultline::state::Action;
 use faultline::state::address::HISTORY;
 use faultline::text::Text;
@@ -30,7 +30,7 @@ const TOO_LONG: Text =
 pub fn buttons(app: &AppContext, opened: &Opened, picture: Picture, title: String) -> Html {
     let dispatcher = app.dispatcher.clone();
     let save = move |_: MouseEvent| {
-        let (dispatcher, svg) = (dispatcher.clone(), write(&picture, &title, Inks::Light));
+        let (dispatcher, svg) = (dispatcher.clone(), write(&picture, &title, ColourScheme::Light));
         spawn_local(async move {
             if download(&svg).await.is_none() {
                 dispatcher.emit(Action::Say(RENDER_FAILED));

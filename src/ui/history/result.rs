@@ -10,7 +10,7 @@ use faultline::picture::history::{OVERVIEW_HEIGHT, Picture, Shown, Window, overv
 use faultline::say;
 use faultline::sim::show::{Explained, History};
 use faultline::state::shared::Shared;
-use faultline::state::verdict::Standing;
+use faultline::state::verdict::PropertyStatus;
 use faultline::text::Text;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -46,12 +46,14 @@ pub fn CheckResult(CheckResultProps { app, opened }: &CheckResultProps) -> Html 
 
     let (status, sentence, relevant) = match &history.explained {
         Explained::InOrder(_) => (
-            Standing::Holds,
+            PropertyStatus::Holds,
             Text::new("A linearization exists that explains every response.", "存在一种线性化顺序，能解释所有响应。"),
             Vec::new(),
         ),
-        Explained::Not(not) => (Standing::Violated, told(&shown), [&not.excluded_by[..], &[not.operation]].concat()),
-        Explained::Undecided => (Standing::Undecided, told(&shown), Vec::new()),
+        Explained::Not(not) => {
+            (PropertyStatus::Violated, told(&shown), [&not.excluded_by[..], &[not.operation]].concat())
+        }
+        Explained::Undecided => (PropertyStatus::Undecided, told(&shown), Vec::new()),
     };
     let (name, has_keys) = (&key.name, opened.keys.len() > 1);
     let sentence =

@@ -10,7 +10,7 @@ use crate::ui::presenting::present;
 use faultline::picture::axis::Scale;
 use faultline::say;
 use faultline::scenario::words::instant;
-use faultline::state::bench::Standing;
+use faultline::state::bench::PlaybackState;
 use faultline::state::{Action, Move, Speed, words};
 use faultline::text::Text;
 use wasm_bindgen::JsCast;
@@ -27,7 +27,7 @@ fn button(app: &AppContext, name: &Text, sign: &'static str, enabled: bool, acti
 }
 
 /// The play button's label, icon and action. `again` is its label at the end of the run.
-pub fn play(playback: Standing, again: Text) -> (Text, &'static str, Action) {
+pub fn play(playback: PlaybackState, again: Text) -> (Text, &'static str, Action) {
     match (playback.playing, playback.at_end) {
         (true, _) => (words::PAUSE, icon::PAUSE, Action::Pause),
         (false, true) => (again, icon::REPLAY, Action::Play),
@@ -38,7 +38,7 @@ pub fn play(playback: Standing, again: Text) -> (Text, &'static str, Action) {
 /// Previous key step, play, next key step.
 pub fn transport(app: &AppContext) -> Html {
     let playback = app.state.bench.standing();
-    let Standing { at_start, at_end, .. } = playback;
+    let PlaybackState { at_start, at_end, .. } = playback;
     let (name, sign, action) = play(playback, words::AGAIN);
     let name = app.text(&name);
     let onclick = app.dispatcher.on(move |_: MouseEvent| action.clone());

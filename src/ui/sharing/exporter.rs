@@ -1,7 +1,7 @@
 //! Exports and history checks, one at a time, in a worker of their own so that they do not wait for a search.
 
 use crate::ui::worker::Worker;
-use faultline::export::wire::{News, Order, Report, Work};
+use faultline::export::wire::{ExportStatus, Order, Report, Work};
 use faultline::text::Text;
 use faultline::worker::message::{Request, Response};
 use js_sys::{Function, Promise, Uint8Array};
@@ -131,13 +131,13 @@ impl Exporter {
             return None;
         }
         let reply = match news {
-            News::Progress { done, of } => {
+            ExportStatus::Progress { done, of } => {
                 return self.pending.as_ref().map(|pending| (pending.on_progress.clone(), (done, of)));
             }
-            News::Made => Reply::Made(output),
-            News::Carried(link) => Reply::Carried(link),
-            News::History => Reply::History,
-            News::Refused(message) => Reply::Refused(message),
+            ExportStatus::Made => Reply::Made(output),
+            ExportStatus::Carried(link) => Reply::Carried(link),
+            ExportStatus::History => Reply::History,
+            ExportStatus::Refused(message) => Reply::Refused(message),
         };
         self.pending.take()?.resolve(reply);
         None

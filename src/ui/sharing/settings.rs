@@ -6,7 +6,7 @@ use crate::ui::environment;
 use faultline::say;
 use faultline::scenario::link::{self, Link, Range};
 use faultline::sim::time::Instant;
-use faultline::state::bench::Standing;
+use faultline::state::bench::PlaybackState;
 use faultline::state::{Section, State, Theme, address};
 use faultline::text::{Language, Text};
 
@@ -39,7 +39,7 @@ impl Settings {
     /// The defaults. If the user has paused mid-run, the link opens at that position.
     pub fn new(state: &State) -> Settings {
         let bench = &state.bench;
-        let Standing { playing, at_start, at_end } = bench.standing();
+        let PlaybackState { playing, at_start, at_end } = bench.standing();
         let range = bench.range;
         let written = |instant: Option<Instant>| instant.map_or_else(String::new, |instant| instant.to_string());
         Settings {

@@ -13,7 +13,7 @@ use super::views::marks::{marked, rem, use_space};
 use faultline::picture::path::written;
 use faultline::picture::shop::{Picture, Room, told};
 use faultline::scenario::shop::{Design, Findings, PATH, QUESTION};
-use faultline::scenario::work::{Answer, Task};
+use faultline::scenario::work::{Task, TaskResult};
 use faultline::state::Action;
 use faultline::state::shared::Shared;
 use faultline::text::{Language, Text};
@@ -99,7 +99,7 @@ fn use_study(design: &Shared<Design>) -> Reported {
     let runner = use_memo((), move |()| {
         JobRunner::new(Callback::from(move |event| match event {
             JobEvent::TaskProgress { answer, done, .. } => {
-                if let Answer::Studied(findings) = *answer {
+                if let TaskResult::Studied(findings) = *answer {
                     setter.set(Some((Rc::new(findings), done)));
                 }
             }

@@ -3,7 +3,7 @@
 use super::{Shop, fields};
 use faultline::say;
 use faultline::scenario::fault_search::grouped;
-use faultline::scenario::shop::{Findings, LOAD_LEGEND, Layout, Load, Part, Saturation};
+use faultline::scenario::shop::{Findings, LOAD_LEGEND, Layout, Load, Saturation, TierKind};
 use yew::prelude::*;
 
 pub fn table(shop: Shop) -> Html {
@@ -30,7 +30,7 @@ pub fn table(shop: Shop) -> Html {
     }
 }
 
-fn row(shop: Shop, part: Part, heads: &[String; 4]) -> Html {
+fn row(shop: Shop, part: TierKind, heads: &[String; 4]) -> Html {
     let demand = Layout(shop.design).demand(part);
     let measured = shop.findings.and_then(Findings::ended).and_then(|outcome| outcome.usage(part));
     let admitted = measured.map_or_else(|| "…".to_owned(), |usage| grouped(usage.total()));
@@ -53,10 +53,10 @@ fn row(shop: Shop, part: Part, heads: &[String; 4]) -> Html {
 }
 
 /// The machine count, as a field if the tier can scale out.
-fn machines(shop: Shop, part: Part) -> Html {
+fn machines(shop: Shop, part: TierKind) -> Html {
     let layout = Layout(shop.design);
     let Some(field) = layout.count_field(part) else { return html! { { layout.machines(part) } } };
-    let shards = if let Part::Copies(data) = part { layout.machines(Part::Database(data)) } else { 1 };
+    let shards = if let TierKind::Copies(data) = part { layout.machines(TierKind::Database(data)) } else { 1 };
     html! {
         <div class="count">
             if shards > 1 { <span class="muted">{ shop.text(&say!("{shards} shards ×", "{shards} 个分库 ×")) }</span> }

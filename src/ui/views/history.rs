@@ -11,7 +11,7 @@ use faultline::picture::path::written;
 use faultline::scenario::run::{Run, Scene};
 use faultline::sim::show::{Explained, History, Panel};
 use faultline::sim::trace::NodeId;
-use faultline::state::verdict::Standing;
+use faultline::state::verdict::PropertyStatus;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -58,9 +58,9 @@ fn ClientHistory(ClientHistoryProps { ctx, index }: &ClientHistoryProps) -> Html
     let Some(shown) = shown else { return Html::default() };
     let picture = picture.map(|picture| drawing(picture.width, picture.height, picture.marks()));
     let status = match shown.history.explained {
-        Explained::Not(_) => Standing::Violated,
-        Explained::InOrder(_) if ctx.cursor + 1 >= ctx.run.len() => Standing::Holds,
-        _ => Standing::Undecided,
+        Explained::Not(_) => PropertyStatus::Violated,
+        Explained::InOrder(_) if ctx.cursor + 1 >= ctx.run.len() => PropertyStatus::Holds,
+        _ => PropertyStatus::Undecided,
     };
     html! {
         <section class="told-by-clients" aria-label={ctx.text(&shown.history.title)}>

@@ -3,7 +3,7 @@
 use super::{ViewContext, has_panel};
 use faultline::say;
 use faultline::sim::payload::Outcome;
-use faultline::sim::show::{Letter, Mailbox, Mailboxes, Mood, Panel};
+use faultline::sim::show::{Mailbox, Mailboxes, Panel, QueuedMessage, StatusKind};
 use faultline::text::Text;
 use yew::prelude::*;
 
@@ -51,11 +51,11 @@ fn draw_box(ctx: &ViewContext, mailbox: &Mailbox) -> Html {
     }
 }
 
-fn draw_letter(ctx: &ViewContext, letter: &Letter) -> Html {
+fn draw_letter(ctx: &ViewContext, letter: &QueuedMessage) -> Html {
     let class = match letter.mood {
-        Mood::Holding | Mood::Busy => "holder",
-        Mood::Waiting => "waiter",
-        Mood::Idle | Mood::Decided(Outcome::Commit | Outcome::Abort) => "settled",
+        StatusKind::Holding | StatusKind::Busy => "holder",
+        StatusKind::Waiting => "waiter",
+        StatusKind::Idle | StatusKind::Decided(Outcome::Commit | Outcome::Abort) => "settled",
     };
     html! {
         <li class={class}>

@@ -4,11 +4,11 @@ use super::ViewContext;
 use crate::ui::environment;
 use crate::ui::icon::glyph;
 use faultline::check::PropertyKind;
-use faultline::scenario::run::{Judged, Run};
+use faultline::scenario::run::{PropertyVerdict, Run};
 use faultline::sim::trace::EventIndex;
 use faultline::state::headline::{Headline, Line, further_failures};
 use faultline::state::selection::Selection;
-use faultline::state::verdict::{self, Standing};
+use faultline::state::verdict::{self, PropertyStatus};
 use faultline::state::{Action, Section, words};
 use faultline::text::{Language, Text};
 use gloo::timers::callback::Timeout;
@@ -51,14 +51,14 @@ pub const VERDICT_LIST_ID: &str = "verdicts";
 /// Every property with its status after an event. With `on_go`, a click seeks to the deciding event.
 pub fn verdict_list(run: &Run, at: EventIndex, language: Language, on_go: Option<&Callback<EventIndex>>) -> Html {
     let translate = |text: &Text| text.in_language(language).to_string();
-    let item = |judged: &Judged| {
+    let item = |judged: &PropertyVerdict| {
         let (status, word, why) = verdict::at(run, judged, at);
         let kind = match judged.property.kind {
             PropertyKind::Always => Text::new("always", "始终"),
             PropertyKind::Eventually => Text::new("eventually", "最终"),
             PropertyKind::Sometimes => Text::new("sometimes", "可能"),
         };
-        let violated = (status == Standing::Violated).then_some("violated");
+        let violated = (status == PropertyStatus::Violated).then_some("violated");
         let content = html! {
             <>
                 { glyph(status) }

@@ -399,13 +399,13 @@ impl Role for Balancer {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         if self.fleet.available().next().is_none() {
-            return Face { word: Text::new("No upstream", "无可用节点"), mood: Mood::Waiting };
+            return NodeStatus { word: Text::new("No upstream", "无可用节点"), mood: StatusKind::Waiting };
         }
         match self.awaited.is_empty() {
-            true => Face { word: Text::new("Ready", "就绪"), mood: Mood::Idle },
-            false => Face { word: Text::new("Forwarding", "请求处理中"), mood: Mood::Busy },
+            true => NodeStatus { word: Text::new("Ready", "就绪"), mood: StatusKind::Idle },
+            false => NodeStatus { word: Text::new("Forwarding", "请求处理中"), mood: StatusKind::Busy },
         }
     }
 }

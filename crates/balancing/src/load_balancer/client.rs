@@ -135,13 +135,13 @@ impl Role for Client {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         if self.lost_its_memory {
-            return Face { word: Text::new("Restarted", "已重启"), mood: Mood::Idle };
+            return NodeStatus { word: Text::new("Restarted", "已重启"), mood: StatusKind::Idle };
         }
         match self.awaited.is_empty() {
-            true => Face { word: Text::new("Idle", "空闲"), mood: Mood::Idle },
-            false => Face { word: Text::new("Waiting", "等待中"), mood: Mood::Waiting },
+            true => NodeStatus { word: Text::new("Idle", "空闲"), mood: StatusKind::Idle },
+            false => NodeStatus { word: Text::new("Waiting", "等待中"), mood: StatusKind::Waiting },
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::places::address;
 use super::settings::Settings;
 use faultline_components::balancing::{
-    Algorithm, Balancer as _, Fleet, Index, Picker, Provider, Request, Ring, algorithms::Looks,
+    Algorithm, Balancer as _, Fleet, Index, Picker, Provider, Request, Ring, algorithms::AlgorithmInput,
 };
 use faultline_protocol::Values;
 use faultline_protocol::placement::{Arc, Hashing, Keys, Lookup, Placement, Points, Share};
@@ -51,7 +51,7 @@ fn keys(values: &Values) -> Keys {
 fn place(values: &Values, ring: &HashRing, keys: &Keys) -> Placement {
     let settings = Settings::of(values);
     // Only hash-based algorithms assign keys to providers.
-    if settings.algorithm.looks() != Looks::AtKey {
+    if settings.algorithm.looks() != AlgorithmInput::AtKey {
         return Placement::default();
     }
     let mut placed = owners_of(&settings, ring, |owner| owner.available, keys);
@@ -190,7 +190,7 @@ mod tests {
         let mut values = Values::defaults(LoadBalancer.parameters());
         values.set("keys", Value::Number(500));
         values.set("table-size", Value::Number(251));
-        for algorithm in Algorithm::ALL.into_iter().filter(|algorithm| algorithm.looks() == Looks::AtKey) {
+        for algorithm in Algorithm::ALL.into_iter().filter(|algorithm| algorithm.looks() == AlgorithmInput::AtKey) {
             values.set("algorithm", Value::Choice(algorithm.key()));
             for removed in [None, Some(0), Some(3), Some(6)] {
                 let ring = ring_without(removed);

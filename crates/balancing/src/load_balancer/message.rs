@@ -19,7 +19,7 @@ pub enum Message {
     #[word("reply", "回复", "提供者处理完请求后返回的响应。")]
     Reply { number: u32, attempt: u32 },
     /// The provider's queue is full.
-    #[word("refusal", "拒绝（refusal）", "提供者的队列已满。")]
+    #[word("refusal" = "rejected", "拒绝", "提供者的队列已满。")]
     Refusal { number: u32, attempt: u32 },
     /// The response returned to the client.
     #[word("response", "响应", "返回给客户端的结果。")]

@@ -5,7 +5,7 @@ use super::message::{Arrival, Finished, Message, Timer};
 use super::provider::Provider;
 use super::seen::Seen;
 use super::settings::{Mistake, Settings};
-use faultline_components::balancing::algorithms::Looks;
+use faultline_components::balancing::algorithms::AlgorithmInput;
 use faultline_components::balancing::{Algorithm, Index};
 use faultline_protocol::prelude::*;
 use faultline_sim::node::Node;
@@ -314,7 +314,7 @@ impl Event<'_> {
 fn reason(settings: &Settings, seen: &Seen, key: u32) -> Text {
     let (in_flight, weight) = seen.chosen().map_or((0, 0), |chosen| (chosen.in_flight, chosen.weight));
     let algorithm = settings.algorithm;
-    let counts = algorithm.looks() == Looks::AtLoad || algorithm == Algorithm::BoundedLoad;
+    let counts = algorithm.looks() == AlgorithmInput::AtLoad || algorithm == Algorithm::BoundedLoad;
     if counts && settings.mistake == Mistake::StaleCounts {
         return say!(
             "it is chosen using stale in-flight counts from the last health check",

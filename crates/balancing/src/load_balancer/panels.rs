@@ -3,7 +3,7 @@
 use super::balancer::Balancer;
 use super::provider::Provider;
 use super::settings::Settings;
-use faultline_components::balancing::algorithms::Looks;
+use faultline_components::balancing::algorithms::AlgorithmInput;
 use faultline_components::balancing::{Balancer as _, Index, Provider as Seen};
 use faultline_protocol::prelude::*;
 
@@ -13,7 +13,7 @@ pub(super) fn panels(world: &World, settings: &Settings) -> Vec<Panel> {
     let mut panels = vec![Panel::Loads(loads(world, settings))];
     // All balancers hash alike, but their membership views may differ; the first one's is shown.
     let first = settings.balancer_nodes().find_map(|node| Some((node, balancer(node)?)));
-    if let Some((node, balancer)) = first.filter(|_| settings.algorithm.looks() == Looks::AtKey) {
+    if let Some((node, balancer)) = first.filter(|_| settings.algorithm.looks() == AlgorithmInput::AtKey) {
         panels.push(Panel::Ring(ring(node, balancer, settings)));
     }
     panels

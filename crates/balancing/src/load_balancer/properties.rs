@@ -13,9 +13,9 @@ use faultline_sim::sorted::SortedMap;
 
 /// The identifiers of the properties, as links and catalogue entries name them.
 pub mod claim {
-    use faultline_check::{Claim, always, eventually, sometimes};
+    use faultline_check::{PropertySpec, always, eventually, sometimes};
 
-    pub const EXACT_CYCLES: Claim = always(
+    pub const EXACT_CYCLES: PropertySpec = always(
         "exact-cycles",
         "Every cycle distributes requests in exact proportion to the weights",
         "每一轮里，各提供者分到的请求数正好等于权重",
@@ -24,7 +24,7 @@ pub mod claim {
     .broken("A cycle did not match the weights", "有一轮未按权重分配")
     .held("Every cycle matched the weights", "每轮都按权重分配")
     .source("nginx, commit 52327e06: smooth weighted round robin");
-    pub const KEYS_STAY: Claim = always(
+    pub const KEYS_STAY: PropertySpec = always(
         "keys-stay",
         "A client is remapped only away from a failed provider or onto a newly added one",
         "只有原提供者不可用或有新提供者加入时，客户端才会迁移",
@@ -33,13 +33,13 @@ pub mod claim {
     .broken("A client was remapped needlessly", "客户端发生了多余的迁移")
     .held("No client was remapped needlessly", "没有多余的迁移")
     .source("Karger and others, Consistent Hashing and Random Trees, 1997");
-    pub const BOUNDED: Claim =
+    pub const BOUNDED: PropertySpec =
         always("bounded-load", "No provider exceeds its load bound", "已达负载上限的提供者不会被选中")
             .so_far("No load bound exceeded so far", "目前没有超过负载上限")
             .broken("A provider exceeded its bound", "有提供者超过负载上限")
             .held("No provider exceeded its bound", "没有超过负载上限")
             .source("Mirrokni and others, Consistent Hashing with Bounded Loads, 2018");
-    pub const LEAST_BUSY: Claim = always(
+    pub const LEAST_BUSY: PropertySpec = always(
         "least-busy",
         "A balancer picks the provider with the lowest in-flight count",
         "负载均衡器总是选择在途请求最少的提供者（按它自己的统计）",
@@ -48,30 +48,30 @@ pub mod claim {
     .broken("A busier provider was picked", "选中了在途请求更多的节点")
     .held("Always picked the least-loaded provider", "始终选中在途请求最少的节点")
     .source("Dubbo, LeastActiveLoadBalance; nginx, least_conn");
-    pub const DEAD_GET_NOTHING: Claim =
+    pub const DEAD_GET_NOTHING: PropertySpec =
         always("dead-get-nothing", "No request goes to a provider that is marked down", "不向已摘除的提供者发送请求")
             .so_far("Down providers skipped so far", "目前没有请求发往已摘除节点")
             .broken("A down provider got a request", "请求发给了已摘除节点")
             .held("Down providers were skipped", "没有请求发往已摘除节点")
             .source("HAProxy, Configuration Manual: fall; nginx: fail_timeout");
-    pub const COUNTED_ONCE: Claim =
+    pub const COUNTED_ONCE: PropertySpec =
         always("counted-once", "In-flight counts match the outstanding requests", "在途计数等于实际未完成的请求数")
             .so_far("Counts are correct so far", "在途计数目前正确")
             .broken("An in-flight count was wrong", "在途计数有误")
             .held("Counts stayed correct", "在途计数始终正确")
             .source("Dubbo, RpcStatus.endCount: a call that fails also decrements the count");
-    pub const ANSWERED: Claim =
+    pub const ANSWERED: PropertySpec =
         eventually("every-request-answered", "Every request eventually succeeds", "每个请求最终都成功")
             .so_far("A request has not succeeded yet", "有请求尚未成功")
             .broken("A request did not succeed", "有请求没有成功")
             .held("Every request succeeded", "请求全部成功")
             .source("Dubbo, Cluster fault tolerance: failover; nginx: proxy_next_upstream");
-    pub const QUEUED: Claim = sometimes("queued", "A request waits for a worker", "有请求在排队等工作线程")
+    pub const QUEUED: PropertySpec = sometimes("queued", "A request waits for a worker", "有请求在排队等工作线程")
         .so_far("No request has queued yet", "还没有请求排队")
         .broken("No request had to queue", "没有请求排队")
         .held("A request had to queue", "有请求排队")
         .source("M. Mitzenmacher, The Power of Two Choices, 2001: time in queues");
-    pub const RETRIED: Claim = sometimes("retried", "A request is retried", "有请求被重试")
+    pub const RETRIED: PropertySpec = sometimes("retried", "A request is retried", "有请求被重试")
         .so_far("No request retried yet", "还没有请求重试")
         .broken("No request was retried", "没有请求重试")
         .held("A request was retried", "有请求发生了重试")
@@ -124,7 +124,7 @@ struct Cycle {
 
 pub(super) fn exact_cycles() -> Box<dyn Monitor> {
     watching::<SortedMap<NodeId, Cycle>>(SortedMap::new(), |cycles, view| {
-        let Some(Pick { balancer, seen, .. }) = pick(view) else { return Judgement::Unchanged };
+        let Some(Pick { balancer, seen, .. }) = pick(view) else { return MonitorOutput::Unchanged };
         let weight = |provider: &super::seen::SeenProvider| if provider.available { provider.weight } else { 0 };
         let weights: Vec<u32> = seen.providers.iter().map(weight).collect();
         let cycle = cycles.entry(balancer).or_default();
@@ -136,15 +136,15 @@ pub(super) fn exact_cycles() -> Box<dyn Monitor> {
         }
         let made: u32 = cycle.picks.iter().sum();
         if made < cycle.weights.iter().sum() {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         let picks = std::mem::replace(&mut cycle.picks, vec![0; cycle.weights.len()]);
         let uneven = (0..).zip(picks.iter().zip(&cycle.weights)).find(|(_, (picks, weight))| picks != weight);
         match uneven {
-            None => Judgement::Unchanged,
+            None => MonitorOutput::Unchanged,
             Some((index, (picks, weight))) => {
                 let name = number(index);
-                Judgement::Broken(say!(
+                MonitorOutput::Broken(say!(
                     "Provider {name} got {picks} of {made} consecutive requests, but its weight is {weight}",
                     "连续 {made} 个请求中，提供者 {name} 分到 {picks} 个，按权重应为 {weight} 个"
                 ))
@@ -163,37 +163,37 @@ struct Route {
 pub(super) fn keys_stay() -> Box<dyn Monitor> {
     watching::<SortedMap<(NodeId, u32), Route>>(SortedMap::new(), |routes, view| {
         // A retry always changes provider, so it is not a remapping.
-        let Some(Pick { balancer, attempt: 1, key, seen }) = pick(view) else { return Judgement::Unchanged };
+        let Some(Pick { balancer, attempt: 1, key, seen }) = pick(view) else { return MonitorOutput::Unchanged };
         let available: Vec<bool> = seen.providers.iter().map(|provider| provider.available).collect();
         let is = |available: &[bool], index: Index| available.get(usize::from(index)).copied().unwrap_or(false);
         let route = Route { provider: seen.picked, available };
-        let Some(before) = routes.insert((balancer, key), route.clone()) else { return Judgement::Unchanged };
+        let Some(before) = routes.insert((balancer, key), route.clone()) else { return MonitorOutput::Unchanged };
         let moved = before.provider != route.provider;
         if moved && is(&route.available, before.provider) && is(&before.available, route.provider) {
             let (from, to) = (number(before.provider), number(route.provider));
-            return Judgement::Broken(say!(
-                "Client {key} is remapped from Provider {from} to Provider {to}, although the former is up and the latter is not new",
+            return MonitorOutput::Broken(say!(
+                "Client {key} is remapped from Provider {from} to Provider {to}, although its previous provider is still up and the target is not newly added",
                 "客户端 {key} 从提供者 {from} 换到提供者 {to}，而前者仍然可用，后者也不是新加入的"
             ));
         }
-        Judgement::Unchanged
+        MonitorOutput::Unchanged
     })
 }
 
 pub(super) fn bounded() -> Box<dyn Monitor> {
     watching((), |(), view| {
-        let Some(Pick { balancer, seen, .. }) = pick(view) else { return Judgement::Unchanged };
+        let Some(Pick { balancer, seen, .. }) = pick(view) else { return MonitorOutput::Unchanged };
         let settings = view.node::<Balancer>(balancer).and_then(|(role, _)| role).map(Balancer::settings);
-        let (Some(settings), Some(chosen)) = (settings, seen.chosen()) else { return Judgement::Unchanged };
+        let (Some(settings), Some(chosen)) = (settings, seen.chosen()) else { return MonitorOutput::Unchanged };
         let in_flight = 1 + seen.available().map(|provider| u64::from(provider.in_flight)).sum::<u64>();
         let weights = seen.available().map(|provider| u64::from(provider.weight)).sum();
         let bound = capacity(settings.factor_hundredths, in_flight, chosen.weight, weights);
         let load = u64::from(chosen.in_flight) + 1;
         if !chosen.available || load <= bound {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         let name = number(seen.picked);
-        Judgement::Broken(say!(
+        MonitorOutput::Broken(say!(
             "Provider {name} now has {load} of the balancer's {in_flight} requests in flight; its bound is {bound}",
             "负载均衡器共有 {in_flight} 个在途请求，其中 {load} 个在提供者 {name}，超过上限 {bound}"
         ))
@@ -202,12 +202,12 @@ pub(super) fn bounded() -> Box<dyn Monitor> {
 
 pub(super) fn dead_get_nothing() -> Box<dyn Monitor> {
     watching((), |(), view| {
-        let Some(Pick { seen, .. }) = pick(view) else { return Judgement::Unchanged };
+        let Some(Pick { seen, .. }) = pick(view) else { return MonitorOutput::Unchanged };
         if seen.chosen().is_none_or(|chosen| chosen.available) {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         let name = number(seen.picked);
-        Judgement::Broken(say!(
+        MonitorOutput::Broken(say!(
             "The balancer sends a request to Provider {name}, which it has marked down",
             "负载均衡器已摘除提供者 {name}，却仍向它发送请求"
         ))
@@ -216,8 +216,8 @@ pub(super) fn dead_get_nothing() -> Box<dyn Monitor> {
 
 pub(super) fn least_busy() -> Box<dyn Monitor> {
     watching((), |(), view| {
-        let Some(Pick { seen, .. }) = pick(view) else { return Judgement::Unchanged };
-        let Some(chosen) = seen.chosen() else { return Judgement::Unchanged };
+        let Some(Pick { seen, .. }) = pick(view) else { return MonitorOutput::Unchanged };
+        let Some(chosen) = seen.chosen() else { return MonitorOutput::Unchanged };
         let least_loaded = (0..)
             .zip(&seen.providers)
             .filter(|(_, provider)| provider.available)
@@ -226,12 +226,12 @@ pub(super) fn least_busy() -> Box<dyn Monitor> {
             Some((idle, provider)) if chosen.available && provider.in_flight < chosen.in_flight => {
                 let (busy, idle) = (number(seen.picked), number(idle));
                 let (more, less) = (chosen.in_flight, provider.in_flight);
-                Judgement::Broken(say!(
+                MonitorOutput::Broken(say!(
                     "The balancer picks Provider {busy}, with {more} in flight; Provider {idle} has {less}",
                     "负载均衡器选了提供者 {busy}（{more} 个在途请求），而提供者 {idle} 只有 {less} 个"
                 ))
             }
-            _ => Judgement::Unchanged,
+            _ => MonitorOutput::Unchanged,
         }
     })
 }
@@ -240,19 +240,19 @@ pub(super) fn counted_once() -> Box<dyn Monitor> {
     watching((), |(), view| {
         let node = view.step.node;
         let Some(balancer) = view.node::<Balancer>(node).and_then(|(role, _)| role) else {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         };
         let wrong = (0..).zip(balancer.fleet().providers()).find_map(|(index, provider)| {
             let awaited = balancer.awaited().filter(|(_, awaited)| awaited.provider == index).count() as u32;
             (awaited != provider.in_flight).then_some((index, provider.in_flight, awaited))
         });
         match wrong {
-            None => Judgement::Unchanged,
+            None => MonitorOutput::Unchanged,
             Some((index, counted, awaited)) => {
                 let name = number(index);
-                Judgement::Broken(say!(
-                    "The balancer counts {counted} in flight at Provider {name}, but is waiting for {awaited}",
-                    "负载均衡器认为提供者 {name} 有 {counted} 个在途请求，实际只在等 {awaited} 个"
+                MonitorOutput::Broken(say!(
+                    "The balancer's in-flight count for Provider {name} is {counted}, but the actual number is {awaited}",
+                    "负载均衡器记录提供者 {name} 有 {counted} 个在途请求，实际为 {awaited} 个"
                 ))
             }
         }
@@ -263,14 +263,16 @@ pub(super) fn answered() -> Box<dyn Monitor> {
     watching((), |(), view| {
         let client = view.node::<Client>(CLIENT).and_then(|(role, _)| role);
         let Some(client) = client else {
-            return Judgement::Pending(say!("The clients are down", "客户端已宕机"));
+            return MonitorOutput::Pending(say!("The clients are down", "客户端已宕机"));
         };
         if let Some(number) = client.first_failed() {
-            return Judgement::Broken(say!("Request {number} failed", "请求 {number} 失败"));
+            return MonitorOutput::Broken(say!("Request {number} failed", "请求 {number} 失败"));
         }
         match client.unanswered() {
-            None => Judgement::Met,
-            Some(number) => Judgement::Pending(say!("Request {number} has no response", "请求 {number} 尚未收到响应")),
+            None => MonitorOutput::Met,
+            Some(number) => {
+                MonitorOutput::Pending(say!("Request {number} has no response", "请求 {number} 尚未收到响应"))
+            }
         }
     })
 }
@@ -279,15 +281,15 @@ pub(super) fn queued() -> Box<dyn Monitor> {
     watching((), |(), view| {
         let provider = view.node::<Provider>(view.step.node).and_then(|(role, _)| role);
         match provider.is_some_and(|provider| provider.load().1 > 0) {
-            true => Judgement::Met,
-            false => Judgement::Unchanged,
+            true => MonitorOutput::Met,
+            false => MonitorOutput::Unchanged,
         }
     })
 }
 
 pub(super) fn retried() -> Box<dyn Monitor> {
     watching((), |(), view| match pick(view) {
-        Some(Pick { attempt: 2.., .. }) => Judgement::Met,
-        _ => Judgement::Unchanged,
+        Some(Pick { attempt: 2.., .. }) => MonitorOutput::Met,
+        _ => MonitorOutput::Unchanged,
     })
 }

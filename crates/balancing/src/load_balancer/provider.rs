@@ -131,12 +131,12 @@ impl Role for Provider {
         changes
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match (self.load(), self.member) {
-            ((0, _), false) => Face { word: Text::new("Offline", "未注册"), mood: Mood::Idle },
-            ((0, _), true) => Face { word: Text::new("Idle", "空闲"), mood: Mood::Idle },
-            ((_, 0), _) => Face { word: Text::new("Serving", "处理中"), mood: Mood::Busy },
-            _ => Face { word: Text::new("Saturated", "有请求排队"), mood: Mood::Waiting },
+            ((0, _), false) => NodeStatus { word: Text::new("Offline", "未注册"), mood: StatusKind::Idle },
+            ((0, _), true) => NodeStatus { word: Text::new("Idle", "空闲"), mood: StatusKind::Idle },
+            ((_, 0), _) => NodeStatus { word: Text::new("Serving", "处理中"), mood: StatusKind::Busy },
+            _ => NodeStatus { word: Text::new("Saturated", "有请求排队"), mood: StatusKind::Waiting },
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Parameters, with their defaults and sources.
 
 use super::properties::claim;
-use faultline_components::balancing::algorithms::Looks;
+use faultline_components::balancing::algorithms::AlgorithmInput;
 use faultline_components::balancing::{Aim, Algorithm, Balancer as _, Picker, Settings as Tuning};
 use faultline_protocol::prelude::*;
 
@@ -389,7 +389,7 @@ impl Settings {
             ));
         }
         let is_random = matches!(self.algorithm, Algorithm::Random | Algorithm::WeightedRandom);
-        let may_have_backups = self.algorithm.looks() != Looks::AtKey && !is_random;
+        let may_have_backups = self.algorithm.looks() != AlgorithmInput::AtKey && !is_random;
         (self.backups > 0 && !may_have_backups).then_some(Text::new(
             "As in nginx, hash and random algorithms do not support backups: set backups=0 or another algorithm",
             "与 nginx 一样，哈希类算法和 random 不能配备用服务器：请设 backups=0，或换一个算法",

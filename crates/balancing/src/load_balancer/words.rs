@@ -10,8 +10,7 @@ pub(super) const SUMMARY: Text = Text::new(
 
 pub(super) static MODELLED: &[Text] = &[
     Text::new(
-        "Twenty algorithms. Five reproduce the published values of nginx, libmemcached, Envoy and Guava; nginx's \
-         hash ring is checked against nginx 1.22.",
+        "Twenty algorithms. Five reproduce the published reference values of nginx, libmemcached, Envoy and Guava; nginx's hash ring is checked against nginx 1.22.",
         "二十种算法。其中五种的结果与 nginx、libmemcached、Envoy、Guava 公布的数值完全一致；nginx 的一致性哈希与实际运行的 nginx 1.22 对照过。",
     ),
     Text::new(

@@ -194,11 +194,11 @@ impl Role for Cache {
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match self.memory.kept(self.settings.read_key().name()).map(|value| decode(value)) {
-            Some(Some(_)) => Face::new("Up", "正常", Mood::Idle),
-            Some(None) => Face::new("Leased", "已发租约", Mood::Waiting),
-            None => Face::new("Empty", "空", Mood::Idle),
+            Some(Some(_)) => NodeStatus::new("Up", "正常", StatusKind::Idle),
+            Some(None) => NodeStatus::new("Leased", "已发租约", StatusKind::Waiting),
+            None => NodeStatus::new("Empty", "空", StatusKind::Idle),
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::measures::STALE_FOR;
 use super::properties::claim::AGREES;
-use faultline_protocol::comparison::{Column, Comparison, Load, Searched, Situation, Trial, Way};
+use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Searched, Situation, Trial};
 use faultline_protocol::prelude::*;
 
 const JITTER: &str = "latency-model=uniform";
@@ -16,11 +16,8 @@ const EARLY_READ: &str = "read-at=2ms";
 static STALE: Searched = Searched {
     title: Text::new("Can a stale price stay in the cache?", "旧值会不会留在缓存里？"),
     note: Text::new(
-        "Each cell is model checked on your machine: all interleavings of messages and timers, with \
-         arbitrary delays and no expiry. A “yes” opens the counterexample, which lasts until the 60 s TTL. A \
-         “no” holds only for that column.",
-        "每一格都是现场模型检查的结果：遍历消息和定时器的所有交错，延迟任意，缓存不过期。点“会”可打开反例，\
-         旧值要等 60 秒过期才消失。“不会”只针对这一列的情形。",
+        "Each cell is model checked on your machine: all interleavings of messages and timers, with arbitrary delays and no expiry. A “yes” opens a counterexample in which the price stays stale until the 60 s TTL expires. A “no” holds only under that column's assumptions.",
+        "每一格都是在本机运行模型检查的结果：遍历消息和定时器的所有交错，延迟任意，缓存不过期。点击“会”可打开反例，其中的旧值要等 60 秒过期后才消失。“不会”只针对这一列的情形。",
     ),
     property: AGREES.id,
     lasting: STALE_FOR,
@@ -65,9 +62,7 @@ pub static COMPARISON: Comparison = Comparison {
         "过期时间为 60 秒。其中一张表列出是否可能留下旧值，其余各表为实测结果：网络延迟 0.5 到 1.5 毫秒，提交耗时 5 毫秒。各项指标取多次运行（不同随机种子）的中位数，点击可打开对应的那次运行。",
     ),
     advice: Text::new(
-        "Update the database, then delete the key, and always set a TTL. Leases or versioned sets stop late \
-         fills, and CDC survives a writer crash. Delayed double delete removes only fills that arrive within \
-         its delay. With replica reads and one eviction, all nine can stay stale until the TTL.",
+        "Update the database, then delete the key, and always set a TTL. Leases or versioned sets reject late fills, and CDC survives a writer crash. Delayed double delete removes only fills that arrive within its delay. With replica reads and one eviction, all nine strategies can leave a stale price until the TTL expires.",
         "先更新数据库再删缓存，并且一定要设过期时间。租约或带版本号更新能拒绝迟到的回填，订阅 binlog 能应对写服务宕机。延迟双删只能清掉在第二次删除之前到达的回填。如果回源读从库，再发生一次淘汰，九种方案都可能把旧值留到过期。",
     ),
     ways: &[
@@ -86,8 +81,7 @@ pub static COMPARISON: Comparison = Comparison {
         Trial {
             title: Text::new("No faults", "没有故障"),
             note: Text::new(
-                "Two readers make eight reads in total, one every 3 ms. The cache is warm, so the write causes every \
-                 miss.",
+                "Two readers make eight reads in total, one every 3 ms. The cache is warm, so any miss is caused by the write.",
                 "两个读服务共读八次，每 3 毫秒一次。缓存已预热，所以每次回源都由这次写入引起。",
             ),
             loads: &[Load::of(Text::NONE, &[JITTER, "readers=2", "reads=4", "every=6ms", "read-at=2ms"])],
@@ -119,9 +113,8 @@ pub static COMPARISON: Comparison = Comparison {
         Trial {
             title: Text::new("The writer crashes", "写服务宕机"),
             note: Text::new(
-                "It crashes right after committing. A read arrives during the commit, and refills the key if it was \
-                 deleted first.",
-                "提交后立即宕机。提交期间来了一个读请求：如果先删了缓存，它就会回填旧值。",
+                "The writer crashes right after committing. A read arrives during the commit, and refills the key if it was deleted first.",
+                "写服务提交后立即宕机。提交期间有一个读请求到达：如果先删了缓存，该请求就会回填旧值。",
             ),
             loads: &[Load::of(Text::NONE, &[JITTER, "read-at=2ms", "crash=w1@before:db:committed.80"])],
             columns: STALENESS,
@@ -139,6 +132,6 @@ pub static COMPARISON: Comparison = Comparison {
     ],
 };
 
-const fn strategy(en: &'static str, zh: &'static str, parameters: &'static [&'static str]) -> Way {
-    Way::of(Text::new(en, zh), "cache-beside-database", parameters)
+const fn strategy(en: &'static str, zh: &'static str, parameters: &'static [&'static str]) -> ComparedStrategy {
+    ComparedStrategy::of(Text::new(en, zh), "cache-beside-database", parameters)
 }

@@ -129,10 +129,10 @@ impl Role for Database {
         key == ROLL_BACK && !std::mem::replace(&mut self.rolls_back, true)
     }
 
-    fn face(&self, log: &Log) -> Face {
+    fn face(&self, log: &Log) -> NodeStatus {
         match self.uncommitted(log) {
-            Some(_) => Face::new("Committing", "提交中", Mood::Busy),
-            None => Face::new("Up", "正常", Mood::Idle),
+            Some(_) => NodeStatus::new("Committing", "提交中", StatusKind::Busy),
+            None => NodeStatus::new("Up", "正常", StatusKind::Idle),
         }
     }
 }

@@ -67,10 +67,10 @@ impl Role for Follower {
         self.update_cache(turn);
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match self.pending {
-            Some(_) => Face::new("Applying", "处理日志", Mood::Busy),
-            None => Face::new("Following", "订阅中", Mood::Idle),
+            Some(_) => NodeStatus::new("Applying", "处理日志", StatusKind::Busy),
+            None => NodeStatus::new("Following", "订阅中", StatusKind::Idle),
         }
     }
 }

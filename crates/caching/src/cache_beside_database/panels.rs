@@ -31,20 +31,20 @@ fn mailbox(view: &View, node: NodeId) -> Option<Mailbox> {
     )
 }
 
-fn entry(view: &View, cache: &Cache, key: Key, now: LocalTime) -> Option<Letter> {
+fn entry(view: &View, cache: &Cache, key: Key, now: LocalTime) -> Option<QueuedMessage> {
     let state = match cache.row(key, now) {
         Some(row) => return Some(letter(view, key, row)),
         None if cache.is_leased(key, now) => Text::new("leased", "已发租约"),
         None => cache.memory.peek(key.name(), now).map(|_| Text::new("read from the primary", "回源读主库"))?,
     };
-    Some(Letter { name: key.name().into(), state, mood: Mood::Waiting })
+    Some(QueuedMessage { name: key.name().into(), state, mood: StatusKind::Waiting })
 }
 
-fn letter(view: &View, key: Key, row: Row) -> Letter {
+fn letter(view: &View, key: Key, row: Row) -> QueuedMessage {
     let (held, current) = (row.price, price(view));
     let (state, outcome) = match held == current {
         true => (say!("price {held}", "价格 {held}"), Outcome::Commit),
         false => (say!("price {held}, should be {current}", "价格 {held}，应为 {current}"), Outcome::Abort),
     };
-    Letter { name: key.name().into(), state, mood: Mood::Decided(outcome) }
+    QueuedMessage { name: key.name().into(), state, mood: StatusKind::Decided(outcome) }
 }

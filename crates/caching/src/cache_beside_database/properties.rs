@@ -9,13 +9,13 @@ use faultline_protocol::prelude::*;
 pub mod claim {
     use faultline_protocol::prelude::*;
 
-    pub const AGREES: Claim =
+    pub const AGREES: PropertySpec =
         eventually("cache-agrees", "The cache converges before the TTL expires", "不依赖过期，缓存也能最终一致")
             .so_far("Cache and database differ", "缓存与数据库不一致")
             .broken("A stale price stayed in the cache", "缓存里留下了旧值")
             .held("No stale price stays in the cache", "缓存里没有留下旧值")
             .source("Nishtala 2013, §3.2.1: a stale set leaves a value that is not the latest");
-    pub const BOUNDED: Claim = always(
+    pub const BOUNDED: PropertySpec = always(
         "age-bounded",
         "Bounded staleness: at most the TTL plus load time and replica lag",
         "旧值的保留时间不超过过期时间、回源耗时与主从延迟之和",
@@ -24,17 +24,18 @@ pub mod claim {
     .broken("A stale price outlived the TTL", "超过过期时间后仍读到旧值")
     .held("No stale price outlived the TTL", "没有读到超期的旧值")
     .source("an entry expires one TTL after its fill");
-    pub const OWN_WRITE: Claim = always("reads-own-write", "Read your writes", "读己之写：保存后能读到自己的修改")
-        .so_far("No stale read after a save so far", "目前保存后没有读到旧值")
-        .broken("A reload after saving was stale", "保存后刷新，读到了旧值")
-        .held("No stale read after a save", "保存后没有读到旧值")
-        .source("Nishtala 2013, §4.1: a writer invalidates its own cluster for read-after-write semantics");
-    pub const MONOTONIC: Claim = always("never-back", "Monotonic reads", "单调读：读到新值后不会再读到旧值")
-        .so_far("Reads are monotonic so far", "目前价格没有倒退")
-        .broken("A read went back in time", "读到的价格倒退了")
-        .held("Reads were monotonic", "读到的价格没有倒退")
+    pub const OWN_WRITE: PropertySpec =
+        always("reads-own-write", "Read your writes", "读己之写：保存后能读到自己的修改")
+            .so_far("No stale read after a save so far", "目前保存后没有读到旧值")
+            .broken("A reload after saving was stale", "保存后刷新，读到了旧值")
+            .held("No stale read after a save", "保存后没有读到旧值")
+            .source("Nishtala 2013, §4.1: a writer invalidates its own cluster for read-after-write semantics");
+    pub const MONOTONIC: PropertySpec = always("never-back", "Monotonic reads", "单调读：读到新值后不会再读到旧值")
+        .so_far("Reads are monotonic so far", "目前满足单调读")
+        .broken("A read went back in time", "读到新值后又读到旧值")
+        .held("Reads were monotonic", "始终满足单调读")
         .source("monotonic reads: a later read never returns an earlier value");
-    pub const COMMITTED: Claim = always("only-committed", "No dirty reads", "没有脏读：只返回已提交的价格")
+    pub const COMMITTED: PropertySpec = always("only-committed", "No dirty reads", "没有脏读：只返回已提交的价格")
         .so_far("No uncommitted price served so far", "目前没有读到未提交的价格")
         .broken("An uncommitted price was served", "读到了未提交的价格")
         .held("No uncommitted price was served", "没有读到未提交的价格")
@@ -59,7 +60,7 @@ struct Agreement {
     outstanding: Outstanding<(u32, Option<u32>)>,
 }
 
-fn agrees(Agreement { stale, expired, outstanding }: &mut Agreement, view: &View) -> Judgement {
+fn agrees(Agreement { stale, expired, outstanding }: &mut Agreement, view: &View) -> MonitorOutput {
     if let Some(StaleEntry { node, price, expires: Some(end) }) = *stale
         && end <= now(view, node).as_micros()
     {
@@ -78,21 +79,21 @@ fn agrees(Agreement { stale, expired, outstanding }: &mut Agreement, view: &View
     })
 }
 
-fn bounded(times: &mut Times, view: &View) -> Judgement {
+fn bounded(times: &mut Times, view: &View) -> MonitorOutput {
     let served = times.observe(view);
-    let Some(Reader { settings, .. }) = reader(view) else { return Judgement::Unchanged };
+    let Some(Reader { settings, .. }) = reader(view) else { return MonitorOutput::Unchanged };
     let lag = settings.replica().map_or(0, |_| settings.lag.as_micros());
     let bound = Span::micros(Span::seconds(settings.ttl_seconds()).as_micros() + lag + times.slowest.as_micros());
     let aged = |Served { price, replaced, .. }| Some((price, view.step.at.since(replaced?)));
     match served.into_iter().filter_map(aged).find(|(_, age)| *age > bound) {
         Some((price, age)) => {
             let age = age.short();
-            Judgement::Broken(say!(
+            MonitorOutput::Broken(say!(
                 "{price} is served {age} after it was overwritten",
                 "价格修改 {age} 之后，仍然读到 {price}"
             ))
         }
-        None => Judgement::Unchanged,
+        None => MonitorOutput::Unchanged,
     }
 }
 
@@ -109,34 +110,34 @@ pub(super) fn is_older(view: &View, price: u32, than: u32) -> bool {
     position(view, price).zip(position(view, than)).is_some_and(|(one, other)| one < other)
 }
 
-fn own_write(_: &mut (), view: &View) -> Judgement {
+fn own_write(_: &mut (), view: &View) -> MonitorOutput {
     let mut reloads = responses(view).iter().filter_map(|(request, price)| Some((request.saved?, *price)));
-    reloads.find(|(saved, price)| is_older(view, *price, *saved)).map_or(Judgement::Unchanged, |(saved, price)| {
-        Judgement::Broken(say!(
+    reloads.find(|(saved, price)| is_older(view, *price, *saved)).map_or(MonitorOutput::Unchanged, |(saved, price)| {
+        MonitorOutput::Broken(say!(
             "the user saves {saved} and then reads {price}",
             "已经保存了 {saved}，刷新却读到 {price}"
         ))
     })
 }
 
-fn monotonic(_: &mut (), view: &View) -> Judgement {
+fn monotonic(_: &mut (), view: &View) -> MonitorOutput {
     let responses = responses(view);
     let mut pairs = responses.iter().flat_map(|(request, price)| {
         responses.iter().take(request.answers_before as usize).map(move |(_, before)| (*before, *price))
     });
-    pairs.find(|(before, price)| is_older(view, *price, *before)).map_or(Judgement::Unchanged, |(before, price)| {
-        Judgement::Broken(say!(
+    pairs.find(|(before, price)| is_older(view, *price, *before)).map_or(MonitorOutput::Unchanged, |(before, price)| {
+        MonitorOutput::Broken(say!(
             "a read returns the older price {price} after {before}",
             "读到 {before} 之后，又读到更旧的 {price}"
         ))
     })
 }
 
-fn committed(_: &mut (), view: &View) -> Judgement {
+fn committed(_: &mut (), view: &View) -> MonitorOutput {
     responses(view).iter().find(|(_, price)| position(view, *price).is_none()).map_or(
-        Judgement::Unchanged,
+        MonitorOutput::Unchanged,
         |(_, price)| {
-            Judgement::Broken(say!(
+            MonitorOutput::Broken(say!(
                 "a read returns {price}, which the database has not committed",
                 "读到了 {price}，而数据库并没有提交它"
             ))

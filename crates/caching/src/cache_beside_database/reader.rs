@@ -208,13 +208,13 @@ impl Role for Reader {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match (self.pending.last().map(|read| read.stage), self.answered.last()) {
-            (Some(Stage::Asking { .. }), _) => Face::new("Reading", "读缓存", Mood::Busy),
-            (Some(Stage::Loading { .. }), _) => Face::new("Loading", "回源中", Mood::Busy),
-            (Some(Stage::Waiting | Stage::Joined(_)), _) => Face::new("Waiting", "等待中", Mood::Waiting),
-            (None, Some(_)) => Face::new("Done", "已完成", Mood::Idle),
-            (None, None) => Face::new("Idle", "空闲", Mood::Idle),
+            (Some(Stage::Asking { .. }), _) => NodeStatus::new("Reading", "读缓存", StatusKind::Busy),
+            (Some(Stage::Loading { .. }), _) => NodeStatus::new("Loading", "回源中", StatusKind::Busy),
+            (Some(Stage::Waiting | Stage::Joined(_)), _) => NodeStatus::new("Waiting", "等待中", StatusKind::Waiting),
+            (None, Some(_)) => NodeStatus::new("Done", "已完成", StatusKind::Idle),
+            (None, None) => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
         }
     }
 }

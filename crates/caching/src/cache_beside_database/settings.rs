@@ -62,9 +62,8 @@ settings! {
         fill_from: FillFrom = choice("fill-from")
             .named("Read source on a miss", "回源目标")
             .help(
-                "A replica lags behind the primary. Concurrent writes share one marker, and the first to replicate \
-                 clears it.",
-                "从库落后于主库。并发写入共用一个标记，最先完成同步的写入会清除它。",
+                "A replica lags behind the primary. Concurrent writes share one remote marker, which is cleared as soon as any of them is replicated.",
+                "从库的数据落后于主库。并发的写入共用一个标记，最先同步到从库的那次写入会清除该标记。",
             )
             .source(
                 "remote markers and invalidation from the replica's log: Nishtala 2013, §5",
@@ -255,10 +254,4 @@ impl Settings {
     }
 }
 
-impl Settings {
-    #[deprecated = "renamed to `attempt_timeout`"]
-    #[doc(hidden)]
-    pub fn patience(&self, attempt: u8) -> Option<Span> {
-        self.attempt_timeout(attempt)
-    }
-}
+impl Settings {}

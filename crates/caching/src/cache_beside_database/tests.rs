@@ -8,7 +8,7 @@ use faultline_check::measure::{Extent, Measure};
 use faultline_check::search::Search;
 use faultline_check::worlds::TimerRule;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::order_search::{Bounds, Question};
+use faultline_scenario::order_search::{Bounds, CheckRequest};
 use faultline_scenario::run::Run;
 use faultline_scenario::searched_table::Cell;
 use faultline_testkit::{holds, measure};
@@ -19,7 +19,7 @@ fn run(rest: &str) -> Run {
 
 /// Whether any interleaving, with timers firing at any time, leaves a stale price.
 fn can_end_stale(way: &str, situation: &str, faults: &str) -> bool {
-    let question = Question {
+    let question = CheckRequest {
         link: format!("1/cache-beside-database?way={way}&timeout=0s&read-at=2ms&{situation}"),
         properties: vec![AGREES.id.into()],
         faults: faults.into(),

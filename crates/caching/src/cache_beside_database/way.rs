@@ -3,6 +3,9 @@
 use super::settings::{FillFrom, Mistake, Settings};
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::cache_beside_database_way::*;
+
 /// The strategy that keeps the cache consistent with the database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Strategy {
@@ -85,7 +88,3 @@ pub fn recipe(settings: &Settings) -> Vec<Step> {
     }
     steps
 }
-
-#[deprecated = "renamed to `Strategy`"]
-#[doc(hidden)]
-pub type Way = Strategy;

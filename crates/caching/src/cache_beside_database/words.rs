@@ -6,10 +6,8 @@ use super::message::{Commit, Message, Timer};
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "With cache-aside, readers fill the cache on a miss and writers delete or update the entry. No \
-     transaction spans both stores, so every ordering has a race. Delayed double delete narrows it, \
-     leases and versions reject late fills, CDC survives a writer crash, and the TTL bounds the rest.",
-    "旁路缓存（Cache Aside）：读请求未命中就回填，写请求删除或更新缓存。两边不在一个事务里，无论什么顺序都有竞态。延迟双删能缩小窗口，租约或版本号能拒绝迟到的回填，订阅 binlog 能应对写服务宕机，其余靠过期时间兜底。",
+    "With cache-aside, readers fill the cache on a miss and writers delete or update the entry. No transaction spans both stores, so every ordering has a race. Delayed double delete narrows the race window, leases and versions reject late fills, CDC survives a writer crash, and the TTL bounds any remaining staleness.",
+    "旁路缓存（Cache Aside）：读请求未命中就回填，写请求删除或更新缓存。缓存和数据库的操作不在同一个事务里，无论按什么顺序执行都有竞态。延迟双删能缩小不一致窗口，租约或版本号能拒绝迟到的回填，订阅 binlog 能应对写服务宕机，其余情况靠过期时间兜底。",
 );
 
 pub const MODELLED: &[Text] = &[

@@ -128,14 +128,14 @@ impl Role for Writer {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match self.steps.first() {
-            Some(Step::Commit) => Face::new("Updating", "更新中", Mood::Busy),
-            Some(Step::Delete) => Face::new("Deleting", "删缓存", Mood::Busy),
-            Some(Step::Set | Step::Mark) => Face::new("Setting", "写缓存", Mood::Busy),
-            Some(Step::Sleep) => Face::new("Waiting", "等待再删", Mood::Waiting),
-            _ if self.is_saved => Face::new("Saved", "已保存", Mood::Decided(Outcome::Commit)),
-            _ => Face::new("Idle", "空闲", Mood::Idle),
+            Some(Step::Commit) => NodeStatus::new("Updating", "更新中", StatusKind::Busy),
+            Some(Step::Delete) => NodeStatus::new("Deleting", "删缓存", StatusKind::Busy),
+            Some(Step::Set | Step::Mark) => NodeStatus::new("Setting", "写缓存", StatusKind::Busy),
+            Some(Step::Sleep) => NodeStatus::new("Waiting", "等待二次删除", StatusKind::Waiting),
+            _ if self.is_saved => NodeStatus::new("Saved", "已保存", StatusKind::Decided(Outcome::Commit)),
+            _ => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
         }
     }
 }

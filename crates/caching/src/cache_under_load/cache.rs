@@ -208,11 +208,11 @@ impl Role for Cache {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match (self.waiting(), self.entries.len()) {
-            (0, 0) => Face::new("Empty", "空", Mood::Idle),
-            (0, _) => Face::new("Up", "正常", Mood::Idle),
-            _ => Face::new("Queueing", "排队中", Mood::Waiting),
+            (0, 0) => NodeStatus::new("Empty", "空", StatusKind::Idle),
+            (0, _) => NodeStatus::new("Up", "正常", StatusKind::Idle),
+            _ => NodeStatus::new("Queueing", "排队中", StatusKind::Waiting),
         }
     }
 }

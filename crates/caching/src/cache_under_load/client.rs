@@ -183,10 +183,12 @@ impl Role for Client {
         self.avoided.insert(peer, turn.now().after(AVOIDED_FOR));
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match self.awaited.len() {
-            0 => Face::new("Idle", "空闲", Mood::Idle),
-            reads => Face { word: say!("{reads} waiting", "{reads} 个等待"), mood: Mood::Waiting },
+            0 => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
+            reads => {
+                NodeStatus { word: say!("{reads} waiting", "{reads} 个请求等待中"), mood: StatusKind::Waiting }
+            }
         }
     }
 }

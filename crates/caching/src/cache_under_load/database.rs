@@ -116,11 +116,11 @@ impl Role for Database {
         }
     }
 
-    fn face(&self, _disk: &Records<NewRow>) -> Face {
+    fn face(&self, _disk: &Records<NewRow>) -> NodeStatus {
         match (self.queries.waiting.len(), self.queries.serving().count()) {
-            (0, 0) => Face::new("Idle", "空闲", Mood::Idle),
-            (0, _) => Face::new("Querying", "查询中", Mood::Busy),
-            _ => Face::new("Queueing", "排队中", Mood::Waiting),
+            (0, 0) => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
+            (0, _) => NodeStatus::new("Querying", "查询中", StatusKind::Busy),
+            _ => NodeStatus::new("Queueing", "排队中", StatusKind::Waiting),
         }
     }
 }

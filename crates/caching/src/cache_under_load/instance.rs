@@ -354,12 +354,12 @@ impl Role for Instance {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match self.flights.values().next() {
-            None => Face::new("Idle", "空闲", Mood::Idle),
-            Some(Flight { has_lock: true, .. }) => Face::new("Loading", "回源中", Mood::Holding),
-            Some(Flight { loading_since: Some(_), .. }) => Face::new("Loading", "回源中", Mood::Busy),
-            Some(_) => Face::new("Waiting", "等锁", Mood::Waiting),
+            None => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
+            Some(Flight { has_lock: true, .. }) => NodeStatus::new("Loading", "回源中", StatusKind::Holding),
+            Some(Flight { loading_since: Some(_), .. }) => NodeStatus::new("Loading", "回源中", StatusKind::Busy),
+            Some(_) => NodeStatus::new("Waiting", "等锁", StatusKind::Waiting),
         }
     }
 }

@@ -23,39 +23,44 @@ pub(super) fn panels(moment: &Moment, settings: &Settings) -> Vec<Panel> {
     vec![Panel::Mailboxes(Mailboxes { title: Text::new("Cache and database", "缓存与数据库"), boxes })]
 }
 
-fn listed(letters: impl Iterator<Item = Letter>, all: usize) -> Vec<Letter> {
+fn listed(letters: impl Iterator<Item = QueuedMessage>, all: usize) -> Vec<QueuedMessage> {
     let more = all.saturating_sub(LISTED);
-    let rest = Letter { name: "…".to_owned(), state: say!("{more} more", "还有 {more} 个"), mood: Mood::Idle };
+    let rest =
+        QueuedMessage {
+            name: "…".to_owned(), state: say!("{more} more", "还有 {more} 个"), mood: StatusKind::Idle
+        };
     letters.take(LISTED).chain((more > 0).then_some(rest)).collect()
 }
 
-fn entries(moment: &Moment, cache: &Cache, now: LocalTime) -> Vec<Letter> {
+fn entries(moment: &Moment, cache: &Cache, now: LocalTime) -> Vec<QueuedMessage> {
     let entry = |(key, Cached { item, expires, .. }): (u32, &Cached)| {
         let left = expires.since(now).short();
         let (state, mood) = match item.is_row {
-            _ if *expires <= now => (Text::new("expired", "已过期"), Mood::Waiting),
-            true => (say!("{left} left", "还剩 {left}"), Mood::Idle),
-            false => (say!("null, {left} left", "空值，还剩 {left}"), Mood::Idle),
+            _ if *expires <= now => (Text::new("expired", "已过期"), StatusKind::Waiting),
+            true => (say!("{left} left", "还剩 {left}"), StatusKind::Idle),
+            false => (say!("null, {left} left", "空值，还剩 {left}"), StatusKind::Idle),
         };
-        Letter { name: format!("k{key}"), state, mood }
+        QueuedMessage { name: format!("k{key}"), state, mood }
     };
     let held = cache.locks.iter().filter(|(_, lock)| lock.is_held(now));
     let locks = held.take(LISTED).map(|(key, lock)| {
         let holder = moment.display_name(lock.holder);
-        Letter {
-            name: format!("lock:k{key}"), state: say!("held by {holder}", "{holder:#}持有"), mood: Mood::Holding
+        QueuedMessage {
+            name: format!("lock:k{key}"),
+            state: say!("held by {holder}", "{holder:#}持有"),
+            mood: StatusKind::Holding,
         }
     });
     locks.chain(listed(cache.recent().map(entry), cache.entries.len())).collect()
 }
 
-fn queries(Database { queries, .. }: &Database) -> Vec<Letter> {
-    let letter = |Read { number, .. }: Read, state, mood| Letter { name: format!("#{number}"), state, mood };
+fn queries(Database { queries, .. }: &Database) -> Vec<QueuedMessage> {
+    let letter = |Read { number, .. }: Read, state, mood| QueuedMessage { name: format!("#{number}"), state, mood };
     let running = queries.serving().map(|(_, &(_, read @ Read { key, .. }))| {
-        letter(read, say!("key {key}, running", "键 {key}，执行中"), Mood::Busy)
+        letter(read, say!("key {key}, running", "键 {key}，执行中"), StatusKind::Busy)
     });
     let waiting = queries.waiting.iter().map(|&(_, read @ Read { key, .. })| {
-        letter(read, say!("key {key}, queued", "键 {key}，排队中"), Mood::Waiting)
+        letter(read, say!("key {key}, queued", "键 {key}，排队中"), StatusKind::Waiting)
     });
     listed(running.chain(waiting), queries.serving().count() + queries.waiting.len())
 }

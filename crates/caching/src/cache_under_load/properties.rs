@@ -13,41 +13,45 @@ use std::collections::{BTreeMap, VecDeque};
 pub mod claim {
     use faultline_protocol::prelude::*;
 
-    pub const DATABASE_COPES: Claim =
+    pub const DATABASE_COPES: PropertySpec =
         always("database-copes", "Database load stays within capacity", "回源量不超过数据库的处理能力")
             .so_far("No database overload so far", "目前数据库没有过载")
             .broken("The database was overloaded", "数据库过载了")
             .held("The database was never overloaded", "数据库始终没有过载")
             .source("arrivals beyond capacity, over a window of 100 ms or more, can only queue");
-    pub const ONE_LOAD: Claim = always("one-load", "A missing key is loaded only once", "缺失的键只由一个请求回源")
-        .so_far("No duplicate load so far", "目前没有重复回源")
-        .broken("One key was loaded several times", "同一个键被重复回源")
-        .held("No load was duplicated", "没有重复回源")
-        .source("Nishtala 2013, §3.2.1: one client gets the lease, and the others wait for its fill");
-    pub const ONE_PER_PROCESS: Claim =
-        always("one-per-process", "At most one load per key in each process", "每个进程对同一个键同时只回源一次")
-            .so_far("One load per process so far", "目前每个进程只回源一次")
-            .broken("A process loaded a key concurrently", "同一进程并发回源同一个键")
-            .held("One load per process at a time", "进程内没有并发回源")
-            .source("Go singleflight: one execution is in flight for a key at a time");
-    pub const NO_MISS: Claim = always("no-miss", "The hot key is always cached", "热点键一直在缓存里")
+    pub const ONE_LOAD: PropertySpec =
+        always("one-load", "A missing key is loaded only once", "缺失的键只由一个请求回源")
+            .so_far("No duplicate load so far", "目前没有重复回源")
+            .broken("One key was loaded several times", "同一个键被重复回源")
+            .held("No load was duplicated", "没有重复回源")
+            .source("Nishtala 2013, §3.2.1: one client gets the lease, and the others wait for its fill");
+    pub const ONE_PER_PROCESS: PropertySpec = always(
+        "one-per-process",
+        "At most one load per key in each process",
+        "每个进程对同一个键最多只有一次回源在进行",
+    )
+    .so_far("One load per process so far", "目前进程内没有并发回源")
+    .broken("Concurrent loads of a key in one process", "同一进程并发回源同一个键")
+    .held("One load per process at a time", "进程内没有并发回源")
+    .source("Go singleflight: one execution is in flight for a key at a time");
+    pub const NO_MISS: PropertySpec = always("no-miss", "The hot key is always cached", "热点键一直在缓存里")
         .so_far("No read has missed so far", "目前请求全部命中")
         .broken("A read missed the cache", "有请求未命中缓存")
         .held("No read had to wait for a load", "没有请求需要等回源")
         .source("Vattani 2015: with high probability the value is recomputed before it expires");
-    pub const SERVERS_COPE: Claim =
+    pub const SERVERS_COPE: PropertySpec =
         always("servers-cope", "Every cache server stays within capacity", "每台缓存的请求量都不超过其处理能力")
             .so_far("No cache overload so far", "目前没有缓存过载")
             .broken("A cache server was overloaded", "有一台缓存过载了")
             .held("No cache server was overloaded", "没有缓存服务器过载")
             .source("Nishtala 2013, §3.3: one key can be a fifth of a server's requests");
-    pub const NEVER_DENIED: Claim =
+    pub const NEVER_DENIED: PropertySpec =
         always("never-denied", "An existing row is never reported missing", "存在的数据不会被误报为不存在")
             .so_far("No false “not found” so far", "目前没有误报不存在")
             .broken("An existing row was reported missing", "数据存在，却返回不存在")
             .held("No row was wrongly reported missing", "没有误报不存在")
             .source("a read must find a row that was committed and announced before it");
-    pub const RECOVERS: Claim = eventually(
+    pub const RECOVERS: PropertySpec = eventually(
         "recovers",
         "Recovery: after a failure, at least 10% of all reads succeed consecutively",
         "故障后能恢复：连续成功的请求数达到请求总数的 10%",
@@ -81,87 +85,87 @@ fn delivered(view: &View) -> Option<Message> {
     view.delivered()?.payload.get().copied()
 }
 
-fn database_copes(arrivals: &mut VecDeque<LocalTime>, view: &View) -> Judgement {
-    let Some(Message::Load(_)) = delivered(view) else { return Judgement::Unchanged };
+fn database_copes(arrivals: &mut VecDeque<LocalTime>, view: &View) -> MonitorOutput {
+    let Some(Message::Load(_)) = delivered(view) else { return MonitorOutput::Unchanged };
     let capacity = at::<Database>(view, view.step.node).map(|database| database.settings.database_capacity());
     match capacity.and_then(|capacity| excess(arrivals, view.now(view.step.node), capacity)) {
-        Some((arrived, possible, window)) => Judgement::Broken(say!(
-            "{arrived} queries arrive within {window}, but the database can handle {possible}",
+        Some((arrived, possible, window)) => MonitorOutput::Broken(say!(
+            "{arrived} queries arrive within {window}, but the database can handle only {possible}",
             "{window} 内来了 {arrived} 次查询，数据库只能处理 {possible} 次"
         )),
-        None => Judgement::Unchanged,
+        None => MonitorOutput::Unchanged,
     }
 }
 
-fn servers_cope(arrivals: &mut BTreeMap<NodeId, VecDeque<LocalTime>>, view: &View) -> Judgement {
-    let Some(Message::Get { .. }) = delivered(view) else { return Judgement::Unchanged };
+fn servers_cope(arrivals: &mut BTreeMap<NodeId, VecDeque<LocalTime>>, view: &View) -> MonitorOutput {
+    let Some(Message::Get { .. }) = delivered(view) else { return MonitorOutput::Unchanged };
     let server = view.step.node;
     let capacity = at::<Cache>(view, server).and_then(|cache| cache.settings.cache_capacity());
     match capacity.and_then(|capacity| excess(arrivals.entry(server).or_default(), view.now(server), capacity)) {
-        Some((arrived, possible, window)) => Judgement::Broken(say!(
-            "{arrived} lookups reach one server within {window}, but it can handle {possible}",
+        Some((arrived, possible, window)) => MonitorOutput::Broken(say!(
+            "{arrived} lookups reach one server within {window}, but it can handle only {possible}",
             "{window} 内有 {arrived} 次查询落到同一台缓存，它只能处理 {possible} 次"
         )),
-        None => Judgement::Unchanged,
+        None => MonitorOutput::Unchanged,
     }
 }
 
-fn one_load(_: &mut (), view: &View) -> Judgement {
-    let Some(Message::Load(read @ Read { key, .. })) = sent(view) else { return Judgement::Unchanged };
+fn one_load(_: &mut (), view: &View) -> MonitorOutput {
+    let Some(Message::Load(read @ Read { key, .. })) = sent(view) else { return MonitorOutput::Unchanged };
     let loads = view.all::<Instance>().filter_map(|(node, instance)| Some(instance?.loads_of(key, view.now(node))));
     if loads.sum::<usize>() > 1 {
-        return Judgement::Broken(say!(
+        return MonitorOutput::Broken(say!(
             "key {key} is loaded again while an earlier load is in flight",
             "键 {key} 的上一次回源还没结束，又开始了一次"
         ));
     }
     let Some(home) = at::<Instance>(view, view.step.node).map(|instance| instance.settings.home(read)) else {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     };
     let cached = at::<Cache>(view, home).and_then(|cache| cache.entries.get(&key));
     if cached.is_some_and(|cached| view.now(home) < cached.expires) {
-        return Judgement::Broken(say!(
+        return MonitorOutput::Broken(say!(
             "key {key} is loaded although a fresh value is cached",
             "缓存里已经有键 {key} 的新值，却又回源了一次"
         ));
     }
-    Judgement::Unchanged
+    MonitorOutput::Unchanged
 }
 
-fn one_per_process(_: &mut (), view: &View) -> Judgement {
-    let Some(Message::Load(Read { key, .. })) = sent(view) else { return Judgement::Unchanged };
+fn one_per_process(_: &mut (), view: &View) -> MonitorOutput {
+    let Some(Message::Load(Read { key, .. })) = sent(view) else { return MonitorOutput::Unchanged };
     let node = view.step.node;
     match at::<Instance>(view, node).map_or(0, |instance| instance.loads_of(key, view.now(node))) {
-        0 | 1 => Judgement::Unchanged,
-        loads => Judgement::Broken(say!(
+        0 | 1 => MonitorOutput::Unchanged,
+        loads => MonitorOutput::Broken(say!(
             "one process has {loads} concurrent loads of key {key}",
             "同一个进程对键 {key} 同时发起了 {loads} 次回源"
         )),
     }
 }
 
-fn no_miss(_: &mut (), view: &View) -> Judgement {
-    let Some(Message::Miss { read: Read { key, .. }, .. }) = sent(view) else { return Judgement::Unchanged };
-    Judgement::Broken(say!(
+fn no_miss(_: &mut (), view: &View) -> MonitorOutput {
+    let Some(Message::Miss { read: Read { key, .. }, .. }) = sent(view) else { return MonitorOutput::Unchanged };
+    MonitorOutput::Broken(say!(
         "a read misses key {key} and has to wait for the database",
         "请求未命中键 {key}，只能等待回源"
     ))
 }
 
-fn never_denied(_: &mut (), view: &View) -> Judgement {
+fn never_denied(_: &mut (), view: &View) -> MonitorOutput {
     match at::<Client>(view, Settings::CLIENTS).and_then(|client| client.denied) {
-        Some(Read { key, .. }) => Judgement::Broken(say!(
+        Some(Read { key, .. }) => MonitorOutput::Broken(say!(
             "key {key} exists in the database, but a read gets “not found”",
             "数据库里有键 {key}，请求却得到“不存在”"
         )),
-        None => Judgement::Unchanged,
+        None => MonitorOutput::Unchanged,
     }
 }
 
-fn recovers(outstanding: &mut Outstanding<u32>, view: &View) -> Judgement {
+fn recovers(outstanding: &mut Outstanding<u32>, view: &View) -> MonitorOutput {
     let client = at::<Client>(view, Settings::CLIENTS);
     if client.is_none() && outstanding.has_begun() {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
     outstanding.judge(client.and_then(Client::unrecovered), |_| {
         Text::new(

@@ -6,6 +6,9 @@ use super::properties::claim;
 use faultline_protocol::prelude::*;
 use faultline_sim::random::one_of;
 
+#[doc(hidden)]
+pub use crate::deprecated::cache_under_load_settings::*;
+
 /// One hop inside a data centre.
 pub const LATENCY: Span = Span::micros(250);
 
@@ -376,7 +379,3 @@ impl Settings {
         }
     }
 }
-
-#[deprecated = "renamed to `Strategy`"]
-#[doc(hidden)]
-pub type Way = Strategy;

@@ -5,9 +5,7 @@ use super::message::{Found, Message, Reply, Timer};
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "A database behind a cache is sized for the misses. It is overloaded when a hot key expires \
-     (stampede), when clients request keys that do not exist (penetration), or when many keys expire at \
-     once (avalanche). Each has its own mitigations and trade-offs.",
+    "A database behind a cache is sized only for cache misses. It is overloaded when a hot key expires (stampede), when clients request keys that do not exist (penetration), or when many keys expire at once (avalanche). Each has its own mitigations and trade-offs.",
     "有缓存时，数据库的容量只按未命中的请求来规划。热点键过期（击穿）、查不存在的键（穿透）、大量键同时失效（雪崩），都会让回源量超出这个容量。三种情况各有对策，也各有代价。",
 );
 

@@ -10,6 +10,9 @@ use faultline_sim::sorted::SortedMap;
 use faultline_sim::trace::NodeId;
 use serde::Serialize;
 
+#[doc(hidden)]
+pub use crate::deprecated::guarantees::*;
+
 /// The register's initial value.
 pub const INITIAL: u32 = 0;
 
@@ -26,7 +29,7 @@ pub enum Guarantee {
 
 /// How a read violates a guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Breach {
+pub enum GuaranteeViolation {
     /// It returned a value that was never written, or whose write was rejected.
     Unwritten,
     /// It returned several values (siblings), which a register cannot.
@@ -103,14 +106,14 @@ impl Watch {
     }
 
     /// A read returns these values: none means [`INITIAL`], and several are concurrent versions.
-    pub fn read_answered(&mut self, client: NodeId, found: &[u32]) -> Result<(), Breach> {
+    pub fn read_answered(&mut self, client: NodeId, found: &[u32]) -> Result<(), GuaranteeViolation> {
         let found = if found.is_empty() { &[INITIAL] } else { found };
         let Session { called, floor } = self.sessions.get(&client).copied().unwrap_or_default();
         found.iter().for_each(|value| self.settle(*value));
         match (self.guarantee, found) {
             (Guarantee::Linearizable, [value]) => self.linearize(*value, called),
-            (Guarantee::Linearizable, _) => Err(Breach::Several),
-            _ if found.iter().all(|value| self.precedes(*value, floor)) => Err(Breach::OlderThan(floor)),
+            (Guarantee::Linearizable, _) => Err(GuaranteeViolation::Several),
+            _ if found.iter().all(|value| self.precedes(*value, floor)) => Err(GuaranteeViolation::OlderThan(floor)),
             (Guarantee::MonotonicReads, _) => {
                 found.iter().for_each(|value| self.raise_floor(client, *value));
                 Ok(())
@@ -120,12 +123,14 @@ impl Watch {
     }
 
     /// Every value settled before a read's invocation precedes the value that it returns.
-    fn linearize(&mut self, found: u32, called: u32) -> Result<(), Breach> {
-        let value = self.values.get_mut(&found).ok_or(Breach::Unwritten)?;
+    fn linearize(&mut self, found: u32, called: u32) -> Result<(), GuaranteeViolation> {
+        let value = self.values.get_mut(&found).ok_or(GuaranteeViolation::Unwritten)?;
         value.follows = value.follows.max(called);
         let others = self.values.keys().copied().filter(|other| *other != found);
         let both_ways = others.filter(|other| self.precedes(*other, found) && self.precedes(found, *other));
-        both_ways.max_by_key(|other| self.place(*other)).map_or(Ok(()), |newer| Err(Breach::OlderThan(newer)))
+        both_ways
+            .max_by_key(|other| self.place(*other))
+            .map_or(Ok(()), |newer| Err(GuaranteeViolation::OlderThan(newer)))
     }
 
     fn settle(&mut self, value: u32) {

@@ -20,7 +20,7 @@ fn events(operations: &[Timed]) -> Vec<(u64, bool, Timed)> {
     events
 }
 
-fn breach(guarantee: Guarantee, operations: &[Timed]) -> Option<Breach> {
+fn breach(guarantee: Guarantee, operations: &[Timed]) -> Option<GuaranteeViolation> {
     let mut watch = Watch::of(guarantee);
     for (_, is_answer, Timed { client, writes, value, .. }) in events(operations) {
         match (writes, is_answer) {
@@ -66,10 +66,10 @@ fn small_histories_have_their_known_verdicts() {
 fn session_guarantees_apply_per_session() {
     let at = |client, writes, value, called| Timed { client, writes, value, called, answered: Some(called + 1) };
     let history = |last| [at(0, true, 1, 0), at(0, true, 2, 2), at(1, false, 2, 4), at(last, false, 1, 6)];
-    assert_eq!(breach(Guarantee::MonotonicReads, &history(1)), Some(Breach::OlderThan(2)));
+    assert_eq!(breach(Guarantee::MonotonicReads, &history(1)), Some(GuaranteeViolation::OlderThan(2)));
     assert_eq!(breach(Guarantee::MonotonicReads, &history(2)), None);
     assert_eq!(breach(Guarantee::ReadYourWrites, &history(1)), None);
-    assert_eq!(breach(Guarantee::ReadYourWrites, &history(0)), Some(Breach::OlderThan(2)));
+    assert_eq!(breach(Guarantee::ReadYourWrites, &history(0)), Some(GuaranteeViolation::OlderThan(2)));
 }
 
 #[test]
@@ -77,8 +77,8 @@ fn reading_a_rejected_write_or_siblings_is_not_linearizable() {
     let mut watch = Watch::of(Guarantee::Linearizable);
     (1..=3).for_each(|value| watch.write_called(value));
     watch.write_refused(1);
-    assert_eq!(watch.clone().read_answered(NodeId(0), &[1]), Err(Breach::Unwritten));
-    assert_eq!(watch.read_answered(NodeId(0), &[2, 3]), Err(Breach::Several));
+    assert_eq!(watch.clone().read_answered(NodeId(0), &[1]), Err(GuaranteeViolation::Unwritten));
+    assert_eq!(watch.read_answered(NodeId(0), &[2, 3]), Err(GuaranteeViolation::Several));
 }
 
 proptest! {

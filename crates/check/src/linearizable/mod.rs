@@ -27,6 +27,9 @@ pub use specification::{
 pub use specification::{Register, RegisterAnswer, RegisterCall};
 pub use view::{Clients, NamedClients, history_view, shown};
 
+#[doc(hidden)]
+pub use crate::deprecated::linearizable::*;
+
 use search::{KeyResult, linearize};
 use std::collections::BTreeMap;
 use std::fmt::Debug;
@@ -61,7 +64,7 @@ pub enum Linearizability {
 
 /// A verdict and its cost.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Judged {
+pub struct CheckResult {
     pub verdict: Linearizability,
     /// The number of configurations explored.
     pub configurations: u64,
@@ -94,9 +97,13 @@ impl Effort<'_> {
 }
 
 /// Checks a history, exploring at most `configurations_max` configurations.
-pub fn judge<S: SequentialSpecification>(specification: &S, history: &History<S>, configurations_max: u64) -> Judged {
+pub fn judge<S: SequentialSpecification>(
+    specification: &S,
+    history: &History<S>,
+    configurations_max: u64,
+) -> CheckResult {
     let mut effort = Effort::up_to(configurations_max);
-    Judged { verdict: verdict(specification, history, &mut effort), configurations: effort.spent }
+    CheckResult { verdict: verdict(specification, history, &mut effort), configurations: effort.spent }
 }
 
 /// Checks a history against a budget that several checks can share.

@@ -10,7 +10,7 @@ type Registers = Register<u8>;
 
 /// Checks a register history given as "process event" lines. `w1`, `r1`, `r-` (reads nil) and `c12` invoke; `!`
 /// completes with the value in the invocation, `x` fails, and `?` leaves the operation indeterminate.
-fn register(lines: &[&str]) -> Judged {
+fn register(lines: &[&str]) -> CheckResult {
     let specification = Registers { initial: None };
     let mut history = History::<Registers>::default();
     let mut answers: BTreeMap<u64, RegisterAnswer<u8>> = BTreeMap::new();

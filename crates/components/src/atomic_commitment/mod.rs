@@ -96,16 +96,16 @@ pub trait Probe: 'static {
 
 /// The properties' IDs and texts.
 pub mod claim {
-    use faultline_check::{Claim, always, eventually};
+    use faultline_check::{PropertySpec, always, eventually};
     use faultline_protocol::prelude::Claims;
 
-    pub const AGREEMENT: Claim =
+    pub const AGREEMENT: PropertySpec =
         always("agreement", "Agreement: no two nodes decide differently", "一致性：所有节点的决定相同")
             .so_far("All decisions agree so far", "目前决定都一致")
             .broken("One committed, another aborted", "部分节点提交，部分节点回滚")
             .held("All decisions agree", "决定都一致")
             .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
-    pub const ALL_VOTED_YES: Claim = always(
+    pub const ALL_VOTED_YES: PropertySpec = always(
         "commit-needs-every-yes",
         "Validity: a commit requires a yes vote from every database",
         "有效性：所有数据库都投赞成票才能提交",
@@ -114,7 +114,7 @@ pub mod claim {
     .broken("A commit lacked a yes vote", "事务未获全票赞成就已提交")
     .held("Every commit was unanimous", "已提交的事务均获全票赞成")
     .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
-    pub const ABORT_HAS_A_REASON: Claim = always(
+    pub const ABORT_HAS_A_REASON: PropertySpec = always(
         "abort-has-a-reason",
         "Non-triviality: an abort requires a no vote, a timeout or a fault",
         "非平凡性：没有反对票、超时或故障就不会回滚",
@@ -123,13 +123,13 @@ pub mod claim {
     .broken("An order was aborted for no reason", "订单被无故回滚")
     .held("No unjustified abort", "没有无故回滚")
     .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
-    pub const IRREVOCABLE: Claim =
+    pub const IRREVOCABLE: PropertySpec =
         always("irrevocable", "Irrevocability: a decision is never reversed", "不可撤销：决定一旦作出就不再更改")
             .so_far("No decision has been reversed so far", "目前没有决定被推翻")
             .broken("A decision was reversed", "决定被推翻了")
             .held("No decision was reversed", "没有决定被推翻")
             .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
-    pub const LOCKS: Claim = always(
+    pub const LOCKS: PropertySpec = always(
         "locks-until-decision",
         "Strict 2PL: locks are held from the first write until the decision is durable",
         "严格两阶段锁：从首次写入起持锁，决定落盘后释放",
@@ -138,7 +138,7 @@ pub mod claim {
     .broken("A lock was released too early or late", "锁释放得过早或过晚")
     .held("Locks were held until the decision", "锁均持有至决定落盘")
     .source("strict two-phase locking");
-    pub const FORGETTING: Claim = always(
+    pub const FORGETTING: PropertySpec = always(
         "forgets-only-what-is-done",
         "The coordinator forgets a commit only after it is durable at every database",
         "所有数据库都将提交结果落盘后，协调者才能清除提交记录",
@@ -147,7 +147,7 @@ pub mod claim {
     .broken("A commit was forgotten too early", "提交记录被过早清除")
     .held("No commit was forgotten too early", "没有过早清除提交记录")
     .source("Mohan, Lindsay, Obermarck 1986, §2");
-    pub const NOBODY_IN_DOUBT: Claim = eventually(
+    pub const NOBODY_IN_DOUBT: PropertySpec = eventually(
         "nobody-stays-in-doubt",
         "Termination: no running database stays in doubt",
         "可终止性：在线的数据库最终都能得知结果",
@@ -156,13 +156,13 @@ pub mod claim {
     .broken("A database is blocked, still in doubt", "有数据库阻塞，等不到决定")
     .held("No database is in doubt", "没有数据库在等待事务结果")
     .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
-    pub const ANSWERED: Claim =
+    pub const ANSWERED: PropertySpec =
         eventually("every-order-is-answered", "Every order eventually gets a result", "每个订单最终都返回结果")
             .so_far("An order has no result yet", "还有订单未返回结果")
             .broken("An order still has no result", "有订单一直未返回结果")
             .held("Every order has a result", "订单都已返回结果")
             .source("termination, as the client sees it");
-    pub const CONSERVED: Claim =
+    pub const CONSERVED: PropertySpec =
         eventually("goods-and-money-agree", "Stock and payments eventually match", "库存与支付最终一致")
             .so_far("Stock and payments differ for now", "库存与支付暂时不一致")
             .broken("Stock and payments do not match", "库存与支付不一致")

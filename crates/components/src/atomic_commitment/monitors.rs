@@ -3,13 +3,13 @@
 use super::observer::{Observation, Observed, Observer};
 use super::{COORDINATOR, Probe, title};
 use crate::business::Business;
-use crate::database::{Database, Standing, Transaction};
+use crate::database::{Database, Transaction, TransactionState};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
 /// The state and the check of one property, fed by the observer.
 pub trait Watch<P: Probe>: Clone + Default + Serialize + Send + Sync + 'static {
-    fn judge(&mut self, view: &View, observations: &[Observation]) -> Judgement;
+    fn judge(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput;
 }
 
 #[derive(Clone, Default, Serialize)]
@@ -72,16 +72,16 @@ type DecisionLog = SortedMap<Transaction, Decisions>;
 pub struct Agreement(DecisionLog);
 
 impl<P: Probe> Watch<P> for Agreement {
-    fn judge(&mut self, _view: &View, observations: &[Observation]) -> Judgement {
+    fn judge(&mut self, _view: &View, observations: &[Observation]) -> MonitorOutput {
         for observation in observations {
             let decisions = self.0.entry(observation.transaction).or_default();
             if decisions.record(observation)
                 && let (Some(committed), Some(aborted)) = (decisions.committed.first(), decisions.aborted.first())
             {
-                return Judgement::Broken(disagreement(observation, committed, aborted));
+                return MonitorOutput::Broken(disagreement(observation, committed, aborted));
             }
         }
-        Judgement::Unchanged
+        MonitorOutput::Unchanged
     }
 }
 
@@ -105,7 +105,7 @@ fn disagreement(observation: &Observation, committed: NodeId, aborted: NodeId) -
 pub struct AllVotedYes(SortedMap<Transaction, Nodes>);
 
 impl<P: Probe> Watch<P> for AllVotedYes {
-    fn judge(&mut self, view: &View, observations: &[Observation]) -> Judgement {
+    fn judge(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput {
         for Observation { node, transaction, kind } in observations {
             match kind {
                 Observed::Voted { yes: true } => self.0.entry(*transaction).or_default().add(*node),
@@ -114,7 +114,7 @@ impl<P: Probe> Watch<P> for AllVotedYes {
                     let unvoted = view.nodes().find(|other| P::site(view, *other).is_some() && !voted.has(*other));
                     if let Some(unvoted) = unvoted {
                         let (here, unvoted) = (title(*node), title(unvoted));
-                        return Judgement::Broken(say!(
+                        return MonitorOutput::Broken(say!(
                             "{here} committed order {transaction:#}, but {unvoted} never voted yes",
                             "{unvoted:#}从未投赞成票，{here:#}却提交了订单 {transaction:#}"
                         ));
@@ -123,7 +123,7 @@ impl<P: Probe> Watch<P> for AllVotedYes {
                 _ => {}
             }
         }
-        Judgement::Unchanged
+        MonitorOutput::Unchanged
     }
 }
 
@@ -137,10 +137,10 @@ pub struct AbortHasAReason {
 }
 
 impl<P: Probe> Watch<P> for AbortHasAReason {
-    fn judge(&mut self, view: &View, observations: &[Observation]) -> Judgement {
+    fn judge(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput {
         self.fault |= matches!(view.step.kind, StepKind::Strike(_) | StepKind::Lose(..));
         if self.fault {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         self.reasons.extend(P::timeout(view));
         for Observation { node, transaction, kind } in observations {
@@ -154,7 +154,7 @@ impl<P: Probe> Watch<P> for AbortHasAReason {
                     let may_refuse = P::site(view, *node).is_some() && !promised;
                     if !may_refuse && !self.reasons.contains(transaction) {
                         let here = title(*node);
-                        return Judgement::Broken(say!(
+                        return MonitorOutput::Broken(say!(
                             "{here} aborted order {transaction:#} without a no vote, a timeout or a fault",
                             "没有反对票、超时或故障，{here:#}却回滚了订单 {transaction:#}"
                         ));
@@ -163,7 +163,7 @@ impl<P: Probe> Watch<P> for AbortHasAReason {
                 _ => {}
             }
         }
-        Judgement::Unchanged
+        MonitorOutput::Unchanged
     }
 }
 
@@ -171,25 +171,25 @@ impl<P: Probe> Watch<P> for AbortHasAReason {
 pub struct Irrevocable(DecisionLog);
 
 impl<P: Probe> Watch<P> for Irrevocable {
-    fn judge(&mut self, _view: &View, observations: &[Observation]) -> Judgement {
+    fn judge(&mut self, _view: &View, observations: &[Observation]) -> MonitorOutput {
         for observation in observations {
             let Observation { node, transaction, kind } = *observation;
             let here = title(node);
             let decisions = self.0.entry(transaction).or_default();
             if kind == Observed::Reopened {
-                return Judgement::Broken(say!(
+                return MonitorOutput::Broken(say!(
                     "{here} reopened order {transaction:#} after deciding it",
                     "{here:#}已对订单 {transaction:#} 作出决定，却又重新开启该事务"
                 ));
             }
             if decisions.record(observation) && decisions.committed.has(node) && decisions.aborted.has(node) {
-                return Judgement::Broken(say!(
+                return MonitorOutput::Broken(say!(
                     "{here} has both committed and aborted order {transaction:#}",
                     "{here:#}对订单 {transaction:#} 既提交过又回滚过"
                 ));
             }
         }
-        Judgement::Unchanged
+        MonitorOutput::Unchanged
     }
 }
 
@@ -201,19 +201,19 @@ pub struct Locks {
 }
 
 impl<P: Probe> Watch<P> for Locks {
-    fn judge(&mut self, view: &View, _observations: &[Observation]) -> Judgement {
+    fn judge(&mut self, view: &View, _observations: &[Observation]) -> MonitorOutput {
         let node = view.step.node;
         if !view.step.kind.is_event() {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
-        let Some((Some(database), _)) = P::site(view, node) else { return Judgement::Unchanged };
+        let Some((Some(database), _)) = P::site(view, node) else { return MonitorOutput::Unchanged };
         let seen = self.seen.insert(node, database.touches()).unwrap_or(0);
         let touched = if view.step.kind == StepKind::Start { None } else { database.touched_since(seen) };
         let violation = match touched {
             Some(mut touched) => touched.find_map(|transaction| lock_violation(database, transaction, node)),
             None => database.open().find_map(|(transaction, _)| lock_violation(database, transaction, node)),
         };
-        violation.map_or(Judgement::Unchanged, Judgement::Broken)
+        violation.map_or(MonitorOutput::Unchanged, MonitorOutput::Broken)
     }
 }
 
@@ -227,7 +227,8 @@ fn lock_violation(database: &Database, transaction: Transaction, node: NodeId) -
             "订单 {transaction:#} 已有决定，{here:#}仍持有第 {row} 行的锁"
         ));
     }
-    let undecided = matches!(database.standing(transaction)?, Standing::Prepared | Standing::Deciding(_));
+    let undecided =
+        matches!(database.standing(transaction)?, TransactionState::Prepared | TransactionState::Deciding(_));
     (undecided && !database.holds_all_it_wrote(transaction)).then(|| {
         say!(
             "{here} released its locks before order {transaction:#} was decided",
@@ -241,11 +242,11 @@ fn lock_violation(database: &Database, transaction: Transaction, node: NodeId) -
 pub struct Forgetting(DecisionLog);
 
 impl<P: Probe> Watch<P> for Forgetting {
-    fn judge(&mut self, view: &View, observations: &[Observation]) -> Judgement {
+    fn judge(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput {
         for observation in observations {
             self.0.entry(observation.transaction).or_default().record(observation);
         }
-        let Some(transaction) = P::forgets(view) else { return Judgement::Unchanged };
+        let Some(transaction) = P::forgets(view) else { return MonitorOutput::Unchanged };
         let committed = self.0.get(&transaction).is_some_and(|decisions| decisions.committed.has(view.step.node));
         let undecided = |node: &NodeId| {
             P::site(view, *node)
@@ -254,12 +255,12 @@ impl<P: Probe> Watch<P> for Forgetting {
         match view.nodes().find(undecided) {
             Some(node) if committed => {
                 let (here, there) = (title(view.step.node), title(node));
-                Judgement::Broken(say!(
+                MonitorOutput::Broken(say!(
                     "{here} forgot order {transaction:#} before {there} had committed it",
                     "{there:#}还没有提交订单 {transaction:#}，{here:#}就清除了该订单的记录"
                 ))
             }
-            _ => Judgement::Unchanged,
+            _ => MonitorOutput::Unchanged,
         }
     }
 }
@@ -272,11 +273,11 @@ pub struct NobodyInDoubt {
 }
 
 impl<P: Probe> Watch<P> for NobodyInDoubt {
-    fn judge(&mut self, view: &View, _observations: &[Observation]) -> Judgement {
+    fn judge(&mut self, view: &View, _observations: &[Observation]) -> MonitorOutput {
         let node = view.step.node;
         let first = !std::mem::replace(&mut self.begun, true);
         if P::site(view, node).is_none() || !view.step.kind.is_event() {
-            return if first { Judgement::Met } else { Judgement::Unchanged };
+            return if first { MonitorOutput::Met } else { MonitorOutput::Unchanged };
         }
         let doubt = P::in_doubt(view, node);
         let before = match doubt {
@@ -284,11 +285,11 @@ impl<P: Probe> Watch<P> for NobodyInDoubt {
             None => self.doubts.remove(&node),
         };
         if before == doubt && !first {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
-        let Some((node, transaction)) = self.doubts.first() else { return Judgement::Met };
+        let Some((node, transaction)) = self.doubts.first() else { return MonitorOutput::Met };
         let (here, others) = (title(*node), self.doubts.len() - 1);
-        Judgement::Pending(match others {
+        MonitorOutput::Pending(match others {
             0 => say!(
                 "{here} voted yes on order {transaction:#} and cannot decide unilaterally",
                 "{here:#}对订单 {transaction:#} 投过赞成票，不能自行决定"
@@ -310,9 +311,9 @@ impl<P: Probe> Watch<P> for NobodyInDoubt {
 pub struct Answered(Outstanding<Transaction>);
 
 impl<P: Probe> Watch<P> for Answered {
-    fn judge(&mut self, view: &View, _observations: &[Observation]) -> Judgement {
+    fn judge(&mut self, view: &View, _observations: &[Observation]) -> MonitorOutput {
         let asked = view.step.kind.is_event().then(|| P::unanswered(view, view.step.node)).flatten();
-        let Some(waiting) = asked else { return Judgement::Unchanged };
+        let Some(waiting) = asked else { return MonitorOutput::Unchanged };
         self.0.judge(waiting, |transaction| {
             say!("the client has no result for order {transaction:#}", "客户端不知道订单 {transaction:#} 的结果")
         })
@@ -324,9 +325,9 @@ impl<P: Probe> Watch<P> for Answered {
 pub struct Conserved(Outstanding<i64>);
 
 impl<P: Probe> Watch<P> for Conserved {
-    fn judge(&mut self, view: &View, _observations: &[Observation]) -> Judgement {
+    fn judge(&mut self, view: &View, _observations: &[Observation]) -> MonitorOutput {
         if self.0.has_begun() && !view.step.kind.is_event() {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         let mut sites = view.nodes().filter_map(|node| P::site(view, node));
         let both = sites.next().zip(sites.next());

@@ -206,13 +206,15 @@ impl<M: Carries<Message<B>>, B: Body> Role for Server<M, B> {
         self.producers.remove(&peer);
     }
 
-    fn face(&self, _disk: &Log<B>) -> Face {
+    fn face(&self, _disk: &Log<B>) -> NodeStatus {
         let halves = self.log.halves().next().is_some();
         let waiting = self.log.waiting().next().is_some();
         match (halves, waiting) {
-            (true, _) => Face { word: Text::new("half pending", "有半消息"), mood: Mood::Waiting },
-            (false, true) => Face { word: Text::new("delivering", "投递中"), mood: Mood::Busy },
-            (false, false) => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
+            (true, _) => {
+                NodeStatus { word: Text::new("half message pending", "有半消息"), mood: StatusKind::Waiting }
+            }
+            (false, true) => NodeStatus { word: Text::new("delivering", "投递中"), mood: StatusKind::Busy },
+            (false, false) => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Card fields and message labels shared by the replicated logs.
 
-use super::client::{Answer, Asks, Client, Setup};
+use super::client::{Asks, Client, Response, Setup};
 use super::voters::{count, nodes};
 use faultline_protocol::prelude::*;
 use faultline_sim::network::NodeSet;
@@ -89,17 +89,17 @@ pub fn request_label(reads: bool) -> MessageLabel {
 }
 
 /// The label of a response to a client.
-pub fn response_label(answer: Answer, moment: &Moment) -> MessageLabel {
+pub fn response_label(answer: Response, moment: &Moment) -> MessageLabel {
     let not_leader = Text::new("not leader", "非 Leader");
     match answer {
-        Answer::Value { value, .. } => {
+        Response::Value { value, .. } => {
             MessageLabel::new(say!("counter = {value}", "计数器 = {value}"), literal(format_args!("= {value}")))
         }
-        Answer::Elsewhere { leader: Some(leader), .. } => {
+        Response::Elsewhere { leader: Some(leader), .. } => {
             let leader = moment.display_name(leader);
             MessageLabel::new(say!("redirect to {leader}", "重定向到{}", leader.zh), not_leader)
         }
-        Answer::Elsewhere { leader: None, .. } => MessageLabel::of(not_leader),
+        Response::Elsewhere { leader: None, .. } => MessageLabel::of(not_leader),
     }
 }
 

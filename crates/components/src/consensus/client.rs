@@ -6,9 +6,12 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use std::marker::PhantomData;
 
+#[doc(hidden)]
+pub use crate::deprecated::consensus_client::*;
+
 /// A server's response to a client.
 #[derive(Clone, Copy, Debug)]
-pub enum Answer {
+pub enum Response {
     /// The counter's value.
     Value { number: u32, value: u32 },
     /// NotLeader, with a hint if the server knows the leader.
@@ -23,7 +26,7 @@ pub trait Asks: Named {
     /// The request timeout.
     const PATIENCE: Self::Timer;
     fn ask(number: u32, reads: bool) -> Self;
-    fn answer(&self) -> Option<Answer>;
+    fn answer(&self) -> Option<Response>;
 }
 
 /// A client's configuration. The servers are nodes 1 to `servers`.
@@ -114,7 +117,7 @@ impl<M: Asks> Role for Client<M> {
 
     fn receive(&mut self, from: NodeId, message: &M, turn: &mut Turn<Self>) {
         match message.answer() {
-            Some(Answer::Value { number, value }) if number == self.number && self.is_waiting() => {
+            Some(Response::Value { number, value }) if number == self.number && self.is_waiting() => {
                 self.told = Some(value);
                 (self.recent.value, self.recent.answered) = (Some(value), turn.now());
                 self.server = from;
@@ -123,14 +126,16 @@ impl<M: Asks> Role for Client<M> {
                     turn.set(M::NEXT, self.setup.interval);
                 }
             }
-            Some(Answer::Elsewhere { number, leader }) if number == self.number && self.is_waiting() => match leader {
-                Some(leader) if leader != from => {
-                    self.server = leader;
-                    self.send_request(turn);
+            Some(Response::Elsewhere { number, leader }) if number == self.number && self.is_waiting() => {
+                match leader {
+                    Some(leader) if leader != from => {
+                        self.server = leader;
+                        self.send_request(turn);
+                    }
+                    // An election is in progress: retry soon.
+                    _ => turn.set(M::PATIENCE, self.setup.again),
                 }
-                // An election is in progress: retry soon.
-                _ => turn.set(M::PATIENCE, self.setup.again),
-            },
+            }
             _ => {}
         }
     }
@@ -143,11 +148,11 @@ impl<M: Asks> Role for Client<M> {
         self.send_request(turn);
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match (self.is_waiting(), self.told) {
-            (true, _) => Face::new("Waiting", "等待响应", Mood::Waiting),
-            (false, Some(value)) => Face { word: say!("Got {value}", "得到 {value}"), mood: Mood::Idle },
-            (false, None) => Face::new("Idle", "空闲", Mood::Idle),
+            (true, _) => NodeStatus::new("Waiting", "等待响应", StatusKind::Waiting),
+            (false, Some(value)) => NodeStatus { word: say!("Got {value}", "得到 {value}"), mood: StatusKind::Idle },
+            (false, None) => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
         }
     }
 }
@@ -167,16 +172,16 @@ pub fn narrate<M: Asks>(moment: &Moment, _name: fn(NodeId) -> &'static str) -> O
             Some(say!("{me} asks {server} to increment the counter", "{me:#}请求{server:#}给计数器加一"))
         }
         StepKind::Deliver(_) => match moment.delivered::<M>()?.answer()? {
-            Answer::Value { number, .. } if number != client.number => {
-                Some(say!("{me} ignores a response to an earlier request", "{me:#}忽略之前请求的响应"))
+            Response::Value { number, .. } if number != client.number => {
+                Some(say!("{me} ignores a response to an earlier request", "{me:#}忽略旧请求的响应"))
             }
-            Answer::Value { value, .. } => {
+            Response::Value { value, .. } => {
                 Some(say!("{me} receives the response: the counter is {value}", "{me:#}收到响应：计数器为 {value}"))
             }
-            Answer::Elsewhere { .. } if moment.sent::<M>().next().is_some() => {
-                Some(say!("{me} follows the redirect and retries at {server}", "{me:#}被重定向到{server:#}并重试"))
+            Response::Elsewhere { .. } if moment.sent::<M>().next().is_some() => {
+                Some(say!("{me} follows the redirect and retries on {server}", "{me:#}被重定向到{server:#}并重试"))
             }
-            Answer::Elsewhere { .. } => {
+            Response::Elsewhere { .. } => {
                 Some(say!("{me} cannot find the leader and will retry", "{me:#}没有找到 Leader，稍后重试"))
             }
         },
@@ -184,7 +189,7 @@ pub fn narrate<M: Asks>(moment: &Moment, _name: fn(NodeId) -> &'static str) -> O
     }
 }
 
-pub const LINEARIZABLE: Claim = always(
+pub const LINEARIZABLE: PropertySpec = always(
     "linearizable",
     "Linearizability: clients see a single counter that applies each command once",
     "线性一致性：客户端看到的是同一个计数器，每个命令只执行一次",
@@ -193,7 +198,7 @@ pub const LINEARIZABLE: Claim = always(
 .broken("A response was not linearizable", "有响应违反了线性一致性")
 .held("The history was linearizable", "所有响应都满足线性一致性")
 .source("Herlihy, Wing 1990: Linearizability, §2");
-pub const ANSWERED: Claim =
+pub const ANSWERED: PropertySpec =
     eventually("answered", "Every request eventually gets a response", "每个请求最终都得到响应")
         .so_far("A client is waiting for a response", "有客户端在等待响应")
         .broken("A client got no response", "有客户端一直得不到响应")
@@ -222,8 +227,8 @@ pub struct Answers {
 
 /// Checks that no response is below a value returned before its request began, or above the number of increments
 /// invoked.
-pub fn linearizable<M: Asks>(seen: &mut Answers, view: &View) -> Judgement {
-    let Some((Some(client), _)) = view.node::<Client<M>>(view.step.node) else { return Judgement::Unchanged };
+pub fn linearizable<M: Asks>(seen: &mut Answers, view: &View) -> MonitorOutput {
+    let Some((Some(client), _)) = view.node::<Client<M>>(view.step.node) else { return MonitorOutput::Unchanged };
     let reads = client.setup.reads;
     let asked = seen.asked.entry(view.step.node).or_default();
     if client.number > asked.number {
@@ -232,12 +237,12 @@ pub fn linearizable<M: Asks>(seen: &mut Answers, view: &View) -> Judgement {
         seen.called += u32::from(!reads);
     }
     let is_current = client.number == asked.number && !asked.is_answered;
-    let Some(value) = client.told.filter(|_| is_current) else { return Judgement::Unchanged };
+    let Some(value) = client.told.filter(|_| is_current) else { return MonitorOutput::Unchanged };
     asked.is_answered = true;
     let (least, most) = (asked.least, seen.called);
     seen.shown = seen.shown.max(value);
     let is_distinct = reads || seen.added.insert(value);
-    Judgement::Broken(match () {
+    MonitorOutput::Broken(match () {
         () if value < least && !reads => {
             let known = least - 1;
             say!(
@@ -254,13 +259,13 @@ pub fn linearizable<M: Asks>(seen: &mut Answers, view: &View) -> Judgement {
             "计数器是 {value}，但客户端总共只请求了 {most} 次自增"
         ),
         () if !is_distinct => say!("Two different increments both returned {value}", "两次不同的自增都返回了 {value}"),
-        () => return Judgement::Unchanged,
+        () => return MonitorOutput::Unchanged,
     })
 }
 
-pub fn answered<M: Asks>(seen: &mut Outstanding<&'static str>, view: &View) -> Judgement {
+pub fn answered<M: Asks>(seen: &mut Outstanding<&'static str>, view: &View) -> MonitorOutput {
     if seen.has_begun() && view.node::<Client<M>>(view.step.node).is_none() {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
     let waits = |(_, state): (NodeId, Option<&Client<M>>)| Some(state.filter(|state| !state.is_done())?.setup.name);
     seen.judge(view.all::<Client<M>>().find_map(waits), |_| {

@@ -1,7 +1,7 @@
 //! Measures shared by the consensus protocols, so that they can be compared: cost, latency and failover time.
 
 use super::client::Asks;
-use super::requests::{Asked, requests};
+use super::requests::{TrackedRequest, requests};
 use crate::leading::Leading;
 use crate::partition;
 use faultline_check::linearizable::CounterCall;
@@ -43,7 +43,7 @@ pub fn timeline<M: Asks>(trace: &Trace, faults: &[Fault]) -> Option<Timeline> {
 }
 
 /// The measures that every protocol starts with: messages, fsyncs, completed requests and latency.
-pub fn costs<C, A: Copy>(requests: &[Asked<C, A>], trace: &Trace, ending: Ending) -> Vec<Measure> {
+pub fn costs<C, A: Copy>(requests: &[TrackedRequest<C, A>], trace: &Trace, ending: Ending) -> Vec<Measure> {
     let mut latencies: Vec<u64> =
         requests.iter().filter(|request| request.answer.is_some()).map(|request| latency(request, trace)).collect();
     latencies.sort_unstable();
@@ -78,13 +78,13 @@ pub fn without_leader(longest: Total, ending: Ending) -> Measure {
 }
 
 /// A request's latency in microseconds, or its age if it is still open.
-fn latency<C, A: Copy>(request: &Asked<C, A>, trace: &Trace) -> u64 {
+fn latency<C, A: Copy>(request: &TrackedRequest<C, A>, trace: &Trace) -> u64 {
     let (called, ended) = request.times(trace);
     ended.since(called).as_micros()
 }
 
 /// An increment is lost if a later one returns the same value.
-fn timed(requests: &[Asked<CounterCall, u32>], trace: &Trace) -> Vec<TimedRequest> {
+fn timed(requests: &[TrackedRequest<CounterCall, u32>], trace: &Trace) -> Vec<TimedRequest> {
     let mut last_returned: SortedMap<u32, StepIndex> = SortedMap::new();
     for (step, value) in
         requests.iter().filter(|request| request.call == CounterCall::Add).filter_map(|request| request.answer)
@@ -92,7 +92,7 @@ fn timed(requests: &[Asked<CounterCall, u32>], trace: &Trace) -> Vec<TimedReques
         let last = last_returned.entry(value).or_default();
         *last = step.max(*last);
     }
-    let timed = |request: &Asked<CounterCall, u32>| {
+    let timed = |request: &TrackedRequest<CounterCall, u32>| {
         let (writes, (called, ended)) = (request.call == CounterCall::Add, request.times(trace));
         let service = match request.answer {
             None => Service::Failed,

@@ -1,22 +1,25 @@
 //! Client requests extracted from a trace, the input of both histories and measures.
 
-use super::client::{Answer, Asks};
+use super::client::{Asks, Response};
 use faultline_check::linearizable::{self, Call, CounterCall, SequentialSpecification};
 use faultline_protocol::prelude::*;
 use faultline_sim::name::MessageName;
 use faultline_sim::sorted::SortedMap;
 use faultline_sim::trace::{StepIndex, Trace};
 
+#[doc(hidden)]
+pub use crate::deprecated::consensus_requests::*;
+
 /// A request, from its first attempt at any server to its first response.
 #[derive(Clone, Copy, Debug)]
-pub struct Asked<C, A> {
+pub struct TrackedRequest<C, A> {
     pub client: NodeId,
     pub call: C,
     pub called: StepIndex,
     pub answer: Option<(StepIndex, A)>,
 }
 
-impl<C, A: Copy> Asked<C, A> {
+impl<C, A: Copy> TrackedRequest<C, A> {
     /// When it was invoked, and when it completed or the run ended.
     pub fn times(&self, trace: &Trace) -> (Instant, Instant) {
         let at = |step: StepIndex| trace.steps[step as usize].at;
@@ -30,8 +33,10 @@ pub fn steps_until(moment: &Moment) -> usize {
 }
 
 /// Converts requests to a history for the linearizability checker.
-pub fn recorded<S: SequentialSpecification>(requests: Vec<Asked<S::Call, S::Answer>>) -> linearizable::History<S> {
-    let call = |Asked { client, call, called, answer }: Asked<S::Call, S::Answer>| Call {
+pub fn recorded<S: SequentialSpecification>(
+    requests: Vec<TrackedRequest<S::Call, S::Answer>>,
+) -> linearizable::History<S> {
+    let call = |TrackedRequest { client, call, called, answer }: TrackedRequest<S::Call, S::Answer>| Call {
         process: client.0.into(),
         call,
         called: called.into(),
@@ -42,9 +47,9 @@ pub fn recorded<S: SequentialSpecification>(requests: Vec<Asked<S::Call, S::Answ
 }
 
 /// The requests that clients of `M` made in the first `steps` steps.
-pub fn requests<M: Asks>(trace: &Trace, steps: usize) -> Vec<Asked<CounterCall, u32>> {
+pub fn requests<M: Asks>(trace: &Trace, steps: usize) -> Vec<TrackedRequest<CounterCall, u32>> {
     let [adds, reads] = [false, true].map(|reads| M::ask(0, reads).kind());
-    let mut requests: Vec<Asked<CounterCall, u32>> = Vec::new();
+    let mut requests: Vec<TrackedRequest<CounterCall, u32>> = Vec::new();
     // Each client's latest request: its serial number and its index in `requests`.
     let mut last: SortedMap<NodeId, (Subject, usize)> = SortedMap::new();
     // A restarted client repeats its commands, which count once. Its reads are new requests.
@@ -65,13 +70,13 @@ pub fn requests<M: Asks>(trace: &Trace, steps: usize) -> Vec<Asked<CounterCall, 
                     false => (CounterCall::Read, requests.len()),
                 };
                 if position == requests.len() {
-                    requests.push(Asked { client, call, called: index, answer: None });
+                    requests.push(TrackedRequest { client, call, called: index, answer: None });
                 }
                 last.insert(client, (subject, position));
             }
             StepKind::Deliver(message) => {
                 let message = trace.message(message);
-                if let Some(Answer::Value { value, .. }) = message.payload.get().and_then(M::answer)
+                if let Some(Response::Value { value, .. }) = message.payload.get().and_then(M::answer)
                     && let Some(position) = position_of(message.name.subject)
                 {
                     requests[position].answer.get_or_insert((index, value));

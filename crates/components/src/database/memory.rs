@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 
 /// The state of an open transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum Standing {
+pub enum TransactionState {
     /// Queued for the row's lock.
     Waiting(RowNumber),
     /// Has written all its rows and holds their locks, but is not prepared.
@@ -21,7 +21,7 @@ pub enum Standing {
 /// A transaction that is not decided here.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 struct Open {
-    standing: Standing,
+    standing: TransactionState,
     /// The remaining writes, in order.
     to_write: VecDeque<Change>,
     /// The before and after images of its writes.
@@ -109,19 +109,19 @@ impl Database {
                 let lock = Lock { holder: *transaction, waiters: VecDeque::new() };
                 database.locks.entry(image.row).or_insert(lock);
             }
-            let open = Open { standing: Standing::Prepared, to_write: VecDeque::new(), images: images.clone() };
+            let open = Open { standing: TransactionState::Prepared, to_write: VecDeque::new(), images: images.clone() };
             database.open.insert(*transaction, open);
         }
         database
     }
 
     /// The transaction's state, if it is open here.
-    pub fn standing(&self, transaction: Transaction) -> Option<Standing> {
+    pub fn standing(&self, transaction: Transaction) -> Option<TransactionState> {
         self.open.get(&transaction).map(|open| open.standing)
     }
 
     /// Every open transaction, with its state.
-    pub fn open(&self) -> impl Iterator<Item = (Transaction, Standing)> + '_ {
+    pub fn open(&self) -> impl Iterator<Item = (Transaction, TransactionState)> + '_ {
         self.open.iter().map(|(transaction, open)| (*transaction, open.standing))
     }
 
@@ -129,12 +129,6 @@ impl Database {
     pub fn outcome(&self, stored: &Stored, transaction: Transaction) -> Option<Outcome> {
         let aborted = || self.aborted.contains(&transaction).then_some(Outcome::Abort);
         stored.outcome(transaction).or_else(aborted)
-    }
-
-    /// The outcome of the highest-numbered transaction that is not forgotten.
-    #[deprecated(note = "use `last_decided`")]
-    pub fn last_outcome(&self, stored: &Stored) -> Option<Outcome> {
-        self.last_decided(stored).map(|(_, outcome)| outcome)
     }
 
     /// The highest-numbered transaction that is decided here and not forgotten.
@@ -152,7 +146,7 @@ impl Database {
 
     /// Whether the transaction is durably prepared and undecided.
     pub fn in_doubt(&self, stored: &Stored, transaction: Transaction) -> bool {
-        self.standing(transaction) == Some(Standing::Prepared) && stored.is_prepared(transaction)
+        self.standing(transaction) == Some(TransactionState::Prepared) && stored.is_prepared(transaction)
     }
 
     /// Whether the transaction holds the lock of a row.
@@ -180,7 +174,7 @@ impl Database {
     /// Opens a transaction and applies its writes, until one blocks or is rejected.
     pub fn write(&mut self, stored: &Stored, schema: &Schema, transaction: Transaction, changes: &[Change]) -> Writing {
         let open = Open {
-            standing: Standing::Working,
+            standing: TransactionState::Working,
             to_write: changes.iter().copied().collect(),
             images: Vec::with_capacity(changes.len()),
         };
@@ -199,10 +193,10 @@ impl Database {
                 if !lock.waiters.contains(&transaction) {
                     lock.waiters.push_back(transaction);
                 }
-                open.standing = Standing::Waiting(change.row);
+                open.standing = TransactionState::Waiting(change.row);
                 return Writing::Waits { row: change.row, holder: lock.holder };
             }
-            open.standing = Standing::Working;
+            open.standing = TransactionState::Working;
             open.to_write.pop_front();
             let written = open.images.iter().rposition(|image| image.row == change.row);
             let before = written.map_or_else(|| stored.committed(schema, change.row), |at| open.images[at].after);
@@ -221,7 +215,7 @@ impl Database {
     /// Returns the `prepared` record of an open transaction. It must be durable before the database votes yes.
     pub fn prepare(&mut self, transaction: Transaction, ended_below: Transaction) -> Option<Record> {
         let open = self.open.get_mut(&transaction)?;
-        open.standing = Standing::Prepared;
+        open.standing = TransactionState::Prepared;
         self.touched.push(transaction);
         Some(Record::Prepared { transaction, images: open.images.clone(), ended_below })
     }
@@ -239,7 +233,7 @@ impl Database {
         self.leave_queue(transaction);
         self.touched.push(transaction);
         if let Some(open) = self.open.get_mut(&transaction) {
-            open.standing = Standing::Deciding(outcome);
+            open.standing = TransactionState::Deciding(outcome);
         } else if outcome == Outcome::Abort {
             self.aborted.insert(transaction);
         }
@@ -271,7 +265,7 @@ impl Database {
             .open
             .iter()
             .filter(|(transaction, open)| match open.standing {
-                Standing::Deciding(outcome) => {
+                TransactionState::Deciding(outcome) => {
                     stored.outcome(**transaction) == Some(outcome) || stored.has_forgotten(**transaction)
                 }
                 _ => false,
@@ -291,7 +285,7 @@ impl Database {
     }
 
     fn leave_queue(&mut self, transaction: Transaction) {
-        if let Some(Standing::Waiting(row)) = self.standing(transaction)
+        if let Some(TransactionState::Waiting(row)) = self.standing(transaction)
             && let Some(lock) = self.locks.get_mut(&row)
         {
             lock.waiters.retain(|waiter| *waiter != transaction);

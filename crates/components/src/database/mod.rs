@@ -16,8 +16,11 @@ mod stored;
 #[cfg(test)]
 mod tests;
 
-pub use memory::{Database, Resumed, Standing, Writing};
+pub use memory::{Database, Resumed, TransactionState, Writing};
 pub use stored::Stored;
+
+#[doc(hidden)]
+pub use crate::deprecated::database::Standing;
 
 use faultline_protocol::prelude::*;
 use std::fmt;

@@ -95,7 +95,7 @@ fn after_a_crash_only_prepared_transactions_are_left_and_they_hold_their_locks()
     database.write(&stored, &SCHEMA, T2, &take(1, 1));
     stored.read(&database.prepare(T1, T1).expect("t1 is open"));
     let mut database = Database::recovered(&stored);
-    assert_eq!(database.open().collect::<Vec<_>>(), [(T1, Standing::Prepared)]);
+    assert_eq!(database.open().collect::<Vec<_>>(), [(T1, TransactionState::Prepared)]);
     assert_eq!(database.write(&stored, &SCHEMA, T3, &take(0, 1)), Writing::Waits { row: 0, holder: T1 });
     assert_eq!(database.uncommitted(0), Some(4));
     stored.read(&database.decide(T1, Outcome::Commit));

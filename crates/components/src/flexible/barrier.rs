@@ -12,6 +12,9 @@ use crate::database::Transaction;
 use faultline_sim::sorted::SortedMap;
 use serde::Serialize;
 
+#[doc(hidden)]
+pub use crate::deprecated::flexible_barrier::*;
+
 /// A row of the barrier table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Row {
@@ -24,7 +27,7 @@ pub struct Row {
 
 /// The barrier's decision on an incoming operation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Passage {
+pub struct BarrierDecision {
     /// The rows to be written, in the same local transaction as the business, whether that runs or not.
     pub rows: Vec<Row>,
     /// Whether the business runs.
@@ -46,7 +49,7 @@ impl Barrier {
     }
 
     /// Decides whether an incoming operation runs, and which rows to insert.
-    pub fn arrives(&self, transaction: Transaction, operation: Operation) -> Passage {
+    pub fn arrives(&self, transaction: Transaction, operation: Operation) -> BarrierDecision {
         let missing = |wanted: &Operation| !self.0.contains_key(&(transaction, *wanted));
         let null_compensation = Barrier::origin(operation).filter(missing);
         let first_time = missing(&operation);
@@ -55,7 +58,7 @@ impl Barrier {
         if first_time {
             rows.push(row(operation));
         }
-        Passage { rows, runs: first_time && null_compensation.is_none() }
+        BarrierDecision { rows, runs: first_time && null_compensation.is_none() }
     }
 
     /// The check-back for a transactional message: whether the sender's local transaction committed. If it did not, the

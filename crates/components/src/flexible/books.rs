@@ -9,6 +9,9 @@ use faultline_sim::sorted::SortedMap;
 use serde::Serialize;
 use std::collections::VecDeque;
 
+#[doc(hidden)]
+pub use crate::deprecated::flexible_books::*;
+
 /// What a service does for an order, each time in one local transaction. The names are dtm's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Operation {
@@ -137,7 +140,7 @@ const RECENT_MAX: usize = 128;
 
 /// A service's rows: the result of replaying its local transactions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Books {
+pub struct ServiceRows {
     rows: SortedMap<RowNumber, Levels>,
     /// The change of the amount on hand since the start, over all rows.
     net_change: i64,
@@ -151,7 +154,7 @@ pub struct Books {
     anomaly: Option<Anomaly>,
 }
 
-impl Books {
+impl ServiceRows {
     /// The amounts in a row.
     pub fn levels(&self, schema: &Schema, row: RowNumber) -> Levels {
         let untouched = Levels { available: schema.initially, ..Levels::default() };
@@ -264,7 +267,7 @@ mod tests {
     fn apply_all(number: u8, operations: &[Operation]) -> (Levels, Levels) {
         let schema = SHOP.schema(number);
         let [change] = Business::changes(number, Order { row: 1, units: 2 });
-        let mut books = Books::default();
+        let mut books = ServiceRows::default();
         let before = books.levels(&schema, 1);
         for operation in operations {
             assert!(books.allow(&schema, *operation, change), "{operation:?} at {number}");
@@ -297,7 +300,7 @@ mod tests {
     fn anomalies_are_recognised() {
         use Operation::{Cancel, Confirm, Try};
         let anomaly = |operations: &[Operation]| {
-            let (schema, mut books) = (SHOP.schema(1), Books::default());
+            let (schema, mut books) = (SHOP.schema(1), ServiceRows::default());
             for operation in operations {
                 books.read(&books.posting(&schema, Transaction(1), *operation, Change { row: 0, by: -1 }));
             }

@@ -1,7 +1,7 @@
 //! The state card of a service that keeps books.
 
 use super::barrier::Barrier;
-use super::books::{Anomaly, Books, Operation};
+use super::books::{Anomaly, Operation, ServiceRows};
 use crate::business::Business;
 use crate::order_cards::{flagged, joined};
 use faultline_protocol::prelude::*;
@@ -10,7 +10,7 @@ use faultline_protocol::prelude::*;
 pub struct ServiceBooks<'a> {
     pub business: Business,
     pub number: u8,
-    pub books: &'a Books,
+    pub books: &'a ServiceRows,
 }
 
 impl ServiceBooks<'_> {

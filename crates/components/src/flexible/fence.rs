@@ -9,6 +9,9 @@
 use super::books::Operation;
 use serde::Serialize;
 
+#[doc(hidden)]
+pub use crate::deprecated::flexible_fence::*;
+
 /// A branch's status in the fence table; Seata's codes are 1 to 4.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Status {
@@ -31,7 +34,7 @@ impl Status {
 
 /// The response to the caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum Answer {
+pub enum Response {
     /// Try: the business method's result.
     Ok,
     /// Confirm or Cancel: the business method's result. On `false` the local transaction rolls back and is retried.
@@ -55,7 +58,7 @@ pub struct Verdict {
     pub queues_delete: bool,
     /// Whether the business runs.
     pub runs: bool,
-    pub answer: Answer,
+    pub answer: Response,
 }
 
 /// The decision table, by existing row and incoming operation.
@@ -63,18 +66,18 @@ pub fn decide(row: Option<Status>, operation: Operation) -> Verdict {
     let stays = |answer| Verdict { row, queues_delete: false, runs: false, answer };
     let runs = |after, answer| Verdict { row: Some(after), queues_delete: false, runs: true, answer };
     match (row, operation) {
-        (None, Operation::Try) => runs(Status::Tried, Answer::Ok),
-        (Some(_), Operation::Try) => Verdict { queues_delete: true, ..stays(Answer::DuplicateKey) },
-        (None, Operation::Confirm) => stays(Answer::RecordNotExists),
-        (Some(Status::Tried), Operation::Confirm) => runs(Status::Committed, Answer::BusinessResult),
-        (Some(Status::Committed), Operation::Confirm) => stays(Answer::True),
-        (Some(Status::RolledBack | Status::Suspended), Operation::Confirm) => stays(Answer::False),
-        (None, Operation::Cancel) => Verdict { row: Some(Status::Suspended), ..stays(Answer::True) },
-        (Some(Status::Tried), Operation::Cancel) => runs(Status::RolledBack, Answer::BusinessResult),
-        (Some(Status::RolledBack | Status::Suspended), Operation::Cancel) => stays(Answer::True),
-        (Some(Status::Committed), Operation::Cancel) => stays(Answer::False),
+        (None, Operation::Try) => runs(Status::Tried, Response::Ok),
+        (Some(_), Operation::Try) => Verdict { queues_delete: true, ..stays(Response::DuplicateKey) },
+        (None, Operation::Confirm) => stays(Response::RecordNotExists),
+        (Some(Status::Tried), Operation::Confirm) => runs(Status::Committed, Response::BusinessResult),
+        (Some(Status::Committed), Operation::Confirm) => stays(Response::True),
+        (Some(Status::RolledBack | Status::Suspended), Operation::Confirm) => stays(Response::False),
+        (None, Operation::Cancel) => Verdict { row: Some(Status::Suspended), ..stays(Response::True) },
+        (Some(Status::Tried), Operation::Cancel) => runs(Status::RolledBack, Response::BusinessResult),
+        (Some(Status::RolledBack | Status::Suspended), Operation::Cancel) => stays(Response::True),
+        (Some(Status::Committed), Operation::Cancel) => stays(Response::False),
         // The fence guards TCC alone: nothing else ever arrives at it.
-        (_, Operation::Action | Operation::Compensate | Operation::Message) => stays(Answer::False),
+        (_, Operation::Action | Operation::Compensate | Operation::Message) => stays(Response::False),
     }
 }
 
@@ -116,12 +119,12 @@ mod tests {
             assert_eq!(format!("{}{delete}", verdict.row.map_or("none", Status::word)), after, "{there}, {arrives}");
             assert_eq!(verdict.runs, runs == "yes", "{there}, {arrives}");
             let said = match verdict.answer {
-                Answer::Ok => "ok",
-                Answer::BusinessResult => "business result",
-                Answer::True => "true",
-                Answer::False => "false",
-                Answer::DuplicateKey => "exception DuplicateKey",
-                Answer::RecordNotExists => "exception RecordNotExists",
+                Response::Ok => "ok",
+                Response::BusinessResult => "business result",
+                Response::True => "true",
+                Response::False => "false",
+                Response::DuplicateKey => "exception DuplicateKey",
+                Response::RecordNotExists => "exception RecordNotExists",
             };
             assert_eq!(said, answer, "{there}, {arrives}");
         }

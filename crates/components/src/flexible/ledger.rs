@@ -2,7 +2,7 @@
 
 use super::Site;
 use super::barrier::Barrier;
-use super::books::{Books, Levels};
+use super::books::{Levels, ServiceRows};
 use crate::business::{Business, PRICE_YUAN};
 use faultline_protocol::prelude::*;
 
@@ -78,7 +78,7 @@ fn sum(account: Account, sites: &[Site], elsewhere: Vec<Elsewhere>, open: bool) 
 }
 
 /// The change in yuan of stock value plus payments since the start.
-pub(super) fn imbalance_yuan(stock: &Books, payments: &Books) -> i64 {
+pub(super) fn imbalance_yuan(stock: &ServiceRows, payments: &ServiceRows) -> i64 {
     stock.net_change() * PRICE_YUAN + payments.net_change()
 }
 

@@ -16,9 +16,12 @@ mod ledger;
 mod monitors;
 pub mod parameters;
 
-pub use books::{Books, Levels, Operation, Posting, Written};
+pub use books::{Levels, Operation, Posting, ServiceRows, Written};
 pub use ledger::{Account, Elsewhere, barrier_journal, panel};
 pub use monitors::Reader;
+
+#[doc(hidden)]
+pub use crate::deprecated::flexible_books::*;
 
 use super::business::Business;
 use super::database::{Schema, Transaction};
@@ -28,7 +31,7 @@ use monitors::*;
 /// The monitors' view of a protocol, after one step.
 pub trait Probe: 'static {
     /// A node's durable books, if it has any. The first two such nodes are Stock and Payments.
-    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Books>;
+    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows>;
     #[deprecated(note = "sentences name a service with `service_name`")]
     fn name(_view: &View, _node: NodeId) -> &'static str {
         "?"
@@ -45,9 +48,9 @@ pub fn service_name<P: Probe>(view: &View, node: NodeId) -> &'static Text {
 
 /// The identifiers of the properties, as links and catalogue entries name them.
 pub mod claim {
-    use faultline_check::{Claim, always, eventually, sometimes};
+    use faultline_check::{PropertySpec, always, eventually, sometimes};
 
-    pub const ALL_OR_NOTHING: Claim = eventually(
+    pub const ALL_OR_NOTHING: PropertySpec = eventually(
         "all-or-nothing-in-the-end",
         "Eventual atomicity: every service applies an order, or none does",
         "最终一致：订单要么在所有服务生效，要么都不生效",
@@ -56,13 +59,13 @@ pub mod claim {
     .broken("An order is only partially applied", "有订单只在部分服务生效")
     .held("Every order is fully applied or undone", "订单都已全部生效或全部撤销")
     .source("atomicity of a distributed transaction");
-    pub const NO_EFFECT_TWICE: Claim =
+    pub const NO_EFFECT_TWICE: PropertySpec =
         always("no-effect-twice", "Idempotence: no operation takes effect twice", "幂等：任何操作都不会重复生效")
             .so_far("No duplicate effect so far", "目前没有重复生效")
             .broken("An operation took effect twice", "有操作重复生效了")
             .held("No operation took effect twice", "每个操作最多生效一次")
             .source("Seata: fence; dtm: barrier.go (repeated calls)");
-    pub const NO_LATE_EFFECT: Claim = always(
+    pub const NO_LATE_EFFECT: PropertySpec = always(
         "no-effect-after-its-undoing",
         "No operation takes effect after its rollback (suspension)",
         "已回滚的操作不会再生效（防悬挂）",
@@ -71,13 +74,13 @@ pub mod claim {
     .broken("A late call took effect after rollback", "悬挂：回滚之后又生效")
     .held("Nothing took effect after its rollback", "没有发生悬挂")
     .source("Seata: fence; dtm: barrier.go (calls that come too late)");
-    pub const UNDOES_WHAT_WAS_DONE: Claim =
+    pub const UNDOES_WHAT_WAS_DONE: PropertySpec =
         always("undoes-only-what-was-done", "An empty rollback changes no data", "空回滚不修改业务数据")
             .so_far("No empty rollback has modified data", "目前空回滚未修改数据")
             .broken("An empty rollback changed data", "空回滚修改了数据")
             .held("No empty rollback changed data", "空回滚未修改数据")
             .source("Seata: fence; dtm: barrier.go (empty rollback)");
-    pub const ONE_WAY: Claim = always(
+    pub const ONE_WAY: PropertySpec = always(
         "never-both-ways",
         "No order is confirmed at one service and cancelled at another",
         "同一个订单不会在一个服务中执行 Confirm，却在另一个服务中执行 Cancel",
@@ -86,7 +89,7 @@ pub mod claim {
     .broken("One branch confirmed, another cancelled", "有的分支已确认，有的却已取消")
     .held("All branches agreed", "各分支结果一致")
     .source("Seata: a decision is retried, never changed");
-    pub const NEVER_BELOW_ZERO: Claim = always(
+    pub const NEVER_BELOW_ZERO: PropertySpec = always(
         "never-below-zero",
         "No available or reserved amount goes negative",
         "任何一行的可用量与冻结量都不会为负",
@@ -95,7 +98,7 @@ pub mod claim {
     .broken("An amount went negative", "可用量或冻结量出现负数")
     .held("No amount went negative", "没有出现负数")
     .source("every operation checks the available amount");
-    pub const NO_LOST_UPDATE: Claim = always(
+    pub const NO_LOST_UPDATE: PropertySpec = always(
         "no-lost-update",
         "No lost updates: no order overwrites another’s write",
         "任何订单都不会覆盖其他订单的更新",
@@ -104,7 +107,7 @@ pub mod claim {
     .broken("An update was overwritten", "有更新被覆盖了")
     .held("No update was lost", "没有丢失更新")
     .source("Richardson 2018, §4.3: lost updates");
-    pub const NOTHING_RESERVED: Claim = eventually(
+    pub const NOTHING_RESERVED: PropertySpec = eventually(
         "nothing-stays-reserved",
         "Every reservation is eventually confirmed or released",
         "预留的资源最终都被确认或释放",
@@ -113,19 +116,19 @@ pub mod claim {
     .broken("A reservation was never released", "有预留资源始终未释放")
     .held("No reservation is pending", "没有遗留的预留资源")
     .source("a reservation ends with its order");
-    pub const CONSERVED: Claim =
+    pub const CONSERVED: PropertySpec =
         eventually("goods-and-money-agree", "Stock and payments eventually match", "库存与支付最终一致")
             .so_far("Stock and payments differ for now", "库存与支付暂时不一致")
             .broken("Stock and payments are inconsistent", "库存与支付不一致")
             .held("Stock and payments are consistent", "库存与支付一致")
             .source("no goods and no money appear or vanish");
-    pub const ANSWERED: Claim =
+    pub const ANSWERED: PropertySpec =
         eventually("every-order-is-answered", "Every order eventually gets a result", "每个订单最终都返回结果")
             .so_far("An order has no result yet", "还有订单没有返回结果")
             .broken("An order never got a result", "有订单一直没有返回结果")
             .held("Every order got a result", "订单都已返回结果")
             .source("every order can be queried by its ID");
-    pub const INTERMEDIATE: Claim = sometimes(
+    pub const INTERMEDIATE: PropertySpec = sometimes(
         "intermediate-state-seen",
         "An order accesses a row modified by an unfinished order (no isolation)",
         "订单读写了另一个未完成订单修改过的行（缺乏隔离性）",
@@ -196,7 +199,7 @@ pub struct Site<'a> {
     pub node: NodeId,
     pub schema: Schema,
     /// The in-memory state, including writes that are not yet durable; `None` while the node is down.
-    pub working: Option<&'a Books>,
-    pub stored: &'a Books,
+    pub working: Option<&'a ServiceRows>,
+    pub stored: &'a ServiceRows,
     pub journals: Vec<faultline_sim::show::Journal>,
 }

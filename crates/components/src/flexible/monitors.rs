@@ -9,7 +9,7 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 
 /// A monitor's state and its check of one event's postings.
 pub trait Watch<P: Probe>: Clone + Default + Serialize + Send + Sync + 'static {
-    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement;
+    fn check(&mut self, view: &View, postings: &[Posting]) -> MonitorOutput;
 }
 
 /// A cursor into each node's books. Not serialised, because the monitor's state already reflects what was read.
@@ -123,7 +123,7 @@ pub struct AllOrNothing {
 }
 
 impl<P: Probe> Watch<P> for AllOrNothing {
-    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> MonitorOutput {
         let first = !std::mem::replace(&mut self.begun, true);
         for posting in postings {
             let order = self.orders.entry(posting.transaction).or_default();
@@ -135,11 +135,11 @@ impl<P: Probe> Watch<P> for AllOrNothing {
             }
         }
         if postings.is_empty() && !first {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         match self.unsettled.first() {
-            None => Judgement::Met,
-            Some(transaction) => Judgement::Pending(self.orders[transaction].why::<P>(view, *transaction)),
+            None => MonitorOutput::Met,
+            Some(transaction) => MonitorOutput::Pending(self.orders[transaction].why::<P>(view, *transaction)),
         }
     }
 }
@@ -149,19 +149,19 @@ impl<P: Probe> Watch<P> for AllOrNothing {
 pub struct NoEffectTwice(SortedSet<(Transaction, NodeId, Operation)>);
 
 impl<P: Probe> Watch<P> for NoEffectTwice {
-    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> MonitorOutput {
         let node = view.step.node;
         for Posting { transaction, operation, .. } in postings.iter().filter(|posting| posting.written.is_some()) {
             if !self.0.insert((*transaction, node, *operation)) {
                 let (here, what) = (service_name::<P>(view, node), operation.word());
-                return Judgement::Broken(say!(
+                return MonitorOutput::Broken(say!(
                     "{here} applied order {transaction:#} twice ({what})",
                     "{}服务重复执行了订单 {transaction:#}（{what}）",
                     here.zh
                 ));
             }
         }
-        Judgement::Unchanged
+        MonitorOutput::Unchanged
     }
 }
 
@@ -170,21 +170,21 @@ impl<P: Probe> Watch<P> for NoEffectTwice {
 pub struct NoLateEffect(SortedSet<(Transaction, NodeId)>);
 
 impl<P: Probe> Watch<P> for NoLateEffect {
-    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> MonitorOutput {
         let node = view.step.node;
         for Posting { transaction, operation, written } in postings {
             if operation.undoes() {
                 self.0.insert((*transaction, node));
             } else if operation.begins() && written.is_some() && self.0.contains(&(*transaction, node)) {
                 let (here, what) = (service_name::<P>(view, node), operation.word());
-                return Judgement::Broken(say!(
+                return MonitorOutput::Broken(say!(
                     "{here} applied a late {what} after order {transaction:#} was rolled back, and nothing will undo it",
                     "订单 {transaction:#} 在{}服务已回滚，迟到的 {what} 却又生效，而且不会再被撤销",
                     here.zh
                 ));
             }
         }
-        Judgement::Unchanged
+        MonitorOutput::Unchanged
     }
 }
 
@@ -193,21 +193,21 @@ impl<P: Probe> Watch<P> for NoLateEffect {
 pub struct UndoesWhatWasDone(SortedSet<(Transaction, NodeId)>);
 
 impl<P: Probe> Watch<P> for UndoesWhatWasDone {
-    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> MonitorOutput {
         let node = view.step.node;
         for Posting { transaction, operation, .. } in postings.iter().filter(|posting| posting.written.is_some()) {
             if operation.begins() {
                 self.0.insert((*transaction, node));
             } else if operation.undoes() && !self.0.contains(&(*transaction, node)) {
                 let (here, what) = (service_name::<P>(view, node), operation.word());
-                return Judgement::Broken(say!(
+                return MonitorOutput::Broken(say!(
                     "{here} rolled back order {transaction:#} ({what}), although it had never applied it",
                     "{}服务从未执行过订单 {transaction:#}，却对它做了回滚（{what}）",
                     here.zh
                 ));
             }
         }
-        Judgement::Unchanged
+        MonitorOutput::Unchanged
     }
 }
 
@@ -219,7 +219,7 @@ pub struct OneWay {
 }
 
 impl<P: Probe> Watch<P> for OneWay {
-    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> MonitorOutput {
         for Posting { transaction, operation, .. } in postings {
             match operation {
                 Operation::Confirm => self.confirmed.entry(*transaction).or_insert(view.step.node),
@@ -228,7 +228,7 @@ impl<P: Probe> Watch<P> for OneWay {
             };
             if let (Some(one), Some(other)) = (self.confirmed.get(transaction), self.cancelled.get(transaction)) {
                 let (one, other) = (service_name::<P>(view, *one), service_name::<P>(view, *other));
-                return Judgement::Broken(say!(
+                return MonitorOutput::Broken(say!(
                     "{one} confirmed order {transaction:#}, but {other} cancelled it",
                     "订单 {transaction:#} 在{}服务已确认，在{}服务却已取消",
                     one.zh,
@@ -236,7 +236,7 @@ impl<P: Probe> Watch<P> for OneWay {
                 ));
             }
         }
-        Judgement::Unchanged
+        MonitorOutput::Unchanged
     }
 }
 
@@ -244,7 +244,7 @@ impl<P: Probe> Watch<P> for OneWay {
 pub struct NeverBelowZero;
 
 impl<P: Probe> Watch<P> for NeverBelowZero {
-    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> MonitorOutput {
         for Posting { transaction, written, .. } in postings {
             let Some(Written { change, after, .. }) = written else { continue };
             if after.lowest() < 0 {
@@ -254,14 +254,14 @@ impl<P: Probe> Watch<P> for NeverBelowZero {
                     Levels { frozen: ..0, .. } => ("frozen", "冻结量"),
                     _ => ("pending", "待入账量"),
                 };
-                return Judgement::Broken(say!(
+                return MonitorOutput::Broken(say!(
                     "after order {transaction:#}, row {row} of {here} has {lowest} {what}",
                     "处理订单 {transaction:#} 之后，{}服务第 {row} 行的{what_zh}为 {lowest}",
                     here.zh
                 ));
             }
         }
-        Judgement::Unchanged
+        MonitorOutput::Unchanged
     }
 }
 
@@ -269,21 +269,21 @@ impl<P: Probe> Watch<P> for NeverBelowZero {
 pub struct NoLostUpdate;
 
 impl<P: Probe> Watch<P> for NoLostUpdate {
-    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> MonitorOutput {
         for Posting { transaction, operation, written } in postings {
             let Some(Written { change, before, after }) = written else { continue };
             let due = before.after(*operation, change.by);
             if due != *after {
                 let (here, row, lost) =
                     (service_name::<P>(view, view.step.node), change.row + 1, due.available - after.available);
-                return Judgement::Broken(say!(
+                return MonitorOutput::Broken(say!(
                     "order {transaction:#} wrote a stale value back to row {row} of {here}, overwriting a change of {lost}",
                     "订单 {transaction:#} 把旧值写回{}服务第 {row} 行，覆盖了其他订单的改动（{lost}）",
                     here.zh
                 ));
             }
         }
-        Judgement::Unchanged
+        MonitorOutput::Unchanged
     }
 }
 
@@ -295,7 +295,7 @@ pub struct NothingReserved {
 }
 
 impl<P: Probe> Watch<P> for NothingReserved {
-    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> MonitorOutput {
         let first = !std::mem::replace(&mut self.begun, true);
         for Written { change, after, .. } in postings.iter().filter_map(|posting| posting.written) {
             let place = (view.step.node, change.row);
@@ -306,14 +306,14 @@ impl<P: Probe> Watch<P> for NothingReserved {
             };
         }
         if postings.is_empty() && !first {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         match self.rows.first() {
-            None => Judgement::Met,
+            None => MonitorOutput::Met,
             Some(((node, row), Levels { frozen, pending, .. })) => {
                 let (here, row) = (service_name::<P>(view, *node), row + 1);
                 let held = if *frozen != 0 { frozen } else { pending };
-                Judgement::Pending(say!(
+                MonitorOutput::Pending(say!(
                     "row {row} of {here} still has {held} reserved for an unfinished order",
                     "{}服务第 {row} 行仍为未完成的订单预留 {held}",
                     here.zh
@@ -328,9 +328,9 @@ impl<P: Probe> Watch<P> for NothingReserved {
 pub struct Conserved(Outstanding<i64>);
 
 impl<P: Probe> Watch<P> for Conserved {
-    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> MonitorOutput {
         if self.0.has_begun() && postings.is_empty() {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         let mut sites = view.nodes().filter_map(|node| P::books(view, node));
         let both = sites.next().zip(sites.next());
@@ -354,9 +354,9 @@ impl<P: Probe> Watch<P> for Conserved {
 pub struct Answered(Outstanding<Transaction>);
 
 impl<P: Probe> Watch<P> for Answered {
-    fn check(&mut self, view: &View, _postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, _postings: &[Posting]) -> MonitorOutput {
         let asked = view.step.kind.is_event().then(|| P::unanswered(view, view.step.node)).flatten();
-        let Some(waiting) = asked else { return Judgement::Unchanged };
+        let Some(waiting) = asked else { return MonitorOutput::Unchanged };
         self.0.judge(waiting, |transaction| {
             say!("the initiator has no result for order {transaction:#}", "发起方还不知道订单 {transaction:#} 的结果")
         })
@@ -368,7 +368,7 @@ impl<P: Probe> Watch<P> for Answered {
 pub struct Intermediate(SortedMap<Transaction, (Order, SortedSet<(NodeId, RowNumber)>)>);
 
 impl<P: Probe> Watch<P> for Intermediate {
-    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> MonitorOutput {
         let node = view.step.node;
         for posting in postings {
             let Some(Written { change, .. }) = posting.written else { continue };
@@ -377,7 +377,7 @@ impl<P: Probe> Watch<P> for Intermediate {
                 *transaction != posting.transaction && rows.contains(&place) && order.at(node) != NetEffect::CLEAN
             };
             if posting.operation.begins() && self.0.iter().any(left_by_others) {
-                return Judgement::Met;
+                return MonitorOutput::Met;
             }
             let (order, rows) = self.0.entry(posting.transaction).or_default();
             rows.insert(place);
@@ -386,6 +386,6 @@ impl<P: Probe> Watch<P> for Intermediate {
                 self.0.remove(&posting.transaction);
             }
         }
-        Judgement::Unchanged
+        MonitorOutput::Unchanged
     }
 }

@@ -327,7 +327,7 @@ impl<R: Recipe> Role for Client<R> {
         key == "hang" && works
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         self.recipe.face(self.displayed_stage())
     }
 

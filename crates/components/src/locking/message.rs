@@ -5,7 +5,6 @@ use super::stage::Timer as Common;
 use super::{counter, resource};
 use crate::{Carries, memcached, redis, zookeeper};
 use faultline_protocol::prelude::*;
-use faultline_sim::payload;
 use serde::Serializer;
 
 /// A message of the lock service, the token counter or the storage.
@@ -19,19 +18,7 @@ pub enum Message<R: Recipe> {
     Resource(resource::Message),
 }
 
-impl<R: Recipe> Message<R> {
-    /// Shows no request number, which could be mistaken for a fencing token.
-    #[deprecated = "use `Protocol::label`"]
-    pub fn arrow_label(message: &dyn payload::Payload) -> ArrowLabel {
-        match message.get::<Self>() {
-            Some(Message::Resource(resource::Message::Write { token: Some(token), .. })) => {
-                ArrowLabel::WithValue(format!("#{token}"))
-            }
-            _ if matches!(message.kind(), "psync" | "full-sync" | "ping" | "pong" | "heartbeat") => ArrowLabel::Routine,
-            _ => ArrowLabel::Word,
-        }
-    }
-}
+impl<R: Recipe> Message<R> {}
 
 /// A client's timer: common to all locks, or specific to its recipe.
 #[derive(Clone, Debug, Named)]

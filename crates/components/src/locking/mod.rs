@@ -176,9 +176,9 @@ pub fn clock(view: &View, node: NodeId) -> Clock {
 
 /// The properties, with the IDs that links and scenarios use.
 pub mod claim {
-    use faultline_check::{Claim, always, eventually, sometimes};
+    use faultline_check::{PropertySpec, always, eventually, sometimes};
 
-    pub const ONE_HOLDER: Claim = always(
+    pub const ONE_HOLDER: PropertySpec = always(
         "one-holder",
         "Mutual exclusion: at most one client believes it holds the lock",
         "互斥：任何时刻最多一个客户端认为自己持锁",
@@ -187,7 +187,7 @@ pub mod claim {
     .broken("Two lock holders", "两个客户端都以为自己持锁")
     .held("One holder at a time", "始终最多一个客户端持锁")
     .source("Redis documentation, Distributed locks: mutual exclusion");
-    pub const NO_STALE_WRITE: Claim = always(
+    pub const NO_STALE_WRITE: PropertySpec = always(
         "no-stale-write",
         "No stale write: an earlier holder never overwrites a later holder's data",
         "无过期写入：旧持有者不会覆盖新持有者的数据",
@@ -196,13 +196,13 @@ pub mod claim {
     .broken("Newer data was overwritten", "新数据被旧写入覆盖")
     .held("Newer data was never overwritten", "新数据没有被覆盖")
     .source("M. Kleppmann, How to do distributed locking, 2016: fencing tokens");
-    pub const OWNER_RELEASES: Claim =
+    pub const OWNER_RELEASES: PropertySpec =
         always("only-the-owner-releases", "Only the owner releases the lock", "锁只能由持有者释放")
             .so_far("Only owners released the lock so far", "目前锁都由持有者自己释放")
             .broken("Another client's lock was released", "误删了其他客户端的锁")
             .held("Only owners released the lock", "锁都由持有者自己释放")
             .source("Redis documentation, Distributed locks: safe release");
-    pub const SERVED: Claim = eventually(
+    pub const SERVED: PropertySpec = eventually(
         "every-client-is-served",
         "Every live client eventually gets the lock",
         "存活的客户端最终都能拿到锁",
@@ -211,7 +211,7 @@ pub mod claim {
     .broken("A client is still blocked", "有客户端一直被阻塞")
     .held("Every live client got the lock", "存活的客户端都拿到了锁")
     .source("Redis documentation, Distributed locks: deadlock free");
-    pub const FREED: Claim = eventually(
+    pub const FREED: PropertySpec = eventually(
         "freed-after-a-crash",
         "Deadlock freedom: a crashed holder's lock is eventually released",
         "无死锁：持有者宕机后，锁最终会释放",
@@ -220,7 +220,7 @@ pub mod claim {
     .broken("A crashed client still holds the lock", "宕机的客户端一直持有锁")
     .held("No crashed client holds the lock", "锁未被宕机客户端占用")
     .source("Redis documentation, Distributed locks: deadlock free");
-    pub const CONTENDED: Claim = sometimes(
+    pub const CONTENDED: PropertySpec = sometimes(
         "contended",
         "Contention: a client waits while another holds the lock",
         "锁竞争：有客户端在等待持有者释放锁",
@@ -230,21 +230,21 @@ pub mod claim {
     .held("Clients contended for the lock", "发生了锁竞争")
     .source("shows that the run exercises the lock");
     /// For locks that guarantee FIFO order.
-    pub const FIRST_COME: Claim =
+    pub const FIRST_COME: PropertySpec =
         always("first-come-first-served", "Fairness: the lock is granted in request order", "公平性：按请求顺序获得锁")
             .so_far("First come, first served so far", "目前先来先得")
             .broken("A later client got the lock first", "后请求者先拿到锁")
             .held("First come, first served", "先来先得")
             .source("ZooKeeper documentation, Recipes, Locks: the lowest sequence number holds the lock");
     /// For locks without that guarantee.
-    pub const OVERTAKEN: Claim =
+    pub const OVERTAKEN: PropertySpec =
         sometimes("overtaken", "Unfairness: a later client gets the lock first", "非公平：后来的客户端先拿到锁")
             .so_far("No client has jumped the queue yet", "还没有客户端插队")
             .broken("No client jumped the queue", "没有客户端插队")
             .held("A later client got the lock first", "后请求者先拿到锁")
             .source("this lock does not guarantee fairness");
     /// For locks that guarantee no herd effect.
-    pub const ONE_WOKEN: Claim = always(
+    pub const ONE_WOKEN: PropertySpec = always(
         "one-woken-per-release",
         "No herd effect: a release wakes at most one waiter",
         "无羊群效应：每次释放最多唤醒一个等待者",
@@ -254,7 +254,7 @@ pub mod claim {
     .held("Each release woke at most one waiter", "每次释放最多唤醒一个等待者")
     .source("ZooKeeper documentation, Recipes, Locks: no herd effect");
     /// For locks without that guarantee.
-    pub const HERD: Claim =
+    pub const HERD: PropertySpec =
         sometimes("herd", "Herd effect: one release wakes several waiters", "羊群效应：一次释放唤醒多个等待者")
             .so_far("No herd effect yet", "还没有出现羊群效应")
             .broken("There was no herd effect", "没有出现羊群效应")

@@ -17,12 +17,12 @@ pub fn one_holder<P: Probe>() -> Box<dyn Monitor> {
         match believers[..] {
             [one, other, ..] => {
                 let (one, other) = (number(one), number(other));
-                Judgement::Broken(say!(
+                MonitorOutput::Broken(say!(
                     "Client {one} and Client {other} both think they hold the lock",
                     "客户端 {one} 和客户端 {other} 都认为自己持有锁"
                 ))
             }
-            _ => Judgement::Unchanged,
+            _ => MonitorOutput::Unchanged,
         }
     })
 }
@@ -74,10 +74,10 @@ pub fn no_stale_write<P: Probe>() -> Box<dyn Monitor> {
         grants.granted(P::granted(view));
         let written = view.wrote().and_then(|record| record.get::<Written>());
         let Some((written, later)) = written.and_then(|written| Some((written, grants.write(written.hold)?))) else {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         };
         let (earlier, later) = (number(written.hold.client), number(later.client));
-        Judgement::Broken(say!(
+        MonitorOutput::Broken(say!(
             "Client {earlier}, an earlier lock holder, overwrites Client {later}'s newer data",
             "客户端 {later} 写入的新数据，被之前持锁的客户端 {earlier} 覆盖了"
         ))
@@ -96,18 +96,18 @@ pub fn owner_releases<P: Probe>() -> Box<dyn Monitor> {
         let now = view.step.at;
         let before = holder.held.take();
         holder.held = held.map(|held| (held.hold, held.left.map(|left| now + left)));
-        let Some((hold, until)) = before else { return Judgement::Unchanged };
+        let Some((hold, until)) = before else { return MonitorOutput::Unchanged };
         let lost = held.is_none_or(|held| held.hold != hold);
         let expired = until.is_some_and(|until| until <= now);
         match P::released_by(view) {
             Some(by) if lost && !expired && by != hold.client && P::is_done(view, by).is_some() => {
                 let (by, owner) = (number(by), number(hold.client));
-                Judgement::Broken(say!(
+                MonitorOutput::Broken(say!(
                     "Client {by} released Client {owner}'s lock",
                     "客户端 {by} 释放了客户端 {owner} 的锁"
                 ))
             }
-            _ => Judgement::Unchanged,
+            _ => MonitorOutput::Unchanged,
         }
     })
 }
@@ -115,10 +115,10 @@ pub fn owner_releases<P: Probe>() -> Box<dyn Monitor> {
 pub fn served<P: Probe>() -> Box<dyn Monitor> {
     watching((), |(), view| {
         match clients::<P>(view).into_iter().find(|client| P::is_done(view, *client) == Some(false)) {
-            None => Judgement::Met,
+            None => MonitorOutput::Met,
             Some(client) => {
                 let client = number(client);
-                Judgement::Pending(say!(
+                MonitorOutput::Pending(say!(
                     "Client {client} has not finished its critical section",
                     "客户端 {client} 还没有执行完临界区代码"
                 ))
@@ -132,7 +132,7 @@ pub fn contended<P: Probe>() -> Box<dyn Monitor> {
         let holder = P::held(view).map(|held| held.hold.client);
         let waits =
             || clients::<P>(view).into_iter().any(|client| Some(client) != holder && P::wants(view, client).is_some());
-        if holder.is_some() && waits() { Judgement::Met } else { Judgement::Unchanged }
+        if holder.is_some() && waits() { MonitorOutput::Met } else { MonitorOutput::Unchanged }
     })
 }
 
@@ -161,12 +161,12 @@ pub fn fairness<P: Probe>() -> Box<dyn Monitor> {
         let arrived: Vec<NodeId> = wanting.into_iter().filter(has_arrived).collect();
         waiting.order.extend(arrived);
         match overtaken {
-            Some((new, first)) if P::PROMISES_ORDER => Judgement::Broken(say!(
+            Some((new, first)) if P::PROMISES_ORDER => MonitorOutput::Broken(say!(
                 "Client {new} gets the lock before Client {first}, which asked first and is still waiting",
                 "客户端 {new} 先于更早排队的客户端 {first} 拿到锁"
             )),
-            Some(_) => Judgement::Met,
-            None => Judgement::Unchanged,
+            Some(_) => MonitorOutput::Met,
+            None => MonitorOutput::Unchanged,
         }
     })
 }
@@ -189,13 +189,13 @@ pub fn freed<P: Probe>() -> Box<dyn Monitor> {
         match (std::mem::replace(&mut dead.holds, holds), dead.hold) {
             (false, Some(hold)) if holds => {
                 let client = number(hold.client);
-                Judgement::Pending(say!(
+                MonitorOutput::Pending(say!(
                     "Client {client} has crashed but still holds the lock",
                     "客户端 {client} 已宕机，却仍持有锁"
                 ))
             }
-            (true, _) if !holds => Judgement::Met,
-            _ => Judgement::Unchanged,
+            (true, _) if !holds => MonitorOutput::Met,
+            _ => MonitorOutput::Unchanged,
         }
     })
 }
@@ -218,15 +218,15 @@ pub fn herd_effect<P: Probe>() -> Box<dyn Monitor> {
             waking.woken = SortedSet::new();
         }
         let counts = |woken: &Woken| woken.after.is_none_or(|hold| Some(hold) == waking.ended);
-        let Some(woken) = P::woken(view).filter(counts) else { return Judgement::Unchanged };
+        let Some(woken) = P::woken(view).filter(counts) else { return MonitorOutput::Unchanged };
         let is_new = waking.woken.insert(woken.waiter);
         match waking.woken.len() {
-            2.. if is_new && P::PROMISES_ONE_WOKEN => Judgement::Broken(Text::new(
+            2.. if is_new && P::PROMISES_ONE_WOKEN => MonitorOutput::Broken(Text::new(
                 "Several waiters wake up, but only one can get the lock (herd effect)",
                 "一次释放唤醒了多个等待者，而只有一个能拿到锁（羊群效应）",
             )),
-            2.. if is_new => Judgement::Met,
-            _ => Judgement::Unchanged,
+            2.. if is_new => MonitorOutput::Met,
+            _ => MonitorOutput::Unchanged,
         }
     })
 }

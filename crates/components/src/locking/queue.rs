@@ -93,11 +93,11 @@ pub fn panel<P: Probe>(moment: &Moment, length: Option<Span>) -> Panel {
     let holder = held.map(|held| held.hold);
     let granted = P::granted(view);
     let mistaken = |client| P::belief(view, client).filter(|hold| !granted.contains(hold));
-    let mut believers: Vec<Believer> = clients::<P>(view)
+    let mut believers: Vec<StaleHolder> = clients::<P>(view)
         .into_iter()
         .filter_map(|client| {
             let since = past.since(client, ConditionKind::BelievesToHold);
-            Some(Believer { node: client, since, fencing_token: fencing_token(mistaken(client)?) })
+            Some(StaleHolder { node: client, since, fencing_token: fencing_token(mistaken(client)?) })
         })
         .collect();
     sort_by_key(&mut believers, |believer| believer.since);
@@ -202,9 +202,9 @@ impl<'a> TracePrefix<'a> {
             let granted = &grants[..grants.partition_point(|grant| grant.at <= event)];
             let place = granted.iter().rposition(|grant| grant.hold == hold);
             let standing = match place {
-                Some(place) if place + 1 == granted.len() => Standing::Current,
-                Some(place) if newest.is_some_and(|newest| newest > place) => Standing::Overtaken,
-                _ => Standing::Stale,
+                Some(place) if place + 1 == granted.len() => WriterStatus::Current,
+                Some(place) if newest.is_some_and(|newest| newest > place) => WriterStatus::Overtaken,
+                _ => WriterStatus::Stale,
             };
             if accepted {
                 newest = newest.max(place);

@@ -68,7 +68,7 @@ pub trait Recipe: Clone + Debug + Serialize + Send + Sync + Sized + 'static {
         false
     }
     /// The client's displayed status.
-    fn face(&self, stage: Stage) -> Face {
+    fn face(&self, stage: Stage) -> NodeStatus {
         stage.face()
     }
 }

@@ -60,17 +60,17 @@ pub enum Timer {
 
 impl Stage {
     /// The client's displayed status.
-    pub fn face(self) -> Face {
+    pub fn face(self) -> NodeStatus {
         let (word, mood) = match self {
-            Stage::Thinking => (Text::new("Idle", "空闲"), Mood::Idle),
-            Stage::Asking => (Text::new("Acquiring", "加锁中"), Mood::Busy),
-            Stage::Drawing(_) => (Text::new("Needs token", "取 token"), Mood::Busy),
-            Stage::LookingAgain(_) => (Text::new("Rechecking", "复查中"), Mood::Busy),
-            Stage::Waiting => (Text::new("Waiting", "等待中"), Mood::Waiting),
-            Stage::Holding(_) => (Text::new("Holder", "持有锁"), Mood::Holding),
-            Stage::Releasing => (Text::new("Releasing", "释放中"), Mood::Busy),
-            Stage::Done => (Text::new("Done", "已完成"), Mood::Idle),
+            Stage::Thinking => (Text::new("Idle", "空闲"), StatusKind::Idle),
+            Stage::Asking => (Text::new("Acquiring", "加锁中"), StatusKind::Busy),
+            Stage::Drawing(_) => (Text::new("Needs token", "取 token"), StatusKind::Busy),
+            Stage::LookingAgain(_) => (Text::new("Rechecking", "复查中"), StatusKind::Busy),
+            Stage::Waiting => (Text::new("Waiting", "等待中"), StatusKind::Waiting),
+            Stage::Holding(_) => (Text::new("Holder", "持有锁"), StatusKind::Holding),
+            Stage::Releasing => (Text::new("Releasing", "释放中"), StatusKind::Busy),
+            Stage::Done => (Text::new("Done", "已完成"), StatusKind::Idle),
         };
-        Face { word, mood }
+        NodeStatus { word, mood }
     }
 }

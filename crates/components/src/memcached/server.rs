@@ -59,11 +59,11 @@ impl<M: Carries<Message>> Role for Server<M> {
         key == "evict" && self.memory.peek(&evicted, turn.now()).is_some() && self.memory.evict(&evicted)
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         if self.memory.is_empty() {
-            Face { word: Text::new("Empty", "空"), mood: Mood::Idle }
+            NodeStatus { word: Text::new("Empty", "空"), mood: StatusKind::Idle }
         } else {
-            Face { word: Text::new("Up", "正常"), mood: Mood::Busy }
+            NodeStatus { word: Text::new("Up", "正常"), mood: StatusKind::Busy }
         }
     }
 }

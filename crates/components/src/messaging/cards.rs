@@ -7,7 +7,7 @@ use crate::broker::message::Message as Brokered;
 use crate::broker::{End, Log};
 use crate::business::{Business, PRICE_YUAN};
 use crate::database::Transaction;
-use crate::flexible::Books;
+use crate::flexible::ServiceRows;
 use crate::flexible::cards::ServiceBooks;
 use crate::order_cards::{applied, flagged, listed};
 use crate::ranges::Ranges;
@@ -18,7 +18,7 @@ const ACK_KINDS: [&str; 2] = ["consumed", "executed"];
 
 /// The card of the sender's database. `unsent` is an order with a pending message, and `has_refused` is whether
 /// any order was refused.
-pub fn sender_card(business: Business, books: &Books, unsent: Option<Transaction>, has_refused: bool) -> Card {
+pub fn sender_card(business: Business, books: &ServiceRows, unsent: Option<Transaction>, has_refused: bool) -> Card {
     let service = ServiceBooks { business, number: SENDER, books };
     let band = if unsent.is_some() {
         let label = Text::new("committed, message pending", "已提交，消息待处理");
@@ -34,7 +34,7 @@ pub fn sender_card(business: Business, books: &Books, unsent: Option<Transaction
 
 /// The sender's committed state, against which the receiver is checked.
 pub struct Committed<'a> {
-    pub books: &'a Books,
+    pub books: &'a ServiceRows,
     pub orders: &'a Ranges,
     /// Whether some node or disk still has an order's message.
     pub in_hands: &'a dyn Fn(Transaction) -> bool,

@@ -103,7 +103,7 @@ impl<M: Carries<Message>> Role for Client<M> {
         self.place(timer.0, turn);
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         self.orders.face()
     }
 }

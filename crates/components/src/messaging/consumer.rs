@@ -3,7 +3,7 @@
 //! Its dedup table (*inbox*) is keyed by order ID and written in the same local transaction as the effect. It
 //! acknowledges only after that commits. [`Mistake`] lists the ways to get this wrong.
 
-use super::tables::{Desk, Record, Tables};
+use super::tables::{Record, Tables, VolatileState};
 use super::{Event, RECEIVER};
 use crate::broker::{self, Offset};
 use crate::business::Business;
@@ -135,13 +135,13 @@ enum Source {
 pub struct Receiver<M> {
     #[serde(skip)]
     setup: Setup,
-    desk: Desk<Inbox>,
+    desk: VolatileState<Inbox>,
     #[serde(skip)]
     messages: PhantomData<fn() -> M>,
 }
 
 impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Receiver<M> {
-    pub fn desk(&self) -> &Desk<Inbox> {
+    pub fn desk(&self) -> &VolatileState<Inbox> {
         &self.desk
     }
 
@@ -227,7 +227,7 @@ impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Role for Re
     type Setup = Setup;
 
     fn start(setup: &Setup, turn: &mut Turn<Self>) -> Self {
-        let desk = Desk::recovered(&setup.business, RECEIVER, turn.disk());
+        let desk = VolatileState::recovered(&setup.business, RECEIVER, turn.disk());
         Receiver { setup: *setup, desk, messages: PhantomData }
     }
 
@@ -251,12 +251,12 @@ impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Role for Re
         self.desk.intervene(key, arguments)
     }
 
-    fn face(&self, disk: &Tables<Inbox>) -> Face {
+    fn face(&self, disk: &Tables<Inbox>) -> NodeStatus {
         let writing = self.desk.is_ahead_of(disk);
         match (writing, disk.table.rows().next()) {
-            (true, _) => Face { word: Text::new("working", "执行中"), mood: Mood::Busy },
-            (false, None) => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
-            (false, Some(_)) => Face { word: Text::new("done", "已执行"), mood: Mood::Idle },
+            (true, _) => NodeStatus { word: Text::new("working", "执行中"), mood: StatusKind::Busy },
+            (false, None) => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
+            (false, Some(_)) => NodeStatus { word: Text::new("done", "已执行"), mood: StatusKind::Idle },
         }
     }
 }

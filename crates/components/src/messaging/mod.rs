@@ -128,13 +128,13 @@ pub enum Refuser {
 /// IDs of the messaging properties, as used in links and scenarios.
 pub mod claim {
     use crate::flexible::claim::{ALL_OR_NOTHING, CONSERVED};
-    use faultline_check::{Claim, always};
+    use faultline_check::{PropertySpec, always};
     use faultline_protocol::prelude::Claims;
 
     /// Both services apply every order.
     pub const ENDS_WELL: Claims = Claims(ALL_OR_NOTHING, &[CONSERVED]);
 
-    pub const COMMITTED_FIRST: Claim = always(
+    pub const COMMITTED_FIRST: PropertySpec = always(
         "acts-on-what-is-committed",
         "The receiver applies only orders that the sender has committed",
         "接收方只执行发送方已提交的订单",
@@ -143,7 +143,7 @@ pub mod claim {
     .broken("An uncommitted order was applied", "执行了未提交的订单")
     .held("Only committed orders were applied", "只执行了已提交的订单")
     .source("Richardson, Microservices Patterns, 2018, §3.3; Apache RocketMQ, Transaction message 事务消息");
-    pub const IN_HANDS: Claim = always(
+    pub const IN_HANDS: PropertySpec = always(
         "always-in-somebodys-hands",
         "No message loss: every message is retained in memory or on disk until the receiver applies it",
         "消息不丢失：接收方执行之前，消息始终保存在某个节点或磁盘上",

@@ -14,12 +14,12 @@ fn may_have_changed_a_disk(view: &View) -> bool {
 pub fn committed_first<P: Probe>() -> Box<dyn Monitor> {
     watching((), |(), view| {
         if !may_have_changed_a_disk(view) {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         let both = P::done(view, Service::Receiver).zip(P::done(view, Service::Sender));
         match both.and_then(|(receiver, sender)| receiver.difference(sender).next()).map(Transaction) {
-            None => Judgement::Unchanged,
-            Some(transaction) => Judgement::Broken(say!(
+            None => MonitorOutput::Unchanged,
+            Some(transaction) => MonitorOutput::Broken(say!(
                 "Payments charged for order {transaction:#}, which Stock has not committed",
                 "库存服务并未提交订单 {transaction:#}，支付服务却已收款"
             )),
@@ -105,11 +105,11 @@ pub fn in_hands<P: Probe>() -> Box<dyn Monitor> {
             LossTracker::name(view, message).into_iter().for_each(|name| tracker.mark_sent(name));
         }
         if !view.step.kind.is_event() {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         match tracker.find_lost::<P>(view) {
-            None => Judgement::Unchanged,
-            Some(transaction) => Judgement::Broken(say!(
+            None => MonitorOutput::Unchanged,
+            Some(transaction) => MonitorOutput::Broken(say!(
                 "Stock committed order {transaction:#}, but the message was lost before Payments charged for it",
                 "库存服务已提交订单 {transaction:#}，支付服务还没收款，消息却已丢失"
             )),

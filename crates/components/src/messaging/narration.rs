@@ -93,14 +93,12 @@ pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment, e
             "{here:#}先确认消费订单 {transaction:#} 的消息，再收款：如果在两步之间宕机，消息队列不会重投",
         ),
         (_, Some("seen")) => say!(
-            "{here} writes order {transaction:#} to its dedup table and charges in a second transaction, so it can \
-             crash in between",
-            "{here:#}先把订单 {transaction:#} 写入去重表，再用另一个事务收款：在两者之间可能宕机",
+            "{here} writes order {transaction:#} to its dedup table and charges in a separate transaction, so a crash in between loses the charge",
+            "{here:#}先把订单 {transaction:#} 写入去重表，再用另一个事务收款：如果在两步之间宕机，就会漏收款",
         ),
         (_, Some("rejected")) => say!(
-            "{here} refuses to charge for order {transaction:#} ({en}) because the account is over its limit, and \
-             records the refusal",
-            "{here:#}的账户超出限额，拒绝为订单 {transaction:#} 收款（{zh}），并留下记录",
+            "{here} rejects the charge for order {transaction:#} ({en}) because the account is over its limit, and records the rejection",
+            "账户超出限额，{here:#}拒绝为订单 {transaction:#} 收款（{zh}），并记录拒绝结果",
         ),
         (_, Some("local-commit")) if is_atomic(moment) => say!(
             "{here} charges for order {transaction:#} ({en}) and writes its dedup record in one local transaction",

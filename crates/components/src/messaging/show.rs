@@ -66,15 +66,15 @@ pub fn ledger<S, R>(
 
 /// The receiver's dedup table as a queue.
 pub fn inbox(node: NodeId, inbox: &Inbox) -> Mailbox {
-    let letters = inbox.rows().map(|(transaction, is_rejected)| Letter {
+    let letters = inbox.rows().map(|(transaction, is_rejected)| QueuedMessage {
         name: transaction.to_string(),
         state: match is_rejected {
             true => Text::new("rejected, needs manual handling", "已拒绝，待人工处理"),
             false => Text::new("processed", "已处理"),
         },
         mood: match is_rejected {
-            true => Mood::Decided(Outcome::Abort),
-            false => Mood::Decided(Outcome::Commit),
+            true => StatusKind::Decided(Outcome::Abort),
+            false => StatusKind::Decided(Outcome::Commit),
         },
     });
     Mailbox { node, name: Text::new("Dedup table", "去重表"), letters: letters.collect() }

@@ -5,9 +5,12 @@
 
 use crate::business::{Business, Order};
 use crate::database::{Change, Schema, Transaction};
-use crate::flexible::{Books, Operation, Posting};
+use crate::flexible::{Operation, Posting, ServiceRows};
 use crate::ranges::Ranges;
 use faultline_protocol::prelude::*;
+
+#[doc(hidden)]
+pub use crate::deprecated::messaging_tables::*;
 
 /// A log record. `R` is an update of the message table.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
@@ -23,7 +26,7 @@ pub enum Record<R: Named> {
 /// The durable state: business rows, applied orders and the message table.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Tables<T> {
-    pub books: Books,
+    pub books: ServiceRows,
     /// The orders that this service has applied, as a unique key.
     pub done: Ranges,
     pub table: T,
@@ -72,7 +75,7 @@ impl<T: Durable> Durable for Tables<T> {
 
 /// The database's volatile state.
 #[derive(Clone, Debug, Serialize)]
-pub struct Desk<T> {
+pub struct VolatileState<T> {
     #[serde(skip)]
     number: u8,
     #[serde(skip)]
@@ -80,10 +83,10 @@ pub struct Desk<T> {
     tables: Tables<T>,
 }
 
-impl<T: Durable> Desk<T> {
+impl<T: Durable> VolatileState<T> {
     /// The volatile state after recovery.
-    pub fn recovered(business: &Business, number: u8, disk: &Tables<T>) -> Desk<T> {
-        Desk { number, schema: business.schema(number), tables: disk.clone() }
+    pub fn recovered(business: &Business, number: u8, disk: &Tables<T>) -> VolatileState<T> {
+        VolatileState { number, schema: business.schema(number), tables: disk.clone() }
     }
 
     pub fn tables(&self) -> &Tables<T> {
@@ -154,20 +157,20 @@ mod tests {
     fn unsynced_writes_are_visible_locally_and_lost_in_a_crash() {
         let model = business(2, 2, Refuser::Nobody);
         let disk = Tables::<Diskless>::default();
-        let mut desk = Desk::recovered(&model, RECEIVER, &disk);
+        let mut desk = VolatileState::recovered(&model, RECEIVER, &disk);
         for number in 1..=2 {
             desk.read(&desk.local(Transaction(number), Operation::Action, ORDER, None));
         }
         assert_eq!(desk.tables().books.net_change(), 120, "the second write reads the first");
         assert!(desk.tables().has(Transaction(2)));
         assert!(desk.is_ahead_of(&disk) && !desk.is_ahead_of(desk.tables()));
-        assert!(!Desk::recovered(&model, RECEIVER, &disk).tables().has(Transaction(1)));
+        assert!(!VolatileState::recovered(&model, RECEIVER, &disk).tables().has(Transaction(1)));
     }
 
     #[test]
     fn an_order_beyond_the_limit_is_refused() {
         let model = business(2, 2, Refuser::Receiver);
-        let desk = Desk::recovered(&model, RECEIVER, &Tables::<Diskless>::default());
+        let desk = VolatileState::recovered(&model, RECEIVER, &Tables::<Diskless>::default());
         assert!(!desk.allows(Operation::Action, ORDER));
     }
 }

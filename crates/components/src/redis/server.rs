@@ -287,11 +287,13 @@ impl<M: Carries<Message>> Role for Server<M> {
         true
     }
 
-    fn face(&self, _disk: &AppendOnlyFile) -> Face {
+    fn face(&self, _disk: &AppendOnlyFile) -> NodeStatus {
         match self.is_master() {
-            _ if self.stays_out => Face { word: Text::new("Not serving", "暂不服务"), mood: Mood::Waiting },
-            true => Face { word: Text::new("Primary", "主库"), mood: Mood::Busy },
-            false => Face { word: Text::new("Replica", "从库"), mood: Mood::Idle },
+            _ if self.stays_out => {
+                NodeStatus { word: Text::new("Not serving", "暂不可用"), mood: StatusKind::Waiting }
+            }
+            true => NodeStatus { word: Text::new("Primary", "主库"), mood: StatusKind::Busy },
+            false => NodeStatus { word: Text::new("Replica", "从库"), mood: StatusKind::Idle },
         }
     }
 }

@@ -97,27 +97,27 @@ impl<M: Keeps> Role for Client<M> {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         face(self.open, self.last.as_ref())
     }
 }
 
-fn face(open: Option<Verb>, last: Option<&Reply>) -> Face {
+fn face(open: Option<Verb>, last: Option<&Reply>) -> NodeStatus {
     match (open, last) {
-        (Some(Verb::Read), _) => Face::new("Reading", "读取中", Mood::Waiting),
+        (Some(Verb::Read), _) => NodeStatus::new("Reading", "读取中", StatusKind::Waiting),
         (Some(Verb::Write(value)), _) => {
-            Face { word: say!("Writing {value}", "正在写 {value}"), mood: Mood::Waiting }
+            NodeStatus { word: say!("Writing {value}", "正在写 {value}"), mood: StatusKind::Waiting }
         }
-        (Some(Verb::Delete), _) => Face::new("Deleting", "删除中", Mood::Waiting),
+        (Some(Verb::Delete), _) => NodeStatus::new("Deleting", "删除中", StatusKind::Waiting),
         (None, Some(Reply::Found(values))) => {
             let values = listed(values);
-            Face { word: say!("Read {values}", "读到 {}", values.zh), mood: Mood::Idle }
+            NodeStatus { word: say!("Read {values}", "读到 {}", values.zh), mood: StatusKind::Idle }
         }
-        (None, Some(Reply::Done)) => Face::new("Done", "写入成功", Mood::Idle),
-        (None, Some(Reply::Refused)) => Face::new("Rejected", "被拒绝", Mood::Idle),
-        (None, Some(Reply::Error)) => Face::new("Error", "出错", Mood::Idle),
-        (None, Some(Reply::TimedOut)) => Face::new("Timed out", "超时", Mood::Idle),
-        (None, None) => Face::new("Idle", "空闲", Mood::Idle),
+        (None, Some(Reply::Done)) => NodeStatus::new("Done", "写入成功", StatusKind::Idle),
+        (None, Some(Reply::Refused)) => NodeStatus::new("Rejected", "被拒绝", StatusKind::Idle),
+        (None, Some(Reply::Error)) => NodeStatus::new("Error", "出错", StatusKind::Idle),
+        (None, Some(Reply::TimedOut)) => NodeStatus::new("Timed out", "超时", StatusKind::Idle),
+        (None, None) => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
     }
 }
 

@@ -3,10 +3,10 @@
 
 use super::calls::{Event, Open, Reply, listed};
 use super::{Keeps, Verb};
-use faultline_check::guarantees::{Breach, Guarantee, Watch};
+use faultline_check::guarantees::{Guarantee, GuaranteeViolation, Watch};
 use faultline_protocol::prelude::*;
 
-pub const LINEARIZABLE: Claim = always(
+pub const LINEARIZABLE: PropertySpec = always(
     "linearizable",
     "Linearizability: the replicas behave as a single copy",
     "线性一致性：多个副本表现得像一份数据",
@@ -15,19 +15,19 @@ pub const LINEARIZABLE: Claim = always(
 .broken("The history is not linearizable", "不满足线性一致性")
 .held("The history is linearizable", "满足线性一致性")
 .source("Herlihy, Wing 1990: Linearizability, §2");
-pub const READ_YOUR_WRITES: Claim =
+pub const READ_YOUR_WRITES: PropertySpec =
     always("read-your-writes", "Read-your-writes: a client sees its own writes", "读己之写：客户端总能读到自己的写入")
         .so_far("Clients see their own writes so far", "目前都能读到自己的写入")
         .broken("A client did not see its own write", "客户端没读到自己的写入")
         .held("Clients saw their own writes", "都能读到自己的写入")
         .source("Terry and others, Session Guarantees, 1994, §3.1");
-pub const MONOTONIC_READS: Claim =
+pub const MONOTONIC_READS: PropertySpec =
     always("monotonic-reads", "Monotonic reads: reads never go back in time", "单调读：读到的值不会回退")
         .so_far("Reads are monotonic so far", "目前满足单调读")
         .broken("A client's reads went back in time", "客户端先读到新值，又读到旧值")
         .held("Reads were monotonic", "满足单调读")
         .source("Terry and others, Session Guarantees, 1994, §3.2");
-pub const AVAILABLE: Claim =
+pub const AVAILABLE: PropertySpec =
     always("available", "Availability: every request succeeds in time", "可用性：每个请求都及时得到正常响应")
         .so_far("No request has failed so far", "目前没有请求失败")
         .broken("A request failed or timed out", "有请求失败或超时")
@@ -50,7 +50,7 @@ pub const fn available<M: Keeps>() -> Property {
     AVAILABLE.watched(|| {
         watching(Open::default(), |open, view| match open.see::<M>(view.step, view.trace) {
             Some(Event::Ended(verb, reply)) => check_available(verb, &reply),
-            _ => Judgement::Unchanged,
+            _ => MonitorOutput::Unchanged,
         })
     })
 }
@@ -59,12 +59,12 @@ fn monitor<M: Keeps>(guarantee: Guarantee) -> Box<dyn Monitor> {
     watching((Open::default(), Watch::of(guarantee)), |(open, watch), view| {
         match open.see::<M>(view.step, view.trace) {
             Some(event) => check(watch, view.step.node, event),
-            None => Judgement::Unchanged,
+            None => MonitorOutput::Unchanged,
         }
     })
 }
 
-fn check(watch: &mut Watch, client: NodeId, event: Event) -> Judgement {
+fn check(watch: &mut Watch, client: NodeId, event: Event) -> MonitorOutput {
     match event {
         Event::Started => watch.session_ends(client),
         Event::Called(Verb::Read) => watch.read_called(client),
@@ -73,33 +73,35 @@ fn check(watch: &mut Watch, client: NodeId, event: Event) -> Judgement {
         Event::Ended(Verb::Write(value), Reply::Refused) => watch.write_refused(value),
         Event::Ended(_, Reply::Found(values)) => {
             if let Err(breach) = watch.read_answered(client, &values) {
-                return Judgement::Broken(violation(watch.guarantee(), breach, &listed(&values)));
+                return MonitorOutput::Broken(violation(watch.guarantee(), breach, &listed(&values)));
             }
         }
         Event::Called(Verb::Delete) | Event::Ended(..) => {}
     }
-    Judgement::Unchanged
+    MonitorOutput::Unchanged
 }
 
-fn violation(guarantee: Guarantee, breach: Breach, found: &Text) -> Text {
+fn violation(guarantee: Guarantee, breach: GuaranteeViolation, found: &Text) -> Text {
     match (breach, guarantee) {
-        (Breach::Unwritten, _) => {
+        (GuaranteeViolation::Unwritten, _) => {
             say!("A client read {found}, which was never written", "客户端读到 {found:#}，但这个值从未被写入")
         }
-        (Breach::Several, _) => say!("A read returned several values: {found}", "一次读返回了多个值：{found:#}"),
-        (Breach::OlderThan(newer), Guarantee::Linearizable) => {
+        (GuaranteeViolation::Several, _) => {
+            say!("A read returned several values: {found}", "一次读返回了多个值：{found:#}")
+        }
+        (GuaranteeViolation::OlderThan(newer), Guarantee::Linearizable) => {
             say!(
                 "Stale read: a client read {found} after {newer} had been written",
                 "读到旧值：{newer} 已经写入，客户端却读到 {found:#}"
             )
         }
-        (Breach::OlderThan(newer), Guarantee::ReadYourWrites) => {
+        (GuaranteeViolation::OlderThan(newer), Guarantee::ReadYourWrites) => {
             say!(
                 "A client wrote {newer}, then read the stale value {found}",
                 "客户端写入 {newer} 之后，却读到旧值 {found:#}"
             )
         }
-        (Breach::OlderThan(newer), Guarantee::MonotonicReads) => {
+        (GuaranteeViolation::OlderThan(newer), Guarantee::MonotonicReads) => {
             say!(
                 "A client read {newer}, then the older value {found}",
                 "客户端先读到 {newer}，之后却读到旧值 {found:#}"
@@ -108,10 +110,10 @@ fn violation(guarantee: Guarantee, breach: Breach, found: &Text) -> Text {
     }
 }
 
-fn check_available(verb: Verb, reply: &Reply) -> Judgement {
+fn check_available(verb: Verb, reply: &Reply) -> MonitorOutput {
     let request = if verb == Verb::Read { Text::new("read", "读请求") } else { Text::new("write", "写请求") };
-    Judgement::Broken(match reply {
-        Reply::Found(_) | Reply::Done => return Judgement::Unchanged,
+    MonitorOutput::Broken(match reply {
+        Reply::Found(_) | Reply::Done => return MonitorOutput::Unchanged,
         Reply::Refused => say!("A client's {request} was rejected", "客户端的{request:#}被拒绝"),
         Reply::Error => say!("A client's {request} failed with an error", "客户端的{request:#}报错"),
         Reply::TimedOut => say!("A client's {request} timed out", "客户端的{request:#}超时"),

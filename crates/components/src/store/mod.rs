@@ -12,7 +12,10 @@ mod server;
 #[cfg(test)]
 mod tests;
 
-pub use server::{Answer, Commit, Log, Message, PRUNE, Query, Server, unread};
+pub use server::{Commit, Log, Message, PRUNE, Query, Response, Server, unread};
+
+#[doc(hidden)]
+pub use crate::deprecated::store::*;
 
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, map_of};
@@ -30,7 +33,7 @@ pub trait Row: Clone + Debug + Serialize + Send + Sync + 'static {
     /// The version column, starting at 1.
     fn version(&self) -> u32;
     /// The status of a database with this log.
-    fn face(log: &Log<Self>) -> Face;
+    fn face(log: &Log<Self>) -> NodeStatus;
     /// Whether the cleanup job deletes this row.
     fn expires(&self) -> bool {
         false

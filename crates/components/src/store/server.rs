@@ -14,7 +14,7 @@ pub enum Message<R: Row> {
     #[named_by(call)]
     Ask { call: R::Call, query: Query<R> },
     #[named_by(answer)]
-    Answer { call: R::Call, answer: Answer<R> },
+    Answer { call: R::Call, answer: Response<R> },
     /// Subscribes to the commit log from a position.
     #[request("follow" = "subscribe", "订阅 binlog", "从指定位点开始订阅，之后提交的事务也会推送过来。")]
     #[about]
@@ -33,7 +33,7 @@ pub enum Query<R: Row> {
 
 #[derive(Clone, Debug, Serialize, Named)]
 #[about]
-pub enum Answer<R: Row> {
+pub enum Response<R: Row> {
     /// The query found the row.
     #[word("row", "查到记录", "查到了这条记录。")]
     Found(R),
@@ -51,15 +51,15 @@ pub enum Answer<R: Row> {
     RolledBack(Option<R>),
 }
 
-impl<R: Row> Answer<R> {
+impl<R: Row> Response<R> {
     /// The default arrow label.
     pub fn label(&self) -> MessageLabel {
         MessageLabel::of(match self {
-            Answer::Found(_) => Text::new("1 row", "查到记录"),
-            Answer::Missing => Text::new("no row", "没有记录"),
-            Answer::Rows(_) => Text::new("rows", "扫描结果"),
-            Answer::Committed => Text::new("committed", "已提交"),
-            Answer::RolledBack(_) => Text::new("rolled back", "已回滚"),
+            Response::Found(_) => Text::new("1 row", "查到记录"),
+            Response::Missing => Text::new("no row", "没有记录"),
+            Response::Rows(_) => Text::new("rows", "扫描结果"),
+            Response::Committed => Text::new("committed", "已提交"),
+            Response::RolledBack(_) => Text::new("rolled back", "已回滚"),
         })
     }
 }
@@ -97,13 +97,13 @@ pub struct Server<M, R: Row> {
 }
 
 impl<M: Carries<Message<R>>, R: Row> Server<M, R> {
-    fn commit(&mut self, commit: Commit<R>, turn: &mut Turn<Self>) -> Answer<R> {
+    fn commit(&mut self, commit: Commit<R>, turn: &mut Turn<Self>) -> Response<R> {
         if let Err(found) = self.tables.transact(&commit.writes) {
-            return Answer::RolledBack(found);
+            return Response::RolledBack(found);
         }
         self.written += 1;
         turn.write(commit);
-        Answer::Committed
+        Response::Committed
     }
 
     /// Subscribers receive only durable transactions.
@@ -143,8 +143,8 @@ impl<M: Carries<Message<R>>, R: Row> Role for Server<M, R> {
         }
         let Some(Message::Ask { call, query }) = message.carried() else { return };
         let answer = match query {
-            Query::Get(key) => self.tables.get(key).cloned().map_or(Answer::Missing, Answer::Found),
-            Query::Scan => Answer::Rows(self.tables.rows().cloned().collect()),
+            Query::Get(key) => self.tables.get(key).cloned().map_or(Response::Missing, Response::Found),
+            Query::Scan => Response::Rows(self.tables.rows().cloned().collect()),
             Query::Transact(writes) => {
                 let origin = Some((from, call.clone()));
                 self.commit(Commit { subject: About::subject(call), origin, writes: writes.clone() }, turn)
@@ -176,9 +176,9 @@ impl<M: Carries<Message<R>>, R: Row> Role for Server<M, R> {
         true
     }
 
-    fn face(&self, disk: &Log<R>) -> Face {
+    fn face(&self, disk: &Log<R>) -> NodeStatus {
         match self.is_ahead_of(disk) {
-            true => Face::new("Committing", "提交中", Mood::Busy),
+            true => NodeStatus::new("Committing", "提交中", StatusKind::Busy),
             false => R::face(disk),
         }
     }

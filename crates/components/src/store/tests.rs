@@ -23,8 +23,8 @@ impl Row for Item {
         self.1
     }
 
-    fn face(_log: &Log<Item>) -> Face {
-        Face::new("idle", "空闲", Mood::Idle)
+    fn face(_log: &Log<Item>) -> NodeStatus {
+        NodeStatus::new("idle", "空闲", StatusKind::Idle)
     }
 }
 

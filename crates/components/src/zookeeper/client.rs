@@ -5,11 +5,14 @@
 
 use super::message::{FromClient, Message, ToClient};
 use super::watches::{Watched, left_by};
-use super::{Answer, Error, Event, EventKind, Request, SessionId, Word, Zxid};
+use super::{Error, Event, EventKind, Request, Response, SessionId, Word, Zxid};
 use crate::Carries;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 use std::collections::VecDeque;
+
+#[doc(hidden)]
+pub use crate::deprecated::zookeeper_client::*;
 
 /// The maximum reconnect delay.
 const RECONNECT_MAX: Span = Span::seconds(1);
@@ -43,7 +46,7 @@ impl Named for Timer {
 
 /// An event delivered to the application.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Heard {
+pub enum ClientEvent {
     /// The session is established or resumed.
     Connected,
     /// The connection is lost; the session may still be valid.
@@ -52,7 +55,7 @@ pub enum Heard {
     Expired,
     Answer {
         number: u32,
-        answer: Result<Answer, Error>,
+        answer: Result<Response, Error>,
     },
     Event(Event),
 }
@@ -148,7 +151,7 @@ impl Client {
     }
 
     /// Sends a request and returns its number. Fails immediately if disconnected.
-    pub fn ask<R: Role>(&mut self, request: Request, turn: &mut Turn<R>) -> (u32, Vec<Heard>)
+    pub fn ask<R: Role>(&mut self, request: Request, turn: &mut Turn<R>) -> (u32, Vec<ClientEvent>)
     where
         R::Message: Carries<Message>,
         R::Timer: Carries<Timer>,
@@ -166,7 +169,7 @@ impl Client {
             Link::Over => Error::SessionExpired,
             Link::Connecting | Link::Resting => Error::ConnectionLoss,
         };
-        (number, vec![Heard::Answer { number, answer: Err(error) }])
+        (number, vec![ClientEvent::Answer { number, answer: Err(error) }])
     }
 
     fn say<R: Role>(&self, said: FromClient, turn: &mut Turn<R>)
@@ -213,7 +216,7 @@ impl Client {
     }
 
     /// Drops the connection and fails pending requests with ConnectionLoss.
-    fn lose<R: Role>(&mut self, turn: &mut Turn<R>) -> Vec<Heard>
+    fn lose<R: Role>(&mut self, turn: &mut Turn<R>) -> Vec<ClientEvent>
     where
         R::Message: Carries<Message>,
         R::Timer: Carries<Timer>,
@@ -227,12 +230,12 @@ impl Client {
         let rest = Span::micros(turn.draw("reconnect", &name) % RECONNECT_MAX.as_micros());
         turn.set(R::Timer::carrying(Timer::Reconnect), rest);
         let lost = self.asked.drain(..);
-        let lost = lost.map(|(number, _)| Heard::Answer { number, answer: Err(Error::ConnectionLoss) });
-        was_connected.then_some(Heard::Suspended).into_iter().chain(lost).collect()
+        let lost = lost.map(|(number, _)| ClientEvent::Answer { number, answer: Err(Error::ConnectionLoss) });
+        was_connected.then_some(ClientEvent::Suspended).into_iter().chain(lost).collect()
     }
 
     /// Handles a server message.
-    pub fn receive<R: Role>(&mut self, from: NodeId, message: &Message, turn: &mut Turn<R>) -> Vec<Heard>
+    pub fn receive<R: Role>(&mut self, from: NodeId, message: &Message, turn: &mut Turn<R>) -> Vec<ClientEvent>
     where
         R::Message: Carries<Message>,
         R::Timer: Carries<Timer>,
@@ -255,11 +258,11 @@ impl Client {
                     let watches = self.watches.iter().cloned().collect();
                     self.say(FromClient::Renew { seen: self.seen, watches }, turn);
                 }
-                vec![Heard::Connected]
+                vec![ClientEvent::Connected]
             }
             ToClient::Expired => {
                 self.end(turn);
-                vec![Heard::Expired]
+                vec![ClientEvent::Expired]
             }
             ToClient::Reply { number, zxid, answer } => {
                 self.seen = self.seen.max(*zxid);
@@ -273,12 +276,12 @@ impl Client {
                 if request == Request::Close {
                     self.end(turn);
                 }
-                vec![Heard::Answer { number: *number, answer: answer.clone() }]
+                vec![ClientEvent::Answer { number: *number, answer: answer.clone() }]
             }
             ToClient::Happened { zxid, event } => {
                 self.seen = self.seen.max(*zxid);
                 self.forget_watches(event);
-                vec![Heard::Event(event.clone())]
+                vec![ClientEvent::Event(event.clone())]
             }
             ToClient::Pong => Vec::new(),
             ToClient::Closed => self.lose(turn),
@@ -310,7 +313,7 @@ impl Client {
     }
 
     /// Handles a library timer.
-    pub fn fire<R: Role>(&mut self, timer: Timer, turn: &mut Turn<R>) -> Vec<Heard>
+    pub fn fire<R: Role>(&mut self, timer: Timer, turn: &mut Turn<R>) -> Vec<ClientEvent>
     where
         R::Message: Carries<Message>,
         R::Timer: Carries<Timer>,
@@ -331,7 +334,7 @@ impl Client {
     }
 
     /// The connection to a peer broke.
-    pub fn disconnected<R: Role>(&mut self, peer: NodeId, turn: &mut Turn<R>) -> Vec<Heard>
+    pub fn disconnected<R: Role>(&mut self, peer: NodeId, turn: &mut Turn<R>) -> Vec<ClientEvent>
     where
         R::Message: Carries<Message>,
         R::Timer: Carries<Timer>,

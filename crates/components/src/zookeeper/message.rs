@@ -2,15 +2,18 @@
 
 use super::tree::{Change, Tree};
 use super::watches::Watched;
-use super::{Answer, Error, Event, Request, SessionId, Word, Zxid};
+use super::{Error, Event, Request, Response, SessionId, Word, Zxid};
 use faultline_protocol::prelude::*;
+
+#[doc(hidden)]
+pub use crate::deprecated::zookeeper_message::*;
 
 /// A message. Clients number their connections, and both sides ignore messages from a closed one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Message {
     FromClient { connection: u32, said: FromClient },
     ToClient { connection: u32, said: ToClient },
-    Between(Between),
+    Between(PeerMessage),
 }
 
 /// A message from a client to its server.
@@ -47,7 +50,7 @@ pub enum ToClient {
     Reply {
         number: u32,
         zxid: Zxid,
-        answer: Result<Answer, Error>,
+        answer: Result<Response, Error>,
     },
     Happened {
         zxid: Zxid,
@@ -91,7 +94,7 @@ pub struct Vote {
 
 /// A message between servers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub enum Between {
+pub enum PeerMessage {
     /// A datagram. A server that already has a leader replies with that leader.
     Vote {
         round: u32,
@@ -188,22 +191,22 @@ impl Named for Message {
                 ToClient::Closed => "closed",
             },
             Message::Between(said) => match said {
-                Between::Vote { .. } => "vote",
-                Between::Follow { .. } => "follow",
-                Between::NewEpoch { .. } => "new-epoch",
-                Between::Promised { .. } => "promised",
-                Between::NewLeader { .. } => "new-leader",
-                Between::Loaded { .. } => "loaded",
-                Between::UpToDate => "up-to-date",
-                Between::Forward { .. } => "forward",
-                Between::Open { .. } => "open",
-                Between::Revalidate { .. } => "revalidate",
-                Between::Valid { .. } => "valid",
-                Between::Propose(_) => "propose",
-                Between::Accepted { .. } => "ack",
-                Between::Commit { .. } => "commit",
-                Between::Heartbeat => "heartbeat",
-                Between::Touched { .. } => "touched",
+                PeerMessage::Vote { .. } => "vote",
+                PeerMessage::Follow { .. } => "follow",
+                PeerMessage::NewEpoch { .. } => "new-epoch",
+                PeerMessage::Promised { .. } => "promised",
+                PeerMessage::NewLeader { .. } => "new-leader",
+                PeerMessage::Loaded { .. } => "loaded",
+                PeerMessage::UpToDate => "up-to-date",
+                PeerMessage::Forward { .. } => "forward",
+                PeerMessage::Open { .. } => "open",
+                PeerMessage::Revalidate { .. } => "revalidate",
+                PeerMessage::Valid { .. } => "valid",
+                PeerMessage::Propose(_) => "propose",
+                PeerMessage::Accepted { .. } => "ack",
+                PeerMessage::Commit { .. } => "commit",
+                PeerMessage::Heartbeat => "heartbeat",
+                PeerMessage::Touched { .. } => "touched",
             },
         }
     }
@@ -212,9 +215,9 @@ impl Named for Message {
         match self {
             Message::FromClient { said: FromClient::Ask { number, .. }, .. } => Subject(*number),
             Message::ToClient { said: ToClient::Reply { number, .. }, .. } => Subject(*number),
-            Message::Between(Between::Propose(proposal)) => proposal.subject(),
-            Message::Between(Between::Accepted { zxid } | Between::Commit { zxid }) => Subject(zxid.counter),
-            Message::Between(Between::Forward { origin, .. }) => Subject(origin.number),
+            Message::Between(PeerMessage::Propose(proposal)) => proposal.subject(),
+            Message::Between(PeerMessage::Accepted { zxid } | PeerMessage::Commit { zxid }) => Subject(zxid.counter),
+            Message::Between(PeerMessage::Forward { origin, .. }) => Subject(origin.number),
             _ => Subject::NONE,
         }
     }
@@ -222,7 +225,9 @@ impl Named for Message {
     fn tone(&self) -> Tone {
         match self {
             Message::FromClient { .. } => Tone::Request,
-            Message::Between(Between::Forward { .. } | Between::Open { .. } | Between::Propose(_)) => Tone::Request,
+            Message::Between(PeerMessage::Forward { .. } | PeerMessage::Open { .. } | PeerMessage::Propose(_)) => {
+                Tone::Request
+            }
             _ => Tone::Reply,
         }
     }

@@ -24,6 +24,9 @@ pub mod watches;
 use super::Word;
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::zookeeper::*;
+
 /// The base time unit (`tickTime`) for heartbeats and session timeout limits.
 pub const TICK: Span = Span::seconds(2);
 /// How many ticks a follower has to find and follow its leader (`initLimit`).
@@ -111,7 +114,7 @@ impl Request {
 
 /// A successful response.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub enum Answer {
+pub enum Response {
     /// The node's whole path, with its number if it is sequential, and its stat (as `create2` has it).
     Created(Word, Stat),
     /// A deletion, a sync or the end of a session.

@@ -7,10 +7,10 @@ mod election;
 
 use super::ensemble::{Following, Leading, Phase, Place};
 use super::log::{Record, Stored};
-use super::message::{Between, FromClient, Message, Origin, Proposal, Timer, ToClient};
+use super::message::{FromClient, Message, Origin, PeerMessage, Proposal, Timer, ToClient};
 use super::tree::{Change, Tree};
 use super::watches::{Watches, left_by};
-use super::{Answer, Error, Request, SESSION_TICKS_MAX, SESSION_TICKS_MIN, SessionId, Zxid};
+use super::{Error, Request, Response, SESSION_TICKS_MAX, SESSION_TICKS_MIN, SessionId, Zxid};
 use crate::Carries;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
@@ -122,7 +122,7 @@ impl<M: Carries<Message>> Server<M> {
         }
     }
 
-    fn say(&self, to: NodeId, said: Between, turn: &mut Turn<Self>) {
+    fn say(&self, to: NodeId, said: PeerMessage, turn: &mut Turn<Self>) {
         turn.send_connected(to, M::carrying(Message::Between(said)));
     }
 
@@ -133,7 +133,7 @@ impl<M: Carries<Message>> Server<M> {
     }
 
     /// Forwards a message to the leader, which may be this server.
-    fn forward_to_leader(&mut self, said: Between, turn: &mut Turn<Self>) {
+    fn forward_to_leader(&mut self, said: PeerMessage, turn: &mut Turn<Self>) {
         match &self.place {
             Place::Following(Following { leader, .. }) => self.say(*leader, said, turn),
             Place::Leading(_) => self.on_forwarded(said, turn),
@@ -186,8 +186,8 @@ impl<M: Carries<Message>> Server<M> {
         let origin = Origin { server: turn.me(), client, connection, number: 0 };
         let timeout = self.setup.granted(timeout);
         let said = match session {
-            Some(session) => Between::Revalidate { origin, session },
-            None => Between::Open { origin, timeout },
+            Some(session) => PeerMessage::Revalidate { origin, session },
+            None => PeerMessage::Open { origin, timeout },
         };
         self.forward_to_leader(said, turn);
     }
@@ -235,7 +235,7 @@ impl<M: Carries<Message>> Server<M> {
             let Some((number, request)) = attached.asked.front().cloned() else { return };
             if !request.is_read() {
                 let origin = Origin { server: turn.me(), client, connection: attached.connection, number };
-                return self.forward_to_leader(Between::Forward { origin, session, request }, turn);
+                return self.forward_to_leader(PeerMessage::Forward { origin, session, request }, turn);
             }
             let answer = self.tree.read(&request);
             if let Some((kind, path)) = left_by(&request, &answer) {
@@ -246,7 +246,7 @@ impl<M: Carries<Message>> Server<M> {
     }
 
     /// Answers a client's first request.
-    fn reply(&mut self, client: NodeId, number: u32, answer: Result<Answer, Error>, turn: &mut Turn<Self>) {
+    fn reply(&mut self, client: NodeId, number: u32, answer: Result<Response, Error>, turn: &mut Turn<Self>) {
         self.tell(client, ToClient::Reply { number, zxid: self.tree.last(), answer }, turn);
         if let Some(attached) = self.clients.get_mut(&client) {
             attached.asked.pop_front();
@@ -334,7 +334,7 @@ impl<M: Carries<Message>> Role for Server<M> {
     fn receive(&mut self, from: NodeId, message: &M, turn: &mut Turn<Self>) {
         match message.carried() {
             Some(Message::FromClient { connection, said }) => self.on_client_message(from, *connection, said, turn),
-            Some(Message::Between(Between::Vote { round, vote, settled })) => {
+            Some(Message::Between(PeerMessage::Vote { round, vote, settled })) => {
                 self.on_vote(from, *round, *vote, *settled, turn);
             }
             Some(Message::Between(said)) => match &self.place {
@@ -377,13 +377,15 @@ impl<M: Carries<Message>> Role for Server<M> {
         }
     }
 
-    fn face(&self, _disk: &Stored) -> Face {
+    fn face(&self, _disk: &Stored) -> NodeStatus {
         match (&self.place, self.serves()) {
-            _ if self.setup.ensemble.len() == 1 => Face { word: Text::new("Up", "正常"), mood: Mood::Busy },
-            (Place::Looking(_), _) => Face { word: Text::new("Looking", "选举中"), mood: Mood::Waiting },
-            (Place::Leading(_), true) => Face { word: Text::same("Leader"), mood: Mood::Busy },
-            (Place::Following(_), true) => Face { word: Text::same("Follower"), mood: Mood::Idle },
-            (_, false) => Face { word: Text::new("Syncing", "同步中"), mood: Mood::Waiting },
+            _ if self.setup.ensemble.len() == 1 => {
+                NodeStatus { word: Text::new("Up", "正常"), mood: StatusKind::Busy }
+            }
+            (Place::Looking(_), _) => NodeStatus { word: Text::new("Looking", "选举中"), mood: StatusKind::Waiting },
+            (Place::Leading(_), true) => NodeStatus { word: Text::same("Leader"), mood: StatusKind::Busy },
+            (Place::Following(_), true) => NodeStatus { word: Text::same("Follower"), mood: StatusKind::Idle },
+            (_, false) => NodeStatus { word: Text::new("Syncing", "同步中"), mood: StatusKind::Waiting },
         }
     }
 }

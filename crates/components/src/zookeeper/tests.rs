@@ -4,7 +4,7 @@
 mod ensemble;
 
 use super::sessions::Sessions;
-use super::tree::{Change, Touch, Tree};
+use super::tree::{Change, Tree, ZnodeChange};
 use super::watches::{Watched, Watches};
 use super::*;
 use faultline_protocol::prelude::*;
@@ -31,9 +31,9 @@ fn exists(path: &str, watch: bool) -> Request {
 }
 
 /// The path that was created, if it was.
-fn created(answer: &Result<Answer, Error>) -> Option<&str> {
+fn created(answer: &Result<Response, Error>) -> Option<&str> {
     match answer {
-        Ok(Answer::Created(path, _)) => Some(path),
+        Ok(Response::Created(path, _)) => Some(path),
         _ => None,
     }
 }
@@ -42,11 +42,11 @@ fn created(answer: &Result<Answer, Error>) -> Option<&str> {
 #[derive(Default)]
 struct Alone {
     tree: Tree,
-    touches: Vec<Touch>,
+    touches: Vec<ZnodeChange>,
 }
 
 impl Alone {
-    fn change(&mut self, change: &Change) -> Result<Answer, Error> {
+    fn change(&mut self, change: &Change) -> Result<Response, Error> {
         let applied = self.tree.apply(self.tree.last().next(), change);
         self.touches = applied.touches;
         applied.answer
@@ -57,7 +57,7 @@ impl Alone {
         opened.map(|_| self.tree.last_session()).expect("a session always opens")
     }
 
-    fn ask(&mut self, session: SessionId, request: &Request) -> Result<Answer, Error> {
+    fn ask(&mut self, session: SessionId, request: &Request) -> Result<Response, Error> {
         if request.is_read() { self.tree.read(request) } else { self.change(&self.tree.decide(session, request)) }
     }
 }
@@ -108,7 +108,7 @@ fn closed_session_loses_its_ephemeral_znodes_and_rejects_requests() {
     alone.ask(first, &create("/mine", EPHEMERAL)).expect("a node");
     alone.ask(second, &create("/theirs", EPHEMERAL)).expect("a node");
     alone.ask(first, &Request::Close).expect("an end");
-    assert_eq!(alone.touches, [Touch::Deleted(word("/mine"))]);
+    assert_eq!(alone.touches, [ZnodeChange::Deleted(word("/mine"))]);
     let left: Vec<&str> = alone.tree.children("/").map(|path| &**path).collect();
     assert_eq!(left, ["/kept", "/theirs"]);
     assert_eq!(alone.ask(first, &create("/more", NODE)), Err(Error::SessionExpired));
@@ -122,7 +122,7 @@ fn watches_fire_once_and_deletion_events_are_deduplicated() {
     watches.add(Watched::Children, word("/p/q"), a);
     watches.add(Watched::Children, word("/p"), b);
     let event = |kind, path| Event { kind, path: word(path) };
-    let gone = Touch::Deleted(word("/p/q"));
+    let gone = ZnodeChange::Deleted(word("/p/q"));
     let first = watches.fire(&gone);
     let expected = [(a, event(EventKind::Deleted, "/p/q")), (b, event(EventKind::ChildrenChanged, "/p"))];
     assert_eq!(first, expected);
@@ -138,7 +138,7 @@ fn reregistered_watch_fires_for_a_missed_event() {
     let client = NodeId(1);
     let mut watches = Watches::default();
     assert_eq!(watches.renew(&alone.tree, Watched::Data, &word("/a"), seen, client), None);
-    assert_eq!(watches.fire(&Touch::Set(word("/a"))).len(), 1, "it stands again");
+    assert_eq!(watches.fire(&ZnodeChange::Set(word("/a"))).len(), 1, "it stands again");
     alone.ask(session, &delete("/a")).expect("a deletion");
     let missed = watches.renew(&alone.tree, Watched::Data, &word("/a"), seen, client);
     assert_eq!(missed.map(|event| event.kind), Some(EventKind::Deleted));

@@ -1,8 +1,11 @@
 //! The replicated state machine: znodes and sessions.
 
-use super::{Answer, CreateMode, Error, Request, SessionId, Stat, Word, Zxid, name, parent};
+use super::{CreateMode, Error, Request, Response, SessionId, Stat, Word, Zxid, name, parent};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
+
+#[doc(hidden)]
+pub use crate::deprecated::zookeeper_tree::*;
 
 /// A transaction: a request that the leader has validated and made deterministic.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -34,7 +37,7 @@ pub enum Change {
 
 /// A change to a znode, which triggers watches.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Touch {
+pub enum ZnodeChange {
     Created(Word),
     Deleted(Word),
     Set(Word),
@@ -43,8 +46,8 @@ pub enum Touch {
 /// The result of applying a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Applied {
-    pub answer: Result<Answer, Error>,
-    pub touches: Vec<Touch>,
+    pub answer: Result<Response, Error>,
+    pub touches: Vec<ZnodeChange>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -141,14 +144,14 @@ impl Tree {
     }
 
     /// Serves a read request.
-    pub fn read(&self, request: &Request) -> Result<Answer, Error> {
+    pub fn read(&self, request: &Request) -> Result<Response, Error> {
         let node = |path: &Word| self.nodes.get(path).ok_or(Error::NoNode);
         match request {
-            Request::Exists { path, .. } => node(path).map(|node| Answer::Stat(node.stat())),
-            Request::GetData { path, .. } => node(path).map(|node| Answer::Data(node.data.clone(), node.stat())),
+            Request::Exists { path, .. } => node(path).map(|node| Response::Stat(node.stat())),
+            Request::GetData { path, .. } => node(path).map(|node| Response::Data(node.data.clone(), node.stat())),
             Request::GetChildren { path, .. } => {
                 node(path)?;
-                Ok(Answer::Children(self.children(path).map(|child| name(child).into()).collect()))
+                Ok(Response::Children(self.children(path).map(|child| name(child).into()).collect()))
             }
             _ => Err(Error::BadArguments),
         }
@@ -212,7 +215,7 @@ impl Tree {
             Change::OpenSession { timeout } => {
                 self.last_session.0 += 1;
                 self.sessions.insert(self.last_session, *timeout);
-                Ok(Answer::Done)
+                Ok(Response::Done)
             }
             Change::CloseSession { session } => {
                 self.sessions.remove(session);
@@ -220,9 +223,9 @@ impl Tree {
                 let owned: Vec<Word> = owned.map(|(path, _)| path.clone()).collect();
                 for path in owned {
                     self.remove(zxid, &path);
-                    touches.push(Touch::Deleted(path));
+                    touches.push(ZnodeChange::Deleted(path));
                 }
-                Ok(Answer::Done)
+                Ok(Response::Done)
             }
             Change::Create { path, data, owner } => {
                 if let Some(above) = parent(path).and_then(|above| self.nodes.get_mut(above)) {
@@ -233,13 +236,13 @@ impl Tree {
                 let node = Znode::new(zxid, data.clone(), *owner);
                 let stat = node.stat();
                 self.nodes.insert(path.clone(), node);
-                touches.push(Touch::Created(path.clone()));
-                Ok(Answer::Created(path.clone(), stat))
+                touches.push(ZnodeChange::Created(path.clone()));
+                Ok(Response::Created(path.clone(), stat))
             }
             Change::Delete { path } => {
                 self.remove(zxid, path);
-                touches.push(Touch::Deleted(path.clone()));
-                Ok(Answer::Done)
+                touches.push(ZnodeChange::Deleted(path.clone()));
+                Ok(Response::Done)
             }
             Change::SetData { path, data } => match self.nodes.get_mut(path) {
                 None => Err(Error::NoNode),
@@ -247,11 +250,11 @@ impl Tree {
                     node.data = data.clone();
                     node.version += 1;
                     node.modified = zxid;
-                    touches.push(Touch::Set(path.clone()));
-                    Ok(Answer::Stat(node.stat()))
+                    touches.push(ZnodeChange::Set(path.clone()));
+                    Ok(Response::Stat(node.stat()))
                 }
             },
-            Change::Nothing => Ok(Answer::Done),
+            Change::Nothing => Ok(Response::Done),
             Change::Refuse(error) => Err(*error),
         };
         Applied { answer, touches }

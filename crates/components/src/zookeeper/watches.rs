@@ -1,7 +1,7 @@
 //! Server-side one-shot watches.
 
-use super::tree::{Touch, Tree};
-use super::{Answer, Error, Event, EventKind, Request, Word, Zxid, parent};
+use super::tree::{Tree, ZnodeChange};
+use super::{Error, Event, EventKind, Request, Response, Word, Zxid, parent};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
@@ -17,7 +17,7 @@ pub enum Watched {
 }
 
 /// The watch that a read registers, if any.
-pub fn left_by(request: &Request, answer: &Result<Answer, Error>) -> Option<(Watched, Word)> {
+pub fn left_by(request: &Request, answer: &Result<Response, Error>) -> Option<(Watched, Word)> {
     let (watch, path, kind) = match request {
         Request::Exists { path, watch } if answer.is_err() => (watch, path, Watched::Absence),
         Request::Exists { path, watch } | Request::GetData { path, watch } => (watch, path, Watched::Data),
@@ -69,12 +69,12 @@ impl Watches {
     }
 
     /// Removes the watches that a transaction fires and returns their events in order.
-    pub fn fire(&mut self, touch: &Touch) -> Vec<(NodeId, Event)> {
+    pub fn fire(&mut self, touch: &ZnodeChange) -> Vec<(NodeId, Event)> {
         let take = |watchers: &mut Watchers, path: &str| watchers.remove(path).unwrap_or_default();
         let (path, kind) = match touch {
-            Touch::Created(path) => (path, EventKind::Created),
-            Touch::Deleted(path) => (path, EventKind::Deleted),
-            Touch::Set(path) => (path, EventKind::DataChanged),
+            ZnodeChange::Created(path) => (path, EventKind::Created),
+            ZnodeChange::Deleted(path) => (path, EventKind::Deleted),
+            ZnodeChange::Set(path) => (path, EventKind::DataChanged),
         };
         let mut hear: SortedSet<NodeId> = take(&mut self.nodes, path);
         if kind == EventKind::Deleted {

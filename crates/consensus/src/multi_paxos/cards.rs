@@ -7,7 +7,7 @@ use super::settings::{SERVERS_MAX, Settings};
 use faultline_components::consensus::cards::{
     COUNTER, Clients, configuration_text, heartbeat_label, request_label, response_label, server_numbers, snapshot_cell,
 };
-use faultline_components::consensus::client::Answer;
+use faultline_components::consensus::client::Response;
 use faultline_components::consensus::{Number, Request};
 use faultline_components::leading::{running_lease, with_leader_band};
 use faultline_protocol::prelude::*;
@@ -132,7 +132,7 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
             MessageLabel { long: say!("add 1 ({command})", "加 1（{command}）"), ..request_label(false) }
         }
         Message::Read { .. } => request_label(true),
-        &Message::Value { number, value } => response_label(Answer::Value { number, value }, moment),
-        &Message::Elsewhere { number, leader } => response_label(Answer::Elsewhere { number, leader }, moment),
+        &Message::Value { number, value } => response_label(Response::Value { number, value }, moment),
+        &Message::Elsewhere { number, leader } => response_label(Response::Elsewhere { number, leader }, moment),
     }
 }

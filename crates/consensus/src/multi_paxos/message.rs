@@ -2,7 +2,7 @@
 
 use super::log::{Command, Proposal, Snapshot};
 use faultline_components::consensus::Number;
-use faultline_components::consensus::client::{Answer, Asks};
+use faultline_components::consensus::client::{Asks, Response};
 use faultline_protocol::prelude::*;
 
 /// A datagram, which can be dropped, duplicated or reordered.
@@ -67,10 +67,10 @@ impl Asks for Message {
         if reads { Message::Read { number } } else { Message::Add { number } }
     }
 
-    fn answer(&self) -> Option<Answer> {
+    fn answer(&self) -> Option<Response> {
         match *self {
-            Message::Value { number, value } => Some(Answer::Value { number, value }),
-            Message::Elsewhere { number, leader } => Some(Answer::Elsewhere { number, leader }),
+            Message::Value { number, value } => Some(Response::Value { number, value }),
+            Message::Elsewhere { number, leader } => Some(Response::Elsewhere { number, leader }),
             _ => None,
         }
     }

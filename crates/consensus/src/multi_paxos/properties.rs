@@ -11,13 +11,13 @@ use faultline_protocol::prelude::*;
 use faultline_sim::network::NodeSet;
 use faultline_sim::sorted::SortedMap;
 
-pub const ONE_COMMAND: Claim =
+pub const ONE_COMMAND: PropertySpec =
     always("one-command", "At most one command is chosen per slot", "每个槽位最多选定一条命令")
         .so_far("At most one command per slot so far", "目前每个槽位最多一条命令")
         .broken("Two commands are chosen in one slot", "同一槽位选定了两条命令")
         .held("Each slot had at most one command", "每个槽位最多选定了一条命令")
         .source("Lamport, Paxos Made Simple, 2001, §3");
-pub const SAME_ORDER: Claim = always(
+pub const SAME_ORDER: PropertySpec = always(
     "same-order",
     "All servers apply the same commands in the same order",
     "所有服务器按同样的顺序执行同样的命令",
@@ -26,10 +26,10 @@ pub const SAME_ORDER: Claim = always(
 .broken("The replicas diverged", "副本状态出现分叉")
 .held("The replicas agreed", "各副本保持一致")
 .source("van Renesse, Altinbuken 2015: Paxos Made Moderately Complex, §2");
-pub const ANSWERED: Claim =
+pub const ANSWERED: PropertySpec =
     client::ANSWERED.source("Lamport, Paxos Made Simple, 2001, §3: with a single leader that can reach a majority");
-pub const CAUGHT_UP: Claim =
-    eventually("caught-up", "Every live server eventually catches up", "所有存活的服务器最终都会追上")
+pub const CAUGHT_UP: PropertySpec =
+    eventually("caught-up", "Every live server eventually catches up", "所有存活的服务器最终都会追平日志")
         .so_far("A server is lagging", "有服务器落后")
         .broken("A server never caught up", "有服务器一直落后")
         .held("All servers have caught up", "所有服务器都已追平日志")
@@ -76,10 +76,10 @@ impl Acceptances {
     }
 }
 
-fn one_command(acceptances: &mut Acceptances, view: &View) -> Judgement {
-    let Some((server, _)) = view.node::<Server>(view.step.node) else { return Judgement::Unchanged };
+fn one_command(acceptances: &mut Acceptances, view: &View) -> MonitorOutput {
+    let Some((server, _)) = view.node::<Server>(view.step.node) else { return MonitorOutput::Unchanged };
     let accepted = acceptances.newly_durable(view);
-    let Some(settings) = server.map(|server| &server.settings) else { return Judgement::Unchanged };
+    let Some(settings) = server.map(|server| &server.settings) else { return MonitorOutput::Unchanged };
     if acceptances.groups.all() == 0 {
         acceptances.groups = Groups::of(settings.group());
     }
@@ -100,13 +100,13 @@ fn one_command(acceptances: &mut Acceptances, view: &View) -> Judgement {
         if before.command != command {
             let (one, other) = (settings.called(before.command), settings.called(command));
             let first = before.number;
-            return Judgement::Broken(say!(
+            return MonitorOutput::Broken(say!(
                 "In slot {slot}, command {one} was chosen in proposal {first}, and {other} in proposal {number}",
                 "槽位 {slot} 先以编号 {first} 选定了 {one}，又以编号 {number} 选定了 {other}"
             ));
         }
     }
-    Judgement::Unchanged
+    MonitorOutput::Unchanged
 }
 
 /// The first command applied in each slot, the counter after it where known, and each server's applied index.
@@ -117,8 +117,8 @@ struct Applied {
     servers: SortedMap<NodeId, u32>,
 }
 
-fn same_order(seen: &mut Applied, view: &View) -> Judgement {
-    let Some((Some(server), _)) = view.node::<Server>(view.step.node) else { return Judgement::Unchanged };
+fn same_order(seen: &mut Applied, view: &View) -> MonitorOutput {
+    let Some((Some(server), _)) = view.node::<Server>(view.step.node) else { return MonitorOutput::Unchanged };
     let me = view.step.node.0;
     let before = seen.servers.insert(view.step.node, server.applied).unwrap_or(0).min(server.applied);
     for slot in before + 1..=server.applied {
@@ -126,7 +126,7 @@ fn same_order(seen: &mut Applied, view: &View) -> Judgement {
         let first = *seen.commands.entry(slot).or_insert(command);
         if first != command {
             let (command, first) = (server.settings.called(command), server.settings.called(first));
-            return Judgement::Broken(say!(
+            return MonitorOutput::Broken(say!(
                 "In slot {slot}, Server {me} applied {command}, but another server applied {first}",
                 "槽位 {slot}：服务器 {me} 执行了 {command}，另一台执行了 {first}"
             ));
@@ -135,20 +135,20 @@ fn same_order(seen: &mut Applied, view: &View) -> Judgement {
     let (slot, value) = (server.applied, server.counter.value);
     let first = *seen.values.entry(slot).or_insert(value);
     if first != value {
-        return Judgement::Broken(say!(
+        return MonitorOutput::Broken(say!(
             "After slot {slot}, the counter is {value} on Server {me} but {first} on another server",
             "执行到槽位 {slot} 后，服务器 {me} 的计数器是 {value}，另一台是 {first}"
         ));
     }
-    Judgement::Unchanged
+    MonitorOutput::Unchanged
 }
 
-fn caught_up(seen: &mut Outstanding<NodeId>, view: &View) -> Judgement {
+fn caught_up(seen: &mut Outstanding<NodeId>, view: &View) -> MonitorOutput {
     if seen.has_begun() && view.node::<Server>(view.step.node).is_none() {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
     let servers = || view.all::<Server>().filter_map(|(node, server)| Some((node, server?)));
-    let Some((_, first)) = servers().max_by_key(|(_, server)| server.applied) else { return Judgement::Unchanged };
+    let Some((_, first)) = servers().max_by_key(|(_, server)| server.applied) else { return MonitorOutput::Unchanged };
     let is_member = |node| first.groups.all() & set(node) != 0;
     let behind =
         servers().find(|(node, server)| server.applied < first.applied && is_member(*node)).map(|(node, _)| node);

@@ -2,7 +2,7 @@
 //! in the intersection of two majorities remembering the first.
 
 use super::message::Message;
-use super::rules::{Kept, Number, Proposal, Value};
+use super::rules::{AcceptorState, Number, Proposal, Value};
 use super::settings::{Mistake, Settings};
 use faultline_components::NoTimer;
 use faultline_protocol::prelude::*;
@@ -11,14 +11,14 @@ use faultline_protocol::prelude::*;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Record {
     /// The acceptor persists its promise to reject lower-numbered proposals.
-    #[word("promised", "承诺记录（promised）", "接受者把承诺落盘：不再接受编号更小的提案。")]
-    Promised { number: Number, kept: Kept },
+    #[word("promised", "承诺记录", "接受者把承诺落盘：不再接受编号更小的提案。")]
+    Promised { number: Number, kept: AcceptorState },
     /// The acceptor persists the proposal that it accepted.
-    #[word("proposal", "提案记录（proposal）", "接受者把接受的提案落盘。")]
-    Proposal { number: Number, kept: Kept },
+    #[word("proposal", "提案记录", "接受者把接受的提案落盘。")]
+    Proposal { number: Number, kept: AcceptorState },
 }
 
-impl Durable for Kept {
+impl Durable for AcceptorState {
     type Record = Record;
 
     fn apply(&mut self, (Record::Promised { kept, .. } | Record::Proposal { kept, .. }): &Record) {
@@ -38,7 +38,7 @@ pub struct Acceptor {
     #[serde(skip)]
     settings: Settings,
     /// The durable state, including writes that await fsync.
-    kept: Kept,
+    kept: AcceptorState,
     /// The learned value. It can be volatile, because any new round finds it again.
     learned: Option<Value>,
 }
@@ -48,7 +48,7 @@ impl Acceptor {
         &self.settings
     }
 
-    pub fn kept(&self) -> &Kept {
+    pub fn kept(&self) -> &AcceptorState {
         &self.kept
     }
 
@@ -61,7 +61,8 @@ impl Acceptor {
         match self.kept.promise(number) {
             Ok(kept) => {
                 // Only `Mistake::PrepareWithValue` sends a value.
-                let kept = Kept { accepted: value.map(|value| Proposal { number, value }).or(accepted), ..kept };
+                let kept =
+                    AcceptorState { accepted: value.map(|value| Proposal { number, value }).or(accepted), ..kept };
                 self.persist(kept, Record::Promised { number, kept }, turn);
                 self.respond(from, Message::Promise { number, accepted }, turn);
             }
@@ -72,8 +73,10 @@ impl Acceptor {
     fn accept(&mut self, from: NodeId, proposal: Proposal, turn: &mut Turn<Self>) {
         let Proposal { number, value } = proposal;
         let kept = match self.settings.mistake {
-            Mistake::IgnorePromise => Kept::default().accept(proposal),
-            Mistake::LowPromise => self.kept.accept(proposal).map(|kept| Kept { promised: self.kept.promised, ..kept }),
+            Mistake::IgnorePromise => AcceptorState::default().accept(proposal),
+            Mistake::LowPromise => {
+                self.kept.accept(proposal).map(|kept| AcceptorState { promised: self.kept.promised, ..kept })
+            }
             _ => self.kept.accept(proposal),
         };
         match kept {
@@ -85,7 +88,7 @@ impl Acceptor {
         }
     }
 
-    fn persist(&mut self, kept: Kept, record: Record, turn: &mut Turn<Self>) {
+    fn persist(&mut self, kept: AcceptorState, record: Record, turn: &mut Turn<Self>) {
         if kept != self.kept {
             self.kept = kept;
             turn.write(record);
@@ -108,12 +111,12 @@ impl Acceptor {
 impl Role for Acceptor {
     type Message = Message;
     type Timer = NoTimer;
-    type Durable = Kept;
+    type Durable = AcceptorState;
     type Setup = Settings;
 
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let kept = match settings.mistake {
-            Mistake::Forget => Kept::default(),
+            Mistake::Forget => AcceptorState::default(),
             _ => *turn.disk(),
         };
         Acceptor { settings: *settings, kept, learned: None }
@@ -136,15 +139,17 @@ impl Role for Acceptor {
         false
     }
 
-    fn face(&self, _disk: &Kept) -> Face {
+    fn face(&self, _disk: &AcceptorState) -> NodeStatus {
         let (word, mood) = match (self.learned, self.kept) {
-            (Some(value), _) => (say!("Learned {value}", "得知 {value}"), Mood::Decided(Outcome::Commit)),
-            (None, Kept { accepted: Some(Proposal { value, .. }), .. }) => {
-                (say!("Accepted {value}", "已接受 {value}"), Mood::Busy)
+            (Some(value), _) => (say!("Learned {value}", "得知 {value}"), StatusKind::Decided(Outcome::Commit)),
+            (None, AcceptorState { accepted: Some(Proposal { value, .. }), .. }) => {
+                (say!("Accepted {value}", "已接受 {value}"), StatusKind::Busy)
             }
-            (None, Kept { promised: Some(number), .. }) => (say!("Promised {number}", "承诺 {number}"), Mood::Busy),
-            (None, _) => (Text::new("Empty", "空"), Mood::Idle),
+            (None, AcceptorState { promised: Some(number), .. }) => {
+                (say!("Promised {number}", "承诺 {number}"), StatusKind::Busy)
+            }
+            (None, _) => (Text::new("Empty", "空"), StatusKind::Idle),
         };
-        Face { word, mood }
+        NodeStatus { word, mood }
     }
 }

@@ -3,7 +3,7 @@
 use super::acceptor::Acceptor;
 use super::message::Message;
 use super::proposer::{Proposer, Stage};
-use super::rules::{Kept, Proposal, Value};
+use super::rules::{AcceptorState, Proposal, Value};
 use super::settings::{Mistake, Settings};
 use faultline_protocol::prelude::*;
 
@@ -61,8 +61,8 @@ fn proposer_card(node: NodeId, proposer: Option<&Proposer>, all_learned: &[Value
         .alert(conflicts.then(|| Text::new("Conflict", "结果冲突")))
 }
 
-fn acceptor_card(acceptor: Option<&Acceptor>, disk: &Kept, is_chosen: &dyn Fn(Proposal) -> bool) -> Card {
-    let Kept { promised, accepted } = *acceptor.map_or(disk, Acceptor::kept);
+fn acceptor_card(acceptor: Option<&Acceptor>, disk: &AcceptorState, is_chosen: &dyn Fn(Proposal) -> bool) -> Card {
+    let AcceptorState { promised, accepted } = *acceptor.map_or(disk, Acceptor::kept);
     let is_corrupted = accepted.is_some_and(|proposal| proposal.value == Value::Garbled);
     let band = match (accepted, promised) {
         (Some(proposal), _) => {

@@ -5,7 +5,7 @@ use super::rules::Value;
 use super::settings::Settings;
 use faultline_check::linearizable;
 use faultline_components::consensus::history::{TITLE, client, explained};
-use faultline_components::consensus::requests::{Asked, recorded, steps_until};
+use faultline_components::consensus::requests::{TrackedRequest, recorded, steps_until};
 use faultline_components::consensus::write_once::WriteOnce;
 use faultline_protocol::prelude::*;
 use faultline_sim::trace::{Step, Trace};
@@ -32,14 +32,14 @@ pub fn returned_in(step: Step, trace: &Trace) -> Option<Value> {
 }
 
 /// The requests within the first `steps` steps. A restarted proposer repeats a completed request.
-pub fn requests(trace: &Trace, steps: usize) -> Vec<Asked<Value, Value>> {
-    let mut requests: Vec<Asked<Value, Value>> = Vec::new();
+pub fn requests(trace: &Trace, steps: usize) -> Vec<TrackedRequest<Value, Value>> {
+    let mut requests: Vec<TrackedRequest<Value, Value>> = Vec::new();
     for (index, step) in (0..).zip(&trace.steps[..steps]) {
         let open = requests.iter_mut().find(|request| request.client == step.node && request.answer.is_none());
         if let Some(open) = open {
             open.answer = returned_in(*step, trace).map(|value| (index, value));
         } else if let Some(call) = requested_in(*step, trace) {
-            requests.push(Asked { client: step.node, call, called: index, answer: None });
+            requests.push(TrackedRequest { client: step.node, call, called: index, answer: None });
         }
     }
     requests

@@ -2,14 +2,14 @@
 
 use super::acceptor::Acceptor;
 use super::properties::{accepted_in, recovered};
-use super::rules::{Book, Kept, Number, Proposal};
+use super::rules::{AcceptorState, Book, Number, Proposal};
 use super::settings::Settings;
 use faultline_protocol::prelude::*;
 use faultline_sim::node::Node;
 use std::sync::Arc;
 
 /// Each acceptor with its volatile state, if it is up, and its disk.
-pub fn acceptors(nodes: &[Arc<dyn Node>]) -> impl Iterator<Item = (NodeId, Option<&Acceptor>, &Kept)> {
+pub fn acceptors(nodes: &[Arc<dyn Node>]) -> impl Iterator<Item = (NodeId, Option<&Acceptor>, &AcceptorState)> {
     (0..nodes.len() as u8).filter_map(|index| {
         let (acceptor, disk) = look::<Acceptor>(&*nodes[usize::from(index)])?;
         Some((NodeId(index), acceptor, disk))
@@ -40,7 +40,7 @@ fn epoch(number: Option<Number>) -> Epoch {
 }
 
 /// An acceptor's state as a one-entry log.
-fn server(moment: &Moment, node: NodeId, acceptor: Option<&Acceptor>, disk: &Kept) -> ServerLog {
+fn server(moment: &Moment, node: NodeId, acceptor: Option<&Acceptor>, disk: &AcceptorState) -> ServerLog {
     let kept = acceptor.map_or(disk, Acceptor::kept);
     let learned = acceptor.and_then(Acceptor::learned);
     let before = look::<Acceptor>(&*moment.before[node.index()]).and_then(|(acceptor, _)| acceptor);
@@ -68,7 +68,7 @@ fn server(moment: &Moment, node: NodeId, acceptor: Option<&Acceptor>, disk: &Kep
 /// The acceptors that promised the highest number.
 fn promised(moment: &Moment, settings: &Settings) -> Option<Quorum> {
     let number = acceptors(moment.after).filter_map(|(.., disk)| disk.promised).max()?;
-    let has_promised = |disk: &Kept| disk.promised == Some(number);
+    let has_promised = |disk: &AcceptorState| disk.promised == Some(number);
     let servers: Vec<NodeId> =
         acceptors(moment.after).filter(|(.., disk)| has_promised(disk)).map(|(node, ..)| node).collect();
     let (count, all) = (servers.len(), settings.acceptors);

@@ -4,7 +4,7 @@ use super::acceptor::{Acceptor, Record};
 use super::history;
 use super::message::Message;
 use super::proposer::Proposer;
-use super::rules::{Book, Kept, Number, Proposal, Value, value_to_propose};
+use super::rules::{AcceptorState, Book, Number, Proposal, Value, value_to_propose};
 use super::settings::{Mistake, Settings};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -14,16 +14,17 @@ use faultline_sim::trace::{Step, Trace};
 pub mod claim {
     use faultline_protocol::prelude::*;
 
-    pub const ONE_VALUE: Claim = always("one-value", "At most one value is chosen", "最多选定一个值")
+    pub const ONE_VALUE: PropertySpec = always("one-value", "At most one value is chosen", "最多选定一个值")
         .so_far("At most one value so far", "目前最多选定一个值")
         .broken("Two values are chosen", "选定了两个不同的值")
         .held("At most one value was chosen", "最多只选定了一个值")
         .source("Lamport, Paxos Made Simple, 2001, §2.1");
-    pub const PROPOSED: Claim = always("only-proposed", "Only a proposed value is chosen", "只有被提议的值才能选定")
-        .broken("An unproposed value is chosen", "选定了从未提议过的值")
-        .held("Only proposed values were chosen", "只选定了提议过的值")
-        .source("Lamport, Paxos Made Simple, 2001, §2.1");
-    pub const SAFE: Claim = always(
+    pub const PROPOSED: PropertySpec =
+        always("only-proposed", "Only a proposed value is chosen", "只有被提议的值才能选定")
+            .broken("An unproposed value is chosen", "选定了从未提议过的值")
+            .held("Only proposed values were chosen", "只选定了提议过的值")
+            .source("Lamport, Paxos Made Simple, 2001, §2.1");
+    pub const SAFE: PropertySpec = always(
         "higher-numbers-agree",
         "Higher-numbered proposals carry the chosen value (P2c)",
         "编号更大的提案沿用已选定的值（P2c）",
@@ -32,24 +33,25 @@ pub mod claim {
     .broken("A proposal may override a chosen value", "有提案可能推翻已选定的值")
     .held("Every proposal was safe", "所有提案都安全")
     .source("Lamport, Paxos Made Simple, 2001, §2.2, P2c");
-    pub const PROMISES: Claim = always("promises-are-kept", "Acceptors never violate a promise", "接受者不会违背承诺")
-        .so_far("No promise violated so far", "目前没有接受者违背承诺")
-        .broken("An acceptor violated a promise", "有接受者违背了承诺")
-        .held("No promise was violated", "没有接受者违背承诺")
-        .source("Lamport, Paxos Made Simple, 2001, §2.2, P1a");
-    pub const ONE_PER_NUMBER: Claim =
+    pub const PROMISES: PropertySpec =
+        always("promises-are-kept", "Acceptors never violate a promise", "接受者不会违背承诺")
+            .so_far("No promise violated so far", "目前没有接受者违背承诺")
+            .broken("An acceptor violated a promise", "有接受者违背了承诺")
+            .held("No promise was violated", "没有接受者违背承诺")
+            .source("Lamport, Paxos Made Simple, 2001, §2.2, P1a");
+    pub const ONE_PER_NUMBER: PropertySpec =
         always("one-value-per-number", "Each proposal number has at most one value", "一个提案编号只对应一个值")
             .so_far("One value per proposal number so far", "目前每个编号只对应一个值")
             .broken("A proposal number has two values", "同一编号有两个值")
             .held("No proposal number had two values", "每个编号都只对应一个值")
             .source("Lamport, Paxos Made Simple, 2001, §2.2: different proposals have different numbers");
-    pub const ANNOUNCED: Claim =
+    pub const ANNOUNCED: PropertySpec =
         always("announced-is-chosen", "Only a chosen value is learned", "只有选定的值才会被学习")
             .so_far("Only chosen values learned so far", "目前只学习了已选定的值")
             .broken("A value is learned but not chosen", "学习了尚未选定的值")
             .held("Only chosen values were learned", "只学习了已选定的值")
             .source("Lamport, Paxos Made Simple, 2001, §2.1: a learner learns only what has been chosen");
-    pub const HIGHEST: Claim = always(
+    pub const HIGHEST: PropertySpec = always(
         "highest-number-decides",
         "Proposers adopt the highest-numbered reported value",
         "提议者采用编号最大的已接受值",
@@ -58,17 +60,18 @@ pub mod claim {
     .broken("A proposer adopted the wrong value", "有提议者采用了错误的值")
     .held("Every proposer adopted the right value", "提议者都采用了正确的值")
     .source("Lamport, Paxos Made Simple, 2001, §2.2, phase 2 (a)");
-    pub const LINEARIZABLE: Claim =
+    pub const LINEARIZABLE: PropertySpec =
         always("linearizable", "Linearizability of a write-once register", "线性一致性（只写一次的寄存器）")
             .so_far("The history is linearizable so far", "目前的历史满足线性一致性")
             .broken("The history is not linearizable", "历史不满足线性一致性")
             .held("The history is linearizable", "历史满足线性一致性")
             .source("Herlihy, Wing 1990: Linearizability, §2");
-    pub const CHOSEN: Claim = eventually("a-value-is-chosen", "A value is eventually chosen", "最终会选定一个值")
-        .so_far("No value is chosen yet", "还没有选定任何值")
-        .broken("No value was chosen", "始终没有选定任何值")
-        .held("A value is chosen", "已选定一个值")
-        .source("Lamport, Paxos Made Simple, 2001, §2.4: with one proposer and a majority that can be reached");
+    pub const CHOSEN: PropertySpec =
+        eventually("a-value-is-chosen", "A value is eventually chosen", "最终会选定一个值")
+            .so_far("No value is chosen yet", "还没有选定任何值")
+            .broken("No value was chosen", "始终没有选定任何值")
+            .held("A value is chosen", "已选定一个值")
+            .source("Lamport, Paxos Made Simple, 2001, §2.4: with one proposer and a majority that can be reached");
 }
 
 pub static PROPERTIES: &[Property] = &[
@@ -100,7 +103,7 @@ pub fn accepted_in(step: Step, trace: &Trace) -> Option<Proposal> {
 
 /// The proposal recovered from disk. A crash between a write and its fsync can leave one that no step records. A
 /// corrupted value, or one that came with a Prepare, was never accepted.
-pub fn recovered((acceptor, disk): (Option<&Acceptor>, &Kept)) -> Option<Proposal> {
+pub fn recovered((acceptor, disk): (Option<&Acceptor>, &AcceptorState)) -> Option<Proposal> {
     let was_accepted = acceptor?.settings().mistake != Mistake::PrepareWithValue;
     disk.accepted.filter(|proposal| was_accepted && proposal.value != Value::Garbled)
 }
@@ -120,42 +123,42 @@ impl Book {
     }
 }
 
-fn one_value(acceptances: &mut Book, view: &View) -> Judgement {
-    let Some(settings) = acceptances.record(view) else { return Judgement::Unchanged };
+fn one_value(acceptances: &mut Book, view: &View) -> MonitorOutput {
+    let Some(settings) = acceptances.record(view) else { return MonitorOutput::Unchanged };
     let mut chosen = acceptances.chosen(settings.acceptances());
-    let Some(first) = chosen.next() else { return Judgement::Unchanged };
+    let Some(first) = chosen.next() else { return MonitorOutput::Unchanged };
     match chosen.find(|proposal| proposal.value != first.value) {
         Some(Proposal { number: later, value: other }) => {
             let Proposal { number, value } = first;
-            Judgement::Broken(say!(
+            MonitorOutput::Broken(say!(
                 "{value} was chosen in proposal {number}, and {other} in proposal {later}",
                 "{value} 以编号 {number} 选定，{other} 又以编号 {later} 选定"
             ))
         }
-        None => Judgement::Unchanged,
+        None => MonitorOutput::Unchanged,
     }
 }
 
-fn is_chosen((acceptances, outstanding): &mut (Book, Outstanding<()>), view: &View) -> Judgement {
+fn is_chosen((acceptances, outstanding): &mut (Book, Outstanding<()>), view: &View) -> MonitorOutput {
     let chosen =
         acceptances.record(view).is_some_and(|settings| acceptances.chosen(settings.acceptances()).next().is_some());
     if outstanding.has_begun() && !chosen {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
     outstanding.judge((!chosen).then_some(()), |()| {
         Text::new("No proposal has been accepted by a quorum", "没有提案被足够多的接受者接受")
     })
 }
 
-fn only_proposed(acceptances: &mut Book, view: &View) -> Judgement {
-    let Some(settings) = acceptances.record(view) else { return Judgement::Unchanged };
+fn only_proposed(acceptances: &mut Book, view: &View) -> MonitorOutput {
+    let Some(settings) = acceptances.record(view) else { return MonitorOutput::Unchanged };
     let is_proposed = |value| settings.proposers().any(|(proposer, _)| Value::wanted_of(proposer) == value);
     match acceptances.chosen(settings.acceptances()).find(|proposal| !is_proposed(proposal.value)) {
-        Some(Proposal { value, .. }) => Judgement::Broken(say!(
+        Some(Proposal { value, .. }) => MonitorOutput::Broken(say!(
             "{value} is chosen, but no client proposed it",
             "选定了 {value}，但没有客户端提议过它"
         )),
-        None => Judgement::Unchanged,
+        None => MonitorOutput::Unchanged,
     }
 }
 
@@ -164,15 +167,15 @@ type Accepted = (Book, SortedMap<NodeId, Number>);
 
 /// P2c: for each accepted proposal, a quorum has promised its number, and the highest lower-numbered proposal that the
 /// quorum accepted, if any, has the same value.
-fn higher_numbers_agree((acceptances, promised): &mut Accepted, view: &View) -> Judgement {
+fn higher_numbers_agree((acceptances, promised): &mut Accepted, view: &View) -> MonitorOutput {
     let node = view.step.node;
-    let Some((Some(_), kept)) = view.node::<Acceptor>(node) else { return Judgement::Unchanged };
+    let Some((Some(_), kept)) = view.node::<Acceptor>(node) else { return MonitorOutput::Unchanged };
     let latest = promised_in(view).max(kept.promised);
     if let Some(number) = latest.max(promised.get(&node).copied()) {
         promised.insert(node, number);
     }
-    let Some(settings) = acceptances.record(view) else { return Judgement::Unchanged };
-    let Some(Proposal { number, value }) = accepted_in(view.step, view.trace) else { return Judgement::Unchanged };
+    let Some(settings) = acceptances.record(view) else { return MonitorOutput::Unchanged };
+    let Some(Proposal { number, value }) = accepted_in(view.step, view.trace) else { return MonitorOutput::Unchanged };
     let bound = promised.iter().filter(|(_, promised)| **promised >= number).map(|(acceptor, _)| *acceptor);
     let highest: Vec<Option<Proposal>> = bound.map(|acceptor| acceptances.highest_below(number, acceptor)).collect();
     let agrees = |last: &Option<Proposal>| last.is_none_or(|last| last.value == value);
@@ -181,9 +184,9 @@ fn higher_numbers_agree((acceptances, promised): &mut Accepted, view: &View) -> 
         no_higher >= settings.promises()
     });
     if is_safe {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
-    Judgement::Broken(say!(
+    MonitorOutput::Broken(say!(
         "{value} is accepted in proposal {number}, but a lower-numbered proposal may have chosen another value",
         "{value} 以编号 {number} 被接受，但编号更小的提案可能已经选定了另一个值"
     ))
@@ -197,41 +200,41 @@ fn promised_in(view: &View) -> Option<Number> {
     }
 }
 
-fn promises_are_kept(promises: &mut SortedMap<NodeId, Number>, view: &View) -> Judgement {
+fn promises_are_kept(promises: &mut SortedMap<NodeId, Number>, view: &View) -> MonitorOutput {
     let node = view.step.node;
-    let Some(number) = promised_in(view) else { return Judgement::Unchanged };
+    let Some(number) = promised_in(view) else { return MonitorOutput::Unchanged };
     match promises.insert(node, number) {
-        Some(promised) if promised > number => Judgement::Broken(say!(
+        Some(promised) if promised > number => MonitorOutput::Broken(say!(
             "An acceptor promised {promised}, then granted a request with the lower number {number}",
             "接受者已承诺 {promised}，却又同意了编号更小（{number}）的请求"
         )),
-        _ => Judgement::Unchanged,
+        _ => MonitorOutput::Unchanged,
     }
 }
 
-fn one_value_per_number(values: &mut SortedMap<Number, Value>, view: &View) -> Judgement {
+fn one_value_per_number(values: &mut SortedMap<Number, Value>, view: &View) -> MonitorOutput {
     let Some(Message::Accept { number, value }) = view.sent().and_then(|sent| sent.payload.get()) else {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     };
     match values.insert(*number, *value) {
-        Some(other) if other != *value => Judgement::Broken(say!(
+        Some(other) if other != *value => MonitorOutput::Broken(say!(
             "Proposal number {number} is used for both {other} and {value}",
             "提案编号 {number} 既对应 {other}，又对应 {value}"
         )),
-        _ => Judgement::Unchanged,
+        _ => MonitorOutput::Unchanged,
     }
 }
 
-fn announced_is_chosen(acceptances: &mut Book, view: &View) -> Judgement {
+fn announced_is_chosen(acceptances: &mut Book, view: &View) -> MonitorOutput {
     acceptances.record(view);
     let Some(Message::Chosen { number, value }) = view.sent().and_then(|sent| sent.payload.get()) else {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     };
-    let Some((Some(proposer), _)) = view.node::<Proposer>(view.step.node) else { return Judgement::Unchanged };
+    let Some((Some(proposer), _)) = view.node::<Proposer>(view.step.node) else { return MonitorOutput::Unchanged };
     if acceptances.chosen(proposer.settings().acceptances()).any(|proposal| proposal.value == *value) {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
-    Judgement::Broken(say!(
+    MonitorOutput::Broken(say!(
         "{value} is announced as chosen, but no quorum has accepted proposal {number}",
         "宣布 {value} 已选定，但提案 {number} 还没有被多数派接受"
     ))
@@ -245,21 +248,21 @@ struct Responses {
 }
 
 /// Every response is the same value, which was requested before the first response.
-fn linearizable(seen: &mut Responses, view: &View) -> Judgement {
+fn linearizable(seen: &mut Responses, view: &View) -> MonitorOutput {
     if let Some(value) = history::requested_in(view.step, view.trace) {
         seen.wanted.insert(value);
     }
-    let Some(value) = history::returned_in(view.step, view.trace) else { return Judgement::Unchanged };
+    let Some(value) = history::returned_in(view.step, view.trace) else { return MonitorOutput::Unchanged };
     match *seen.told.get_or_insert(value) {
-        first if first != value => Judgement::Broken(say!(
+        first if first != value => MonitorOutput::Broken(say!(
             "A client got {value} after an earlier response returned {first}",
             "先前的响应是 {first}，现在却有客户端得到 {value}"
         )),
-        _ if !seen.wanted.contains(&value) => Judgement::Broken(say!(
+        _ if !seen.wanted.contains(&value) => MonitorOutput::Broken(say!(
             "A client got {value}, which was never proposed",
             "客户端得到了从未提议过的 {value}"
         )),
-        _ => Judgement::Unchanged,
+        _ => MonitorOutput::Unchanged,
     }
 }
 
@@ -271,9 +274,9 @@ struct Round {
     has_proposed: bool,
 }
 
-fn highest_number_decides(rounds: &mut SortedMap<NodeId, Round>, view: &View) -> Judgement {
+fn highest_number_decides(rounds: &mut SortedMap<NodeId, Round>, view: &View) -> MonitorOutput {
     let node = view.step.node;
-    let Some((Some(proposer), _)) = view.node::<Proposer>(node) else { return Judgement::Unchanged };
+    let Some((Some(proposer), _)) = view.node::<Proposer>(node) else { return MonitorOutput::Unchanged };
     let round = rounds.entry(node).or_default();
     if view.step.kind == StepKind::Start {
         *round = Round::default();
@@ -287,24 +290,24 @@ fn highest_number_decides(rounds: &mut SortedMap<NodeId, Round>, view: &View) ->
         }
     }
     let Some(Message::Accept { number, value }) = view.sent().and_then(|sent| sent.payload.get()) else {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     };
     round.advance_to(*number);
     if std::mem::replace(&mut round.has_proposed, true) {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
     let (count, needed) = (round.promises.len(), proposer.settings().promises());
     if count < needed {
-        return Judgement::Broken(say!(
+        return MonitorOutput::Broken(say!(
             "{value} is proposed under {number} with only {count} of the {needed} promises needed",
             "以编号 {number} 提议 {value} 时只有 {count} 个承诺，需要 {needed} 个"
         ));
     }
     let required = value_to_propose(round.promises.values().copied(), proposer.own());
     if required == *value {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
-    Judgement::Broken(say!(
+    MonitorOutput::Broken(say!(
         "{value} is proposed under {number}, but the promises require {required}",
         "以编号 {number} 提议了 {value}，而按收到的承诺应提议 {required}"
     ))

@@ -220,15 +220,15 @@ impl Role for Proposer {
         }
     }
 
-    fn face(&self, _disk: &LastRound) -> Face {
+    fn face(&self, _disk: &LastRound) -> NodeStatus {
         let (word, mood) = match &self.stage {
-            Stage::Waits => (Text::new("Idle", "空闲"), Mood::Idle),
-            Stage::Prepares { number, .. } => (say!("Prepare {number}", "准备 {number}"), Mood::Waiting),
+            Stage::Waits => (Text::new("Idle", "空闲"), StatusKind::Idle),
+            Stage::Prepares { number, .. } => (say!("Prepare {number}", "准备 {number}"), StatusKind::Waiting),
             Stage::Proposes { proposal: Proposal { value, .. }, .. } => {
-                (say!("Proposing {value}", "提议 {value}"), Mood::Waiting)
+                (say!("Proposing {value}", "提议 {value}"), StatusKind::Waiting)
             }
-            Stage::Knows { value } => (say!("Learned {value}", "得知 {value}"), Mood::Decided(Outcome::Commit)),
+            Stage::Knows { value } => (say!("Learned {value}", "得知 {value}"), StatusKind::Decided(Outcome::Commit)),
         };
-        Face { word, mood }
+        NodeStatus { word, mood }
     }
 }

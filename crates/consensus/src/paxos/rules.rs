@@ -1,6 +1,9 @@
 //! The rules of Paxos as pure functions, shared by the roles and the monitors and tested against published tables.
 
 pub use faultline_components::consensus::Number;
+
+#[doc(hidden)]
+pub use crate::deprecated::paxos_rules::*;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use std::fmt;
@@ -46,26 +49,26 @@ pub struct Proposal {
 
 /// An acceptor's durable state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Kept {
+pub struct AcceptorState {
     /// The highest number promised.
     pub promised: Option<Number>,
     /// The highest-numbered proposal accepted.
     pub accepted: Option<Proposal>,
 }
 
-impl Kept {
+impl AcceptorState {
     /// Phase 1b: the state after promising `number`, or the higher promise that forbids it.
-    pub fn promise(self, number: Number) -> Result<Kept, Number> {
+    pub fn promise(self, number: Number) -> Result<AcceptorState, Number> {
         match self.promised {
             Some(promised) if promised > number => Err(promised),
-            _ => Ok(Kept { promised: Some(number), ..self }),
+            _ => Ok(AcceptorState { promised: Some(number), ..self }),
         }
     }
 
     /// Phase 2b: the state after accepting `proposal`. No earlier Prepare is needed: accepting is also a promise.
-    pub fn accept(self, proposal: Proposal) -> Result<Kept, Number> {
+    pub fn accept(self, proposal: Proposal) -> Result<AcceptorState, Number> {
         let kept = self.promise(proposal.number)?;
-        Ok(Kept { accepted: Some(proposal), ..kept })
+        Ok(AcceptorState { accepted: Some(proposal), ..kept })
     }
 }
 

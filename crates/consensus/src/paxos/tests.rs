@@ -1,7 +1,7 @@
 //! Tests against published tables and under random faults.
 
 use super::properties::claim::LINEARIZABLE;
-use super::rules::{Book, Kept, Number, Proposal, Value, value_to_propose};
+use super::rules::{AcceptorState, Book, Number, Proposal, Value, value_to_propose};
 use super::scenarios::ENTRIES;
 use crate::tests::scenario;
 use faultline_check::Verdict;
@@ -43,7 +43,7 @@ fn an_acceptor_responds_as_published() {
         let [promised, accepted, message, response, promised_after, accepted_after, ..] = line[..] else {
             panic!("{line:?}");
         };
-        let kept = |promised: &str, accepted| Kept {
+        let kept = |promised: &str, accepted| AcceptorState {
             promised: Some(number(promised)).filter(|number| number.round > 0),
             accepted: proposal(accepted),
         };

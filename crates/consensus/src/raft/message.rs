@@ -2,7 +2,7 @@
 
 use super::log::{Entry, EntryId, Snapshot};
 use faultline_components::consensus::Request;
-use faultline_components::consensus::client::{Answer, Asks};
+use faultline_components::consensus::client::{Asks, Response};
 use faultline_protocol::prelude::*;
 
 /// The arguments of AppendEntries. A heartbeat has no entries and follows the same rules.
@@ -124,10 +124,10 @@ impl Asks for Message {
         if reads { Message::Read { number } } else { Message::Add { number } }
     }
 
-    fn answer(&self) -> Option<Answer> {
+    fn answer(&self) -> Option<Response> {
         match *self {
-            Message::Value { number, value } => Some(Answer::Value { number, value }),
-            Message::Elsewhere { number, leader } => Some(Answer::Elsewhere { number, leader }),
+            Message::Value { number, value } => Some(Response::Value { number, value }),
+            Message::Elsewhere { number, leader } => Some(Response::Elsewhere { number, leader }),
             _ => None,
         }
     }
@@ -154,10 +154,4 @@ pub enum Timer {
     Patience,
 }
 
-impl Message {
-    #[deprecated = "renamed to `has_proposed_term`"]
-    #[doc(hidden)]
-    pub fn is_trial(&self) -> bool {
-        self.has_proposed_term()
-    }
-}
+impl Message {}

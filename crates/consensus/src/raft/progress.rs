@@ -63,16 +63,4 @@ impl Progress {
     }
 }
 
-impl Progress {
-    #[deprecated = "renamed to `on_ack`"]
-    #[doc(hidden)]
-    pub fn has(&mut self, matched: u32) {
-        self.on_ack(matched);
-    }
-
-    #[deprecated = "renamed to `on_reject`"]
-    #[doc(hidden)]
-    pub fn lacks(&mut self, rejected: u32, hint: u32) -> bool {
-        self.on_reject(rejected, hint)
-    }
-}
+impl Progress {}

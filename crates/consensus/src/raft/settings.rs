@@ -89,8 +89,7 @@ settings! {
         hints: bool = on("hints")
             .named("Fast log backtracking", "日志快速回退")
             .help(
-                "A rejection includes a hint of where the logs may match. Without it, the leader decrements \
-                 nextIndex one entry at a time.",
+                "A rejection includes a hint about where the two logs may last match. Without it, the leader decrements nextIndex one entry at a time.",
                 "Follower 拒绝时带上日志可能匹配的位置；否则 Leader 每次只能把 nextIndex 减一。",
             )
             .cited("Ongaro, Ousterhout 2014: Raft, extended version, §5.3"),
@@ -105,8 +104,7 @@ settings! {
         reads_at: u8 = number("reads-at", 0..=SERVERS_MAX as u32, 0)
             .named("Read target", "处理读请求的服务器")
             .help(
-                "The server that the reading client tries first. This enables follower reads, which get a read \
-                 index from the leader. With 0, only the leader serves reads.",
+                "The server that the reading client tries first. Choosing one enables follower reads, in which the follower gets a read index from the leader. With 0, only the leader serves reads.",
                 "读客户端首先访问的服务器。设置后 Follower 也处理读请求：先向 Leader 获取 ReadIndex。0 表示只由 Leader 处理。",
             )
             .cited("Ongaro 2014, §6.4"),

@@ -5,25 +5,25 @@ use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
 
-fn gif_of(text: &str) -> Result<Film, Text> {
+fn gif_of(text: &str) -> Result<GifLayout, Text> {
     let link = Link::read(text, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     let run = Run::of(link.scenario.clone());
-    Export::of(&run, &link).and_then(|export| Film::of(&export))
+    Export::of(&run, &link).and_then(|export| GifLayout::of(&export))
 }
 
 /// A stand-in for the rendered sprite sheet, with a colour that varies by row and column.
-fn painted(film: &Film) -> Vec<u8> {
+fn painted(film: &GifLayout) -> Vec<u8> {
     let pixel = |x: u32, y: u32| [(x % 15 * 17) as u8, (y % 15 * 17) as u8, 9, 255];
     (0..film.height).flat_map(|y| (0..film.width).flat_map(move |x| pixel(x, y))).collect()
 }
 
-fn file(mut cut: Cut) -> Vec<u8> {
+fn file(mut cut: GifEncoder) -> Vec<u8> {
     while !cut.go_on().unwrap() {}
     assert_eq!(cut.done(), cut.frames());
     cut.finish().unwrap()
 }
 
-fn cut(film: Film, repeats: bool) -> Vec<u8> {
+fn cut(film: GifLayout, repeats: bool) -> Vec<u8> {
     let pixels = painted(&film);
     let (width, height) = (film.width, film.height);
     file(film.cut(width, height, &pixels, "https://example.org/#1/2pc-all-yes", repeats).unwrap())

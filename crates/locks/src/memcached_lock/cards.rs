@@ -1,6 +1,6 @@
 //! State cards and message labels: the lock's item at each memcached, and the server that each client uses.
 
-use super::recipe::Adding;
+use super::recipe::AddState;
 use super::settings::Settings;
 use super::{MemcachedLock, servers};
 use faultline_components::locking::Probe;
@@ -14,9 +14,9 @@ pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
     let view = &moment.view();
     let grant = |(node, held): (NodeId, Option<Option<_>>)| Some(Grant::new(view, node, held??));
     let grants: Vec<Grant> = servers(view).filter_map(grant).collect();
-    let cards = cards::cards::<Adding>(moment, Some(&grants), settings.fencing, &|node| {
+    let cards = cards::cards::<AddState>(moment, Some(&grants), settings.fencing, &|node| {
         let grant = servers(view).find(|(server, _)| *server == node).and_then(grant);
-        cards::key_server::<Adding>(moment, node, grant, None, settings.lease)
+        cards::key_server::<AddState>(moment, node, grant, None, settings.lease)
     });
     let with_server = |(card, node): (Card, NodeId)| {
         if node.0 >= settings.clients || settings.servers == 1 {

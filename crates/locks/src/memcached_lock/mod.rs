@@ -37,7 +37,7 @@ use faultline_components::memcached::server::{Server, Setup};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::{Ending, Message as Sent, Trace};
-use recipe::{Adding, Message};
+use recipe::{AddState, Message};
 use settings::{LOCK, SERVERS_MAX, Settings};
 
 /// The memcached lock protocol.
@@ -92,7 +92,7 @@ impl Definition for MemcachedLock {
             node::<Server<Message>>(name, title, position(place), Distribution::Fixed(settings.fsync), &setup)
         };
         let servers = (0..settings.servers).zip(SERVER_NAMES).map(server).collect();
-        topology::<Adding>(settings, settings.clients, servers, settings.latency, settings.fsync)
+        topology::<AddState>(settings, settings.clients, servers, settings.latency, settings.fsync)
     }
 
     fn narrate(moment: &Moment) -> Option<Text> {
@@ -104,7 +104,7 @@ impl Definition for MemcachedLock {
     }
 
     fn label(message: &Sent, moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
-        locking::labels::label::<Adding>(message, moment, cards::label)
+        locking::labels::label::<AddState>(message, moment, cards::label)
     }
 
     fn witnessed(view: &View) -> Vec<(NodeId, Condition)> {
@@ -135,7 +135,7 @@ fn held_at(server: &Server<Message>, view: &View, node: NodeId) -> Option<Held> 
 }
 
 impl Probe for MemcachedLock {
-    type Recipe = Adding;
+    type Recipe = AddState;
 
     /// The first grant, if several servers have one. None is authoritative.
     fn held(view: &View) -> Option<Held> {

@@ -1,6 +1,6 @@
 //! One-sentence narration of each event.
 
-use super::recipe::{Adding, Message};
+use super::recipe::{AddState, Message};
 use super::settings::LOCK;
 use faultline_components::locking::message::Timer;
 use faultline_components::locking::stage::Stage;
@@ -12,7 +12,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::node::Node;
 use std::sync::Arc;
 
-type Event<'a> = narration::Event<'a, Adding>;
+type Event<'a> = narration::Event<'a, AddState>;
 
 pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     let event = &Event::of(moment);

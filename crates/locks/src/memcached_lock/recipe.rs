@@ -12,8 +12,11 @@ use faultline_components::memcached::message::Message as Memcached;
 use faultline_components::memcached::{Command, Reply};
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::memcached_lock_recipe::*;
+
 /// A message of this protocol.
-pub type Message = message::Message<Adding>;
+pub type Message = message::Message<AddState>;
 
 /// Timers specific to this recipe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
@@ -47,7 +50,7 @@ struct Awaited {
 
 /// A client's request state.
 #[derive(Clone, Debug, Serialize)]
-pub struct Adding {
+pub struct AddState {
     #[serde(skip)]
     settings: Settings,
     servers: Servers,
@@ -60,7 +63,7 @@ pub struct Adding {
     in_doubt: bool,
 }
 
-impl Adding {
+impl AddState {
     /// Whether a release checks the owner.
     pub fn releases_safely(&self) -> bool {
         self.settings.release != Release::Always
@@ -127,7 +130,7 @@ fn lock() -> Word {
     Word::from(LOCK)
 }
 
-impl Recipe for Adding {
+impl Recipe for AddState {
     type Service = Memcached;
     type Timer = Timer;
     type Settings = Settings;
@@ -148,8 +151,8 @@ impl Recipe for Adding {
         }
     }
 
-    fn start(settings: &Settings, turn: &mut Turn<Self>) -> Adding {
-        Adding {
+    fn start(settings: &Settings, turn: &mut Turn<Self>) -> AddState {
+        AddState {
             settings: *settings,
             servers: Servers::new(settings),
             asked: first_number(turn.now()),

@@ -59,8 +59,7 @@ settings! {
             .help(
                 "A plain delete, or a safe release: gets returns the owner ID and CAS value, then cas (with a \
                  negative TTL) or md removes only that version.",
-                "直接 delete；或安全释放：先用 gets 取得持有者标识和版本号，再用 cas（写入即过期）或 md \
-                 只删这个版本。",
+                "可以直接 delete，也可以安全释放：先用 gets 取得持有者标识和版本号，再用 cas（写入即过期）或 md 仅在版本号未变时删除。",
             )
             .source("memcached, doc/protocol.txt: cas, md", "memcached，doc/protocol.txt：cas、md"),
         servers: u8 = number("servers", 1..=SERVERS_MAX as u32, 1)
@@ -75,8 +74,7 @@ settings! {
             .help(
                 "Consecutive timeouts before a client ejects a server and fails over. twemproxy does this only \
                  with auto_eject_hosts (off by default); spymemcached fails over by default.",
-                "连续超时多少次后，客户端剔除服务器并切换到下一台。twemproxy 需开启 auto_eject_hosts（默认关闭）；\
-                 spymemcached 默认就会切换。",
+                "连续超时多少次后，客户端摘除服务器并切换到下一台。twemproxy 需开启 auto_eject_hosts（默认关闭）；spymemcached 默认就会切换。",
             )
             .source(
                 "twemproxy with auto_eject_hosts: server_failure_limit, 2",

@@ -30,12 +30,15 @@ pub(super) static MODELLED: &[Text] = &[
 ];
 
 pub(super) static NOT_MODELLED: &[Text] = &[
-    Text::new("Lease renewal: common clients of this lock do not renew.", "续期：这种锁的常见客户端都不续期。"),
     Text::new(
         "Lease renewal: common memcached lock clients do not renew the lease.",
         "续期：常见的 memcached 锁客户端都不续期。",
     ),
-    Text::new("Other keys: eviction is an injected fault.", "其他键：淘汰通过故障注入触发。"),
+    Text::new(
+        "Consistent hashing: here an ejected server's keys simply move to the next server.",
+        "一致性哈希：这里服务器被摘除后，键直接落到下一台。",
+    ),
+    Text::new("Other keys: here eviction happens only as an injected fault.", "其他键：淘汰通过故障注入触发。"),
 ];
 
 pub(super) static TERMS: &[Term] = terms![memcached::ALL, locking::RESOURCE, locking::COUNTER, locking::ASKING];

@@ -5,11 +5,8 @@ use faultline_components::redis::terms as redis;
 use faultline_protocol::prelude::*;
 
 pub(super) const SUMMARY: Text = Text::new(
-    "SET NX PX acquires the lock, and a Lua script releases it. The TTL frees a crashed holder's \
-     lock, but also a slow holder's. A watchdog renews the TTL; a fencing token lets the storage \
-     reject stale writes.",
-    "用 SET NX PX 加锁，用 Lua 脚本解锁。过期时间能防止死锁，但业务太慢也会丢锁。看门狗负责续期；\
-     fencing token 让存储拒绝过期的写入。",
+    "SET NX PX acquires the lock; a Lua script releases it. The TTL frees the lock if its holder crashes or is just slow. A watchdog renews the TTL; a fencing token lets the storage reject stale writes.",
+    "用 SET NX PX 加锁，用 Lua 脚本解锁。TTL 能防止死锁，但业务太慢也会丢锁。看门狗负责续期；fencing token 让存储拒绝旧的写入。",
 );
 
 pub(super) static MODELLED: &[Text] = &[

@@ -38,8 +38,7 @@ settings! {
             .source(
                 "Redis documentation, Distributed locks; unchecked in RedissonRedLock 2.2.17 to 2.2.24. Later \
                  versions compare the elapsed time with waitTime, if given",
-                "Redis 文档 Distributed locks；RedissonRedLock 2.2.17 至 2.2.24 不检查，之后的版本在指定 \
-                 waitTime 时与它比较",
+                "Redis 文档 Distributed locks；RedissonRedLock 2.2.17 至 2.2.24 不检查，之后的版本在指定了 waitTime 时，会比较加锁耗时与 waitTime",
             ),
         allows_for_drift: bool = unless("drift", const { &[
             word("one-percent", "1 % + 2 ms", "1 % + 2 ms"),
@@ -84,8 +83,7 @@ settings! {
         ] })
             .named("Unlock scope", "解锁范围")
             .help(
-                "An instance may have granted the lock even though its response was lost. If it is skipped, that \
-                 lock stays until it expires.",
+                "An instance may have granted the lock even though its response was lost. If the client does not unlock that instance, the lock stays there until it expires.",
                 "节点可能已加锁，只是响应丢了。解锁时跳过它，这把锁就要等过期才释放。",
             )
             .source("Redis documentation, Distributed locks", "Redis 文档 Distributed locks"),

@@ -1,7 +1,7 @@
 //! Message labels: ZooKeeper's client API and, folded unless they change a server's state, the packets of Zab.
 
-use faultline_components::zookeeper::message::{Between, FromClient, Message, ToClient};
-use faultline_components::zookeeper::{Answer, Request, name, sequence};
+use faultline_components::zookeeper::message::{FromClient, Message, PeerMessage, ToClient};
+use faultline_components::zookeeper::{Request, Response, name, sequence};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::sort_by_key;
 
@@ -48,22 +48,22 @@ pub(super) fn label(message: &Message, request: Option<&Message>, moment: &Momen
             ToClient::Closed => MessageLabel::routine(Text::new("disconnect", "断开连接")),
         },
         Message::Between(said) => routine(match said {
-            Between::Vote { vote, .. } => {
+            PeerMessage::Vote { vote, .. } => {
                 let name = moment.display_name(vote.leader);
                 let long = say!("vote for {name}", "投给 {}", name.zh);
                 return MessageLabel { long, ..MessageLabel::routine(Text::new("vote", "投票")) };
             }
-            Between::Follow { .. } => "FOLLOWERINFO",
-            Between::NewEpoch { .. } => "LEADERINFO",
-            Between::Promised { .. } => "ACKEPOCH",
-            Between::NewLeader { .. } => "NEWLEADER",
-            Between::Loaded { .. } | Between::Accepted { .. } => "ACK",
-            Between::UpToDate => "UPTODATE",
-            Between::Forward { .. } | Between::Open { .. } => "REQUEST",
-            Between::Revalidate { .. } | Between::Valid { .. } => "REVALIDATE",
-            Between::Propose(_) => "PROPOSAL",
-            Between::Commit { .. } => "COMMIT",
-            Between::Heartbeat | Between::Touched { .. } => "ping",
+            PeerMessage::Follow { .. } => "FOLLOWERINFO",
+            PeerMessage::NewEpoch { .. } => "LEADERINFO",
+            PeerMessage::Promised { .. } => "ACKEPOCH",
+            PeerMessage::NewLeader { .. } => "NEWLEADER",
+            PeerMessage::Loaded { .. } | PeerMessage::Accepted { .. } => "ACK",
+            PeerMessage::UpToDate => "UPTODATE",
+            PeerMessage::Forward { .. } | PeerMessage::Open { .. } => "REQUEST",
+            PeerMessage::Revalidate { .. } | PeerMessage::Valid { .. } => "REVALIDATE",
+            PeerMessage::Propose(_) => "PROPOSAL",
+            PeerMessage::Commit { .. } => "COMMIT",
+            PeerMessage::Heartbeat | PeerMessage::Touched { .. } => "ping",
         }),
     }
 }
@@ -85,13 +85,13 @@ fn request_label(request: &Request) -> MessageLabel {
     MessageLabel::new(literal(format_args!("{verb} {}", znode(path))), Text::same(verb))
 }
 
-fn answer_label(answer: &Answer) -> MessageLabel {
+fn answer_label(answer: &Response) -> MessageLabel {
     match answer {
-        Answer::Created(path, _) => {
+        Response::Created(path, _) => {
             let name = znode(path);
             MessageLabel::new(say!("created {name}", "已创建 {name}"), name)
         }
-        Answer::Children(names) => {
+        Response::Children(names) => {
             let mut numbers: Vec<u32> = names.iter().filter_map(|name| sequence(name)).collect();
             sort_by_key(&mut numbers, |number| *number);
             let count = numbers.len();
@@ -102,6 +102,6 @@ fn answer_label(answer: &Answer) -> MessageLabel {
             };
             MessageLabel::new(say!("queue [{list}]", "队列 [{list}]"), short)
         }
-        Answer::Done | Answer::Stat(_) | Answer::Data(..) => MessageLabel::of(Text::same("OK")),
+        Response::Done | Response::Stat(_) | Response::Data(..) => MessageLabel::of(Text::same("OK")),
     }
 }

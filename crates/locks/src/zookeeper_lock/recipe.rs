@@ -7,9 +7,9 @@ use faultline_components::locking::client::Turn;
 use faultline_components::locking::message;
 use faultline_components::locking::recipe::{Load, Progress, Recipe};
 use faultline_components::locking::stage::Stage;
-use faultline_components::zookeeper::client::{Client as Library, Heard, Timer as LibraryTimer};
+use faultline_components::zookeeper::client::{Client as Library, ClientEvent, Timer as LibraryTimer};
 use faultline_components::zookeeper::message::Message as ZooKeeper;
-use faultline_components::zookeeper::{self, Answer, CreateMode, Error, Event, Zxid};
+use faultline_components::zookeeper::{self, CreateMode, Error, Event, Response, Zxid};
 use faultline_protocol::prelude::*;
 
 /// A message of this protocol.
@@ -129,29 +129,29 @@ impl Queueing {
     fn on_response(
         &mut self,
         request: Request,
-        answer: Result<Answer, Error>,
+        answer: Result<Response, Error>,
         hold: Hold,
         turn: &mut Turn<Self>,
     ) -> Progress {
         match (request, answer) {
             (request, Err(Error::ConnectionLoss)) => self.on_connection_loss(request),
-            (Request::Create, Ok(Answer::Created(path, stat))) => {
+            (Request::Create, Ok(Response::Created(path, stat))) => {
                 (self.node, self.created) = (Some(path), Some(stat.created));
                 self.ask(Request::Children, hold, turn)
             }
-            (Request::Find, Ok(Answer::Children(names))) => {
+            (Request::Find, Ok(Response::Children(names))) => {
                 let prefix = self.settings.prefix(hold);
                 let own = names.iter().map(|name| Word::from(format!("{LOCK}{name}")));
                 self.node = own.into_iter().find(|path| path.starts_with(&*prefix));
                 let next = if self.node.is_some() { Request::Stat } else { Request::Create };
                 self.ask(next, hold, turn)
             }
-            (Request::Stat, Ok(Answer::Stat(stat))) => {
+            (Request::Stat, Ok(Response::Stat(stat))) => {
                 self.created = Some(stat.created);
                 self.ask(Request::Children, hold, turn)
             }
-            (Request::Children, Ok(Answer::Children(names))) => self.check_position(names, hold, turn),
-            (Request::Watch, Ok(Answer::Data(data, _))) => {
+            (Request::Children, Ok(Response::Children(names))) => self.check_position(names, hold, turn),
+            (Request::Watch, Ok(Response::Data(data, _))) => {
                 if let Some(watched) = &mut self.watched {
                     watched.owner = Hold::of_token(&data);
                 }
@@ -161,7 +161,7 @@ impl Queueing {
             (Request::Watch, Err(Error::NoNode)) => self.ask(Request::Children, hold, turn),
             // Deleted externally.
             (Request::Stat, Err(Error::NoNode)) => Progress::Lost,
-            (Request::First, Ok(Answer::Children(names))) => match in_order(names).into_iter().next() {
+            (Request::First, Ok(Response::Children(names))) => match in_order(names).into_iter().next() {
                 Some(first) => self.ask(Request::DeleteFirst { path: format!("{LOCK}{first}").into() }, hold, turn),
                 None => self.released(),
             },
@@ -206,36 +206,36 @@ impl Queueing {
     // -- The session -------------------------------------------------------------------------------------------------
 
     /// At most one event of a batch affects the client's progress.
-    fn on_events(&mut self, heard: Vec<Heard>, hold: Hold, turn: &mut Turn<Self>) -> Progress {
+    fn on_events(&mut self, heard: Vec<ClientEvent>, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         heard.into_iter().fold(Progress::Nothing, |progress, heard| match self.on_event(heard, hold, turn) {
             Progress::Nothing => progress,
             other => other,
         })
     }
 
-    fn on_event(&mut self, heard: Heard, hold: Hold, turn: &mut Turn<Self>) -> Progress {
+    fn on_event(&mut self, heard: ClientEvent, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         match heard {
             // The session is valid, so the znode still exists.
-            Heard::Connected => {
+            ClientEvent::Connected => {
                 if let Some(request) = self.postponed.take() {
                     self.ask(request, hold, turn);
                 }
                 if std::mem::take(&mut self.suspended) { Progress::Resumed } else { Progress::Nothing }
             }
             // The session may or may not be valid.
-            Heard::Suspended if self.settings.heeds_suspension => {
+            ClientEvent::Suspended if self.settings.heeds_suspension => {
                 self.suspended = true;
                 Progress::Suspended
             }
-            Heard::Suspended => Progress::Nothing,
+            ClientEvent::Suspended => Progress::Nothing,
             // The znode is gone; the lock may have changed hands long ago.
-            Heard::Expired => {
+            ClientEvent::Expired => {
                 self.released();
                 (self.awaited, self.postponed) = (None, None);
                 Progress::Lost
             }
-            Heard::Event(event) => self.on_watch_event(&event),
-            Heard::Answer { number, answer } => match self.awaited.take_if(|awaited| awaited.number == number) {
+            ClientEvent::Event(event) => self.on_watch_event(&event),
+            ClientEvent::Answer { number, answer } => match self.awaited.take_if(|awaited| awaited.number == number) {
                 Some(awaited) => self.on_response(awaited.request, answer, hold, turn),
                 None => Progress::Nothing,
             },
@@ -325,11 +325,11 @@ impl Recipe for Queueing {
         self.settings.heeds_suspension && (self.suspended || now >= self.library.suspended_at())
     }
 
-    fn face(&self, stage: Stage) -> Face {
+    fn face(&self, stage: Stage) -> NodeStatus {
         match stage {
-            Stage::Asking => Face { word: Text::new("Joining", "排队中"), mood: Mood::Busy },
+            Stage::Asking => NodeStatus { word: Text::new("Joining", "排队中"), mood: StatusKind::Busy },
             Stage::Holding(_) if self.suspended => {
-                Face { word: Text::new("Suspended", "已挂起"), mood: Mood::Waiting }
+                NodeStatus { word: Text::new("Suspended", "已挂起"), mood: StatusKind::Waiting }
             }
             _ => stage.face(),
         }

@@ -35,8 +35,7 @@ settings! {
         protects: bool = unless("protection", const { &[word("guid", "GUID", "GUID"), word("none", "none", "无")] })
             .named("GUID protection", "GUID 保护")
             .help(
-                "Whether the znode's name contains a client GUID, to find it after a lost create response. Without \
-                 one, the client creates a second znode and waits behind its first.",
+                "Whether the znode's name contains a client GUID, so that the client can find the znode if the create response is lost. Without a GUID, the client creates a second znode, which queues behind the first.",
                 "节点名是否带客户端的 GUID，以便 create 响应丢失后找回节点。不带 GUID 时，客户端会再创建一个节点，排在原节点之后。",
             )
             .source("Curator: withProtection; LockInternals", "Curator：withProtection；LockInternals"),

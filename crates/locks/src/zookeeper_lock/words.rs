@@ -16,9 +16,8 @@ pub(super) static MODELLED: &[Text] = &[
         "Curator 的做法：节点名带 GUID 的临时顺序节点，用带 watch 的 getData 监听前一个节点。",
     ),
     Text::new(
-        "Sessions with negotiated timeouts and heartbeats, expired by the leader in whole ticks; one-shot watches, \
-         re-registered on reconnect.",
-        "会话：协商超时、心跳，由 Leader 按整 tick 判定过期；一次性 watch，重连后重新注册。",
+        "Sessions with negotiated timeouts and heartbeats, which the leader expires on tick boundaries; one-shot watches, re-registered on reconnect.",
+        "会话：超时时间协商、心跳，由 Leader 以 tick 为粒度判定过期；一次性 watch，重连后重新注册。",
     ),
     Text::new(
         "One, three or five servers: fast leader election, Zab epochs, a replicated log with fsync, and sessions \

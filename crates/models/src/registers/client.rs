@@ -3,7 +3,7 @@
 use super::{Message, NoTimer, face};
 use faultline_sim::payload::Named;
 use faultline_sim::role::{Diskless, Role, Turn};
-use faultline_sim::show::Face;
+use faultline_sim::show::NodeStatus;
 use faultline_sim::trace::NodeId;
 use serde::Serialize;
 use std::marker::PhantomData;
@@ -59,7 +59,7 @@ impl<I: Named> Role for Client<I> {
         match *timer {}
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         face()
     }
 }

@@ -20,7 +20,7 @@ use faultline_check::model::{Model, StateProperty};
 use faultline_sim::node::process;
 use faultline_sim::payload::{Named, Payload, Subject};
 use faultline_sim::role::Role;
-use faultline_sim::show::{Face, Mood};
+use faultline_sim::show::{NodeStatus, StatusKind};
 use faultline_text::Text;
 use history::Clients;
 use serde::Serialize;
@@ -88,8 +88,8 @@ impl Servers {
 }
 
 /// These nodes are never drawn.
-fn face() -> Face {
-    Face { word: Text::new("running", "运行中"), mood: Mood::Idle }
+fn face() -> NodeStatus {
+    NodeStatus { word: Text::new("running", "运行中"), mood: StatusKind::Idle }
 }
 
 /// The servers, the clients and their history.

@@ -5,7 +5,7 @@ use super::{Message, NoTimer, Registers, Servers, constants, face};
 use crate::{ReferenceModel, searched};
 use faultline_sim::payload::{Named, Subject};
 use faultline_sim::role::{Diskless, Role, Turn};
-use faultline_sim::show::Face;
+use faultline_sim::show::NodeStatus;
 use faultline_sim::trace::NodeId;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -168,7 +168,7 @@ impl Role for Server {
         match *timer {}
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         face()
     }
 }

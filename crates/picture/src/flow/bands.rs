@@ -32,7 +32,7 @@ impl Geometry {
 }
 
 /// The band that stands for a condition in a run without a story.
-pub(super) fn band_of(kind: ConditionKind) -> BandKind {
+pub(crate) fn band_of(kind: ConditionKind) -> BandKind {
     match kind {
         ConditionKind::Holds => BandKind::Held,
         ConditionKind::BelievesToHold => BandKind::FalseBelief,

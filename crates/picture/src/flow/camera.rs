@@ -3,9 +3,9 @@
 
 use super::sheet::{LEAD_PX, TRAIL_PX};
 
-#[deprecated = "the playhead keeps a distance from the far edge: see `Camera::with_trail`"]
 #[doc(hidden)]
-pub const PEN_AT: f64 = 0.85;
+pub use crate::deprecated::flow_camera::*;
+
 /// How far past the playhead marks are drawn, so that those at its instant are not clipped.
 pub const NIB_PX: f64 = 8.0;
 /// How far past the playhead a label may start: enough for an arrow that has just left.
@@ -40,13 +40,6 @@ impl Camera {
     #[must_use]
     pub fn with_trail(self, trail: f64) -> Camera {
         Camera { trail, ..self }
-    }
-
-    #[deprecated = "every camera has most of its view behind the playhead"]
-    #[doc(hidden)]
-    #[must_use]
-    pub fn looking_back(self) -> Camera {
-        self
     }
 
     /// Where the canvas ends.

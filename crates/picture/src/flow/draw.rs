@@ -7,8 +7,10 @@ use super::sheet::Sheet;
 use crate::path::Path;
 use faultline_protocol::card::BandKind;
 use faultline_sim::payload::{Outcome, Tone};
-use faultline_sim::show::ConditionKind;
 use faultline_sim::trace::NodeId;
+
+#[doc(hidden)]
+pub use crate::deprecated::flow_draw::*;
 
 /// A mark as paths.
 #[derive(Clone, Debug, PartialEq)]
@@ -43,12 +45,6 @@ pub fn tone_class(tone: Tone) -> &'static str {
         Tone::Decision(Outcome::Commit) => "arrow decision",
         Tone::Decision(Outcome::Abort) => "arrow decision abort",
     }
-}
-
-#[deprecated = "bands are centred on their lifeline"]
-#[doc(hidden)]
-pub fn bar_side(kind: ConditionKind) -> f64 {
-    if band_of(kind) == BandKind::Waiting { -1.0 } else { 1.0 }
 }
 
 /// Draws a mark on a layer.

@@ -2,6 +2,9 @@
 
 use faultline_sim::trace::NodeId;
 
+#[doc(hidden)]
+pub use crate::deprecated::flow_lanes::*;
+
 /// The direction of time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Orientation {
@@ -44,12 +47,6 @@ impl Area {
     }
 }
 
-#[deprecated = "a violation no longer displaces the lanes"]
-#[doc(hidden)]
-pub const BREAK_PX: f64 = 0.0;
-#[deprecated = "a violation is marked at its event"]
-#[doc(hidden)]
-pub const BREAK_AFTER_PX: f64 = 0.0;
 /// The least distance between lanes when time runs right, and when it runs down, in pixels.
 pub const LANE_GAP_PX_MIN: f64 = 34.0;
 const LANE_GAP_DOWN_PX_MIN: f64 = 46.0;

@@ -5,13 +5,11 @@
 //! events.
 
 mod arrow;
-mod bands;
+pub(crate) mod bands;
 pub mod camera;
 pub mod cards;
 pub mod draw;
 mod folds;
-#[doc(hidden)]
-pub mod heads;
 pub mod hit;
 pub mod labels;
 pub mod lanes;
@@ -29,6 +27,8 @@ mod walls;
 mod wanted;
 pub mod words;
 
+#[doc(hidden)]
+pub use crate::deprecated::flow::*;
 pub use lanes::{Area, Geometry, Orientation, Point};
 pub use layout::{Layers, Layout};
 pub use marks::{Mark, MarkKind, Shape, Target};
@@ -126,12 +126,6 @@ impl Flow {
     /// The violation marker, if the run has one.
     pub fn breaks(&self) -> &[Break] {
         self.broken.as_slice()
-    }
-
-    #[deprecated = "a violation no longer displaces the lanes"]
-    #[doc(hidden)]
-    pub fn shift(&self, _along: f64) -> f64 {
-        0.0
     }
 
     /// How many pixels of a picture lie ahead of the playhead: enough for the note, if there is one.

@@ -10,11 +10,11 @@ use faultline_scenario::words::instant;
 use faultline_sim::sorted::sort_by;
 use faultline_sim::time::Instant;
 
+#[doc(hidden)]
+pub use crate::deprecated::flow_ruler::*;
+
 /// The height of the ruler.
 pub const RULER_RIGHT_PX: f64 = 26.0;
-#[deprecated = "there is no ruler where time runs down"]
-#[doc(hidden)]
-pub const RULER_DOWN_PX: f64 = 0.0;
 /// How much of the ruler the playhead's time covers on either side.
 const PLAYHEAD_REACH_PX: f64 = 40.0;
 

@@ -123,7 +123,7 @@ impl Collector<'_> {
                 let word = faultline_protocol::card::literal(without_gloss(&word));
                 // Only timeouts are labelled, not timers that pace the workload.
                 let label = term(run.scenario.protocol, trace.local(timer).name.kind, Language::English);
-                let is_timeout = label.contains("timeout") || label.contains("time-out");
+                let is_timeout = label.contains("timeout");
                 if story.is_detailed && is_timeout && !self.wanted.iter().any(|other| other.texts[0] == word.en) {
                     self.add(event, here(*node), Spot::Point, &word, ("label event", Priority::Timer));
                 }

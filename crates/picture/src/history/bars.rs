@@ -14,13 +14,13 @@ pub struct Bar {
     pub to: f64,
     /// Where the client's next operation begins, if there is one.
     pub next: Option<f64>,
-    pub look: Look,
+    pub look: BarStyle,
     pub weight: Weight,
 }
 
 /// How an operation looks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Look {
+pub enum BarStyle {
     /// Filled.
     Changes,
     /// Hollow.
@@ -63,9 +63,9 @@ pub(super) fn bars(shown: &Shown, frame: &Frame) -> Vec<Bar> {
         let Some(lane) = history.clients.iter().position(|client| *client == operation.client) else { continue };
         let (to, look) = match operation.answered.map(|answered| answered.min(frame.last + 1)) {
             Some(answered) if answered < frame.first => continue,
-            Some(answered) => (frame.x(answered), if operation.changes { Look::Changes } else { Look::Reads }),
+            Some(answered) => (frame.x(answered), if operation.changes { BarStyle::Changes } else { BarStyle::Reads }),
             // A pending operation extends to the present, or to the client's next one.
-            None => (next.map_or(frame.x(frame.last) + frame.step, |next| next - 2.0), Look::Open),
+            None => (next.map_or(frame.x(frame.last) + frame.step, |next| next - 2.0), BarStyle::Open),
         };
         if to < from {
             // It ended before the window.

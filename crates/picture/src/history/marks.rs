@@ -1,7 +1,7 @@
 //! The picture as marks with the classes of `crates/picture/styles/history.css`.
 
-use super::bars::{Bar, Look};
-use super::{Frame, Label, Picture, Tear, Weight};
+use super::bars::{Bar, BarStyle};
+use super::{Frame, Label, Picture, ViolationMarker, Weight};
 use crate::marks::{Group, Marks, corners};
 use crate::path::Path;
 
@@ -40,15 +40,15 @@ impl Picture {
         let half = frame.size.half;
         let mut marks = Marks::default();
         let class = match bar.look {
-            Look::Changes => "bar changes",
-            Look::Reads => "bar",
-            Look::Open => "open",
+            BarStyle::Changes => "bar changes",
+            BarStyle::Reads => "bar",
+            BarStyle::Open => "open",
         };
         marks.path(class, |path| {
             pieces(frame, bar.from, bar.to, |from, to| {
                 let y = frame.y(bar.lane, to);
                 match bar.look {
-                    Look::Open => hatch(path, from, to, y, half),
+                    BarStyle::Open => hatch(path, from, to, y, half),
                     _ => drop(path.outline(&corners(from + 0.75, y - half, (to - from - 1.5).max(1.5), 2.0 * half))),
                 }
             });
@@ -87,7 +87,7 @@ impl Picture {
         marks.group(u32::MAX, "effects".to_owned())
     }
 
-    fn tear(&self, tear: &Tear) -> Group {
+    fn tear(&self, tear: &ViolationMarker) -> Group {
         let mut marks = Marks::default();
         marks.path("why", |path| {
             for [from, to] in &tear.why {

@@ -20,13 +20,16 @@ mod fixture;
 #[cfg(test)]
 mod tests;
 
-pub use bars::{Bar, Look, Weight};
+pub use bars::{Bar, BarStyle, Weight};
 pub use caption::told;
 pub use effects::{Effects, Held};
 pub use labels::Label;
 pub use overview::{OVERVIEW_HEIGHT, overview};
 pub use svg::write;
 pub use window::Window;
+
+#[doc(hidden)]
+pub use crate::deprecated::history::*;
 
 use super::letters;
 use faultline_sim::show::{Contradiction, Explained, History};
@@ -175,7 +178,7 @@ fn bold(words: &str, size: f64) -> f64 {
 
 /// The violation marker.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Tear {
+pub struct ViolationMarker {
     pub x: f64,
     /// Its lower end, above the possible values.
     pub foot: f64,
@@ -196,7 +199,7 @@ pub struct Picture {
     pub labels: Vec<Label>,
     /// `None` without a linearization.
     pub effects: Option<Effects>,
-    pub tear: Option<Tear>,
+    pub tear: Option<ViolationMarker>,
     /// The label of the row of values.
     pub value: Option<&'static str>,
     /// The scroll target: the violation marker, or else the latest step.
@@ -229,11 +232,12 @@ impl Picture {
     }
 }
 
-fn tear(shown: &Shown, bars: &[Bar], frame: &Frame) -> Option<Tear> {
+fn tear(shown: &Shown, bars: &[Bar], frame: &Frame) -> Option<ViolationMarker> {
     let (not, x) = (shown.contradiction()?, frame.violation?);
     let bar = |place: u32| bars.iter().find(|bar| bar.operation == place);
     let few: Vec<&Bar> = not.excluded_by.iter().chain([&not.operation]).copied().filter_map(bar).collect();
-    let pairs = few.iter().zip(few.iter().skip(1)).filter(|(one, next)| one.look != Look::Open && one.to < next.from);
+    let pairs =
+        few.iter().zip(few.iter().skip(1)).filter(|(one, next)| one.look != BarStyle::Open && one.to < next.from);
     let why =
         pairs.map(|(one, next)| [(one.to, frame.y(one.lane, 0.0)), (next.from, frame.y(next.lane, 0.0))]).collect();
     let y = frame.values(shown.history.clients.len());
@@ -242,5 +246,5 @@ fn tear(shown: &Shown, bars: &[Bar], frame: &Frame) -> Option<Tear> {
         let width = frame.wide(&words);
         Label { x: (x - width).max(0.0), y, width, words, weight: Weight::Wrong }
     });
-    Some(Tear { x, foot: y - frame.size.font_px, why, possible })
+    Some(ViolationMarker { x, foot: y - frame.size.font_px, why, possible })
 }

@@ -2,10 +2,10 @@
 
 use super::Picture;
 use crate::marks::File;
-use crate::svg::Inks;
+use crate::svg::ColourScheme;
 
 /// Writes a picture under its title.
-pub fn write(picture: &Picture, title: &str, inks: Inks) -> String {
+pub fn write(picture: &Picture, title: &str, inks: ColourScheme) -> String {
     let style = include_str!("../../styles/history.css");
     let file = File { class: "client-history", width: picture.width, height: picture.height, title, style };
     file.write(&picture.marks(), inks)

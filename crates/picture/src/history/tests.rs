@@ -1,5 +1,5 @@
 use super::*;
-use crate::svg::Inks;
+use crate::svg::ColourScheme;
 
 const LANGUAGES: [Language; 2] = [Language::English, Language::SimplifiedChinese];
 /// Picture widths: two phones, a side panel, a tablet and a wide screen.
@@ -154,7 +154,7 @@ fn a_window_draws_its_own_operations_and_stays_within_the_history() {
     assert_eq!(opening.around(u32::MAX).steps().end(), &20_000);
     let window = opening.around(9_001);
     let picture = Picture::of(&shown(&history, Language::English), &window.room(&history, 740.0));
-    assert!(picture.bars.iter().all(|bar| bar.operation.abs_diff(4_500) < 20 && bar.look != Look::Open));
+    assert!(picture.bars.iter().all(|bar| bar.operation.abs_diff(4_500) < 20 && bar.look != BarStyle::Open));
     let effects = picture.effects.expect("an order");
     assert!(effects.at.len() > 10 && effects.held.iter().all(|held| held.x < picture.width));
 }
@@ -178,7 +178,7 @@ fn each_picture_exports_as_standalone_svg() {
     let folder = std::env::var_os("FAULTLINE_PICTURES").map(std::path::PathBuf::from);
     for (name, history) in fixture::all() {
         for (width, inks, language) in
-            [(1100.0, Inks::Light, Language::English), (328.0, Inks::Dark, Language::SimplifiedChinese)]
+            [(1100.0, ColourScheme::Light, Language::English), (328.0, ColourScheme::Dark, Language::SimplifiedChinese)]
         {
             let shown = shown(&history, language);
             let height = (width > 700.0).then_some(400.0);

@@ -1,7 +1,7 @@
 //! The picture as marks with the classes of `crates/picture/styles/logs.css`.
 
-use super::rows::{Bar, Cell, Ink, Look, News, Row};
-use super::{Comb, Frame, Handle, Picture, Tear, Turn, VIOLATION_OFFSET, bold};
+use super::rows::{Bar, BarStyle, Cell, EntryChange, EntryColour, Row};
+use super::{Frame, Handle, Picture, QuorumLine, Turn, VIOLATION_OFFSET, ViolationMarker, bold};
 use crate::marks::{Group, Mark, Marks, corners};
 use crate::path::Path;
 use faultline_sim::show::{EntryState, Place};
@@ -10,10 +10,10 @@ use faultline_sim::show::{EntryState, Place};
 const COLOURS: u32 = 4;
 
 /// The CSS class of an epoch's colour.
-fn colour_class(colour: Ink) -> String {
+fn colour_class(colour: EntryColour) -> String {
     match colour {
-        Ink::Epoch(number) => format!("ink-{}", number.saturating_sub(1) % COLOURS),
-        Ink::Mixed => "ink-mixed".to_owned(),
+        EntryColour::Epoch(number) => format!("ink-{}", number.saturating_sub(1) % COLOURS),
+        EntryColour::Mixed => "ink-mixed".to_owned(),
     }
 }
 
@@ -61,7 +61,7 @@ impl Picture {
                 path.stroke((log - 28.0, middle), (log + self.columns.width, middle));
             });
         }
-        let replaced = |bar: &&Bar| matches!(bar.look, Look::Entries(_, EntryState::Conflicting));
+        let replaced = |bar: &&Bar| matches!(bar.look, BarStyle::Entries(_, EntryState::Conflicting));
         let last = row.bars.iter().rfind(replaced).map(|bar| bar.first);
         let bars = row.bars.iter().map(|bar| Mark::Group(self.bar(row, bar, size, last == Some(bar.first))));
         marks.0.push(Mark::Group(Group { key: 0, class: "strata".to_owned(), marks: bars.collect() }));
@@ -103,14 +103,14 @@ impl Picture {
         let top = row.top + if bar.is_torn { VIOLATION_OFFSET } else { 0.0 };
         let middle = top + height / 2.0;
         let mut marks = Marks::default();
-        let Look::Entries(colour, state) = bar.look else {
+        let BarStyle::Entries(colour, state) = bar.look else {
             marks.path("snapshot", |path| {
                 path.outline(&corners(bar.x + 1.0, middle - 5.0, bar.width - 3.0, 10.0));
             });
             return marks.group(bar.first, String::new());
         };
         // The colour has been used by an earlier epoch.
-        let has_stripe = matches!(colour, Ink::Epoch(number) if number > COLOURS);
+        let has_stripe = matches!(colour, EntryColour::Epoch(number) if number > COLOURS);
         marks.path("item", |path| {
             path.outline(&corners(bar.x + 2.0, top + 1.0, bar.width - 5.0, height - 2.0));
         });
@@ -155,14 +155,14 @@ impl Picture {
             EntryState::Decided => "decided",
         };
         let news = match bar.news {
-            News::None => "",
-            News::Came => " comes",
-            News::Decided => " passes",
+            EntryChange::None => "",
+            EntryChange::Came => " comes",
+            EntryChange::Decided => " passes",
         };
         marks.group(bar.first, format!("{} {state}{news}", colour_class(colour)))
     }
 
-    fn tear(&self, tear: &Tear) -> Group {
+    fn tear(&self, tear: &ViolationMarker) -> Group {
         let mut marks = Marks::default();
         marks.path("line", |path| lead(path, tear.x, tear.top, &tear.handle));
         say(&mut marks, &tear.handle);
@@ -170,7 +170,7 @@ impl Picture {
     }
 }
 
-fn comb(comb: &Comb) -> Group {
+fn comb(comb: &QuorumLine) -> Group {
     let mut marks = Marks::default();
     let (first, last) = (comb.teeth.first().copied().unwrap_or(0.0), comb.teeth.last().copied().unwrap_or(0.0));
     marks.path("casing", |path| {

@@ -17,9 +17,12 @@ mod tests;
 
 pub use columns::{Column, Columns};
 pub use description::{describe, told};
-pub use quorums::{Comb, Handle, Tear, Turn};
-pub use rows::{Bar, Cell, Ink, Look, News, Row};
+pub use quorums::{Handle, QuorumLine, Turn, ViolationMarker};
+pub use rows::{Bar, BarStyle, Cell, EntryChange, EntryColour, Row};
 pub use svg::write;
+
+#[doc(hidden)]
+pub use crate::deprecated::log::*;
 
 use super::letters;
 use faultline_scenario::fault_search::grouped;
@@ -147,9 +150,9 @@ pub struct Picture {
     pub columns: Columns,
     pub rows: Vec<Row>,
     pub indexes: Vec<Index>,
-    pub combs: Vec<Comb>,
+    pub combs: Vec<QuorumLine>,
     /// The violation marker for a lost committed entry.
-    pub tear: Option<Tear>,
+    pub tear: Option<ViolationMarker>,
     /// The position and text of the epoch column's heading.
     pub epochs: (f64, String),
     /// The name on each row.

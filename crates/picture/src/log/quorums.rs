@@ -16,7 +16,7 @@ const CLEAR: f64 = 6.0;
 
 /// A quorum line.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Comb {
+pub struct QuorumLine {
     pub x: f64,
     /// The y of each member's dot.
     pub teeth: Vec<f64>,
@@ -26,7 +26,7 @@ pub struct Comb {
 
 /// The violation marker for a lost committed entry.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Tear {
+pub struct ViolationMarker {
     pub x: f64,
     pub top: f64,
     pub handle: Handle,
@@ -86,7 +86,7 @@ impl Lines<'_> {
         Lines { quorums, tear, gaps }
     }
 
-    pub fn drawn(&self, shown: &Shown, columns: &Columns, frame: &Frame) -> (Vec<Comb>, Option<Tear>) {
+    pub fn drawn(&self, shown: &Shown, columns: &Columns, frame: &Frame) -> (Vec<QuorumLine>, Option<ViolationMarker>) {
         let mut votes = 0.0;
         let mut place = |gap: Option<usize>| match gap.and_then(|gap| columns.gaps.get(gap)) {
             Some(x) => frame.log + x,
@@ -107,11 +107,11 @@ impl Lines<'_> {
         let combs = self.quorums.iter().zip(&lines).zip(handles.by_ref()).map(|(((quorum, _), (x, _)), handle)| {
             let has = |row: &usize| quorum.servers.contains(&servers[*row].node);
             let teeth = (0..servers.len()).filter(has).map(|row| frame.middle(row)).collect();
-            Comb { x: *x, teeth, decides: quorum.decides, handle }
+            QuorumLine { x: *x, teeth, decides: quorum.decides, handle }
         });
         let combs = combs.collect();
         let tear = self.tear.and(lines.last()).zip(handles.next());
-        (combs, tear.map(|((x, _), handle)| Tear { x: *x, top: TOP - 8.0, handle }))
+        (combs, tear.map(|((x, _), handle)| ViolationMarker { x: *x, top: TOP - 8.0, handle }))
     }
 }
 

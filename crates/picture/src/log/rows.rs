@@ -12,7 +12,7 @@ pub struct Row {
     pub name: &'static str,
     pub place: Place,
     /// Its current epoch.
-    pub epoch: (Ink, String),
+    pub epoch: (EntryColour, String),
     pub bars: Vec<Bar>,
     /// The lines under its applied entries: start, end and vertical offset.
     pub applied: Vec<(f64, f64, f64)>,
@@ -32,8 +32,8 @@ pub struct Bar {
     pub first: u32,
     pub x: f64,
     pub width: f64,
-    pub look: Look,
-    pub news: News,
+    pub look: BarStyle,
+    pub news: EntryChange,
     /// Whether it is at or after a lost entry.
     pub is_torn: bool,
     pub cells: Vec<Cell>,
@@ -41,14 +41,14 @@ pub struct Bar {
 
 /// How a bar looks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Look {
+pub enum BarStyle {
     Snapshot,
-    Entries(Ink, EntryState),
+    Entries(EntryColour, EntryState),
 }
 
 /// The colour of an entry or epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ink {
+pub enum EntryColour {
     /// The colour of this epoch.
     Epoch(u32),
     /// Neutral, for several epochs.
@@ -57,7 +57,7 @@ pub enum Ink {
 
 /// The change to some entries in this step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum News {
+pub enum EntryChange {
     None,
     Came,
     Decided,
@@ -79,24 +79,24 @@ fn entry(server: &ServerLog, number: u32) -> Option<&LogEntry> {
 }
 
 /// A server's look in a column, and the fraction of the column that it fills.
-fn look(server: &ServerLog, column: &Column) -> Option<(Look, f64)> {
+fn look(server: &ServerLog, column: &Column) -> Option<(BarStyle, f64)> {
     if column.last() <= server.snapshot {
-        return Some((Look::Snapshot, 1.0));
+        return Some((BarStyle::Snapshot, 1.0));
     }
     if !column.is_mixed {
         let entry = entry(server, column.first)?;
-        return Some((Look::Entries(Ink::Epoch(entry.epoch.number), entry.state), 1.0));
+        return Some((BarStyle::Entries(EntryColour::Epoch(entry.epoch.number), entry.state), 1.0));
     }
     let certain = (column.first..=column.last()).filter_map(|number| entry(server, number)).map(|entry| entry.state);
     let share = if last(server) < column.last() { 0.5 } else { 1.0 };
     match certain.min() {
-        Some(state) => Some((Look::Entries(Ink::Mixed, state), share)),
-        None => (column.first <= server.snapshot).then_some((Look::Snapshot, share)),
+        Some(state) => Some((BarStyle::Entries(EntryColour::Mixed, state), share)),
+        None => (column.first <= server.snapshot).then_some((BarStyle::Snapshot, share)),
     }
 }
 
 /// The change to a column's entries in this step.
-fn news(server: &ServerLog, before: Option<&ServerLog>, column: &Column) -> News {
+fn news(server: &ServerLog, before: Option<&ServerLog>, column: &Column) -> EntryChange {
     let numbers = || column.first.max(server.snapshot + 1)..=column.last().min(last(server));
     let decided = |number: &u32| {
         let is_decided = |entry: Option<&LogEntry>| entry.map(|entry| entry.state == EntryState::Decided);
@@ -104,9 +104,9 @@ fn news(server: &ServerLog, before: Option<&ServerLog>, column: &Column) -> News
         was == Some(false) && is_decided(entry(server, *number)) == Some(true)
     };
     match () {
-        () if numbers().any(|number| entry(server, number).is_some_and(|entry| entry.is_new)) => News::Came,
-        () if before.is_some() && numbers().any(|number| decided(&number)) => News::Decided,
-        () => News::None,
+        () if numbers().any(|number| entry(server, number).is_some_and(|entry| entry.is_new)) => EntryChange::Came,
+        () if before.is_some() && numbers().any(|number| decided(&number)) => EntryChange::Decided,
+        () => EntryChange::None,
     }
 }
 
@@ -151,11 +151,11 @@ impl Row {
         let bars = bars(server, shown.logs, before, columns, frame.log);
         let right = bars.last().map_or(frame.log, |bar| bar.x + bar.width);
         let ends_in = columns.all.iter().find(|column| (column.first..=column.last()).contains(&last(server)));
-        let news = |bar: &&Bar| bar.news == News::Came;
+        let news = |bar: &&Bar| bar.news == EntryChange::Came;
         Row {
             name: (shown.name)(server.node),
             place: server.place,
-            epoch: (Ink::Epoch(server.epoch.number), server.epoch.name.clone()),
+            epoch: (EntryColour::Epoch(server.epoch.number), server.epoch.name.clone()),
             applied: applied(server, shown.logs, columns, frame, right),
             news: bars.iter().filter(news).flat_map(|bar| &bar.cells).map(|cell| cell.x + cell.width / 2.0).collect(),
             end: ends_in.filter(|column| column.is_folded()).map(|_| (right + 4.0, grouped(last(server).into()))),

@@ -2,10 +2,10 @@
 
 use super::{Picture, Shown, told};
 use crate::marks::File;
-use crate::svg::Inks;
+use crate::svg::ColourScheme;
 
 /// Writes a picture, with its description as the title.
-pub fn write(picture: &Picture, shown: &Shown, inks: Inks) -> String {
+pub fn write(picture: &Picture, shown: &Shown, inks: ColourScheme) -> String {
     let (title, style) = (told(shown), include_str!("../../styles/logs.css"));
     let title = title.in_language(shown.language);
     let file = File { class: "replicas", width: picture.width, height: picture.height, title, style };

@@ -1,6 +1,6 @@
 use super::*;
 use crate::marks::Mark;
-use crate::svg::Inks;
+use crate::svg::ColourScheme;
 use faultline_sim::show::{EntryState, Quorum, QuorumOn};
 
 const LANGUAGES: [Language; 2] = [Language::English, Language::SimplifiedChinese];
@@ -121,8 +121,9 @@ fn entries_that_differ_everywhere_still_fit() {
 fn figure_7_shows_what_each_follower_has() {
     let picture = picture(&fixture::seven(), 860.0);
     assert!(picture.columns.all.iter().all(|column| !column.is_folded()));
-    let looks = |row: &Row| -> Vec<(Look, usize)> { row.bars.iter().map(|bar| (bar.look, bar.cells.len())).collect() };
-    let entries = |epoch, state, count| (Look::Entries(Ink::Epoch(epoch), state), count);
+    let looks =
+        |row: &Row| -> Vec<(BarStyle, usize)> { row.bars.iter().map(|bar| (bar.look, bar.cells.len())).collect() };
+    let entries = |epoch, state, count| (BarStyle::Entries(EntryColour::Epoch(epoch), state), count);
     use EntryState::{Conflicting, Decided, OnDisk};
     assert_eq!(looks(&picture.rows[2]), [entries(1, Decided, 3), entries(4, OnDisk, 1)]);
     // The quorum line after entry 9 splits the bar.
@@ -159,8 +160,8 @@ fn newly_committed_entries_are_animated() {
     }
     let shown = Shown { before: Some(&before), ..shown(&logs, Language::English) };
     let picture = Picture::of(&shown, &Room::new(440.0, None, 5, 0));
-    let news: Vec<News> = picture.rows[0].bars.iter().map(|bar| bar.news).collect();
-    assert_eq!(news, [News::None, News::Decided, News::Decided]);
+    let news: Vec<EntryChange> = picture.rows[0].bars.iter().map(|bar| bar.news).collect();
+    assert_eq!(news, [EntryChange::None, EntryChange::Decided, EntryChange::Decided]);
 }
 
 #[test]
@@ -229,7 +230,7 @@ fn each_picture_exports_as_standalone_svg() {
     let folder = std::env::var_os("FAULTLINE_PICTURES").map(std::path::PathBuf::from);
     for (name, logs) in fixture::all() {
         for (width, inks, language) in
-            [(860.0, Inks::Light, Language::English), (328.0, Inks::Dark, Language::SimplifiedChinese)]
+            [(860.0, ColourScheme::Light, Language::English), (328.0, ColourScheme::Dark, Language::SimplifiedChinese)]
         {
             let shown = shown(&logs, language);
             let height = (width > 700.0).then_some(500.0);

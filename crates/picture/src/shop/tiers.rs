@@ -5,7 +5,7 @@ use super::Room;
 use crate::letters;
 use crate::marks::{Group, Marks, corners};
 use faultline_scenario::fault_search::grouped;
-use faultline_scenario::shop::{Data, Findings, Kind, Layout, Part, Request, Saturation, Technique, Usage};
+use faultline_scenario::shop::{Data, Findings, Kind, Layout, Request, Saturation, Technique, TierKind, Usage};
 use faultline_text::Text;
 use faultline_text::say;
 
@@ -54,7 +54,7 @@ pub fn height(room: Room) -> f64 {
 
 /// A tier and its position.
 struct Placed<'a> {
-    part: Part,
+    part: TierKind,
     left: f64,
     right: f64,
     row: usize,
@@ -110,7 +110,7 @@ impl Drawing<'_> {
         self.top + HEAD + row as f64 * self.sizes.row_height
     }
 
-    fn place(&self, part: Part) -> Placed<'_> {
+    fn place(&self, part: TierKind) -> Placed<'_> {
         let ([pages, searches, orders], lane) = (self.columns(), self.sizes.lane);
         let side = |data| match data {
             Data::All => (pages.0, orders.1),
@@ -118,18 +118,18 @@ impl Drawing<'_> {
             Data::Orders => orders,
         };
         let (row, (left, right)) = match part {
-            Part::Servers(data) => (0, side(data)),
-            Part::Cache => (1, pages),
-            Part::Index => (1, (searches.0, searches.1 - self.stock_lane())),
-            Part::Queue => (1, (orders.0 + lane, orders.1)),
-            Part::Copies(data) => (2, (side(data).0, side(data).1 - lane)),
-            Part::Database(data) => (3, side(data)),
+            TierKind::Servers(data) => (0, side(data)),
+            TierKind::Cache => (1, pages),
+            TierKind::Index => (1, (searches.0, searches.1 - self.stock_lane())),
+            TierKind::Queue => (1, (orders.0 + lane, orders.1)),
+            TierKind::Copies(data) => (2, (side(data).0, side(data).1 - lane)),
+            TierKind::Database(data) => (3, side(data)),
         };
         Placed { part, left, right, row, usage: self.findings.outcome.as_ref().and_then(|outcome| outcome.usage(part)) }
     }
 
     /// The share of all requests of this type whose route matches.
-    fn share(&self, kind: Kind, matches_route: impl Fn(&[Part]) -> bool) -> f64 {
+    fn share(&self, kind: Kind, matches_route: impl Fn(&[TierKind]) -> bool) -> f64 {
         let route = |request| self.layout.route(request).iter().map(|visit| visit.part).collect::<Vec<_>>();
         let own = Request::ALL.into_iter().filter(|request| request.kind() == kind && matches_route(&route(*request)));
         own.map(|request| self.layout.share(request)).sum()
@@ -153,7 +153,7 @@ impl Drawing<'_> {
             self.label_stream(request.kind(), x, &name, &mut words);
         }
         if self.layout.has_two_databases() {
-            let (stock, from) = ([self.place(Part::Database(Data::Goods))], self.y(0) + self.sizes.box_height);
+            let (stock, from) = ([self.place(TierKind::Database(Data::Goods))], self.y(0) + self.sizes.box_height);
             self.stream(Kind::Order, searches.1 - lane / 2.0, from, &stock, (&mut marks, &mut words));
         }
         marks.0.append(&mut words.0);
@@ -243,32 +243,32 @@ impl Drawing<'_> {
 }
 
 /// A tier's group key, which is stable across designs.
-fn key(part: Part) -> u32 {
+fn key(part: TierKind) -> u32 {
     match part {
-        Part::Cache => 3,
-        Part::Index => 4,
-        Part::Queue => 5,
-        Part::Servers(data) => 10 + data as u32,
-        Part::Database(data) => 20 + data as u32,
-        Part::Copies(data) => 30 + data as u32,
+        TierKind::Cache => 3,
+        TierKind::Index => 4,
+        TierKind::Queue => 5,
+        TierKind::Servers(data) => 10 + data as u32,
+        TierKind::Database(data) => 20 + data as u32,
+        TierKind::Copies(data) => 30 + data as u32,
     }
 }
 
 /// Short enough for a box on a phone.
-fn label(part: Part, layout: Layout) -> Text {
+fn label(part: TierKind, layout: Layout) -> Text {
     match part {
-        Part::Servers(Data::All) if layout.0.has(Technique::Balancer) => {
+        TierKind::Servers(Data::All) if layout.0.has(Technique::Balancer) => {
             Text::new("Load balancer → servers", "负载均衡 → 服务器")
         }
-        Part::Servers(Data::All) => Text::new("Server", "服务器"),
-        Part::Servers(Data::Goods) => Text::new("Products", "商品服务"),
-        Part::Servers(Data::Orders) => Text::new("Orders", "订单服务"),
-        Part::Cache => Text::new("Cache", "缓存"),
-        Part::Index => Text::new("Index", "索引"),
-        Part::Queue => Text::new("Queue", "队列"),
-        Part::Database(Data::All) => Text::new("Database", "数据库"),
-        Part::Database(Data::Goods) => Text::new("Product DB", "商品库"),
-        Part::Database(Data::Orders) => Text::new("Order DB", "订单库"),
-        Part::Copies(_) => Text::new("Replicas", "从库"),
+        TierKind::Servers(Data::All) => Text::new("Server", "服务器"),
+        TierKind::Servers(Data::Goods) => Text::new("Products", "商品服务"),
+        TierKind::Servers(Data::Orders) => Text::new("Orders", "订单服务"),
+        TierKind::Cache => Text::new("Cache", "缓存"),
+        TierKind::Index => Text::new("Index", "索引"),
+        TierKind::Queue => Text::new("Queue", "队列"),
+        TierKind::Database(Data::All) => Text::new("Database", "数据库"),
+        TierKind::Database(Data::Goods) => Text::new("Product DB", "商品库"),
+        TierKind::Database(Data::Orders) => Text::new("Order DB", "订单库"),
+        TierKind::Copies(_) => Text::new("Replicas", "从库"),
     }
 }

@@ -114,7 +114,7 @@ impl Definition for LeaderFollower {
     }
 
     fn shown_by(property: &str) -> ShownBy {
-        let is_among = |claims: &[Claim]| claims.iter().any(|claim| claim.id == property);
+        let is_among = |claims: &[PropertySpec]| claims.iter().any(|claim| claim.id == property);
         if is_among(&[claim::MONOTONIC_READS, claim::LINEARIZABLE]) {
             ShownBy::History
         } else if is_among(&[claim::WRITES_KEPT, claim::READS_KEPT, claim::COPIES_EQUAL]) {

@@ -56,10 +56,10 @@ impl Role for FailoverMonitor {
         }
     }
 
-    fn face(&self, _disk: &Disk) -> Face {
+    fn face(&self, _disk: &Disk) -> NodeStatus {
         match self.candidates {
-            Some(_) => Face::new("Failing over", "切换中", Mood::Waiting),
-            None => Face::new("Watching", "监控中", Mood::Idle),
+            Some(_) => NodeStatus::new("Failing over", "切换中", StatusKind::Waiting),
+            None => NodeStatus::new("Monitoring", "监控中", StatusKind::Idle),
         }
     }
 }

@@ -12,19 +12,19 @@ pub mod claim {
     pub use faultline_components::register::properties::{AVAILABLE, LINEARIZABLE, MONOTONIC_READS, READ_YOUR_WRITES};
     use faultline_protocol::prelude::*;
 
-    pub const WRITES_KEPT: Claim =
+    pub const WRITES_KEPT: PropertySpec =
         always("writes-kept", "A failover loses no acknowledged write", "主从切换不丢已确认的写入")
             .so_far("No acknowledged write lost so far", "目前没有丢失已确认的写入")
             .broken("The failover lost an acknowledged write", "主从切换丢了已确认的写入")
             .held("No acknowledged write was lost", "已确认的写入均未丢失")
             .source("MySQL replication: the purpose of semisynchronous replication");
-    pub const READS_KEPT: Claim =
+    pub const READS_KEPT: PropertySpec =
         always("reads-kept", "Writes that a client has read survive failover", "主从切换不丢已被读到的写入")
             .so_far("No observed write lost so far", "目前没有丢失已被读到的写入")
             .broken("The failover lost an observed write", "主从切换丢了已被读到的写入")
             .held("No observed write was lost", "已被读到的写入均未丢失")
             .source("MySQL replication: why AFTER_SYNC is the default wait point");
-    pub const ONE_LEADER: Claim = always(
+    pub const ONE_LEADER: PropertySpec = always(
         "one-leader",
         "No split brain: once the new primary accepts a write, the old primary accepts no more writes",
         "不发生脑裂：新主库接受写入后，旧主库不再接受写入",
@@ -33,7 +33,7 @@ pub mod claim {
     .broken("Split brain: two primaries took writes", "脑裂：两个主库都接受了写入")
     .held("Only one primary accepted writes at a time", "始终只有一个主库接受写入")
     .source("two divergent logs cannot both be kept");
-    pub const COPIES_EQUAL: Claim =
+    pub const COPIES_EQUAL: PropertySpec =
         eventually("copies-equal", "Convergence: live servers eventually agree", "最终一致性：存活的各库最终收敛")
             .so_far("The servers have not converged yet", "主从数据暂时不一致")
             .broken("The servers did not converge", "主从数据仍不一致")
@@ -93,21 +93,21 @@ impl Observed {
     }
 }
 
-fn writes_kept(observed: &mut Observed, view: &View) -> Judgement {
+fn writes_kept(observed: &mut Observed, view: &View) -> MonitorOutput {
     let acknowledged =
         |event| if let Event::Ended(Verb::Write(value), Reply::Done) = event { Some(value) } else { None };
-    observed.missing(view, acknowledged).map_or(Judgement::Unchanged, |(value, term)| {
-        Judgement::Broken(say!(
+    observed.missing(view, acknowledged).map_or(MonitorOutput::Unchanged, |(value, term)| {
+        MonitorOutput::Broken(say!(
             "The write of {value} was acknowledged, but the new primary (term {term}) does not have it",
             "值 {value} 的写入已确认，但新主库（任期 {term}）上没有这次写入"
         ))
     })
 }
 
-fn reads_kept(observed: &mut Observed, view: &View) -> Judgement {
+fn reads_kept(observed: &mut Observed, view: &View) -> MonitorOutput {
     let read = |event| if let Event::Ended(_, Reply::Found(values)) = event { values.first().copied() } else { None };
-    observed.missing(view, read).map_or(Judgement::Unchanged, |(value, term)| {
-        Judgement::Broken(say!(
+    observed.missing(view, read).map_or(MonitorOutput::Unchanged, |(value, term)| {
+        MonitorOutput::Broken(say!(
             "A client read {value}, but the new primary (term {term}) does not have it",
             "客户端读到过 {value}，但新主库（任期 {term}）上没有这个值"
         ))
@@ -122,25 +122,25 @@ struct Accepted {
     ends: SortedMap<NodeId, (u32, u32)>,
 }
 
-fn one_leader(accepted: &mut Accepted, view: &View) -> Judgement {
-    let Some(primary) = acting_primary(view) else { return Judgement::Unchanged };
+fn one_leader(accepted: &mut Accepted, view: &View) -> MonitorOutput {
+    let Some(primary) = acting_primary(view) else { return MonitorOutput::Unchanged };
     let (term, end, newest) = (primary.term, primary.log.end(), accepted.newest_term);
     let before = accepted.ends.insert(view.step.node, (term, end));
     let has_grown =
         view.step.kind != StepKind::Start && before.is_some_and(|before| before.0 == term && before.1 < end);
-    let Some(write) = primary.log.get(end).filter(|_| has_grown) else { return Judgement::Unchanged };
+    let Some(write) = primary.log.get(end).filter(|_| has_grown) else { return MonitorOutput::Unchanged };
     accepted.newest_term = newest.max(term);
     if term >= newest {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
     let value = write.value;
-    Judgement::Broken(say!(
+    MonitorOutput::Broken(say!(
         "The old primary (term {term}) accepted {value} after the new one (term {newest}) had accepted a write",
         "新主库（任期 {newest}）已经接受写入，旧主库（任期 {term}）又写入了 {value}"
     ))
 }
 
-fn copies_equal(outstanding: &mut Outstanding<(Option<u32>, Option<u32>)>, view: &View) -> Judgement {
+fn copies_equal(outstanding: &mut Outstanding<(Option<u32>, Option<u32>)>, view: &View) -> MonitorOutput {
     let mut values = view.all::<Server>().filter_map(|(_, server)| Some(server?.value));
     let differing = values.next().and_then(|one| Some((one, values.find(|other| *other != one)?)));
     outstanding.judge(differing, |(one, other)| {

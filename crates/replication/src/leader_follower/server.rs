@@ -162,16 +162,18 @@ impl Role for Server {
         true
     }
 
-    fn face(&self, _disk: &Disk) -> Face {
+    fn face(&self, _disk: &Disk) -> NodeStatus {
         let (en, zh, mood) = match &self.state {
-            ServerState::Leads(primary) if self.applied < primary.inherited => ("Catching up", "追日志", Mood::Busy),
-            ServerState::Leads(primary) if !primary.writers.is_empty() => ("Primary", "主库", Mood::Waiting),
-            ServerState::Leads(_) => ("Primary", "主库", Mood::Holding),
-            ServerState::Follows(ReplicaState { leader: None, .. }) => ("No primary", "没有主库", Mood::Waiting),
-            ServerState::Follows(_) if self.applied < self.log.end() => ("Lagging", "复制延迟", Mood::Busy),
-            ServerState::Follows(_) => ("Replica", "从库", Mood::Idle),
+            ServerState::Leads(primary) if self.applied < primary.inherited => {
+                ("Catching up", "追赶主库中", StatusKind::Busy)
+            }
+            ServerState::Leads(primary) if !primary.writers.is_empty() => ("Primary", "主库", StatusKind::Waiting),
+            ServerState::Leads(_) => ("Primary", "主库", StatusKind::Holding),
+            ServerState::Follows(ReplicaState { leader: None, .. }) => ("No primary", "没有主库", StatusKind::Waiting),
+            ServerState::Follows(_) if self.applied < self.log.end() => ("Lagging", "复制延迟", StatusKind::Busy),
+            ServerState::Follows(_) => ("Replica", "从库", StatusKind::Idle),
         };
-        Face::new(en, zh, mood)
+        NodeStatus::new(en, zh, mood)
     }
 
     fn conditions(&self, _disk: &Disk, _now: LocalTime) -> Vec<Condition> {

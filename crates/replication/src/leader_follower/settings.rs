@@ -6,6 +6,9 @@ use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 use faultline_sim::time::TIME_MAX_MICROS;
 
+#[doc(hidden)]
+pub use crate::deprecated::leader_follower_settings::*;
+
 const MINUTE: Span = Span::seconds(60);
 
 settings! {
@@ -211,7 +214,3 @@ impl Settings {
         }
     }
 }
-
-#[deprecated = "renamed to `SyncMode`"]
-#[doc(hidden)]
-pub type Way = SyncMode;

@@ -18,8 +18,7 @@ pub const MODELLED: &[Text] = &[
         "四种复制模式，取自 MySQL 和 PostgreSQL。从库先接收日志，再回放。",
     ),
     Text::new(
-        "A replica acknowledges after its fsync, like MySQL with sync_relay_log=1. By default MySQL doesn't wait \
-         for it.",
+        "A replica acknowledges after its fsync, like MySQL with sync_relay_log=1. By default MySQL doesn't wait for the fsync.",
         "从库刷盘后才确认，相当于 MySQL 设置了 sync_relay_log=1。MySQL 默认不等刷盘就确认。",
     ),
     Text::new(

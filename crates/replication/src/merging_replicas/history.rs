@@ -7,9 +7,12 @@ use super::value::{Item, Object, Update, Value};
 use faultline_components::causality::{Dot, VersionVector};
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::merging_replicas_history::*;
+
 /// An update with its unique dot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct Made {
+pub struct DottedUpdate {
     pub dot: Dot,
     pub update: Update,
     /// Superseded by a causally later remove, add or rename.
@@ -21,16 +24,16 @@ pub struct Made {
 pub struct History {
     seen: VersionVector,
     /// Sorted by dot.
-    updates: Vec<Made>,
+    updates: Vec<DottedUpdate>,
 }
 
 impl History {
     /// Records an update that causally follows this whole history.
-    pub fn record(&mut self, author: NodeId, update: Update) -> Made {
+    pub fn record(&mut self, author: NodeId, update: Update) -> DottedUpdate {
         for earlier in &mut self.updates {
             earlier.is_overruled |= update.overrules(earlier.update);
         }
-        let made = Made { dot: self.seen.next_dot(author), update, is_overruled: false };
+        let made = DottedUpdate { dot: self.seen.next_dot(author), update, is_overruled: false };
         self.insert(made);
         made
     }
@@ -41,7 +44,7 @@ impl History {
     }
 
     /// Adds one update.
-    pub fn insert(&mut self, made: Made) {
+    pub fn insert(&mut self, made: DottedUpdate) {
         self.seen.insert(made.dot);
         match self.search(made.dot) {
             Ok(index) => self.updates[index].is_overruled |= made.is_overruled,
@@ -60,7 +63,7 @@ impl History {
         &self.seen
     }
 
-    pub fn updates(&self) -> &[Made] {
+    pub fn updates(&self) -> &[DottedUpdate] {
         &self.updates
     }
 
@@ -69,7 +72,7 @@ impl History {
     }
 
     /// Lost updates: adds and renames that are not superseded, yet missing from the value.
-    pub fn lost(&self, value: &Value) -> impl Iterator<Item = Made> {
+    pub fn lost(&self, value: &Value) -> impl Iterator<Item = DottedUpdate> {
         self.live_updates().filter(move |made| match (made.update, value) {
             (Update::Add(item), _) => !value.has(item),
             (Update::Rename(name), Value::Names(names)) => !names.contains(&name),
@@ -92,7 +95,7 @@ impl History {
         self.updates.iter().fold(Value::initial(object), |value, made| value.after(made.update))
     }
 
-    fn live_updates(&self) -> impl Iterator<Item = Made> {
+    fn live_updates(&self) -> impl Iterator<Item = DottedUpdate> {
         self.updates.iter().copied().filter(|made| !made.is_overruled)
     }
 

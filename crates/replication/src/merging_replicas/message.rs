@@ -1,6 +1,6 @@
 //! Messages, disk records and timers.
 
-use super::history::{History, Made};
+use super::history::{DottedUpdate, History};
 use super::settings::Settings;
 use super::state::State;
 use super::value::Update;
@@ -34,8 +34,8 @@ pub enum Message {
     #[word("ack", "确认", "状态已合并并落盘，接收方没有需要回传的更新。")]
     Ack(VersionVector),
     /// One update, sent once, for the receiver to apply.
-    #[word("operation", "操作", "一次更新，只发一遍，由对方执行。")]
-    Operation(Made),
+    #[word("operation", "操作", "单个更新操作，只发送一次，由接收方执行。")]
+    Operation(DottedUpdate),
 }
 
 /// A replica's full durable state.

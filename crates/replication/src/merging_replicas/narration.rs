@@ -1,6 +1,6 @@
 //! Narration, derived from the replica's state before and after each event.
 
-use super::history::Made;
+use super::history::DottedUpdate;
 use super::message::{Cause, Message, Record, Snapshot, Timer};
 use super::panels::{dots, stamp};
 use super::replica::Replica;
@@ -155,7 +155,7 @@ fn reinstalled(here: &Text, author: NodeId, node: NodeId) -> Text {
     say!("{here} loses all its data and takes a new replica ID", "{here:#}丢失了全部数据，改用新的副本 ID")
 }
 
-fn applied(here: &Text, from: &Text, made: Made, before: &Snapshot, after: &Snapshot) -> Text {
+fn applied(here: &Text, from: &Text, made: DottedUpdate, before: &Snapshot, after: &Snapshot) -> Text {
     let (Text { en, zh }, Text { en: shown, zh: shown_zh }) = (made.update.text(), after.state.value().text());
     if before.history.contains(made.dot) {
         say!("{here} applies {en} from {from} a second time: {shown}", "{here:#}重复执行{from:#}的{zh}：{shown_zh}")
@@ -187,7 +187,7 @@ fn remark(before: &Snapshot, theirs: &Snapshot, after: &Snapshot) -> Option<Text
         (State::LastWrite(one), State::LastWrite(other)) => one.time == other.time && one != other,
         _ => false,
     };
-    let was_lost = |made: &Made| before.history.lost(&was).any(|earlier| earlier.dot == made.dot);
+    let was_lost = |made: &DottedUpdate| before.history.lost(&was).any(|earlier| earlier.dot == made.dot);
     if let Some(made) = history.lost(&value).find(|made| !was_lost(made)) {
         let Text { en, zh } = made.update.text();
         return Some(match after.state {

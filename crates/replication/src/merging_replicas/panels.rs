@@ -18,42 +18,46 @@ pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {
     vec![Panel::Mailboxes(Mailboxes { title: Text::new("Replica states", "各副本的状态"), boxes })]
 }
 
-fn entries(state: &State, object: Object) -> Vec<Letter> {
-    let marked = |items: &[Item], mark: &str, mood| -> Vec<Letter> {
-        items.iter().map(|item| Letter { name: mark.to_owned(), state: item.text(), mood }).collect()
+fn entries(state: &State, object: Object) -> Vec<QueuedMessage> {
+    let marked = |items: &[Item], mark: &str, mood| -> Vec<QueuedMessage> {
+        items.iter().map(|item| QueuedMessage { name: mark.to_owned(), state: item.text(), mood }).collect()
     };
     match state {
         State::AddWins(set) => tagged(set, Item::text),
         State::TwoPhase { added, removed } => {
-            [marked(added, "+", Mood::Holding), marked(removed, "−", Mood::Idle)].concat()
+            [marked(added, "+", StatusKind::Holding), marked(removed, "−", StatusKind::Idle)].concat()
         }
-        State::Union(items) => marked(items, "+", Mood::Holding),
+        State::Union(items) => marked(items, "+", StatusKind::Holding),
         State::Likes(likes) => counts(likes, "+", object).collect(),
         State::Stock { restocked, sold } => counts(restocked, "+", object).chain(counts(sold, "−", object)).collect(),
         State::Names(names) => tagged(names, Name::text),
         State::LastWrite(Stamped { time: None, .. }) => Vec::new(),
         State::LastWrite(held) => {
-            vec![Letter { name: stamp(held), state: Text::new("timestamp", "时间戳"), mood: Mood::Holding }]
+            vec![QueuedMessage {
+                name: stamp(held),
+                state: Text::new("timestamp", "时间戳"),
+                mood: StatusKind::Holding,
+            }]
         }
     }
 }
 
 /// Each value with its dots, then the causal context.
-fn tagged<V: Copy + Ord>(set: &Siblings<V>, text: fn(V) -> Text) -> Vec<Letter> {
-    let entry = |value| Letter { name: dots(set, &value), state: text(value), mood: Mood::Holding };
-    let seen = (!set.context().is_empty()).then(|| Letter {
+fn tagged<V: Copy + Ord>(set: &Siblings<V>, text: fn(V) -> Text) -> Vec<QueuedMessage> {
+    let entry = |value| QueuedMessage { name: dots(set, &value), state: text(value), mood: StatusKind::Holding };
+    let seen = (!set.context().is_empty()).then(|| QueuedMessage {
         name: set.context().written(identity_name),
         state: Text::new("tags seen", "已观察到的标签"),
-        mood: Mood::Idle,
+        mood: StatusKind::Idle,
     });
     set_of(set.values()).into_iter().map(entry).chain(seen).collect()
 }
 
-fn counts(counter: &Counter, sign: &str, object: Object) -> impl Iterator<Item = Letter> {
+fn counts(counter: &Counter, sign: &str, object: Object) -> impl Iterator<Item = QueuedMessage> {
     counter.0.entries().map(move |entry| {
         let author = display_name(object, entry.replica);
-        let state = say!("counted by {author}", "{author:#}的计数");
-        Letter { name: format!("{sign}{}", entry.counter), state, mood: Mood::Holding }
+        let state = say!("{author}'s count", "{author:#}的计数");
+        QueuedMessage { name: format!("{sign}{}", entry.counter), state, mood: StatusKind::Holding }
     })
 }
 

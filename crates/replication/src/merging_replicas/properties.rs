@@ -1,6 +1,6 @@
 //! Properties, checked on each replica's durable state against its causal history.
 
-use super::history::{History, Made};
+use super::history::{DottedUpdate, History};
 use super::message::Snapshot;
 use super::replica::Replica;
 use super::settings::display_name;
@@ -11,54 +11,55 @@ use faultline_protocol::prelude::*;
 pub mod claim {
     use faultline_protocol::prelude::*;
 
-    pub const CONVERGES: Claim =
+    pub const CONVERGES: PropertySpec =
         eventually("converges", "Convergence: all replicas reach the same state", "收敛性：所有副本最终一致")
             .so_far("The replicas still differ", "副本之间还不一致")
             .broken("The replicas did not converge", "副本未能收敛")
             .held("The replicas have converged", "副本已收敛")
             .source("Shapiro 2011: replicas that have had the same updates have equivalent states");
 
-    pub const ARRIVES: Claim =
+    pub const ARRIVES: PropertySpec =
         eventually("arrives", "Every saved update eventually reaches every replica", "已保存的更新最终同步到所有副本")
             .so_far("An update has not reached every replica", "有更新尚未同步到所有副本")
             .broken("An update did not reach every replica", "有更新未能同步到所有副本")
             .held("Every replica has every update", "每个副本都收到了全部更新")
             .source("Shapiro 2011: convergence assumes that every update reaches every replica");
 
-    pub const IDEMPOTENT: Claim =
+    pub const IDEMPOTENT: PropertySpec =
         always("idempotent", "Idempotence: duplicates have no effect", "幂等性：重复消息不改变状态")
             .so_far("No duplicate has had an effect so far", "目前重复消息没有改变状态")
             .broken("A duplicate changed a replica's state", "重复消息改变了状态")
             .held("No duplicate had any effect", "重复消息没有改变状态")
             .source("Shapiro 2011: a merge is a least upper bound, so commutative, associative and idempotent");
 
-    pub const NOTHING_LOST: Claim = always("nothing-lost", "No lost updates", "不丢失更新")
+    pub const NOTHING_LOST: PropertySpec = always("nothing-lost", "No lost updates", "不丢失更新")
         .so_far("No update lost so far", "目前合并没有丢弃更新")
         .broken("A saved update was lost", "已保存的更新丢失了")
         .held("No update was lost", "合并没有丢弃更新")
         .source("Shapiro 2011: the observed-remove set and the multi-value register");
 
-    pub const ADD_WINS: Claim =
+    pub const ADD_WINS: PropertySpec =
         always("add-wins", "An add wins over a concurrent remove", "添加与删除并发时，添加优先")
             .so_far("No add was lost to a concurrent remove", "目前没有添加操作被并发删除覆盖")
             .broken("A concurrent remove overrode an add", "添加操作被并发删除覆盖")
             .held("No concurrent remove overrode an add", "没有添加操作被并发删除覆盖")
             .source("Bieniusa 2012: a remove affects only the adds that it has observed; riak_dt");
 
-    pub const STAYS_REMOVED: Claim =
+    pub const STAYS_REMOVED: PropertySpec =
         always("stays-removed", "Removed items stay removed until re-added", "已删除的条目不会复活，除非重新添加")
             .so_far("No removed item has reappeared", "目前没有条目复活")
             .broken("A removed item reappeared", "已删除的条目复活了")
             .held("No removed item reappeared", "已删除的条目均未复活")
             .source("Bieniusa 2012: an element is in the set only by an add that no remove has observed");
 
-    pub const EXACT: Claim = always("exact", "Each update is counted exactly once", "收到的每次更新恰好计数一次")
-        .so_far("Every count is exact", "目前各副本的计数都准确")
-        .broken("A count is wrong", "计数错误")
-        .held("Every count is exact", "各副本的计数均准确")
-        .source("Shapiro 2011: a counter's value is its increments less its decrements");
+    pub const EXACT: PropertySpec =
+        always("exact", "Each update is counted exactly once", "收到的每次更新恰好计数一次")
+            .so_far("Every count is exact", "目前各副本的计数都准确")
+            .broken("A count is wrong", "计数错误")
+            .held("Every count is exact", "各副本的计数均准确")
+            .source("Shapiro 2011: a counter's value is its increments less its decrements");
 
-    pub const NOT_OVERSOLD: Claim = always("not-oversold", "No overselling", "不超卖")
+    pub const NOT_OVERSOLD: PropertySpec = always("not-oversold", "No overselling", "不超卖")
         .so_far("No overselling so far", "目前没有超卖")
         .broken("The stock was oversold", "库存超卖了")
         .held("Nothing was oversold", "没有超卖")
@@ -109,13 +110,13 @@ fn just_saved<'a>(view: &View<'a>) -> Option<&'a Snapshot> {
 }
 
 /// Checks a replica's value against its history. `check` takes the replica's name and describes the violation.
-fn check_replica(view: &View, check: fn(&Text, &Value, &History) -> Option<Text>) -> Judgement {
+fn check_replica(view: &View, check: fn(&Text, &Value, &History) -> Option<Text>) -> MonitorOutput {
     let violation = just_saved(view).and_then(|it| check(&name(view, view.step.node), &it.state.value(), &it.history));
-    violation.map_or(Judgement::Unchanged, Judgement::Broken)
+    violation.map_or(MonitorOutput::Unchanged, MonitorOutput::Broken)
 }
 
 fn nothing_lost(here: &Text, value: &Value, history: &History) -> Option<Text> {
-    let Made { dot, update, .. } = history.lost(value).next()?;
+    let DottedUpdate { dot, update, .. } = history.lost(value).next()?;
     let (author, Text { en, zh }) = (display_name(value.object(), dot.replica), update.text());
     Some(say!(
         "{author} saved {en}, but {here} discarded it although no user reverted it",
@@ -155,38 +156,38 @@ fn exact(here: &Text, value: &Value, history: &History) -> Option<Text> {
 }
 
 /// `all` is the union of all durable histories: a sale counts before it is replicated.
-fn not_oversold(all: &mut History, view: &View) -> Judgement {
-    let Some(snapshot) = just_saved(view) else { return Judgement::Unchanged };
+fn not_oversold(all: &mut History, view: &View) -> MonitorOutput {
+    let Some(snapshot) = just_saved(view) else { return MonitorOutput::Unchanged };
     all.merge(&snapshot.history);
     let here = name(view, view.step.node);
     match all.counted(Object::Stock) {
-        Value::Stock(..0) => Judgement::Broken(say!(
+        Value::Stock(..0) => MonitorOutput::Broken(say!(
             "{here} confirmed a sale after the stock had sold out",
             "库存已经卖完，{here:#}又确认卖出了一件"
         )),
-        _ => Judgement::Unchanged,
+        _ => MonitorOutput::Unchanged,
     }
 }
 
 /// `last` is each replica's previous durable state.
-fn idempotent(last: &mut Vec<Option<Snapshot>>, view: &View) -> Judgement {
-    let Some(now) = just_saved(view) else { return Judgement::Unchanged };
+fn idempotent(last: &mut Vec<Option<Snapshot>>, view: &View) -> MonitorOutput {
+    let Some(now) = just_saved(view) else { return MonitorOutput::Unchanged };
     last.resize(view.nodes().count(), None);
     match last[view.step.node.index()].replace(now.clone()) {
         Some(before) if before.history == now.history && before.state != now.state => {
             let here = name(view, view.step.node);
-            Judgement::Broken(say!(
+            MonitorOutput::Broken(say!(
                 "{here} received no new update, but its state changed",
                 "{here:#}没有收到任何新的更新，状态却变了"
             ))
         }
-        _ => Judgement::Unchanged,
+        _ => MonitorOutput::Unchanged,
     }
 }
 
-fn converges(outstanding: &mut Outstanding<(NodeId, bool)>, view: &View) -> Judgement {
+fn converges(outstanding: &mut Outstanding<(NodeId, bool)>, view: &View) -> MonitorOutput {
     if outstanding.has_begun() && !touches_disk(view) {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
     // A state without updates is the initial state, whether or not it is durable.
     let state = |node| saved(view, node).filter(|it| !it.history.updates().is_empty()).map(|it| &it.state);
@@ -207,10 +208,10 @@ fn converges(outstanding: &mut Outstanding<(NodeId, bool)>, view: &View) -> Judg
 }
 
 /// `all` is the union of all durable histories, including those since lost.
-fn arrives((all, outstanding): &mut (History, Outstanding<(NodeId, Made)>), view: &View) -> Judgement {
+fn arrives((all, outstanding): &mut (History, Outstanding<(NodeId, DottedUpdate)>), view: &View) -> MonitorOutput {
     match just_saved(view) {
         Some(snapshot) => all.merge(&snapshot.history),
-        None if outstanding.has_begun() => return Judgement::Unchanged,
+        None if outstanding.has_begun() => return MonitorOutput::Unchanged,
         None => {}
     }
     let missing = view.nodes().find_map(|node| {

@@ -120,10 +120,10 @@ impl Role for Replica {
         self.update(update, turn)
     }
 
-    fn face(&self, _disk: &Disk) -> Face {
+    fn face(&self, _disk: &Disk) -> NodeStatus {
         match self.unconfirmed.is_empty() {
-            true => Face::new("Idle", "空闲", Mood::Idle),
-            false => Face::new("Syncing", "同步中", Mood::Busy),
+            true => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
+            false => NodeStatus::new("Syncing", "同步中", StatusKind::Busy),
         }
     }
 }

@@ -65,7 +65,7 @@ impl Role for Server {
         self.replicator.disconnected(peer, turn);
     }
 
-    fn face(&self, disk: &Disk) -> Face {
-        if self.stores_data { disk.face() } else { Face::new("Proxy", "代理", Mood::Idle) }
+    fn face(&self, disk: &Disk) -> NodeStatus {
+        if self.stores_data { disk.face() } else { NodeStatus::new("Proxy", "代理", StatusKind::Idle) }
     }
 }

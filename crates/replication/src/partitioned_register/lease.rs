@@ -249,11 +249,11 @@ impl Role for Server {
         }
     }
 
-    fn face(&self, disk: &Disk) -> Face {
+    fn face(&self, disk: &Disk) -> NodeStatus {
         match self.state {
             LeaseState::Follows => disk.face(),
-            LeaseState::Asks { .. } => Face::new("Candidate", "Candidate", Mood::Waiting),
-            LeaseState::Leads(_) => Face::new("Leader", "Leader", Mood::Holding),
+            LeaseState::Asks { .. } => NodeStatus::new("Candidate", "Candidate", StatusKind::Waiting),
+            LeaseState::Leads(_) => NodeStatus::new("Leader", "Leader", StatusKind::Holding),
         }
     }
 

@@ -74,7 +74,7 @@ impl Role for Server {
         self.replicator.disconnected(peer, turn);
     }
 
-    fn face(&self, disk: &Disk) -> Face {
+    fn face(&self, disk: &Disk) -> NodeStatus {
         disk.face()
     }
 }

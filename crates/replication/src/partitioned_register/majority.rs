@@ -164,7 +164,7 @@ impl Role for Server {
         }
     }
 
-    fn face(&self, disk: &Disk) -> Face {
-        Face { mood: if self.open.is_some() { Mood::Waiting } else { Mood::Idle }, ..disk.face() }
+    fn face(&self, disk: &Disk) -> NodeStatus {
+        NodeStatus { mood: if self.open.is_some() { StatusKind::Waiting } else { StatusKind::Idle }, ..disk.face() }
     }
 }

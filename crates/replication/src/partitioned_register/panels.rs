@@ -12,7 +12,8 @@ pub(super) fn disks(view: &View, settings: &Settings) -> Panel {
             let (server, counter) = (display_name(dot.replica), dot.counter);
             (*value, say!("{server}, write {counter}", "{server:#}的第 {counter} 次写入"))
         });
-        let letter = |(value, state): (u32, Text)| Letter { name: value.to_string(), state, mood: Mood::Holding };
+        let letter =
+            |(value, state): (u32, Text)| QueuedMessage { name: value.to_string(), state, mood: StatusKind::Holding };
         Mailbox {
             node,
             name: Text::new("Replica", "副本"),

@@ -9,17 +9,18 @@ use faultline_components::register::calls::listed;
 use faultline_components::register::properties::{available, linearizable};
 use faultline_protocol::prelude::*;
 
-pub const CONVERGED: Claim =
+pub const CONVERGED: PropertySpec =
     eventually("converged", "Convergence: live replicas eventually agree", "最终一致性：存活的副本最终收敛")
         .so_far("Replicas have not converged yet", "副本尚未收敛")
         .broken("Replicas did not converge", "副本没有收敛")
         .held("Replicas have converged", "副本已收敛")
         .source("eventual consistency; with quorums, only replicas that a later request repairs converge");
-pub const NOTHING_LOST: Claim = eventually("nothing-lost", "No acknowledged write is lost", "已确认的写入不会丢失")
-    .so_far("An acknowledged write is missing", "有已确认的写入缺失")
-    .broken("An acknowledged write was lost", "已确认的写入丢失了")
-    .held("No acknowledged write was lost", "已确认的写入均未丢失")
-    .source("a value may be overwritten only by a write that saw it or overlapped it in time");
+pub const NOTHING_LOST: PropertySpec =
+    eventually("nothing-lost", "No acknowledged write is lost", "已确认的写入不会丢失")
+        .so_far("An acknowledged write is missing", "有已确认的写入缺失")
+        .broken("An acknowledged write was lost", "已确认的写入丢失了")
+        .held("No acknowledged write was lost", "已确认的写入均未丢失")
+        .source("a value may be overwritten only by a write that saw it or overlapped it in time");
 
 pub static PROPERTIES: &[Property] = &[
     linearizable::<Message>(),
@@ -62,9 +63,9 @@ fn may_change_replicas(view: &View) -> bool {
 /// A server and the values that a local read would return.
 type ServerValues = (NodeId, Vec<u32>);
 
-fn converged(outstanding: &mut Outstanding<(ServerValues, ServerValues)>, view: &View) -> Judgement {
+fn converged(outstanding: &mut Outstanding<(ServerValues, ServerValues)>, view: &View) -> MonitorOutput {
     if !may_change_replicas(view) {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
     let up = replicas(view).into_iter().filter(|replica| replica.is_up);
     let mut values = up.map(|replica| (replica.node, replica.disk.content.values()));
@@ -75,10 +76,10 @@ fn converged(outstanding: &mut Outstanding<(ServerValues, ServerValues)>, view: 
     })
 }
 
-fn nothing_lost((writes, outstanding): &mut (Writes, Outstanding<u32>), view: &View) -> Judgement {
+fn nothing_lost((writes, outstanding): &mut (Writes, Outstanding<u32>), view: &View) -> MonitorOutput {
     let acknowledges = writes.see(view.step, view.trace);
     if !acknowledges && !may_change_replicas(view) {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
     let lost = writes.lost(replicas(view).iter().map(|replica| &replica.disk.content));
     outstanding.judge(lost.first().copied(), |value| {

@@ -113,9 +113,9 @@ impl Durable for Disk {
 
 impl Disk {
     /// The status of a server that has no special role.
-    pub fn face(&self) -> Face {
+    pub fn face(&self) -> NodeStatus {
         let values = listed(&self.content.values());
-        Face { word: say!("Has {values}", "值为 {}", values.zh), mood: Mood::Idle }
+        NodeStatus { word: say!("Has {values}", "值为 {}", values.zh), mood: StatusKind::Idle }
     }
 }
 

@@ -4,6 +4,9 @@ use faultline_components::register::properties::LINEARIZABLE;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::partitioned_register_settings::*;
+
 settings! {
     pub struct Settings {
         way: Strategy = choice("way")
@@ -199,7 +202,3 @@ impl Settings {
         }
     }
 }
-
-#[deprecated = "renamed to `Strategy`"]
-#[doc(hidden)]
-pub type Way = Strategy;

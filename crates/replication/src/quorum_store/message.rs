@@ -5,6 +5,9 @@ use faultline_components::causality::VersionVector;
 use faultline_components::{carries, register};
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::quorum_store_message::*;
+
 /// A message between a client and its coordinator.
 pub type ClientMessage = register::Message<VersionVector>;
 
@@ -14,22 +17,22 @@ pub enum Message {
     Client(ClientMessage),
     /// The coordinator sends a write to a replica.
     #[request("store", "写副本", "协调节点把写入发给副本。")]
-    Store { ticket: Ticket, versions: Versions },
+    Store { ticket: RequestId, versions: Versions },
     /// Asks a fallback node to store a write as a hint for an unresponsive replica.
-    #[request("stand-in" = "fallback write", "代写", "请备用节点代替没有响应的副本，把写入存成 hint。")]
-    StandIn { ticket: Ticket, replica: NodeId, versions: Versions },
+    #[request("stand-in" = "fallback write", "代写", "请求备用节点把写入暂存为 hint，之后补发给无响应的副本。")]
+    StandIn { ticket: RequestId, replica: NodeId, versions: Versions },
     /// The write is on disk.
-    #[word("ack", "确认", "已经落盘。")]
-    Ack { ticket: Ticket },
+    #[word("ack", "确认", "写入已落盘。")]
+    Ack { ticket: RequestId },
     /// The coordinator reads a node's versions.
-    #[request("fetch", "读副本", "协调节点读取对方的数据。")]
-    Fetch { ticket: Ticket, of_stand_in: bool },
+    #[request("fetch", "读副本", "协调节点读取某个节点上的数据版本。")]
+    Fetch { ticket: RequestId, of_stand_in: bool },
     /// The versions on the node's disk.
     #[word("copy" = "read response", "副本数据", "该节点磁盘上的版本。")]
-    Copy { ticket: Ticket, versions: Versions },
+    Copy { ticket: RequestId, versions: Versions },
     /// The merged versions, for a stale replica.
     #[request("repair", "修复", "把合并后的结果写回落后的副本。")]
-    Repair { ticket: Ticket, versions: Versions },
+    Repair { ticket: RequestId, versions: Versions },
     /// Replays a write that the replica missed (hinted handoff).
     #[request("hint", "补发 hint", "把副本错过的写入补发给它（hinted handoff）。")]
     #[about]
@@ -53,14 +56,14 @@ impl register::Keeps for Message {
 
 /// The ID of a read, write or repair at its coordinator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-pub struct Ticket {
+pub struct RequestId {
     /// Starts at 1.
     pub number: u32,
     /// The coordinator's start time, so that a response from before a restart matches no later ID.
     pub started: LocalTime,
 }
 
-impl About for Ticket {
+impl About for RequestId {
     fn subject(&self) -> Subject {
         Subject(self.number)
     }
@@ -69,8 +72,8 @@ impl About for Ticket {
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Timer {
     /// The coordinator stops waiting for unresponsive nodes.
-    #[word("silence" = "replica timeout", "副本超时", "协调节点不再等没有响应的节点。")]
-    Silence { ticket: Ticket },
+    #[word("silence" = "replica timeout", "副本超时", "协调节点停止等待无响应的节点。")]
+    Silence { ticket: RequestId },
     /// The next attempt to replay a hint is due.
     #[word("hand-off" = "handoff", "定时补发", "再次尝试补发 hint。")]
     HandOff { number: u32, replica: NodeId },

@@ -1,7 +1,7 @@
 //! Narration, derived from the node's state and effects in each event.
 
 use super::disk::{Change, Record};
-use super::message::{ClientMessage, Message, Ticket, Timer};
+use super::message::{ClientMessage, Message, RequestId, Timer};
 use super::panels::clock_reading;
 use super::server::Server;
 use super::server::reads::Stage;
@@ -99,7 +99,7 @@ impl Scene<'_> {
     }
 
     /// Whether comparing only timestamps misses a difference from an earlier response.
-    fn misses_difference(&self, ticket: Ticket, versions: &Versions) -> bool {
+    fn misses_difference(&self, ticket: RequestId, versions: &Versions) -> bool {
         let mut earlier = self.before.read(ticket).into_iter().flat_map(|read| &read.copies);
         self.has_mistake(Mistake::TimestampDigest)
             && versions.stamp().is_some()
@@ -167,7 +167,7 @@ impl Scene<'_> {
         }
     }
 
-    fn acknowledged(&self, from: &Text, ticket: Ticket) -> Text {
+    fn acknowledged(&self, from: &Text, ticket: RequestId) -> Text {
         match self.before.write(ticket).zip(self.after.write(ticket)) {
             Some((_, write)) if write.confirmed <= write.needed => {
                 let (confirmed, needed) = (write.confirmed, write.needed);
@@ -209,7 +209,7 @@ impl Scene<'_> {
         }
     }
 
-    fn times_out(&self, ticket: Ticket) -> Text {
+    fn times_out(&self, ticket: RequestId) -> Text {
         let me = self.me;
         let Some(write) = self.before.write(ticket) else {
             return match self.after.read(ticket) {

@@ -21,13 +21,13 @@ pub(super) fn panels(moment: &Moment, settings: &Settings) -> Vec<Panel> {
     history.into_iter().chain([disks]).collect()
 }
 
-fn entries(disk: &Disk, moment: &Moment) -> Vec<Letter> {
+fn entries(disk: &Disk, moment: &Moment) -> Vec<QueuedMessage> {
     let version = |value: Option<u32>, state: Text| match value {
-        Some(value) => Letter { name: value.to_string(), state, mood: Mood::Decided(Outcome::Commit) },
-        None => Letter {
+        Some(value) => QueuedMessage { name: value.to_string(), state, mood: StatusKind::Decided(Outcome::Commit) },
+        None => QueuedMessage {
             name: "†".into(),
             state: say!("tombstone, {state}", "墓碑，{}", state.zh),
-            mood: Mood::Decided(Outcome::Abort),
+            mood: StatusKind::Decided(Outcome::Abort),
         },
     };
     let mut entries = match &disk.versions {
@@ -46,7 +46,7 @@ fn entries(disk: &Disk, moment: &Moment) -> Vec<Letter> {
     entries.extend(disk.hints.iter().map(|(replica, hint)| {
         let replica = moment.display_name(*replica);
         let name = if hint.versions.is_tombstone() { "†".into() } else { hint.versions.told().en.into_owned() };
-        Letter { name, state: say!("hint for {replica}", "给{replica:#}的 hint"), mood: Mood::Waiting }
+        QueuedMessage { name, state: say!("hint for {replica}", "给{replica:#}的 hint"), mood: StatusKind::Waiting }
     }));
     entries
 }

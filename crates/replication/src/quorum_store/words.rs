@@ -43,8 +43,7 @@ pub const NOT_MODELLED: &[Text] = &[
         "哈希环和数据迁移：这里新节点的接管是原子完成的。",
     ),
     Text::new(
-        "Compaction: a tombstone is purged as soon as it expires, except with siblings. Fallback nodes' \
-         hints expire too.",
+        "Compaction: a tombstone is purged as soon as it expires, unless siblings are kept. Hints on fallback nodes expire too.",
         "Compaction：墓碑一到期就清除，保留并发版本时则不清除。备用节点上的 hint 同样会过期。",
     ),
     Text::new(

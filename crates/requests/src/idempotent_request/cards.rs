@@ -9,7 +9,7 @@ use super::properties::{charges_at, times_charged};
 use super::redis_value::RedisValue;
 use super::settings::Settings;
 use super::tables::{self, Key, Payment, Row, State, Store};
-use super::way::{Step, Way};
+use super::way::{Step, Strategy};
 use crate::show::{instant_of, joined};
 use faultline_components::redis::Value;
 use faultline_components::store::{Log, Tables};
@@ -72,7 +72,7 @@ fn instance_card(instance: Option<&Instance>, settings: &Settings) -> Card {
     let working =
         handled.clone().map(|key| Band::new(BandKind::Waiting, say!("handling {key}", "处理{}", key.zh), key));
     let mut card = Card::new(Icon::Server);
-    if settings.way == Way::Memory {
+    if settings.way == Strategy::Memory {
         let remembered = instance.into_iter().flat_map(Instance::memory).filter_map(payment);
         card = card.optional(Text::new("in memory", "内存中"), joined(remembered.collect()));
     }
@@ -120,7 +120,7 @@ fn database_card(view: &View, world: &World, log: &Log<Row>, settings: &Settings
     let node = settings.store();
     let records_charges = !settings.way.calls_provider();
     let card = if records_charges { charges_card(view, node, Icon::Database) } else { Card::new(Icon::Database) };
-    if records_charges && (settings.way == Way::Memory || settings.uses_redis()) {
+    if records_charges && (settings.way == Strategy::Memory || settings.uses_redis()) {
         return card;
     }
     let tables = Tables::recovered(&tables::initial(settings), log);

@@ -188,13 +188,15 @@ impl Role for Client {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match self.belief {
-            Belief::Waiting => Face::new("Waiting", "等待结果", Mood::Waiting),
-            Belief::Paid => Face::new("Paid", "支付成功", Mood::Decided(Outcome::Commit)),
-            Belief::Unpaid => Face::new("Not paid", "未支付", Mood::Decided(Outcome::Abort)),
-            Belief::TurnedAway | Belief::Rejected => Face::new("Rejected", "被拒绝", Mood::Decided(Outcome::Abort)),
-            Belief::Unknown => Face::new("Unknown", "结果未知", Mood::Idle),
+            Belief::Waiting => NodeStatus::new("Waiting", "等待结果", StatusKind::Waiting),
+            Belief::Paid => NodeStatus::new("Paid", "支付成功", StatusKind::Decided(Outcome::Commit)),
+            Belief::Unpaid => NodeStatus::new("Not paid", "未支付", StatusKind::Decided(Outcome::Abort)),
+            Belief::TurnedAway | Belief::Rejected => {
+                NodeStatus::new("Rejected", "被拒绝", StatusKind::Decided(Outcome::Abort))
+            }
+            Belief::Unknown => NodeStatus::new("Unknown", "结果未知", StatusKind::Idle),
         }
     }
 }

@@ -8,7 +8,7 @@ use super::tables::{Key, Payment, Row, State};
 use super::way::Step;
 use faultline_components::NoTimer;
 use faultline_components::redis::message::Message as Redis;
-use faultline_components::store::{self, Answer, Query, Write};
+use faultline_components::store::{self, Query, Response, Write};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
@@ -188,18 +188,18 @@ impl Instance {
         self.call(self.settings.provider(), collect, handler, turn);
     }
 
-    fn on_store_response(&mut self, step: Step, handler: Handler, answer: &Answer<Row>, turn: &mut Turn<Instance>) {
+    fn on_store_response(&mut self, step: Step, handler: Handler, answer: &Response<Row>, turn: &mut Turn<Instance>) {
         match (step, answer) {
-            (_, Answer::Found(Row::Payment(row)) | Answer::RolledBack(Some(Row::Payment(row)))) => {
+            (_, Response::Found(Row::Payment(row)) | Response::RolledBack(Some(Row::Payment(row)))) => {
                 self.on_duplicate(step, handler, *row, turn)
             }
             // Too late to reject: the charge is committed.
             (Step::DeleteToken, _) if handler.rest.is_empty() => self.advance(handler, turn),
-            (Step::CheckToken, Answer::Missing) | (Step::DeleteToken, Answer::RolledBack(_)) => {
+            (Step::CheckToken, Response::Missing) | (Step::DeleteToken, Response::RolledBack(_)) => {
                 handler.respond(Reply::Duplicate, turn)
             }
             // The row was pruned meanwhile.
-            (_, Answer::RolledBack(_)) => handler.respond(Reply::Failed, turn),
+            (_, Response::RolledBack(_)) => handler.respond(Reply::Failed, turn),
             _ => self.advance(handler, turn),
         }
     }
@@ -276,7 +276,7 @@ impl Role for Instance {
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Instance>) {
         match message {
             Message::Request(request) => self.on_request(from, *request, turn),
-            Message::Store(store::Message::Answer { answer: Answer::Rows(rows), .. }) => {
+            Message::Store(store::Message::Answer { answer: Response::Rows(rows), .. }) => {
                 self.on_scan_result(rows, turn)
             }
             Message::Store(store::Message::Answer { call, answer }) => {
@@ -319,10 +319,10 @@ impl Role for Instance {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match self.waiting.is_empty() {
-            true => Face::new("Idle", "空闲", Mood::Idle),
-            false => Face::new("Working", "处理中", Mood::Busy),
+            true => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
+            false => NodeStatus::new("Working", "处理中", StatusKind::Busy),
         }
     }
 }

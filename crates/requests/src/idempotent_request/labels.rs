@@ -5,7 +5,7 @@ use super::message::{Message, Receipt, Reply, Request, Verb};
 use super::tables::{Key, Row};
 use super::way::Step;
 use faultline_components::redis::{self, Command, log::Record, message::Message as Redis};
-use faultline_components::store::{self, Answer, Query, Write};
+use faultline_components::store::{self, Query, Response, Write};
 use faultline_protocol::prelude::*;
 
 fn word(en: &'static str, zh: &'static str) -> MessageLabel {
@@ -57,15 +57,15 @@ pub(super) fn label(message: &Message, moment: &Moment) -> Option<MessageLabel> 
         ),
         Message::Store(store::Message::Ask { call, query }) => statement(call.step, query),
         Message::Store(store::Message::Answer { call, answer }) => match (call.step, answer) {
-            (_, Answer::Found(Row::Payment(row))) => MessageLabel::of(state(row.state)),
-            (Step::Insert | Step::InsertAndCharge | Step::Claim, Answer::RolledBack(_)) => {
+            (_, Response::Found(Row::Payment(row))) => MessageLabel::of(state(row.state)),
+            (Step::Insert | Step::InsertAndCharge | Step::Claim, Response::RolledBack(_)) => {
                 MessageLabel::new(Text::new("duplicate key", "唯一键冲突"), Text::new("duplicate", "键冲突"))
             }
-            (Step::CheckToken, Answer::Found(_)) => word("token valid", "Token 有效"),
-            (Step::CheckToken | Step::DeleteToken, Answer::Missing | Answer::RolledBack(_)) => {
+            (Step::CheckToken, Response::Found(_)) => word("token valid", "Token 有效"),
+            (Step::CheckToken | Step::DeleteToken, Response::Missing | Response::RolledBack(_)) => {
                 word("token used", "Token 已用")
             }
-            (_, Answer::RolledBack(Some(_))) => {
+            (_, Response::RolledBack(Some(_))) => {
                 MessageLabel::new(Text::new("stale version", "拒绝：版本已变"), Text::new("rejected", "拒绝"))
             }
             _ => answer.label(),

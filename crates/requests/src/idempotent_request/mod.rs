@@ -133,7 +133,7 @@ impl Definition for IdempotentRequest {
     }
 
     fn depends_on_clocks(settings: &Settings) -> bool {
-        use way::Way::*;
+        use way::Strategy::*;
         !matches!(settings.way, Transaction | Memory | LookFirst | ChargeFirst | RowFirst | TokenFirst | TokenLast)
     }
 

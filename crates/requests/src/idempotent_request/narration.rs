@@ -10,7 +10,7 @@ use super::properties::{charges_at, times_charged};
 use super::tables::{Row, Store};
 use super::way::Step;
 use faultline_components::redis::{self, message::Message as Redis};
-use faultline_components::store::{self, Answer, Query};
+use faultline_components::store::{self, Query, Response};
 use faultline_protocol::prelude::*;
 use faultline_sim::trace;
 
@@ -153,10 +153,10 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text) -> Option<Text
                 "{here:#}的内存里没有这个键，于是扣款"
             )
         }
-        (Message::Store(store::Message::Answer { answer: Answer::Missing, .. }), _) => {
-            say!("{here} finds no record, so it charges", "{here:#}没查到记录，于是扣款")
+        (Message::Store(store::Message::Answer { answer: Response::Missing, .. }), _) => {
+            say!("{here} finds no record, so it charges the customer", "{here:#}没查到记录，于是扣款")
         }
-        (Message::Store(store::Message::Answer { answer: Answer::Rows(_), .. }), _) => say!(
+        (Message::Store(store::Message::Answer { answer: Response::Rows(_), .. }), _) => say!(
             "The sweeper on {here} finds an abandoned payment and retries it",
             "{here:#}的补偿任务发现一笔无人处理的支付，重新发起"
         ),
@@ -198,7 +198,7 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text) -> Option<Text
 fn replies(received: &Message, reply: Reply, here: &Text) -> Option<Text> {
     let is_replay = match received {
         Message::Store(store::Message::Answer { answer, .. }) => {
-            matches!(answer, Answer::Found(Row::Payment(_)) | Answer::RolledBack(Some(_)))
+            matches!(answer, Response::Found(Row::Payment(_)) | Response::RolledBack(Some(_)))
         }
         Message::Redis(Redis::Answer { reply, .. }) => matches!(reply, redis::Reply::Text(_)),
         _ => matches!(received, Message::Request(_)),

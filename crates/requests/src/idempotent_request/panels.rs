@@ -7,7 +7,7 @@ use super::properties::charges_at;
 use super::redis_value::RedisValue;
 use super::settings::Settings;
 use super::tables::{self, Key, Payment, Row, State, Store};
-use super::way::Way;
+use super::way::Strategy;
 use faultline_components::Word;
 use faultline_components::redis::{Entry as RedisEntry, Value};
 use faultline_components::store::Tables;
@@ -26,7 +26,7 @@ pub(super) fn panels(view: &View, world: &World, settings: &Settings) -> Vec<Pan
 
 fn keys(view: &View, world: &World, settings: &Settings) -> Vec<Mailbox> {
     let mailbox = |node, letters| Mailbox { node, name: Text::new("Keys", "幂等记录"), letters };
-    if settings.way == Way::Memory {
+    if settings.way == Strategy::Memory {
         let letters = |instance: Option<_>| instance.into_iter().flat_map(Instance::memory).map(payment).collect();
         return view.all().map(|(node, instance)| mailbox(node, letters(instance))).collect();
     }
@@ -41,53 +41,53 @@ fn keys(view: &View, world: &World, settings: &Settings) -> Vec<Mailbox> {
     vec![mailbox(settings.store(), tables.rows().map(row).collect())]
 }
 
-fn in_redis(redis: &Redis, now: WallTime) -> Vec<Letter> {
+fn in_redis(redis: &Redis, now: WallTime) -> Vec<QueuedMessage> {
     let letter = |(key, entry): (&Word, &RedisEntry)| {
         let value = if let Value::Text(text) = &entry.value { RedisValue::decode(text) } else { None };
         let (state, mood) = match value.map(RedisValue::response) {
-            _ if redis.keys().get(key, now).is_none() => (Text::new("expired", "已过期"), Mood::Idle),
+            _ if redis.keys().get(key, now).is_none() => (Text::new("expired", "已过期"), StatusKind::Idle),
             Some(Some(reply)) => stored(reply),
-            Some(None) => (Text::new("in progress", "处理中"), Mood::Holding),
+            Some(None) => (Text::new("in progress", "处理中"), StatusKind::Holding),
             // The bare marker of `keys-in=redis`.
-            None => (Text::new("paid", "已支付"), Mood::Holding),
+            None => (Text::new("paid", "已支付"), StatusKind::Holding),
         };
-        Letter { name: key.to_string(), state, mood }
+        QueuedMessage { name: key.to_string(), state, mood }
     };
     redis.keys().all().map(letter).collect()
 }
 
-fn row(row: &Row) -> Letter {
+fn row(row: &Row) -> QueuedMessage {
     match *row {
         Row::Payment(row) => payment(&row),
         Row::Charge(receipt) => charge(receipt),
-        Row::Token { customer } => {
-            Letter {
-                name: Key::Token { customer }.to_string(), state: Text::new("unused", "未使用"), mood: Mood::Idle
-            }
-        }
+        Row::Token { customer } => QueuedMessage {
+            name: Key::Token { customer }.to_string(),
+            state: Text::new("unused", "未使用"),
+            mood: StatusKind::Idle,
+        },
     }
 }
 
-fn payment(&Payment { key, version, state, .. }: &Payment) -> Letter {
+fn payment(&Payment { key, version, state, .. }: &Payment) -> QueuedMessage {
     let (state, mood) = match state {
-        State::Claimed { .. } => (say!("claimed, version {version}", "处理中，版本 {version}"), Mood::Holding),
-        State::Released => (Text::new("released", "已释放"), Mood::Waiting),
+        State::Claimed { .. } => (say!("claimed, version {version}", "处理中，版本 {version}"), StatusKind::Holding),
+        State::Released => (Text::new("released", "已释放"), StatusKind::Waiting),
         State::Done(reply) => stored(reply),
     };
-    Letter { name: key.to_string(), state, mood }
+    QueuedMessage { name: key.to_string(), state, mood }
 }
 
-fn stored(reply: Reply) -> (Text, Mood) {
+fn stored(reply: Reply) -> (Text, StatusKind) {
     match reply {
         Reply::Paid(Receipt { number, .. }) => {
-            (say!("paid, receipt #{number}", "已支付，回执 #{number}"), Mood::Decided(Outcome::Commit))
+            (say!("paid, receipt #{number}", "已支付，回执 #{number}"), StatusKind::Decided(Outcome::Commit))
         }
-        Reply::Closed => (Text::new("closed", "已关单"), Mood::Decided(Outcome::Abort)),
-        _ => (Text::new("error 500", "错误 500"), Mood::Decided(Outcome::Abort)),
+        Reply::Closed => (Text::new("closed", "已关单"), StatusKind::Decided(Outcome::Abort)),
+        _ => (Text::new("error 500", "错误 500"), StatusKind::Decided(Outcome::Abort)),
     }
 }
 
-fn charge(Receipt { number, customer, amount }: Receipt) -> Letter {
+fn charge(Receipt { number, customer, amount }: Receipt) -> QueuedMessage {
     let state = say!("{amount} from customer {customer}", "用户 {customer} 扣款 {amount}");
-    Letter { name: format!("#{number}"), state, mood: Mood::Decided(Outcome::Commit) }
+    QueuedMessage { name: format!("#{number}"), state, mood: StatusKind::Decided(Outcome::Commit) }
 }

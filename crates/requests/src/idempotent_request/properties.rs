@@ -10,42 +10,43 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 pub mod claim {
     use faultline_protocol::prelude::*;
 
-    pub const ONCE: Claim = always("charged-once", "An order is charged at most once", "一笔订单最多扣款一次")
+    pub const ONCE: PropertySpec = always("charged-once", "An order is charged at most once", "一笔订单最多扣款一次")
         .so_far("No double charge so far", "目前没有重复扣款")
         .broken("The customer was charged twice", "用户被重复扣款")
         .held("No order was charged twice", "没有重复扣款")
         .source("RFC 9110, §9.2.2: several identical requests have the effect of one");
-    pub const PAID_IS_TRUE: Claim =
+    pub const PAID_IS_TRUE: PropertySpec =
         eventually("paid-means-charged", "Every confirmed payment is charged", "返回成功就一定已扣款")
             .so_far("Confirmed, not charged yet", "已返回成功，但尚未扣款")
             .broken("A confirmed payment was not charged", "返回了成功，却没扣款")
             .held("Every confirmed payment was charged", "返回成功的都已扣款")
             .source("goods ship once a payment is confirmed");
-    pub const NOT_LOCKED_OUT: Claim =
-        eventually("not-locked-out", "No unpaid order is locked out", "未支付的订单不会一直被拒")
-            .so_far("Rejected, not charged yet", "重试被拒，尚未扣款")
+    pub const NOT_LOCKED_OUT: PropertySpec =
+        eventually("not-locked-out", "No unpaid order is locked out", "未支付的订单不会一直被拒绝")
+            .so_far("Rejected, not charged yet", "重试被拒绝，且尚未扣款")
             .broken("An unpaid order was locked out", "未支付的订单被误判为重复提交")
             .held("No order was locked out", "没有订单被误判为重复提交")
             .source("a retry must be able to complete a failed attempt");
-    pub const SAME_ANSWER: Claim = always("same-answer", "A retry gets the original receipt", "重试返回首次请求的回执")
-        .so_far("One result per key so far", "目前同一个键的结果一致")
-        .broken("One key got two different results", "同一个键得到两种结果")
-        .held("No key got two different results", "同一个键的结果始终一致")
-        .source("IETF Idempotency-Key draft: a retry gets the result of the completed operation");
-    pub const RIGHT_AMOUNT: Claim =
+    pub const SAME_ANSWER: PropertySpec =
+        always("same-answer", "A retry gets the original receipt", "重试返回首次请求的回执")
+            .so_far("One result per key so far", "目前同一个键的结果一致")
+            .broken("One key got two different results", "同一个键得到两种结果")
+            .held("No key got two different results", "同一个键的结果始终一致")
+            .source("IETF Idempotency-Key draft: a retry gets the result of the completed operation");
+    pub const RIGHT_AMOUNT: PropertySpec =
         always("right-amount", "The confirmed amount matches the request", "确认的金额与请求一致")
             .so_far("No amount mismatch so far", "目前没有金额不符")
             .broken("The wrong amount was confirmed", "返回成功，金额却不符")
             .held("No wrong amount was confirmed", "没有出现金额不符")
             .source("IETF Idempotency-Key draft: a key with another payload gets 422");
-    pub const OWN_RECEIPT: Claim =
+    pub const OWN_RECEIPT: PropertySpec =
         always("own-receipt", "Customers receive only their own receipts", "用户只会收到自己的回执")
             .so_far("No misdirected receipt so far", "目前没有发错回执")
             .broken("A receipt went to the wrong customer", "用户收到了他人的回执")
             .held("No receipt went to the wrong customer", "没有发错回执")
             .source("IETF Idempotency-Key draft, Security Considerations: no client may get another's entries");
-    pub const UNPAID_IS_TRUE: Claim =
-        always("unpaid-means-uncharged", "An order shown as unpaid is never charged", "显示未支付就不会扣款")
+    pub const UNPAID_IS_TRUE: PropertySpec =
+        always("unpaid-means-uncharged", "An order shown as unpaid is never charged", "显示未支付的订单不会被扣款")
             .so_far("No false “not paid” so far", "目前没有误报未支付")
             .broken("An order shown as unpaid was charged", "显示未支付，却扣了款")
             .held("No false “not paid” was shown", "没有误报未支付")
@@ -85,18 +86,18 @@ fn sent_response(view: &View) -> Option<(Request, Reply)> {
     Some((*request, *reply))
 }
 
-fn charged_once(_: &mut (), view: &View) -> Judgement {
+fn charged_once(_: &mut (), view: &View) -> MonitorOutput {
     let mut charged = SortedSet::new();
     match charges_at(view, view.step.node).find(|charge| !charged.insert(charge.customer)) {
-        Some(Receipt { amount, .. }) => Judgement::Broken(say!(
+        Some(Receipt { amount, .. }) => MonitorOutput::Broken(say!(
             "an order that is already paid is charged another {amount}",
             "订单已支付，又被扣款 {amount}"
         )),
-        None => Judgement::Unchanged,
+        None => MonitorOutput::Unchanged,
     }
 }
 
-fn confirmed_is_charged((confirmed, outstanding): &mut (SortedSet<u8>, Outstanding<u8>), view: &View) -> Judgement {
+fn confirmed_is_charged((confirmed, outstanding): &mut (SortedSet<u8>, Outstanding<u8>), view: &View) -> MonitorOutput {
     for customer in shown(view, Belief::Paid) {
         confirmed.insert(customer);
     }
@@ -109,7 +110,7 @@ fn confirmed_is_charged((confirmed, outstanding): &mut (SortedSet<u8>, Outstandi
     })
 }
 
-fn not_locked_out(outstanding: &mut Outstanding<u8>, view: &View) -> Judgement {
+fn not_locked_out(outstanding: &mut Outstanding<u8>, view: &View) -> MonitorOutput {
     let unpaid = shown(view, Belief::TurnedAway).find(|customer| times_charged(view, *customer) == 0);
     outstanding.judge(unpaid, |customer| {
         say!(
@@ -119,49 +120,49 @@ fn not_locked_out(outstanding: &mut Outstanding<u8>, view: &View) -> Judgement {
     })
 }
 
-fn same_response(first: &mut SortedMap<(u8, Option<u32>), Reply>, view: &View) -> Judgement {
+fn same_response(first: &mut SortedMap<(u8, Option<u32>), Reply>, view: &View) -> MonitorOutput {
     let Some((Request { customer, key, .. }, reply @ (Reply::Paid(_) | Reply::Duplicate))) = sent_response(view) else {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     };
     if *first.entry((customer, key)).or_insert(reply) == reply {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
-    Judgement::Broken(Text::new(
+    MonitorOutput::Broken(Text::new(
         "a request gets a different result from an earlier one with the same key",
         "同一个幂等键，这次的结果与之前的不同",
     ))
 }
 
-fn right_amount(_: &mut (), view: &View) -> Judgement {
+fn right_amount(_: &mut (), view: &View) -> MonitorOutput {
     match sent_response(view) {
         Some((Request { amount: requested, .. }, Reply::Paid(Receipt { amount, .. }))) if requested != amount => {
-            Judgement::Broken(say!(
+            MonitorOutput::Broken(say!(
                 "a request for {requested} reports success with a receipt for {amount}",
                 "请求支付 {requested}，返回成功，但回执金额为 {amount}"
             ))
         }
-        _ => Judgement::Unchanged,
+        _ => MonitorOutput::Unchanged,
     }
 }
 
-fn own_receipt(_: &mut (), view: &View) -> Judgement {
+fn own_receipt(_: &mut (), view: &View) -> MonitorOutput {
     match sent_response(view) {
         Some((Request { customer: requester, .. }, Reply::Paid(Receipt { customer, .. }))) if requester != customer => {
-            Judgement::Broken(say!(
+            MonitorOutput::Broken(say!(
                 "customer {requester} receives customer {customer}'s receipt",
                 "用户 {customer} 的回执发给了用户 {requester}"
             ))
         }
-        _ => Judgement::Unchanged,
+        _ => MonitorOutput::Unchanged,
     }
 }
 
-fn unpaid_is_uncharged(_: &mut (), view: &View) -> Judgement {
+fn unpaid_is_uncharged(_: &mut (), view: &View) -> MonitorOutput {
     match shown(view, Belief::Unpaid).find(|customer| times_charged(view, *customer) > 0) {
-        Some(customer) => Judgement::Broken(say!(
+        Some(customer) => MonitorOutput::Broken(say!(
             "customer {customer} is shown “not paid” but is charged",
             "用户 {customer} 看到“未支付”，实际却已扣款"
         )),
-        None => Judgement::Unchanged,
+        None => MonitorOutput::Unchanged,
     }
 }

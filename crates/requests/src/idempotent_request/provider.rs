@@ -46,7 +46,7 @@ impl Role for Provider {
         turn.send_connected(from, Message::Collected { call, receipt: booking.receipt });
     }
 
-    fn face(&self, disk: &Records<Booking>) -> Face {
+    fn face(&self, disk: &Records<Booking>) -> NodeStatus {
         tables::face(disk.0.len())
     }
 }

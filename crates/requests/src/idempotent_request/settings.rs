@@ -1,13 +1,13 @@
 //! Parameters, node layout and parameter validation.
 
 use super::properties::claim;
-use super::way::Way;
+use super::way::Strategy;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 
 settings! {
     pub struct Settings {
-        way: Way = choice("way")
+        way: Strategy = choice("way")
             .named("Strategy", "幂等方案")
             .help("How the service detects a duplicate payment request.", "服务如何识别重复的支付请求。"),
         plan: Plan = choice("customer")
@@ -53,9 +53,8 @@ settings! {
         errors: Errors = choice("errors")
             .named("On error", "出错之后")
             .help(
-                "With a claim: what a retry gets after an exception. The Redis strategies delete the key unless they \
-                 store the error, so the retry starts over.",
-                "占位方案中，处理抛出异常后，重试得到什么。Redis 方案不保存错误时会删除键，重试从头执行。",
+                "With a claim-based strategy: what a retry gets after an exception. The Redis strategies delete the key unless they store the error, so the retry starts over.",
+                "使用占位方案时，请求抛出异常后，重试会得到什么结果。Redis 方案如果不保存错误，就会删除键，重试时从头执行。",
             )
             .source("Stripe: API v2 resumes, API v1 replays the error", "Stripe：API v2 继续处理，API v1 返回原错误"),
         provider_honours_keys: bool = unless("provider", const { &[
@@ -74,8 +73,7 @@ settings! {
         ] })
             .named("Key store", "幂等键存储")
             .help(
-                "Moves the key of “insert, then charge” from the database to Redis. The two Redis strategies \
-                 always use Redis.",
+                "Stores the idempotency key for “insert, then charge” in Redis instead of the database. The two Redis strategies always use Redis.",
                 "把“先插唯一记录，后扣款”的键从数据库改存到 Redis。两种 Redis 方案始终使用 Redis。",
             ),
         latency_model: LatencyModel = LATENCY_MODEL,
@@ -195,13 +193,13 @@ impl Settings {
     }
 
     pub fn conflict(&self) -> Option<Text> {
-        if self.in_redis && self.way != Way::RowFirst && !self.way.claims_in_redis() {
+        if self.in_redis && self.way != Strategy::RowFirst && !self.way.claims_in_redis() {
             return Some(Text::new(
                 "keys-in=redis works only with way=redis-claim (the usual design), way=redis-provider or way=row-first",
                 "keys-in=redis 只适用于 way=redis-claim（常见做法）、way=redis-provider 或 way=row-first",
             ));
         }
-        let has_no_rows = self.uses_redis() || self.way == Way::Memory || self.way.has_tokens();
+        let has_no_rows = self.uses_redis() || self.way == Strategy::Memory || self.way.has_tokens();
         (has_no_rows && self.on_timeout != OnTimeout::Retry).then_some(Text::new(
             "a status query needs a strategy that stores idempotency records in the database",
             "查单只适用于把幂等记录保存在数据库中的方案",

@@ -89,7 +89,7 @@ impl store::Row for Row {
         if let Row::Payment(payment) = self { payment.version } else { 1 }
     }
 
-    fn face(log: &Log<Row>) -> Face {
+    fn face(log: &Log<Row>) -> NodeStatus {
         face(charges(log).count())
     }
 
@@ -108,9 +108,9 @@ pub fn charges(log: &Log<Row>) -> impl Iterator<Item = Receipt> {
 }
 
 /// The status of a node that has recorded this many charges.
-pub fn face(charges: usize) -> Face {
+pub fn face(charges: usize) -> NodeStatus {
     match charges {
-        0 => Face::new("Idle", "空闲", Mood::Idle),
-        _ => Face::new("Charged", "已扣款", Mood::Decided(Outcome::Commit)),
+        0 => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
+        _ => NodeStatus::new("Charged", "已扣款", StatusKind::Decided(Outcome::Commit)),
     }
 }

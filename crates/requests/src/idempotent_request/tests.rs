@@ -171,7 +171,7 @@ fn the_provider_deduplicates_when_redis_loses_the_key() {
 fn the_redis_conflict_error_lists_exactly_the_supported_strategies() {
     let read = |way: &str| Link::read(&format!("1/idempotent-request?way={way}&keys-in=redis"), FAMILY);
     let error = read("transaction").unwrap_err().sentence();
-    for way in super::way::Way::ALL {
+    for way in super::way::Strategy::ALL {
         for text in [&error.en, &error.zh] {
             let (_, accepted) = text.rsplit_once("keys-in=redis ").unwrap();
             assert_eq!(accepted.contains(&format!("way={}", way.key)), read(way.key).is_ok(), "{}: {text}", way.key);

@@ -2,8 +2,11 @@
 
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::idempotent_request_way::*;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
-pub enum Way {
+pub enum Strategy {
     /// insert and charge in one transaction
     #[word("transaction", "同一事务内写记录并扣款")]
     Transaction,
@@ -42,22 +45,22 @@ pub enum Way {
     RedisProvider,
 }
 
-impl Way {
+impl Strategy {
     pub fn steps(self) -> &'static [Step] {
         use Step::*;
         match self {
-            Way::Memory => &[Recall, Charge, Remember],
-            Way::LookFirst => &[Look, Charge, Record],
-            Way::ChargeFirst => &[Look, Charge, Insert],
-            Way::RowFirst => &[Insert, Charge],
-            Way::TokenFirst => &[DeleteToken, Charge],
-            Way::TokenLast => &[CheckToken, Charge, DeleteToken],
-            Way::Lease => &[Claim, Charge, Record],
-            Way::Transaction => &[InsertAndCharge],
-            Way::Fenced => &[Claim, FinishAndCharge],
-            Way::ProviderKey => &[Claim, CallProvider, Finish],
-            Way::RedisClaim => &[ClaimInRedis, Charge, StoreInRedis],
-            Way::RedisProvider => &[ClaimInRedis, CallProvider, StoreInRedis],
+            Strategy::Memory => &[Recall, Charge, Remember],
+            Strategy::LookFirst => &[Look, Charge, Record],
+            Strategy::ChargeFirst => &[Look, Charge, Insert],
+            Strategy::RowFirst => &[Insert, Charge],
+            Strategy::TokenFirst => &[DeleteToken, Charge],
+            Strategy::TokenLast => &[CheckToken, Charge, DeleteToken],
+            Strategy::Lease => &[Claim, Charge, Record],
+            Strategy::Transaction => &[InsertAndCharge],
+            Strategy::Fenced => &[Claim, FinishAndCharge],
+            Strategy::ProviderKey => &[Claim, CallProvider, Finish],
+            Strategy::RedisClaim => &[ClaimInRedis, Charge, StoreInRedis],
+            Strategy::RedisProvider => &[ClaimInRedis, CallProvider, StoreInRedis],
         }
     }
 

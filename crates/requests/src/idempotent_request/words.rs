@@ -6,12 +6,11 @@ use super::provider::Booking;
 use super::tables::Row;
 use super::way::Step;
 use faultline_components::redis::terms as redis;
-use faultline_components::store::{Answer, Commit, PRUNE};
+use faultline_components::store::{Commit, PRUNE, Response};
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "A client that times out must be able to retry safely. It sends the same idempotency key with every attempt, and \
-     the service commits the key with the charge, so a retry gets the stored response.",
+    "A client that times out must be able to retry safely. It sends the same idempotency key with every attempt, and the service commits the key and the charge in one transaction, so a retry gets the stored response.",
     "客户端超时后必须能安全重试。每次重试都带同一个幂等键，服务把这个键和扣款一起提交，重试直接得到保存的响应。",
 );
 
@@ -68,7 +67,7 @@ pub const TERMS: &[Term] = terms![
     Reply::TERMS,
     Step::TERMS,
     Message::TERMS,
-    Answer::<Row>::TERMS,
+    Response::<Row>::TERMS,
     Commit::<Row>::TERMS,
     Booking::TERMS,
     Timer::TERMS,

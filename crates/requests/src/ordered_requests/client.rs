@@ -1,7 +1,7 @@
 //! The client, which issues each order's three steps and resends each until it is acknowledged.
 
 use super::message::{Action, BrokerMessage, ClientTimer, Message, Step};
-use super::settings::{FRONT, Mistake, Settings, Way};
+use super::settings::{FRONT, Mistake, Settings, Strategy};
 use faultline_components::broker::partitioned::Partition;
 use faultline_components::broker::partitioned::partitioner::Partitioner;
 use faultline_components::broker::partitioned::sequences::{Batch, REMEMBERED};
@@ -63,7 +63,7 @@ impl Client {
 
     fn partition(&self, step: Step) -> Partition {
         // RocketMQ's selector uses Java's `hashCode`, which is the identity for integers.
-        if self.settings.way != Way::Partitions {
+        if self.settings.way != Strategy::Partitions {
             return step.key % self.partitions;
         }
         let uses_librdkafka = self.settings.mistake == Mistake::TwoPartitioners && step.action == Action::Update;
@@ -72,7 +72,7 @@ impl Client {
     }
 
     fn send_pending(&mut self, turn: &mut Turn<Client>) {
-        let is_idempotent = self.settings.way == Way::Partitions && self.settings.idempotent_producer;
+        let is_idempotent = self.settings.way == Strategy::Partitions && self.settings.idempotent_producer;
         let mut oldest = SortedMap::new();
         for request in &mut self.open {
             let Request { number, step, partition, sequence, state } = *request;
@@ -156,10 +156,10 @@ impl Role for Client {
         self.send_pending(turn);
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match self.open.is_empty() {
-            true => Face::new("Idle", "空闲", Mood::Idle),
-            false => Face::new("Waiting", "等待确认", Mood::Waiting),
+            true => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
+            false => NodeStatus::new("Waiting", "等待确认", StatusKind::Waiting),
         }
     }
 }

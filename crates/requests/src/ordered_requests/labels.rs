@@ -4,7 +4,7 @@ use super::message::{Message, Step};
 use super::settings::{Guard, Settings};
 use super::tables::{Row, is_early};
 use faultline_components::redis::{Command, message::Message as Redis};
-use faultline_components::store::{self, Answer, Query, Write};
+use faultline_components::store::{self, Query, Response, Write};
 use faultline_protocol::prelude::*;
 
 /// "update", or "update #2" where there are several orders.
@@ -44,7 +44,7 @@ pub(super) fn label(message: &Message, settings: &Settings) -> Option<MessageLab
             };
             MessageLabel::new(say!("{long}{guard}", "{}{guard}", long.zh), short)
         }
-        Message::Store(store::Message::Answer { call, answer: Answer::RolledBack(found) }) => {
+        Message::Store(store::Message::Answer { call, answer: Response::RolledBack(found) }) => {
             let long = match found {
                 Some(Row::Fence { .. }) => Text::new("stale generation", "拒绝：generation 过期"),
                 _ if is_early(call.step, *found) => Text::new("rejected: too early", "拒绝：前一步未到"),

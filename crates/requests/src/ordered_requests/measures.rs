@@ -3,7 +3,7 @@
 use super::message::{Message, Step};
 use super::tables::is_early;
 use faultline_check::measure::{Measure, Total, Unit};
-use faultline_components::store::{self, Answer};
+use faultline_components::store::{self, Response};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::trace::{Ending, Trace};
@@ -25,10 +25,10 @@ impl Counts {
         }
         let Message::Store(store::Message::Answer { call, answer }) = message else { return };
         match answer {
-            Answer::RolledBack(_) => self.refused += 1,
+            Response::RolledBack(_) => self.refused += 1,
             _ => self.repeated += u64::from(!self.applied.insert(call.step)),
         }
-        if !matches!(answer, Answer::RolledBack(found) if is_early(call.step, *found)) {
+        if !matches!(answer, Response::RolledBack(found) if is_early(call.step, *found)) {
             self.settled.entry(call.step).or_insert(at);
         }
     }

@@ -45,7 +45,7 @@ use instance::Instance;
 use message::{Message, Step};
 use properties::claim;
 use router::Router;
-use settings::{CLIENT, Failing, Guard, INSTANCE_NAMES, Settings, Way};
+use settings::{CLIENT, Failing, Guard, INSTANCE_NAMES, Settings, Strategy};
 use tables::Store;
 
 type Broker = broker::Server<Message, Step>;
@@ -111,7 +111,7 @@ impl Definition for OrderedRequests {
             ));
         }
         nodes.push(node::<Store>("db", Text::new("Database", "数据库"), Position::Store, fsync, &Vec::new()));
-        if settings.way == Way::Lock {
+        if settings.way == Strategy::Lock {
             let setup = redis::Setup {
                 persistence: Persistence::None,
                 master: None,
@@ -130,7 +130,7 @@ impl Definition for OrderedRequests {
     }
 
     fn depends_on_clocks(settings: &Settings) -> bool {
-        matches!(settings.way, Way::Lock | Way::LockedQueue)
+        matches!(settings.way, Strategy::Lock | Strategy::LockedQueue)
     }
 
     fn narrate(moment: &Moment) -> Option<Text> {

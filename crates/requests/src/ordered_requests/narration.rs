@@ -11,7 +11,7 @@ use faultline_components::broker::partitioned::group::Refusal;
 use faultline_components::broker::partitioned::log::Record;
 use faultline_components::broker::partitioned::message::Session;
 use faultline_components::redis::{Reply, message::Message as Redis};
-use faultline_components::store::{self, Answer};
+use faultline_components::store::{self, Response};
 use faultline_protocol::prelude::*;
 use std::ops::Range;
 
@@ -198,7 +198,7 @@ fn at_instance(moment: &Moment, here: &Text) -> Option<Text> {
                 _ => None,
             }
         }
-        Message::Store(store::Message::Answer { call, answer: Answer::RolledBack(found) }) => {
+        Message::Store(store::Message::Answer { call, answer: Response::RolledBack(found) }) => {
             let step = call.step.name();
             Some(match found {
                 _ if is_early(call.step, *found) => {

@@ -20,8 +20,8 @@ pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {
     vec![Panel::Mailboxes(Mailboxes { title: Text::new("Pending and applied steps", "步骤处理进度"), boxes })]
 }
 
-fn letter(step: &Step) -> Letter {
-    Letter { name: format!("#{}", step.order), state: step.action.name(), mood: Mood::Waiting }
+fn letter(step: &Step) -> QueuedMessage {
+    QueuedMessage { name: format!("#{}", step.order), state: step.action.name(), mood: StatusKind::Waiting }
 }
 
 fn front(view: &View) -> Vec<Mailbox> {
@@ -35,15 +35,15 @@ fn front(view: &View) -> Vec<Mailbox> {
     uncommitted.map(|(partition, steps)| mailbox(say!("Partition {partition}", "分区 {partition}"), steps)).collect()
 }
 
-fn job(job: &Job) -> Letter {
+fn job(job: &Job) -> QueuedMessage {
     let (en, zh, mood) = match job.phase {
-        Phase::Queued => ("queued", "排队", Mood::Idle),
-        Phase::Locking => ("awaiting lock", "等锁", Mood::Waiting),
-        Phase::Working | Phase::Writing | Phase::Ended => ("running", "处理中", Mood::Busy),
-        Phase::Suspended | Phase::SetAside => ("awaiting retry", "等待重试", Mood::Waiting),
+        Phase::Queued => ("queued", "排队", StatusKind::Idle),
+        Phase::Locking => ("awaiting lock", "等锁", StatusKind::Waiting),
+        Phase::Working | Phase::Writing | Phase::Ended => ("running", "处理中", StatusKind::Busy),
+        Phase::Suspended | Phase::SetAside => ("awaiting retry", "等待重试", StatusKind::Waiting),
     };
     let action = job.step.action.name();
-    Letter { state: say!("{action}, {en}", "{}，{zh}", action.zh), mood, ..letter(&job.step) }
+    QueuedMessage { state: say!("{action}, {en}", "{}，{zh}", action.zh), mood, ..letter(&job.step) }
 }
 
 fn orders(view: &View, node: NodeId) -> Option<Mailbox> {
@@ -56,7 +56,7 @@ fn orders(view: &View, node: NodeId) -> Option<Mailbox> {
             steps.iter().map(|step| step.action.name()).map(|name| (name.en, name.zh)).unzip();
         let state = Text { en: en.join(" → ").into(), zh: zh.join(" → ").into() };
         let outcome = if steps.is_sorted() { Outcome::Commit } else { Outcome::Abort };
-        Letter { name: format!("#{order}"), state, mood: Mood::Decided(outcome) }
+        QueuedMessage { name: format!("#{order}"), state, mood: StatusKind::Decided(outcome) }
     });
     Some(Mailbox { node, name: Text::new("Applied", "执行顺序"), letters: letters.collect() })
 }

@@ -10,30 +10,32 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 pub mod claim {
     use faultline_protocol::prelude::*;
 
-    pub const IN_ORDER: Claim = always("in-order", "An order's steps are applied in sequence", "同一订单的步骤不乱序")
-        .so_far("Nothing is out of order so far", "目前没有乱序")
-        .broken("An earlier step overwrote a later one", "旧步骤覆盖了新步骤")
-        .held("Nothing was applied out of order", "没有出现乱序")
-        .source("Terry and others, Session Guarantees, 1994: monotonic writes");
-    pub const ONE_AT_A_TIME: Claim =
+    pub const IN_ORDER: PropertySpec =
+        always("in-order", "An order's steps are applied in sequence", "同一订单的步骤不乱序")
+            .so_far("Nothing is out of order so far", "目前没有乱序")
+            .broken("An earlier step overwrote a later one", "旧步骤覆盖了新步骤")
+            .held("Nothing was applied out of order", "没有出现乱序")
+            .source("Terry and others, Session Guarantees, 1994: monotonic writes");
+    pub const ONE_AT_A_TIME: PropertySpec =
         always("one-at-a-time", "No concurrent writes to an order", "同一订单不被并发修改")
             .so_far("No race on an order so far", "目前没有并发修改")
             .broken("Two threads raced on the same order", "两个线程并发修改同一订单")
             .held("No two threads raced on an order", "没有出现并发修改")
             .source("a read-modify-write must not interleave with another write");
-    pub const ALL_APPLIED: Claim = eventually("all-applied", "Every accepted step is applied", "已受理的步骤都会执行")
-        .so_far("An accepted step is still pending", "还有已受理的步骤没执行")
-        .broken("An accepted step was not applied", "有已受理的步骤没有执行")
-        .held("Every accepted step is applied", "已受理的步骤都已执行")
-        .source("a client does not retry an accepted request");
-    pub const ENDS_RIGHT: Claim =
+    pub const ALL_APPLIED: PropertySpec =
+        eventually("all-applied", "Every accepted step is applied", "已受理的步骤都会执行")
+            .so_far("An accepted step is still pending", "还有已受理的步骤没执行")
+            .broken("An accepted step was not applied", "有已受理的步骤没有执行")
+            .held("Every accepted step is applied", "已受理的步骤都已执行")
+            .source("a client does not retry an accepted request");
+    pub const ENDS_RIGHT: PropertySpec =
         eventually("ends-right", "Each order reaches its final state", "每笔订单都会到达最终状态")
             .so_far("An order has not reached its final state yet", "有订单尚未到达最终状态")
             .broken("An order was left in a stale state", "有订单停在了旧状态")
             .held("Every order is up to date", "订单都是最新状态")
             .source("each step sets the full state, so the last one decides");
-    pub const OTHERS_GO_ON: Claim =
-        eventually("others-go-on", "A failing order never blocks others", "一笔订单失败不阻塞其他订单")
+    pub const OTHERS_GO_ON: PropertySpec =
+        eventually("others-go-on", "A failing order never blocks others", "单笔订单失败不会阻塞其他订单")
             .so_far("Other orders are unfinished", "其他订单还没处理完")
             .broken("Other orders were blocked too", "其他订单也被阻塞")
             .held("The other orders are up to date", "其他订单都已处理完")
@@ -54,41 +56,41 @@ fn newly_applied<'a>(view: &View<'a>, position: &mut u32) -> impl Iterator<Item 
 }
 
 /// Applying the same step twice is a duplicate, not a reordering.
-fn in_order((position, states): &mut (u32, SortedMap<u32, Action>), view: &View) -> Judgement {
+fn in_order((position, states): &mut (u32, SortedMap<u32, Action>), view: &View) -> MonitorOutput {
     for step in newly_applied(view, position) {
         if let Some(later) = states.insert(step.order, step.action).filter(|before| *before > step.action) {
             let (order, step, later) = (step.order, step.action.name(), later.state());
-            return Judgement::Broken(say!(
+            return MonitorOutput::Broken(say!(
                 "the {step} is applied after order {order} was already {later}",
                 "订单 {order} {later:#}，之后才执行{step:#}"
             ));
         }
     }
-    Judgement::Unchanged
+    MonitorOutput::Unchanged
 }
 
 /// Tracks each running job's order and whether another job has written it since. A paused thread is harmless
 /// until it writes, so the check runs when its write commits.
-fn one_at_a_time(running: &mut SortedMap<(NodeId, u32), (u32, bool)>, view: &View) -> Judgement {
+fn one_at_a_time(running: &mut SortedMap<(NodeId, u32), (u32, bool)>, view: &View) -> MonitorOutput {
     if let StepKind::Set(timer) = view.step.kind
         && let Some(Timer::Work { job, step }) = view.trace.local(timer).payload.get()
     {
         running.insert((view.step.node, *job), (step.order, false));
     }
     let Some((node, call)) = view.wrote().and_then(|record| record.get::<Commit<Row>>()?.origin) else {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     };
     if let Some((_, true)) = running.remove(&(node, call.job)) {
         let step = call.step.name();
-        return Judgement::Broken(say!(
-            "another thread changed the order during {step}",
-            "{step:#}处理期间，另一个线程改了这笔订单"
+        return MonitorOutput::Broken(say!(
+            "another thread modified the order while {step} was being processed",
+            "{step:#}处理期间，另一个线程修改了这笔订单"
         ));
     }
     for (_, (order, is_overtaken)) in running.iter_mut() {
         *is_overtaken |= *order == call.step.order;
     }
-    Judgement::Unchanged
+    MonitorOutput::Unchanged
 }
 
 #[derive(Clone, Default, Serialize)]
@@ -102,7 +104,12 @@ struct Progress {
 
 impl Progress {
     /// The property stays pending while any accepted step is.
-    fn judge(&mut self, view: &View, is_pending: fn(&Progress, &Step) -> bool, reason: fn(Text) -> Text) -> Judgement {
+    fn judge(
+        &mut self,
+        view: &View,
+        is_pending: fn(&Progress, &Step) -> bool,
+        reason: fn(Text) -> Text,
+    ) -> MonitorOutput {
         let accepted = view.delivered().and_then(|message| message.payload.get::<Message>()?.accepts());
         let mut has_changed = accepted.is_some_and(|step| self.accepted.insert(step));
         for step in newly_applied(view, &mut self.position) {
@@ -111,7 +118,7 @@ impl Progress {
             has_changed = true;
         }
         if !has_changed && self.outstanding.has_begun() {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         let pending = self.accepted.iter().copied().find(|step| is_pending(self, step));
         self.outstanding.judge(pending, |step| reason(step.name()))
@@ -122,16 +129,16 @@ impl Progress {
     }
 }
 
-fn all_applied(progress: &mut Progress, view: &View) -> Judgement {
+fn all_applied(progress: &mut Progress, view: &View) -> MonitorOutput {
     let reason = |step: Text| say!("{step} was accepted but has not been applied", "{step:#}已受理，但没有执行");
     progress.judge(view, |progress, step| !progress.applied.contains(step), reason)
 }
 
-fn ends_right(progress: &mut Progress, view: &View) -> Judgement {
+fn ends_right(progress: &mut Progress, view: &View) -> MonitorOutput {
     progress.judge(view, Progress::is_behind, behind)
 }
 
-fn others_go_on(progress: &mut Progress, view: &View) -> Judgement {
+fn others_go_on(progress: &mut Progress, view: &View) -> MonitorOutput {
     progress.judge(view, |progress, step| step.order != FAILING_ORDER && progress.is_behind(step), behind)
 }
 

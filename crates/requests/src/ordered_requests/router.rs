@@ -1,7 +1,7 @@
 //! The stateless router, which acknowledges a step and forwards it by round robin or consistent hashing.
 
 use super::message::{Message, Step};
-use super::settings::{INSTANCE_NAMES, Settings, Way, instance, place};
+use super::settings::{INSTANCE_NAMES, Settings, Strategy, instance, place};
 use faultline_components::NoTimer;
 use faultline_components::balancing::{self, Algorithm, Balancer, Fleet, Picker, Provider, Request};
 use faultline_protocol::prelude::*;
@@ -59,7 +59,7 @@ impl Role for Router {
     fn start(settings: &Settings, _turn: &mut Turn<Router>) -> Router {
         let provider = |(place, name)| Provider { available: place < settings.instances, ..Provider::new(name, 1) };
         let algorithm = match settings.way {
-            Way::Hash | Way::HashQueue => Algorithm::DubboRing,
+            Strategy::Hash | Strategy::HashQueue => Algorithm::DubboRing,
             _ => Algorithm::RoundRobin,
         };
         Router {
@@ -97,10 +97,10 @@ impl Role for Router {
         self.forward(turn);
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match self.held.len() {
-            0 => Face::new("Routing", "转发", Mood::Idle),
-            _ => Face::new("Buffering", "暂存中", Mood::Waiting),
+            0 => NodeStatus::new("Routing", "转发", StatusKind::Idle),
+            _ => NodeStatus::new("Buffering", "暂存中", StatusKind::Waiting),
         }
     }
 }

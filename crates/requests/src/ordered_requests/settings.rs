@@ -6,6 +6,9 @@ use faultline_components::broker::partitioned::server::Ownership;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::ordered_requests_settings::*;
+
 pub const CLIENT: NodeId = NodeId(0);
 /// The router or the broker. It is followed by the instances, the database and, for locks, Redis.
 pub const FRONT: NodeId = NodeId(1);
@@ -24,7 +27,7 @@ pub fn place(instance: NodeId) -> u8 {
 
 settings! {
     pub struct Settings {
-        way: Way = choice("way")
+        way: Strategy = choice("way")
             .named("Strategy", "分发方式")
             .help("How steps are dispatched to threads.", "请求如何分发到线程。"),
         guard: Guard = choice("guard")
@@ -142,7 +145,7 @@ settings! {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
-pub enum Way {
+pub enum Strategy {
     /// consistent hashing + per-thread queues
     #[word("hash-queue", "一致性哈希 + 内存队列")]
     HashQueue,
@@ -230,9 +233,9 @@ impl Settings {
     /// None without a broker.
     pub fn ownership(&self) -> Option<Ownership> {
         match self.way {
-            Way::Partitions => Some(Ownership::Generations { session: self.session }),
-            Way::LockedQueue => Some(Ownership::Locks),
-            Way::HashQueue | Way::Any | Way::Hash | Way::Lock => None,
+            Strategy::Partitions => Some(Ownership::Generations { session: self.session }),
+            Strategy::LockedQueue => Some(Ownership::Locks),
+            Strategy::HashQueue | Strategy::Any | Strategy::Hash | Strategy::Lock => None,
         }
     }
 
@@ -249,10 +252,10 @@ impl Settings {
     }
 
     pub fn conflict(&self) -> Option<Text> {
-        if self.guard == Guard::Generation && self.way != Way::Partitions {
+        if self.guard == Guard::Generation && self.way != Strategy::Partitions {
             return Some(Text::new("guard=generation needs way=partitions", "guard=generation 需要 way=partitions"));
         }
-        if self.drains && matches!(self.way, Way::Any | Way::Lock) {
+        if self.drains && matches!(self.way, Strategy::Any | Strategy::Lock) {
             return Some(Text::new("handover=drained needs a hash ring", "handover=drained 需要一致性哈希"));
         }
         (self.heartbeat >= self.session)
@@ -263,7 +266,7 @@ impl Settings {
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
             "partitions" | "prefetch" | "fan-out" => self.ownership().is_some(),
-            "idempotence" | "session" | "heartbeat" => self.way == Way::Partitions,
+            "idempotence" | "session" | "heartbeat" => self.way == Strategy::Partitions,
             _ => true,
         }
     }

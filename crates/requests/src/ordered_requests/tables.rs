@@ -63,10 +63,10 @@ impl store::Row for Row {
         }
     }
 
-    fn face(log: &Log<Row>) -> Face {
+    fn face(log: &Log<Row>) -> NodeStatus {
         match log.0.is_empty() {
-            true => Face::new("Empty", "空", Mood::Idle),
-            false => Face::new("Up", "正常", Mood::Idle),
+            true => NodeStatus::new("Empty", "空", StatusKind::Idle),
+            false => NodeStatus::new("Up", "正常", StatusKind::Idle),
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::message::{Action, BrokerMessage, Message, Step};
 use super::properties::claim::{ALL_APPLIED, IN_ORDER};
 use super::scenarios::ENTRIES;
-use super::settings::{Guard, Way, instance};
+use super::settings::{Guard, Strategy, instance};
 use super::tables::{Row, writes};
 use crate::tests::{can_break, scenario};
 use faultline_check::Verdict;
@@ -90,7 +90,7 @@ fn a_generation_fences_offset_commits_but_only_guarded_database_writes() {
 /// Injects faults into every node but the client, from before the first assignment to after the last step.
 #[test]
 fn a_broker_loses_nothing_under_restarts_pauses_and_partitions() {
-    for way in [Way::Partitions, Way::LockedQueue].map(Way::key) {
+    for way in [Strategy::Partitions, Strategy::LockedQueue].map(Strategy::key) {
         for (seed, at) in (1..).zip([1, 2, 3, 4, 10, 35, 37, 50, 60]) {
             for node in ["mq", "s1", "s2", "db"] {
                 let others = ["c", "mq", "s1", "s2", "db"].into_iter().filter(|other| *other != node);
@@ -137,7 +137,7 @@ fn the_suggested_lock_does_not_prevent_reordering() {
 
 #[test]
 fn a_suggested_broker_redelivers_a_crashed_consumers_step() {
-    for way in [Way::Partitions, Way::LockedQueue].map(Way::key) {
+    for way in [Strategy::Partitions, Strategy::LockedQueue].map(Strategy::key) {
         let run = suggested("instance-dies", "way", way);
         let recipients = run.trace.steps.iter().filter_map(|step| {
             let StepKind::Deliver(message) = step.kind else { return None };
@@ -152,9 +152,9 @@ fn a_suggested_broker_redelivers_a_crashed_consumers_step() {
 #[test]
 fn a_suggested_broker_runs_until_every_step_is_applied() {
     for (id, way) in [
-        ("instance-joins", Way::Partitions),
-        ("consumer-dies", Way::LockedQueue),
-        ("consumer-pauses", Way::LockedQueue),
+        ("instance-joins", Strategy::Partitions),
+        ("consumer-dies", Strategy::LockedQueue),
+        ("consumer-pauses", Strategy::LockedQueue),
     ] {
         assert!(holds(&suggested(id, "way", way.key()), ALL_APPLIED), "{id}");
     }

@@ -6,7 +6,7 @@ use super::settings::PARTITIONS_MAX;
 use super::tables::Row;
 use faultline_components::broker::partitioned::{group::Refusal, log::Record, message::Session, server::GROW};
 use faultline_components::redis::terms as redis;
-use faultline_components::store::{Answer, Commit};
+use faultline_components::store::{Commit, Response};
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
@@ -40,11 +40,8 @@ pub const NOT_MODELLED: &[Text] = &[
         "拉取模式：这里由 Broker 分配并推送，消费者停顿时也不例外。真实的消费者主动拉取，恢复时只持有停顿前拉取的消息。",
     ),
     Text::new(
-        "Reordering of an idempotent producer's first batch. Kafka 3.8 accepts any sequence number from a producer \
-         that is new to a partition, so the second batch can overtake a failed first one. Here the first is sent \
-         alone.",
-        "幂等生产者首批消息的乱序。Kafka 3.8 的分区对没见过的生产者接受任意序号，首批发送失败时，第二批可能先写入。\
-         这里首批单独发送，确认后才发后面的。",
+        "Reordering of an idempotent producer's first batch. Kafka 3.8 accepts any sequence number from a producer that is new to a partition, so the second batch can overtake a failed first one. Here no other batch is sent while the first is in flight.",
+        "幂等生产者首批消息的乱序。在 Kafka 3.8 中，生产者首次写入某个分区时，任意序号都会被接受，因此首批发送失败时，第二批可能先写入。这里首批单独发送，收到确认后才发送后续消息。",
     ),
     Text::new("Batching: here an offset is committed after each step.", "批量处理：这里每处理一步就提交位移。"),
     Text::new(
@@ -72,7 +69,7 @@ pub const TERMS: &[Term] = terms![
     Refusal::TERMS,
     Record::<Step>::TERMS,
     Session::TERMS,
-    &chosen_terms(&[Answer::<Row>::TERMS], ["committed", "zero-rows"]),
+    &chosen_terms(&[Response::<Row>::TERMS], ["committed", "zero-rows"]),
     Commit::<Row>::TERMS,
     ClientTimer::TERMS,
     Timer::TERMS,

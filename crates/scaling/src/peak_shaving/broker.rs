@@ -1,6 +1,6 @@
 //! The broker: one durable queue, with a prefetch of one unacknowledged order per worker.
 
-use super::message::{Message, Offset, Ticket, Timer};
+use super::message::{Message, Offset, RequestId, Timer};
 use super::settings::{GATE, Policy, Settings};
 use faultline_protocol::prelude::*;
 use std::collections::{BTreeMap, VecDeque};
@@ -14,16 +14,16 @@ const HOPS: u64 = 6;
 pub enum QueueRecord {
     /// An order enters the queue.
     #[word("enqueued", "入队", "订单进入队列。")]
-    Enqueued { ticket: Ticket, offset: Offset },
+    Enqueued { ticket: RequestId, offset: Offset },
     /// An order is acknowledged or dropped.
     #[word("removed", "出队", "订单已确认，或被丢弃。")]
-    Removed { ticket: Ticket, offset: Offset },
+    Removed { ticket: RequestId, offset: Offset },
 }
 
 /// The durable state: the orders that are neither acknowledged nor dropped.
 #[derive(Clone, Default, Serialize)]
 pub struct QueueLog {
-    orders: BTreeMap<Offset, Ticket>,
+    orders: BTreeMap<Offset, RequestId>,
     end: Offset,
 }
 
@@ -50,7 +50,7 @@ impl Durable for QueueLog {
 /// An order in the queue.
 #[derive(Clone, Copy, Serialize)]
 pub struct Queued {
-    pub ticket: Ticket,
+    pub ticket: RequestId,
     offset: Offset,
     since: LocalTime,
     deliveries: u8,
@@ -81,7 +81,7 @@ impl Broker {
         self.waiting.front().map(|order| now.since(order.since))
     }
 
-    fn publish(&mut self, ticket: Ticket, turn: &mut Turn<Self>) {
+    fn publish(&mut self, ticket: RequestId, turn: &mut Turn<Self>) {
         let mut dropped = self.drop_late(turn);
         if self.settings.places().is_some_and(|places| self.backlog() >= places as usize) {
             let oldest = if self.settings.policy == Policy::DropOldest { self.waiting.pop_front() } else { None };
@@ -99,7 +99,7 @@ impl Broker {
     }
 
     /// The removal is not fsynced: losing it only causes a redelivery.
-    fn on_ack(&mut self, ticket: Ticket, offset: Offset, turn: &mut Turn<Self>) {
+    fn on_ack(&mut self, ticket: RequestId, offset: Offset, turn: &mut Turn<Self>) {
         // After a power loss an offset that was not durable is reused, so it doesn't identify an order by itself.
         let is_acked = |order: &Option<Queued>| order.is_some_and(|it| (it.ticket, it.offset) == (ticket, offset));
         let Some(slot) = self.handed_out.iter().position(is_acked) else { return };
@@ -194,11 +194,11 @@ impl Role for Broker {
         }
     }
 
-    fn face(&self, _disk: &QueueLog) -> Face {
+    fn face(&self, _disk: &QueueLog) -> NodeStatus {
         if self.backlog() == 0 {
-            Face::new("Empty", "队列为空", Mood::Idle)
+            NodeStatus::new("Empty", "队列为空", StatusKind::Idle)
         } else {
-            Face::new("Delivering", "投递中", Mood::Busy)
+            NodeStatus::new("Delivering", "投递中", StatusKind::Busy)
         }
     }
 }

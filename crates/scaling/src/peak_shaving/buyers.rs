@@ -1,6 +1,6 @@
 //! The load generator: all buyers in one node. Each sends a request, and retries or gives up after a timeout.
 
-use super::message::{Message, Reply, Ticket, Timer};
+use super::message::{Message, Reply, RequestId, Timer};
 use super::settings::{Chance, GATE, Settings, Strategy};
 use faultline_components::load::arrivals;
 use faultline_protocol::prelude::*;
@@ -50,7 +50,7 @@ impl Buyers {
     fn send_request(&mut self, buyer: u32, attempt: u8, turn: &mut Turn<Self>) {
         let clicks = if (buyer, attempt) == (1, 0) { self.settings.clicks } else { 1 };
         for click in 0..clicks {
-            turn.send(GATE, Message::Buy(Ticket { buyer, attempt, click }));
+            turn.send(GATE, Message::Buy(RequestId { buyer, attempt, click }));
         }
         self.waiting.insert(buyer, attempt);
         self.deadlines.push_back((turn.now().after(self.settings.timeout), buyer));
@@ -136,10 +136,10 @@ impl Role for Buyers {
         self.arm_timer(turn);
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match self.waiting.len() {
-            0 => Face::new("Idle", "空闲", Mood::Idle),
-            count => Face { word: say!("{count} waiting", "{count} 人等待"), mood: Mood::Waiting },
+            0 => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
+            count => NodeStatus { word: say!("{count} waiting", "{count} 人等待"), mood: StatusKind::Waiting },
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::broker::Broker;
 use super::buyers::Buyers;
 use super::database::OrderDatabase;
-use super::message::{Decision, Message, Reply, Ticket};
+use super::message::{Decision, Message, Reply, RequestId};
 use super::redis::Redis;
 use super::settings::{BUYERS, Settings, Strategy};
 use super::tables::{Anomaly, Tables};
@@ -157,7 +157,7 @@ fn database_card(database: Option<&OrderDatabase>, disk: &Tables, settings: &Set
 
 pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {
     let (ticket, en, zh) = match *message {
-        Message::Buy(ticket @ Ticket { attempt: 0, .. }) => (ticket, "buy", "抢购"),
+        Message::Buy(ticket @ RequestId { attempt: 0, .. }) => (ticket, "buy", "抢购"),
         Message::Buy(ticket) => (ticket, "retry", "重试"),
         Message::Answer { ticket, reply } => match reply {
             Reply::Accepted => (ticket, "accepted", "排队中"),

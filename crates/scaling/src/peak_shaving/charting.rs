@@ -1,7 +1,7 @@
 //! A sale's statistics, accumulated step by step: the charts and figures of a load test, and the measures of a run.
 
 use super::closed_forms;
-use super::message::{Decision, Message, Reply, Ticket, Timer};
+use super::message::{Decision, Message, Reply, RequestId, Timer};
 use super::settings::{GATE, Settings, Strategy};
 use super::tables::Transaction;
 use faultline_check::chart::{self, Chart, Charting, Figure, Line, Seen, Series, Shape};
@@ -54,7 +54,7 @@ struct Sale {
     formulas: Vec<Figure>,
     buyers: BTreeMap<u32, BuyerState>,
     /// The pending requests that have reached the queue or, without one, the database.
-    open: BTreeSet<Ticket>,
+    open: BTreeSet<RequestId>,
     settled: u32,
     traffic: Traffic,
     transactions: Rate,
@@ -114,7 +114,7 @@ impl Sale {
         }
     }
 
-    fn on_response(&mut self, ticket: Ticket, reply: Reply, at: Instant) {
+    fn on_response(&mut self, ticket: RequestId, reply: Reply, at: Instant) {
         let Some(state) = self.buyers.get_mut(&ticket.buyer) else { return };
         if state.attempt.take_if(|attempt| reply.ends_wait(ticket, *attempt, self.has_queue)).is_none() {
             return;
@@ -133,7 +133,7 @@ impl Sale {
         self.settle(ticket.buyer);
     }
 
-    fn on_decision(&mut self, ticket: Ticket, decision: Decision, at: Instant) {
+    fn on_decision(&mut self, ticket: RequestId, decision: Decision, at: Instant) {
         let mut is_useful = false;
         if let Some(state) = self.buyers.get_mut(&ticket.buyer) {
             state.has_order |= decision != Decision::NoStock;
@@ -152,12 +152,12 @@ impl Sale {
         self.leaves_backlog(ticket, at);
     }
 
-    fn enters_backlog(&mut self, ticket: Ticket, at: Instant) {
+    fn enters_backlog(&mut self, ticket: RequestId, at: Instant) {
         self.open.insert(ticket);
         self.backlog.set(at, self.open.len() as u64);
     }
 
-    fn leaves_backlog(&mut self, ticket: Ticket, at: Instant) {
+    fn leaves_backlog(&mut self, ticket: RequestId, at: Instant) {
         self.open.remove(&ticket);
         self.backlog.set(at, self.open.len() as u64);
         self.settle(ticket.buyer);
@@ -165,7 +165,7 @@ impl Sale {
 
     /// Retires a buyer who has stopped waiting and has nothing in the backlog, so a load test lasts until that drains.
     fn settle(&mut self, buyer: u32) {
-        let next_open = self.open.range(Ticket { buyer, attempt: 0, click: 0 }..).next();
+        let next_open = self.open.range(RequestId { buyer, attempt: 0, click: 0 }..).next();
         let Some(state) = self.buyers.get(&buyer) else { return };
         if state.attempt.is_none() && next_open.is_none_or(|ticket| ticket.buyer != buyer) {
             self.false_confirmations += u64::from(state.is_confirmed && !state.has_order);

@@ -1,6 +1,6 @@
 //! The comparison of the four strategies, with the same burst and the same database.
 
-use faultline_protocol::comparison::{Column, Comparison, Load, Trial, Way};
+use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Trial};
 use faultline_protocol::prelude::*;
 
 const BURST: &str = "buyers=24&arrivals=50&random=arrivals&workers=2&service=100ms&timeout=500ms";
@@ -23,16 +23,13 @@ pub static COMPARISON: Comparison = Comparison {
     ),
     about: Text::new(
         "24 buyers arrive at 50 requests/s, and the database handles 20. Each buyer makes up to three attempts with a 500 ms timeout. Each number is the median across seeds, and links to its run.",
-        "24 个买家以 50 QPS 到达，数据库每秒处理 20 单。超时 500 毫秒，每人最多请求三次。\
-         每个数字都是不同随机种子下的中位数，点击可打开对应的运行。",
+        "24 个买家以 50 QPS 的速率发起请求，数据库每秒处理 20 单。超时时间为 500 毫秒，每人最多请求三次。每个数字都是不同随机种子下的中位数，点击可打开对应的运行。",
     ),
     advice: Text::new(
         "A queue adds no capacity. More buyers get a result here only because late results are still pushed to them. \
          Bounding the queue caps the latency, at the cost of shedding load. \
          When stock is scarce, reserve it in Redis first: latency is lowest, but a lost order leaves a unit unsold.",
-        "队列不会提高处理能力；这里拿到结果的人更多，是因为晚到的结果仍会推送给买家。\
-         有界队列能限制延迟，代价是拒绝一部分请求。\
-         库存很少时先在 Redis 预扣：延迟最低，但丢一单就少卖一件。",
+        "队列不会提高处理能力；这里拿到结果的人更多，是因为晚到的结果仍会推送给买家。有界队列能限制延迟，代价是拒绝一部分请求。库存很少时，先在 Redis 预扣库存：延迟最低，但每丢失一笔订单就会少卖一件。",
     ),
     ways: &[
         strategy(Text::new("Direct to the database", "直接写数据库"), &["way=direct"], &[&["drop=g:order.1:db"]]),
@@ -70,6 +67,6 @@ const fn strategy(
     name: Text,
     parameters: &'static [&'static str],
     accidents: &'static [&'static [&'static str]],
-) -> Way {
-    Way { name, protocol: "peak-shaving", parameters, accidents }
+) -> ComparedStrategy {
+    ComparedStrategy { name, protocol: "peak-shaving", parameters, accidents }
 }

@@ -1,6 +1,6 @@
 //! The order database and its workers. A transaction does its work, locks its stock row, and commits.
 
-use super::message::{Decision, Message, Offset, Ticket, Timer};
+use super::message::{Decision, Message, Offset, RequestId, Timer};
 use super::settings::{FIRST_MASTER, GATE, Mistake, Settings, Strategy, Update};
 use super::tables::{OrderKey, Tables, Transaction};
 use faultline_components::load::{Pool, Worker};
@@ -17,7 +17,7 @@ pub const RECONCILE: &str = "reconcile";
 pub struct Job {
     /// From 1, since the database started.
     number: u32,
-    pub ticket: Ticket,
+    pub ticket: RequestId,
     offset: Option<Offset>,
     pub row: u32,
 }
@@ -49,7 +49,7 @@ impl OrderDatabase {
         self.pool.serving().map(|(_, job)| job).chain(&self.pool.waiting)
     }
 
-    fn order(&mut self, ticket: Ticket, offset: Option<Offset>, turn: &mut Turn<Self>) {
+    fn order(&mut self, ticket: RequestId, offset: Option<Offset>, turn: &mut Turn<Self>) {
         let row = one_of(turn.draw("row", &[ticket.buyer.into()]), self.settings.rows.into()) as u32;
         self.received += 1;
         let job = Job { number: self.received, ticket, offset, row };
@@ -63,7 +63,7 @@ impl OrderDatabase {
             self.acknowledge(job, turn);
         }
         self.saw_stock[worker as usize] = self.tables.has_stock(job.row);
-        let Ticket { buyer, attempt, click } = job.ticket;
+        let RequestId { buyer, attempt, click } = job.ticket;
         let draw = turn.draw("work", &[buyer.into(), attempt.into(), click.into()]);
         turn.set(Timer::Update(job.number, worker), self.settings.work().sample(draw));
     }
@@ -126,7 +126,7 @@ impl OrderDatabase {
     }
 
     /// Responds to the gateway, and releases the reservation of a request that has no active order.
-    fn respond(&self, ticket: Ticket, decision: Decision, turn: &mut Turn<Self>) {
+    fn respond(&self, ticket: RequestId, decision: Decision, turn: &mut Turn<Self>) {
         turn.send(GATE, Message::Decided { ticket, decision, sold: self.tables.sold });
         let keeps_reservation =
             self.tables.orders_of(ticket.buyer).any(|(_, order)| order.ticket == ticket && !order.is_closed);
@@ -244,11 +244,11 @@ impl Role for OrderDatabase {
         }
     }
 
-    fn face(&self, _disk: &Tables) -> Face {
+    fn face(&self, _disk: &Tables) -> NodeStatus {
         if self.jobs().next().is_some() {
-            Face::new("Busy", "处理中", Mood::Busy)
+            NodeStatus::new("Busy", "处理中", StatusKind::Busy)
         } else {
-            Face::new("Idle", "空闲", Mood::Idle)
+            NodeStatus::new("Idle", "空闲", StatusKind::Idle)
         }
     }
 }

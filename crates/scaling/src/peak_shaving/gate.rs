@@ -1,6 +1,6 @@
 //! The gateway: a stateless service between the buyers and the backend. Each message carries its request's ticket.
 
-use super::message::{Decision, Message, Reply, Ticket, Timer};
+use super::message::{Decision, Message, Reply, RequestId, Timer};
 use super::settings::{BUYERS, FIRST_MASTER, Mistake, Settings, Strategy};
 use faultline_protocol::prelude::*;
 
@@ -12,7 +12,7 @@ pub struct Gate {
 }
 
 impl Gate {
-    fn buy(&self, ticket: Ticket, turn: &mut Turn<Self>) {
+    fn buy(&self, ticket: RequestId, turn: &mut Turn<Self>) {
         let settings = &self.settings;
         match settings.way {
             Strategy::Direct => turn.send(settings.database(), Message::Order { ticket, offset: None }),
@@ -24,7 +24,7 @@ impl Gate {
         }
     }
 
-    fn on_rejected(&self, ticket: Ticket, turn: &mut Turn<Self>) {
+    fn on_rejected(&self, ticket: RequestId, turn: &mut Turn<Self>) {
         if self.settings.way == Strategy::InAdvance {
             turn.send(self.master, Message::PutBack(ticket));
         }
@@ -41,7 +41,7 @@ impl Gate {
     }
 }
 
-fn respond(ticket: Ticket, reply: Reply, turn: &mut Turn<Gate>) {
+fn respond(ticket: RequestId, reply: Reply, turn: &mut Turn<Gate>) {
     turn.send(BUYERS, Message::Answer { ticket, reply });
 }
 
@@ -72,7 +72,7 @@ impl Role for Gate {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
-        Face::new("Serving", "服务中", Mood::Idle)
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
+        NodeStatus::new("Serving", "服务中", StatusKind::Idle)
     }
 }

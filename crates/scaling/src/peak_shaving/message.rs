@@ -3,9 +3,12 @@
 use faultline_components::load::Worker;
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::peak_shaving_message::*;
+
 /// The ID of one request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-pub struct Ticket {
+pub struct RequestId {
     pub buyer: u32,
     /// From 0.
     pub attempt: u8,
@@ -13,7 +16,7 @@ pub struct Ticket {
     pub click: u8,
 }
 
-impl About for Ticket {
+impl About for RequestId {
     fn subject(&self) -> Subject {
         Subject(self.buyer)
     }
@@ -26,38 +29,38 @@ pub type Offset = u32;
 pub enum Message {
     /// A buyer's request for one unit.
     #[request("buy", "抢购", "买家的抢购请求。")]
-    Buy(Ticket),
+    Buy(RequestId),
     #[named_by(reply)]
-    Answer { ticket: Ticket, reply: Reply },
+    Answer { ticket: RequestId, reply: Reply },
 
     /// An atomic Lua script: if a unit is left and the buyer has no marker, decrement the stock and set the marker.
     #[request("take" = "reserve", "预扣", "原子执行的 Lua 脚本：有库存且买家没有去重标记，就扣减并写入标记。")]
-    Take(Ticket),
+    Take(RequestId),
     /// Reads the stock without reserving any.
     #[request("get" = "GET", "GET", "只查询库存，不预扣。")]
-    Get(Ticket),
+    Get(RequestId),
     /// Decrements the stock unconditionally and sets the buyer's marker.
     #[request("decr" = "DECR", "DECR", "无条件扣减一件，并写入去重标记。")]
-    Decrement(Ticket),
+    Decrement(RequestId),
     /// Redis has stock at this moment.
     #[word("some-left" = "in stock", "有库存", "此刻 Redis 里还有库存。")]
-    SomeLeft(Ticket),
+    SomeLeft(RequestId),
     /// Redis has no stock left.
     #[word("none-left" = "out of stock", "无库存", "Redis 里没有库存了。")]
-    NoneLeft(Ticket),
+    NoneLeft(RequestId),
     /// A unit is reserved for this request.
     #[word("taken" = "reserved", "预扣成功", "已为这个请求预扣一件。")]
-    Taken(Ticket),
+    Taken(RequestId),
     /// The buyer already has a reservation.
     #[word("marked" = "already reserved", "已预扣过", "这个买家已经预扣过一件。")]
-    Marked(Ticket),
+    Marked(RequestId),
     /// Releases this request's reservation.
     #[request("put-back" = "release", "回补", "回补这个请求预扣的库存。")]
-    PutBack(Ticket),
+    PutBack(RequestId),
     /// Overwrites Redis with the database's stock and active orders.
     #[request("reset", "校准", "用数据库的库存和有效订单覆盖 Redis。")]
     #[about]
-    Reset { left: i64, orders: Vec<Ticket> },
+    Reset { left: i64, orders: Vec<RequestId> },
     /// The primary sends a write command to the replica.
     #[word("replicate", "复制", "主库把写命令发给从库。")]
     #[about]
@@ -68,27 +71,27 @@ pub enum Message {
 
     /// Publishes the order to the queue.
     #[request("publish", "投递", "把订单发送到消息队列。")]
-    Publish(Ticket),
+    Publish(RequestId),
     /// The broker has persisted the order.
     #[word("queued", "已入队", "订单已在消息队列落盘。")]
-    Queued(Ticket),
+    Queued(RequestId),
     /// The broker rejects the order, or drops it unprocessed.
-    #[abort("rejected", "队列拒绝", "队列拒收这一单，或者不处理就丢弃。")]
-    Rejected(Ticket),
+    #[abort("rejected", "入队被拒绝", "消息队列拒收该订单，或未经处理直接丢弃。")]
+    Rejected(RequestId),
     /// Creates the order for this request.
     ///
     /// It has an offset if it comes from the broker.
     #[request("order", "下单", "为这个请求创建订单。")]
-    Order { ticket: Ticket, offset: Option<Offset> },
+    Order { ticket: RequestId, offset: Option<Offset> },
     /// The broker may delete this order and deliver the next.
-    #[word("ack", "ack", "消费确认：队列可以删除这一单，再投递下一单。")]
-    Ack { ticket: Ticket, offset: Offset },
+    #[word("ack", "ack", "消费确认：消息队列可以删除该订单，并投递下一条。")]
+    Ack { ticket: RequestId, offset: Offset },
     /// The database has restarted, and asks for its unacknowledged orders.
     #[request("subscribe", "重新订阅", "数据库已重启，请求重新投递未确认的订单。")]
     Subscribe,
     /// `sold` is the number of active orders after this transaction.
     #[named_by(decision)]
-    Decided { ticket: Ticket, decision: Decision, sold: u32 },
+    Decided { ticket: RequestId, decision: Decision, sold: u32 },
 }
 
 /// The outcome of an order's transaction.
@@ -137,7 +140,7 @@ pub enum Reply {
 impl Reply {
     /// Whether it is final for a buyer at that attempt. The result of a queued order is pushed, so it counts for any
     /// attempt. Without a queue it is the response to one request, and is ignored once that request has timed out.
-    pub fn ends_wait(self, ticket: Ticket, attempt: u8, has_queue: bool) -> bool {
+    pub fn ends_wait(self, ticket: RequestId, attempt: u8, has_queue: bool) -> bool {
         !matches!(self, Reply::Accepted | Reply::Repeated) && (has_queue || ticket.attempt == attempt)
     }
 }

@@ -78,7 +78,7 @@ impl Definition for PeakShaving {
     }
 
     fn is_judged(settings: &Settings, property: &Property) -> bool {
-        let is = |claim: Claim| claim.id == property.id;
+        let is = |claim: PropertySpec| claim.id == property.id;
         if is(claim::COUNTS_AGREE) || is(claim::PUT_BACK_ONCE) {
             settings.way == Strategy::InAdvance
         } else if is(claim::ANSWERED) || is(claim::NOT_LOST) {

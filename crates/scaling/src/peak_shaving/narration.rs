@@ -4,7 +4,7 @@ use super::broker::Broker;
 use super::buyers::Buyers;
 use super::database::OrderDatabase;
 use super::gate::Gate;
-use super::message::{Decision, Message, Reply, Ticket, Timer};
+use super::message::{Decision, Message, Reply, RequestId, Timer};
 use super::redis::Redis;
 use super::settings::Update;
 use super::tables::Transaction;
@@ -45,7 +45,7 @@ fn at_buyers(moment: &Moment) -> Option<Text> {
         }
         _ => {}
     }
-    let &Message::Answer { ticket: Ticket { buyer, .. }, reply } = moment.delivered()? else { return None };
+    let &Message::Answer { ticket: RequestId { buyer, .. }, reply } = moment.delivered()? else { return None };
     Some(match reply {
         Reply::Closed => say!("Buyer {buyer} is notified that the order is closed", "通知买家 {buyer}：订单已关闭"),
         _ if !before.waits(buyer) => {
@@ -209,19 +209,19 @@ fn at_broker(moment: &Moment) -> Option<Text> {
         });
     }
     Some(match (moment.delivered()?, first_sent(moment)) {
-        (Message::Publish(Ticket { buyer, .. }), Some(Message::Rejected(_))) => {
+        (Message::Publish(RequestId { buyer, .. }), Some(Message::Rejected(_))) => {
             say!(
                 "The queue is full, so it rejects buyer {buyer}'s order immediately",
                 "队列已满，立即拒绝买家 {buyer} 的订单"
             )
         }
-        (Message::Publish(Ticket { buyer, .. }), Some(_)) => {
+        (Message::Publish(RequestId { buyer, .. }), Some(_)) => {
             say!(
                 "A worker is idle, so the queue delivers buyer {buyer}'s order immediately",
                 "有空闲线程，买家 {buyer} 的订单立即投递"
             )
         }
-        (Message::Publish(Ticket { buyer, .. }), None) => {
+        (Message::Publish(RequestId { buyer, .. }), None) => {
             say!(
                 "Buyer {buyer}'s order waits in the queue: the backlog is {backlog}",
                 "买家 {buyer} 的订单开始排队，当前积压 {backlog} 单"
@@ -231,13 +231,13 @@ fn at_broker(moment: &Moment) -> Option<Text> {
             "The database resubscribes, but the queue has nothing to redeliver",
             "数据库重新订阅，但队列里没有可投递的订单",
         ),
-        (Message::Ack { .. }, Some(Message::Order { ticket: Ticket { buyer, .. }, .. })) => {
+        (Message::Ack { .. }, Some(Message::Order { ticket: RequestId { buyer, .. }, .. })) => {
             say!(
                 "The queue delivers buyer {buyer}'s order next: the backlog is {backlog}",
                 "队列投递买家 {buyer} 的订单，积压 {backlog} 单"
             )
         }
-        (Message::Ack { ticket: Ticket { buyer, .. }, .. }, _) if moment.writes("removed") => {
+        (Message::Ack { ticket: RequestId { buyer, .. }, .. }, _) if moment.writes("removed") => {
             say!(
                 "The queue receives the ack and deletes buyer {buyer}'s order",
                 "队列收到 ack，删除买家 {buyer} 的订单"
@@ -252,7 +252,7 @@ fn at_database(moment: &Moment) -> Option<Text> {
     let left = database.tables.left();
     match (moment.step().kind, first_sent(moment)) {
         (StepKind::Start, _) => Some(say!("The database starts with a stock of {left}", "数据库启动，库存是 {left}")),
-        (StepKind::Durable(_), Some(&Message::Decided { ticket: Ticket { buyer, .. }, decision, .. })) => {
+        (StepKind::Durable(_), Some(&Message::Decided { ticket: RequestId { buyer, .. }, decision, .. })) => {
             let left = disk.left();
             Some(match decision {
                 Decision::Ordered => {

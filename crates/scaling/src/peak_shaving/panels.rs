@@ -2,7 +2,7 @@
 
 use super::broker::Broker;
 use super::database::OrderDatabase;
-use super::message::Ticket;
+use super::message::RequestId;
 use super::redis::Redis;
 use super::settings::{FIRST_MASTER, Settings};
 use super::tables::{Order, Tables, share};
@@ -64,28 +64,31 @@ fn stock(running: Option<&OrderDatabase>, disk: &Tables, settings: &Settings) ->
     (0..settings.rows).map(of).collect()
 }
 
-const RUNNING: Face = Face::new("running", "处理中", Mood::Busy);
-const WAITING: Face = Face::new("waiting", "排队中", Mood::Waiting);
+const RUNNING: NodeStatus = NodeStatus::new("running", "处理中", StatusKind::Busy);
+const WAITING: NodeStatus = NodeStatus::new("waiting", "排队中", StatusKind::Waiting);
 
-fn letter(Ticket { buyer, .. }: Ticket, Face { word, mood }: Face) -> Letter {
-    Letter { name: format!("#{buyer}"), state: word, mood }
+fn letter(RequestId { buyer, .. }: RequestId, NodeStatus { word, mood }: NodeStatus) -> QueuedMessage {
+    QueuedMessage { name: format!("#{buyer}"), state: word, mood }
 }
 
-fn order(order: &Order) -> Letter {
+fn order(order: &Order) -> QueuedMessage {
     let state = match (order.is_paid, order.is_closed) {
-        (false, false) => Face::new("ordered", "已下单", Mood::Decided(Outcome::Commit)),
-        (true, false) => Face::new("paid", "已支付", Mood::Decided(Outcome::Commit)),
-        (false, true) => Face::new("closed", "已关闭", Mood::Decided(Outcome::Abort)),
-        (true, true) => Face::new("paid but closed", "已支付，却被关闭", Mood::Decided(Outcome::Abort)),
+        (false, false) => NodeStatus::new("ordered", "已下单", StatusKind::Decided(Outcome::Commit)),
+        (true, false) => NodeStatus::new("paid", "已支付", StatusKind::Decided(Outcome::Commit)),
+        (false, true) => NodeStatus::new("closed", "已关闭", StatusKind::Decided(Outcome::Abort)),
+        (true, true) => NodeStatus::new("paid but closed", "已支付，却被关闭", StatusKind::Decided(Outcome::Abort)),
     };
     letter(order.ticket, state)
 }
 
-fn mailbox(node: NodeId, name: Text, letters: impl Iterator<Item = Letter>, count: usize) -> Mailbox {
-    let mut letters: Vec<Letter> = letters.take(LINES_MAX).collect();
+fn mailbox(node: NodeId, name: Text, letters: impl Iterator<Item = QueuedMessage>, count: usize) -> Mailbox {
+    let mut letters: Vec<QueuedMessage> = letters.take(LINES_MAX).collect();
     if let more @ 1.. = count - letters.len() {
-        letters
-            .push(Letter { name: "…".to_owned(), state: say!("{more} more", "还有 {more} 单"), mood: Mood::Idle });
+        letters.push(QueuedMessage {
+            name: "…".to_owned(),
+            state: say!("{more} more", "还有 {more} 单"),
+            mood: StatusKind::Idle,
+        });
     }
     Mailbox { node, name, letters }
 }

@@ -1,7 +1,7 @@
 //! Properties. Stock and orders are read from the database's durable state; timeouts are as the buyers see them.
 
 use super::database::OrderDatabase;
-use super::message::{Message, Reply, Ticket, Timer};
+use super::message::{Message, Reply, RequestId, Timer};
 use super::redis::Redis;
 use super::tables::{Tables, Transaction};
 use faultline_protocol::prelude::*;
@@ -10,50 +10,51 @@ use std::collections::BTreeSet;
 pub mod claim {
     use faultline_protocol::prelude::*;
 
-    pub const NOT_OVERSOLD: Claim = always("not-oversold", "Sales never exceed the stock", "销量不超过库存")
+    pub const NOT_OVERSOLD: PropertySpec = always("not-oversold", "Sales never exceed the stock", "销量不超过库存")
         .so_far("Nothing oversold so far", "目前没有超卖")
         .broken("The stock was oversold", "库存超卖")
         .held("Nothing was oversold", "没有超卖")
         .source("every order must be fulfilled");
-    pub const ONE_EACH: Claim = always("one-each", "At most one order per buyer", "一人最多一单")
+    pub const ONE_EACH: PropertySpec = always("one-each", "At most one order per buyer", "一人最多一单")
         .so_far("No duplicate orders so far", "目前没有重复下单")
         .broken("A buyer got a duplicate order", "同一买家重复下单")
         .held("No duplicate orders", "没有重复下单")
         .source("the purchase limit; retries and redeliveries must be idempotent");
-    pub const BOUGHT_IS_TRUE: Claim =
+    pub const BOUGHT_IS_TRUE: PropertySpec =
         always("bought-means-order", "A confirmed purchase is never rejected", "已确认的抢购不会被拒单")
             .so_far("No false confirmation so far", "目前没有误报成功")
             .broken("A confirmed purchase was rejected", "已确认的抢购被拒单")
             .held("No purchase was falsely confirmed", "没有误报抢购成功")
             .source("RFC 9110, §15.3.3: an accepted request may still be rejected when it is processed");
-    pub const IN_TIME: Claim = always("in-time", "No request times out", "请求不会超时")
+    pub const IN_TIME: PropertySpec = always("in-time", "No request times out", "请求不会超时")
         .so_far("No timeout so far", "目前没有请求超时")
         .broken("A request timed out", "有请求超时")
         .held("No request timed out", "没有请求超时")
         .source("Little 1961: queueing delay is the backlog divided by the throughput");
-    pub const NOT_OVERRUN: Claim =
+    pub const NOT_OVERRUN: PropertySpec =
         always("not-overrun", "Database concurrency never exceeds the worker count", "数据库的并发请求不超过线程数")
             .so_far("No database backlog so far", "目前数据库没有请求堆积")
             .broken("Requests queued at the database", "请求堆积在数据库")
             .held("No requests queued at the database", "数据库没有请求堆积")
             .source("the purpose of load levelling");
-    pub const NOT_LOST: Claim = always("not-lost", "No queued order is lost", "已入队的订单不会丢失")
+    pub const NOT_LOST: PropertySpec = always("not-lost", "No queued order is lost", "已入队的订单不会丢失")
         .so_far("No queued order lost so far", "目前没有丢单")
         .broken("A queued order was lost", "已入队的订单丢失")
         .held("No queued order was lost", "已入队的订单均未丢失")
         .source("an ack lets the broker delete the message");
-    pub const ANSWERED: Claim = eventually("answered", "Every queued order gets a result", "已入队的订单都有结果")
-        .so_far("A queued order is pending", "还有订单没有结果")
-        .broken("A queued order never got a result", "有订单始终没有结果")
-        .held("Every queued order got a result", "已入队的订单都有结果")
-        .source("“accepted” promises a result");
-    pub const COUNTS_AGREE: Claim =
+    pub const ANSWERED: PropertySpec =
+        eventually("answered", "Every queued order gets a result", "已入队的订单都有结果")
+            .so_far("A queued order is pending", "还有订单没有结果")
+            .broken("A queued order never got a result", "有订单始终没有结果")
+            .held("Every queued order got a result", "已入队的订单都有结果")
+            .source("“accepted” promises a result");
+    pub const COUNTS_AGREE: PropertySpec =
         eventually("counts-agree", "Redis and the database are eventually consistent", "Redis 和数据库的库存最终一致")
             .so_far("Redis and the database differ", "Redis 与数据库暂不一致")
             .broken("Redis and the database diverged", "Redis 与数据库持续不一致")
             .held("Redis and the database agree", "Redis 与数据库一致")
             .source("too low a count in Redis undersells; too high a count admits orders that will fail");
-    pub const PUT_BACK_ONCE: Claim = always(
+    pub const PUT_BACK_ONCE: PropertySpec = always(
         "put-back-once",
         "A reservation is released at most once",
         "每次预扣最多回补一次",
@@ -64,12 +65,12 @@ pub mod claim {
     .source(
         "Redis documentation, Scripting with Lua: a script is atomic, so the counter and the marker change together",
     );
-    pub const PAID_STAYS: Claim = always("paid-stays", "A paid order is never closed", "已支付的订单不会被关闭")
+    pub const PAID_STAYS: PropertySpec = always("paid-stays", "A paid order is never closed", "已支付的订单不会被关闭")
         .so_far("No paid order closed so far", "目前没有误关订单")
         .broken("A paid order was closed", "已支付的订单被关闭")
         .held("No paid order was closed", "没有误关订单")
         .source("its unit would be sold twice");
-    pub const LAST_PIECES_FOUND: Claim =
+    pub const LAST_PIECES_FOUND: PropertySpec =
         always("last-pieces-found", "No order is rejected while any bucket has stock", "任一分桶有库存时不拒单")
             .so_far("No false “sold out” so far", "目前没有误报售罄")
             .broken("An order was rejected with stock left", "仍有库存时订单被拒绝")
@@ -111,18 +112,18 @@ fn sent<'a>(view: &View<'a>) -> Option<&'a Message> {
     view.sent()?.payload.get()
 }
 
-fn broken_by(why: Option<Text>) -> Judgement {
-    why.map_or(Judgement::Unchanged, Judgement::Broken)
+fn broken_by(why: Option<Text>) -> MonitorOutput {
+    why.map_or(MonitorOutput::Unchanged, MonitorOutput::Broken)
 }
 
-fn not_oversold(_: &mut (), view: &View) -> Judgement {
+fn not_oversold(_: &mut (), view: &View) -> MonitorOutput {
     let below_zero = committed(view).and_then(|disk| disk.rows.iter().find(|left| **left < 0));
     broken_by(below_zero.map(|left| say!("the stock in the database is {left}", "数据库里的库存变成了 {left}")))
 }
 
-fn one_each(orders_seen: &mut u32, view: &View) -> Judgement {
+fn one_each(orders_seen: &mut u32, view: &View) -> MonitorOutput {
     let Some(disk) = committed(view).filter(|disk| disk.orders.len() as u32 > *orders_seen) else {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     };
     *orders_seen = disk.orders.len() as u32;
     let buyers = || disk.orders.keys().map(|(buyer, _)| buyer);
@@ -131,17 +132,17 @@ fn one_each(orders_seen: &mut u32, view: &View) -> Judgement {
 }
 
 /// Tracks the requests that were confirmed without an order, and those that the queue has dropped.
-fn bought_is_true((confirmed, dropped): &mut (BTreeSet<Ticket>, BTreeSet<Ticket>), view: &View) -> Judgement {
+fn bought_is_true((confirmed, dropped): &mut (BTreeSet<RequestId>, BTreeSet<RequestId>), view: &View) -> MonitorOutput {
     match sent(view) {
         Some(Message::Answer { ticket, reply: Reply::Bought }) => _ = confirmed.insert(*ticket),
         Some(Message::Rejected(ticket)) => _ = dropped.insert(*ticket),
         _ if committed(view).is_some() => {}
-        _ => return Judgement::Unchanged,
+        _ => return MonitorOutput::Unchanged,
     }
-    let Some((_, disk)) = database(view) else { return Judgement::Unchanged };
+    let Some((_, disk)) = database(view) else { return MonitorOutput::Unchanged };
     confirmed.retain(|ticket| !disk.has_order(ticket.buyer));
     let falsely_confirmed = confirmed.iter().find(|ticket| disk.has_refused(ticket.buyer) || dropped.contains(ticket));
-    broken_by(falsely_confirmed.map(|Ticket { buyer, .. }| {
+    broken_by(falsely_confirmed.map(|RequestId { buyer, .. }| {
         say!(
             "buyer {buyer} gets a confirmation, but the order is rejected",
             "买家 {buyer} 看到“抢购成功”，订单却被拒绝"
@@ -149,18 +150,18 @@ fn bought_is_true((confirmed, dropped): &mut (BTreeSet<Ticket>, BTreeSet<Ticket>
     }))
 }
 
-fn in_time(_: &mut (), view: &View) -> Judgement {
-    let StepKind::Fire(timer) = view.step.kind else { return Judgement::Unchanged };
+fn in_time(_: &mut (), view: &View) -> MonitorOutput {
+    let StepKind::Fire(timer) = view.step.kind else { return MonitorOutput::Unchanged };
     match view.trace.local(timer).payload.get() {
-        Some(Timer::Retry(buyer) | Timer::GiveUp(buyer)) => Judgement::Broken(say!(
+        Some(Timer::Retry(buyer) | Timer::GiveUp(buyer)) => MonitorOutput::Broken(say!(
             "buyer {buyer} gets no result within the timeout",
             "买家 {buyer} 在超时前没有收到结果"
         )),
-        _ => Judgement::Unchanged,
+        _ => MonitorOutput::Unchanged,
     }
 }
 
-fn not_overrun(_: &mut (), view: &View) -> Judgement {
+fn not_overrun(_: &mut (), view: &View) -> MonitorOutput {
     let running = view.node::<OrderDatabase>(view.step.node).and_then(|(database, _)| database);
     broken_by(running.and_then(|database| database.pool.waiting.front()).map(|job| {
         let buyer = job.ticket.buyer;
@@ -169,14 +170,14 @@ fn not_overrun(_: &mut (), view: &View) -> Judgement {
 }
 
 /// Tracks the buyers whose orders were acknowledged before their result was durable.
-fn not_lost(acked: &mut BTreeSet<u32>, view: &View) -> Judgement {
+fn not_lost(acked: &mut BTreeSet<u32>, view: &View) -> MonitorOutput {
     if let Some(Message::Ack { ticket, .. }) = view.delivered().and_then(|message| message.payload.get()) {
         acked.insert(ticket.buyer);
     }
     if acked.is_empty() {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
-    let Some((running, disk)) = database(view) else { return Judgement::Unchanged };
+    let Some((running, disk)) = database(view) else { return MonitorOutput::Unchanged };
     acked.retain(|buyer| !disk.has_decided(*buyer));
     let is_in_memory = |buyer: u32| {
         running.is_some_and(|it| it.tables.has_decided(buyer) || it.jobs().any(|job| job.ticket.buyer == buyer))
@@ -192,14 +193,14 @@ fn not_lost(acked: &mut BTreeSet<u32>, view: &View) -> Judgement {
 /// The requests that the broker has confirmed and that have no result yet. A result may overtake the confirmation.
 #[derive(Clone, Default, Serialize)]
 struct PendingOrders {
-    open: BTreeSet<Ticket>,
-    dropped: BTreeSet<Ticket>,
+    open: BTreeSet<RequestId>,
+    dropped: BTreeSet<RequestId>,
     /// A decision covers all of its buyer's requests.
     decided: BTreeSet<u32>,
     outstanding: Outstanding<u32>,
 }
 
-fn answered(PendingOrders { open, dropped, decided, outstanding }: &mut PendingOrders, view: &View) -> Judgement {
+fn answered(PendingOrders { open, dropped, decided, outstanding }: &mut PendingOrders, view: &View) -> MonitorOutput {
     match sent(view) {
         Some(Message::Queued(ticket)) if !dropped.contains(ticket) && !decided.contains(&ticket.buyer) => {
             open.insert(*ticket);
@@ -219,9 +220,9 @@ fn answered(PendingOrders { open, dropped, decided, outstanding }: &mut PendingO
 }
 
 /// The verdict doesn't change while no primary is up.
-fn counts_agree(outstanding: &mut Outstanding<(i64, i64)>, view: &View) -> Judgement {
+fn counts_agree(outstanding: &mut Outstanding<(i64, i64)>, view: &View) -> MonitorOutput {
     let stocked = database(view).filter(|(_, disk)| !disk.rows.is_empty());
-    let Some((redis, (_, disk))) = primary(view).zip(stocked) else { return Judgement::Unchanged };
+    let Some((redis, (_, disk))) = primary(view).zip(stocked) else { return MonitorOutput::Unchanged };
     let differing = Some((redis.left, disk.left())).filter(|(cached, left)| cached != left);
     outstanding.judge(differing, |(cached, left)| {
         say!(
@@ -231,8 +232,8 @@ fn counts_agree(outstanding: &mut Outstanding<(i64, i64)>, view: &View) -> Judge
     })
 }
 
-fn put_back_once(_: &mut (), view: &View) -> Judgement {
-    let Some((Some(redis), _)) = view.node::<Redis>(view.step.node) else { return Judgement::Unchanged };
+fn put_back_once(_: &mut (), view: &View) -> MonitorOutput {
+    let Some((Some(redis), _)) = view.node::<Redis>(view.step.node) else { return MonitorOutput::Unchanged };
     let (left, reserved, stock) = (redis.left, redis.marks.len() as i64, redis.settings.stock);
     broken_by((left + reserved > stock.into()).then(|| {
         say!(
@@ -242,7 +243,7 @@ fn put_back_once(_: &mut (), view: &View) -> Judgement {
     }))
 }
 
-fn paid_stays(_: &mut (), view: &View) -> Judgement {
+fn paid_stays(_: &mut (), view: &View) -> MonitorOutput {
     let closed = committed(view).and_then(|disk| disk.orders.values().find(|order| order.is_paid && order.is_closed));
     broken_by(closed.map(|order| {
         let buyer = order.ticket.buyer;
@@ -250,9 +251,9 @@ fn paid_stays(_: &mut (), view: &View) -> Judgement {
     }))
 }
 
-fn last_pieces_found(_: &mut (), view: &View) -> Judgement {
+fn last_pieces_found(_: &mut (), view: &View) -> MonitorOutput {
     let Some(Transaction::Refusal(buyer)) = view.wrote().and_then(|record| record.get()) else {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     };
     let left = database(view).and_then(|(running, _)| running).map(|database| database.tables.left());
     broken_by(left.filter(|left| *left > 0).map(|left| {

@@ -1,6 +1,6 @@
 //! A minimal Redis: a stock counter and per-buyer deduplication markers, in memory, with an asynchronous replica.
 
-use super::message::{Message, Ticket, Timer};
+use super::message::{Message, RequestId, Timer};
 use super::settings::{FIRST_MASTER, GATE, Mistake, REPLICA, Settings};
 use faultline_protocol::prelude::*;
 use std::collections::BTreeMap;
@@ -16,12 +16,12 @@ pub struct Redis {
     /// Units that can still be reserved.
     pub left: i64,
     /// For each buyer with a reservation, the request that made it.
-    pub marks: BTreeMap<u32, Ticket>,
+    pub marks: BTreeMap<u32, RequestId>,
 }
 
 impl Redis {
     /// The response to a request that can't reserve a unit.
-    fn rejection(&self, ticket: Ticket) -> Option<Message> {
+    fn rejection(&self, ticket: RequestId) -> Option<Message> {
         if self.marks.contains_key(&ticket.buyer) {
             return Some(Message::Marked(ticket));
         }
@@ -56,7 +56,7 @@ impl Redis {
         }
     }
 
-    fn reserve(&mut self, from: NodeId, ticket: Ticket, turn: &mut Turn<Self>) {
+    fn reserve(&mut self, from: NodeId, ticket: RequestId, turn: &mut Turn<Self>) {
         turn.send(from, Message::Taken(ticket));
         self.write(&Message::Decrement(ticket), turn);
     }
@@ -100,11 +100,11 @@ impl Role for Redis {
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         if self.is_master {
-            Face::new("Primary", "主库", Mood::Holding)
+            NodeStatus::new("Primary", "主库", StatusKind::Holding)
         } else {
-            Face::new("Replica", "从库", Mood::Idle)
+            NodeStatus::new("Replica", "从库", StatusKind::Idle)
         }
     }
 }

@@ -5,6 +5,9 @@ use faultline_components::timing::LATENCY;
 use faultline_protocol::prelude::*;
 use faultline_sim::time::TIME_MAX_MICROS;
 
+#[doc(hidden)]
+pub use crate::deprecated::peak_shaving_settings::*;
+
 /// The fsync latency of the broker and the database.
 pub const FSYNC: Span = Span::micros(500);
 
@@ -233,7 +236,3 @@ impl Settings {
         }
     }
 }
-
-#[deprecated = "renamed to `Strategy`"]
-#[doc(hidden)]
-pub type Way = Strategy;

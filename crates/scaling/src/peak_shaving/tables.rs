@@ -1,6 +1,6 @@
 //! The database's durable tables: stock rows, orders and rejected buyers. Each log record is one transaction.
 
-use super::message::Ticket;
+use super::message::RequestId;
 use faultline_protocol::prelude::*;
 use std::collections::BTreeMap;
 
@@ -15,7 +15,7 @@ pub enum Transaction {
     Stocked { pieces: u32, rows: u32 },
     /// An order is inserted, and the stock is decremented.
     #[commit("sale", "成交", "插入订单，库存减一。")]
-    Sale { ticket: Ticket, row: u32 },
+    Sale { ticket: RequestId, row: u32 },
     /// The buyer is rejected, and so is any redelivery of the order.
     #[abort("refusal" = "rejection", "拒单", "拒绝该买家的订单，重复投递时同样拒绝。")]
     Refusal(u32),
@@ -29,7 +29,7 @@ pub enum Transaction {
 
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Order {
-    pub ticket: Ticket,
+    pub ticket: RequestId,
     row: u32,
     pub is_paid: bool,
     pub is_closed: bool,

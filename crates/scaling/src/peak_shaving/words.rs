@@ -8,16 +8,14 @@ use super::tables::Transaction;
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "A flash sale brings more requests than the database can serve, and more buyers than stock. Redis reserves the \
-     stock, a bounded queue levels the load, and the database is the source of truth.",
+    "A flash sale brings more requests than the database can serve, and more buyers than units in stock. Redis reserves the stock, a bounded queue absorbs the burst, and the database is the source of truth.",
     "秒杀时，请求量超过数据库的处理能力，买家也比库存多。Redis 预扣库存，有界队列削峰，最终以数据库为准。",
 );
 
 pub const MODELLED: &[Text] = &[
     Text::new(
-        "Buyers who time out, retry and give up. With a queue, the result of any attempt counts. Without one, only the \
-         response to the latest attempt does.",
-        "买家会超时、重试和放弃。有队列时，任何一次请求的结果都有效；没有队列时，只接收最近一次请求的响应。",
+        "Buyers who time out, retry and give up. With a queue, a buyer accepts the result of any attempt. Without a queue, a buyer accepts only the response to the latest attempt.",
+        "买家会超时、重试和放弃。有队列时，买家接受任何一次请求的结果；没有队列时，只接受最近一次请求的响应。",
     ),
     Text::new(
         "A Lua script in Redis with a deduplication marker per buyer; an asynchronous replica.",

@@ -6,7 +6,7 @@ use super::map::Map;
 use super::mover::{Checkpoint, Mover, Stage};
 use super::placement::Layout;
 use super::queries::{Analyst, counts};
-use super::settings::{Mistake, Way, Work};
+use super::settings::{Mistake, Strategy, Work};
 use super::shard::Shard;
 use super::store::{Accepted, Key, Row};
 use crate::cards::{band, checked, fraction, joined, listed, number};
@@ -137,7 +137,7 @@ fn mover_card(checkpoint: Option<&Checkpoint>, copied_up_to: Key, layout: &Layou
     let percent = (200 * moving + rows) / (2 * rows);
     let stage = checkpoint.and_then(|checkpoint| match (checkpoint.stage, checkpoint.epoch) {
         (Stage::Copy, _) => band(BandKind::Waiting, ["copying rows", "copying"], ["复制存量数据", "复制"]),
-        (Stage::Follow | Stage::Stop, _) if layout.settings.way == Way::Log => {
+        (Stage::Follow | Stage::Stop, _) if layout.settings.way == Strategy::Log => {
             band(BandKind::Waiting, ["catching up on the log", "catch-up"], ["追增量日志", "追日志"])
         }
         (Stage::Compare, _) => band(BandKind::Waiting, ["verifying rows", "verifying"], ["校验数据", "校验"]),
@@ -167,7 +167,7 @@ fn client_card(client: Option<&Client>, node: NodeId, view: &View, layout: &Layo
         .with(Text::new("read", "读到"), checked(found, is_stale))
         .band(blocked.filter(|_| is_blocked))
         .alert(is_stale.then_some(Text::new("Stale read", "读到旧值")));
-    if layout.settings.way == Way::Slots {
+    if layout.settings.way == Strategy::Slots {
         return card.optional(Text::new("redirects", "重定向"), number(client.map(|client| client.redirects)));
     }
     let routing = |client: &Client| if client.epoch() == 1 { Text::new("new", "新") } else { Text::new("old", "旧") };

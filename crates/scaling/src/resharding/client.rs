@@ -2,7 +2,7 @@
 
 use super::message::{Message, Reply, Request, Timer, Verb};
 use super::placement::{Epoch, Layout};
-use super::settings::{Way, Work};
+use super::settings::{Strategy, Work};
 use super::store::{Key, RowChange};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
@@ -96,7 +96,7 @@ impl Client {
         let needs_second_write = settings.way.writes_twice() && request.epoch == 0 && self.layout.moves(key);
         match reply {
             Reply::Moved { owner, epoch } => {
-                if settings.way == Way::Slots {
+                if settings.way == Strategy::Slots {
                     self.slots.insert(self.layout.slot(key), owner);
                 } else {
                     self.epoch = self.epoch.max(epoch);
@@ -177,11 +177,11 @@ impl Role for Client {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         if self.pending.is_some() {
-            Face::new("Waiting", "等待响应", Mood::Waiting)
+            NodeStatus::new("Waiting", "等待响应", StatusKind::Waiting)
         } else {
-            Face::new("Idle", "空闲", Mood::Idle)
+            NodeStatus::new("Idle", "空闲", StatusKind::Idle)
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The comparison of all migration strategies under the same writes, faults and seeds.
 
-use faultline_protocol::comparison::{Column, Comparison, Load, Trial, Way};
+use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Trial};
 use faultline_protocol::prelude::*;
 
 const JITTER: &str = "latency-model=uniform";
@@ -15,13 +15,11 @@ pub static COMPARISON: Comparison = Comparison {
     about: Text::new(
         "The backfill copies 100 rows/s, and messages take 0.5 to 1.5 ms. Placement is ID mod N unless stated \
          otherwise. Each number is the median across seeds, and links to its run.",
-        "每秒复制 100 行，消息耗时 0.5 到 1.5 毫秒。未注明的方案都按 ID 取模分片。\
-         每个数字都是多次运行（不同随机种子）的中位数，点击可打开对应的那次运行。",
+        "每秒复制 100 行，消息延迟为 0.5 到 1.5 毫秒。未注明的方案都按 ID 取模分片。每个数字都是多次运行（不同随机种子）的中位数，点击可打开对应的那次运行。",
     ),
     advice: Text::new(
         "Use a backfill with CDC: nothing is lost, and writes block for milliseconds. Stopping writes is equally safe, but downtime lasts for the whole copy. All dual-write variants can resurrect deleted rows. Consistent hashing or slots move a fifth of the rows instead of four fifths.",
-        "首选全量复制加增量同步：数据不丢，停写只有毫秒级。停写迁移同样可靠，但复制多久就停多久。\
-         三种双写都会让删除的数据复活。用一致性哈希或槽，迁移量从五分之四降到五分之一。",
+        "首选全量复制加增量同步：数据不丢，停写时间只有毫秒级。停写迁移同样可靠，但整个复制期间都不能写入。三种双写方案都可能让已删除的数据复活。使用一致性哈希或哈希槽，迁移量可从五分之四降到五分之一。",
     ),
     ways: &[
         way(Text::new("Stop writes", "停写迁移"), &["way=stop"]),
@@ -52,6 +50,6 @@ pub static COMPARISON: Comparison = Comparison {
     ],
 };
 
-const fn way(name: Text, parameters: &'static [&'static str]) -> Way {
-    Way::of(name, "resharding", parameters)
+const fn way(name: Text, parameters: &'static [&'static str]) -> ComparedStrategy {
+    ComparedStrategy::of(name, "resharding", parameters)
 }

@@ -2,7 +2,7 @@
 
 use super::message::{Message, Order, Reply, Report, Request, Tail, Verb};
 use super::queries::{Analyst, Found, Query};
-use super::settings::{Settings, Way, Work};
+use super::settings::{Settings, Strategy, Work};
 use super::store::{Key, Row, RowChange};
 use crate::cards::{joined, listed};
 use faultline_protocol::prelude::*;
@@ -84,7 +84,7 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
 fn request_label(request: &Request, settings: &Settings) -> MessageLabel {
     let (sql, redis, value) = match request.verb {
         Verb::Update(value) => ("UPDATE", "SET", Some(Row { value, ..Row::FIRST })),
-        Verb::SecondWrite(row @ Some(_)) if settings.way == Way::Update => ("UPDATE", "SET", row),
+        Verb::SecondWrite(row @ Some(_)) if settings.way == Strategy::Update => ("UPDATE", "SET", row),
         Verb::SecondWrite(row @ Some(_)) => ("UPSERT", "SET", row),
         Verb::Delete | Verb::SecondWrite(None) => ("DELETE", "DEL", None),
         Verb::Read => ("SELECT", "GET", None),
@@ -93,7 +93,7 @@ fn request_label(request: &Request, settings: &Settings) -> MessageLabel {
     if value.is_some() {
         content = joined(&content, ": ", &row_value(value));
     }
-    let label = with(Text::same(if settings.way == Way::Slots { redis } else { sql }), &content);
+    let label = with(Text::same(if settings.way == Strategy::Slots { redis } else { sql }), &content);
     if request.is_asking { with(Text::same("ASKING"), &label.long) } else { label }
 }
 

@@ -2,7 +2,7 @@
 
 use super::placement::Epoch;
 use super::queries::{Found, Query};
-use super::store::{Key, Manner, Row, RowChange};
+use super::store::{Key, Row, RowChange, WriteMode};
 use faultline_protocol::prelude::*;
 use std::ops::RangeInclusive;
 
@@ -122,7 +122,7 @@ pub enum Order {
     Follow { position: Option<u32> },
     /// Write these rows.
     #[request("load", "导入", "写入这些行。")]
-    Load { changes: Vec<RowChange>, manner: Manner },
+    Load { changes: Vec<RowChange>, manner: WriteMode },
     /// Block writes.
     #[request("stop" = "stop writes", "停写", "暂停处理写入。")]
     Stop { position: Option<u32> },

@@ -5,8 +5,8 @@
 
 use super::message::{Call, Message, Order, Report, Round, Tail, Timer};
 use super::placement::{Epoch, Layout};
-use super::settings::{Back, Check, Mistake, Settings, Way};
-use super::store::{Key, Manner, Row, RowChange};
+use super::settings::{Back, Check, Mistake, Settings, Strategy};
+use super::store::{Key, Row, RowChange, WriteMode};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, map_of};
 use std::ops::RangeInclusive;
@@ -103,11 +103,11 @@ impl Mover {
         let repairs_late = mistake == Mistake::RepairLate;
         match (self.at.stage, way) {
             (Stage::Import, _) => Stage::Migrate,
-            (Stage::Migrate, _) | (Stage::Stop, Way::Stop) => Stage::Copy,
+            (Stage::Migrate, _) | (Stage::Stop, Strategy::Stop) => Stage::Copy,
             (Stage::Copy, _) if self.at.copied_up_to < rows => Stage::Copy,
-            (Stage::Copy, Way::Log) => Stage::Follow,
-            (Stage::Copy, Way::Stop) => Stage::Switch,
-            (Stage::Copy, Way::Slots) => Stage::Assign,
+            (Stage::Copy, Strategy::Log) => Stage::Follow,
+            (Stage::Copy, Strategy::Stop) => Stage::Switch,
+            (Stage::Copy, Strategy::Slots) => Stage::Assign,
             (Stage::Copy | Stage::Follow, _) => Stage::Stop,
             (Stage::Stop, _) if check != Check::None && !repairs_late => Stage::Compare,
             (Stage::Stop | Stage::Assign, _) => Stage::Switch,
@@ -131,7 +131,7 @@ impl Mover {
             Stage::Stop => mistake == Mistake::SwitchEarly || (self.at.epoch == 1 && back == Back::WithoutLog),
             _ => mistake == Mistake::LogFromEnd,
         };
-        (way == Way::Log && !is_skipped).then(|| self.at.positions.get(&place).copied().unwrap_or(0))
+        (way == Strategy::Log && !is_skipped).then(|| self.at.positions.get(&place).copied().unwrap_or(0))
     }
 
     /// This stage's command to a shard.
@@ -145,7 +145,7 @@ impl Mover {
             (Stage::Follow, true) => Order::Follow { position },
             (Stage::Stop, true) => Order::Stop { position },
             (Stage::Compare, _) => Order::Compare,
-            (Stage::Switch, false) if self.layout.settings.way == Way::Slots => return None,
+            (Stage::Switch, false) if self.layout.settings.way == Strategy::Slots => return None,
             (Stage::Assign, false) | (Stage::Switch, _) => Order::Switch(self.at.epoch + 1),
             (Stage::Undo, true) => Order::Resume,
             _ => return None,
@@ -155,7 +155,7 @@ impl Mover {
     /// Whether writes are blocked for a cutover that can still be aborted.
     fn can_abort(&self) -> bool {
         match self.at.stage {
-            Stage::Stop => self.layout.settings.way != Way::Stop,
+            Stage::Stop => self.layout.settings.way != Strategy::Stop,
             Stage::Compare => self.at.epoch == 0,
             _ => false,
         }
@@ -249,10 +249,10 @@ impl Mover {
         match (self.round, self.at.stage) {
             _ if self.changes.is_empty() => self.end_stage(turn),
             // Redis blocks keys while they migrate, so the migrator throttles between batches.
-            (Round::Ask, Stage::Copy) if way != Way::Slots => turn.set(Timer::Transfer, self.batch_duration()),
+            (Round::Ask, Stage::Copy) if way != Strategy::Slots => turn.set(Timer::Transfer, self.batch_duration()),
             (Round::Ask, Stage::Stop) => turn.set(Timer::Transfer, lag),
             (Round::Ask, _) => self.load(turn),
-            (Round::Load, _) if way == Way::Slots => self.start_round(Round::Forget, Mover::delete_command, turn),
+            (Round::Load, _) if way == Strategy::Slots => self.start_round(Round::Forget, Mover::delete_command, turn),
             (Round::Load, _) => self.end_stage(turn),
             (Round::Forget, _) => turn.set(Timer::Rest, self.batch_duration()),
         }
@@ -264,9 +264,9 @@ impl Mover {
 
     fn load_command(&self, place: u8) -> Option<Order> {
         let (epoch, manner) = match (self.at.stage, self.layout.settings.way) {
-            (Stage::Compare, _) => (1, Manner::Overwrite),
-            (_, Way::Upsert | Way::Newer) => (1, Manner::IfAbsentOrNewer),
-            _ => (self.at.epoch + 1, Manner::Overwrite),
+            (Stage::Compare, _) => (1, WriteMode::Overwrite),
+            (_, Strategy::Upsert | Strategy::Newer) => (1, WriteMode::IfAbsentOrNewer),
+            _ => (self.at.epoch + 1, WriteMode::Overwrite),
         };
         let changes = self.changes.iter().filter(|change| self.layout.owner(epoch, change.key) == place);
         let changes: Vec<RowChange> = changes.copied().collect();
@@ -293,7 +293,7 @@ impl Mover {
 
     /// Publishes the new routing table. A client that misses it learns from `MOVED`, as Redis clients always do.
     fn announce(&self, turn: &mut Turn<Mover>) {
-        if self.layout.settings.way != Way::Slots {
+        if self.layout.settings.way != Strategy::Slots {
             for client in (0..self.layout.settings.writers()).map(NodeId) {
                 turn.send_connected(client, Message::Table(self.at.epoch));
             }
@@ -309,8 +309,8 @@ impl Role for Mover {
 
     fn start(layout: &Arc<Layout>, turn: &mut Turn<Mover>) -> Mover {
         let stage = match layout.settings.way {
-            Way::Stop => Stage::Stop,
-            Way::Slots => Stage::Import,
+            Strategy::Stop => Stage::Stop,
+            Strategy::Slots => Stage::Import,
             _ => Stage::Copy,
         };
         let positions = SortedMap::new();
@@ -364,17 +364,21 @@ impl Role for Mover {
         }
     }
 
-    fn face(&self, _disk: &Progress) -> Face {
+    fn face(&self, _disk: &Progress) -> NodeStatus {
         match (self.at.stage, self.at.epoch) {
-            (Stage::Import | Stage::Migrate, _) => Face::new("Preparing", "标记槽", Mood::Busy),
-            (Stage::Copy, _) => Face::new("Copying", "复制存量", Mood::Busy),
-            (Stage::Follow, _) => Face::new("Catching up", "追日志", Mood::Busy),
-            (Stage::Stop, _) => Face::new("Cutting over", "停写", Mood::Holding),
-            (Stage::Compare, _) => Face::new("Comparing", "校验", Mood::Busy),
-            (Stage::Assign | Stage::Switch, _) => Face::new("Switching", "切换", Mood::Holding),
-            (Stage::Undo, _) => Face::new("Aborting", "放弃切换", Mood::Busy),
-            (Stage::Rest | Stage::Done, 1) => Face::new("Switched", "已切换", Mood::Decided(Outcome::Commit)),
-            (Stage::Rest | Stage::Done, _) => Face::new("Reverted", "仍用旧路由", Mood::Decided(Outcome::Abort)),
+            (Stage::Import | Stage::Migrate, _) => NodeStatus::new("Preparing", "标记槽", StatusKind::Busy),
+            (Stage::Copy, _) => NodeStatus::new("Copying", "复制存量", StatusKind::Busy),
+            (Stage::Follow, _) => NodeStatus::new("Catching up", "追日志", StatusKind::Busy),
+            (Stage::Stop, _) => NodeStatus::new("Cutting over", "停写", StatusKind::Holding),
+            (Stage::Compare, _) => NodeStatus::new("Comparing", "校验", StatusKind::Busy),
+            (Stage::Assign | Stage::Switch, _) => NodeStatus::new("Switching", "切换", StatusKind::Holding),
+            (Stage::Undo, _) => NodeStatus::new("Aborting", "放弃切换", StatusKind::Busy),
+            (Stage::Rest | Stage::Done, 1) => {
+                NodeStatus::new("Switched", "已切换", StatusKind::Decided(Outcome::Commit))
+            }
+            (Stage::Rest | Stage::Done, _) => {
+                NodeStatus::new("Reverted", "仍用旧路由", StatusKind::Decided(Outcome::Abort))
+            }
         }
     }
 }

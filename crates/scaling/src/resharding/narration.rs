@@ -4,7 +4,7 @@ use super::client::Client;
 use super::message::{Message, Order, Reply, Report, Request, Timer, Verb};
 use super::mover::{Mover, Stage};
 use super::queries::{Analyst, Found, Query};
-use super::settings::{Way, Work};
+use super::settings::{Strategy, Work};
 use super::shard::Shard;
 use super::store::{Row, RowChange};
 use faultline_protocol::prelude::*;
@@ -284,7 +284,7 @@ fn at_mover(moment: &Moment, mover: &Mover) -> Option<Text> {
         };
     }
     Some(match mover.at.stage {
-        Stage::Switch if mover.layout.settings.way == Way::Slots => {
+        Stage::Switch if mover.layout.settings.way == Strategy::Slots => {
             Text::new("The migrator tells the source nodes to release the slots", "迁移程序通知旧节点释放这些槽")
         }
         stage => entered(stage, mover.at.epoch),

@@ -15,14 +15,17 @@ const TITLE: Text = Text::new("Data distribution", "数据分布");
 pub(super) fn panel(map: &Map) -> Panel {
     let settings = &map.layout.settings;
     let places = || (0..).zip(&map.stores).map(|(place, _)| place);
-    let list = |name: Text, letters: &dyn Fn(u8) -> Vec<Letter>| {
+    let list = |name: Text, letters: &dyn Fn(u8) -> Vec<QueuedMessage>| {
         let of = |place| Mailbox { node: settings.shard(place), name: name.clone(), letters: letters(place) };
         Panel::Mailboxes(Mailboxes { title: TITLE, boxes: places().map(of).collect() })
     };
     match settings.work {
         Work::Insert => list(Text::new("New rows", "新增的行"), &|place| {
-            let letter =
-                |id| Letter { name: format!("#{id}"), state: Text::new("inserted", "已插入"), mood: Mood::Idle };
+            let letter = |id| QueuedMessage {
+                name: format!("#{id}"),
+                state: Text::new("inserted", "已插入"),
+                mood: StatusKind::Idle,
+            };
             map.stores[usize::from(place)].inserted.iter().map(letter).collect()
         }),
         Work::Count if settings.tables > 1 => {
@@ -73,16 +76,23 @@ fn rows(map: &Map, place: u8, written: &Written) -> ShardRows {
     ShardRows { node: settings.shard(place), rows: keys.into_iter().map(|key| (key, state(key))).collect() }
 }
 
-fn tables(counts: &[u32]) -> Vec<Letter> {
-    let empty = |name| Letter { name, state: Text::new("empty", "空表"), mood: Mood::Idle };
+fn tables(counts: &[u32]) -> Vec<QueuedMessage> {
+    let empty = |name| QueuedMessage { name, state: Text::new("empty", "空表"), mood: StatusKind::Idle };
     if counts.len() <= LETTERS_MAX {
         let letter = |(table, rows): (usize, &u32)| match rows {
             0 => empty(format!("t{table}")),
-            _ => Letter { name: format!("t{table}"), state: say!("rows: {rows}", "{rows} 行"), mood: Mood::Holding },
+            _ => QueuedMessage {
+                name: format!("t{table}"),
+                state: say!("rows: {rows}", "{rows} 行"),
+                mood: StatusKind::Holding,
+            },
         };
         return counts.iter().enumerate().map(letter).collect();
     }
     let used = counts.iter().filter(|rows| **rows > 0).count();
-    let in_use = Letter { name: format!("{used} ×"), state: Text::new("in use", "有数据"), mood: Mood::Holding };
+    let in_use =
+        QueuedMessage {
+            name: format!("{used} ×"), state: Text::new("in use", "有数据"), mood: StatusKind::Holding
+        };
     vec![in_use, empty(format!("{} ×", counts.len() - used))]
 }

@@ -12,7 +12,7 @@ use std::sync::Arc;
 pub mod claim {
     use faultline_protocol::prelude::*;
 
-    pub const ROWS_INTACT: Claim = eventually(
+    pub const ROWS_INTACT: PropertySpec = eventually(
         "rows-intact",
         "No lost writes: each row's shard eventually has its latest value",
         "每一行最终都在所属分片上，且是最新值",
@@ -21,12 +21,13 @@ pub mod claim {
     .broken("A committed write is lost", "已提交的写入丢失")
     .held("Every row is up to date on its shard", "每一行在所属分片上都是最新值")
     .source("a migration must not change the data");
-    pub const STAYS_DELETED: Claim = eventually("stays-deleted", "Deleted rows stay deleted", "删除的数据不会复活")
-        .so_far("A deleted row is still visible", "已删除的行暂时还在")
-        .broken("A deleted row was resurrected", "已删除的行复活了")
-        .held("No deleted row was resurrected", "删除的行没有复活")
-        .source("a migration must not change the data");
-    pub const ONE_WRITER: Claim = always(
+    pub const STAYS_DELETED: PropertySpec =
+        eventually("stays-deleted", "Deleted rows stay deleted", "删除的数据不会复活")
+            .so_far("A deleted row is still visible", "已删除的行仍能查到")
+            .broken("A deleted row was resurrected", "已删除的行复活了")
+            .held("No deleted row was resurrected", "删除的行没有复活")
+            .source("a migration must not change the data");
+    pub const ONE_WRITER: PropertySpec = always(
         "one-writer",
         "Single writer: each row is writable on one shard at a time",
         "单写：每行数据同一时刻只在一个分片上可写",
@@ -35,17 +36,19 @@ pub mod claim {
     .broken("Two shards accepted writes to one row", "两个分片都在写同一行")
     .held("No row had two owners", "每行始终只有一个分片可写")
     .source("Vitess stops writes at the source before the target accepts any");
-    pub const NO_STEP_BACK: Claim = always("no-step-back", "Monotonic reads and read-your-writes", "单调读、读己之写")
-        .so_far("No stale read so far", "目前没有读到旧值")
-        .broken("A client read a stale value", "客户端读到了旧值")
-        .held("No read was stale", "没有读到旧值")
-        .source("a single database guarantees this, and a migration must be transparent to clients");
-    pub const SHORT_WAIT: Claim = always("short-wait", "No write blocks beyond the limit", "写入的等待不超过上限")
-        .so_far("No write has waited too long so far", "目前没有写入等待过久")
-        .broken("A write waited beyond the limit", "写入等待超过了上限")
-        .held("No write waited too long", "没有写入等待过久")
-        .source("Vitess, VTGate Buffering: if enabled, requests are buffered during a switch, for a limited time");
-    pub const UNIQUE_IDS: Claim = always("unique-ids", "IDs are unique across shards", "ID 在所有分片中唯一")
+    pub const NO_STEP_BACK: PropertySpec =
+        always("no-step-back", "Monotonic reads and read-your-writes", "单调读、读己之写")
+            .so_far("No stale read so far", "目前没有读到旧值")
+            .broken("A client read a stale value", "客户端读到了旧值")
+            .held("No read was stale", "没有读到旧值")
+            .source("a single database guarantees this, and a migration must be transparent to clients");
+    pub const SHORT_WAIT: PropertySpec =
+        always("short-wait", "No write is blocked beyond the wait limit", "写入等待时间不超过上限")
+            .so_far("No write has waited too long so far", "目前没有写入等待过久")
+            .broken("A write exceeded the wait limit", "写入等待超过了上限")
+            .held("No write waited too long", "没有写入等待过久")
+            .source("Vitess, VTGate Buffering: if enabled, requests are buffered during a switch, for a limited time");
+    pub const UNIQUE_IDS: PropertySpec = always("unique-ids", "IDs are unique across shards", "ID 在所有分片中唯一")
         .so_far("No duplicate ID so far", "目前没有重复的 ID")
         .broken("Two rows have the same ID", "两行数据的 ID 相同")
         .held("No duplicate IDs", "没有重复的 ID")
@@ -124,9 +127,9 @@ impl Commits {
 
 type Wrong = (Commits, Outstanding<(Key, u8)>);
 
-fn rows_intact((commits, outstanding): &mut Wrong, view: &View) -> Judgement {
+fn rows_intact((commits, outstanding): &mut Wrong, view: &View) -> MonitorOutput {
     if commits.ingest(view).is_none() && outstanding.has_begun() {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
     let wrong = commits.first_wrong(view, |key, row| !commits.is_deleted(key) && row != commits.last(key));
     outstanding.judge(wrong.or_else(|| commits.first_missed(view)), |(key, _)| {
@@ -134,9 +137,9 @@ fn rows_intact((commits, outstanding): &mut Wrong, view: &View) -> Judgement {
     })
 }
 
-fn stays_deleted((commits, outstanding): &mut Wrong, view: &View) -> Judgement {
+fn stays_deleted((commits, outstanding): &mut Wrong, view: &View) -> MonitorOutput {
     if commits.ingest(view).is_none() && outstanding.has_begun() {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
     let wrong = commits.first_wrong(view, |key, row| commits.is_deleted(key) && row.is_some());
     outstanding.judge(wrong, |(key, _)| {
@@ -144,7 +147,7 @@ fn stays_deleted((commits, outstanding): &mut Wrong, view: &View) -> Judgement {
     })
 }
 
-fn one_writer(commits: &mut Commits, view: &View) -> Judgement {
+fn one_writer(commits: &mut Commits, view: &View) -> MonitorOutput {
     let written = commits.ingest(view).unwrap_or_default();
     let is_contested = |key: &Key| match commits.writes(*key) {
         [earlier @ .., (shard, last)] => {
@@ -152,51 +155,51 @@ fn one_writer(commits: &mut Commits, view: &View) -> Judgement {
         }
         [] => false,
     };
-    written.into_iter().find(is_contested).map_or(Judgement::Unchanged, |key| {
-        Judgement::Broken(say!(
+    written.into_iter().find(is_contested).map_or(MonitorOutput::Unchanged, |key| {
+        MonitorOutput::Broken(say!(
             "the former owner commits a write to row {key} after the new owner has written it",
             "第 {key} 行已在新分片写入，原来的分片却又提交了一次写入"
         ))
     })
 }
 
-fn no_step_back((commits, seen): &mut (Commits, SortedMap<(NodeId, Key), u32>), view: &View) -> Judgement {
+fn no_step_back((commits, seen): &mut (Commits, SortedMap<(NodeId, Key), u32>), view: &View) -> MonitorOutput {
     commits.ingest(view);
     if view.step.kind == StepKind::Start {
         seen.retain(|(client, _), _| *client != view.step.node);
     }
     let Some(Message::Reply { request, reply }) = view.delivered().and_then(|message| message.payload.get()) else {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     };
     let row = match (request.verb, *reply) {
         (Verb::Read, Reply::Row(row)) => Some(row),
         (Verb::Read, Reply::ZeroRows) => None,
         (Verb::Update(_) | Verb::Delete, Reply::Written(row)) => row,
-        _ => return Judgement::Unchanged,
+        _ => return MonitorOutput::Unchanged,
     };
     let (key, age) = (request.key, commits.age(request.key, row));
     if seen.insert((view.step.node, key), age).is_none_or(|before| before <= age) {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
-    Judgement::Broken(say!(
+    MonitorOutput::Broken(say!(
         "the client reads a version of row {key} older than one it has already seen",
         "客户端读到了第 {key} 行的旧版本，而它之前已见过更新的版本"
     ))
 }
 
-fn short_wait(_: &mut (), view: &View) -> Judgement {
+fn short_wait(_: &mut (), view: &View) -> MonitorOutput {
     match view.step.kind {
-        StepKind::Fire(timer) if view.trace.local(timer).payload.get() == Some(&Timer::Limit) => {
-            Judgement::Broken(Text::new("a write is still blocked at the wait limit", "已到等待上限，写入仍未返回"))
-        }
-        _ => Judgement::Unchanged,
+        StepKind::Fire(timer) if view.trace.local(timer).payload.get() == Some(&Timer::Limit) => MonitorOutput::Broken(
+            Text::new("a write is still blocked at the wait limit", "等待时间已达上限，写入仍未返回"),
+        ),
+        _ => MonitorOutput::Unchanged,
     }
 }
 
-fn unique_ids(_: &mut (), view: &View) -> Judgement {
+fn unique_ids(_: &mut (), view: &View) -> MonitorOutput {
     let mut taken = SortedSet::new();
     let mut ids = view.nodes().filter_map(|node| view.node::<Shard>(node)).flat_map(|(_, store)| &store.inserted);
-    ids.find(|id| !taken.insert(**id)).map_or(Judgement::Unchanged, |id| {
-        Judgement::Broken(say!("two shards both assigned ID {id}", "两个分片都分配了 ID {id}"))
+    ids.find(|id| !taken.insert(**id)).map_or(MonitorOutput::Unchanged, |id| {
+        MonitorOutput::Broken(say!("two shards both assigned ID {id}", "两个分片都分配了 ID {id}"))
     })
 }

@@ -137,11 +137,11 @@ impl Role for Analyst {
         self.is_refused |= self.awaited.contains(&peer);
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match (self.is_refused, self.awaited.is_empty()) {
-            (true, _) => Face::new("Failed", "查询失败", Mood::Decided(Outcome::Abort)),
-            (false, true) => Face::new("Done", "得到结果", Mood::Decided(Outcome::Commit)),
-            (false, false) => Face::new("Waiting", "等待响应", Mood::Waiting),
+            (true, _) => NodeStatus::new("Failed", "查询失败", StatusKind::Decided(Outcome::Abort)),
+            (false, true) => NodeStatus::new("Done", "得到结果", StatusKind::Decided(Outcome::Commit)),
+            (false, false) => NodeStatus::new("Waiting", "等待响应", StatusKind::Waiting),
         }
     }
 }

@@ -4,9 +4,12 @@ use super::properties::claim;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::resharding_settings::*;
+
 settings! {
     pub struct Settings {
-        way: Way = choice("way")
+        way: Strategy = choice("way")
             .named("Strategy", "迁移方案")
             .help("How rows are migrated to their new shards.", "数据怎样迁移到新分片。")
             .cited("Vitess, VReplication"),
@@ -99,7 +102,7 @@ settings! {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
-pub enum Way {
+pub enum Strategy {
     /// backfill, then CDC from the binlog
     #[word("log", "全量复制 + 增量同步")]
     Log,
@@ -120,9 +123,9 @@ pub enum Way {
     Slots,
 }
 
-impl Way {
+impl Strategy {
     pub fn writes_twice(self) -> bool {
-        matches!(self, Way::Update | Way::Upsert | Way::Newer)
+        matches!(self, Strategy::Update | Strategy::Upsert | Strategy::Newer)
     }
 }
 
@@ -262,7 +265,7 @@ impl Settings {
 
     /// The effective placement.
     pub fn placed_by(&self) -> Placement {
-        if self.way == Way::Slots { Placement::Slots } else { self.placement }
+        if self.way == Strategy::Slots { Placement::Slots } else { self.placement }
     }
 
     pub fn conflict(&self) -> Option<Text> {
@@ -272,11 +275,11 @@ impl Settings {
             ("queries and inserts need added=0", "查询和插入需要 added=0")
         } else if self.work == Work::TwoKeys && self.placed_by() != Placement::Slots {
             ("work=two-keys needs placement=slots", "work=two-keys 需要 placement=slots")
-        } else if needs_log && self.way != Way::Log {
+        } else if needs_log && self.way != Strategy::Log {
             ("rollback and binlog mistakes need way=log", "回滚以及与 binlog 有关的错误需要 way=log")
         } else if compares && !self.way.writes_twice() {
             ("verification and repair need a dual-write strategy", "校验和修复需要双写方案")
-        } else if self.mistake == Mistake::Unchecked && self.way == Way::Slots {
+        } else if self.mistake == Mistake::Unchecked && self.way == Strategy::Slots {
             ("Redis always checks a key's slot", "Redis 总会校验键所在的槽")
         } else {
             return None;
@@ -287,11 +290,11 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
-            "placement" => self.way != Way::Slots,
+            "placement" => self.way != Strategy::Slots,
             "begins" | "limit" => self.writers() > 0,
             "requests" => self.work == Work::Steady,
             "batch" | "speed" | "lag" | "switch-timeout" => self.added > 0,
-            "on-ask" => self.added > 0 && self.way == Way::Slots,
+            "on-ask" => self.added > 0 && self.way == Strategy::Slots,
             "page" => self.work == Work::Page,
             "tables" => self.work == Work::Count,
             "table-by" => self.work == Work::Count && self.tables > 1,

@@ -3,9 +3,9 @@
 use super::message::{Message, Order, Reply, Report, Request, Scanned, Tail, Verb};
 use super::placement::Layout;
 use super::queries;
-use super::settings::{Mistake, Way};
+use super::settings::{Mistake, Strategy};
 use super::slots::{Route, Slot};
-use super::store::{Accepted, Key, Manner, Record, Row, RowChange, Store};
+use super::store::{Accepted, Key, Record, Row, RowChange, Store, WriteMode};
 use faultline_components::NoTimer;
 use faultline_protocol::prelude::*;
 use std::sync::Arc;
@@ -39,7 +39,7 @@ impl Shard {
         let settings = &self.layout.settings;
         match request.verb {
             Verb::SecondWrite(_) => Route::Serve,
-            _ if settings.way == Way::Slots => self.route_by_slot(request),
+            _ if settings.way == Strategy::Slots => self.route_by_slot(request),
             verb if verb.is_first_write() && self.store.is_read_only => Route::Hold,
             _ if settings.mistake == Mistake::Unchecked => Route::Serve,
             // The client learned of the cutover before this shard did.
@@ -83,9 +83,9 @@ impl Shard {
 
     fn write_second(&mut self, change: RowChange, turn: &mut Turn<Shard>) -> Reply {
         let manner = match self.layout.settings.way {
-            Way::Update => Manner::IfPresent,
-            Way::Newer => Manner::IfAbsentOrNewer,
-            _ => Manner::Overwrite,
+            Strategy::Update => WriteMode::IfPresent,
+            Strategy::Newer => WriteMode::IfAbsentOrNewer,
+            _ => WriteMode::Overwrite,
         };
         if !manner.affects(self.row(change.key), change.row) {
             return Reply::ZeroRows;
@@ -131,7 +131,7 @@ impl Shard {
         match order {
             Order::Copy { keys, position } => {
                 let up_to = *keys.end();
-                if self.layout.settings.way == Way::Slots {
+                if self.layout.settings.way == Strategy::Slots {
                     self.record(Record::Locked(up_to), turn);
                 }
                 let own = keys.clone().filter(|key| self.owns(*key) && self.row(*key).is_some());
@@ -147,7 +147,7 @@ impl Shard {
             Order::Load { changes, manner } => {
                 // The binlog may change a row several times; the last change wins, whatever the current value.
                 let applies = |change: &&RowChange| {
-                    *manner == Manner::Overwrite || manner.affects(self.row(change.key), change.row)
+                    *manner == WriteMode::Overwrite || manner.affects(self.row(change.key), change.row)
                 };
                 self.record(Record::Carried(changes.iter().filter(applies).copied().collect()), turn);
             }
@@ -197,15 +197,15 @@ impl Role for Shard {
         self.held.retain(|(client, _)| *client != peer);
     }
 
-    fn face(&self, disk: &Store) -> Face {
+    fn face(&self, disk: &Store) -> NodeStatus {
         let is_new = self.place >= self.layout.settings.shards;
         match disk {
-            Store { is_read_only: true, .. } => Face::new("Read-only", "只读", Mood::Waiting),
-            Store { has_open_slots: true, .. } if is_new => Face::new("Importing", "导入中", Mood::Busy),
-            Store { has_open_slots: true, .. } => Face::new("Migrating", "迁出中", Mood::Busy),
-            Store { epoch: 1, .. } => Face::new("New routing", "新路由", Mood::Decided(Outcome::Commit)),
-            _ if is_new => Face::new("Standby", "待命", Mood::Idle),
-            _ => Face::new("Serving", "服务中", Mood::Idle),
+            Store { is_read_only: true, .. } => NodeStatus::new("Read-only", "只读", StatusKind::Waiting),
+            Store { has_open_slots: true, .. } if is_new => NodeStatus::new("Importing", "导入中", StatusKind::Busy),
+            Store { has_open_slots: true, .. } => NodeStatus::new("Migrating", "迁出中", StatusKind::Busy),
+            Store { epoch: 1, .. } => NodeStatus::new("New routing", "新路由", StatusKind::Decided(Outcome::Commit)),
+            _ if is_new => NodeStatus::new("Standby", "待命", StatusKind::Idle),
+            _ => NodeStatus::new("Serving", "服务中", StatusKind::Idle),
         }
     }
 }

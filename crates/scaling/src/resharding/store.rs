@@ -4,6 +4,9 @@ use super::placement::{Epoch, Layout};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
+#[doc(hidden)]
+pub use crate::deprecated::resharding_store::*;
+
 /// A row's ID, from 1.
 pub type Key = u32;
 
@@ -35,18 +38,18 @@ pub struct Accepted {
 
 /// The write mode for a row from another shard. Deletes leave no tombstone to compare versions with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum Manner {
+pub enum WriteMode {
     Overwrite,
     IfPresent,
     IfAbsentOrNewer,
 }
 
-impl Manner {
+impl WriteMode {
     /// Whether writing `new` changes the existing row, `found`.
     pub fn affects(self, found: Option<Row>, new: Option<Row>) -> bool {
         match (self, found, new) {
-            (Manner::IfPresent, None, _) => false,
-            (Manner::IfAbsentOrNewer, Some(found), Some(new)) => found.version < new.version,
+            (WriteMode::IfPresent, None, _) => false,
+            (WriteMode::IfAbsentOrNewer, Some(found), Some(new)) => found.version < new.version,
             _ => found != new,
         }
     }

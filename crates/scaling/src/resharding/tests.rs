@@ -7,7 +7,7 @@ use crate::tests::{can_break, run};
 use faultline_protocol::prelude::*;
 use faultline_testkit::{holds, measured, table};
 
-const SAFETY: [Claim; 4] = [ROWS_INTACT, STAYS_DELETED, ONE_WRITER, NO_STEP_BACK];
+const SAFETY: [PropertySpec; 4] = [ROWS_INTACT, STAYS_DELETED, ONE_WRITER, NO_STEP_BACK];
 const SMALL: &str = "1/resharding?shards=1&rows=4";
 
 #[test]

@@ -41,8 +41,7 @@ pub const NOT_MODELLED: &[Text] = &[
     ),
     Text::new("Proxies: writes block at the shard.", "代理层：写入直接在分片上等待。"),
     Text::new(
-        "Redis MIGRATE runs node to node and blocks both, slot by slot. Here all slots migrate at once, the migrator \
-         relays the keys, only those keys block, and every write is fsynced.",
+        "Real Redis MIGRATE transfers keys directly between nodes, slot by slot, and blocks both nodes. Here all slots migrate at once, the migrator relays the keys, only those keys are blocked, and every write is fsynced.",
         "Redis 的 MIGRATE 在节点间直接传输并阻塞两端，逐槽进行。这里所有槽同时迁移，由迁移程序中转，只阻塞这批键，且每次写入都落盘。",
     ),
     Text::new(

@@ -2,9 +2,9 @@
 
 use super::message::{Call, Message, Reply, Request, Statement, Timer};
 use super::plans::Action;
-use super::settings::{DATABASE, Settings, Way};
+use super::settings::{DATABASE, Settings, Strategy};
 use super::tables::{Change, Document, Edit, Key, Product, Products, Row};
-use faultline_components::store::{self, Answer, Query, Write};
+use faultline_components::store::{self, Query, Response, Write};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
@@ -110,13 +110,13 @@ impl Application {
         let edit = timestamped(edit, turn.wall());
         let mut writes: Vec<_> = [edit.write()].into_iter().chain(also).collect();
         let then = match self.settings.way {
-            Way::Log => Then::Saved(edit),
-            Way::Outbox => {
+            Strategy::Log => Then::Saved(edit),
+            Strategy::Outbox => {
                 writes.push(Write::Insert(Row::Outbox(edit)));
                 Then::Saved(edit)
             }
-            Way::TwoWrites => Then::Index(edit),
-            Way::IndexFirst => {
+            Strategy::TwoWrites => Then::Index(edit),
+            Strategy::IndexFirst => {
                 let changes = self.products.apply(edit);
                 return self.index(changes, Then::Commit(edit, writes), turn);
             }
@@ -176,18 +176,18 @@ impl Application {
         }
     }
 
-    fn on_database_response(&mut self, number: u32, answer: &Answer<Row>, turn: &mut Turn<Application>) {
+    fn on_database_response(&mut self, number: u32, answer: &Response<Row>, turn: &mut Turn<Application>) {
         match (self.statements.then.remove(&number), answer) {
-            (Some(Then::Index(edit)), Answer::Committed) => {
+            (Some(Then::Index(edit)), Response::Committed) => {
                 let changes = self.products.apply(edit);
                 self.index(changes, Then::Saved(edit), turn);
             }
-            (Some(Then::Saved(edit)), Answer::Committed) => self.confirm_saved(edit, turn),
-            (Some(Then::ListRows(hits)), Answer::Rows(rows)) => {
+            (Some(Then::Saved(edit)), Response::Committed) => self.confirm_saved(edit, turn),
+            (Some(Then::ListRows(hits)), Response::Rows(rows)) => {
                 let products = Products::of(rows);
                 self.list = Some(hits.iter().filter_map(|hit| products.document(hit.product.id)).collect());
             }
-            (Some(Then::Mend(hits)), Answer::Rows(rows)) => {
+            (Some(Then::Mend(hits)), Response::Rows(rows)) => {
                 self.index(Products::of(rows).differences(&hits), Then::Nothing, turn);
             }
             _ => {}
@@ -261,11 +261,11 @@ impl Role for Application {
         key == RECONCILE
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         if [&self.statements, &self.writes, &self.reads].iter().any(|awaited| !awaited.then.is_empty()) {
-            Face::new("Waiting", "等待响应", Mood::Waiting)
+            NodeStatus::new("Waiting", "等待响应", StatusKind::Waiting)
         } else {
-            Face::new("Idle", "空闲", Mood::Idle)
+            NodeStatus::new("Idle", "空闲", StatusKind::Idle)
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The indexer, a CDC consumer that sends each binlog change to the index until it is acknowledged.
 
 use super::message::{Message, Reply, Request, Timer};
-use super::settings::{DATABASE, Mistake, Settings, Way};
+use super::settings::{DATABASE, Mistake, Settings, Strategy};
 use super::tables::{Products, Row};
 use faultline_components::store::{self, Write};
 use faultline_protocol::prelude::*;
@@ -74,8 +74,8 @@ impl Follower {
         self.reconnects = 0;
         for write in writes {
             let changes = match (self.settings.way, write.row()) {
-                (Way::Outbox, Some(Row::Outbox(edit))) => self.read.products.apply(*edit),
-                (Way::Outbox, _) => Vec::new(),
+                (Strategy::Outbox, Some(Row::Outbox(edit))) => self.read.products.apply(*edit),
+                (Strategy::Outbox, _) => Vec::new(),
                 _ => self.read.products.replay(write),
             };
             for change in changes {
@@ -163,11 +163,11 @@ impl Role for Follower {
         key == SKIP && !std::mem::replace(&mut self.skips_next, true)
     }
 
-    fn face(&self, _disk: &Records<Checkpoint>) -> Face {
+    fn face(&self, _disk: &Records<Checkpoint>) -> NodeStatus {
         if self.tasks.is_empty() {
-            Face::new("Idle", "空闲", Mood::Idle)
+            NodeStatus::new("Idle", "空闲", StatusKind::Idle)
         } else {
-            Face::new("Indexing", "同步中", Mood::Waiting)
+            NodeStatus::new("Indexing", "同步中", StatusKind::Waiting)
         }
     }
 }

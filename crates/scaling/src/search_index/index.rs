@@ -260,17 +260,17 @@ impl Role for Index {
         self.release(turn);
     }
 
-    fn face(&self, _disk: &Disk) -> Face {
+    fn face(&self, _disk: &Disk) -> NodeStatus {
         if self.routing.replica == Some(self.me) {
-            Face::new("Replica", "副本分片", Mood::Idle)
+            NodeStatus::new("Replica", "副本分片", StatusKind::Idle)
         } else if !self.is_primary() {
-            Face::new("Replaced", "已被取代", Mood::Idle)
+            NodeStatus::new("Replaced", "已被取代", StatusKind::Idle)
         } else if !self.unconfirmed.is_empty() {
-            Face::new("Replicating", "等副本", Mood::Waiting)
+            NodeStatus::new("Replicating", "等待副本", StatusKind::Waiting)
         } else if !self.shard.shows(self.shard.sequence()) {
-            Face::new("Unrefreshed", "待刷新", Mood::Busy)
+            NodeStatus::new("Unrefreshed", "待刷新", StatusKind::Busy)
         } else {
-            Face::new("Refreshed", "已刷新", Mood::Idle)
+            NodeStatus::new("Refreshed", "已刷新", StatusKind::Idle)
         }
     }
 }

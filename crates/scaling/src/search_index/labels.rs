@@ -7,7 +7,7 @@ use super::settings::Settings;
 use super::shard::{Body, Condition};
 use super::tables::{Document, Product, Row};
 use crate::cards::joined;
-use faultline_components::store::{self, Answer, Query, Write};
+use faultline_components::store::{self, Query, Response, Write};
 use faultline_protocol::prelude::*;
 
 const PRICE: Text = Text::new("price", "价格");
@@ -126,11 +126,11 @@ fn database_label(message: &store::Message<Row>, settings: &Settings) -> Message
         store::Message::Ask { call, .. } if call.statement == Statement::Scan => plain("SELECT *", "全表扫描"),
         store::Message::Ask { .. } => plain("SELECT", "SELECT"),
         store::Message::Answer { answer, .. } => match answer {
-            Answer::Found(Row::Product(product)) => MessageLabel::new(price(*product), literal(product.price)),
-            Answer::Found(_) | Answer::Rows(_) => plain("rows", "查询结果"),
-            Answer::Missing => plain("no row", "无记录"),
-            Answer::Committed => plain("committed", "已提交"),
-            Answer::RolledBack(_) => plain("rolled back", "已回滚"),
+            Response::Found(Row::Product(product)) => MessageLabel::new(price(*product), literal(product.price)),
+            Response::Found(_) | Response::Rows(_) => plain("rows", "查询结果"),
+            Response::Missing => plain("no row", "无记录"),
+            Response::Committed => plain("committed", "已提交"),
+            Response::RolledBack(_) => plain("rolled back", "已回滚"),
         },
         store::Message::Follow { .. } => MessageLabel::routine(Text::new("subscribe", "订阅 binlog")),
         store::Message::Logged { writes, .. } => transaction("binlog", writes, settings),

@@ -81,7 +81,7 @@ impl Role for Master {
         true
     }
 
-    fn face(&self, _disk: &Records<Routing>) -> Face {
-        Face::new("Ready", "就绪", Mood::Idle)
+    fn face(&self, _disk: &Records<Routing>) -> NodeStatus {
+        NodeStatus::new("Ready", "就绪", StatusKind::Idle)
     }
 }

@@ -9,7 +9,7 @@ use faultline_protocol::prelude::*;
 
 pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {
     let Some(tables) = history(view, settings).pop() else { return Vec::new() };
-    let rows = tables.documents().map(|document| letter(document.product.id, described(document), Mood::Idle));
+    let rows = tables.documents().map(|document| letter(document.product.id, described(document), StatusKind::Idle));
     let mut boxes =
         vec![Mailbox { node: DATABASE, name: Text::new("Rows", "数据库记录"), letters: rows.collect() }];
     for node in (0..=settings.replicas).map(|place| settings.copy(place)) {
@@ -26,18 +26,18 @@ pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {
     vec![Panel::Mailboxes(Mailboxes { title: Text::new("Rows and documents", "记录与文档"), boxes })]
 }
 
-fn stored(operation: &Operation, tables: &Products) -> Letter {
+fn stored(operation: &Operation, tables: &Products) -> QueuedMessage {
     let Operation { id, version, content, .. } = *operation;
     let state = match content {
         Content::Document(document) => described(document),
         Content::Marked => say!("v{version}: soft-deleted", "v{version}：已逻辑删除"),
         Content::Deleted(_) => say!("v{version}: deleted", "v{version}：已删除"),
     };
-    letter(id, state, if operation.document() == tables.document(id) { Mood::Idle } else { Mood::Waiting })
+    letter(id, state, if operation.document() == tables.document(id) { StatusKind::Idle } else { StatusKind::Waiting })
 }
 
-fn letter(id: u8, state: Text, mood: Mood) -> Letter {
-    Letter { name: format!("#{id}"), state, mood }
+fn letter(id: u8, state: Text, mood: StatusKind) -> QueuedMessage {
+    QueuedMessage { name: format!("#{id}"), state, mood }
 }
 
 fn described(Document { product: Product { version, price, stock, .. }, category }: Document) -> Text {

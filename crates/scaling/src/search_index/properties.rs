@@ -14,18 +14,19 @@ use faultline_sim::trace::Step;
 pub mod claim {
     use faultline_protocol::prelude::*;
 
-    pub const AGREES: Claim =
+    pub const AGREES: PropertySpec =
         eventually("index-agrees", "The index is eventually consistent with the database", "索引最终与数据库一致")
             .so_far("The index differs from the database", "索引与数据库还不一致")
             .broken("The index stays inconsistent", "索引与数据库持续不一致")
             .held("The index agrees with the database", "索引与数据库一致")
             .source("the index is derived data: the database is the source of truth");
-    pub const STAYS_DELETED: Claim = eventually("stays-deleted", "Deleted products stay deleted", "删除的商品不会复活")
-        .so_far("A deleted product is still searchable", "已删除的商品还能搜到")
-        .broken("A deleted product stays in the index", "已删除的商品留在了索引里")
-        .held("No deleted product is searchable", "搜不到已删除的商品")
-        .source("Elasticsearch Delete API: a deleted document's version is kept for index.gc_deletes");
-    pub const FRESH: Claim = always(
+    pub const STAYS_DELETED: PropertySpec =
+        eventually("stays-deleted", "Deleted products stay deleted", "删除的商品不会复活")
+            .so_far("A deleted product is still searchable", "已删除的商品还能搜到")
+            .broken("A deleted product stays in the index", "已删除的商品留在了索引里")
+            .held("No deleted product is searchable", "搜不到已删除的商品")
+            .source("Elasticsearch Delete API: a deleted document's version is kept for index.gc_deletes");
+    pub const FRESH: PropertySpec = always(
         "bounded-lag",
         "Bounded staleness: searchable within replication lag plus one refresh",
         "有界陈旧：变更提交后，在“同步延迟 + 刷新间隔”内可搜到",
@@ -34,30 +35,33 @@ pub mod claim {
     .broken("Searches were stale for too long", "搜索长时间返回旧值")
     .held("Staleness stayed within bounds", "同步延迟始终未超限")
     .source("without faults, a change waits only for the indexer and one refresh");
-    pub const FINDS: Claim =
+    pub const FINDS: PropertySpec =
         always("saver-finds", "Read-your-writes: searches reflect saved changes", "读己之写：保存后能搜到")
             .so_far("No saved change missed so far", "目前已保存的内容都能搜到")
             .broken("A search missed a saved change", "保存成功，却搜不到")
             .held("No search missed a saved change", "搜索没有漏掉已保存的内容")
             .source("Elasticsearch refresh parameter: guaranteed only with wait_for or true");
-    pub const COMMITTED: Claim =
+    pub const COMMITTED: PropertySpec =
         always("only-committed", "Searches return only committed data", "只会查到已提交的数据")
             .so_far("No uncommitted data returned so far", "目前没查到未提交的数据")
             .broken("Uncommitted data was returned", "查到了未提交的数据")
             .held("No uncommitted data was returned", "没查到未提交的数据")
             .source("a document may be stale, but must come from a committed row");
-    pub const KEPT: Claim =
+    pub const KEPT: PropertySpec =
         always("acknowledged-kept", "Durability: acknowledged writes are never lost", "持久性：已确认的写入不丢失")
             .so_far("No acknowledged write is lost so far", "目前已确认的写入均未丢失")
             .broken("An acknowledged write is lost", "已确认的写入丢失")
             .held("No acknowledged write was lost", "已确认的写入均未丢失")
             .source("Elasticsearch replication model: every in-sync copy has every acknowledged write");
-    pub const NO_DIRTY_READ: Claim =
-        always("no-dirty-read", "No dirty reads: a write that was read is never lost", "无脏读：被读到的写入不丢失")
-            .so_far("No dirty read so far", "目前没有脏读")
-            .broken("Dirty read: a write was read, then lost", "脏读：读到的写入随后丢失")
-            .held("There was no dirty read", "没有出现脏读")
-            .source("not guaranteed: the Elasticsearch replication model documents dirty reads on an isolated primary");
+    pub const NO_DIRTY_READ: PropertySpec = always(
+        "no-dirty-read",
+        "No dirty reads: a write that was read is never lost",
+        "无脏读：已被读到的写入不会丢失",
+    )
+    .so_far("No dirty read so far", "目前没有脏读")
+    .broken("Dirty read: a write was read, then lost", "脏读：读到的写入随后丢失")
+    .held("There was no dirty read", "没有出现脏读")
+    .source("not guaranteed: the Elasticsearch replication model documents dirty reads on an isolated primary");
 }
 
 pub static PROPERTIES: &[Property] = &[
@@ -135,17 +139,17 @@ fn was_committed(history: &[Products], Document { product, .. }: Document) -> bo
     history.iter().filter_map(|tables| tables.document(product.id)).any(|row| row.product.version == product.version)
 }
 
-fn agrees((known, outstanding): &mut (CachedSettings, Outstanding<u8>), view: &View) -> Judgement {
-    let Some(settings) = known.if_relevant(view) else { return Judgement::Unchanged };
-    let Some(tables) = history(view, &settings).pop() else { return Judgement::Unchanged };
+fn agrees((known, outstanding): &mut (CachedSettings, Outstanding<u8>), view: &View) -> MonitorOutput {
+    let Some(settings) = known.if_relevant(view) else { return MonitorOutput::Unchanged };
+    let Some(tables) = history(view, &settings).pop() else { return MonitorOutput::Unchanged };
     outstanding.judge(differing(&tables, &hits(view, &settings)).first().map(|(id, _)| *id), |id| {
         say!("index and database differ on product {id}", "商品 {id} 在索引和数据库里不一致")
     })
 }
 
-fn stays_deleted((known, outstanding): &mut (CachedSettings, Outstanding<u8>), view: &View) -> Judgement {
-    let Some(settings) = known.if_relevant(view) else { return Judgement::Unchanged };
-    let Some(tables) = history(view, &settings).pop() else { return Judgement::Unchanged };
+fn stays_deleted((known, outstanding): &mut (CachedSettings, Outstanding<u8>), view: &View) -> MonitorOutput {
+    let Some(settings) = known.if_relevant(view) else { return MonitorOutput::Unchanged };
+    let Some(tables) = history(view, &settings).pop() else { return MonitorOutput::Unchanged };
     let found = hits(view, &settings).into_iter().map(|hit| hit.product.id).find(|id| tables.document(*id).is_none());
     outstanding.judge(found, |id| {
         say!("product {id} is deleted in the database but still searchable", "商品 {id} 在数据库里已删除，却还能搜到")
@@ -161,19 +165,19 @@ struct Lag {
 }
 
 /// Checks the state before this step, so that a late refresh cannot hide the violation.
-fn fresh(lag: &mut Lag, view: &View) -> Judgement {
+fn fresh(lag: &mut Lag, view: &View) -> MonitorOutput {
     if let (Some(settings), Some((since, id))) = (lag.known.settings, lag.oldest)
         && view.step.at.since(since) > settings.lag_allowed()
     {
         let allowed = settings.lag_allowed().short();
-        return Judgement::Broken(say!(
+        return MonitorOutput::Broken(say!(
             "searches still miss a change to product {id} after {allowed}",
             "商品 {id} 的变更已提交超过 {allowed}，搜到的仍是旧值"
         ));
     }
-    let Some(settings) = lag.known.if_relevant(view) else { return Judgement::Unchanged };
+    let Some(settings) = lag.known.if_relevant(view) else { return MonitorOutput::Unchanged };
     let history = history(view, &settings);
-    let Some((tables, earlier)) = history.split_last() else { return Judgement::Unchanged };
+    let Some((tables, earlier)) = history.split_last() else { return MonitorOutput::Unchanged };
     lag.commits.resize(earlier.len(), view.step.at);
     let behind = differing(tables, &hits(view, &settings)).into_iter();
     let late = behind.filter(|(_, hit)| hit.is_none_or(|hit| was_committed(&history, hit)));
@@ -183,16 +187,16 @@ fn fresh(lag: &mut Lag, view: &View) -> Judgement {
         Some((*last_match.map_or(lag.commits.last(), |place| lag.commits.get(place))?, id))
     });
     lag.oldest = since.min();
-    Judgement::Unchanged
+    MonitorOutput::Unchanged
 }
 
-fn finds(_: &mut (), view: &View) -> Judgement {
+fn finds(_: &mut (), view: &View) -> MonitorOutput {
     match view.node::<Application>(APPLICATION).and_then(|(application, _)| application?.misses()) {
-        Some(Product { id, version, .. }) => Judgement::Broken(say!(
+        Some(Product { id, version, .. }) => MonitorOutput::Broken(say!(
             "version {version} of product {id} was saved, but a later search misses it",
             "商品 {id} 的版本 {version} 已保存，之后的搜索却没有返回该版本"
         )),
-        None => Judgement::Unchanged,
+        None => MonitorOutput::Unchanged,
     }
 }
 
@@ -210,17 +214,17 @@ fn returned<'a>(view: &View<'a>) -> &'a [Document] {
     }
 }
 
-fn committed(known: &mut CachedSettings, view: &View) -> Judgement {
+fn committed(known: &mut CachedSettings, view: &View) -> MonitorOutput {
     let Some(settings) = known.settings(view).filter(|_| !returned(view).is_empty()) else {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     };
     let history = history(view, &settings);
     match returned(view).iter().find(|document| !was_committed(&history, **document)).map(|document| document.product) {
-        Some(Product { id, version, .. }) => Judgement::Broken(say!(
+        Some(Product { id, version, .. }) => MonitorOutput::Broken(say!(
             "the index returns version {version} of product {id}, which the database has not committed",
             "查到了商品 {id} 的版本 {version}，而数据库并没有提交它"
         )),
-        None => Judgement::Unchanged,
+        None => MonitorOutput::Unchanged,
     }
 }
 
@@ -234,20 +238,20 @@ fn missing(writes: &Writes, view: &View, settings: &Settings) -> Option<u8> {
     writes.iter().find(is_missing).map(|(id, _)| *id)
 }
 
-fn kept((known, acknowledged): &mut (CachedSettings, Writes), view: &View) -> Judgement {
+fn kept((known, acknowledged): &mut (CachedSettings, Writes), view: &View) -> MonitorOutput {
     if let Some(Reply::Written { id, stamp, .. }) = replied(view) {
         acknowledged.insert((*id, *stamp));
     }
     match known.settings(view).and_then(|settings| missing(acknowledged, view, &settings)) {
-        Some(id) => Judgement::Broken(say!(
+        Some(id) => MonitorOutput::Broken(say!(
             "a write to product {id} was acknowledged, but the primary doesn't have it",
             "商品 {id} 的一次写入已经确认，主分片上却没有"
         )),
-        None => Judgement::Unchanged,
+        None => MonitorOutput::Unchanged,
     }
 }
 
-fn no_dirty_read((known, read): &mut (CachedSettings, Writes), view: &View) -> Judgement {
+fn no_dirty_read((known, read): &mut (CachedSettings, Writes), view: &View) -> MonitorOutput {
     if let Some((Some(index), _)) = view.node::<Index>(view.step.node) {
         let shard = index.shard();
         for document in returned(view) {
@@ -258,10 +262,10 @@ fn no_dirty_read((known, read): &mut (CachedSettings, Writes), view: &View) -> J
         }
     }
     match known.settings(view).and_then(|settings| missing(read, view, &settings)) {
-        Some(id) => Judgement::Broken(say!(
+        Some(id) => MonitorOutput::Broken(say!(
             "a read of product {id} returned a value that is not on the primary",
             "商品 {id} 的一次写入已被读到，主分片上却没有"
         )),
-        None => Judgement::Unchanged,
+        None => MonitorOutput::Unchanged,
     }
 }

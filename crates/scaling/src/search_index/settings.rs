@@ -5,9 +5,12 @@ use super::properties::claim;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::search_index_settings::*;
+
 settings! {
     pub struct Settings {
-        way: Way = choice("way")
+        way: Strategy = choice("way")
             .named("Strategy", "同步方案")
             .help("How a change gets from the database into the index.", "数据库的变更怎样进入索引。"),
         plan: Plan = choice("plan")
@@ -76,7 +79,7 @@ settings! {
 
 /// The strategy for keeping the index in sync.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
-pub enum Way {
+pub enum Strategy {
     /// CDC: an indexer reads the binlog
     #[word("log", "订阅 binlog（Canal）")]
     Log,
@@ -91,9 +94,9 @@ pub enum Way {
     IndexFirst,
 }
 
-impl Way {
+impl Strategy {
     pub fn has_follower(self) -> bool {
-        matches!(self, Way::Log | Way::Outbox)
+        matches!(self, Strategy::Log | Strategy::Outbox)
     }
 }
 

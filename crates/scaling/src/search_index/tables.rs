@@ -102,8 +102,8 @@ impl store::Row for Row {
         if let Row::Product(product) = self { product.version } else { 1 }
     }
 
-    fn face(_log: &Log<Row>) -> Face {
-        Face::new("Ready", "就绪", Mood::Idle)
+    fn face(_log: &Log<Row>) -> NodeStatus {
+        NodeStatus::new("Ready", "就绪", StatusKind::Idle)
     }
 }
 

@@ -7,15 +7,14 @@ use super::master::{FAIL_OVER, Routing};
 use super::message::{Message, Reply, Request, Statement, Timer};
 use super::shard::Body;
 use super::tables::Row;
-use faultline_components::store::{self, Answer, Commit};
+use faultline_components::store::{self, Commit, Response};
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
     "A search index is derived from the database, and no transaction spans both. An indexer reads commits from the \
      binlog (CDC) and sends whole documents with their row versions, retrying until they are acknowledged. They \
      become searchable at the next refresh.",
-    "搜索索引是数据库的异构数据，两者之间没有事务保证。同步程序从 binlog 读出已提交的变更，带着行版本号把完整的\
-     文档发给索引，直到写入成功。下一次刷新之后，这些文档才能搜到。",
+    "搜索索引是从数据库同步出来的异构数据，两者之间没有事务保证。同步程序从 binlog 读出已提交的变更，带着行版本号把完整的文档发给索引，失败就重试，直到写入成功。下一次刷新之后，这些文档才能搜到。",
 );
 
 pub const MODELLED: &[Text] = &[
@@ -73,7 +72,7 @@ pub const TERMS: &[Term] = terms![
     Message::TERMS,
     Statement::TERMS,
     store::Message::<Row>::TERMS,
-    Answer::<Row>::TERMS,
+    Response::<Row>::TERMS,
     Commit::<Row>::TERMS,
     Checkpoint::TERMS,
     Record::TERMS,

@@ -5,7 +5,7 @@ use super::message::{Call, Deadline, Message};
 use super::properties::{claim, owed_to_users};
 use super::service::Service;
 use super::settings::{SecondPath, Settings, USERS};
-use super::store::{Store, Trouble};
+use super::store::{Store, StoreFault};
 use super::users::Users;
 use crate::cards::{band, checked, fraction, joined, number};
 use faultline_protocol::prelude::*;
@@ -68,8 +68,10 @@ fn service_card(service: Option<&Service>, settings: &Settings) -> Card {
 
 fn database_card(store: Option<&Store>, requests: u32, settings: &Settings) -> Card {
     let regime = store.and_then(|store| match (store.trouble, store.waiting()) {
-        (Some(Trouble::Stalled), _) => band(BandKind::Waiting, ["stalled"; 2], ["卡顿"; 2]),
-        (Some(Trouble::Failing), _) => band(BandKind::Wrong, ["every call fails", "failing"], ["调用全部报错", "报错"]),
+        (Some(StoreFault::Stalled), _) => band(BandKind::Waiting, ["stalled"; 2], ["卡顿"; 2]),
+        (Some(StoreFault::Failing), _) => {
+            band(BandKind::Wrong, ["every call fails", "failing"], ["调用全部报错", "报错"])
+        }
         (None, 0) => None,
         (None, waiting) if waiting >= settings.queue => {
             band(BandKind::Waiting, ["queue full", "full"], ["队列已满", "已满"])

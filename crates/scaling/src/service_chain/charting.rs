@@ -3,7 +3,7 @@
 
 use super::is_database;
 use super::measures::closed_form;
-use super::message::{Answer, Message, Origin, Timer};
+use super::message::{Message, Origin, Response, Timer};
 use super::settings::{Settings, USERS};
 use faultline_check::chart::{Chart, Charting, Figure, Line, Seen, Series, Shape, killing, named};
 use faultline_check::measure::Unit;
@@ -72,7 +72,7 @@ impl Charting for Tally {
             }
             (StepKind::Send(_), ..) => self.change_backlog(node, at, |calls| calls.saturating_sub(1)),
             (StepKind::Deliver(_), Some((_, message)), _) => match message.answer() {
-                Some((ticket, answer)) => self.complete(Origin { caller: node, ticket }, answer == Answer::Reply, at),
+                Some((ticket, answer)) => self.complete(Origin { caller: node, ticket }, answer == Response::Reply, at),
                 None => self.change_backlog(node, at, |calls| calls + 1),
             },
             (StepKind::Fire(_), _, Some(&Timer::TimeOut(ticket))) => {

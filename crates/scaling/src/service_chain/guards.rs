@@ -1,6 +1,6 @@
 //! The retry budget and the circuit breaker that guard the calls to one dependency.
 
-use super::message::Ticket;
+use super::message::CallId;
 use faultline_protocol::prelude::*;
 
 /// A token bucket of retries, in hundredths, filled by first attempts.
@@ -35,7 +35,7 @@ pub enum Breaker {
     /// Calls fail fast.
     Open { since: LocalTime, last_refusal: LocalTime },
     /// One probe is testing whether the callee has recovered.
-    HalfOpen { probe: Ticket },
+    HalfOpen { probe: CallId },
 }
 
 impl Breaker {
@@ -52,7 +52,7 @@ impl Breaker {
     }
 
     /// Whether this call may be sent. With `counts_refusals`, each rejection counts as a new failure of the callee.
-    pub fn admits(&mut self, call: Ticket, now: LocalTime, counts_refusals: bool) -> bool {
+    pub fn admits(&mut self, call: CallId, now: LocalTime, counts_refusals: bool) -> bool {
         match self {
             Breaker::Closed { .. } => true,
             Breaker::HalfOpen { .. } => false,
@@ -69,7 +69,7 @@ impl Breaker {
     }
 
     /// Records a call's outcome.
-    pub fn record(&mut self, call: Ticket, failed: bool, now: LocalTime) {
+    pub fn record(&mut self, call: CallId, failed: bool, now: LocalTime) {
         let open = Breaker::Open { since: now, last_refusal: now };
         *self = match *self {
             Breaker::Closed { failures } => {

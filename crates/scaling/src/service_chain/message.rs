@@ -3,9 +3,12 @@
 use super::settings::{LATENCY, Mistake, ROUND_TRIP, Settings};
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::service_chain_message::*;
+
 /// A call's ID, unique for its caller. Each attempt has its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-pub struct Ticket {
+pub struct CallId {
     pub click: u32,
     pub serial: u64,
 }
@@ -14,13 +17,13 @@ pub struct Ticket {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Origin {
     pub caller: NodeId,
-    pub ticket: Ticket,
+    pub ticket: CallId,
 }
 
 /// One attempt by one layer.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Call {
-    pub ticket: Ticket,
+    pub ticket: CallId,
     /// From 1.
     pub attempt: u32,
     pub deadline: Option<Deadline>,
@@ -64,24 +67,24 @@ pub enum Message {
     Call(Call),
     /// The call has succeeded.
     #[word("reply" = "OK", "OK", "调用成功，返回结果。")]
-    Reply(Ticket),
+    Reply(CallId),
     /// The call has failed. A retry may succeed.
     #[word("error", "报错", "调用失败，重试也许能成功。")]
-    Error(Ticket),
+    Error(CallId),
     /// A queue is full. Do not retry.
     #[word("overloaded", "过载", "队列已满，请勿重试。")]
-    Overloaded(Ticket),
+    Overloaded(CallId),
     /// The call can't finish before its deadline.
     #[word("late" = "deadline exceeded", "超过截止时间", "调用无法在截止时间之前完成。")]
-    Late(Ticket),
+    Late(CallId),
     /// A circuit breaker has rejected the call. Do not retry.
-    #[word("breaker-open" = "breaker open", "已熔断", "调用被熔断器拦下，请勿重试。")]
-    BreakerOpen(Ticket),
+    #[word("breaker-open" = "breaker open", "已熔断", "调用被熔断器拒绝，请勿重试。")]
+    BreakerOpen(CallId),
 }
 
 /// A response without its ticket.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub enum Response {
     Reply,
     Error,
     Overloaded,
@@ -91,27 +94,27 @@ pub enum Answer {
 
 impl Message {
     /// `None` for a call.
-    pub fn answer(&self) -> Option<(Ticket, Answer)> {
+    pub fn answer(&self) -> Option<(CallId, Response)> {
         match *self {
             Message::Call(_) => None,
-            Message::Reply(ticket) => Some((ticket, Answer::Reply)),
-            Message::Error(ticket) => Some((ticket, Answer::Error)),
-            Message::Overloaded(ticket) => Some((ticket, Answer::Overloaded)),
-            Message::Late(ticket) => Some((ticket, Answer::Late)),
-            Message::BreakerOpen(ticket) => Some((ticket, Answer::BreakerOpen)),
+            Message::Reply(ticket) => Some((ticket, Response::Reply)),
+            Message::Error(ticket) => Some((ticket, Response::Error)),
+            Message::Overloaded(ticket) => Some((ticket, Response::Overloaded)),
+            Message::Late(ticket) => Some((ticket, Response::Late)),
+            Message::BreakerOpen(ticket) => Some((ticket, Response::BreakerOpen)),
         }
     }
 }
 
 impl Origin {
     /// Responds to the caller.
-    pub fn answer<R: Role<Message = Message>>(self, answer: Answer, turn: &mut Turn<R>) {
+    pub fn answer<R: Role<Message = Message>>(self, answer: Response, turn: &mut Turn<R>) {
         let message = match answer {
-            Answer::Reply => Message::Reply,
-            Answer::Error => Message::Error,
-            Answer::Overloaded => Message::Overloaded,
-            Answer::Late => Message::Late,
-            Answer::BreakerOpen => Message::BreakerOpen,
+            Response::Reply => Message::Reply,
+            Response::Error => Message::Error,
+            Response::Overloaded => Message::Overloaded,
+            Response::Late => Message::Late,
+            Response::BreakerOpen => Message::BreakerOpen,
         };
         turn.send(self.caller, message(self.ticket));
     }
@@ -124,11 +127,11 @@ pub enum Timer {
     #[word("click" = "request", "请求", "用户发起一次请求。")]
     Click(u32),
     /// The caller stops waiting. The callee is not notified.
-    #[word("time-out" = "timeout", "超时", "调用方不再等待，被调用方并不知情。")]
-    TimeOut(Ticket),
+    #[word("time-out" = "timeout", "超时", "调用方等待超时，被调用方不会收到通知。")]
+    TimeOut(CallId),
     /// The backoff before a retry has elapsed.
-    #[word("back-off" = "backoff", "退避", "重试之前的等待结束。")]
-    BackOff(Ticket),
+    #[word("back-off" = "backoff", "退避", "重试前的退避时间结束。")]
+    BackOff(CallId),
     /// The database has executed a call.
     #[word("done", "执行完成", "数据库执行完一次调用。")]
     Done(Origin),
@@ -137,7 +140,7 @@ pub enum Timer {
     WellAgain,
 }
 
-impl About for Ticket {
+impl About for CallId {
     fn subject(&self) -> Subject {
         Subject(self.click)
     }

@@ -1,9 +1,9 @@
 //! Narration, derived from each event's effects.
 
 use super::guards::Breaker;
-use super::message::{Answer, Call, Message, Origin, Ticket, Timer};
+use super::message::{Call, CallId, Message, Origin, Response, Timer};
 use super::service::Service;
-use super::store::{Store, Trouble};
+use super::store::{Store, StoreFault};
 use super::users::Users;
 use super::worker_limit;
 use faultline_protocol::prelude::*;
@@ -20,7 +20,7 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
 }
 
 /// The call that completes in this event, with its response, or `None` for a timeout.
-fn completed(moment: &Moment) -> Option<(Ticket, Option<Answer>)> {
+fn completed(moment: &Moment) -> Option<(CallId, Option<Response>)> {
     match moment.fired() {
         Some(&Timer::TimeOut(ticket)) => Some((ticket, None)),
         _ => moment.delivered::<Message>()?.answer().map(|(ticket, answer)| (ticket, Some(answer))),
@@ -48,7 +48,7 @@ fn at_users(moment: &Moment, before: &Users) -> Option<Text> {
     };
     let took = moment.view().now(moment.step().node).since(since).short();
     Some(match answer {
-        Some(Answer::Reply) => {
+        Some(Response::Reply) => {
             let outcome = say!("Request {request} succeeds after {took}", "请求 {request} 成功，耗时 {took}");
             let is_last = request == before.settings.clicks;
             match is_last.then(|| worker_limit::explanation(moment, &before.settings)).flatten() {
@@ -92,7 +92,7 @@ fn at_service(moment: &Moment, before: &Service, after: &Service, here: &Text) -
     };
     let attempt = job.tries;
     let mut outcome = match answer {
-        Some(Answer::Reply) => {
+        Some(Response::Reply) => {
             say!("{here} returns the result of request {request}", "{here:#}把请求 {request} 的结果返回上游")
         }
         Some(_) => say!(
@@ -109,9 +109,9 @@ fn at_service(moment: &Moment, before: &Service, after: &Service, here: &Text) -
         (false, true) => outcome = both(&outcome, &Text::new("The circuit breaker closes", "熔断器关闭，调用恢复")),
         _ => {}
     }
-    let (answer, settings) = (answer.unwrap_or(Answer::Error), &before.settings);
+    let (answer, settings) = (answer.unwrap_or(Response::Error), &before.settings);
     let reaction = match moment.sent().next().map(|(_, message)| message) {
-        _ if answer == Answer::Reply => return Some(outcome),
+        _ if answer == Response::Reply => return Some(outcome),
         _ if after.backs_off(ticket) => say!("{here} backs off", "{here:#}开始退避"),
         _ if !settings.is_retried(answer) => {
             Text::new("The rejection is passed upstream without a retry", "调用被拒绝后不重试，直接把错误返回给上游")
@@ -124,7 +124,7 @@ fn at_service(moment: &Moment, before: &Service, after: &Service, here: &Text) -
         }
         Some(Message::Call(_)) => say!("{here} retries", "{here:#}发起重试"),
         Some(Message::BreakerOpen(_)) => Text::new("The breaker blocks the retry", "重试被熔断器拦截"),
-        Some(Message::Late(_)) if answer != Answer::Late => {
+        Some(Message::Late(_)) if answer != Response::Late => {
             Text::new("The deadline leaves no time for a retry", "剩余时间不足，不再重试")
         }
         Some(Message::Error(_) | Message::Overloaded(_)) => {
@@ -183,7 +183,7 @@ fn at_database(moment: &Moment, after: &Store, here: &Text) -> Option<Text> {
             }
             Some(Message::Overloaded(_)) => queue_is_full(here, request),
             Some(_) => deadline_exceeded(here, request),
-            None if after.trouble == Some(Trouble::Stalled) => say!(
+            None if after.trouble == Some(StoreFault::Stalled) => say!(
                 "{here} receives call {number} while stalled: {waiting} queued",
                 "{here:#}在卡顿期间收到第 {number} 次调用，有 {waiting} 个调用在排队"
             ),
@@ -236,11 +236,14 @@ fn fault_begins(moment: &Moment, after: &Store, here: &Text) -> Option<Text> {
     let StepKind::Set(timer) = moment.effects().first()?.kind else { return None };
     let duration = moment.trace.local(timer).due.since(moment.step().at).short();
     Some(match after.trouble? {
-        Trouble::Stalled => {
+        StoreFault::Stalled => {
             say!("{here} stalls for {duration}, so calls queue up", "{here:#}卡顿 {duration}，调用只排队、不执行")
         }
-        Trouble::Failing => {
-            say!("{here} fails every call for the next {duration}", "接下来的 {duration} 里，{here:#}对所有调用都报错")
+        StoreFault::Failing => {
+            say!(
+                "{here} fails every call for the next {duration}",
+                "接下来的 {duration} 内，{here:#}对所有调用都返回错误"
+            )
         }
     })
 }

@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub mod claim {
     use faultline_protocol::prelude::*;
 
-    pub const FEW_CALLS: Claim = always(
+    pub const FEW_CALLS: PropertySpec = always(
         "few-calls",
         "Database calls stay within the limit for single-layer retries or retry budgets",
         "数据库调用量不超过单层重试或预算的上限",
@@ -21,19 +21,19 @@ pub mod claim {
     .broken("Retries amplified the database load", "重试放大了数据库的调用量")
     .held("Calls stayed within bounds", "调用量没有超限")
     .source("Brooker, Timeouts: retry at a single point of the stack");
-    pub const NO_WASTE: Claim =
+    pub const NO_WASTE: PropertySpec =
         always("no-work-for-nobody", "No work starts after its caller has timed out", "调用方超时后，下游不再开始处理")
             .so_far("No work for timed-out calls so far", "目前没有处理已超时的调用")
             .broken("Work started for a timed-out call", "调用方已超时，下游仍开始处理")
             .held("No work started for a timed-out call", "没有处理已超时的调用")
             .source("Google SRE, Cascading Failures: work done after the deadline is wasted");
-    pub const RECOVERS: Claim =
+    pub const RECOVERS: PropertySpec =
         eventually("recovers", "The system eventually recovers: most requests succeed", "系统最终恢复，多数请求成功")
             .so_far("Most requests are failing", "最近的请求多数失败")
             .broken("The system never recovered", "系统始终没有恢复")
             .held("Most requests succeeded by the end", "最近的请求多数成功")
             .source("Bronson 2021: a metastable failure outlasts its trigger");
-    pub const GOODPUT: Claim = always(
+    pub const GOODPUT: PropertySpec = always(
         "goodput",
         "Under overload, goodput is at least half of throughput",
         "过载时，有效吞吐不低于总吞吐的一半",
@@ -42,12 +42,12 @@ pub mod claim {
     .broken("Goodput collapsed", "有效吞吐骤降")
     .held("Goodput held up", "有效吞吐保持正常")
     .source("Google SRE, Handling Overload: serve up to capacity, and reject the rest");
-    pub const ANSWERED: Claim = always("answered", "Every request succeeds", "所有请求都成功")
+    pub const ANSWERED: PropertySpec = always("answered", "Every request succeeds", "所有请求都成功")
         .so_far("No request has failed so far", "目前没有请求失败")
         .broken("A request failed", "有请求失败")
         .held("No request failed", "没有请求失败")
         .source("the purpose of retries");
-    pub const CONTAINED: Claim = always(
+    pub const CONTAINED: PropertySpec = always(
         "contained",
         "Fault isolation: no request on the second path fails",
         "故障隔离：第二条路径的请求不会失败",
@@ -56,13 +56,14 @@ pub mod claim {
     .broken("A request on the second path failed", "第二条路径的请求失败")
     .held("The second path was unaffected", "第二条路径没受影响")
     .source("services are split so that they fail independently");
-    pub const ONE_ORDER: Claim = always("one-order", "A request creates at most one order", "一个请求最多生成一笔订单")
-        .so_far("No duplicate orders so far", "目前没有重复下单")
-        .broken("One request created two orders", "一个请求生成了两笔订单")
-        .held("No duplicate orders", "没有重复下单")
-        .source("Brooker, Timeouts: a call with side effects is safe to retry only if it is idempotent");
-    pub const BREAKER_PROBES: Claim =
-        always("breaker-probes", "An open circuit breaker goes half-open after 5 s", "熔断 5 秒后进入半开状态")
+    pub const ONE_ORDER: PropertySpec =
+        always("one-order", "A request creates at most one order", "一个请求最多生成一笔订单")
+            .so_far("No duplicate orders so far", "目前没有重复下单")
+            .broken("One request created two orders", "一个请求生成了两笔订单")
+            .held("No duplicate orders", "没有重复下单")
+            .source("Brooker, Timeouts: a call with side effects is safe to retry only if it is idempotent");
+    pub const BREAKER_PROBES: PropertySpec =
+        always("breaker-probes", "An open circuit breaker goes half-open after 5 s", "熔断器打开 5 秒后进入半开状态")
             .so_far("No breaker is stuck so far", "目前熔断器没有卡死")
             .broken("A circuit breaker is stuck open", "熔断到期后未进入半开状态")
             .held("No breaker got stuck", "熔断器没有卡死")
@@ -84,7 +85,7 @@ pub static PROPERTIES: &[Property] = &[
 const GOODPUT_CALLS: u32 = 20;
 
 /// The one of four user-facing properties that applies under these settings.
-pub fn owed_to_users(settings: &Settings) -> Claim {
+pub fn owed_to_users(settings: &Settings) -> PropertySpec {
     if settings.second_path != SecondPath::None {
         claim::CONTAINED
     } else if !settings.is_load() || settings.errors > 0 {
@@ -105,38 +106,38 @@ fn fired(view: &View) -> Option<Timer> {
     view.trace.local(timer).payload.get().copied()
 }
 
-fn few_calls(calls: &mut u64, view: &View) -> Judgement {
+fn few_calls(calls: &mut u64, view: &View) -> MonitorOutput {
     if view.sent().is_none_or(|message| view.node::<Store>(message.name.to).is_none()) {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
     *calls += 1;
     // A crash of the users' node loses the request count.
-    let Some(users) = users(view).filter(|users| users.clicks > 0) else { return Judgement::Unchanged };
+    let Some(users) = users(view).filter(|users| users.clicks > 0) else { return MonitorOutput::Unchanged };
     let allowed = users.settings.calls_allowed(users.clicks);
     if *calls <= allowed {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
-    Judgement::Broken(say!(
-        "The database has been sent {calls} calls, but the limit for the requests so far is {allowed}",
+    MonitorOutput::Broken(say!(
+        "The database has been sent {calls} calls, but the requests so far allow at most {allowed}",
         "发往数据库的调用已有 {calls} 次，按目前的请求数最多只应有 {allowed} 次"
     ))
 }
 
 /// Work starts when a service calls the next layer or a database starts executing a call. One network latency is
 /// tolerated, since a cancellation couldn't have arrived sooner.
-fn no_waste(timed_out: &mut BTreeMap<Origin, Instant>, view: &View) -> Judgement {
+fn no_waste(timed_out: &mut BTreeMap<Origin, Instant>, view: &View) -> MonitorOutput {
     if let Some(Timer::TimeOut(ticket)) = fired(view) {
         timed_out.insert(Origin { caller: view.step.node, ticket }, view.step.at);
     }
     let Some((origin, at)) = started_for(view).and_then(|origin| timed_out.get_key_value(&origin)) else {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     };
     let (click, since) = (origin.ticket.click, view.step.at.since(*at));
     if since <= LATENCY {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
     let since = since.short();
-    Judgement::Broken(say!(
+    MonitorOutput::Broken(say!(
         "Work for request {click} starts {since} after its caller timed out",
         "调用方超时 {since} 之后，下游仍开始处理请求 {click} 的这次调用"
     ))
@@ -151,61 +152,63 @@ fn started_for(view: &View) -> Option<Origin> {
     call.parent
 }
 
-fn recovers(outage: &mut Outstanding<()>, view: &View) -> Judgement {
+fn recovers(outage: &mut Outstanding<()>, view: &View) -> MonitorOutput {
     outage.judge(users(view).is_some_and(Users::is_in_outage).then_some(()), |()| {
         Text::new("Most of the last five completed requests failed", "最近完成的五个请求多数失败")
     })
 }
 
-fn goodput((done, answered_before): &mut (u32, u32), view: &View) -> Judgement {
-    let Some(Timer::Done(_)) = fired(view) else { return Judgement::Unchanged };
+fn goodput((done, answered_before): &mut (u32, u32), view: &View) -> MonitorOutput {
+    let Some(Timer::Done(_)) = fired(view) else { return MonitorOutput::Unchanged };
     *done += 1;
-    let Some(users) = users(view).filter(|_| done.is_multiple_of(GOODPUT_CALLS)) else { return Judgement::Unchanged };
+    let Some(users) = users(view).filter(|_| done.is_multiple_of(GOODPUT_CALLS)) else {
+        return MonitorOutput::Unchanged;
+    };
     let useful = users.answered.saturating_sub(std::mem::replace(answered_before, users.answered));
     if 2 * useful >= GOODPUT_CALLS {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
-    Judgement::Broken(say!(
+    MonitorOutput::Broken(say!(
         "The database executed {GOODPUT_CALLS} calls, but only {useful} of the requests succeeded",
         "数据库处理了 {GOODPUT_CALLS} 次调用，同期成功的请求只有 {useful} 个"
     ))
 }
 
-fn answered(_: &mut (), view: &View) -> Judgement {
+fn answered(_: &mut (), view: &View) -> MonitorOutput {
     match users(view).and_then(|users| users.failed) {
-        Some(click) => Judgement::Broken(say!("Request {click} fails", "请求 {click} 失败")),
-        None => Judgement::Unchanged,
+        Some(click) => MonitorOutput::Broken(say!("Request {click} fails", "请求 {click} 失败")),
+        None => MonitorOutput::Unchanged,
     }
 }
 
-fn contained(_: &mut (), view: &View) -> Judgement {
+fn contained(_: &mut (), view: &View) -> MonitorOutput {
     match users(view).and_then(|users| users.failed.filter(|click| users.settings.takes_second_path(*click))) {
         Some(click) => {
-            Judgement::Broken(say!("Request {click} fails on the second path", "第二条路径上的请求 {click} 失败"))
+            MonitorOutput::Broken(say!("Request {click} fails on the second path", "第二条路径上的请求 {click} 失败"))
         }
-        None => Judgement::Unchanged,
+        None => MonitorOutput::Unchanged,
     }
 }
 
-fn one_order(ordered: &mut BTreeSet<u32>, view: &View) -> Judgement {
-    let Some(Timer::Done(origin)) = fired(view) else { return Judgement::Unchanged };
+fn one_order(ordered: &mut BTreeSet<u32>, view: &View) -> MonitorOutput {
+    let Some(Timer::Done(origin)) = fired(view) else { return MonitorOutput::Unchanged };
     let click = origin.ticket.click;
     if ordered.insert(click) {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
-    Judgement::Broken(say!(
+    MonitorOutput::Broken(say!(
         "The database creates a second order for request {click}",
         "数据库为请求 {click} 生成了第二笔订单"
     ))
 }
 
-fn breaker_probes(_: &mut (), view: &View) -> Judgement {
-    let Some((Some(service), _)) = view.node::<Service>(view.step.node) else { return Judgement::Unchanged };
+fn breaker_probes(_: &mut (), view: &View) -> MonitorOutput {
+    let Some((Some(service), _)) = view.node::<Service>(view.step.node) else { return MonitorOutput::Unchanged };
     match service.breakers.iter().find_map(Breaker::overdue) {
-        Some(span) => Judgement::Broken(say!(
+        Some(span) => MonitorOutput::Broken(say!(
             "The breaker opened {span} ago and still allows no probe",
             "熔断器已打开 {span}，仍未放行探测调用"
         )),
-        None => Judgement::Unchanged,
+        None => MonitorOutput::Unchanged,
     }
 }

@@ -1,7 +1,7 @@
 //! A thread-per-request service. A worker accepts a call, calls the next layer, and blocks until it can respond.
 
 use super::guards::{Breaker, Budget};
-use super::message::{Answer, Call, Deadline, Message, Origin, Ticket, Timer};
+use super::message::{Call, CallId, Deadline, Message, Origin, Response, Timer};
 use super::settings::{Breakers, Mistake, ROUND_TRIP, Retries, SecondPath, Settings};
 use super::timer_queue::TimerQueue;
 use faultline_protocol::prelude::*;
@@ -87,7 +87,7 @@ impl Role for Service {
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn) {
         match *timer {
-            Timer::TimeOut(ticket) => self.complete_attempt(ticket, Answer::Error, turn),
+            Timer::TimeOut(ticket) => self.complete_attempt(ticket, Response::Error, turn),
             Timer::BackOff(ticket) => {
                 if let Some(job) = self.backing_off.remove(ticket) {
                     self.call(job, turn);
@@ -98,12 +98,16 @@ impl Role for Service {
         self.dispatch(turn);
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match (self.busy(), self.waiting()) {
-            _ if !self.breakers.iter().all(Breaker::is_closed) => Face::new("Breaker open", "已熔断", Mood::Holding),
-            (0, _) => Face::new("Idle", "空闲", Mood::Idle),
-            (_, 0) => Face::new("Busy", "处理中", Mood::Busy),
-            (_, waiting) => Face { word: say!("{waiting} queued", "{waiting} 个排队"), mood: Mood::Waiting },
+            _ if !self.breakers.iter().all(Breaker::is_closed) => {
+                NodeStatus::new("Breaker open", "已熔断", StatusKind::Holding)
+            }
+            (0, _) => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
+            (_, 0) => NodeStatus::new("Busy", "处理中", StatusKind::Busy),
+            (_, waiting) => {
+                NodeStatus { word: say!("{waiting} queued", "{waiting} 个排队中"), mood: StatusKind::Waiting }
+            }
         }
     }
 }
@@ -114,12 +118,12 @@ impl Service {
         let origin = Origin { caller, ticket: call.ticket };
         let random = turn.draw("error", &[self.me.0.into(), call.ticket.click.into(), call.ticket.serial]);
         if one_of(random, 1_000) < u64::from(self.settings.errors) {
-            return origin.answer(Answer::Error, turn);
+            return origin.answer(Response::Error, turn);
         }
         let size = self.pool_size();
         let pool = &mut self.pools[self.pool_of(call.ticket.click)];
         if pool.busy >= size && pool.waiting.len() >= self.settings.queue as usize {
-            return origin.answer(Answer::Overloaded, turn);
+            return origin.answer(Response::Overloaded, turn);
         }
         pool.waiting.push_back(Job { origin, deadline: call.deadline.map(|deadline| deadline.here(turn)), tries: 0 });
     }
@@ -141,11 +145,11 @@ impl Service {
     fn call(&mut self, mut job: Job, turn: &mut Turn) {
         let (settings, now, click) = (self.settings, turn.now(), job.origin.ticket.click);
         if job.is_late(now) {
-            return self.finish(job, Answer::Late, turn);
+            return self.finish(job, Response::Late, turn);
         }
-        let ticket = Ticket { click, serial: self.next_serial };
+        let ticket = CallId { click, serial: self.next_serial };
         if !self.breakers[self.breaker_of(click)].admits(ticket, now, settings.mistake == Mistake::CountRefusals) {
-            return self.finish(job, Answer::BreakerOpen, turn);
+            return self.finish(job, Response::BreakerOpen, turn);
         }
         if job.tries == 0 {
             self.budgets[self.branch(click)].earn(settings.budget);
@@ -163,11 +167,11 @@ impl Service {
     }
 
     /// Handles an attempt's response or timeout. A late response is discarded.
-    fn complete_attempt(&mut self, ticket: Ticket, answer: Answer, turn: &mut Turn) {
+    fn complete_attempt(&mut self, ticket: CallId, answer: Response, turn: &mut Turn) {
         let Some(job) = self.calling.remove(ticket) else { return };
         let (settings, now) = (self.settings, turn.now());
         if settings.breakers != Breakers::Off {
-            self.breakers[self.breaker_of(ticket.click)].record(ticket, answer != Answer::Reply, now);
+            self.breakers[self.breaker_of(ticket.click)].record(ticket, answer != Response::Reply, now);
         }
         if !settings.is_retried(answer) || job.tries >= settings.tries_at(self.me) {
             return self.finish(job, answer, turn);
@@ -178,7 +182,7 @@ impl Service {
             pause = Distribution::Uniform { from: Span::ZERO, to: pause }.sample(draw);
         }
         if job.is_late(now.after(pause)) {
-            self.finish(job, Answer::Late, turn);
+            self.finish(job, Response::Late, turn);
         } else if settings.retries == Retries::Budget && !self.budgets[self.branch(ticket.click)].spend() {
             self.finish(job, answer, turn);
         } else if pause == Span::ZERO {
@@ -188,7 +192,7 @@ impl Service {
         }
     }
 
-    fn finish(&mut self, job: Job, answer: Answer, turn: &mut Turn) {
+    fn finish(&mut self, job: Job, answer: Response, turn: &mut Turn) {
         self.pools[self.pool_of(job.origin.ticket.click)].busy -= 1;
         job.origin.answer(answer, turn);
     }
@@ -225,12 +229,12 @@ impl Service {
     }
 
     /// The job that is waiting for this attempt.
-    pub fn awaiting(&self, ticket: Ticket) -> Option<&Job> {
+    pub fn awaiting(&self, ticket: CallId) -> Option<&Job> {
         self.calling.get(ticket)
     }
 
     /// Whether a job is backing off after this attempt.
-    pub fn backs_off(&self, ticket: Ticket) -> bool {
+    pub fn backs_off(&self, ticket: CallId) -> bool {
         self.backing_off.get(ticket).is_some()
     }
 

@@ -1,6 +1,6 @@
 //! The protocol's parameters, call graph and timeouts.
 
-use super::message::Answer;
+use super::message::Response;
 use super::properties::claim;
 use faultline_protocol::prelude::*;
 
@@ -80,8 +80,7 @@ settings! {
         workers: u32 = number("workers", 2..=100_000, 200)
             .named("Workers per service", "每个服务的线程数")
             .help(
-                "A worker is held while it waits for the next layer, so the pool is a concurrency limit. Retries can \
-                 keep the database overloaded only if workers ÷ capacity exceeds the timeout.",
+                "A worker is occupied while it waits for the next layer, so the pool acts as a concurrency limit. Retries can keep the database overloaded only if workers ÷ database capacity exceeds the timeout.",
                 "线程在等待下一层响应期间一直被占用，所以线程池就是并发限制。只有线程数 ÷ 数据库处理能力大于超时时间，\
                  重试才可能让数据库持续过载。",
             )
@@ -99,9 +98,8 @@ settings! {
             .named("Database capacity (calls/s)", "数据库处理能力（QPS）")
             .help("The database executes one call at a time.", "数据库逐个处理调用。")
             .source(
-                "1,000 a second, scaled down 100 times. To scale back up, also multiply the request rate, the number \
-                 of requests and the workers by 100",
-                "由每秒 1000 次缩小 100 倍。还原时，请求速率、请求总数和线程数也要乘以 100",
+                "1,000 calls a second, scaled down by a factor of 100. To scale back up, also multiply the request rate, the number of requests and the workers by 100",
+                "取每秒 1000 次的百分之一。还原到实际规模时，请求速率、请求总数和线程数也要乘以 100",
             ),
         rate: u32 = number("load", 1..=10_000, 3)
             .named("Request rate (requests/s)", "请求速率（QPS）")
@@ -249,11 +247,11 @@ impl Settings {
 }
 
 impl Settings {
-    pub fn is_retried(&self, answer: Answer) -> bool {
+    pub fn is_retried(&self, answer: Response) -> bool {
         match answer {
-            Answer::Error | Answer::Late => true,
-            Answer::Overloaded => self.mistake == Mistake::RetryOverloaded,
-            Answer::Reply | Answer::BreakerOpen => false,
+            Response::Error | Response::Late => true,
+            Response::Overloaded => self.mistake == Mistake::RetryOverloaded,
+            Response::Reply | Response::BreakerOpen => false,
         }
     }
 

@@ -1,10 +1,13 @@
 //! The database, which is the bottleneck: one worker behind a FIFO queue. Without deadlines it can't see timeouts.
 
-use super::message::{Answer, Message, Origin, Timer};
+use super::message::{Message, Origin, Response, Timer};
 use super::settings::Settings;
 use faultline_components::load::Pool;
 use faultline_protocol::prelude::*;
 use faultline_sim::role::Turn as RoleTurn;
+
+#[doc(hidden)]
+pub use crate::deprecated::service_chain_store::*;
 
 type Turn<'a> = RoleTurn<'a, Store>;
 
@@ -15,7 +18,7 @@ pub const FAIL: &str = "fail";
 
 /// An injected fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum Trouble {
+pub enum StoreFault {
     Stalled,
     Failing,
 }
@@ -31,7 +34,7 @@ pub struct Store {
     #[serde(skip)]
     settings: Settings,
     pool: Pool<Query>,
-    pub trouble: Option<Trouble>,
+    pub trouble: Option<StoreFault>,
     /// Calls since it started.
     pub received: u32,
     /// For the state card only.
@@ -53,11 +56,11 @@ impl Role for Store {
         let Message::Call(call) = message else { return };
         self.received = self.received.saturating_add(1);
         let origin = Origin { caller, ticket: call.ticket };
-        if self.trouble == Some(Trouble::Failing) {
-            return origin.answer(Answer::Error, turn);
+        if self.trouble == Some(StoreFault::Failing) {
+            return origin.answer(Response::Error, turn);
         }
         if (self.is_busy() || self.trouble.is_some()) && self.waiting() >= self.settings.queue {
-            return origin.answer(Answer::Overloaded, turn);
+            return origin.answer(Response::Overloaded, turn);
         }
         self.pool.waiting.push_back(Query { origin, deadline: call.deadline.map(|deadline| deadline.here(turn)) });
         self.begin_next(turn);
@@ -68,7 +71,7 @@ impl Role for Store {
             Timer::Done(origin) => {
                 self.pool.finish(0);
                 self.executed = self.executed.saturating_add(1);
-                origin.answer(Answer::Reply, turn);
+                origin.answer(Response::Reply, turn);
             }
             Timer::WellAgain => self.trouble = None,
             Timer::Click(_) | Timer::TimeOut(_) | Timer::BackOff(_) => {}
@@ -78,8 +81,8 @@ impl Role for Store {
 
     fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn) -> bool {
         let (trouble, millis) = match (key, arguments) {
-            (STALL, &[millis]) => (Trouble::Stalled, millis),
-            (FAIL, &[millis]) => (Trouble::Failing, millis),
+            (STALL, &[millis]) => (StoreFault::Stalled, millis),
+            (FAIL, &[millis]) => (StoreFault::Failing, millis),
             _ => return false,
         };
         self.trouble = Some(trouble);
@@ -88,12 +91,12 @@ impl Role for Store {
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match self.trouble {
-            Some(Trouble::Stalled) => Face::new("Stalled", "卡顿", Mood::Waiting),
-            Some(Trouble::Failing) => Face::new("Failing", "报错中", Mood::Waiting),
-            None if self.is_busy() => Face::new("Busy", "处理中", Mood::Busy),
-            None => Face::new("Idle", "空闲", Mood::Idle),
+            Some(StoreFault::Stalled) => NodeStatus::new("Stalled", "卡顿", StatusKind::Waiting),
+            Some(StoreFault::Failing) => NodeStatus::new("Failing", "报错中", StatusKind::Waiting),
+            None if self.is_busy() => NodeStatus::new("Busy", "处理中", StatusKind::Busy),
+            None => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
         }
     }
 }
@@ -101,14 +104,14 @@ impl Role for Store {
 impl Store {
     /// Starts the oldest call whose deadline leaves the mean service time, and rejects older ones.
     fn begin_next(&mut self, turn: &mut Turn) {
-        if self.trouble == Some(Trouble::Stalled) {
+        if self.trouble == Some(StoreFault::Stalled) {
             return;
         }
         let mean = self.settings.service_time();
         while let Some((worker, Query { origin, deadline })) = self.pool.start_next() {
             if deadline.is_some_and(|deadline| deadline.since(turn.now()) < mean) {
                 self.pool.finish(worker);
-                origin.answer(Answer::Late, turn);
+                origin.answer(Response::Late, turn);
             } else {
                 let draw = turn.draw("service", &[origin.ticket.click.into(), origin.ticket.serial]);
                 turn.set(Timer::Done(origin), self.settings.around(mean).sample(draw));

@@ -1,14 +1,14 @@
 //! A timer queue: any number of deadlines behind one simulator timer, so that a backlog costs the driver nothing.
 
-use super::message::{Ticket, Timer};
+use super::message::{CallId, Timer};
 use faultline_protocol::prelude::*;
 use std::collections::BTreeMap;
 
 /// Pending calls, each with its deadline and its caller's context.
 #[derive(Clone, Serialize)]
 pub struct TimerQueue<T> {
-    waits: BTreeMap<Ticket, (LocalTime, T)>,
-    by_time: BTreeMap<(LocalTime, Ticket), Timer>,
+    waits: BTreeMap<CallId, (LocalTime, T)>,
+    by_time: BTreeMap<(LocalTime, CallId), Timer>,
     /// The timer that is set in the driver.
     armed: Option<Timer>,
 }
@@ -18,16 +18,16 @@ impl<T> TimerQueue<T> {
         TimerQueue { waits: BTreeMap::new(), by_time: BTreeMap::new(), armed: None }
     }
 
-    pub fn add(&mut self, timer: fn(Ticket) -> Timer, ticket: Ticket, due: LocalTime, value: T) {
+    pub fn add(&mut self, timer: fn(CallId) -> Timer, ticket: CallId, due: LocalTime, value: T) {
         self.waits.insert(ticket, (due, value));
         self.by_time.insert((due, ticket), timer(ticket));
     }
 
-    pub fn get(&self, ticket: Ticket) -> Option<&T> {
+    pub fn get(&self, ticket: CallId) -> Option<&T> {
         self.waits.get(&ticket).map(|(_, value)| value)
     }
 
-    pub fn remove(&mut self, ticket: Ticket) -> Option<T> {
+    pub fn remove(&mut self, ticket: CallId) -> Option<T> {
         let (due, value) = self.waits.remove(&ticket)?;
         self.by_time.remove(&(due, ticket));
         Some(value)

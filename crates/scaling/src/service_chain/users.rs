@@ -1,6 +1,6 @@
 //! The open-loop load generator: all users in one node. Each sends one request and never retries.
 
-use super::message::{Answer, Call, Deadline, Message, Ticket, Timer};
+use super::message::{Call, CallId, Deadline, Message, Response, Timer};
 use super::settings::{FIRST_SERVICE, Settings};
 use super::timer_queue::TimerQueue;
 use faultline_protocol::prelude::*;
@@ -58,7 +58,7 @@ impl Role for Users {
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn) {
         if let Some((ticket, answer)) = message.answer() {
-            self.complete(ticket, answer == Answer::Reply);
+            self.complete(ticket, answer == Response::Reply);
         }
         self.awaited.arm(turn);
     }
@@ -72,12 +72,12 @@ impl Role for Users {
         self.awaited.arm(turn);
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match (self.awaited.is_empty(), self.failures & 1 == 1) {
-            (false, _) => Face::new("Waiting", "等待中", Mood::Waiting),
-            (true, true) => Face::new("Failed", "失败", Mood::Idle),
-            (true, false) if self.answered > 0 => Face::new("Done", "已完成", Mood::Idle),
-            (true, false) => Face::new("Idle", "空闲", Mood::Idle),
+            (false, _) => NodeStatus::new("Waiting", "等待中", StatusKind::Waiting),
+            (true, true) => NodeStatus::new("Failed", "失败", StatusKind::Idle),
+            (true, false) if self.answered > 0 => NodeStatus::new("Done", "已完成", StatusKind::Idle),
+            (true, false) => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
         }
     }
 }
@@ -86,7 +86,7 @@ impl Users {
     fn send_request(&mut self, click: u32, turn: &mut Turn) {
         let settings = self.settings;
         self.clicks = click;
-        let ticket = Ticket { click, serial: 0 };
+        let ticket = CallId { click, serial: 0 };
         let deadline = Deadline::of(settings.patience, &settings, turn);
         turn.send(FIRST_SERVICE, Message::Call(Call { ticket, attempt: 1, deadline, parent: None }));
         self.awaited.add(Timer::TimeOut, ticket, turn.now().after(settings.patience), turn.now());
@@ -96,7 +96,7 @@ impl Users {
         }
     }
 
-    fn complete(&mut self, ticket: Ticket, is_answered: bool) {
+    fn complete(&mut self, ticket: CallId, is_answered: bool) {
         if self.awaited.remove(ticket).is_none() {
             return;
         }
@@ -116,7 +116,7 @@ impl Users {
     }
 
     /// The start time of a request that is still pending.
-    pub fn waiting_since(&self, ticket: Ticket) -> Option<LocalTime> {
+    pub fn waiting_since(&self, ticket: CallId) -> Option<LocalTime> {
         self.awaited.get(ticket).copied()
     }
 }

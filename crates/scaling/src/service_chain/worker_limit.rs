@@ -52,9 +52,8 @@ pub(super) fn explanation(moment: &Moment, settings: &Settings) -> Option<Text> 
     let (workers, work, timeout) = (settings.workers, below_timeout(settings)?.short(), settings.timeout.short());
     (queued_calls(moment.trace, moment.topology) > 0).then(|| {
         say!(
-            "The {workers} workers acted as a concurrency limit: their calls total {work} of database work, \
-             less than the {timeout} timeout",
-            "{workers} 个线程起到了并发限制的作用：它们同时发出的调用，数据库 {work} 就能处理完，小于 {timeout} 的超时"
+            "The {workers} workers acted as a concurrency limit: their calls add up to {work} of database work, less than the {timeout} timeout",
+            "{workers} 个线程起到了限制并发的作用：数据库处理完它们同时发出的调用只需 {work}，小于 {timeout} 的超时时间"
         )
     })
 }

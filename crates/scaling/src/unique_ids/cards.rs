@@ -7,7 +7,7 @@ use super::id::Id;
 use super::message::{Message, Reason};
 use super::registry::Registry;
 use super::segments::SegmentGenerator;
-use super::settings::{Format, Settings, Way};
+use super::settings::{Format, Settings, Strategy};
 use super::shards::Spread;
 use crate::cards::{band, checked, fraction, joined, number};
 use faultline_protocol::prelude::*;
@@ -34,7 +34,7 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<
             let next = database.map(Database::next).or(disk.next());
             let card = card.optional(Text::new("next ID", "下一个 ID"), next.map(literal));
             match settings.way {
-                Way::Steps => card.field(Text::new("step", "步长"), literal(settings.increment)),
+                Strategy::Steps => card.field(Text::new("step", "步长"), literal(settings.increment)),
                 _ => card,
             }
         } else if let Some((_, disk)) = view.node::<Registry>(node) {

@@ -120,10 +120,10 @@ impl Role for Client {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match self.open.is_empty() {
-            true => Face::new("Idle", "空闲", Mood::Idle),
-            false => Face::new("Waiting", "等待 ID", Mood::Waiting),
+            true => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
+            false => NodeStatus::new("Waiting", "等待 ID", StatusKind::Waiting),
         }
     }
 }

@@ -2,8 +2,8 @@
 
 use super::id::Id;
 use super::message::{Message, Reason, Timer};
-use super::settings::{Mistake, Settings, Way};
-use super::snowflake::{Millisecond, Next, Parts, Snowflake};
+use super::settings::{Mistake, Settings, Strategy};
+use super::snowflake::{IdFields, Millisecond, Next, Snowflake};
 use faultline_protocol::prelude::*;
 use std::collections::VecDeque;
 
@@ -72,7 +72,7 @@ pub struct Generator {
     queue: VecDeque<(NodeId, u32)>,
     pub wait: Option<Wait>,
     /// The last ID since it started.
-    pub latest: Option<Parts>,
+    pub latest: Option<IdFields>,
     reported: Option<Millisecond>,
 }
 
@@ -189,7 +189,7 @@ impl Role for Generator {
         let (stage, queue) = (Stage::Registering, VecDeque::new());
         let mut generator = Generator { settings, stage, queue, wait: None, latest: None, reported: None };
         match settings.way {
-            Way::Leaf => {
+            Strategy::Leaf => {
                 turn.send_connected(settings.store(), Message::Register { time: Millisecond::of(turn.wall()) })
             }
             _ => generator.run_as(configured_worker(&settings, place), turn.disk()),
@@ -226,13 +226,13 @@ impl Role for Generator {
         }
     }
 
-    fn face(&self, _disk: &Disk) -> Face {
+    fn face(&self, _disk: &Disk) -> NodeStatus {
         match (&self.stage, self.wait) {
-            (Stage::Registering, _) => Face::new("Registering", "注册中", Mood::Waiting),
-            (Stage::StartFailed, _) => Face::new("Failed", "启动失败", Mood::Decided(Outcome::Abort)),
-            (_, Some(Wait::Limit(_))) => Face::new("Syncing", "落盘中", Mood::Busy),
-            (_, Some(_)) => Face::new("Waiting", "等待中", Mood::Waiting),
-            (_, None) => Face::new("Ready", "就绪", Mood::Idle),
+            (Stage::Registering, _) => NodeStatus::new("Registering", "注册中", StatusKind::Waiting),
+            (Stage::StartFailed, _) => NodeStatus::new("Failed", "启动失败", StatusKind::Decided(Outcome::Abort)),
+            (_, Some(Wait::Limit(_))) => NodeStatus::new("Syncing", "落盘中", StatusKind::Busy),
+            (_, Some(_)) => NodeStatus::new("Waiting", "等待中", StatusKind::Waiting),
+            (_, None) => NodeStatus::new("Ready", "就绪", StatusKind::Idle),
         }
     }
 }

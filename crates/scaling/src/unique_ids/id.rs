@@ -1,6 +1,6 @@
 //! The ID type, and its rounding in JavaScript.
 
-use super::snowflake::Parts;
+use super::snowflake::IdFields;
 use faultline_protocol::prelude::*;
 use std::fmt;
 
@@ -31,16 +31,9 @@ impl Id {
     pub fn short(self) -> String {
         match self {
             Id::Counted(value) => value.to_string(),
-            Id::Snowflake(value) => Parts::of(value).to_string(),
+            Id::Snowflake(value) => IdFields::of(value).to_string(),
             Id::Random(high, _) => format!("{:08x}…", high >> 32),
         }
-    }
-
-    /// The status of a generator whose last ID is this one.
-    #[deprecated(note = "a generator's state card shows its last ID")]
-    pub fn face(self) -> Face {
-        let short = self.short();
-        Face { word: say!("{short}", "{short}"), mood: Mood::Idle }
     }
 
     /// The ID as JavaScript prints it after parsing it as a number. UUIDs are strings, so they are unchanged.

@@ -47,7 +47,7 @@ use properties::claim;
 use random::RandomGenerator;
 use registry::Registry;
 use segments::SegmentGenerator;
-use settings::{Format, Settings, Way};
+use settings::{Format, Settings, Strategy};
 
 const LATENCY: Span = Span::millis(1);
 const FSYNC: Distribution = Distribution::Fixed(Span::micros(500));
@@ -93,17 +93,19 @@ impl Definition for UniqueIds {
         for (place, name) in (0..settings.generator_count()).zip(["g1", "g2", "g3", "g4"]) {
             let (title, position) = (Text::new("Generator", "发号器"), Position::Service(1 + place));
             nodes.push(match settings.way {
-                Way::Snowflake | Way::Leaf => node::<Generator>(name, title, position, FSYNC, &(*settings, place)),
-                Way::Segments => node::<SegmentGenerator>(name, title, position, FSYNC, settings),
-                Way::Sequence => database(name, position, Counter::FROM_ONE),
-                Way::Steps => database(name, position, Counter::in_steps(place, settings.increment)),
-                Way::Random => node::<RandomGenerator>(name, title, position, FSYNC, &()),
+                Strategy::Snowflake | Strategy::Leaf => {
+                    node::<Generator>(name, title, position, FSYNC, &(*settings, place))
+                }
+                Strategy::Segments => node::<SegmentGenerator>(name, title, position, FSYNC, settings),
+                Strategy::Sequence => database(name, position, Counter::FROM_ONE),
+                Strategy::Steps => database(name, position, Counter::in_steps(place, settings.increment)),
+                Strategy::Random => node::<RandomGenerator>(name, title, position, FSYNC, &()),
             });
         }
-        if settings.way == Way::Segments {
+        if settings.way == Strategy::Segments {
             nodes.push(database("db", Position::Store, Counter::FROM_ONE));
         }
-        if settings.way == Way::Leaf {
+        if settings.way == Strategy::Leaf {
             nodes.push(node::<Registry>("zk", Text::new("Registry", "注册中心"), Position::Store, FSYNC, &()));
         }
         Topology::of(nodes, Distribution::Fixed(LATENCY), LATENCY)

@@ -7,8 +7,8 @@ use super::message::{Message, Reason, Timer};
 use super::panels::{IssuedId, issued};
 use super::properties::competitors_guess;
 use super::segments::SegmentGenerator;
-use super::settings::{Mistake, Way};
-use super::snowflake::Parts;
+use super::settings::{Mistake, Strategy};
+use super::snowflake::IdFields;
 use faultline_protocol::prelude::*;
 
 pub(super) fn narrate(moment: &Moment) -> Option<Text> {
@@ -89,9 +89,9 @@ fn responded(moment: &Moment, here: &Text) -> Option<Text> {
     let before = earlier.iter().rev().find(|other| other.by == by).map(|other| other.id);
     Some(match (id, before) {
         (Id::Snowflake(value), Some(Id::Snowflake(before))) => {
-            snowflake(Parts::of(value), Some(Parts::of(before)), here)
+            snowflake(IdFields::of(value), Some(IdFields::of(before)), here)
         }
-        (Id::Snowflake(value), _) => snowflake(Parts::of(value), None, here),
+        (Id::Snowflake(value), _) => snowflake(IdFields::of(value), None, here),
         (Id::Random(..), _) => say!("{here} generates the random ID {short}", "{here:#} 随机生成 {short}"),
         _ if moment.runs::<SegmentGenerator>().is_none() => {
             say!("The counter is persisted: {here} issues {id}", "计数器已落盘，{here:#} 发出 {id}")
@@ -109,8 +109,8 @@ fn responded(moment: &Moment, here: &Text) -> Option<Text> {
     })
 }
 
-fn snowflake(parts: Parts, before: Option<Parts>, here: &Text) -> Text {
-    let Parts { time, sequence, .. } = parts;
+fn snowflake(parts: IdFields, before: Option<IdFields>, here: &Text) -> Text {
+    let IdFields { time, sequence, .. } = parts;
     match before.map(|before| before.time) {
         Some(last) if last == time => say!(
             "{here}'s clock still reads {time} ms, so it increments the sequence to {sequence}",
@@ -161,7 +161,9 @@ fn at_generator(moment: &Moment, here: &Text) -> Option<Text> {
         let place = step.node.0 - settings.generator(0).0;
         let (worker, [a, b, c, d]) = (configured_worker(settings, place), ADDRESSES[usize::from(place)]);
         return Some(match (settings.way, settings.mistake, disk.limit) {
-            (Way::Leaf, ..) => say!("{here} starts and requests its worker ID", "{here:#} 启动，向注册中心申请机器号"),
+            (Strategy::Leaf, ..) => {
+                say!("{here} starts and requests its worker ID", "{here:#} 启动，向注册中心申请机器号")
+            }
             (_, _, Some(limit)) => {
                 say!(
                     "{here} starts and treats timestamps up to {limit} ms as used",

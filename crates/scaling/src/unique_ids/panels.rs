@@ -42,12 +42,13 @@ pub(super) fn panels(moment: &Moment, settings: &Settings) -> Vec<Panel> {
 fn latest(node: NodeId, all: &[IssuedId], settings: &Settings) -> Mailbox {
     let letter = |&IssuedId { request, id, .. }: &IssuedId| {
         let (state, mood) = match all.iter().filter(|other| other.id == id).count() {
-            1 => (say!("order {request}", "订单 {request}"), Mood::Idle),
-            _ => (say!("order {request}, duplicate", "订单 {request}，重复"), Mood::Decided(Outcome::Abort)),
+            1 => (say!("order {request}", "订单 {request}"), StatusKind::Idle),
+            _ => (say!("order {request}, duplicate", "订单 {request}，重复"), StatusKind::Decided(Outcome::Abort)),
         };
-        Letter { name: id.short(), state, mood }
+        QueuedMessage { name: id.short(), state, mood }
     };
-    let mut letters: Vec<Letter> = all.iter().rev().filter(|id| id.by == node).take(IDS_SHOWN).map(letter).collect();
+    let mut letters: Vec<QueuedMessage> =
+        all.iter().rev().filter(|id| id.by == node).take(IDS_SHOWN).map(letter).collect();
     letters.reverse();
     let name = match settings.way.reads_clock() {
         true => Text::new("Latest IDs (ms·worker·sequence)", "最近的 ID（毫秒·机器号·序列号）"),
@@ -60,10 +61,10 @@ fn shards(all: &[IssuedId], settings: &Settings) -> Mailbox {
     let shards = settings.shards;
     let mut spread = Spread::new(shards);
     all.iter().for_each(|issued| spread.add(issued.id));
-    let letter = |(shard, &count): (usize, &u32)| Letter {
+    let letter = |(shard, &count): (usize, &u32)| QueuedMessage {
         name: format!("{shard}"),
         state: say!("IDs: {count}", "{count} 个"),
-        mood: if count * shards > 2 * spread.total { Mood::Holding } else { Mood::Idle },
+        mood: if count * shards > 2 * spread.total { StatusKind::Holding } else { StatusKind::Idle },
     };
     let name = match shards as usize > SHARDS_SHOWN {
         true => say!("First few shards (ID mod {shards})", "前几个分片（ID 对 {shards} 取模）"),

@@ -5,7 +5,7 @@ use super::generator::Generator;
 use super::id::Id;
 use super::message::{Message, Timer};
 use super::shards::Spread;
-use super::snowflake::{Millisecond, Parts};
+use super::snowflake::{IdFields, Millisecond};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use std::collections::BTreeMap;
@@ -13,44 +13,46 @@ use std::collections::BTreeMap;
 pub mod claim {
     use faultline_protocol::prelude::*;
 
-    pub const UNIQUE: Claim = always("unique", "IDs are unique", "ID 不重复")
+    pub const UNIQUE: PropertySpec = always("unique", "IDs are unique", "ID 不重复")
         .so_far("No duplicate ID so far", "目前没有重复的 ID")
         .broken("A duplicate ID was issued", "同一个 ID 发了两次")
         .held("No duplicate ID was issued", "没有重复的 ID")
         .source("an ID is a primary key: a second row under it is refused, or overwrites the first");
-    pub const GROWING: Claim = always("growing", "Each generator's IDs are monotonic", "每个发号器的 ID 递增")
-        .so_far("IDs are monotonic so far", "目前各发号器的 ID 都在递增")
-        .broken("A generator's IDs did not increase", "有发号器的 ID 没有递增")
-        .held("Each generator's IDs increased", "各发号器的 ID 始终递增")
-        .source("RFC 9562, §2.1: keys that are unordered scatter inserts across an index");
-    pub const ORDERED: Claim = always("ordered", "IDs are globally monotonic", "全局递增：后发的 ID 更大")
+    pub const GROWING: PropertySpec =
+        always("growing", "Each generator's IDs are monotonic", "每个发号器的 ID 单调递增")
+            .so_far("IDs are monotonic so far", "目前各发号器的 ID 都在递增")
+            .broken("A generator's IDs did not increase", "某个发号器的 ID 未递增")
+            .held("Each generator's IDs increased", "各发号器的 ID 始终递增")
+            .source("RFC 9562, §2.1: keys that are unordered scatter inserts across an index");
+    pub const ORDERED: PropertySpec = always("ordered", "IDs are globally monotonic", "全局递增：后发的 ID 更大")
         .so_far("No out-of-order ID so far", "目前没有出现乱序")
         .broken("An ID was out of order", "后发的 ID 反而更小")
         .held("No ID was out of order", "没有出现乱序")
         .source("often assumed; Snowflake promises only that IDs are roughly in the order of time");
-    pub const ROUGHLY_ORDERED: Claim =
+    pub const ROUGHLY_ORDERED: PropertySpec =
         always("roughly-ordered", "IDs are time-ordered within the clock skew", "趋势递增：乱序不超过时钟偏差")
             .so_far("Ordered within clock skew so far", "目前乱序不超过时钟偏差")
             .broken("Reordering exceeded the clock skew", "乱序超过了时钟偏差")
             .held("Ordered within the clock skew", "乱序没有超过时钟偏差")
             .source("Snowflake: the timestamp is in the highest bits");
-    pub const IN_TIME: Claim = always("in-time", "Every order gets an ID in time", "每笔订单都及时拿到 ID")
+    pub const IN_TIME: PropertySpec = always("in-time", "Every order gets an ID in time", "每笔订单都及时拿到 ID")
         .so_far("No request has failed so far", "目前没有取号失败")
         .broken("An order got no ID", "有订单没拿到 ID")
         .held("No request for an ID failed", "没有取号失败")
         .source("without an ID no row can be written");
-    pub const EVEN: Claim = always("even", "No shard exceeds twice the average", "各分片的数据量不超过平均值的两倍")
-        .so_far("No data skew so far", "目前没有数据倾斜")
-        .broken("A shard exceeded twice the average", "有分片的数据量超过平均值的两倍")
-        .held("No shard exceeded twice the average", "没有数据倾斜")
-        .source("the fullest shard sets the limit; checked once shards average 25 IDs");
-    pub const EXACT: Claim =
+    pub const EVEN: PropertySpec =
+        always("even", "No shard holds over twice the average number of IDs", "各分片的数据量不超过平均值的两倍")
+            .so_far("No data skew so far", "目前没有数据倾斜")
+            .broken("A shard exceeded twice the average", "有分片的数据量超过平均值的两倍")
+            .held("No shard exceeded twice the average", "没有数据倾斜")
+            .source("the fullest shard sets the limit; checked once shards average 25 IDs");
+    pub const EXACT: PropertySpec =
         always("exact", "The client displays IDs without precision loss", "客户端显示的 ID 不丢失精度")
             .so_far("No precision lost so far", "目前没有 ID 丢失精度")
             .broken("An ID lost precision", "有 ID 丢失精度")
             .held("No ID lost precision", "没有 ID 丢失精度")
             .source("RFC 8259, §6: JSON numbers are exact everywhere only up to 2⁵³ − 1");
-    pub const DISCREET: Claim = always("discreet", "IDs do not leak order volume", "ID 不泄露订单量")
+    pub const DISCREET: PropertySpec = always("discreet", "IDs do not leak order volume", "ID 不泄露订单量")
         .so_far("Order volume not leaked so far", "目前订单量没有泄露")
         .broken("Two IDs leaked the order volume", "两个 ID 泄露了订单量")
         .held("Order volume was not leaked", "订单量没有泄露")
@@ -78,33 +80,33 @@ fn client<'a>(view: &View<'a>) -> Option<&'a Client> {
     view.all::<Client>().find_map(|(_, client)| client)
 }
 
-fn unique(seen: &mut BTreeMap<Id, u32>, view: &View) -> Judgement {
-    let Some((request, id)) = issued(view) else { return Judgement::Unchanged };
-    seen.insert(id, request).map_or(Judgement::Unchanged, |first| {
+fn unique(seen: &mut BTreeMap<Id, u32>, view: &View) -> MonitorOutput {
+    let Some((request, id)) = issued(view) else { return MonitorOutput::Unchanged };
+    seen.insert(id, request).map_or(MonitorOutput::Unchanged, |first| {
         let id = id.short();
-        Judgement::Broken(say!(
+        MonitorOutput::Broken(say!(
             "order {request} gets the same ID as order {first}: {id}",
             "订单 {request} 和订单 {first} 拿到了同一个 ID：{id}"
         ))
     })
 }
 
-fn growing(last: &mut SortedMap<NodeId, Id>, view: &View) -> Judgement {
-    let Some((request, id)) = issued(view) else { return Judgement::Unchanged };
-    last.insert(view.step.node, id).filter(|before| *before >= id).map_or(Judgement::Unchanged, |before| {
+fn growing(last: &mut SortedMap<NodeId, Id>, view: &View) -> MonitorOutput {
+    let Some((request, id)) = issued(view) else { return MonitorOutput::Unchanged };
+    last.insert(view.step.node, id).filter(|before| *before >= id).map_or(MonitorOutput::Unchanged, |before| {
         let (id, before) = (id.short(), before.short());
-        Judgement::Broken(say!(
+        MonitorOutput::Broken(say!(
             "order {request} gets {id} from a generator that had issued {before}",
             "发号器已经发过 {before}，却给订单 {request} 发了 {id}"
         ))
     })
 }
 
-fn ordered(last: &mut Option<Id>, view: &View) -> Judgement {
-    let Some((request, id)) = issued(view) else { return Judgement::Unchanged };
-    last.replace(id).filter(|before| *before > id).map_or(Judgement::Unchanged, |before| {
+fn ordered(last: &mut Option<Id>, view: &View) -> MonitorOutput {
+    let Some((request, id)) = issued(view) else { return MonitorOutput::Unchanged };
+    last.replace(id).filter(|before| *before > id).map_or(MonitorOutput::Unchanged, |before| {
         let (id, before) = (id.short(), before.short());
-        Judgement::Broken(say!(
+        MonitorOutput::Broken(say!(
             "order {request} gets {id} after a larger ID, {before}, was issued",
             "订单 {request} 拿到 {id}，而更大的 {before} 此前已经发出"
         ))
@@ -112,15 +114,15 @@ fn ordered(last: &mut Option<Id>, view: &View) -> Judgement {
 }
 
 /// Each generator's latest ID, and the greatest timestamp so far with the clock skew at that time.
-type OrderingState = (SortedMap<NodeId, Parts>, Option<(Millisecond, Span)>);
+type OrderingState = (SortedMap<NodeId, IdFields>, Option<(Millisecond, Span)>);
 
 /// Checks an ID when it is generated, so that a pause before sending is not blamed on the clocks. The skew is the larger
 /// of those at the two IDs, since a clock may have been corrected in between.
-fn roughly_ordered((known, greatest): &mut OrderingState, view: &View) -> Judgement {
+fn roughly_ordered((known, greatest): &mut OrderingState, view: &View) -> MonitorOutput {
     let node = view.step.node;
     let latest = view.node::<Generator>(node).and_then(|(generator, _)| generator?.latest);
     let Some(parts) = latest.filter(|parts| known.insert(node, *parts) != Some(*parts)) else {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     };
     let now = (parts.time, clock_skew(view));
     let before = greatest.unwrap_or(now);
@@ -128,11 +130,11 @@ fn roughly_ordered((known, greatest): &mut OrderingState, view: &View) -> Judgem
     let (behind, apart) = (before.0.since(now.0), before.1.max(now.1));
     // ID timestamps have millisecond resolution.
     if behind < apart + Span::millis(1) {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
     let (behind, apart) = (behind.short(), apart.short());
-    Judgement::Broken(say!(
-        "an ID is {behind} behind an earlier one, and the generators' clocks differ by {apart}",
+    MonitorOutput::Broken(say!(
+        "an ID's timestamp is {behind} behind that of an earlier ID, and the generators' clocks differ by {apart}",
         "ID 的时间戳比之前发出的小 {behind}，而各发号器的时钟偏差是 {apart}"
     ))
 }
@@ -147,40 +149,43 @@ fn clock_skew(view: &View) -> Span {
     Span::micros(errors().max().unwrap_or(0).abs_diff(errors().min().unwrap_or(0)))
 }
 
-fn in_time(_: &mut (), view: &View) -> Judgement {
+fn in_time(_: &mut (), view: &View) -> MonitorOutput {
     if let Some(Message::Refused { request, .. }) = view.sent().and_then(|message| message.payload.get()) {
-        return Judgement::Broken(say!("the ID request for order {request} is rejected", "订单 {request} 取号被拒绝"));
+        return MonitorOutput::Broken(say!(
+            "the ID request for order {request} is rejected",
+            "订单 {request} 取号被拒绝"
+        ));
     }
     if let StepKind::Fire(timer) = view.step.kind
         && let Some(Timer::Timeout(request)) = view.trace.local(timer).payload.get()
     {
-        return Judgement::Broken(say!("the ID request for order {request} times out", "订单 {request} 取号超时"));
+        return MonitorOutput::Broken(say!("the ID request for order {request} times out", "订单 {request} 取号超时"));
     }
-    Judgement::Unchanged
+    MonitorOutput::Unchanged
 }
 
-fn even(spread: &mut Option<Spread>, view: &View) -> Judgement {
+fn even(spread: &mut Option<Spread>, view: &View) -> MonitorOutput {
     if spread.is_none() {
         *spread = client(view).map(|client| Spread::new(client.settings.shards));
     }
-    let (Some(spread), Some((_, id))) = (spread, issued(view)) else { return Judgement::Unchanged };
+    let (Some(spread), Some((_, id))) = (spread, issued(view)) else { return MonitorOutput::Unchanged };
     spread.add(id);
     if !spread.is_skewed() {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
     let (most, total, shards) = (spread.most, spread.total, spread.counts.len());
-    Judgement::Broken(say!(
+    MonitorOutput::Broken(say!(
         "{most} of {total} IDs map to just one of {shards} shards",
         "{total} 个 ID 中有 {most} 个落在同一个分片上（共 {shards} 个分片）"
     ))
 }
 
-fn exact(_: &mut (), view: &View) -> Judgement {
+fn exact(_: &mut (), view: &View) -> MonitorOutput {
     match client(view).and_then(|client| client.latest.map(|id| (id, client.reads(id)))) {
         Some((id, shown)) if id != shown => {
-            Judgement::Broken(say!("the ID {id} is shown as {shown}", "ID {id} 被显示成了 {shown}"))
+            MonitorOutput::Broken(say!("the ID {id} is shown as {shown}", "ID {id} 被显示成了 {shown}"))
         }
-        _ => Judgement::Unchanged,
+        _ => MonitorOutput::Unchanged,
     }
 }
 
@@ -191,12 +196,12 @@ pub fn competitors_guess(client: &Client) -> Option<(u128, u32)> {
     (is_over && client.received > 1).then(|| (last.abs_diff(first), client.received - 1))
 }
 
-fn discreet(_: &mut (), view: &View) -> Judgement {
+fn discreet(_: &mut (), view: &View) -> MonitorOutput {
     match client(view).and_then(competitors_guess) {
-        Some((difference, orders)) if difference == orders.into() => Judgement::Broken(say!(
-            "the competitor's IDs differ by {orders}, the number of orders since the first",
+        Some((difference, orders)) if difference == orders.into() => MonitorOutput::Broken(say!(
+            "the competitor's two IDs differ by {orders}, exactly the number of orders placed since the competitor's first order",
             "竞争对手的两个 ID 相差 {orders}，正是其间的订单数"
         )),
-        _ => Judgement::Unchanged,
+        _ => MonitorOutput::Unchanged,
     }
 }

@@ -136,11 +136,11 @@ impl Role for SegmentGenerator {
         refuse(self.stop_waiting(turn), turn);
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         if self.queue.is_empty() {
-            Face::new("Ready", "就绪", Mood::Idle)
+            NodeStatus::new("Ready", "就绪", StatusKind::Idle)
         } else {
-            Face::new("Waiting", "等号段", Mood::Waiting)
+            NodeStatus::new("Waiting", "等待号段", StatusKind::Waiting)
         }
     }
 }

@@ -5,6 +5,9 @@ use super::shards::JUDGED_FROM_MEAN;
 use super::snowflake::SEQUENCES;
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::unique_ids_settings::*;
+
 /// The time of the first request, by which every generator has started.
 pub const FIRST_REQUEST: Span = Span::millis(10);
 /// The maximum segment length.
@@ -12,7 +15,7 @@ pub const SEGMENT_MAX: u32 = 1_000_000;
 
 settings! {
     pub struct Settings {
-        way: Way = choice("way")
+        way: Strategy = choice("way")
             .named("Strategy", "发号方案")
             .help("How IDs are generated.", "ID 的生成方式。"),
         generators: u8 = number("generators", 1..=4, 3)
@@ -91,7 +94,7 @@ settings! {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
-pub enum Way {
+pub enum Strategy {
     /// Snowflake (Twitter)
     #[word("snowflake", "雪花算法（Twitter）")]
     Snowflake,
@@ -112,9 +115,9 @@ pub enum Way {
     Random,
 }
 
-impl Way {
+impl Strategy {
     pub fn reads_clock(self) -> bool {
-        matches!(self, Way::Snowflake | Way::Leaf)
+        matches!(self, Strategy::Snowflake | Strategy::Leaf)
     }
 }
 
@@ -153,7 +156,7 @@ pub enum Mistake {
 /// The client comes first, then the generators, then the segments' database or Leaf's registry.
 impl Settings {
     pub fn generator_count(&self) -> u8 {
-        if self.way == Way::Sequence { 1 } else { self.generators }
+        if self.way == Strategy::Sequence { 1 } else { self.generators }
     }
 
     pub fn generator(&self, place: u8) -> NodeId {
@@ -177,11 +180,11 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
-            "generators" => self.way != Way::Sequence,
+            "generators" => self.way != Strategy::Sequence,
             "last-time" | "per-millisecond" => self.way.reads_clock(),
-            "start-check" => self.way == Way::Leaf,
-            "segment" => self.way == Way::Segments,
-            "increment" => self.way == Way::Steps,
+            "start-check" => self.way == Strategy::Leaf,
+            "segment" => self.way == Strategy::Segments,
+            "increment" => self.way == Strategy::Steps,
             _ => true,
         }
     }

@@ -1,7 +1,7 @@
 //! The distribution of IDs over shards by `id mod n`, measured and in closed form.
 
 use super::id::Id;
-use super::settings::{Settings, Way};
+use super::settings::{Settings, Strategy};
 use super::snowflake::SEQUENCES;
 use faultline_protocol::prelude::*;
 use std::iter::successors;
@@ -50,7 +50,7 @@ impl Spread {
 pub fn expected_fullest(settings: &Settings) -> Option<u64> {
     let Settings { way, is_poisson, shards, sequences, every, .. } = *settings;
     // Far above 100 IDs per millisecond, the sequence overflows.
-    let applies = way == Way::Snowflake && is_poisson && sequences == SEQUENCES && every >= Span::micros(10);
+    let applies = way == Strategy::Snowflake && is_poisson && sequences == SEQUENCES && every >= Span::micros(10);
     if !applies || !shards.is_power_of_two() || !settings.fills_shards() {
         return None;
     }

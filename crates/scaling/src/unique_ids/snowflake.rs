@@ -1,8 +1,11 @@
 //! Snowflake: 41 bits of milliseconds since an epoch, 10 bits of worker, 12 bits of sequence within the millisecond.
 
-use super::settings::{Mistake, Settings, Way};
+use super::settings::{Mistake, Settings, Strategy};
 use faultline_protocol::prelude::*;
 use std::fmt;
+
+#[doc(hidden)]
+pub use crate::deprecated::unique_ids_snowflake::*;
 
 const SEQUENCE_BITS: u32 = 12;
 const WORKER_BITS: u32 = 10;
@@ -50,15 +53,15 @@ impl fmt::Display for Millisecond {
 
 /// The fields of a Snowflake ID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct Parts {
+pub struct IdFields {
     pub time: Millisecond,
     pub worker: u32,
     pub sequence: u32,
 }
 
-impl Parts {
-    pub fn of(id: u64) -> Parts {
-        Parts {
+impl IdFields {
+    pub fn of(id: u64) -> IdFields {
+        IdFields {
             time: Millisecond(id >> (WORKER_BITS + SEQUENCE_BITS)),
             worker: (id >> SEQUENCE_BITS) as u32 % (1 << WORKER_BITS),
             sequence: id as u32 % SEQUENCES,
@@ -70,7 +73,7 @@ impl Parts {
     }
 }
 
-impl fmt::Display for Parts {
+impl fmt::Display for IdFields {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(formatter, "{}·{}·{}", self.time, self.worker, self.sequence)
     }
@@ -79,7 +82,7 @@ impl fmt::Display for Parts {
 /// The result of one clock reading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Next {
-    Id(Parts),
+    Id(IdFields),
     /// Reject: the clock is this far behind the last timestamp.
     Refuse(Span),
     /// Sleep this long, then read the clock again.
@@ -101,14 +104,18 @@ enum Call {
 pub struct Snowflake {
     #[serde(skip)]
     settings: Settings,
-    last: Parts,
+    last: IdFields,
     call: Call,
 }
 
 impl Snowflake {
     /// A worker that treats all timestamps up to and including `used` as exhausted.
     pub fn new(settings: Settings, worker: u32, used: Millisecond) -> Snowflake {
-        Snowflake { settings, last: Parts { time: used, worker, sequence: settings.sequences - 1 }, call: Call::Begins }
+        Snowflake {
+            settings,
+            last: IdFields { time: used, worker, sequence: settings.sequences - 1 },
+            call: Call::Begins,
+        }
     }
 
     pub(super) fn worker(&self) -> u32 {
@@ -120,8 +127,8 @@ impl Snowflake {
         let call = std::mem::replace(&mut self.call, Call::Begins);
         let Settings { way, sequences, mistake, .. } = self.settings;
         if now > self.last.time {
-            let starts_below = if way == Way::Leaf { LEAF_STARTS_BELOW.min(sequences) } else { 1 };
-            self.last = Parts { time: now, sequence: (draw % u64::from(starts_below)) as u32, ..self.last };
+            let starts_below = if way == Strategy::Leaf { LEAF_STARTS_BELOW.min(sequences) } else { 1 };
+            self.last = IdFields { time: now, sequence: (draw % u64::from(starts_below)) as u32, ..self.last };
             return Next::Id(self.last);
         }
         if now < self.last.time && call != Call::Outwaits {
@@ -137,7 +144,7 @@ impl Snowflake {
     }
 
     fn on_rollback(&mut self, by: Span, call: Call) -> Next {
-        if self.settings.way == Way::Leaf && by <= Span::millis(LEAF_WAITS_UP_TO) && call == Call::Begins {
+        if self.settings.way == Strategy::Leaf && by <= Span::millis(LEAF_WAITS_UP_TO) && call == Call::Begins {
             self.call = Call::HasSlept;
             return Next::Sleep(by.times(2));
         }

@@ -6,7 +6,7 @@ use super::message::Message;
 use super::properties::claim::{EVEN, GROWING, IN_TIME, ORDERED, ROUGHLY_ORDERED, UNIQUE};
 use super::segments::next_length;
 use super::settings::Settings;
-use super::snowflake::{EPOCH, Millisecond, Next, Parts, Snowflake};
+use super::snowflake::{EPOCH, IdFields, Millisecond, Next, Snowflake};
 use crate::tests::{can_break, scenario};
 use faultline_protocol::prelude::*;
 use faultline_scenario::load_test::LoadTest;
@@ -60,8 +60,8 @@ fn published_ids_decode_and_encode() {
         let [id, epoch, timestamp, number, sequence] =
             [id, epoch, timestamp, number, sequence].map(|field| field.parse::<u64>().unwrap());
         assert_eq!(layout.starts_with("Twitter"), epoch == EPOCH);
-        let parts = Parts { time: Millisecond(timestamp - epoch), worker: number as u32, sequence: sequence as u32 };
-        assert_eq!((Parts::of(id), parts.id()), (parts, id));
+        let parts = IdFields { time: Millisecond(timestamp - epoch), worker: number as u32, sequence: sequence as u32 };
+        assert_eq!((IdFields::of(id), parts.id()), (parts, id));
     }
 }
 
@@ -69,7 +69,7 @@ fn published_ids_decode_and_encode() {
 fn leaf_sleeps_once_for_up_to_five_milliseconds() {
     let mut leaf = worker("way=leaf", 1, 0);
     let mut at = |millisecond| leaf.next(Millisecond(millisecond), 142);
-    let id = |sequence| Next::Id(Parts { time: Millisecond(20), worker: 1, sequence });
+    let id = |sequence| Next::Id(IdFields { time: Millisecond(20), worker: 1, sequence });
     assert_eq!(at(20), id(42));
     assert_eq!(at(14), Next::Refuse(Span::millis(6)));
     assert_eq!([at(15), at(19)], [Next::Sleep(Span::millis(10)), Next::Refuse(Span::millis(1))]);

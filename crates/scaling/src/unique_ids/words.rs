@@ -7,8 +7,7 @@ use super::registry::Registration;
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "Sharded rows need globally unique IDs. Databases can auto-increment in steps or allocate segments. Snowflake \
-     needs no coordination: it combines a timestamp, a worker ID and a sequence number, so it depends on the clock.",
+    "Sharded rows need globally unique IDs. Databases can auto-increment with distinct offsets and a common step, or allocate ID segments. Snowflake needs no coordination: it combines a timestamp, a worker ID and a sequence number, so it depends on the clock.",
     "分库分表之后，每行数据都需要一个全局唯一的 ID。可以让多个库按步长自增，也可以按号段批量领取。\
      雪花算法无需协调：把毫秒时间戳、机器号和序列号拼起来就行，代价是依赖时钟。",
 );

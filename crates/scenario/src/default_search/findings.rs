@@ -5,7 +5,7 @@ use super::execution::{Execution, Setup};
 use super::planner::Scope;
 use super::request::Outage;
 use crate::Scenario;
-use crate::fault_search::{Ask, Found, Trial};
+use crate::fault_search::{Found, SearchParameters, Trial};
 use crate::window::plain;
 use faultline_check::PropertyKind;
 use faultline_sim::fault::Fault;
@@ -74,7 +74,7 @@ impl Findings {
         // Rounding a fault's times may move the violation a little later.
         let until = plain(Span::micros(at.as_micros() / 4 * 5 + 4)).max(setup.scenario.until);
         let scenario = Scenario { until, ..setup.scenario.clone() };
-        let ask = Ask { from: scope.from, to: Some(scope.to), ..Ask::of(scenario) };
+        let ask = SearchParameters { from: scope.from, to: Some(scope.to), ..SearchParameters::of(scenario) };
         let must_heal = is_liveness && heals(added);
         let fits = move |outage: Outage| scope.allows_permanent || outage.longest <= scope.longest;
         let is_allowed =

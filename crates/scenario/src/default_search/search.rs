@@ -7,7 +7,7 @@ use super::planner::{Planner, Scope};
 use super::report::Status;
 use super::request::Request;
 use crate::catalogue::Catalogue;
-use crate::fault_search::{Standing, timed};
+use crate::fault_search::{SearchStatus, timed};
 use crate::parsing::Read;
 use crate::run::Run;
 use crate::untriggered::{untriggered, warning};
@@ -161,7 +161,7 @@ impl Search {
                 self.findings.record(index, found.clone());
             }
         }
-        if standing != Standing::Searching {
+        if standing != SearchStatus::Searching {
             self.walker = None;
         }
     }

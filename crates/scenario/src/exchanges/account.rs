@@ -1,7 +1,7 @@
 //! The report of a random-walk search, in the fault search's format.
 
 use super::Search;
-use crate::fault_search::{Account, Break, Standing, counted, grouped};
+use crate::fault_search::{Account, Break, SearchStatus, counted, grouped};
 use faultline_text::Text;
 use faultline_text::say;
 use std::collections::BTreeSet;
@@ -32,13 +32,13 @@ impl Search {
 }
 
 /// The result in one sentence.
-pub(super) fn sentence(standing: Standing, walks: u64, found_none: bool) -> Text {
+pub(super) fn sentence(standing: SearchStatus, walks: u64, found_none: bool) -> Text {
     let (walks, counted) = (grouped(walks), counted(walks, "random walk"));
     match (standing, found_none) {
-        (Standing::Searching, _) => {
+        (SearchStatus::Searching, _) => {
             say!("Searching: {counted} so far", "正在搜索：已随机游走 {walks} 次")
         }
-        (Standing::Found, _) => say!("Found in {counted}", "随机游走 {walks} 次后找到"),
+        (SearchStatus::Found, _) => say!("Found in {counted}", "随机游走 {walks} 次后找到"),
         (_, found_none) => {
             let (result, result_zh) = if found_none {
                 ("No violation", "未发现违反")

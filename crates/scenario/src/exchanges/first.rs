@@ -2,10 +2,10 @@
 //! elections, which take the exhaustive search minutes.
 
 use super::context::mistakes;
-use super::{Ask, Search};
+use super::{Search, SearchParameters};
 use crate::Scenario;
 use crate::catalogue::Catalogue;
-use crate::fault_search::{self, Account, Aim, Question, Standing};
+use crate::fault_search::{self, Account, SearchRequest, SearchStatus, StopCondition};
 use crate::parsing::Read;
 use crate::share::Share;
 use faultline_check::Property;
@@ -24,7 +24,7 @@ pub struct Exploring {
 
 impl Exploring {
     /// One worker's share of the search.
-    pub fn new(question: &Question, share: Share, catalogue: Catalogue) -> Read<Exploring> {
+    pub fn new(question: &SearchRequest, share: Share, catalogue: Catalogue) -> Read<Exploring> {
         let ask = question.ask(catalogue)?.shared(share);
         let walks = if question.walks_first { walks(&ask, share) } else { None };
         Ok(Exploring { walks, faults: fault_search::Search::new(ask) })
@@ -32,12 +32,12 @@ impl Exploring {
 
     /// Advances by about this many steps; returns whether it is done.
     pub fn go_on(&mut self, steps: u32) -> bool {
-        let Some(walks) = &mut self.walks else { return self.faults.go_on(steps) != Standing::Searching };
+        let Some(walks) = &mut self.walks else { return self.faults.go_on(steps) != SearchStatus::Searching };
         let standing = walks.go_on(steps.into());
-        if standing == Standing::OutOfRuns {
+        if standing == SearchStatus::OutOfRuns {
             self.walks = None;
         }
-        standing == Standing::Found
+        standing == SearchStatus::Found
     }
 
     /// The current report.
@@ -48,21 +48,21 @@ impl Exploring {
 
 /// The walks for a request. They start in the initial state and inject all faults themselves, so they do not apply
 /// mid-run or to a scenario with faults.
-pub(super) fn walks(ask: &fault_search::Ask, share: Share) -> Option<Search> {
-    let fault_search::Ask { scenario, properties, aim, from, .. } = ask;
-    walks_for(scenario, properties, *from, Aim::First, share).filter(|_| *aim == Aim::First)
+pub(super) fn walks(ask: &fault_search::SearchParameters, share: Share) -> Option<Search> {
+    let fault_search::SearchParameters { scenario, properties, aim, from, .. } = ask;
+    walks_for(scenario, properties, *from, StopCondition::First, share).filter(|_| *aim == StopCondition::First)
 }
 
 /// The same for the default search, which wants a counterexample for each property.
 pub(crate) fn suited(scenario: &Scenario, properties: &[&'static Property], from: Option<Instant>) -> Option<Search> {
-    walks_for(scenario, properties, from, Aim::Each, Share::WHOLE)
+    walks_for(scenario, properties, from, StopCondition::Each, Share::WHOLE)
 }
 
 fn walks_for(
     scenario: &Scenario,
     properties: &[&'static Property],
     from: Option<Instant>,
-    aim: Aim,
+    aim: StopCondition,
     share: Share,
 ) -> Option<Search> {
     let is_initial = from.is_none_or(|from| from == Instant::START) && scenario.faults.is_empty();
@@ -70,7 +70,7 @@ fn walks_for(
         |id| scenario.property(id).is_ok_and(|it| scenario.protocol.holds_without_timing(&scenario.values, it));
     let has_mistake = mistakes(scenario).any(|(_, mistake)| mistake.breaks.is_some_and(is_checked));
     let (scenario, properties) = (scenario.clone(), properties.to_vec());
-    let ask = Ask { scenario, properties, aim, steps_max: u64::MAX, share }.judged();
+    let ask = SearchParameters { scenario, properties, aim, steps_max: u64::MAX, share }.judged();
     let applies = is_initial && !ask.properties.is_empty();
     applies.then(|| Search::new(ask).up_to_walk(if has_mistake { WALKS_FOR_MISTAKE } else { WALKS_OTHERWISE }))
 }

@@ -1,27 +1,28 @@
 //! Merging of the reports of parallel workers.
 
 use super::{Exploring, sentence};
-use crate::fault_search::{Account, Aim, Ask, Break, Progress, Standing};
+use crate::fault_search::{Account, Break, Progress, SearchParameters, SearchStatus, StopCondition};
 use faultline_sim::sorted::sort_by_key;
 
 impl Exploring {
     /// Merges each worker's report and done flag. A counterexample counts only once no worker can find an earlier one,
     /// so the result equals a single worker's.
-    pub fn together(parts: &[(&Account, bool)], ask: &Ask) -> (Account, bool) {
+    pub fn together(parts: &[(&Account, bool)], ask: &SearchParameters) -> (Account, bool) {
         let breaks = first_counterexamples(parts, ask.aim);
-        let can_stop = ask.aim == Aim::First && breaks.iter().any(|(_, found)| found.is_new());
+        let can_stop = ask.aim == StopCondition::First && breaks.iter().any(|(_, found)| found.is_new());
         let is_past = |at: (u8, u64)| parts.iter().all(|(part, done)| *done || part.at > at);
         let is_found =
             (can_stop || breaks.len() == ask.properties.len()) && breaks.last().is_some_and(|(at, _)| is_past(*at));
         let is_over = is_found || parts.iter().all(|(_, done)| *done);
         let limit_reached = parts.iter().map(|(part, _)| part.standing);
-        let limit_reached =
-            limit_reached.filter(|standing| matches!(standing, Standing::OutOfRuns | Standing::OutOfMemory)).min();
+        let limit_reached = limit_reached
+            .filter(|standing| matches!(standing, SearchStatus::OutOfRuns | SearchStatus::OutOfMemory))
+            .min();
         let standing = match (is_over, is_found, limit_reached) {
-            (false, ..) => Standing::Searching,
-            (_, true, _) => Standing::Found,
+            (false, ..) => SearchStatus::Searching,
+            (_, true, _) => SearchStatus::Found,
             (_, _, Some(limit_reached)) => limit_reached,
-            _ => Standing::Covered,
+            _ => SearchStatus::Covered,
         };
         // Report on the walks while any worker is still walking, or if they found the counterexample.
         let walks = match is_over {
@@ -63,14 +64,14 @@ impl Exploring {
 }
 
 /// The first counterexample of each property, in search order, up to the stopping condition.
-fn first_counterexamples<'a>(parts: &[(&'a Account, bool)], aim: Aim) -> Vec<((u8, u64), &'a Break)> {
+fn first_counterexamples<'a>(parts: &[(&'a Account, bool)], aim: StopCondition) -> Vec<((u8, u64), &'a Break)> {
     let mut found: Vec<_> =
         parts.iter().flat_map(|(part, _)| part.found_at.iter().copied().zip(&part.breaks)).collect();
     sort_by_key(&mut found, |(at, _)| *at);
     let mut breaks: Vec<((u8, u64), &Break)> = Vec::new();
     for one in found {
         let is_known = breaks.iter().any(|(_, other)| other.property == one.1.property);
-        let can_stop = aim == Aim::First && breaks.iter().any(|(_, other)| other.is_new());
+        let can_stop = aim == StopCondition::First && breaks.iter().any(|(_, other)| other.is_new());
         if !is_known && !can_stop {
             breaks.push(one);
         }

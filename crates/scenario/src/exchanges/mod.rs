@@ -18,10 +18,13 @@ mod walk;
 mod walker;
 
 pub use first::Exploring;
+
+#[doc(hidden)]
+pub use crate::deprecated::exchanges::*;
 pub(crate) use first::suited;
 
 use super::Scenario;
-use super::fault_search::{Aim, Found, Standing};
+use super::fault_search::{Found, SearchStatus, StopCondition};
 use super::order_search::in_order;
 use super::share::Share;
 use account::sentence;
@@ -33,21 +36,21 @@ use shrink::Shrinker;
 pub const STEPS_MAX: u64 = 1_500_000;
 
 /// The parameters of a search.
-pub struct Ask {
+pub struct SearchParameters {
     /// Its own faults and schedule are ignored. Its seed determines the walks.
     pub scenario: Scenario,
     pub properties: Vec<&'static Property>,
-    pub aim: Aim,
+    pub aim: StopCondition,
     /// The event budget for all walks. Shrinking may exceed it.
     pub steps_max: u64,
     /// This worker's share of the walks.
     pub share: Share,
 }
 
-impl Ask {
+impl SearchParameters {
     /// Removes the properties that depend on timing.
     #[must_use]
-    pub fn judged(mut self) -> Ask {
+    pub fn judged(mut self) -> SearchParameters {
         let Scenario { protocol, values, .. } = &self.scenario;
         self.properties.retain(|property| protocol.holds_without_timing(values, property));
         self
@@ -56,13 +59,13 @@ impl Ask {
 
 /// A random-walk search in progress. [`Search::go_on`] advances it in slices.
 pub struct Search {
-    ask: Ask,
+    ask: SearchParameters,
     context: Context,
     /// The number of the last walk that may be taken.
     walks_max: u64,
     /// The properties that are not violated yet.
     open: Vec<&'static Property>,
-    standing: Standing,
+    standing: SearchStatus,
     /// The number of the latest walk, and how many were taken.
     last: u64,
     walks: u64,
@@ -76,11 +79,11 @@ pub struct Search {
 }
 
 impl Search {
-    pub fn new(ask: Ask) -> Search {
+    pub fn new(ask: SearchParameters) -> Search {
         let context = Context::of(&ask.scenario);
         let scenario = Scenario { faults: Vec::new(), schedule: None, ..ask.scenario };
-        let (open, standing) = (ask.properties.clone(), Standing::Searching);
-        let ask = Ask { scenario, ..ask };
+        let (open, standing) = (ask.properties.clone(), SearchStatus::Searching);
+        let ask = SearchParameters { scenario, ..ask };
         Search {
             ask,
             context,
@@ -103,7 +106,7 @@ impl Search {
         Search { walks_max, ..self }
     }
 
-    pub fn ask(&self) -> &Ask {
+    pub fn ask(&self) -> &SearchParameters {
         &self.ask
     }
 
@@ -122,22 +125,22 @@ impl Search {
     }
 
     /// Advances by about this many steps.
-    pub fn go_on(&mut self, steps: u64) -> Standing {
+    pub fn go_on(&mut self, steps: u64) -> SearchStatus {
         let pause = self.steps.saturating_add(steps);
-        while self.standing == Standing::Searching && self.steps < pause {
+        while self.standing == SearchStatus::Searching && self.steps < pause {
             match self.shrinker.take() {
                 Some(shrinker) => self.shrink(shrinker),
                 None => self.take_walk(),
             }
             let is_met = match self.ask.aim {
-                Aim::First => !self.found.is_empty(),
-                Aim::Each => self.open.is_empty(),
+                StopCondition::First => !self.found.is_empty(),
+                StopCondition::Each => self.open.is_empty(),
             };
             let is_exhausted = self.steps >= self.ask.steps_max || self.last >= self.walks_max;
             if is_met {
-                self.standing = Standing::Found;
+                self.standing = SearchStatus::Found;
             } else if is_exhausted && self.shrinker.is_none() {
-                self.standing = Standing::OutOfRuns;
+                self.standing = SearchStatus::OutOfRuns;
             }
         }
         self.standing

@@ -5,7 +5,7 @@ mod length;
 
 use super::*;
 use crate::catalogue::Catalogue;
-use crate::fault_search::{Account, Question};
+use crate::fault_search::{Account, SearchRequest};
 use crate::link::Link;
 use crate::run::Run;
 use faultline_catalogue::CATALOGUE;
@@ -87,7 +87,7 @@ struct Case {
     parameter: &'static Parameter,
     mistake: &'static Choice,
     scenario: Scenario,
-    question: Question,
+    question: SearchRequest,
 }
 
 fn cases(protocol: &str) -> impl Iterator<Item = Case> + use<> {
@@ -95,7 +95,7 @@ fn cases(protocol: &str) -> impl Iterator<Item = Case> + use<> {
     let mistakes =
         protocol.parameters().iter().flat_map(|parameter| parameter.mistakes().map(move |it| (parameter, it)));
     mistakes.filter_map(move |(parameter, mistake)| {
-        let (scenario, question) = Question::of_mistake(KNOWN, protocol, parameter, mistake);
+        let (scenario, question) = SearchRequest::of_mistake(KNOWN, protocol, parameter, mistake);
         let property = scenario.property(mistake.breaks?).ok()?;
         let name = format!("{}={}", parameter.key, mistake.key).replace("mistake=", "");
         let is_checked = protocol.holds_without_timing(&scenario.values, property);
@@ -108,12 +108,12 @@ fn link(text: &str) -> Link {
 }
 
 /// The default search request for a link.
-fn default_request(text: &str) -> Question {
-    Question { walks_first: true, ..Question::of(&link(text)) }
+fn default_request(text: &str) -> SearchRequest {
+    SearchRequest { walks_first: true, ..SearchRequest::of(&link(text)) }
 }
 
 /// The report of one worker's walks; `None` if walks do not apply.
-fn run_walks(question: &Question, share: Share) -> Option<Account> {
+fn run_walks(question: &SearchRequest, share: Share) -> Option<Account> {
     let ask = question.ask(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     let mut walks = first::walks(&ask, share).filter(|_| question.walks_first)?;
     walks.go_on(u64::MAX);
@@ -150,7 +150,7 @@ fn finds_every_mistake(protocol: &str, shortest: &[Shortest]) {
 #[test]
 fn a_recorded_run_states_that_it_needs_five_servers() {
     for Case { name, parameter, mistake, scenario, .. } in PROTOCOLS.into_iter().flat_map(cases) {
-        let (words, _) = Question::recorded(KNOWN, scenario.protocol, parameter, mistake).expect("a scenario");
+        let (words, _) = SearchRequest::recorded(KNOWN, scenario.protocol, parameter, mistake).expect("a scenario");
         assert_eq!(words.en.contains("five servers"), name == RECORDED, "{name}");
     }
 }
@@ -158,7 +158,7 @@ fn a_recorded_run_states_that_it_needs_five_servers() {
 #[test]
 fn a_search_starts_with_random_walks_where_they_apply() {
     let account = run_walks(&default_request("1/raft?mistake=length-only"), Share::WHOLE).expect("walks");
-    assert_eq!(account.standing, Standing::Found);
+    assert_eq!(account.standing, SearchStatus::Found);
     let account = run_walks(&default_request("1/raft"), Share::WHOLE).expect("walks");
     assert!(account.breaks.is_empty() && account.steps < STEPS_MAX / 50, "{} steps", account.steps);
     for text in ["1/raft?mistake=length-only&t=200ms", "1/raft?mistake=length-only&crash=s1@200ms", "1/2pc"] {
@@ -210,7 +210,13 @@ mod full {
         for Case { name, parameter, mut scenario, .. } in PROTOCOLS.into_iter().flat_map(cases) {
             scenario.values.set(parameter.key, parameter.default());
             let properties = scenario.properties().collect();
-            let ask = Ask { scenario, properties, aim: Aim::First, steps_max: CORRECT_STEPS, share: Share::WHOLE };
+            let ask = SearchParameters {
+                scenario,
+                properties,
+                aim: StopCondition::First,
+                steps_max: CORRECT_STEPS,
+                share: Share::WHOLE,
+            };
             let mut search = Search::new(ask.judged());
             search.go_on(u64::MAX);
             let counterexample = search.found().first().map(|found| found.link().to_string());

@@ -1,7 +1,7 @@
 //! Counterexamples and their shrinking: redundant faults are removed, instants become named events, and times are
 //! rounded.
 
-use super::Ask;
+use super::SearchParameters;
 use super::cycles::{self, CycleDetector};
 use super::watch::{Record, Tape, Watch};
 use crate::Scenario;
@@ -80,7 +80,7 @@ pub(crate) struct Trial {
 type Filter = dyn Fn(&[Fault]) -> bool + Send + Sync;
 
 impl Trial {
-    pub fn new(ask: &Ask, topology: Topology) -> Trial {
+    pub fn new(ask: &SearchParameters, topology: Topology) -> Trial {
         let window = ask.to.map_or(ask.scenario.until, |to| to.since(Instant::START));
         Trial {
             scenario: ask.scenario.clone(),

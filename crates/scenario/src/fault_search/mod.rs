@@ -24,13 +24,16 @@ pub use budget::{Allowance, Budget, FAULTS_IN_ALL_MAX, IN_ALL_DEFAULT, Kind};
 pub use found::Found;
 pub(crate) use found::Trial;
 pub(crate) use places::{Subjects, interventions};
-pub use question::{Account, BY_ORDER, Break, Question};
+pub use question::{Account, BY_ORDER, Break, SearchRequest};
 pub(crate) use question::{breakable, timed};
 pub use reach::{Reach, Reached};
 pub use search::Search;
 pub use summary::{in_words, kinds_of, memory};
 pub(crate) use watch::{Record, Tape, Watch};
 pub use words::{counted, grouped};
+
+#[doc(hidden)]
+pub use crate::deprecated::fault_search::*;
 
 use super::Scenario;
 use super::share::Share;
@@ -43,7 +46,7 @@ use std::collections::BTreeSet;
 
 /// The parameters of a search.
 #[derive(Clone)]
-pub struct Ask {
+pub struct SearchParameters {
     /// Its own faults stay; the search adds others.
     pub scenario: Scenario,
     /// Faults are added only after this instant, if set.
@@ -53,7 +56,7 @@ pub struct Ask {
     /// The safety and liveness properties to check.
     pub properties: Vec<&'static Property>,
     pub budget: Budget,
-    pub aim: Aim,
+    pub aim: StopCondition,
     pub bounds: Bounds,
     /// Whether to prune runs that reach a visited state. Tests turn it off to check that the result is the same.
     pub merging: bool,
@@ -63,7 +66,7 @@ pub struct Ask {
 
 /// The stopping condition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Aim {
+pub enum StopCondition {
     /// Stop at the first violation.
     First,
     /// Stop when every property is violated or the fault budget is exhausted.
@@ -84,16 +87,16 @@ impl Default for Bounds {
     }
 }
 
-impl Ask {
+impl SearchParameters {
     /// Checks all safety properties against up to two crashes or dropped messages.
-    pub fn of(scenario: Scenario) -> Ask {
-        Ask {
+    pub fn of(scenario: Scenario) -> SearchParameters {
+        SearchParameters {
             properties: scenario.properties().filter(|property| property.kind == PropertyKind::Always).collect(),
             scenario,
             from: None,
             to: None,
             budget: Budget::up_to(IN_ALL_DEFAULT, &[Kind::Crash, Kind::Drop]),
-            aim: Aim::First,
+            aim: StopCondition::First,
             bounds: Bounds::default(),
             merging: true,
             share: Share::WHOLE,
@@ -101,30 +104,30 @@ impl Ask {
     }
 }
 
-impl Ask {
+impl SearchParameters {
     /// One worker's share of the search and of its resource limits.
     #[must_use]
-    pub fn shared(self, share: Share) -> Ask {
+    pub fn shared(self, share: Share) -> SearchParameters {
         let Bounds { runs_max, memory_bytes_max } = self.bounds;
         let of = u64::from(share.of);
         let bounds = Bounds { runs_max: runs_max.div_ceil(of), memory_bytes_max: memory_bytes_max / of };
-        Ask { share, bounds, ..self }
+        SearchParameters { share, bounds, ..self }
     }
 
     /// Extends the injection window to cover the scenario's activity, and each run until the faults have had their
     /// effect.
     #[must_use]
-    pub fn watched_out(self) -> Ask {
+    pub fn watched_out(self) -> SearchParameters {
         let scenario = long_enough(self.scenario);
         let to = Some(Instant::START + scenario.until);
         let until = with_more_faults(&scenario, self.budget.in_all());
-        Ask { scenario: Scenario { until, ..scenario }, to, ..self }
+        SearchParameters { scenario: Scenario { until, ..scenario }, to, ..self }
     }
 }
 
 /// The status of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Standing {
+pub enum SearchStatus {
     Searching,
     /// The stopping condition is met.
     Found,
@@ -137,7 +140,7 @@ pub enum Standing {
 /// Search statistics.
 #[derive(Clone, Debug)]
 pub struct Progress {
-    pub standing: Standing,
+    pub standing: SearchStatus,
     /// Runs started, each with its own fault list.
     pub runs: u64,
     /// Runs pruned at a visited state.

@@ -1,6 +1,6 @@
 //! The serialisable request and report that the page and the worker exchange.
 
-use super::{Aim, Ask, Bounds, Budget, Found, Progress, Search, Standing};
+use super::{Bounds, Budget, Found, Progress, Search, SearchParameters, SearchStatus, StopCondition};
 use crate::Scenario;
 use crate::catalogue::Catalogue;
 use crate::link::Link;
@@ -22,7 +22,7 @@ pub const BY_ORDER: Text = Text::new(
 
 /// A search request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Question {
+pub struct SearchRequest {
     /// The scenario; faults are added only after its instant, if it has one.
     pub link: String,
     /// Property IDs; all safety properties if empty.
@@ -31,30 +31,35 @@ pub struct Question {
     pub faults: String,
     /// The maximum number of faults per run; see [`Budget::read`] for the default.
     pub at_most: Option<u8>,
-    pub aim: Aim,
+    pub aim: StopCondition,
     pub bounds: Bounds,
     /// Whether to try random walks first, where they apply; see [`crate::exchanges`].
     pub walks_first: bool,
 }
 
-impl Question {
+impl SearchRequest {
     /// Any safety property, crashes and dropped messages, one fault, then two.
-    pub fn of(link: &Link) -> Question {
-        Question {
+    pub fn of(link: &Link) -> SearchRequest {
+        SearchRequest {
             link: link.to_string(),
             properties: Vec::new(),
             faults: String::new(),
             at_most: None,
-            aim: Aim::First,
+            aim: StopCondition::First,
             bounds: Bounds::default(),
             walks_first: false,
         }
     }
 
     /// Parses and validates the request.
-    pub fn ask(&self, catalogue: Catalogue) -> Read<Ask> {
+    pub fn ask(&self, catalogue: Catalogue) -> Read<SearchParameters> {
         let link = timed(&self.link, catalogue)?;
-        let mut ask = Ask { from: link.at, aim: self.aim, bounds: self.bounds, ..Ask::of(link.scenario) };
+        let mut ask = SearchParameters {
+            from: link.at,
+            aim: self.aim,
+            bounds: self.bounds,
+            ..SearchParameters::of(link.scenario)
+        };
         let protocol = ask.scenario.protocol;
         if !self.properties.is_empty() {
             ask.properties = self.properties.iter().map(|id| breakable(&ask.scenario, id)).collect::<Read<_>>()?;
@@ -96,7 +101,7 @@ pub(crate) fn breakable(scenario: &Scenario, id: &str) -> Read<&'static Property
 /// A progress report or final result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Account {
-    pub standing: Standing,
+    pub standing: SearchStatus,
     pub runs: u64,
     pub merged: u64,
     pub repeating: u64,
@@ -141,7 +146,7 @@ impl Account {
         Account { found_at: search.found_at().to_vec(), ..Account::new(&search.progress(), search.ask(), breaks) }
     }
 
-    pub(crate) fn new(progress: &Progress, ask: &Ask, breaks: Vec<Break>) -> Account {
+    pub(crate) fn new(progress: &Progress, ask: &SearchParameters, breaks: Vec<Break>) -> Account {
         let protocol = ask.scenario.protocol;
         let topology = protocol.topology(&ask.scenario.values);
         let notation = Notation::new(protocol, &topology);

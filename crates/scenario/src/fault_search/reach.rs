@@ -4,7 +4,7 @@
 //! A counterexample whose first fault comes at some instant also serves every earlier instant, so a few searches cover
 //! them all.
 
-use super::{Aim, Ask, Search, Standing};
+use super::{Search, SearchParameters, SearchStatus, StopCondition};
 use faultline_sim::time::Instant;
 use serde::{Deserialize, Serialize};
 
@@ -23,7 +23,7 @@ pub enum Reached {
 
 /// One search per instant. [`Reach::go_on`] advances it in slices.
 pub struct Reach {
-    ask: Ask,
+    ask: SearchParameters,
     /// In order.
     instants: Vec<Instant>,
     reached: Vec<Reached>,
@@ -32,7 +32,7 @@ pub struct Reach {
 
 impl Reach {
     /// Ignores the `from` and `aim` of `ask`.
-    pub fn new(ask: Ask, mut instants: Vec<Instant>) -> Reach {
+    pub fn new(ask: SearchParameters, mut instants: Vec<Instant>) -> Reach {
         instants.sort_unstable();
         instants.dedup();
         Reach { ask, reached: vec![Reached::NotYet; instants.len()], instants, search: None }
@@ -47,11 +47,11 @@ impl Reach {
     pub fn go_on(&mut self, steps: u32) -> bool {
         let Some(index) = self.reached.iter().position(|reached| *reached == Reached::NotYet) else { return true };
         let from = self.instants[index];
-        let ask = || Ask { from: Some(from), aim: Aim::First, ..self.ask.clone() };
+        let ask = || SearchParameters { from: Some(from), aim: StopCondition::First, ..self.ask.clone() };
         let search = self.search.get_or_insert_with(|| Search::new(ask()));
         let standing = search.go_on(steps);
         // A run that already violates a property needs no fault, so the search can stop.
-        if standing == Standing::Searching && search.found().is_empty() {
+        if standing == SearchStatus::Searching && search.found().is_empty() {
             return false;
         }
         let found = search.found().first().map(|found| (found.added.len() as u8, found.begins));
@@ -65,7 +65,7 @@ impl Reach {
                 }
             }
             // Later instants have a subset of these injection points.
-            (Standing::Covered, None) => self.reached[index..].fill(Reached::Stands),
+            (SearchStatus::Covered, None) => self.reached[index..].fill(Reached::Stands),
             (_, None) => self.reached[index] = Reached::NotJudged,
         }
         !self.reached.contains(&Reached::NotYet)

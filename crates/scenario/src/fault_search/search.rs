@@ -4,7 +4,7 @@ use super::branch::{Advance, Branch};
 use super::found::{Found, Trial};
 use super::places::Places;
 use super::watch::{Mark, Record, Watch};
-use super::{Aim, Ask, Progress, Standing};
+use super::{Progress, SearchParameters, SearchStatus, StopCondition};
 use faultline_sim::driver::{Driver, Limits};
 use faultline_sim::fault::FAULTS_MAX;
 use faultline_sim::trace::Ending;
@@ -30,7 +30,7 @@ const BRANCH_BYTES: u64 = 16 * 1024;
 
 /// A search in progress. [`Search::go_on`] advances it in slices, so that its caller can report and cancel.
 pub struct Search {
-    ask: Ask,
+    ask: SearchParameters,
     places: Places,
     trial: Trial,
     /// The depth-first stack; the current run is last.
@@ -47,7 +47,7 @@ pub struct Search {
 
 impl Search {
     /// Caps the budget at the number of faults that the scenario can still hold.
-    pub fn new(mut ask: Ask) -> Search {
+    pub fn new(mut ask: SearchParameters) -> Search {
         ask.budget = ask.budget.capped_at(FAULTS_MAX.saturating_sub(ask.scenario.faults.len()));
         let protocol = ask.scenario.protocol;
         let topology = protocol.topology(&ask.scenario.values);
@@ -62,7 +62,7 @@ impl Search {
             found: Vec::new(),
             found_at: Vec::new(),
             progress: Progress {
-                standing: Standing::Searching,
+                standing: SearchStatus::Searching,
                 runs: 0,
                 merged: 0,
                 repeating: 0,
@@ -87,7 +87,7 @@ impl Search {
     }
 
     /// The search's parameters.
-    pub fn ask(&self) -> &Ask {
+    pub fn ask(&self) -> &SearchParameters {
         &self.ask
     }
 
@@ -114,14 +114,14 @@ impl Search {
 
     /// Searches to the end.
     pub fn finish(mut self) -> (Progress, Vec<Found>) {
-        while self.go_on(u32::MAX) == Standing::Searching {}
+        while self.go_on(u32::MAX) == SearchStatus::Searching {}
         (self.progress(), self.found)
     }
 
     /// Advances by about this many steps of runs.
-    pub fn go_on(&mut self, steps: u32) -> Standing {
+    pub fn go_on(&mut self, steps: u32) -> SearchStatus {
         for _ in 0..steps {
-            if self.progress.standing != Standing::Searching {
+            if self.progress.standing != SearchStatus::Searching {
                 break;
             }
             self.step();
@@ -221,12 +221,12 @@ impl Search {
     }
 
     fn end_iteration(&mut self) {
-        if self.progress.standing != Standing::Searching {
+        if self.progress.standing != SearchStatus::Searching {
             return;
         }
         self.progress.covered = Some(self.progress.depth);
         if self.progress.depth == self.ask.budget.in_all() {
-            self.progress.standing = Standing::Covered;
+            self.progress.standing = SearchStatus::Covered;
         } else {
             self.progress.depth += 1;
             self.begin_iteration();
@@ -245,12 +245,12 @@ impl Search {
             None => self.progress.not_replayed += 1,
             Some(found) => {
                 // A violation that needs no added fault does not end the search.
-                let can_stop = self.ask.aim == Aim::First && !found.added.is_empty();
+                let can_stop = self.ask.aim == StopCondition::First && !found.added.is_empty();
                 self.found.push(found);
                 self.found_at.push((1 + self.progress.depth, self.progress.place));
                 self.unsettled[place] = false;
                 if can_stop || !self.unsettled.contains(&true) {
-                    self.progress.standing = Standing::Found;
+                    self.progress.standing = SearchStatus::Found;
                 }
             }
         }
@@ -263,9 +263,9 @@ impl Search {
 
     fn enforce_bounds(&mut self) {
         if self.progress.runs > self.ask.bounds.runs_max {
-            self.progress.standing = Standing::OutOfRuns;
+            self.progress.standing = SearchStatus::OutOfRuns;
         } else if self.progress.runs.is_multiple_of(256) && self.memory_bytes() > self.ask.bounds.memory_bytes_max {
-            self.progress.standing = Standing::OutOfMemory;
+            self.progress.standing = SearchStatus::OutOfMemory;
         }
     }
 }
@@ -289,11 +289,16 @@ mod tests {
         ] {
             let link = Link::read(link, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
             let budget = Budget::up_to(in_all, kinds);
-            let mut search = Search::new(Ask { budget, aim: Aim::Each, merging: false, ..Ask::of(link.scenario) });
+            let mut search = Search::new(SearchParameters {
+                budget,
+                aim: StopCondition::Each,
+                merging: false,
+                ..SearchParameters::of(link.scenario)
+            });
             let (topology, seed, until) =
                 (search.trial.topology().clone(), search.ask.scenario.seed, search.trial.until());
             let mut runs = 0;
-            while search.progress.standing == Standing::Searching && search.progress.runs < 1_500 {
+            while search.progress.standing == SearchStatus::Searching && search.progress.runs < 1_500 {
                 let depth = search.branches.len();
                 search.step();
                 let Some(forked) = search.branches.last().filter(|_| search.branches.len() > depth) else { continue };

@@ -1,7 +1,7 @@
 //! User-facing summaries of a search: statistics, fault descriptions and counterexample links.
 
 use super::words::{counted, grouped};
-use super::{Account, Break, Budget, Kind, Question};
+use super::{Account, Break, Budget, Kind, SearchRequest};
 use crate::Scenario;
 use crate::catalogue::{Catalogue, Listed};
 use crate::link::Link;
@@ -59,7 +59,7 @@ fn servers(listed: &Listed) -> Option<u32> {
     }
 }
 
-impl Question {
+impl SearchRequest {
     /// A fault-free scenario with a deliberate mistake, and the search that exposes it. The fault budget is that of the
     /// scenario that demonstrates the mistake. Random walks come first.
     pub fn of_mistake(
@@ -67,7 +67,7 @@ impl Question {
         protocol: &'static dyn Protocol,
         parameter: &'static Parameter,
         mistake: &Choice,
-    ) -> (Scenario, Question) {
+    ) -> (Scenario, SearchRequest) {
         let shown = shown(catalogue, protocol, parameter, mistake);
         let mut scenario = shown.map_or_else(|| Scenario::of(protocol), |listed| listed.scenario());
         scenario.values.set(parameter.key, Value::Choice(mistake.key));
@@ -77,12 +77,12 @@ impl Question {
         let budget = budget.unwrap_or_else(|| Budget::up_to(MISTAKE_FAULTS, &MISTAKE_KINDS));
         let counted =
             budget.allowances().iter().map(|allowance| format!("{}={}", allowance.kind.key(), allowance.most));
-        let question = Question {
+        let question = SearchRequest {
             properties: mistake.breaks.iter().map(|id| (*id).to_owned()).collect(),
             faults: counted.collect::<Vec<_>>().join(","),
             at_most: (!faults.is_empty()).then_some(budget.in_all()),
             walks_first: true,
-            ..Question::of(&Link::of(scenario.clone()))
+            ..SearchRequest::of(&Link::of(scenario.clone()))
         };
         (scenario, question)
     }
@@ -108,9 +108,9 @@ impl Question {
     }
 
     /// The same request with at most this many faults of these kinds per run.
-    pub fn with_kinds(self, kinds: impl IntoIterator<Item = Kind>, at_most: u8) -> Question {
+    pub fn with_kinds(self, kinds: impl IntoIterator<Item = Kind>, at_most: u8) -> SearchRequest {
         let keys: Vec<&str> = kinds.into_iter().map(Kind::key).collect();
-        Question { faults: keys.join(","), at_most: Some(at_most), ..self }
+        SearchRequest { faults: keys.join(","), at_most: Some(at_most), ..self }
     }
 }
 
@@ -200,7 +200,7 @@ pub fn memory(bytes: u64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::fault_search::{Ask, Search, Standing};
+    use crate::fault_search::{Search, SearchParameters, SearchStatus};
     use crate::run::Run;
     use faultline_catalogue::CATALOGUE;
     use std::collections::BTreeSet;
@@ -222,9 +222,9 @@ mod tests {
         "quorum-store mistake=pending-ignored",
     ];
 
-    fn run_search(question: &Question) -> Account {
+    fn run_search(question: &SearchRequest) -> Account {
         let mut search = Search::new(question.ask(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
-        while search.go_on(10_000) == Standing::Searching {}
+        while search.go_on(10_000) == SearchStatus::Searching {}
         Account::of(&search)
     }
 
@@ -235,7 +235,7 @@ mod tests {
     #[test]
     fn a_counterexample_is_described_and_opens_with_its_faults_listed() {
         let asked = link("1/2pc?mistake=prepared-timeout-commit");
-        let account = run_search(&Question::of(&asked));
+        let account = run_search(&SearchRequest::of(&asked));
         let [found] = &account.breaks[..] else { panic!("{:?}", account.breaks) };
         assert!(!found.added.is_empty());
         assert_eq!(in_words(&found.added, &asked.scenario).len(), found.added.len());
@@ -255,7 +255,7 @@ mod tests {
             for protocol in CATALOGUE {
                 for parameter in protocol.parameters() {
                     for mistake in parameter.mistakes() {
-                        let (scenario, question) = Question::of_mistake(KNOWN, *protocol, parameter, mistake);
+                        let (scenario, question) = SearchRequest::of_mistake(KNOWN, *protocol, parameter, mistake);
                         // The tests of `exchanges` cover these.
                         let broken = mistake.breaks.and_then(|id| scenario.property(id).ok());
                         if broken.is_some_and(|property| protocol.holds_without_timing(&scenario.values, property)) {
@@ -268,9 +268,9 @@ mod tests {
                             mistake.key
                         );
                         // Use the scenario's own window: longer runs find no more here and take minutes.
-                        let ask = Ask { scenario, to: None, ..ask };
+                        let ask = SearchParameters { scenario, to: None, ..ask };
                         let mut search = Search::new(ask);
-                        if search.go_on(SEARCHED_STEPS_MAX) == Standing::Searching {
+                        if search.go_on(SEARCHED_STEPS_MAX) == SearchStatus::Searching {
                             longer.push(format!("{} {}={}", protocol.id(), parameter.key, mistake.key));
                             continue;
                         }
@@ -309,7 +309,7 @@ mod tests {
     #[test]
     fn every_kind_that_is_offered_can_be_searched_for() {
         for protocol in CATALOGUE {
-            let asked = Question::of(&Link::of(Scenario::of(*protocol))).with_kinds(kinds_of(*protocol), 1);
+            let asked = SearchRequest::of(&Link::of(Scenario::of(*protocol))).with_kinds(kinds_of(*protocol), 1);
             let ask = asked.ask(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
             let mut kinds: Vec<Kind> = ask.budget.allowances().iter().map(|allowance| allowance.kind).collect();
             kinds.sort();
@@ -320,7 +320,7 @@ mod tests {
     #[test]
     fn figures_are_formatted_and_never_divide_by_zero() {
         let account = Account {
-            standing: Standing::Searching,
+            standing: SearchStatus::Searching,
             runs: 48_210,
             merged: 0,
             repeating: 0,

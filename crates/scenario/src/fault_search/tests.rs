@@ -17,12 +17,12 @@ use faultline_text::Text;
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
 /// A search for a violation of one property, or of any safety property if `property` is empty.
-fn ask(link: &str, property: &str, faults: &str, at_most: u8) -> Ask {
+fn ask(link: &str, property: &str, faults: &str, at_most: u8) -> SearchParameters {
     let link = Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     let scenario = link.scenario;
     let topology = scenario.protocol.topology(&scenario.values);
     let budget = Budget::read(faults, Some(at_most), scenario.protocol, &topology);
-    let mut ask = Ask { from: link.at, ..Ask::of(scenario) };
+    let mut ask = SearchParameters { from: link.at, ..SearchParameters::of(scenario) };
     ask.budget = budget.unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     if !property.is_empty() {
         ask.properties = vec![ask.scenario.property(property).unwrap()];
@@ -69,7 +69,7 @@ fn assert_violated(link: &str, property: &str, faults: &str, at_most: u8, needed
 fn assert_safe(link: &str, property: &str, faults: &str, at_most: u8) -> Progress {
     let (progress, found) = Search::new(ask(link, property, faults, at_most)).finish();
     assert!(found.is_empty(), "{}", found[0].link());
-    assert_eq!((progress.standing, progress.covered), (Standing::Covered, Some(at_most)));
+    assert_eq!((progress.standing, progress.covered), (SearchStatus::Covered, Some(at_most)));
     progress
 }
 
@@ -84,11 +84,12 @@ fn links_by_property(found: &[Found]) -> Vec<(&'static str, String)> {
 
 #[test]
 fn the_result_is_independent_of_slice_size() {
-    let ask = || Ask { aim: Aim::Each, ..ask("1/3pc?termination=on&until=20s", "", "crash,cut", 1) };
+    let ask =
+        || SearchParameters { aim: StopCondition::Each, ..ask("1/3pc?termination=on&until=20s", "", "crash,cut", 1) };
     let (whole, found) = Search::new(ask()).finish();
     for slice in [1, 7, 1_000] {
         let mut search = Search::new(ask());
-        while search.go_on(slice) == Standing::Searching {}
+        while search.go_on(slice) == SearchStatus::Searching {}
         let progress = search.progress();
         assert_eq!(links_by_property(search.found()), links_by_property(&found));
         assert_eq!((progress.runs, progress.states, progress.steps), (whole.runs, whole.states, whole.steps));
@@ -106,9 +107,9 @@ fn merging_changes_no_verdict() {
         ("1/3pc?participants=2&until=8s&termination=on", "crash,cut", 1),
         ("1/3pc?participants=2&until=8s&decision-retry=10s", "drop", 2),
     ] {
-        let with = Ask { aim: Aim::Each, ..ask(link, "", faults, at_most) };
+        let with = SearchParameters { aim: StopCondition::Each, ..ask(link, "", faults, at_most) };
         let (merged, found) = Search::new(with.clone()).finish();
-        let (whole, found_without) = Search::new(Ask { merging: false, ..with }).finish();
+        let (whole, found_without) = Search::new(SearchParameters { merging: false, ..with }).finish();
         assert_eq!(links_by_property(&found), links_by_property(&found_without), "{link} {faults}");
         assert_eq!((merged.standing, merged.covered), (whole.standing, whole.covered));
         assert!(merged.merged > 0 && merged.steps < whole.steps && whole.merged == 0, "{link}: {merged:?}");
@@ -127,7 +128,7 @@ fn faults_are_injected_only_after_the_start_instant() {
     assert_violated("1/3pc?crash=c@after:pre-commit.1:p1&t=7s", "agreement", "crash", 1, 0);
     // Nothing can be added after the run's end.
     let (progress, found) = Search::new(ask("1/3pc?t=200s", "agreement", "crash", 2)).finish();
-    assert!(found.is_empty() && progress.candidates == 0 && progress.standing == Standing::Covered);
+    assert!(found.is_empty() && progress.candidates == 0 && progress.standing == SearchStatus::Covered);
 }
 
 #[test]
@@ -139,11 +140,13 @@ fn the_scenarios_own_faults_are_kept() {
 
 #[test]
 fn a_search_keeps_within_its_bounds() {
-    let limited = |bounds| Search::new(Ask { bounds, ..ask("1/2pc?until=5s", "", "crash,restart,drop", 3) }).finish().0;
+    let limited = |bounds| {
+        Search::new(SearchParameters { bounds, ..ask("1/2pc?until=5s", "", "crash,restart,drop", 3) }).finish().0
+    };
     let few = limited(Bounds { runs_max: 100, ..Bounds::default() });
-    assert_eq!((few.standing, few.covered), (Standing::OutOfRuns, Some(1)));
+    assert_eq!((few.standing, few.covered), (SearchStatus::OutOfRuns, Some(1)));
     let small = limited(Bounds { memory_bytes_max: 100_000, ..Bounds::default() });
-    assert_eq!((small.standing, small.covered), (Standing::OutOfMemory, Some(1)));
+    assert_eq!((small.standing, small.covered), (SearchStatus::OutOfMemory, Some(1)));
     let asked = ask("1/2pc?until=5s", "", "crash,drop", 3);
     let sentence = small.sentence(&asked, 0);
     assert!(
@@ -193,30 +196,30 @@ fn default_kinds_include_the_scenarios_own_faults() {
 #[test]
 fn requests_and_reports_survive_serialisation() {
     let link = Link::read("1/3pc?until=20s&t=3ms", KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-    let question = Question { faults: "crash:c=1".to_owned(), ..Question::of(&link) };
+    let question = SearchRequest { faults: "crash:c=1".to_owned(), ..SearchRequest::of(&link) };
     let bytes = postcard::to_allocvec(&question).expect("serialisable");
-    let question: Question = postcard::from_bytes(&bytes).expect("deserialisable");
+    let question: SearchRequest = postcard::from_bytes(&bytes).expect("deserialisable");
     let mut search = Search::new(question.ask(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
     search.go_on(100);
     let early = Account::of(&search);
-    assert_eq!((early.standing, early.breaks.len()), (Standing::Searching, 0));
+    assert_eq!((early.standing, early.breaks.len()), (SearchStatus::Searching, 0));
     assert!(early.sentence.en.starts_with("Searching with ") && early.trying.len() <= 1, "{early:?}");
-    while search.go_on(1_000) == Standing::Searching {}
+    while search.go_on(1_000) == SearchStatus::Searching {}
     let bytes = postcard::to_allocvec(&Account::of(&search)).expect("serialisable");
     let account: Account = postcard::from_bytes(&bytes).expect("deserialisable");
-    assert_eq!(account.standing, Standing::Found);
+    assert_eq!(account.standing, SearchStatus::Found);
     assert_eq!(account.breaks[0].property, "agreement");
     assert_eq!(account.breaks[0].added, ["crash=c@after:pre-commit.1:p1"]);
     assert_minimal_and_replayable(&search.found()[0]);
     for (question, part) in [
-        (Question { link: "1/4pc".to_owned(), ..question.clone() }, "4pc"),
-        (Question { properties: vec!["agreeable".to_owned()], ..question.clone() }, "agreeable"),
-        (Question { faults: "crash:x=1".to_owned(), ..question.clone() }, "x"),
+        (SearchRequest { link: "1/4pc".to_owned(), ..question.clone() }, "4pc"),
+        (SearchRequest { properties: vec!["agreeable".to_owned()], ..question.clone() }, "agreeable"),
+        (SearchRequest { faults: "crash:x=1".to_owned(), ..question.clone() }, "x"),
     ] {
         let Err(bad) = question.ask(KNOWN) else { panic!("{part}") };
         assert_eq!(bad.part, part);
     }
-    let one = Question { at_most: Some(1), faults: String::new(), ..question };
+    let one = SearchRequest { at_most: Some(1), faults: String::new(), ..question };
     let Ok(ask) = one.ask(KNOWN) else { panic!("a question") };
     assert_eq!((ask.budget.in_all(), ask.budget.allowances().len()), (1, 2));
 }
@@ -233,7 +236,7 @@ fn the_strip_matches_a_separate_search_from_each_instant() {
         while !reach.go_on(1_000) {}
         let mut last = 0;
         for (from, reached) in reach.reached() {
-            let (progress, found) = Search::new(Ask { from: Some(from), ..ask.clone() }).finish();
+            let (progress, found) = Search::new(SearchParameters { from: Some(from), ..ask.clone() }).finish();
             let expected = found.first().map(|found| Reached::Breaks(found.added.len() as u8));
             assert_eq!(reached, expected.unwrap_or(Reached::Stands), "{link} from {from}: {progress:?}");
             let fewest = found.first().map_or(usize::MAX, |found| found.added.len());
@@ -266,9 +269,13 @@ mod full {
                     continue;
                 }
                 let scenario = Scenario { faults: Vec::new(), ..shown.clone() };
-                let ask = Ask { budget: budget.clone(), properties: vec![judged.property], ..Ask::of(scenario) };
+                let ask = SearchParameters {
+                    budget: budget.clone(),
+                    properties: vec![judged.property],
+                    ..SearchParameters::of(scenario)
+                };
                 let mut search = Search::new(ask);
-                if search.go_on(SEARCHED_STEPS_MAX) == Standing::Searching {
+                if search.go_on(SEARCHED_STEPS_MAX) == SearchStatus::Searching {
                     continue;
                 }
                 tried += 1;

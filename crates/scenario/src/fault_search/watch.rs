@@ -1,7 +1,7 @@
 //! Property monitors and their trace. All runs share one trace, which is truncated on backtracking.
 
 use super::places::Subjects;
-use faultline_check::{Judgement, Monitor, Property, PropertyKind, View};
+use faultline_check::{Monitor, MonitorOutput, Property, PropertyKind, View};
 use faultline_sim::clock::Clock;
 use faultline_sim::fingerprint::Hasher;
 use faultline_sim::name::MessageName;
@@ -71,10 +71,10 @@ impl Watch {
         let view = View::new(step, trace, nodes);
         for watched in &mut self.0 {
             match watched.monitor.observe(&view) {
-                Judgement::Unchanged => {}
-                Judgement::Broken(_) => broken.push(watched.place),
-                Judgement::Met => watched.pending = None,
-                Judgement::Pending(_) => {
+                MonitorOutput::Unchanged => {}
+                MonitorOutput::Broken(_) => broken.push(watched.place),
+                MonitorOutput::Met => watched.pending = None,
+                MonitorOutput::Pending(_) => {
                     watched.pending.get_or_insert(trace.steps.len());
                 }
             }

@@ -1,7 +1,7 @@
 //! The status and coverage of a search as text.
 
 use super::budget::{Budget, Kind};
-use super::{Ask, Progress, Standing};
+use super::{Progress, SearchParameters, SearchStatus};
 use crate::words::{instant, span};
 use faultline_sim::time::Instant;
 use faultline_text::Text;
@@ -26,15 +26,15 @@ pub fn counted(number: u64, one: &str) -> String {
     format!("{} {one}{several}", grouped(number))
 }
 
-impl Standing {
+impl SearchStatus {
     /// Its name in command-line output.
     pub fn word(self) -> &'static str {
         match self {
-            Standing::Searching => "searching",
-            Standing::Found => "found",
-            Standing::Covered => "covered",
-            Standing::OutOfRuns => "out-of-runs",
-            Standing::OutOfMemory => "out-of-memory",
+            SearchStatus::Searching => "searching",
+            SearchStatus::Found => "found",
+            SearchStatus::Covered => "covered",
+            SearchStatus::OutOfRuns => "out-of-runs",
+            SearchStatus::OutOfMemory => "out-of-memory",
         }
     }
 }
@@ -76,7 +76,7 @@ fn listed<'a>(names: &'a [Text], language: fn(&'a Text) -> &'a str, comma: &str,
 
 impl Progress {
     /// The injection window and the duration of each run.
-    fn watched(&self, ask: &Ask) -> Text {
+    fn watched(&self, ask: &SearchParameters) -> Text {
         let until = ask.scenario.until;
         let window = span(until);
         let open = self.open.first().and_then(|index| ask.properties.get(*index)).map(|property| &property.title);
@@ -97,21 +97,21 @@ impl Progress {
     }
 
     /// Coverage or progress as a sentence, given the number of violated properties.
-    pub fn sentence(&self, ask: &Ask, broken: usize) -> Text {
+    pub fn sentence(&self, ask: &SearchParameters, broken: usize) -> Text {
         let budget = &ask.budget;
         let (runs, counted) = (grouped(self.runs), counted(self.runs, "run"));
         let (in_all, left_out) = (budget.at_most(budget.in_all()), budget.left_out());
         let (in_all, in_all_zh, left_out, left_out_zh) = (in_all.en, in_all.zh, left_out.en, left_out.zh);
         match (self.standing, self.covered) {
-            (Standing::Searching, _) => {
+            (SearchStatus::Searching, _) => {
                 let (depth, most) = (self.depth, budget.in_all());
                 say!(
                     "Searching with {depth} of at most {most} faults: {counted} so far",
                     "正在搜索 {depth} 个故障的组合（最多 {most} 个）：已运行 {runs} 次"
                 )
             }
-            (Standing::Found, _) => say!("Found in {counted}", "运行 {runs} 次后找到"),
-            (Standing::Covered, _) => {
+            (SearchStatus::Found, _) => say!("Found in {counted}", "运行 {runs} 次后找到"),
+            (SearchStatus::Covered, _) => {
                 let (nothing, nothing_zh) = if broken == 0 {
                     ("No violation", "未发现违反")
                 } else {
@@ -123,9 +123,12 @@ impl Progress {
                     "最多 {in_all_zh}{watched_zh}：共运行 {runs} 次，{nothing_zh}；超出这个范围不作保证；未搜索：{left_out_zh}"
                 )
             }
-            (Standing::OutOfRuns | Standing::OutOfMemory, covered) => {
-                let (what, what_zh) =
-                    if self.standing == Standing::OutOfRuns { ("run", "运行次数") } else { ("memory", "内存") };
+            (SearchStatus::OutOfRuns | SearchStatus::OutOfMemory, covered) => {
+                let (what, what_zh) = if self.standing == SearchStatus::OutOfRuns {
+                    ("run", "运行次数")
+                } else {
+                    ("memory", "内存")
+                };
                 let (en, zh) = match covered {
                     Some(covered) => {
                         let covered = budget.at_most(covered);

@@ -1,8 +1,8 @@
 //! The outcome of each possible next event, computed incrementally.
 
-use super::Prospect;
+use super::PossibleEvent;
 use crate::Scenario;
-use crate::run::{Judged, Making, Run};
+use crate::run::{IncrementalRun, PropertyVerdict, Run};
 use crate::window::long_enough;
 use faultline_sim::driver::Limits;
 use faultline_sim::fault::Fault;
@@ -13,18 +13,18 @@ use faultline_text::Text;
 const EVENTS_MAX: u32 = 20_000;
 
 /// The headline property's verdict and its sentence. `None` if the run is too long or no property is checked.
-pub type End = Option<(Judged, &'static Text)>;
+pub type End = Option<(PropertyVerdict, &'static Text)>;
 
 /// The outcomes computed so far.
 pub struct Endings {
     scenario: Scenario,
     faults: Vec<Option<Fault>>,
     ends: Vec<End>,
-    simulation: Option<Making>,
+    simulation: Option<IncrementalRun>,
 }
 
 impl Endings {
-    pub fn new(run: &Run, prospects: &[Prospect]) -> Endings {
+    pub fn new(run: &Run, prospects: &[PossibleEvent]) -> Endings {
         let faults = prospects.iter().map(|prospect| prospect.fault.clone()).collect();
         Endings { scenario: run.scenario.clone(), faults, ends: Vec::new(), simulation: None }
     }
@@ -36,7 +36,7 @@ impl Endings {
         let simulation = self.simulation.get_or_insert_with(|| {
             let mut scenario = self.scenario.clone();
             scenario.faults.extend(fault.clone());
-            Making::new(long_enough(scenario), limits)
+            IncrementalRun::new(long_enough(scenario), limits)
         });
         if simulation.go_on(actions)
             && let Some(simulation) = self.simulation.take()

@@ -10,6 +10,9 @@ mod trail;
 pub use endings::{End, Endings};
 pub use trail::{Before, Trail, struck_at};
 
+#[doc(hidden)]
+pub use crate::deprecated::next::*;
+
 use super::run::Run;
 use super::words::Words;
 use faultline_sim::driver::Choice;
@@ -31,7 +34,7 @@ pub enum Group {
 
 /// A possible next event.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Prospect {
+pub struct PossibleEvent {
     pub group: Group,
     /// The event's label.
     pub name: Text,
@@ -43,7 +46,7 @@ pub struct Prospect {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Next {
     /// The first is the run's default next event, if any. Each group is contiguous.
-    pub prospects: Vec<Prospect>,
+    pub prospects: Vec<PossibleEvent>,
     /// The number of later events omitted.
     pub left_out: usize,
 }
@@ -60,13 +63,13 @@ impl Next {
         let left_out = choices.len().saturating_sub(LISTED_MAX);
         let listed = &choices[..choices.len().min(LISTED_MAX)];
         let own = forced_next(run, event, choices.first(), &words);
-        let mut prospects: Vec<Prospect> = own.into_iter().collect();
-        prospects.extend(listed.iter().map(|choice| Prospect {
+        let mut prospects: Vec<PossibleEvent> = own.into_iter().collect();
+        prospects.extend(listed.iter().map(|choice| PossibleEvent {
             group: group(&choice.action),
             name: words.action(&choice.action),
             fault: Some(choice.fault()),
         }));
-        prospects.extend(faults::suggested(run, &driver, listed).into_iter().map(|fault| Prospect {
+        prospects.extend(faults::suggested(run, &driver, listed).into_iter().map(|fault| PossibleEvent {
             group: Group::Faults,
             name: words.step(&fault),
             fault: Some(fault),
@@ -86,7 +89,7 @@ fn group(action: &Scheduled) -> Group {
 }
 
 /// The run's own next event, if it is not one of the choices.
-fn forced_next(run: &Run, event: EventIndex, first: Option<&Choice>, words: &Words) -> Option<Prospect> {
+fn forced_next(run: &Run, event: EventIndex, first: Option<&Choice>, words: &Words) -> Option<PossibleEvent> {
     let trace = &run.trace;
     let step = trace.steps[*trace.events.get(event as usize + 1)? as usize];
     let faults = &run.scenario.faults;
@@ -105,5 +108,5 @@ fn forced_next(run: &Run, event: EventIndex, first: Option<&Choice>, words: &Wor
         }
         _ => return None,
     };
-    Some(Prospect { group, name, fault: None })
+    Some(PossibleEvent { group, name, fault: None })
 }

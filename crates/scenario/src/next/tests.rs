@@ -106,7 +106,7 @@ const TWO_WRITES: &str = "1/redis-lock-pause?seed=18&retry=45s&pause=c1@before:w
 /// The run, the first event after which both writes are in flight, and the choice that delivers each.
 fn two_writes() -> (Run, EventIndex, [Fault; 2]) {
     let run = Run::of(scenario(TWO_WRITES));
-    let is_write = |prospect: &Prospect| matches!(&prospect.fault, Some(Fault::First { action: Scheduled::Arrives(name), .. }) if name.kind == "write");
+    let is_write = |prospect: &PossibleEvent| matches!(&prospect.fault, Some(Fault::First { action: Scheduled::Arrives(name), .. }) if name.kind == "write");
     let found = (0..run.len()).find_map(|event| {
         let next = Next::after(&run, event)?;
         let writes: Vec<Fault> =

@@ -35,14 +35,14 @@ pub struct Account {
 pub struct Verdict {
     /// The property's ID.
     pub property: String,
-    pub judged: Judged,
+    pub judged: VerdictSummary,
     /// The counterexample, if there is one and it replays.
     pub opens: Option<Break>,
 }
 
 /// See [`Verdict`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Judged {
+pub enum VerdictSummary {
     Holds,
     /// With the counterexample's length in steps.
     Violated(u32),
@@ -63,7 +63,7 @@ impl Account {
             findings
                 .map(|(finding, found)| Verdict {
                     property: finding.id.to_owned(),
-                    judged: Judged::of(&finding.outcome),
+                    judged: VerdictSummary::of(&finding.outcome),
                     opens: found.as_ref().map(Break::of),
                 })
                 .collect()
@@ -97,7 +97,7 @@ impl Account {
 
     /// The first property that is violated.
     pub fn broken(&self) -> Option<&Verdict> {
-        self.verdicts.iter().find(|verdict| matches!(verdict.judged, Judged::Violated(_)))
+        self.verdicts.iter().find(|verdict| matches!(verdict.judged, VerdictSummary::Violated(_)))
     }
 
     /// Labelled statistics, given the elapsed time.
@@ -139,7 +139,7 @@ impl Account {
             End::Time | End::Cancelled => Some(("time", "时间")),
         };
         match (limit, self.broken()) {
-            (_, Some(Verdict { judged: Judged::Violated(steps), .. })) => {
+            (_, Some(Verdict { judged: VerdictSummary::Violated(steps), .. })) => {
                 let (found, shortest) = (counted(self.states, "state"), counted((*steps).into(), "step"));
                 say!(
                     "Found in {found}, with a shortest counterexample of {shortest}",
@@ -158,33 +158,36 @@ impl Account {
     }
 }
 
-impl Judged {
-    fn of<S>(outcome: &Outcome<S>) -> Judged {
+impl VerdictSummary {
+    fn of<S>(outcome: &Outcome<S>) -> VerdictSummary {
         let steps = outcome.path().map_or(0, |path| path.steps.len() as u32);
         match outcome {
-            Outcome::Holds => Judged::Holds,
-            Outcome::Violated { .. } => Judged::Violated(steps),
-            Outcome::Seen(_) => Judged::Seen(steps),
-            Outcome::NotSeen => Judged::NotSeen,
-            Outcome::NotJudged => Judged::NotJudged,
+            Outcome::Holds => VerdictSummary::Holds,
+            Outcome::Violated { .. } => VerdictSummary::Violated(steps),
+            Outcome::Seen(_) => VerdictSummary::Seen(steps),
+            Outcome::NotSeen => VerdictSummary::NotSeen,
+            Outcome::NotJudged => VerdictSummary::NotJudged,
         }
     }
 
     /// The verdict as text, for a property of this kind.
     pub fn words(self, kind: PropertyKind) -> Text {
         let counted = match self {
-            Judged::Violated(steps) | Judged::Seen(steps) => counted(steps.into(), "step"),
+            VerdictSummary::Violated(steps) | VerdictSummary::Seen(steps) => counted(steps.into(), "step"),
             _ => String::new(),
         };
         match (self, kind) {
-            (Judged::Holds, _) => Text::new("holds in every run searched", "在搜索过的所有运行中成立"),
-            (Judged::Violated(steps), PropertyKind::Eventually) => {
-                say!("never happens in a run that begins with {counted}", "在某次运行的前 {steps} 步之后永远不会发生")
+            (VerdictSummary::Holds, _) => Text::new("holds in every run searched", "在搜索过的所有运行中成立"),
+            (VerdictSummary::Violated(steps), PropertyKind::Eventually) => {
+                say!(
+                    "never happens in one run, after a prefix of {counted}",
+                    "在某次运行中，执行 {steps} 步之后就再也无法达成"
+                )
             }
-            (Judged::Violated(steps), _) => say!("violated in {counted}", "{steps} 步后被违反"),
-            (Judged::Seen(steps), _) => say!("reachable in {counted}", "{steps} 步可达"),
-            (Judged::NotSeen, _) => Text::new("unreachable within these bounds", "在搜索范围内不可达"),
-            (Judged::NotJudged, _) => Text::new("undecided: the search ended early", "未判定：搜索提前结束"),
+            (VerdictSummary::Violated(steps), _) => say!("violated in {counted}", "{steps} 步后被违反"),
+            (VerdictSummary::Seen(steps), _) => say!("reachable in {counted}", "{steps} 步可达"),
+            (VerdictSummary::NotSeen, _) => Text::new("unreachable within these bounds", "在搜索范围内不可达"),
+            (VerdictSummary::NotJudged, _) => Text::new("undecided: the search ended early", "未判定：搜索提前结束"),
         }
     }
 }

@@ -8,12 +8,17 @@ mod steering;
 #[cfg(test)]
 mod tests;
 
-pub use account::{Account, Judged, Verdict};
-pub use question::{Bounds, Question};
+pub use account::{Account, Verdict, VerdictSummary};
+pub use question::{Bounds, CheckRequest};
 pub use search::OrderSearch;
 
+#[doc(hidden)]
+pub use crate::deprecated::order_search::*;
+
 use super::Scenario;
-use super::fault_search::{self, Aim, Ask, Budget, Found, Kind, Search, Subjects, Trial, interventions};
+use super::fault_search::{
+    self, Budget, Found, Kind, Search, SearchParameters, StopCondition, Subjects, Trial, interventions,
+};
 use super::run::Run;
 use faultline_check::Property;
 use faultline_check::search::{Finding, Outcome};
@@ -128,7 +133,7 @@ fn as_timed_run(
     property: &'static Property,
     has_cycle: bool,
 ) -> Option<Found> {
-    let ask = Ask { properties: vec![property], ..Ask::of(fault_free.clone()) };
+    let ask = SearchParameters { properties: vec![property], ..SearchParameters::of(fault_free.clone()) };
     let topology = fault_free.protocol.topology(&fault_free.values);
     let trial = Trial::new(&ask, topology.clone()).content_with_never(has_cycle);
     let (faults, _) = apart(order);
@@ -138,7 +143,7 @@ fn as_timed_run(
     found.or_else(|| {
         let budget = Budget::of_faults(&faults)?;
         let bounds = fault_search::Bounds { runs_max: RUNS_MAX, ..fault_search::Bounds::default() };
-        let (_, found) = Search::new(Ask { budget, aim: Aim::First, bounds, ..ask }).finish();
+        let (_, found) = Search::new(SearchParameters { budget, aim: StopCondition::First, bounds, ..ask }).finish();
         found.into_iter().next()
     })
 }

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 
 /// A model-checking request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Question {
+pub struct CheckRequest {
     /// The scenario; its own faults are ignored.
     pub link: String,
     /// Property IDs; all safety properties if empty.
@@ -46,17 +46,17 @@ impl Default for Bounds {
 }
 
 /// A parsed and validated request.
-pub struct Ask {
+pub struct ValidatedRequest {
     pub scenario: Scenario,
     pub worlds: Worlds,
     pub budget: Budget,
     pub options: Options,
 }
 
-impl Question {
+impl CheckRequest {
     /// Checks all safety properties without faults, under [`TimerRule::Patient`].
-    pub fn of(link: &Link) -> Question {
-        Question {
+    pub fn of(link: &Link) -> CheckRequest {
+        CheckRequest {
             link: link.to_string(),
             properties: Vec::new(),
             faults: String::new(),
@@ -66,7 +66,7 @@ impl Question {
         }
     }
 
-    pub fn ask(&self, catalogue: Catalogue) -> Read<Ask> {
+    pub fn ask(&self, catalogue: Catalogue) -> Read<ValidatedRequest> {
         let scenario = Link::read(&self.link, catalogue)?.scenario;
         let mut properties: Vec<_> = Vec::new();
         for id in &self.properties {
@@ -94,6 +94,6 @@ impl Question {
             memory_bytes_max,
             ..Options::default()
         };
-        Ok(Ask { worlds: worlds(&scenario, properties, self.timers, allowed), scenario, budget, options })
+        Ok(ValidatedRequest { worlds: worlds(&scenario, properties, self.timers, allowed), scenario, budget, options })
     }
 }

@@ -1,7 +1,7 @@
 //! Incremental model checking: explores states up to the first violation, then builds a counterexample for each
 //! finding.
 
-use super::question::Ask;
+use super::question::ValidatedRequest;
 use super::shown;
 use crate::Scenario;
 use crate::fault_search::{Budget, Found};
@@ -24,7 +24,7 @@ pub struct OrderSearch {
 }
 
 impl OrderSearch {
-    pub fn new(ask: Ask) -> OrderSearch {
+    pub fn new(ask: ValidatedRequest) -> OrderSearch {
         let worlds = Arc::new(ask.worlds);
         let search = Search::shared(worlds.clone(), ask.options);
         OrderSearch {

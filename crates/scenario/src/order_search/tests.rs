@@ -115,7 +115,7 @@ fn only_violations_have_counterexamples() {
 }
 
 /// Runs a request to completion, in slices.
-fn account(question: &Question) -> Account {
+fn account(question: &CheckRequest) -> Account {
     let mut search =
         OrderSearch::new(question.ask(Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
     let mut slices = 1;
@@ -133,8 +133,8 @@ fn account(question: &Question) -> Account {
     Account::of(&search)
 }
 
-fn request(link: &str, faults: &str) -> Question {
-    Question { faults: faults.to_owned(), ..Question::of(&read(link)) }
+fn request(link: &str, faults: &str) -> CheckRequest {
+    CheckRequest { faults: faults.to_owned(), ..CheckRequest::of(&read(link)) }
 }
 
 #[test]
@@ -144,7 +144,7 @@ fn a_sliced_search_has_the_same_coverage_and_reports_it() {
     let ask = question.ask(Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     let report = faultline_check::search::Search::new(&ask.worlds, ask.options).run();
     assert_eq!((account.states, account.generated, account.depth), (report.distinct, report.generated, report.depth));
-    assert!(account.verdicts.iter().all(|verdict| verdict.judged == Judged::Holds), "{:?}", account.verdicts);
+    assert!(account.verdicts.iter().all(|verdict| verdict.judged == VerdictSummary::Holds), "{:?}", account.verdicts);
     let states = fault_search::grouped(report.distinct);
     let nodes = ask.scenario.protocol.topology(&ask.scenario.values).nodes.len();
     assert_eq!(
@@ -172,14 +172,14 @@ fn a_sliced_search_links_to_its_counterexample() {
 #[test]
 fn the_report_names_the_limit_reached() {
     let bounds = Bounds { states_max: 1_000, ..Bounds::default() };
-    let account = account(&Question { bounds, ..request("1/2pc?participants=2", "crash=2,drop=2") });
+    let account = account(&CheckRequest { bounds, ..request("1/2pc?participants=2", "crash=2,drop=2") });
     assert_eq!(account.end, Some(End::States));
     assert!(
         account.sentence.en.starts_with("Incomplete: the search reached its state limit after 1,000 states"),
         "{}",
         account.sentence
     );
-    assert!(account.verdicts.iter().all(|verdict| verdict.judged == Judged::NotJudged));
+    assert!(account.verdicts.iter().all(|verdict| verdict.judged == VerdictSummary::NotJudged));
 }
 
 #[test]
@@ -187,6 +187,6 @@ fn timed_faults_and_unknown_names_are_rejected() {
     for faults in ["delay", "jump=1", "nonsense"] {
         assert!(request("1/2pc", faults).ask(Catalogue(CATALOGUE)).is_err(), "{faults}");
     }
-    let unknown = Question { properties: vec!["nonsense".to_owned()], ..request("1/2pc", "") };
+    let unknown = CheckRequest { properties: vec!["nonsense".to_owned()], ..request("1/2pc", "") };
     assert!(unknown.ask(Catalogue(CATALOGUE)).is_err());
 }

@@ -4,14 +4,14 @@
 
 use super::roles::HALVES;
 use super::simulation::STOCK;
-use super::{BUYERS, Layout, Load, Part, Request, Usage, Visit};
+use super::{BUYERS, Layout, Load, Request, TierKind, Usage, Visit};
 
 /// Rates are in ten-thousandths: a percentage of requests times a percentage of cache hits.
 const RATE_SCALE: u64 = 10_000;
 
 impl Layout<'_> {
     /// A tier's capacity and offered load, before a run has admitted anything. In a sale, during the sale's second.
-    pub fn demand(self, part: Part) -> Usage {
+    pub fn demand(self, part: TierKind) -> Usage {
         let mut scaled = [0; 4];
         for request in Request::ALL {
             let halves: u64 = self.route(request).into_iter().map(|visit| self.halves(visit, part)).sum();
@@ -35,10 +35,10 @@ impl Layout<'_> {
     }
 
     /// The work that a visit causes at a tier, in halves: each replica replays a write at half its cost.
-    fn halves(self, visit: Visit, part: Part) -> u64 {
+    fn halves(self, visit: Visit, part: TierKind) -> u64 {
         let halves_per_unit = match (visit.part, part) {
             _ if visit.part == part => HALVES,
-            (Part::Database(written), Part::Copies(replicated)) if visit.writes && written == replicated => {
+            (TierKind::Database(written), TierKind::Copies(replicated)) if visit.writes && written == replicated => {
                 self.replicas_per_primary(part).into()
             }
             _ => 0,

@@ -65,7 +65,7 @@ pub enum Data {
 
 /// A tier: identical machines behind one queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Part {
+pub enum TierKind {
     /// The servers that work with that data.
     Servers(Data),
     Cache,
@@ -78,7 +78,7 @@ pub enum Part {
 /// One hop of a route.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Visit {
-    pub part: Part,
+    pub part: TierKind,
     /// In the tier's own unit: requests, simple queries, reads, searches, messages.
     pub work: u32,
     /// Whether replicas must replay it.
@@ -91,10 +91,14 @@ pub struct Layout<'a>(pub &'a Design);
 
 impl Layout<'_> {
     /// The tiers, from the servers to the databases.
-    pub fn parts(self) -> Vec<Part> {
+    pub fn parts(self) -> Vec<TierKind> {
         let sides = |goods, orders| if goods == orders { vec![goods] } else { vec![goods, orders] };
         let mut parts = sides(self.servers(Data::Goods), self.servers(Data::Orders));
-        let added = [(Technique::Cache, Part::Cache), (Technique::Index, Part::Index), (Technique::Queue, Part::Queue)];
+        let added = [
+            (Technique::Cache, TierKind::Cache),
+            (Technique::Index, TierKind::Index),
+            (Technique::Queue, TierKind::Queue),
+        ];
         parts.extend(added.into_iter().filter(|(technique, _)| self.0.has(*technique)).map(|(_, part)| part));
         if self.0.has(Technique::Copies) {
             parts.extend(sides(self.reader(Data::Goods), self.reader(Data::Orders)));
@@ -104,31 +108,31 @@ impl Layout<'_> {
     }
 
     /// The field that sets a tier's machine count (for replicas, per primary); none if the tier is a single machine.
-    pub fn count_field(self, part: Part) -> Option<&'static Field> {
+    pub fn count_field(self, part: TierKind) -> Option<&'static Field> {
         Field::with_key(match part {
-            Part::Servers(Data::All) if self.0.has(Technique::Balancer) => "servers",
-            Part::Servers(Data::Goods) => "servers",
-            Part::Servers(Data::Orders) => "order-servers",
-            Part::Database(Data::Orders) if self.0.has(Technique::Shard) => "shards",
-            Part::Copies(Data::All | Data::Goods) => "copies",
-            Part::Copies(Data::Orders) => "order-copies",
+            TierKind::Servers(Data::All) if self.0.has(Technique::Balancer) => "servers",
+            TierKind::Servers(Data::Goods) => "servers",
+            TierKind::Servers(Data::Orders) => "order-servers",
+            TierKind::Database(Data::Orders) if self.0.has(Technique::Shard) => "shards",
+            TierKind::Copies(Data::All | Data::Goods) => "copies",
+            TierKind::Copies(Data::Orders) => "order-copies",
             _ => return None,
         })
     }
 
-    pub fn machines(self, part: Part) -> u32 {
+    pub fn machines(self, part: TierKind) -> u32 {
         match part {
-            Part::Copies(data) => self.count(part) * self.count(Part::Database(data)),
+            TierKind::Copies(data) => self.count(part) * self.count(TierKind::Database(data)),
             _ => self.count(part),
         }
     }
 
     /// How many of a tier's machines replay each write of a primary.
-    pub(super) fn replicas_per_primary(self, part: Part) -> u32 {
-        if matches!(part, Part::Copies(_)) { self.count(part) } else { 0 }
+    pub(super) fn replicas_per_primary(self, part: TierKind) -> u32 {
+        if matches!(part, TierKind::Copies(_)) { self.count(part) } else { 0 }
     }
 
-    fn count(self, part: Part) -> u32 {
+    fn count(self, part: TierKind) -> u32 {
         self.count_field(part).map_or(1, |field| field.get(self.0.assumptions))
     }
 
@@ -137,14 +141,14 @@ impl Layout<'_> {
     }
 
     /// The capacity of one of a tier's machines, per second.
-    pub fn capacity(self, part: Part) -> u32 {
+    pub fn capacity(self, part: TierKind) -> u32 {
         let assumptions = &self.0.assumptions;
         match part {
-            Part::Servers(_) => assumptions.server,
-            Part::Cache => assumptions.cache,
-            Part::Index => assumptions.index,
-            Part::Queue => assumptions.queue,
-            Part::Database(_) | Part::Copies(_) => assumptions.database,
+            TierKind::Servers(_) => assumptions.server,
+            TierKind::Cache => assumptions.cache,
+            TierKind::Index => assumptions.index,
+            TierKind::Queue => assumptions.queue,
+            TierKind::Database(_) | TierKind::Copies(_) => assumptions.database,
         }
     }
 
@@ -160,8 +164,8 @@ impl Layout<'_> {
         let visit = |part, work| Visit { part, work, writes: false };
         let write = |data, work| Visit { part: self.database(data), work, writes: true };
         let (goods, orders) = (visit(self.servers(Data::Goods), 1), visit(self.servers(Data::Orders), 1));
-        let cache = has(Technique::Cache).then_some(visit(Part::Cache, 1));
-        let queue = has(Technique::Queue).then_some(visit(Part::Queue, 1));
+        let cache = has(Technique::Cache).then_some(visit(TierKind::Cache, 1));
+        let queue = has(Technique::Queue).then_some(visit(TierKind::Queue, 1));
         let read = |data, work| Some(visit(self.reader(data), work));
         // One query of an order decrements the stock, and the others write the order.
         let (stock, order) = match self.has_two_databases() {
@@ -171,7 +175,7 @@ impl Layout<'_> {
         let stops = match request {
             Request::PopularPage => vec![Some(goods), cache.or(read(Data::Goods, 1))],
             Request::RarePage => vec![Some(goods), cache, read(Data::Goods, 1)],
-            Request::Search if has(Technique::Index) => vec![Some(goods), Some(visit(Part::Index, 1))],
+            Request::Search if has(Technique::Index) => vec![Some(goods), Some(visit(TierKind::Index, 1))],
             Request::Search => vec![Some(goods), read(Data::Goods, assumptions.search_queries)],
             Request::OwnOrders => vec![Some(orders), read(Data::Orders, 1)],
             Request::Order | Request::Purchase => {
@@ -183,18 +187,18 @@ impl Layout<'_> {
         stops.into_iter().flatten().collect()
     }
 
-    fn servers(self, data: Data) -> Part {
-        Part::Servers(if self.0.has(Technique::Split) { data } else { Data::All })
+    fn servers(self, data: Data) -> TierKind {
+        TierKind::Servers(if self.0.has(Technique::Split) { data } else { Data::All })
     }
 
-    fn database(self, data: Data) -> Part {
-        Part::Database(if self.has_two_databases() { data } else { Data::All })
+    fn database(self, data: Data) -> TierKind {
+        TierKind::Database(if self.has_two_databases() { data } else { Data::All })
     }
 
     /// The tier that serves reads of that data.
-    fn reader(self, data: Data) -> Part {
+    fn reader(self, data: Data) -> TierKind {
         match self.database(data) {
-            Part::Database(data) if self.0.has(Technique::Copies) => Part::Copies(data),
+            TierKind::Database(data) if self.0.has(Technique::Copies) => TierKind::Copies(data),
             database => database,
         }
     }

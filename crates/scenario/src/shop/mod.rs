@@ -20,10 +20,13 @@ mod words;
 
 pub use assumptions::{Assumptions, FIELDS, Field};
 pub use design::{Design, Load, PATH};
-pub use layout::{Data, Kind, Layout, Part, Request, Visit};
+pub use layout::{Data, Kind, Layout, Request, TierKind, Visit};
 pub use outcome::{Limit, Outcome, SLOTS, Saturation, UTILISATION_TARGET_PERCENT, Usage, Wait};
 pub use simulation::{BUYERS, LASTS, SALE_BEGINS, SALE_LASTS, Simulation};
 pub use sizing::Remedy;
 pub use study::{Findings, Study};
 pub use technique::{About, Price, Technique};
 pub use words::{EXPLANATION, LOAD_LEGEND, QUESTION, rounded, rounded_down};
+
+#[doc(hidden)]
+pub use crate::deprecated::shop::*;

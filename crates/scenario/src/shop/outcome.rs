@@ -1,6 +1,6 @@
 //! The results of one run of the shop.
 
-use super::layout::{Kind, Part, Request};
+use super::layout::{Kind, Request, TierKind};
 use super::simulation::LASTS;
 use faultline_check::chart::Histogram;
 use faultline_sim::time::{Instant, Span};
@@ -13,7 +13,7 @@ pub const SLOTS: usize = 240;
 /// A design's maximum throughput, in requests per second, and the tier that saturates at that rate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Limit {
-    pub part: Part,
+    pub part: TierKind,
     pub rate: u64,
 }
 
@@ -34,7 +34,7 @@ pub enum Saturation {
 /// A tier's load and capacity, per second and in its own unit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Usage {
-    pub part: Part,
+    pub part: TierKind,
     /// Of all its machines.
     pub capacity: u64,
     /// The offered load, by [`Kind::ALL`]: what it would receive if no tier in front of it were saturated.
@@ -139,7 +139,7 @@ impl Outcome {
         outcome
     }
 
-    pub fn usage(&self, part: Part) -> Option<&Usage> {
+    pub fn usage(&self, part: TierKind) -> Option<&Usage> {
         self.parts.iter().find(|usage| usage.part == part)
     }
 

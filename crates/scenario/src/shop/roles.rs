@@ -1,7 +1,7 @@
 //! The roles of the queueing network: one node for all customers, and one per tier. A request goes from tier to tier, and from
 //! the last back to its customer. Tiers are not notified of timeouts.
 
-use super::layout::{Kind, Part, Request, Visit};
+use super::layout::{Kind, Request, TierKind, Visit};
 use faultline_protocol::prelude::*;
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
@@ -31,7 +31,7 @@ pub struct Plan {
 
 #[derive(Clone, Copy)]
 pub struct Machines {
-    pub part: Part,
+    pub part: TierKind,
     pub count: u32,
     /// Per machine and second.
     pub capacity: u32,
@@ -40,7 +40,7 @@ pub struct Machines {
 }
 
 impl Plan {
-    fn node(&self, part: Part) -> NodeId {
+    fn node(&self, part: TierKind) -> NodeId {
         let index = self.tiers.iter().position(|machines| machines.part == part);
         index.map_or(CUSTOMERS, |index| NodeId(1 + index as u8))
     }
@@ -153,8 +153,8 @@ impl Role for Customers {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
-        Face { word: Text::NONE, mood: Mood::Idle }
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
+        NodeStatus { word: Text::NONE, mood: StatusKind::Idle }
     }
 }
 
@@ -212,10 +212,10 @@ impl Tier {
 
     fn forward(&self, customer: u32, stop: u8, turn: &mut Turn<Self>) {
         let (plan, _) = &self.setup;
-        if let Some(Visit { part: Part::Database(data), writes: true, .. }) = plan.visit(customer, stop)
+        if let Some(Visit { part: TierKind::Database(data), writes: true, .. }) = plan.visit(customer, stop)
             && plan.has_replicas
         {
-            turn.send(plan.node(Part::Copies(data)), Message::Job(Job::Repeat { customer, stop }));
+            turn.send(plan.node(TierKind::Copies(data)), Message::Job(Job::Repeat { customer, stop }));
         }
         let (to, message) = plan.hop(customer, stop + 1);
         turn.send(to, message);
@@ -258,7 +258,7 @@ impl Role for Tier {
         self.schedule_next(turn);
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
-        Face { word: Text::NONE, mood: if self.is_full() { Mood::Busy } else { Mood::Idle } }
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
+        NodeStatus { word: Text::NONE, mood: if self.is_full() { StatusKind::Busy } else { StatusKind::Idle } }
     }
 }

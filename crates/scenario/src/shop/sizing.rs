@@ -1,6 +1,6 @@
 //! Sizing: the machine counts, or the machine capacity, that bring the bottleneck down to the target utilisation.
 
-use super::{Design, Field, Findings, Layout, Load, Part, UTILISATION_TARGET_PERCENT, Usage};
+use super::{Design, Field, Findings, Layout, Load, TierKind, UTILISATION_TARGET_PERCENT, Usage};
 use crate::fault_search::grouped;
 use faultline_text::{Text, say};
 
@@ -23,20 +23,20 @@ impl Findings {
     }
 }
 
-fn meets_target(design: &Design, part: Part) -> bool {
+fn meets_target(design: &Design, part: TierKind) -> bool {
     let usage = Layout(design).demand(part);
     100 * usage.offered_total() <= UTILISATION_TARGET_PERCENT * usage.capacity
 }
 
 /// Gives every tier the fewest machines that meet the target; a tier that cannot meet it stays as it is.
-fn scale_out(current: &Design, bottleneck: Part) -> Option<Remedy> {
+fn scale_out(current: &Design, bottleneck: TierKind) -> Option<Remedy> {
     let parts = Layout(current).parts();
     // Primaries come first, because replicas are counted per primary.
     let design = parts.iter().rev().fold(current.clone(), |design, part| smallest(&design, *part).unwrap_or(design));
     if !meets_target(&design, bottleneck) {
         return None;
     }
-    let change = |part: &Part| {
+    let change = |part: &TierKind| {
         let (name, from, to) = (part.name(), Layout(current).machines(*part), Layout(&design).machines(*part));
         (from != to).then(|| say!("{name} {from} → {to}", "{name:#} {from} → {to}"))
     };
@@ -51,7 +51,7 @@ fn scale_out(current: &Design, bottleneck: Part) -> Option<Remedy> {
     })
 }
 
-fn smallest(design: &Design, part: Part) -> Option<Design> {
+fn smallest(design: &Design, part: TierKind) -> Option<Design> {
     let field = Layout(design).count_field(part)?;
     (field.least..=field.most).map(|count| design.with_value(field, count)).find(|sized| meets_target(sized, part))
 }
@@ -59,11 +59,11 @@ fn smallest(design: &Design, part: Part) -> Option<Design> {
 fn scale_up(current: &Design, bottleneck: &Usage) -> Option<Remedy> {
     let part = bottleneck.part;
     let (key, machine) = match part {
-        Part::Servers(_) => ("server", Text::new("server", "服务器")),
-        Part::Cache => ("cache", Text::new("cache server", "缓存服务器")),
-        Part::Index => ("index", Text::new("search server", "搜索服务器")),
-        Part::Queue => ("queue", Text::new("broker", "消息服务器")),
-        Part::Database(_) | Part::Copies(_) => ("database", Text::new("database machine", "数据库")),
+        TierKind::Servers(_) => ("server", Text::new("server", "服务器")),
+        TierKind::Cache => ("cache", Text::new("cache server", "缓存服务器")),
+        TierKind::Index => ("index", Text::new("search server", "搜索服务器")),
+        TierKind::Queue => ("queue", Text::new("broker", "消息服务器")),
+        TierKind::Database(_) | TierKind::Copies(_) => ("database", Text::new("database machine", "数据库")),
     };
     let (field, machines) = (Field::with_key(key)?, u64::from(Layout(current).machines(part)));
     let needed = (100 * bottleneck.offered_total()).div_ceil(UTILISATION_TARGET_PERCENT * machines);

@@ -68,7 +68,7 @@ fn a_saturated_server_does_not_hide_the_load_on_the_database() {
     let database = findings.bottleneck().unwrap();
     assert_eq!(
         (database.part, database.offered_total(), database.percent()),
-        (Part::Database(Data::All), 4_700, 4_700)
+        (TierKind::Database(Data::All), 4_700, 4_700)
     );
     assert_near(database.total() as f64, 470.0, 0.1);
     assert!(findings.sentence().en.contains("the database: offered load 4,700 queries/s, capacity 100."));
@@ -167,12 +167,12 @@ fn the_headline_names_each_successive_bottleneck() {
     assert!(says("").starts_with("A small shop"));
     // The last requests reach a tier after the measurement window, so admitted loads are only near the round figures.
     for (query, part, asked, kind, most, why) in [
-        ("load=1000", Part::Database(Data::All), 2_350.0, Kind::Search, 1_250.0, "for searches"),
-        ("load=1000&on=index", Part::Database(Data::All), 1_100.0, Kind::Page, 800.0, "for product pages"),
-        ("load=10000&on=index,cache", Part::Servers(Data::All), 10_000.0, Kind::Page, 8_000.0, "capacity 2,000"),
+        ("load=1000", TierKind::Database(Data::All), 2_350.0, Kind::Search, 1_250.0, "for searches"),
+        ("load=1000&on=index", TierKind::Database(Data::All), 1_100.0, Kind::Page, 800.0, "for product pages"),
+        ("load=10000&on=index,cache", TierKind::Servers(Data::All), 10_000.0, Kind::Page, 8_000.0, "capacity 2,000"),
         (
             "load=10000&on=index,cache,split,copies",
-            Part::Database(Data::Orders),
+            TierKind::Database(Data::Orders),
             1_500.0,
             Kind::Order,
             1_500.0,

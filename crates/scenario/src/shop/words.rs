@@ -2,7 +2,8 @@
 
 use super::simulation::STOCK;
 use super::{
-    BUYERS, Data, Design, Findings, Kind, Load, Outcome, Part, Saturation, Technique, UTILISATION_TARGET_PERCENT, Usage,
+    BUYERS, Data, Design, Findings, Kind, Load, Outcome, Saturation, Technique, TierKind, UTILISATION_TARGET_PERCENT,
+    Usage,
 };
 use crate::fault_search::grouped;
 use faultline_sim::time::Span;
@@ -13,9 +14,8 @@ pub const QUESTION: Text = Text::new("How do you design a system for high load?"
 
 /// The legend of the table of tiers.
 pub const LOAD_LEGEND: Text = Text::new(
-    "Offered load is what a tier would receive if nothing in front of it were saturated: size the tier from this figure. \
-     Admitted load is what reached its queue in the run. Utilisation is offered load divided by capacity.",
-    "需求负载是上游都不饱和时这一层会收到的负载，容量规划以它为准。实际到达是运行中进入这一层队列的负载。利用率 = 需求负载 ÷ 容量。",
+    "Offered load is the load that a tier would receive if no upstream tier were saturated: use it to size the tier. Admitted load is the load that actually reached the tier's queue in the run. Utilisation is offered load divided by capacity.",
+    "需求负载是指上游都不饱和时这一层会收到的负载，容量规划以它为准。实际到达的负载是指运行中进入这一层队列的负载。利用率 = 需求负载 ÷ 容量。",
 );
 
 /// The explanation of the model, by paragraph.
@@ -38,8 +38,7 @@ pub const EXPLANATION: [Text; 4] = [
     ),
     Text::new(
         "The model is simplified. Network latency is zero, and the machines in a tier share one queue, as if behind an ideal load balancer, which is not counted as a machine. A replica replays each write at half the cost. Index updates are free. Only orders are sharded, so one primary handles every stock update. Machine counts include no spares for failover. Capacities are rough estimates: measure and enter your own.",
-        "模型做了简化：网络不耗时；同一层的机器共用一个队列，相当于理想的负载均衡，负载均衡器不计入机器数；从库重放每次写入，代价减半；更新索引不计代价；\
-         只有订单分库，扣库存都落在一个主库上；机器数不含故障切换所需的冗余。容量只是概数，请填入你自己压测的结果。",
+        "模型做了简化：网络延迟为零；同一层的机器共用一个队列，相当于理想的负载均衡，负载均衡器不计入机器数；从库重放每次写入的开销是主库的一半；更新索引不计开销；只有订单做了分库，扣库存都落在一个主库上；机器数不含故障切换所需的冗余。容量只是估算值，请填入你自己压测的结果。",
     ),
 ];
 
@@ -75,39 +74,39 @@ fn is_gain(before: u64, after: u64) -> bool {
     after > before + before / NOTICEABLE
 }
 
-impl Part {
+impl TierKind {
     /// The tier's name, as used within a sentence.
     pub fn name(self) -> Text {
         match self {
-            Part::Servers(Data::All) => Text::new("server tier", "服务器"),
-            Part::Servers(Data::Goods) => Text::new("product service", "商品服务"),
-            Part::Servers(Data::Orders) => Text::new("order service", "订单服务"),
-            Part::Cache => Text::new("cache", "缓存"),
-            Part::Index => Text::new("search index", "搜索索引"),
-            Part::Queue => Text::new("queue", "消息队列"),
-            Part::Database(Data::All) => Text::new("database", "数据库"),
-            Part::Database(Data::Goods) => Text::new("product database", "商品库"),
-            Part::Database(Data::Orders) => Text::new("order database", "订单库"),
-            Part::Copies(Data::All) => Text::new("read replicas", "从库"),
-            Part::Copies(Data::Goods) => Text::new("product replicas", "商品从库"),
-            Part::Copies(Data::Orders) => Text::new("order replicas", "订单从库"),
+            TierKind::Servers(Data::All) => Text::new("server tier", "服务器"),
+            TierKind::Servers(Data::Goods) => Text::new("product service", "商品服务"),
+            TierKind::Servers(Data::Orders) => Text::new("order service", "订单服务"),
+            TierKind::Cache => Text::new("cache", "缓存"),
+            TierKind::Index => Text::new("search index", "搜索索引"),
+            TierKind::Queue => Text::new("queue", "消息队列"),
+            TierKind::Database(Data::All) => Text::new("database", "数据库"),
+            TierKind::Database(Data::Goods) => Text::new("product database", "商品库"),
+            TierKind::Database(Data::Orders) => Text::new("order database", "订单库"),
+            TierKind::Copies(Data::All) => Text::new("read replicas", "从库"),
+            TierKind::Copies(Data::Goods) => Text::new("product replicas", "商品从库"),
+            TierKind::Copies(Data::Orders) => Text::new("order replicas", "订单从库"),
         }
     }
 
     /// The unit of its load and capacity.
     pub fn unit(self) -> Text {
         match self {
-            Part::Servers(_) => Text::new("requests/s", "请求/秒"),
-            Part::Cache => Text::new("reads/s", "次读取/秒"),
-            Part::Index => Text::new("searches/s", "次搜索/秒"),
-            Part::Queue => Text::new("messages/s", "条消息/秒"),
-            Part::Database(_) | Part::Copies(_) => Text::new("queries/s", "次读写/秒"),
+            TierKind::Servers(_) => Text::new("requests/s", "请求/秒"),
+            TierKind::Cache => Text::new("reads/s", "次读取/秒"),
+            TierKind::Index => Text::new("searches/s", "次搜索/秒"),
+            TierKind::Queue => Text::new("messages/s", "条消息/秒"),
+            TierKind::Database(_) | TierKind::Copies(_) => Text::new("queries/s", "次读写/秒"),
         }
     }
 
     /// Whether its work is counted in queries.
     pub fn is_database(self) -> bool {
-        matches!(self, Part::Database(_) | Part::Copies(_))
+        matches!(self, TierKind::Database(_) | TierKind::Copies(_))
     }
 }
 
@@ -177,7 +176,7 @@ impl Findings {
                     "前 {STOCK} 人抢购成功，其余请求返回“已售罄”。最大延迟{longest:#}。"
                 )
             }
-            Some(usage @ Usage { part: Part::Database(Data::All | Data::Goods), .. })
+            Some(usage @ Usage { part: TierKind::Database(Data::All | Data::Goods), .. })
                 if !self.design.has(Technique::Queue)
                     && self.exceeded().is_none()
                     && usage.busiest() == Kind::Order
@@ -223,7 +222,7 @@ impl Findings {
 
     /// Which requests cause most of a database's load.
     fn main_cause(&self, usage: &Usage) -> Text {
-        let (kind, is_replica) = (usage.busiest(), matches!(usage.part, Part::Copies(_)));
+        let (kind, is_replica) = (usage.busiest(), matches!(usage.part, TierKind::Copies(_)));
         let most = usage.offered[kind as usize];
         let some = match grouped(most) {
             _ if most == usage.offered_total() => Text::new("All", "全是"),

@@ -5,7 +5,7 @@ use crate::Scenario;
 use crate::run::Run;
 use faultline_protocol::Moment;
 use faultline_protocol::card::{Band, Card, FieldValue, MessageLabel};
-use faultline_sim::show::Face;
+use faultline_sim::show::NodeStatus;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
@@ -50,7 +50,7 @@ pub(super) struct Observation {
 #[derive(Default)]
 struct Tracked {
     card: Card,
-    face: Option<Face>,
+    face: Option<NodeStatus>,
     /// Hashes of the statuses that it has had.
     statuses: SortedSet<u32>,
     /// Indices into the observation's bands and alerts.

@@ -1,6 +1,6 @@
 use super::*;
 use crate::catalogue::Catalogue;
-use crate::fault_search::{Kind, Question, Search};
+use crate::fault_search::{Kind, Search, SearchRequest};
 use crate::link::Link;
 use crate::side_by_side::carry;
 use faultline_catalogue::CATALOGUE;
@@ -61,7 +61,7 @@ fn a_run_extends_to_the_end_of_its_faults() {
 fn a_search_runs_long_enough_for_a_lease_to_expire() {
     let link = Link::read("1/redis-lock-pause?lease=60s&faults=none", Catalogue(CATALOGUE));
     let link = link.unwrap_or_else(|error| panic!("{}", error.sentence()));
-    let question = Question::of(&link).with_kinds([Kind::Pause], 1);
+    let question = SearchRequest::of(&link).with_kinds([Kind::Pause], 1);
     let ask = question.ask(Catalogue(CATALOGUE)).unwrap_or_else(|error| panic!("{}", error.sentence()));
     let (progress, found) = Search::new(ask).finish();
     let [found] = &found[..] else { panic!("{progress:?}") };

@@ -1,6 +1,6 @@
 //! The load balancer: routes each request by cookie, IP hash or round robin.
 
-use super::message::{Action, Answer, Ask, Message, Page, SetCookie};
+use super::message::{Action, HttpRequest, HttpResponse, Message, Page, SetCookie};
 use super::settings::{SERVER_NAMES, Settings};
 use faultline_components::balancing::{Balancer as _, Fleet, Picker, Provider, Request};
 use faultline_protocol::prelude::*;
@@ -14,7 +14,7 @@ type Turn<'a> = RoleTurn<'a, Balancer>;
 #[derive(Clone, Serialize)]
 struct InFlight {
     browser: NodeId,
-    ask: Ask,
+    ask: HttpRequest,
     server: u8,
 }
 
@@ -49,7 +49,7 @@ impl Balancer {
     }
 
     /// Picks the server that the cookie names if it is available, and otherwise uses the algorithm.
-    fn pick(&mut self, ask: &Ask, turn: &Turn) -> Option<u8> {
+    fn pick(&mut self, ask: &HttpRequest, turn: &Turn) -> Option<u8> {
         let route = self.settings.route(ask.cookie.as_ref());
         if let Some(server) = route.filter(|server| self.is_available(*server)) {
             return Some(server);
@@ -61,7 +61,7 @@ impl Balancer {
         self.members.get(usize::from(index)).copied()
     }
 
-    fn dispatch(&mut self, browser: NodeId, ask: Ask, turn: &mut Turn) {
+    fn dispatch(&mut self, browser: NodeId, ask: HttpRequest, turn: &mut Turn) {
         let number = ask.number;
         let Some(server) = self.pick(&ask, turn) else {
             fail(browser, number, turn);
@@ -91,7 +91,7 @@ impl Balancer {
 }
 
 fn fail(browser: NodeId, number: u32, turn: &mut Turn) {
-    let answer = Answer { number, page: Page::Error, cookie: SetCookie::Keep, keeps: false };
+    let answer = HttpResponse { number, page: Page::Error, cookie: SetCookie::Keep, keeps: false };
     turn.send_connected(browser, Message::Answer(answer));
 }
 
@@ -158,10 +158,10 @@ impl Role for Balancer {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         if self.fleet.available().next().is_none() {
-            return Face { word: Text::new("No servers", "无可用节点"), mood: Mood::Waiting };
+            return NodeStatus { word: Text::new("No servers", "无可用节点"), mood: StatusKind::Waiting };
         }
-        Face::new("Up", "正常", if self.awaited.is_empty() { Mood::Idle } else { Mood::Busy })
+        NodeStatus::new("Up", "正常", if self.awaited.is_empty() { StatusKind::Idle } else { StatusKind::Busy })
     }
 }

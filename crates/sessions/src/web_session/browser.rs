@@ -1,11 +1,14 @@
 //! A user's browser: logs in, adds items to the session, optionally logs out, and stores the cookie.
 
-use super::message::{Action, Answer, Ask, Click, Message, Page, SetCookie};
+use super::message::{Action, Click, HttpRequest, HttpResponse, Message, Page, SetCookie};
 use super::session::{COOKIE_BYTES_MAX, Contents, Cookie, Holds, Session, SessionId, Token};
 use super::settings::{FOREIGN_FROM, LogOut, NUMBERS_OF_A_USER, Settings, Storage, is_foreign};
 use faultline_protocol::prelude::*;
 use faultline_sim::role::Turn as RoleTurn;
 use faultline_sim::sorted::{SortedMap, SortedSet};
+
+#[doc(hidden)]
+pub use crate::deprecated::web_session_browser::Standing;
 
 type Turn<'a> = RoleTurn<'a, Browser>;
 
@@ -137,7 +140,7 @@ impl Browser {
 
     fn send(&self, number: u32, cookie: Option<Cookie>, action: Action, turn: &mut Turn) {
         let address = self.address();
-        turn.send_connected(self.settings.balancer(), Message::Ask(Ask { number, address, cookie, action }));
+        turn.send_connected(self.settings.balancer(), Message::Ask(HttpRequest { number, address, cookie, action }));
     }
 
     fn log_in(&mut self, turn: &mut Turn) {
@@ -163,7 +166,7 @@ impl Browser {
         }
     }
 
-    fn incident_in(&self, answer: &Answer) -> Option<Incident> {
+    fn incident_in(&self, answer: &HttpResponse) -> Option<Incident> {
         match (&answer.page, self.standing, self.awaited.get(&answer.number)) {
             (Page::Shows { session, .. }, ..) if session.user != self.user => Some(Incident::PageOf(session.user)),
             (Page::Shows { .. }, LoginState::LoggedOut, _) if is_foreign(answer.number) => Some(Incident::Replayed),
@@ -186,7 +189,7 @@ impl Browser {
         }
     }
 
-    fn on_response(&mut self, answer: &Answer, turn: &mut Turn) {
+    fn on_response(&mut self, answer: &HttpResponse, turn: &mut Turn) {
         self.incident = self.incident_in(answer);
         let Some(awaited) = self.awaited.remove(&answer.number) else { return };
         match &answer.cookie {
@@ -327,36 +330,27 @@ impl Role for Browser {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match self.standing {
-            _ if self.lost_its_memory => Face { word: Text::new("Restarted", "已重启"), mood: Mood::Idle },
-            _ if !self.awaited.is_empty() => Face { word: Text::new("Loading", "加载中"), mood: Mood::Waiting },
-            _ if !self.failed.is_empty() => {
-                Face { word: Text::new("Got an error", "看到错误页"), mood: Mood::Decided(Outcome::Abort) }
+            _ if self.lost_its_memory => {
+                NodeStatus { word: Text::new("Restarted", "已重启"), mood: StatusKind::Idle }
             }
-            LoginState::LoggedIn { .. } => Face { word: Text::new("Logged in", "已登录"), mood: Mood::Holding },
-            LoginState::LoggedOut => Face { word: Text::new("Logged out", "已登出"), mood: Mood::Idle },
+            _ if !self.awaited.is_empty() => {
+                NodeStatus { word: Text::new("Loading", "加载中"), mood: StatusKind::Waiting }
+            }
+            _ if !self.failed.is_empty() => NodeStatus {
+                word: Text::new("Got an error", "看到错误页"),
+                mood: StatusKind::Decided(Outcome::Abort),
+            },
+            LoginState::LoggedIn { .. } => {
+                NodeStatus { word: Text::new("Logged in", "已登录"), mood: StatusKind::Holding }
+            }
+            LoginState::LoggedOut => NodeStatus { word: Text::new("Logged out", "已登出"), mood: StatusKind::Idle },
             LoginState::LoggingIn | LoginState::LoggingOut => {
-                Face { word: Text::new("Logged out", "未登录"), mood: Mood::Idle }
+                NodeStatus { word: Text::new("Logged out", "未登录"), mood: StatusKind::Idle }
             }
         }
     }
 }
 
-impl Browser {
-    #[deprecated = "renamed to `login_state`"]
-    #[doc(hidden)]
-    pub fn standing(&self) -> LoginState {
-        self.login_state()
-    }
-
-    #[deprecated = "renamed to `confirmed`"]
-    #[doc(hidden)]
-    pub fn told(&self) -> Option<(SessionId, Contents)> {
-        self.confirmed()
-    }
-}
-
-#[deprecated = "renamed to `LoginState`"]
-#[doc(hidden)]
-pub type Standing = LoginState;
+impl Browser {}

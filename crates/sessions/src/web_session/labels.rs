@@ -1,7 +1,7 @@
 //! Message labels: requests and pages, session replication, and the commands sent to Redis.
 
 use super::cards::items;
-use super::message::{Action, Answer, Ask, Message, Page, Peer, SetCookie};
+use super::message::{Action, HttpRequest, HttpResponse, Message, Page, Peer, SetCookie};
 use super::server::DENIED;
 use super::session::{ATTRIBUTE_NAMES, COOKIE_BYTES_MAX, Holds, Session, SessionId, USED_FIELD};
 use super::settings::{Settings, is_foreign, user_of};
@@ -33,7 +33,7 @@ fn of_user(user: u8, text: Text, settings: &Settings) -> MessageLabel {
     if settings.users == 1 { MessageLabel::of(text) } else { carrying(&say!("User {user}", "用户 {user}"), text) }
 }
 
-fn request(ask: &Ask, settings: &Settings) -> MessageLabel {
+fn request(ask: &HttpRequest, settings: &Settings) -> MessageLabel {
     let text = match (ask.action, &ask.cookie) {
         (_, Some(cookie)) if is_foreign(ask.number) => {
             let (long, short) = match &cookie.holds {
@@ -56,7 +56,7 @@ fn request(ask: &Ask, settings: &Settings) -> MessageLabel {
     of_user(user_of(ask.number), text, settings)
 }
 
-fn response(answer: &Answer, settings: &Settings) -> MessageLabel {
+fn response(answer: &HttpResponse, settings: &Settings) -> MessageLabel {
     match (&answer.page, &answer.cookie) {
         (Page::Shows { session, .. }, SetCookie::Set(cookie)) if cookie.bytes() > COOKIE_BYTES_MAX => {
             carrying(&literal(format_args!("Cookie {} B", cookie.bytes())), items(session.contents.count()))

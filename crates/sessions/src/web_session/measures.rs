@@ -1,6 +1,6 @@
 //! Cost measures, computed from the trace and common to all strategies.
 
-use super::message::{Answer, Ask, Message, Page, Peer};
+use super::message::{HttpRequest, HttpResponse, Message, Page, Peer};
 use super::session::SessionId;
 use super::settings::is_foreign;
 use faultline_check::measure::{Measure, Total, Unit};
@@ -126,7 +126,7 @@ impl Counts {
             Message::Ask(ask) if is_from_user(topology, from) && !is_foreign(ask.number) => {
                 self.record_request(ask, at)
             }
-            Message::Answer(Answer { page, keeps, .. }) if is_server(topology, from) => match page {
+            Message::Answer(HttpResponse { page, keeps, .. }) if is_server(topology, from) => match page {
                 Page::Shows { id, .. } if *keeps => self.add_replica(from, *id),
                 Page::Goodbye { id } => {
                     self.replicas.remove(&(from, *id));
@@ -139,7 +139,7 @@ impl Counts {
         }
     }
 
-    fn record_request(&mut self, ask: &Ask, at: Instant) {
+    fn record_request(&mut self, ask: &HttpRequest, at: Instant) {
         self.sent.insert(ask.number, at);
         if let Some(cookie) = &ask.cookie {
             let bytes = u64::from(cookie.bytes());

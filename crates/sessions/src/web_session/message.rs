@@ -4,6 +4,9 @@ use super::session::{Cookie, Session, SessionId};
 use faultline_components::{carries, redis};
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::web_session_message::*;
+
 /// The action that a request performs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 #[about]
@@ -25,7 +28,7 @@ pub enum Action {
 /// An HTTP request, which the load balancer forwards unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 #[named_by(action)]
-pub struct Ask {
+pub struct HttpRequest {
     pub number: u32,
     /// The client's IP address.
     pub address: u32,
@@ -62,7 +65,7 @@ pub enum SetCookie {
 /// An HTTP response, which the load balancer forwards to the browser.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 #[named_by(page)]
-pub struct Answer {
+pub struct HttpResponse {
     pub number: u32,
     pub page: Page,
     pub cookie: SetCookie,
@@ -115,9 +118,9 @@ pub enum Peer {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Message {
     #[inner]
-    Ask(Ask),
+    Ask(HttpRequest),
     #[inner]
-    Answer(Answer),
+    Answer(HttpResponse),
     /// The server is ready for requests.
     #[request("join", "加入", "服务器已就绪，可以接收请求。")]
     Join,

@@ -1,7 +1,7 @@
 //! Session properties, checked against what users see and against the stored sessions.
 
 use super::browser::{Browser, LoginState};
-use super::message::{Action, Answer, Ask, Message, Page};
+use super::message::{Action, HttpRequest, HttpResponse, Message, Page};
 use super::server::{Server, key_of};
 use super::session::{Contents, Holds, Session, SessionId};
 use super::settings::{Settings, Storage, is_foreign, user_of};
@@ -11,15 +11,15 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 
 /// The properties' IDs and wording.
 pub mod claim {
-    use faultline_check::{Claim, always, eventually};
+    use faultline_check::{PropertySpec, always, eventually};
 
-    pub const STAYS: Claim =
+    pub const STAYS: PropertySpec =
         always("stays-logged-in", "An active user is never asked to log in again", "活跃用户不会被要求重新登录")
             .so_far("No unexpected logout so far", "目前没有用户被意外登出")
             .broken("A user was unexpectedly logged out", "有用户被意外登出")
             .held("No user was unexpectedly logged out", "没有用户被意外登出")
             .source("Tomcat, Clustering/Session Replication How-To");
-    pub const SEES: Claim = always(
+    pub const SEES: PropertySpec = always(
         "sees-own-writes",
         "Read your writes: a page shows every confirmed item",
         "读己之写：已确认加购的商品都会显示在页面上",
@@ -28,18 +28,18 @@ pub mod claim {
     .broken("A page was missing confirmed items", "页面缺少已加购的商品")
     .held("No page was missing items", "页面没有缺少商品")
     .source("Terry and others, Session Guarantees, 1994: read your writes");
-    pub const OUT_IS_OUT: Claim = always("out-is-out", "Logout invalidates the session", "登出后会话立即失效")
+    pub const OUT_IS_OUT: PropertySpec = always("out-is-out", "Logout invalidates the session", "登出后会话立即失效")
         .so_far("No session valid after logout so far", "目前登出的会话都已失效")
         .broken("A session stayed valid after logout", "登出后会话仍然有效")
         .held("No session stayed valid after logout", "登出的会话都已失效")
         .source("OWASP Web Security Testing Guide, WSTG-SESS-06: logout");
-    pub const OWN_ONLY: Claim =
+    pub const OWN_ONLY: PropertySpec =
         always("own-session-only", "No user sees another user's page", "用户不会看到他人的页面")
             .so_far("No page has leaked so far", "目前没有越权访问")
             .broken("A user saw another user's page", "有用户看到了他人的页面")
             .held("Users saw only their own pages", "没有发生越权访问")
             .source("OWASP Web Security Testing Guide: session management");
-    pub const KEPT: Claim = eventually(
+    pub const KEPT: PropertySpec = eventually(
         "updates-kept",
         "No lost updates: every replica eventually has all confirmed items",
         "不丢失更新：会话的每个副本最终都包含已确认的商品",
@@ -48,7 +48,7 @@ pub mod claim {
     .broken("Session data was lost", "会话数据丢失")
     .held("No session data was lost", "会话数据没有丢失")
     .source("Tomcat, Clustering/Session Replication How-To");
-    pub const ANSWERED: Claim = eventually(
+    pub const ANSWERED: PropertySpec = eventually(
         "every-request-answered",
         "Every request gets a non-error response",
         "每个请求都得到正常响应，而不是错误页",
@@ -77,7 +77,7 @@ fn browser<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Browser> {
 }
 
 /// The request that a browser sent in this step.
-fn request<'a>(view: &View<'a>) -> Option<(&'a Browser, &'a Ask)> {
+fn request<'a>(view: &View<'a>) -> Option<(&'a Browser, &'a HttpRequest)> {
     let message = view.sent()?;
     match message.payload.get::<Message>()? {
         Message::Ask(ask) => Some((browser(view, message.name.from)?, ask)),
@@ -86,7 +86,7 @@ fn request<'a>(view: &View<'a>) -> Option<(&'a Browser, &'a Ask)> {
 }
 
 /// The response that a browser received in this step.
-fn response<'a>(view: &View<'a>) -> Option<(&'a Browser, &'a Answer)> {
+fn response<'a>(view: &View<'a>) -> Option<(&'a Browser, &'a HttpResponse)> {
     let message = view.delivered()?;
     match message.payload.get::<Message>()? {
         Message::Answer(answer) => Some((browser(view, view.step.node)?, answer)),
@@ -109,15 +109,15 @@ pub(super) fn stays_logged_in() -> Box<dyn Monitor> {
                 activity.rested.insert(ask.number);
             }
         }
-        let Some((browser, answer)) = response(view) else { return Judgement::Unchanged };
+        let Some((browser, answer)) = response(view) else { return MonitorOutput::Unchanged };
         let number = answer.number;
         let is_logging_out = matches!(browser.login_state(), LoginState::LoggingOut | LoginState::LoggedOut);
         if answer.page != Page::PleaseLogIn || is_foreign(number) || is_logging_out || activity.rested.contains(&number)
         {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         let (user, time_out) = (user_of(number), browser.settings().time_out.short());
-        Judgement::Broken(say!(
+        MonitorOutput::Broken(say!(
             "User {user} is asked to log in again, without having logged out or been idle for {time_out}",
             "用户 {user} 既没有登出，闲置时间也未达到 {time_out}，却被要求重新登录"
         ))
@@ -134,17 +134,17 @@ pub(super) fn sees_own_writes() -> Box<dyn Monitor> {
         {
             expected.insert(ask.number, confirmed);
         }
-        let Some((_, Answer { number, page: Page::Shows { id, session }, .. })) = response(view) else {
-            return Judgement::Unchanged;
+        let Some((_, HttpResponse { number, page: Page::Shows { id, session }, .. })) = response(view) else {
+            return MonitorOutput::Unchanged;
         };
         let Some((_, confirmed)) = expected.remove(number).filter(|(of, _)| of == id) else {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         };
         match session.contents.lacks(&confirmed) {
-            0 => Judgement::Unchanged,
+            0 => MonitorOutput::Unchanged,
             missing => {
                 let (user, all) = (user_of(*number), confirmed.count());
-                Judgement::Broken(say!(
+                MonitorOutput::Broken(say!(
                     "User {user}'s page is missing confirmed items: {missing} of {all}",
                     "用户 {user} 已成功加购 {all} 件商品，页面上却少了 {missing} 件"
                 ))
@@ -215,7 +215,7 @@ pub(super) fn updates_kept() -> Box<dyn Monitor> {
     watching(Outstanding::default(), |last, view| {
         let can_change = matches!(view.step.kind, StepKind::Deliver(_) | StepKind::Fire(_) | StepKind::Strike(_));
         if last.has_begun() && !can_change {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         let outstanding = browsers(view).find_map(|(user, browser)| missing(view, user, browser?));
         last.judge(outstanding, |why| why)
@@ -238,32 +238,32 @@ pub(super) fn logout_invalidates() -> Box<dyn Monitor> {
             }
         }
         match response(view).map(|(_, answer)| answer) {
-            Some(Answer { page: Page::Goodbye { id }, .. }) => {
+            Some(HttpResponse { page: Page::Goodbye { id }, .. }) => {
                 logouts.sessions.insert(*id);
-                Judgement::Unchanged
+                MonitorOutput::Unchanged
             }
-            Some(Answer { page: Page::Shows { .. }, number, .. }) if logouts.since.contains(number) => {
+            Some(HttpResponse { page: Page::Shows { .. }, number, .. }) if logouts.since.contains(number) => {
                 let user = user_of(*number);
-                Judgement::Broken(say!(
+                MonitorOutput::Broken(say!(
                     "User {user}'s cookie is still accepted after the logout",
                     "用户 {user} 已经登出，其 Cookie 却仍然有效"
                 ))
             }
-            _ => Judgement::Unchanged,
+            _ => MonitorOutput::Unchanged,
         }
     })
 }
 
 pub(super) fn own_only() -> Box<dyn Monitor> {
     watching((), |(), view| {
-        let Some((_, Answer { number, page: Page::Shows { session, .. }, .. })) = response(view) else {
-            return Judgement::Unchanged;
+        let Some((_, HttpResponse { number, page: Page::Shows { session, .. }, .. })) = response(view) else {
+            return MonitorOutput::Unchanged;
         };
         let (requester, owner) = (user_of(*number), session.user);
         if requester == owner {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
-        Judgement::Broken(say!(
+        MonitorOutput::Broken(say!(
             "User {requester} is shown User {owner}'s page",
             "用户 {requester} 看到了用户 {owner} 的页面"
         ))
@@ -277,7 +277,7 @@ pub(super) fn all_requests_succeed() -> Box<dyn Monitor> {
             StepKind::Deliver(_) | StepKind::Fire(_) | StepKind::Strike(_) | StepKind::Disconnected(_)
         );
         if last.has_begun() && !can_change {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         let outstanding = browsers(view).find_map(|(user, browser)| match browser {
             None => Some(say!("User {user}'s browser is down", "用户 {user} 的浏览器已宕机")),

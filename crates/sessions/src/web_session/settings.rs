@@ -6,6 +6,9 @@ use faultline_components::balancing::{Algorithm, Picker, Settings as Tuning};
 use faultline_components::redis::log::Persistence;
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::web_session_settings::*;
+
 pub const USERS_MAX: u32 = 6;
 pub const SERVERS_MAX: u32 = 4;
 pub const STANDBY_MAX: u32 = 2;
@@ -62,8 +65,7 @@ settings! {
         local_copy: bool = off("local-copy")
             .named("Local cache", "本地缓存")
             .help(
-                "An ad hoc cache in front of Redis: a server reuses the sessions that it has loaded, with no \
-                 invalidation.",
+                "An ad hoc cache in front of Redis: a server reuses the sessions that it has loaded and never invalidates them.",
                 "在 Redis 前自建的缓存：服务器直接复用已加载的会话，没有失效机制。",
             ),
         /// Whether logged-out tokens are on a denylist in Redis.
@@ -377,7 +379,3 @@ pub fn user_of(number: u32) -> u8 {
 pub fn is_foreign(number: u32) -> bool {
     number % NUMBERS_OF_A_USER >= FOREIGN_FROM
 }
-
-#[deprecated = "renamed to `Storage`"]
-#[doc(hidden)]
-pub type Keeping = Storage;

@@ -53,8 +53,7 @@ pub(super) static NOT_MODELLED: &[Text] = &[
         "Spring Session 用服务器时钟算出绝对过期时间（EXPIREAT）；这里传给 Redis 的是相对过期时间（TTL）。",
     ),
     Text::new(
-        "Session fixation, CSRF, and how cookies are stolen. For Redis replication and failover, see the \
-         Redis lock.",
+        "Session fixation, CSRF, and how cookies are stolen. For Redis replication and failover, see the Redis lock scenarios.",
         "会话固定攻击、跨站请求伪造、Cookie 被盗的过程；Redis 的主从切换（见 Redis 分布式锁）。",
     ),
     Text::new(

@@ -6,7 +6,7 @@ use crate::files::CHAPTERS_FOLDER;
 use crate::first_frame::{Sizes, caption, flow};
 use faultline_check::Verdict;
 use faultline_index::subjects::subject_of;
-use faultline_scenario::run::{Judged, Run};
+use faultline_scenario::run::{PropertyVerdict, Run};
 use faultline_scenario::window::left_open;
 use faultline_state::figures::answering;
 use faultline_state::headline::{Headline, Line, further_failures};
@@ -100,7 +100,7 @@ fn chips(run: &Run, edition: Edition) -> Markup {
 }
 
 /// A property, its verdict and the reason.
-fn verdict(judged: &Judged, edition: Edition) -> Markup {
+fn verdict(judged: &PropertyVerdict, edition: Edition) -> Markup {
     let (verdict, why) = match &judged.verdict {
         Verdict::Violated { why, .. } => (words::VIOLATED, Some(why)),
         Verdict::NotYet { why } => (words::NOT_BY_THE_END, Some(why)),

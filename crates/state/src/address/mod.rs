@@ -3,7 +3,7 @@
 mod comparison;
 
 use super::shared::Shared;
-use super::{Bench, Browser, EntryHandle, Place, Section, State, Theme, beginning, presenting};
+use super::{Browser, EntryHandle, Place, PlayerState, Section, State, Theme, beginning, presenting};
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::{self, Link};
 use faultline_scenario::parsing::ParseError;
@@ -48,7 +48,7 @@ pub fn first(text: &str, Browser { language, theme, still, framed }: Browser) ->
         theme,
         frame: Default::default(),
         place: Place::Front,
-        bench: Bench::open(listed.scenario(), Some(EntryHandle(listed.entry))),
+        bench: PlayerState::open(listed.scenario(), Some(EntryHandle(listed.entry))),
         unfolded: Default::default(),
         saying: Default::default(),
         says_when_shown: false,
@@ -221,7 +221,7 @@ fn front(state: &mut State, query: &str) {
 /// Replaces the front page's run with a catalogue scenario.
 pub(crate) fn show_on_front(state: &mut State, id: &str) {
     if let Some(listed) = CATALOGUE.entry(id).filter(|_| state.place == Place::Front) {
-        state.bench = Bench::open(listed.scenario(), Some(EntryHandle(listed.entry)));
+        state.bench = PlayerState::open(listed.scenario(), Some(EntryHandle(listed.entry)));
         state.bench.rest();
     }
 }
@@ -260,7 +260,7 @@ fn open(state: &mut State, link: Link) {
     state.frame.only = link.only.or(state.frame.only.filter(|_| is_embed)).filter(|_| state.frame.embedded);
     state.frame.read_only = link.readonly || is_embed && state.frame.read_only;
     let warning = link.warning();
-    let mut bench = Bench::open(link.scenario.clone(), link.entry.map(EntryHandle));
+    let mut bench = PlayerState::open(link.scenario.clone(), link.entry.map(EntryHandle));
     bench.as_written = link.is_as_written(CATALOGUE);
     bench.expected = link.digest;
     let whole = link.digest.filter(|_| !beginning::is_begun(&bench.run));

@@ -3,7 +3,7 @@
 use super::purpose::{self, Purpose};
 use super::verbs::Verb;
 use crate::address::CATALOGUE;
-use crate::{Bench, Change};
+use crate::{Change, PlayerState};
 use faultline_protocol::entry::{Change as Suggested, Suggestion};
 use faultline_scenario::notation::Notation;
 use faultline_scenario::run::Run;
@@ -28,7 +28,7 @@ pub struct Offer {
 const FAULTS_MIN: usize = 2;
 
 /// The actions at the playhead, including those already applied.
-pub fn offers(bench: &Bench, purposes: &[Purpose]) -> Vec<Offer> {
+pub fn offers(bench: &PlayerState, purposes: &[Purpose]) -> Vec<Offer> {
     let suggestions = bench.entry.map_or(&[][..], |entry| entry.0.suggestions);
     let mut offers: Vec<Offer> = Vec::new();
     for (suggestion, purpose) in suggestions.iter().zip(purposes) {
@@ -102,7 +102,7 @@ pub fn read(run: &Run, at: Instant, suggestion: &Suggestion) -> Option<Change> {
 }
 
 /// Faults that apply to any run at any time.
-fn default_faults(bench: &Bench) -> Vec<Verb> {
+fn default_faults(bench: &PlayerState) -> Vec<Verb> {
     let (run, topology) = (&bench.run, &bench.run.topology);
     let mut verbs = Vec::new();
     let next = next_to_act(bench);
@@ -131,7 +131,7 @@ fn default_faults(bench: &Bench) -> Vec<Verb> {
 const LOOKBACK: usize = 64;
 
 /// A datagram that can still be dropped: in flight at the playhead, or else the next to be sent.
-fn next_to_arrive(bench: &Bench) -> Option<&Message> {
+fn next_to_arrive(bench: &PlayerState) -> Option<&Message> {
     let trace = &bench.run.trace;
     // Messages are sorted by send time.
     let later = trace.messages.partition_point(|message| trace.event_of(message.sent) <= bench.cursor);
@@ -144,7 +144,7 @@ fn next_to_arrive(bench: &Bench) -> Option<&Message> {
 }
 
 /// The next node to act, or else any that is up. Clients come last: a fault there only stops the workload.
-fn next_to_act(bench: &Bench) -> Option<NodeId> {
+fn next_to_act(bench: &PlayerState) -> Option<NodeId> {
     let trace = &bench.run.trace;
     let is_server = |node: &NodeId| bench.run.topology.nodes[node.index()].position != Position::Initiator;
     let acts = |event: &EventIndex| {

@@ -3,12 +3,12 @@
 
 use super::offers::{read, suggested_at};
 use crate::edit::edit;
-use crate::verdict::{Standing, at_end, changes, fails};
-use crate::{Bench, EntryHandle, beginning, moving, words};
+use crate::verdict::{PropertyStatus, at_end, changes, fails};
+use crate::{EntryHandle, PlayerState, beginning, moving, words};
 use faultline_protocol::entry::{Change as Suggested, Suggestion};
 use faultline_scenario::Scenario;
 use faultline_scenario::node_map::NodeMap;
-use faultline_scenario::run::{Judged, Run};
+use faultline_scenario::run::{PropertyVerdict, Run};
 use faultline_scenario::untriggered::untriggered;
 use faultline_sim::fault::Fault;
 use faultline_text::Text;
@@ -57,7 +57,7 @@ thread_local! {
 
 /// The purposes of the suggestions, as far as they are known without a run. They may be presumed, or out of date: see
 /// [`is_current`].
-pub fn known(bench: &Bench) -> Option<Rc<[Purpose]>> {
+pub fn known(bench: &PlayerState) -> Option<Rc<[Purpose]>> {
     let Some(entry) = bench.entry else { return Some(Rc::from([])) };
     let known = CACHE.with_borrow(|known| Some(known.as_ref().filter(|known| known.entry == entry)?.purposes.clone()));
     // A restart is nearly always a fix. Presuming so lets the list appear with the page instead of moving it later.
@@ -69,7 +69,7 @@ pub fn known(bench: &Bench) -> Option<Rc<[Purpose]>> {
 }
 
 /// Whether [`known`] is up to date for the run on screen.
-pub fn is_current(bench: &Bench) -> bool {
+pub fn is_current(bench: &PlayerState) -> bool {
     let Some(entry) = bench.entry else { return true };
     let fits = |known: &Cached| known.entry == entry && known.scenario == bench.run.scenario;
     CACHE.with_borrow(|known| known.as_ref().is_some_and(fits))
@@ -77,7 +77,7 @@ pub fn is_current(bench: &Bench) -> bool {
 }
 
 /// Tries the suggestions on the run on screen. One that was applied stays in its group.
-pub fn find_out(bench: &Bench) {
+pub fn find_out(bench: &PlayerState) {
     let Some(entry) = bench.entry else { return };
     let earlier = known(bench);
     let purposes = entry.0.suggestions.iter().enumerate().map(|(index, suggestion)| match &earlier {
@@ -107,13 +107,13 @@ fn simulated_purpose(run: &Run, suggestion: &Suggestion) -> Purpose {
 /// Classifies an edit by its effect on the verdicts. Making the asked property hold is a fix even at the cost of another,
 /// which the headline then names; removing, weakening or avoiding a fault is not.
 pub fn by_effect(before: &Run, after: &Run) -> Purpose {
-    let earlier = |judged: &Judged| before.verdicts.iter().find(|was| was.property.id == judged.property.id);
-    let is_worse = |is: &Judged| fails(is) && earlier(is).is_none_or(|was| at_end(is) < at_end(was));
+    let earlier = |judged: &PropertyVerdict| before.verdicts.iter().find(|was| was.property.id == judged.property.id);
+    let is_worse = |is: &PropertyVerdict| fails(is) && earlier(is).is_none_or(|was| at_end(is) < at_end(was));
     let harms = after.verdicts.iter().any(is_worse);
     let asked = before.asked().filter(|asked| fails(asked));
-    let is_fixed = |(was, is): &(&Judged, &Judged)| {
+    let is_fixed = |(was, is): &(&PropertyVerdict, &PropertyVerdict)| {
         let counts = asked.map_or(!harms, |asked| asked.property.id == was.property.id);
-        counts && fails(was) && at_end(is) == Standing::Holds
+        counts && fails(was) && at_end(is) == PropertyStatus::Holds
     };
     if changes(before, after).iter().any(is_fixed) && has_same_faults(before, after) {
         Purpose::Fix

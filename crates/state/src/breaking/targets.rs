@@ -1,13 +1,13 @@
 //! Fault targets at the selection, and their injection points.
 
-use crate::Bench;
+use crate::PlayerState;
 use crate::selection::{Selection, Target};
 use faultline_sim::fault::Place;
 use faultline_sim::name::Moment;
 use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 
 /// The targets for keyboard input: the selection, or else the event at the playhead.
-pub fn selected(bench: &Bench) -> Vec<Target> {
+pub fn selected(bench: &PlayerState) -> Vec<Target> {
     let here = bench.run.trace.event(bench.cursor).node;
     match bench.selection {
         Selection::Message(message) => vec![Target::Message(message)],
@@ -18,7 +18,7 @@ pub fn selected(bench: &Bench) -> Vec<Target> {
 }
 
 /// The node, then the messages that its event delivers or sends.
-fn with_messages(bench: &Bench, node: NodeId, event: EventIndex) -> Vec<Target> {
+fn with_messages(bench: &PlayerState, node: NodeId, event: EventIndex) -> Vec<Target> {
     let mut targets = vec![Target::Node { node, event }];
     if bench.run.trace.event(event).node == node {
         targets.extend(bench.run.trace.steps_of(event).iter().filter_map(|step| match step.kind {
@@ -33,7 +33,7 @@ fn with_messages(bench: &Bench, node: NodeId, event: EventIndex) -> Vec<Target> 
 
 /// The places that a fault of `node` at an event can be anchored to: before the event, after it, after each of its
 /// effects, and its instant. The default comes first.
-pub fn places(bench: &Bench, node: NodeId, event: EventIndex) -> Vec<Place> {
+pub fn places(bench: &PlayerState, node: NodeId, event: EventIndex) -> Vec<Place> {
     let trace = &bench.run.trace;
     let instant = trace.event(event).at;
     let at = Place::At(instant);

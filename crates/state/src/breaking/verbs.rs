@@ -1,7 +1,7 @@
 //! The fault menu: the faults that can be injected at a target.
 
 use crate::selection::{Sweep, Target};
-use crate::{Bench, Change};
+use crate::{Change, PlayerState};
 use faultline_protocol::{ArgumentKind, disk};
 use faultline_scenario::window::outlasting;
 use faultline_scenario::words::span;
@@ -26,7 +26,7 @@ fn verb(name: Text, fault: Fault) -> Verb {
 }
 
 /// The fault durations on offer: multiples of the base latency, then one that exceeds every timeout.
-pub fn durations(bench: &Bench) -> [Span; DURATIONS] {
+pub fn durations(bench: &PlayerState) -> [Span; DURATIONS] {
     let [first, second, third, fourth] = [5, 20, 100, 1_000].map(|times| bench.run.topology.base_latency.times(times));
     [first, second, third, fourth, outlasting(&bench.run.scenario).max(fourth.times(10))]
 }
@@ -39,14 +39,14 @@ const CLOCK_JUMP: Span = Span::seconds(30);
 const RATE_ERROR_PPM: i32 = 100_000;
 
 /// The menu for a target. Node faults are injected at `place` and last for `lasting`, or forever.
-pub fn verbs(bench: &Bench, target: Target, place: Place, lasting: Option<Span>) -> Vec<Verb> {
+pub fn verbs(bench: &PlayerState, target: Target, place: Place, lasting: Option<Span>) -> Vec<Verb> {
     match target {
         Target::Message(message) => of_message(bench, message),
         Target::Node { node, event } => of_node(bench, node, event, place, lasting),
     }
 }
 
-fn of_message(bench: &Bench, message: MessageIndex) -> Vec<Verb> {
+fn of_message(bench: &PlayerState, message: MessageIndex) -> Vec<Verb> {
     let sent = bench.run.trace.message(message);
     let base = bench.run.topology.base_latency;
     let mut verbs: Vec<Verb> = removals(bench, |fault| fault.message() == Some(sent.name));
@@ -78,7 +78,7 @@ fn of_message(bench: &Bench, message: MessageIndex) -> Vec<Verb> {
 }
 
 /// Items that remove the faults already injected at the target.
-fn removals(bench: &Bench, affects: impl Fn(&Fault) -> bool) -> Vec<Verb> {
+fn removals(bench: &PlayerState, affects: impl Fn(&Fault) -> bool) -> Vec<Verb> {
     let faults = bench.run.scenario.faults.iter().enumerate().filter(|(_, fault)| affects(fault));
     let words = faultline_scenario::words::Words::new(bench.run.scenario.protocol, &bench.run.topology);
     faults
@@ -90,14 +90,14 @@ fn removals(bench: &Bench, affects: impl Fn(&Fault) -> bool) -> Vec<Verb> {
 }
 
 /// The time of a place in the current run.
-fn instant(bench: &Bench, event: EventIndex, place: Place) -> Instant {
+fn instant(bench: &PlayerState, event: EventIndex, place: Place) -> Instant {
     match place {
         Place::At(at) => at,
         Place::Before(_) | Place::After(_) => bench.run.trace.event(event).at,
     }
 }
 
-fn of_node(bench: &Bench, node: NodeId, event: EventIndex, place: Place, lasting: Option<Span>) -> Vec<Verb> {
+fn of_node(bench: &PlayerState, node: NodeId, event: EventIndex, place: Place, lasting: Option<Span>) -> Vec<Verb> {
     let at = instant(bench, event, place);
     let is_down = bench.run.sketch(event).nodes[node.index()].status == Status::Down;
     let others: Vec<NodeId> =
@@ -140,7 +140,7 @@ fn of_node(bench: &Bench, node: NodeId, event: EventIndex, place: Place, lasting
 }
 
 /// A disk stall that lasts until `ends`, or forever; and the end of a stall, if the scenario has one at this node.
-fn disk_verbs(bench: &Bench, node: NodeId, place: Place, ends: Option<Instant>) -> impl Iterator<Item = Verb> {
+fn disk_verbs(bench: &PlayerState, node: NodeId, place: Place, ends: Option<Instant>) -> impl Iterator<Item = Verb> {
     let fault = move |key, place| Fault::Intervention { node, place, key, arguments: Vec::new() };
     let is_stall = |known: &Fault| known.at_place(place) == Some(fault(STALL, place));
     let has_stall = bench.run.scenario.faults.iter().any(is_stall);
@@ -169,7 +169,7 @@ fn clocks(node: NodeId, place: Place) -> Vec<Verb> {
 }
 
 /// The protocol's own interventions for the node, with arguments taken from the event.
-fn interventions(bench: &Bench, node: NodeId, event: EventIndex, place: Place) -> Vec<Verb> {
+fn interventions(bench: &PlayerState, node: NodeId, event: EventIndex, place: Place) -> Vec<Verb> {
     let subject = subject_at(bench, event).0.max(1);
     let declared = bench.run.scenario.protocol.interventions().iter();
     let here = declared.filter(|intervention| (intervention.applies)(node, &bench.run.topology));
@@ -185,7 +185,7 @@ fn interventions(bench: &Bench, node: NodeId, event: EventIndex, place: Place) -
 }
 
 /// The transaction, key or slot that an event is about.
-fn subject_at(bench: &Bench, event: EventIndex) -> Subject {
+fn subject_at(bench: &PlayerState, event: EventIndex) -> Subject {
     let trace = &bench.run.trace;
     let of = |kind| match kind {
         StepKind::Deliver(message) | StepKind::Send(message) => trace.message(message).name.subject,
@@ -196,7 +196,7 @@ fn subject_at(bench: &Bench, event: EventIndex) -> Subject {
 }
 
 /// The menu for a time span selected by dragging.
-pub fn of_sweep(bench: &Bench, sweep: &Sweep) -> Vec<Verb> {
+pub fn of_sweep(bench: &PlayerState, sweep: &Sweep) -> Vec<Verb> {
     let name = |node: &NodeId| bench.run.topology.display_name(*node);
     match sweep {
         Sweep::Along { node, from, to } => {

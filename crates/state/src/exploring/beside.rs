@@ -1,7 +1,7 @@
 //! A counterexample shown beside the user's run, on a shared time axis. It can be played and edited like any other run.
 
-use super::inquiry::{Course, Inquiry};
-use crate::history::{History, Past};
+use super::inquiry::{Inquiry, SearchPhase};
+use crate::history::{History, UndoEntry};
 use crate::shared::Shared;
 use crate::verdict::decided_at;
 use crate::{EntryHandle, Place, Section, State, address, beginning};
@@ -18,9 +18,12 @@ use faultline_text::Text;
 use faultline_text::say;
 use std::rc::Rc;
 
+#[doc(hidden)]
+pub use crate::deprecated::exploring_beside::*;
+
 /// The user's run, saved while a counterexample is shown.
 #[derive(Clone)]
-pub struct Beside {
+pub struct SavedRun {
     pub run: Shared<Run>,
     entry: Option<EntryHandle>,
     event: EventIndex,
@@ -33,7 +36,7 @@ pub struct Beside {
     pub why: Text,
 }
 
-impl Beside {
+impl SavedRun {
     /// One axis for a run on the screen and the one beside it.
     pub fn axis_with(&self, run: &Run, scale: Scale) -> Shared<Axis> {
         Shared::new(Axis::shared(&[run, &self.run], scale))
@@ -68,7 +71,7 @@ pub fn open_answer(state: &mut State) {
     let bench = &state.bench;
     let waited =
         state.place == Place::Scenario && bench.run == inquiry.run && !bench.playing && bench.popover.is_none();
-    if inquiry.course == Course::Answered
+    if inquiry.course == SearchPhase::Answered
         && waited
         && let (Some(opening), Some(said)) = (inquiry.opening(), inquiry.said())
     {
@@ -90,8 +93,8 @@ pub fn open(state: &mut State, opening: Opening) {
     };
     let said = why.clone();
     let beside = match &bench.beside {
-        Some(beside) => Beside { why, ..(**beside).clone() },
-        None => Beside {
+        Some(beside) => SavedRun { why, ..(**beside).clone() },
+        None => SavedRun {
             run: bench.run.clone(),
             entry: bench.entry,
             event: bench.cursor,
@@ -121,7 +124,7 @@ pub fn keep(state: &mut State) {
     let scenario = beside.run.scenario.clone();
     let edit = Text::new("Keep the counterexample", "保留反例");
     bench.history = beside.history.clone();
-    bench.history.edited(Past { scenario, at: beside.at, event: beside.event, edit });
+    bench.history.edited(UndoEntry { scenario, at: beside.at, event: beside.event, edit });
     bench.remember(&beside.run);
     bench.rescale(bench.axis.scale());
     state.visits += 1;
@@ -145,7 +148,7 @@ pub fn leave(state: &mut State) {
 }
 
 /// Whether a fault of the current run is absent from the user's run.
-pub fn is_new(beside: Option<&Beside>, run: &Run, index: usize) -> bool {
+pub fn is_new(beside: Option<&SavedRun>, run: &Run, index: usize) -> bool {
     let Some(beside) = beside else { return false };
     // A list may contain duplicates, so compare counts.
     let fault = &run.scenario.faults[index];
@@ -154,7 +157,7 @@ pub fn is_new(beside: Option<&Beside>, run: &Run, index: usize) -> bool {
 }
 
 /// The settings, seed and faults that differ from the user's run, each fault with the event that it triggers at.
-pub fn differences(beside: &Beside, run: &Run) -> Vec<(Text, Option<EventIndex>)> {
+pub fn differences(beside: &SavedRun, run: &Run) -> Vec<(Text, Option<EventIndex>)> {
     let (original, scenario) = (&beside.run.scenario, &run.scenario);
     let words = Words::new(scenario.protocol, &run.topology);
     let mut all = Vec::new();

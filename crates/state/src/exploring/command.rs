@@ -1,18 +1,18 @@
 //! Commands for searches and their counterexamples.
 
 use super::beside::{self, Opening};
-use super::inquiry::{self, Asked, Course};
+use super::inquiry::{self, SearchPhase, SubmittedTask};
 use crate::State;
-use faultline_worker::work::Answer;
+use faultline_worker::work::TaskResult;
 
 /// A search command.
 #[derive(Clone)]
 pub enum Command {
-    Ask(Box<Asked>),
+    Ask(Box<SubmittedTask>),
     /// Progress or the result of the numbered search.
     Hear {
         number: u32,
-        answer: Box<Answer>,
+        answer: Box<TaskResult>,
         done: bool,
         took_micros: u64,
     },
@@ -53,7 +53,7 @@ pub fn act(state: &mut State, command: Command) {
                 beside::open_answer(state);
             }
         }
-        Command::Lose(_) => inquiry::end(state, Course::Lost),
+        Command::Lose(_) => inquiry::end(state, SearchPhase::Lost),
         Command::Stop => inquiry::stop(state),
         Command::CloseStrip => {
             if state.strip.as_ref().is_some_and(|strip| strip.is_under_way()) {

@@ -1,22 +1,25 @@
 //! A search request and its progress.
 
 use crate::shared::Shared;
-use crate::{Bench, EntryHandle, Place, Section, State};
+use crate::{EntryHandle, Place, PlayerState, Section, State};
 use faultline_check::Property;
 use faultline_check::search::End;
 use faultline_scenario::Scenario;
 use faultline_scenario::default_search::Request;
-use faultline_scenario::fault_search::{Account, Break, FAULTS_IN_ALL_MAX, Standing, grouped};
+use faultline_scenario::fault_search::{Account, Break, FAULTS_IN_ALL_MAX, SearchStatus, grouped};
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
 use faultline_sim::time::Instant;
 use faultline_text::say;
 use faultline_text::{Language, Text};
-use faultline_worker::work::{Answer, Task};
+use faultline_worker::work::{Task, TaskResult};
+
+#[doc(hidden)]
+pub use crate::deprecated::exploring_inquiry::*;
 
 /// A worker task and its context.
 #[derive(Clone)]
-pub struct Asked {
+pub struct SubmittedTask {
     pub task: Task,
     /// The scenario of the task's link.
     pub scenario: Scenario,
@@ -30,7 +33,7 @@ pub struct Asked {
 
 /// The status of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Course {
+pub enum SearchPhase {
     UnderWay,
     Answered,
     /// Cancelled by the user.
@@ -44,48 +47,48 @@ pub enum Course {
 pub struct Inquiry {
     /// A unique ID.
     pub number: u32,
-    pub asked: Asked,
+    pub asked: SubmittedTask,
     /// The run on screen when the search started.
     pub run: Shared<Run>,
-    pub course: Course,
+    pub course: SearchPhase,
     /// The latest report, if any.
-    pub answer: Option<Answer>,
+    pub answer: Option<TaskResult>,
     /// Elapsed wall-clock time.
     pub took_micros: u64,
 }
 
-impl Asked {
+impl SubmittedTask {
     /// Whether the result goes to the strip under the scrubber rather than the panel.
     pub fn is_for_strip(&self) -> bool {
         matches!(self.task, Task::Reach(..))
     }
 
     /// A task about the run on the screen.
-    pub fn about(bench: &Bench, task: impl FnOnce(&Link) -> Task) -> Asked {
+    pub fn about(bench: &PlayerState, task: impl FnOnce(&Link) -> Task) -> SubmittedTask {
         let scenario = bench.run.scenario.clone();
         let task = task(&Link { entry: bench.entry.map(|entry| entry.0), ..Link::of(scenario.clone()) });
-        Asked { task, scenario, from: None, entry: bench.entry, mistake: None }
+        SubmittedTask { task, scenario, from: None, entry: bench.entry, mistake: None }
     }
 
     /// The default search of the current run, optionally only after an instant.
-    pub fn default_search(bench: &Bench, from: Option<Instant>) -> Asked {
+    pub fn default_search(bench: &PlayerState, from: Option<Instant>) -> SubmittedTask {
         let task = |link: &Link| Task::DefaultSearch(Request { from, ..Request::of(link) });
-        Asked { from, ..Asked::about(bench, task) }
+        SubmittedTask { from, ..SubmittedTask::about(bench, task) }
     }
 }
 
 impl Inquiry {
     pub fn is_under_way(&self) -> bool {
-        self.course == Course::UnderWay
+        self.course == SearchPhase::UnderWay
     }
 
     /// The first counterexample. An existing violation counts only if the search switched on a mistake.
     pub fn found(&self) -> Option<&Break> {
         match self.answer.as_ref()? {
-            Answer::Explored(account) if self.asked.mistake.is_some() => account.breaks.first(),
-            Answer::Explored(account) => account.new_break(),
-            Answer::Checked(account) => account.broken()?.opens.as_ref(),
-            Answer::Searched(report) => Some(&report.headline_violation()?.run),
+            TaskResult::Explored(account) if self.asked.mistake.is_some() => account.breaks.first(),
+            TaskResult::Explored(account) => account.new_break(),
+            TaskResult::Checked(account) => account.broken()?.opens.as_ref(),
+            TaskResult::Searched(report) => Some(&report.headline_violation()?.run),
             _ => None,
         }
     }
@@ -93,8 +96,8 @@ impl Inquiry {
     /// The first violated property.
     pub fn broken(&self) -> Option<&'static Property> {
         let id = match self.answer.as_ref()? {
-            Answer::Explored(_) | Answer::Searched(_) => &self.found()?.property,
-            Answer::Checked(account) => &account.broken()?.property,
+            TaskResult::Explored(_) | TaskResult::Searched(_) => &self.found()?.property,
+            TaskResult::Checked(account) => &account.broken()?.property,
             _ => return None,
         };
         self.property(id)
@@ -115,17 +118,17 @@ impl Inquiry {
     /// The result in a sentence; `None` while the search runs.
     pub fn said(&self) -> Option<Text> {
         Some(match (self.course, &self.answer) {
-            (Course::UnderWay, _) => return None,
-            (Course::Answered, Some(answer)) => self.describe_result(answer),
-            (Course::Stopped, Some(Answer::Explored(account))) => {
+            (SearchPhase::UnderWay, _) => return None,
+            (SearchPhase::Answered, Some(answer)) => self.describe_result(answer),
+            (SearchPhase::Stopped, Some(TaskResult::Explored(account))) => {
                 let (already, stopped) = (self.broken_already(account), account.stopped());
                 say!("{already}{stopped}", "{}{}", already.zh, stopped.zh)
             }
-            (Course::Stopped, Some(answer)) => stopped(answer),
-            (Course::Stopped, None) => {
+            (SearchPhase::Stopped, Some(answer)) => stopped(answer),
+            (SearchPhase::Stopped, None) => {
                 Text::new("Incomplete: stopped before the first run", "搜索未完成：尚未开始运行就已停止")
             }
-            (Course::Answered | Course::Lost, _) => LOST,
+            (SearchPhase::Answered | SearchPhase::Lost, _) => LOST,
         })
     }
 
@@ -143,10 +146,10 @@ impl Inquiry {
         say!("Your run already violates “{en}”. ", "你的运行已经违反“{zh}”。")
     }
 
-    fn describe_result(&self, answer: &Answer) -> Text {
+    fn describe_result(&self, answer: &TaskResult) -> Text {
         let broken = self.broken().map(|property| &property.title);
         match (answer, broken) {
-            (Answer::Explored(account), Some(title)) => {
+            (TaskResult::Explored(account), Some(title)) => {
                 let already = self.broken_already(account);
                 let size = self.little().unwrap_or(Text::same(""));
                 say!(
@@ -157,7 +160,7 @@ impl Inquiry {
                     size.zh
                 )
             }
-            (Answer::Checked(account), Some(title)) => {
+            (TaskResult::Checked(account), Some(title)) => {
                 let sentence = &account.sentence;
                 say!(
                     "Counterexample found: “{title}” is violated. {sentence}.",
@@ -166,39 +169,41 @@ impl Inquiry {
                     sentence.zh
                 )
             }
-            (Answer::Explored(account), None) => {
+            (TaskResult::Explored(account), None) => {
                 let (already, covered) = (self.broken_already(account), &account.sentence);
                 say!("{already}{covered}", "{}{}", already.zh, covered.zh)
             }
-            (Answer::Checked(account), None) => account.sentence.clone(),
-            (Answer::Searched(report), _) => report.summary.clone(),
-            (Answer::Swept(grid), _) => grid.summary(),
-            (Answer::Sampled(survey), _) => survey.sentence(),
-            (Answer::LoadTested(report), _) => report.sentence(),
-            (Answer::Reached(_), _) => {
+            (TaskResult::Checked(account), None) => account.sentence.clone(),
+            (TaskResult::Searched(report), _) => report.summary.clone(),
+            (TaskResult::Swept(grid), _) => grid.summary(),
+            (TaskResult::Sampled(survey), _) => survey.sentence(),
+            (TaskResult::LoadTested(report), _) => report.sentence(),
+            (TaskResult::Reached(_), _) => {
                 Text::new("Found the minimum fault count for every key event", "已算出每个关键事件所需的最少故障数")
             }
             // Only their own pages request these.
-            (Answer::Table(_) | Answer::Studied(_), _) => Text::NONE,
+            (TaskResult::Table(_) | TaskResult::Studied(_), _) => Text::NONE,
         }
     }
 
     /// The same search with one more fault, if this one was exhaustive.
-    pub fn one_more(&self) -> Option<Asked> {
+    pub fn one_more(&self) -> Option<SubmittedTask> {
         let more = |covered: u8| covered.checked_add(1).filter(|more| *more <= FAULTS_IN_ALL_MAX);
         let mut task = self.asked.task.clone();
         match (self.answer.as_ref()?, &mut task) {
-            (Answer::Explored(account), Task::SearchFaults(question)) if account.standing == Standing::Covered => {
+            (TaskResult::Explored(account), Task::SearchFaults(question))
+                if account.standing == SearchStatus::Covered =>
+            {
                 question.at_most = Some(more(account.covered?)?);
             }
-            (Answer::Checked(account), Task::SearchOrders(question))
+            (TaskResult::Checked(account), Task::SearchOrders(question))
                 if account.end == Some(End::Complete) && account.broken().is_none() && !question.faults.is_empty() =>
             {
                 question.at_most = Some(more(question.at_most?)?);
             }
             _ => return None,
         }
-        Some(Asked { task, ..self.asked.clone() })
+        Some(SubmittedTask { task, ..self.asked.clone() })
     }
 }
 
@@ -210,33 +215,33 @@ const LOST: Text = Text::new(
 );
 
 /// The summary of a cancelled search.
-fn stopped(answer: &Answer) -> Text {
+fn stopped(answer: &TaskResult) -> Text {
     match answer {
-        Answer::Explored(account) => account.stopped(),
-        Answer::Checked(account) => {
+        TaskResult::Explored(account) => account.stopped(),
+        TaskResult::Checked(account) => {
             let (states, depth) = (grouped(account.states), account.depth);
             say!(
                 "Incomplete: stopped after {states} states at depth {depth}; no violation so far",
                 "搜索未完成：停止时已搜索 {states} 个状态，深度为 {depth}；暂未发现反例"
             )
         }
-        Answer::Searched(report) => report.cancelled(),
-        Answer::Swept(grid) => grid.summary(),
-        Answer::Sampled(survey) => {
+        TaskResult::Searched(report) => report.cancelled(),
+        TaskResult::Swept(grid) => grid.summary(),
+        TaskResult::Sampled(survey) => {
             let so_far = survey.sentence();
             say!("Incomplete: {so_far}", "抽样未完成：{}", so_far.zh)
         }
-        Answer::LoadTested(report) => report.stopped(),
-        Answer::Reached(_) => Text::new(
+        TaskResult::LoadTested(report) => report.stopped(),
+        TaskResult::Reached(_) => Text::new(
             "Incomplete: stopped before every key event was searched",
             "搜索未完成：已停止，部分关键事件尚未搜索",
         ),
-        Answer::Table(_) | Answer::Studied(_) => Text::NONE,
+        TaskResult::Table(_) | TaskResult::Studied(_) => Text::NONE,
     }
 }
 
 /// Starts a search and cancels any running one. The strip and the panel each keep their own result.
-pub fn begin(state: &mut State, asked: Asked) {
+pub fn begin(state: &mut State, asked: SubmittedTask) {
     stop(state);
     // A search from the front page continues on the scenario's page.
     if state.place == Place::Front {
@@ -247,7 +252,7 @@ pub fn begin(state: &mut State, asked: Asked) {
     let number = numbers.max().map_or(0, |number| number.wrapping_add(1));
     let for_strip = asked.is_for_strip();
     let run = state.bench.run.clone();
-    let inquiry = Inquiry { number, asked, run, course: Course::UnderWay, answer: None, took_micros: 0 };
+    let inquiry = Inquiry { number, asked, run, course: SearchPhase::UnderWay, answer: None, took_micros: 0 };
     if for_strip {
         state.strip = Some(Shared::new(inquiry));
     } else {
@@ -264,15 +269,15 @@ pub fn under_way(state: &State) -> Option<&Shared<Inquiry>> {
 }
 
 /// Records a report from the running search.
-pub fn hear(state: &mut State, answer: Answer, done: bool, took_micros: u64) {
+pub fn hear(state: &mut State, answer: TaskResult, done: bool, took_micros: u64) {
     let Some(inquiry) = under_way(state) else { return };
-    let course = if done { Course::Answered } else { Course::UnderWay };
+    let course = if done { SearchPhase::Answered } else { SearchPhase::UnderWay };
     let inquiry = Inquiry { course, answer: Some(answer), took_micros, ..(**inquiry).clone() };
     put(state, inquiry);
 }
 
 /// Ends the running search without a result.
-pub fn end(state: &mut State, course: Course) {
+pub fn end(state: &mut State, course: SearchPhase) {
     let Some(inquiry) = under_way(state) else { return };
     let inquiry = Inquiry { course, ..(**inquiry).clone() };
     put(state, inquiry);
@@ -280,7 +285,7 @@ pub fn end(state: &mut State, course: Course) {
 
 /// Cancels the running search.
 pub fn stop(state: &mut State) {
-    end(state, Course::Stopped);
+    end(state, SearchPhase::Stopped);
 }
 
 fn put(state: &mut State, inquiry: Inquiry) {

@@ -2,7 +2,7 @@
 
 use super::text::{has_han, in_both_languages};
 use crate::runs;
-use faultline_check::{PropertyKind, Says, Verdict};
+use faultline_check::{PropertyKind, Verdict, VerdictTexts};
 use faultline_protocol::{ParameterKind, Value};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::run::Run;
@@ -51,7 +51,7 @@ const HEADLINE_HAN_MAX: usize = 16;
 pub fn headlines_are_short(catalogue: Catalogue) {
     for protocol in catalogue.protocols() {
         for property in protocol.properties() {
-            let Says { so_far, broken, held } = &property.says;
+            let VerdictTexts { so_far, broken, held } = &property.says;
             for said in [so_far, broken, held] {
                 in_both_languages(property.id, said);
                 assert!(said.en.chars().count() <= HEADLINE_LATIN_MAX, "{}: {}", property.id, said.en);
@@ -66,7 +66,7 @@ pub fn headlines_are_short(catalogue: Catalogue) {
 pub fn headlines_match_verdicts(catalogue: Catalogue) {
     for (listed, run) in runs(catalogue) {
         for judged in &run.verdicts {
-            let Says { so_far, broken, held } = &judged.property.says;
+            let VerdictTexts { so_far, broken, held } = &judged.property.says;
             let at_end = if judged.verdict == Verdict::Holds { held } else { broken };
             let what = format!("{}: {}", listed.entry.id, judged.property.id);
             assert_eq!(run.says(judged, run.len() - 1), at_end, "{what}");

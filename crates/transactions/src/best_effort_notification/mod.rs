@@ -34,7 +34,7 @@ mod words;
 use faultline_components::broker;
 use faultline_components::broker::server::Server;
 use faultline_components::database::Transaction;
-use faultline_components::flexible::{self, Books};
+use faultline_components::flexible::{self, ServiceRows};
 use faultline_components::messaging::client::{self, Client};
 use faultline_components::messaging::show::{self, Look, Place};
 use faultline_components::messaging::{self, CLIENT, Event, Service, parameters as shared};
@@ -152,15 +152,19 @@ fn notices_mailbox(notices: &Notices, gaps: usize) -> Mailbox {
     let letters = notices.rows().map(|row| {
         let attempts = row.attempts;
         let (state, mood) = match row.status {
-            Status::Due(_) => (say!("{attempts} of {limit} attempts", "已通知 {attempts}/{limit} 次"), Mood::Waiting),
-            Status::Confirmed => {
-                (say!("confirmed, attempt {attempts}", "第 {attempts} 次通知得到确认"), Mood::Decided(Outcome::Commit))
+            Status::Due(_) => {
+                (say!("{attempts} of {limit} attempts", "已通知 {attempts}/{limit} 次"), StatusKind::Waiting)
             }
-            Status::GivenUp => {
-                (say!("gave up after {attempts} attempts", "通知 {attempts} 次后放弃"), Mood::Decided(Outcome::Abort))
-            }
+            Status::Confirmed => (
+                say!("confirmed, attempt {attempts}", "第 {attempts} 次通知得到确认"),
+                StatusKind::Decided(Outcome::Commit),
+            ),
+            Status::GivenUp => (
+                say!("gave up after {attempts} attempts", "通知 {attempts} 次后放弃"),
+                StatusKind::Decided(Outcome::Abort),
+            ),
         };
-        Letter { name: row.event.transaction.to_string(), state, mood }
+        QueuedMessage { name: row.event.transaction.to_string(), state, mood }
     });
     Mailbox { node: NOTIFIER, name: Text::new("Notifications", "通知表"), letters: letters.collect() }
 }
@@ -198,7 +202,7 @@ fn first_unsettled(view: &View) -> Option<Transaction> {
 }
 
 impl flexible::Probe for BestEffortNotification {
-    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Books> {
+    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
         let stock = || view.node::<Sender>(node).map(|(_, disk)| &disk.books);
         stock().or_else(|| view.node::<Receiver>(node).map(|(_, disk)| &disk.books))
     }

@@ -264,15 +264,15 @@ impl Role for Notifier {
         }
     }
 
-    fn face(&self, _disk: &Notices) -> Face {
+    fn face(&self, _disk: &Notices) -> NodeStatus {
         if !self.table.due.is_empty() {
-            Face { word: Text::new("notifying", "通知中"), mood: Mood::Holding }
+            NodeStatus { word: Text::new("notifying", "通知中"), mood: StatusKind::Holding }
         } else if !self.table.given_up.is_empty() {
-            Face { word: Text::new("gave up", "已放弃"), mood: Mood::Decided(Outcome::Abort) }
+            NodeStatus { word: Text::new("gave up", "已放弃"), mood: StatusKind::Decided(Outcome::Abort) }
         } else if !self.table.rows.is_empty() {
-            Face { word: Text::new("confirmed", "已确认"), mood: Mood::Decided(Outcome::Commit) }
+            NodeStatus { word: Text::new("confirmed", "已确认"), mood: StatusKind::Decided(Outcome::Commit) }
         } else {
-            Face { word: Text::new("idle", "空闲"), mood: Mood::Idle }
+            NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle }
         }
     }
 }

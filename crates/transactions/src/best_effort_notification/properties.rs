@@ -11,7 +11,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
 /// Retries follow the schedule.
-pub const SCHEDULE: Claim = always(
+pub const SCHEDULE: PropertySpec = always(
     "keeps-to-its-schedule",
     "No retry is sent early or exceeds the attempt limit",
     "重试不早于规定时间，也不超过最大次数",
@@ -20,7 +20,7 @@ pub const SCHEDULE: Claim = always(
 .broken("An attempt violated the schedule", "有通知违反了重试规则")
 .held("Every attempt followed the schedule", "都按规定的时间通知")
 .source("WeChat Pay, Payment notification 支付通知; Alipay, Asynchronous notification 异步通知");
-pub const TOLD_OR_GIVEN_UP: Claim = eventually(
+pub const TOLD_OR_GIVEN_UP: PropertySpec = eventually(
     "told-or-given-up",
     "Eventually every notification is confirmed or recorded as abandoned",
     "每个订单的通知最终要么得到接收方确认，要么被记为已放弃",
@@ -59,25 +59,25 @@ impl Keeps {
         (at.as_micros() < due).then(|| (attempts, Span::micros(due - at.as_micros())))
     }
 
-    fn judge(&mut self, view: &View) -> Judgement {
+    fn judge(&mut self, view: &View) -> MonitorOutput {
         let notice = view.sent().filter(|message| message.name.from == NOTIFIER);
         let Some(Message::Notice(Notice::Notify { event, .. })) =
             notice.and_then(|message| message.payload.get::<Message>())
         else {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         };
-        let Some((notifier, _)) = view.node::<Notifier>(NOTIFIER) else { return Judgement::Unchanged };
+        let Some((notifier, _)) = view.node::<Notifier>(NOTIFIER) else { return MonitorOutput::Unchanged };
         let gaps = notifier.map_or(Schedule::WeChatPay, Notifier::schedule).gaps();
         let transaction = event.transaction;
         match self.attempt(transaction, view.step.at, gaps) {
-            None => Judgement::Unchanged,
-            Some((attempts, _)) if attempts as usize > gaps.len() => Judgement::Broken(say!(
-                "order {transaction:#} is notified again, although the schedule allows only {attempts} attempts",
+            None => MonitorOutput::Unchanged,
+            Some((attempts, _)) if attempts as usize > gaps.len() => MonitorOutput::Broken(say!(
+                "the notification for order {transaction:#} is sent again, although the schedule allows only {attempts} attempts",
                 "订单 {transaction:#} 已通知 {attempts} 次，次数用完后又通知了一次"
             )),
             Some((attempts, early)) => {
                 let early = early.short();
-                Judgement::Broken(say!(
+                MonitorOutput::Broken(say!(
                     "the retry after attempt {attempts} for order {transaction:#} is sent {early} too early",
                     "订单 {transaction:#} 的第 {attempts} 次通知之后，重试比规定时间提前了 {early}"
                 ))
@@ -91,7 +91,7 @@ fn confirmed_or_abandoned() -> Box<dyn Monitor> {
         let may_have_changed =
             matches!(view.step.kind, StepKind::Durable(_) | StepKind::Strike(_) | StepKind::Deliver(_));
         if outstanding.has_begun() && !may_have_changed {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         outstanding.judge(super::first_unsettled(view), |transaction| {
             say!(

@@ -6,7 +6,7 @@ use faultline_components::business::Order;
 use faultline_components::database::Transaction;
 use faultline_components::flexible::Operation;
 use faultline_components::messaging::consumer::{Inbox, Row};
-use faultline_components::messaging::tables::{Desk, Record, Tables};
+use faultline_components::messaging::tables::{Record, Tables, VolatileState};
 use faultline_components::messaging::{Event, RECEIVER};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
@@ -16,13 +16,13 @@ use faultline_sim::sorted::SortedMap;
 pub struct Receiver {
     #[serde(skip)]
     settings: Settings,
-    desk: Desk<Inbox>,
+    desk: VolatileState<Inbox>,
     /// Failure counts per order.
     failures: SortedMap<Transaction, u8>,
 }
 
 impl Receiver {
-    pub fn desk(&self) -> &Desk<Inbox> {
+    pub fn desk(&self) -> &VolatileState<Inbox> {
         &self.desk
     }
 
@@ -107,7 +107,7 @@ impl Role for Receiver {
     type Setup = Settings;
 
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
-        let desk = Desk::recovered(&settings.business(), RECEIVER, turn.disk());
+        let desk = VolatileState::recovered(&settings.business(), RECEIVER, turn.disk());
         let receiver = Receiver { settings: *settings, desk, failures: SortedMap::new() };
         receiver.schedule_reconciliation(turn);
         receiver
@@ -143,11 +143,11 @@ impl Role for Receiver {
         }
     }
 
-    fn face(&self, disk: &Tables<Inbox>) -> Face {
+    fn face(&self, disk: &Tables<Inbox>) -> NodeStatus {
         match (self.desk.is_ahead_of(disk), disk.table.rows().next()) {
-            (true, _) => Face { word: Text::new("working", "执行中"), mood: Mood::Busy },
-            (false, None) => Face { word: Text::new("not notified", "未收到通知"), mood: Mood::Idle },
-            (false, Some(_)) => Face { word: Text::new("notified", "已收到通知"), mood: Mood::Idle },
+            (true, _) => NodeStatus { word: Text::new("working", "执行中"), mood: StatusKind::Busy },
+            (false, None) => NodeStatus { word: Text::new("not notified", "未收到通知"), mood: StatusKind::Idle },
+            (false, Some(_)) => NodeStatus { word: Text::new("notified", "已收到通知"), mood: StatusKind::Idle },
         }
     }
 }

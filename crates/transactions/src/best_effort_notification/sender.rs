@@ -7,7 +7,7 @@ use faultline_components::broker::message::Message as Brokered;
 use faultline_components::business::Order;
 use faultline_components::database::Transaction;
 use faultline_components::flexible::Operation;
-use faultline_components::messaging::tables::{Desk, Record, Tables};
+use faultline_components::messaging::tables::{Record, Tables, VolatileState};
 use faultline_components::messaging::{CLIENT, Event, SENDER, client};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -75,11 +75,11 @@ impl Durable for Orders {
 /// The sender's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Sender {
-    desk: Desk<Orders>,
+    desk: VolatileState<Orders>,
 }
 
 impl Sender {
-    pub fn desk(&self) -> &Desk<Orders> {
+    pub fn desk(&self) -> &VolatileState<Orders> {
         &self.desk
     }
 
@@ -129,7 +129,7 @@ impl Role for Sender {
 
     /// Recovery: republishes every unacknowledged message.
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
-        let sender = Sender { desk: Desk::recovered(&settings.business(), SENDER, turn.disk()) };
+        let sender = Sender { desk: VolatileState::recovered(&settings.business(), SENDER, turn.disk()) };
         let unpublished: Vec<Transaction> = sender.desk.table().to_hand_over().collect();
         unpublished.into_iter().for_each(|transaction| sender.publish(transaction, turn));
         sender
@@ -153,13 +153,13 @@ impl Role for Sender {
         self.publish(timer.0, turn);
     }
 
-    fn face(&self, disk: &Tables<Orders>) -> Face {
+    fn face(&self, disk: &Tables<Orders>) -> NodeStatus {
         if self.desk.is_ahead_of(disk) {
-            Face { word: Text::new("working", "执行中"), mood: Mood::Busy }
+            NodeStatus { word: Text::new("working", "执行中"), mood: StatusKind::Busy }
         } else if disk.table.to_hand_over().next().is_some() {
-            Face { word: Text::new("publishing", "发布中"), mood: Mood::Holding }
+            NodeStatus { word: Text::new("publishing", "发布中"), mood: StatusKind::Holding }
         } else {
-            Face { word: Text::new("idle", "空闲"), mood: Mood::Idle }
+            NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle }
         }
     }
 }

@@ -36,10 +36,8 @@ settings! {
                 "采用哪家支付平台的规则：重试间隔、通知次数，以及哪种响应算成功。",
             )
             .source(
-                "WeChat Pay, Payment notification: 15 s to 6 h, 24 h 4 min in all, confirmed by status 200 or 204; \
-                 Alipay, Asynchronous notification: 4 min to 15 h, 8 in all, confirmed by the body success",
-                "微信支付《支付通知》：间隔 15 s 到 6 h，共 24 h 4 min，状态码 200 或 204 即确认；支付宝《异步通知》：\
-                 间隔 4 min 到 15 h，共 8 次，内容为 success 才算确认",
+                "WeChat Pay, Payment notification: 15 s to 6 h, 24 h 4 min in total, confirmed by status 200 or 204; Alipay, Asynchronous notification: 4 min to 15 h, 8 attempts in total, confirmed by the body “success”",
+                "微信支付《支付通知》：间隔 15 s 到 6 h，共 24 h 4 min，状态码 200 或 204 即确认；支付宝《异步通知》：间隔 4 min 到 15 h，共 8 次，响应内容为 success 才算确认",
             ),
         answer_wait: Span = time("answer-wait", Span::millis(1)..=Span::seconds(600), Span::seconds(5))
             .named("Response timeout", "响应超时")
@@ -54,8 +52,7 @@ settings! {
         ] })
             .named("Response", "响应内容")
             .help(
-                "What the receiver returns on success. WeChat Pay's API v3 accepts status 200 with any body; the \
-                 other two check the body.",
+                "What the receiver returns on success. WeChat Pay's API v3 accepts status 200 with any body; its API v2 and Alipay check the body.",
                 "接收方处理完之后返回什么。微信支付 API v3 只看状态码，200 就算确认；另外两种规则要看响应内容。",
             )
             .source(

@@ -13,8 +13,7 @@ pub const SUMMARY: Text = Text::new(
 
 pub static MODELLED: &[Text] = &[
     Text::new(
-        "The published retry schedules of WeChat Pay and Alipay, to the second, the response that each accepts, and \
-         what happens after the last attempt.",
+        "The exact retry schedules published by WeChat Pay and Alipay, the response that each accepts, and what happens after the last attempt.",
         "微信支付与支付宝公布的通知间隔（精确到秒）、各自认可的响应，以及最后一次通知之后的处理。",
     ),
     Text::new(

@@ -10,7 +10,7 @@ use faultline_components::broker::server::Server;
 use faultline_components::broker::{Body, Log};
 use faultline_components::business::Business;
 use faultline_components::database::Transaction;
-use faultline_components::flexible::{Books, Posting};
+use faultline_components::flexible::{Posting, ServiceRows};
 use faultline_components::messaging::cards::{
     Committed, broker_card, broker_label, client_label, consumer_label, duplicate, receiver_card, sender_card,
 };
@@ -85,7 +85,7 @@ fn is_blocked(log: &Log<Event>) -> bool {
 }
 
 /// The order that the receiver applied last, and an earlier one for the same product that it has not applied.
-fn find_reordering(stock: &Books, payments: &Tables<Inbox>) -> Option<(Transaction, Transaction)> {
+fn find_reordering(stock: &ServiceRows, payments: &Tables<Inbox>) -> Option<(Transaction, Transaction)> {
     let row = |posting: &Posting| posting.written.map(|written| written.change.row);
     let last = payments.books.last()?;
     let mut earlier = None;

@@ -35,7 +35,7 @@ mod words;
 use faultline_components::broker::server::Server;
 use faultline_components::broker::{self};
 use faultline_components::database::Transaction;
-use faultline_components::flexible::{self, Books};
+use faultline_components::flexible::{self, ServiceRows};
 use faultline_components::messaging::client::{self, Client};
 use faultline_components::messaging::consumer::Receiver;
 use faultline_components::messaging::show::{self, Look, Place};
@@ -149,23 +149,23 @@ impl Definition for LocalMessageTable {
 }
 
 fn outbox_mailbox(outbox: &Outbox) -> Mailbox {
-    let finished = outbox.over().map(|(event, is_applied)| Letter {
+    let finished = outbox.over().map(|(event, is_applied)| QueuedMessage {
         name: event.transaction.to_string(),
         state: match is_applied {
             true => Text::new("done", "已完成"),
             false => Text::new("refused, needs manual handling", "被拒绝，待人工处理"),
         },
-        mood: Mood::Decided(if is_applied { Outcome::Commit } else { Outcome::Abort }),
+        mood: StatusKind::Decided(if is_applied { Outcome::Commit } else { Outcome::Abort }),
     });
-    let rows = outbox.rows().map(|(_, row)| Letter {
+    let rows = outbox.rows().map(|(_, row)| QueuedMessage {
         name: row.event.transaction.to_string(),
         state: match row.status {
             Status::New => Text::new("pending", "待发送"),
             Status::Sent => Text::new("sent, awaiting callback", "已发送，待回执"),
         },
         mood: match row.status {
-            Status::New => Mood::Holding,
-            Status::Sent => Mood::Waiting,
+            Status::New => StatusKind::Holding,
+            Status::Sent => StatusKind::Waiting,
         },
     });
     Mailbox { node: SENDER_NODE, name: Text::new("Outbox", "消息表"), letters: finished.chain(rows).collect() }
@@ -197,7 +197,7 @@ fn is_retained_in(outbox: &Outbox, transaction: Transaction, sender: Option<&Sen
 }
 
 impl flexible::Probe for LocalMessageTable {
-    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Books> {
+    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
         let stock = || view.node::<Sender>(node).map(|(_, disk)| &disk.books);
         stock().or_else(|| view.node::<Payments>(node).map(|(_, disk)| &disk.books))
     }

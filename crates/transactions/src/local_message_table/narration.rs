@@ -59,8 +59,7 @@ impl Narrator<'_> {
             return (node == CLIENT).then(|| {
                 Text::new(
                     "An order deducts stock in one database and records a charge in another. No transaction spans both, so they are linked by a message that must take effect exactly once",
-                    "一个订单在一个数据库扣库存、在另一个数据库收款，没有跨库事务：前者提交后要靠消息通知后者，而且只\
-                     能生效一次",
+                    "一个订单要在一个数据库里扣库存，在另一个数据库里收款。由于没有跨库事务，前者提交后要靠消息通知后者，而且消息必须恰好生效一次",
                 )
             });
         }
@@ -295,8 +294,7 @@ impl Narrator<'_> {
                 "{here:#}提交订单 {transaction:#} 的本地事务；消息的自增 ID 在事务开始时就已分配",
             ),
             SenderTimer::Rescan(transaction) => say!(
-                "The callback for order {transaction:#} times out: the message or the callback may be lost, so \
-                 {here} resends",
+                "The callback for order {transaction:#} times out: either the message or the callback may have been lost, so {here} resends the message",
                 "订单 {transaction:#} 的回执超时：消息或回执可能丢了，{here:#}重发",
             ),
             SenderTimer::Republish(transaction) => say!(

@@ -11,7 +11,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
 /// Per-product ordering.
-pub const IN_ORDER: Claim = always(
+pub const IN_ORDER: PropertySpec = always(
     "in-order-for-each-product",
     "Per-key ordering: for each product, Payments applies orders in the same sequence as Stock committed them",
     "按 key 有序：同一商品的订单，支付服务的执行顺序与库存服务的提交顺序一致",
@@ -20,7 +20,7 @@ pub const IN_ORDER: Claim = always(
 .broken("Per-product ordering was violated", "同一商品的订单出现乱序")
 .held("Per-product ordering was preserved", "同一商品的订单保持有序")
 .source("Richardson, Microservices Patterns, 2018, §3.3; Debezium, Outbox Event Router");
-pub const OUTBOX_EMPTY: Claim =
+pub const OUTBOX_EMPTY: PropertySpec =
     eventually("the-table-empties", "The outbox eventually drains", "消息表里的消息最终都会处理完")
         .so_far("A message is pending in the outbox", "消息表里有待处理消息")
         .broken("A message is stuck in the outbox", "有消息滞留在消息表里")
@@ -56,20 +56,20 @@ impl InOrder {
         skipped
     }
 
-    fn judge(&mut self, view: &View) -> Judgement {
+    fn judge(&mut self, view: &View) -> MonitorOutput {
         for Posting { transaction, written, .. } in self.reader.news::<LocalMessageTable>(view) {
             let Some(row) = written.map(|written| written.change.row) else { continue };
             if view.step.node == SENDER_NODE {
                 self.committed.entry(row).or_default().push(transaction);
             } else if let Some(first) = self.record_applied(row, transaction) {
                 let (product, first) = (row + 1, first.0);
-                return Judgement::Broken(say!(
+                return MonitorOutput::Broken(say!(
                     "Payments applied order {transaction:#} before order {first}, which Stock committed first for product {product}",
                     "商品 {product} 的订单 {first} 先提交，支付服务却先执行了订单 {transaction:#}"
                 ));
             }
         }
-        Judgement::Unchanged
+        MonitorOutput::Unchanged
     }
 }
 
@@ -77,7 +77,7 @@ fn outbox_empty() -> Box<dyn Monitor> {
     watching(Outstanding::default(), |outstanding, view| {
         let may_have_changed = matches!(view.step.kind, StepKind::Durable(_) | StepKind::Strike(_) | StepKind::Start);
         if outstanding.has_begun() && (!may_have_changed || view.step.node != SENDER_NODE) {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         let row = view.node::<Sender>(SENDER_NODE).and_then(|(_, disk)| disk.table.rows().next());
         let first = row.map(|(_, row)| (row.event.transaction, row.status));

@@ -172,10 +172,10 @@ impl Role for Relay {
         turn.set(RelayTimer::Interval, self.settings.poll_interval);
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match self.is_idle() {
-            true => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
-            false => Face { word: Text::new("sending", "发送中"), mood: Mood::Busy },
+            true => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
+            false => NodeStatus { word: Text::new("sending", "发送中"), mood: StatusKind::Busy },
         }
     }
 }

@@ -7,7 +7,7 @@ use faultline_components::broker;
 use faultline_components::business::Order;
 use faultline_components::database::Transaction;
 use faultline_components::flexible::Operation;
-use faultline_components::messaging::tables::{Desk, Record, Tables};
+use faultline_components::messaging::tables::{Record, Tables, VolatileState};
 use faultline_components::messaging::{CLIENT, Event, SENDER, client, consumer};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
@@ -24,7 +24,7 @@ struct Open {
 pub struct Sender {
     #[serde(skip)]
     settings: Settings,
-    desk: Desk<Outbox>,
+    desk: VolatileState<Outbox>,
     open: SortedMap<Transaction, Open>,
     /// Orders waiting for their product's row lock, in FIFO order.
     waiting: Vec<(Transaction, Order)>,
@@ -38,7 +38,7 @@ pub struct Sender {
 }
 
 impl Sender {
-    pub fn desk(&self) -> &Desk<Outbox> {
+    pub fn desk(&self) -> &VolatileState<Outbox> {
         &self.desk
     }
 
@@ -216,7 +216,7 @@ impl Role for Sender {
 
     /// Recovery: open transactions are rolled back, and callback timers restart.
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
-        let desk = Desk::recovered(&settings.business(), SENDER, turn.disk());
+        let desk = VolatileState::recovered(&settings.business(), SENDER, turn.disk());
         for (_, row) in desk.table().rows().filter(|(_, row)| row.status == Status::Sent) {
             turn.set(SenderTimer::Rescan(row.event.transaction), settings.rescan);
         }
@@ -265,16 +265,16 @@ impl Role for Sender {
         self.capturing = self.capturing.filter(|relay| *relay != peer);
     }
 
-    fn face(&self, disk: &Tables<Outbox>) -> Face {
+    fn face(&self, disk: &Tables<Outbox>) -> NodeStatus {
         let any = |wanted| disk.table.rows().any(|(_, row)| row.status == wanted);
         if !self.open.is_empty() || self.desk.is_ahead_of(disk) {
-            Face { word: Text::new("working", "执行中"), mood: Mood::Busy }
+            NodeStatus { word: Text::new("working", "执行中"), mood: StatusKind::Busy }
         } else if any(Status::New) || !self.unsent.is_empty() {
-            Face { word: Text::new("pending", "待处理"), mood: Mood::Holding }
+            NodeStatus { word: Text::new("pending", "待处理"), mood: StatusKind::Holding }
         } else if any(Status::Sent) {
-            Face { word: Text::new("unconfirmed", "待确认"), mood: Mood::Waiting }
+            NodeStatus { word: Text::new("unconfirmed", "待确认"), mood: StatusKind::Waiting }
         } else {
-            Face { word: Text::new("idle", "空闲"), mood: Mood::Idle }
+            NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle }
         }
     }
 }

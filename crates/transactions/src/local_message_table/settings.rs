@@ -27,8 +27,7 @@ settings! {
         transport: Transport = choice("transport")
             .named("Transport", "传输方式")
             .help(
-                "Whether messages go through a broker, or the relay calls the receiver directly. With direct calls, \
-                 only the outbox stores them.",
+                "Whether messages go through a broker, or the relay calls the receiver directly. With direct calls, messages are stored only in the outbox.",
                 "消息经由消息队列转发，还是由中继直接调用接收方。直接调用时，只有发送方的消息表保存着消息。",
             )
             .source(
@@ -74,8 +73,7 @@ settings! {
         callback: bool = on("callback")
             .named("Callback", "回执")
             .help(
-                "Whether the receiver confirms each message to the sender, which resends until it does. Without \
-                 callbacks, the broker's acknowledgement is enough.",
+                "Whether the receiver confirms each message with a callback; the sender resends until the callback arrives. Without callbacks, the broker's acknowledgement is enough.",
                 "接收方执行之后是否通知发送方。开启时，没收到回执就会重发；关闭时，消息队列确认收到就算完成。",
             )
             .source(
@@ -100,9 +98,8 @@ settings! {
         work: Span = time("work", Span::ZERO..=Span::seconds(600), Span::ZERO)
             .named("Transaction duration", "本地事务时长")
             .help(
-                "The mean time from assigning the row ID to the commit. Each order takes a random time from zero to \
-                 twice this.",
-                "本地事务从分配自增 ID 到提交的平均耗时；每个订单在 0 到两倍之间随机取值。",
+                "The mean time from assigning the row ID to the commit. Each order takes a random time between zero and twice this value.",
+                "本地事务从分配自增 ID 到提交的平均耗时；每个订单的实际耗时在 0 到该值的两倍之间随机取值。",
             )
             .source("0: a commit takes one disk write", "0：提交只需一次刷盘的时间"),
         answer_timeout: Span = shared::ANSWER_TIMEOUT,

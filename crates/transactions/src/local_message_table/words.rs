@@ -11,8 +11,7 @@ pub const SUMMARY: Text = Text::new(
 
 pub static MODELLED: &[Text] = &[
     Text::new(
-        "Both services' databases, with local transactions, the outbox, the dedup table, and disks that keep synced \
-         writes.",
+        "Both services' databases, with local transactions, the outbox, the dedup table, and disks on which fsynced writes survive a crash.",
         "两个服务各自的数据库，包括本地事务、消息表、去重表，以及宕机后保留已落盘数据的磁盘。",
     ),
     Text::new(

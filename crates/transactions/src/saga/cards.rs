@@ -1,7 +1,7 @@
 //! State cards and message labels.
 
 use super::client::Client;
-use super::log::{Course, Log};
+use super::log::{Log, SagaState};
 use super::message::Message;
 use super::orchestrator::Orchestrator;
 use super::service::Service;
@@ -65,13 +65,13 @@ fn stuck(settings: &Settings, orchestrator: &Orchestrator, service: &Service) ->
         return None;
     }
     match entry.course {
-        Course::Forward(_) if settings.business().refuses == Some(service.number()) => {
+        SagaState::Forward(_) if settings.business().refuses == Some(service.number()) => {
             Some(Text::new("rejects every retry", "每次重试都被拒绝"))
         }
-        Course::Back { .. } if service.lacks(entry.order) => {
-            Some(Text::new("cannot compensate: already spent", "无法补偿：已被花掉"))
+        SagaState::Back { .. } if service.lacks(entry.order) => {
+            Some(Text::new("cannot compensate: already spent", "钱已花，无法补偿"))
         }
-        Course::Back { .. } if service.failing().contains(&transaction) => {
+        SagaState::Back { .. } if service.failing().contains(&transaction) => {
             Some(Text::new("compensation keeps failing", "补偿一直失败"))
         }
         _ => None,
@@ -96,12 +96,13 @@ fn client_card(settings: &Settings, client: Option<&Client>, is_undone: &dyn Fn(
 fn orchestrator_card(moment: &Moment, settings: &Settings, orchestrator: Option<&Orchestrator>, disk: &Log) -> Card {
     let log = orchestrator.map_or(disk, Orchestrator::log);
     let oldest = log.all_open().next().map(|(transaction, entry)| (transaction, entry.course));
-    let last = || orchestrator.and_then(Orchestrator::last_outcome).or(log.outcome(Transaction(1))).map(Course::Over);
+    let last =
+        || orchestrator.and_then(Orchestrator::last_outcome).or(log.outcome(Transaction(1))).map(SagaState::Over);
     let transaction = oldest.map(|(transaction, _)| transaction);
     let state = oldest.map(|(_, course)| course).or_else(last).map(|course| match course {
-        Course::Forward(_) => (BandKind::Waiting, Text::new("running", "执行中")),
-        Course::Back { .. } => (BandKind::Waiting, Text::new("compensating", "补偿中")),
-        Course::Over(outcome) => (BandKind::Value, applied(outcome)),
+        SagaState::Forward(_) => (BandKind::Waiting, Text::new("running", "执行中")),
+        SagaState::Back { .. } => (BandKind::Waiting, Text::new("compensating", "补偿中")),
+        SagaState::Over(outcome) => (BandKind::Value, applied(outcome)),
     });
     let step = orchestrator.zip(transaction).and_then(|(orchestrator, transaction)| orchestrator.step(transaction));
     let band = state.clone().and_then(|(kind, word)| settings.business().band(kind, transaction, word.clone(), word));

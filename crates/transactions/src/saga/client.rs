@@ -73,10 +73,10 @@ impl Role for Client {
         self.ask(Transaction::of(timer), turn);
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         let face = self.orders.face();
         match (self.orders.unanswered(), self.last) {
-            (Some(None), Some(outcome)) => Face { mood: Mood::Decided(outcome), ..face },
+            (Some(None), Some(outcome)) => NodeStatus { mood: StatusKind::Decided(outcome), ..face },
             _ => face,
         }
     }

@@ -5,6 +5,9 @@ use faultline_components::database::Transaction;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
+#[doc(hidden)]
+pub use crate::deprecated::saga_log::*;
+
 /// The orchestrator's log record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Record {
@@ -32,7 +35,7 @@ pub enum Record {
 
 /// A saga's direction and progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum Course {
+pub enum SagaState {
     /// This step, from 1, is to be done next.
     Forward(u8),
     /// Compensating from step `from` down to 1, with a count of those already compensated.
@@ -45,7 +48,7 @@ pub enum Course {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Entry {
     pub order: Order,
-    pub course: Course,
+    pub course: SagaState,
 }
 
 /// The orchestrator's disk.
@@ -70,7 +73,7 @@ impl Log {
         self.ended.get(&transaction).copied()
     }
 
-    fn course(&mut self, transaction: Transaction) -> Option<&mut Course> {
+    fn course(&mut self, transaction: Transaction) -> Option<&mut SagaState> {
         self.open.get_mut(&transaction).map(|entry| &mut entry.course)
     }
 }
@@ -82,26 +85,26 @@ impl Durable for Log {
         let transaction = Transaction::of(record);
         match *record {
             Record::Opened { order, .. } => {
-                self.open.insert(transaction, Entry { order, course: Course::Forward(1) });
+                self.open.insert(transaction, Entry { order, course: SagaState::Forward(1) });
             }
             Record::StepDone { step, .. } => {
                 if let Some(course) = self.course(transaction) {
-                    *course = Course::Forward(step + 1);
+                    *course = SagaState::Forward(step + 1);
                 }
             }
             Record::Turned { step, .. } => {
                 if let Some(course) = self.course(transaction) {
-                    *course = Course::Back { from: step, undone: 0 };
+                    *course = SagaState::Back { from: step, undone: 0 };
                 }
             }
             Record::StepUndone { .. } => {
-                if let Some(Course::Back { undone, .. }) = self.course(transaction) {
+                if let Some(SagaState::Back { undone, .. }) = self.course(transaction) {
                     *undone += 1;
                 }
             }
             Record::Ended { outcome, .. } => {
                 if let Some(course) = self.course(transaction) {
-                    *course = Course::Over(outcome);
+                    *course = SagaState::Over(outcome);
                 }
                 self.ended.insert(transaction, outcome);
             }

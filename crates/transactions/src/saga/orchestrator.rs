@@ -1,7 +1,7 @@
 //! The orchestrator: calls the steps in turn and logs each response before continuing. If a step fails or the saga
 //! times out, it compensates in reverse order, including the step whose effect is unknown.
 
-use super::log::{Course, Log, Record};
+use super::log::{Log, Record, SagaState};
 use super::message::{Message, Timer};
 use super::settings::{Mistake, Settings, TextMessage};
 use faultline_components::business::Order;
@@ -30,16 +30,16 @@ impl Orchestrator {
     }
 
     /// The progress of an open saga.
-    pub fn course(&self, transaction: Transaction) -> Option<Course> {
+    pub fn course(&self, transaction: Transaction) -> Option<SagaState> {
         self.log.open(transaction).map(|entry| entry.course)
     }
 
     /// The step, from 1, that is being called.
     pub fn step(&self, transaction: Transaction) -> Option<u8> {
         match self.course(transaction)? {
-            Course::Forward(step) => Some(step),
-            Course::Back { from, undone } => Some(self.back(from, undone)),
-            Course::Over(_) => None,
+            SagaState::Forward(step) => Some(step),
+            SagaState::Back { from, undone } => Some(self.back(from, undone)),
+            SagaState::Over(_) => None,
         }
     }
 
@@ -82,14 +82,14 @@ impl Orchestrator {
         let Some(entry) = self.log.open(transaction) else { return };
         let order = entry.order;
         match entry.course {
-            Course::Forward(step) => {
+            SagaState::Forward(step) => {
                 turn.send(self.settings.service(step), Message::Action { transaction, order });
             }
-            Course::Back { from, undone } => {
+            SagaState::Back { from, undone } => {
                 let step = self.back(from, undone);
                 turn.send(self.settings.service(step), Message::Compensate { transaction, order });
             }
-            Course::Over(_) => {
+            SagaState::Over(_) => {
                 for service in self.finishing.get(&transaction).into_iter().flatten() {
                     turn.send(*service, Message::Finish { transaction });
                 }
@@ -106,7 +106,7 @@ impl Orchestrator {
     }
 
     fn done(&mut self, transaction: Transaction, from: NodeId, turn: &mut Turn<Self>) {
-        let Some(Course::Forward(step)) = self.course(transaction) else { return };
+        let Some(SagaState::Forward(step)) = self.course(transaction) else { return };
         if from != self.settings.service(step) {
             return;
         }
@@ -120,7 +120,7 @@ impl Orchestrator {
 
     /// A rejected step starts compensation. After the pivot, or with forward recovery, it is retried instead.
     fn refused(&mut self, transaction: Transaction, from: NodeId, turn: &mut Turn<Self>) {
-        let Some(Course::Forward(step)) = self.course(transaction) else { return };
+        let Some(SagaState::Forward(step)) = self.course(transaction) else { return };
         if from == self.settings.service(step) && self.settings.may_turn_back_when_refused(step) {
             self.start_compensation(transaction, step, turn);
         }
@@ -128,7 +128,7 @@ impl Orchestrator {
 
     /// An unanswered step may have run, so it is compensated too, unless it is the pivot.
     fn timed_out(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        if let Some(Course::Forward(step)) = self.course(transaction)
+        if let Some(SagaState::Forward(step)) = self.course(transaction)
             && self.settings.may_turn_back_in_doubt(step)
         {
             self.start_compensation(transaction, step, turn);
@@ -147,7 +147,7 @@ impl Orchestrator {
     }
 
     fn compensated(&mut self, transaction: Transaction, by: NodeId, turn: &mut Turn<Self>) {
-        let Some(Course::Back { from, undone }) = self.course(transaction) else { return };
+        let Some(SagaState::Back { from, undone }) = self.course(transaction) else { return };
         let step = self.back(from, undone);
         if by != self.settings.service(step) {
             return;
@@ -216,22 +216,22 @@ impl Role for Orchestrator {
             repeated: SortedMap::new(),
             last: None,
         };
-        let open: Vec<(Transaction, Course)> =
+        let open: Vec<(Transaction, SagaState)> =
             turn.disk().all_open().map(|(transaction, entry)| (transaction, entry.course)).collect();
         for (transaction, course) in open {
             match course {
-                Course::Over(outcome) => {
+                SagaState::Over(outcome) => {
                     turn.send_connected(settings.client(), Message::Result { transaction, outcome });
                     orchestrator.release_locks(transaction, outcome, turn);
                 }
-                Course::Back { from, undone } if undone == from => {
+                SagaState::Back { from, undone } if undone == from => {
                     orchestrator.end(transaction, Outcome::Abort, turn);
                 }
-                Course::Forward(_) => {
+                SagaState::Forward(_) => {
                     turn.set(Timer::Global(transaction), settings.saga_timeout);
                     orchestrator.call(transaction, turn);
                 }
-                Course::Back { .. } => orchestrator.call(transaction, turn),
+                SagaState::Back { .. } => orchestrator.call(transaction, turn),
             }
         }
         orchestrator
@@ -261,17 +261,21 @@ impl Role for Orchestrator {
         }
     }
 
-    fn face(&self, _disk: &Log) -> Face {
+    fn face(&self, _disk: &Log) -> NodeStatus {
         let course =
-            self.log.all_open().map(|(_, entry)| entry.course).find(|course| !matches!(course, Course::Over(_)));
+            self.log.all_open().map(|(_, entry)| entry.course).find(|course| !matches!(course, SagaState::Over(_)));
         match (course, self.last) {
-            (Some(Course::Forward(step)), _) => {
+            (Some(SagaState::Forward(step)), _) => {
                 let word = faultline_text::say!("step {step}", "第 {step} 步");
-                Face { word, mood: Mood::Waiting }
+                NodeStatus { word, mood: StatusKind::Waiting }
             }
-            (Some(_), _) => Face { word: Text::new("compensating", "补偿中"), mood: Mood::Decided(Outcome::Abort) },
-            (None, Some(outcome)) => Face { word: Text::new("done", "完成"), mood: Mood::Decided(outcome) },
-            (None, None) => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
+            (Some(_), _) => {
+                NodeStatus { word: Text::new("compensating", "补偿中"), mood: StatusKind::Decided(Outcome::Abort) }
+            }
+            (None, Some(outcome)) => {
+                NodeStatus { word: Text::new("done", "完成"), mood: StatusKind::Decided(outcome) }
+            }
+            (None, None) => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
         }
     }
 }

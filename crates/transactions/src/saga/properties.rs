@@ -6,18 +6,18 @@ use super::service::Service;
 use faultline_components::atomic_commitment::NAMES;
 use faultline_components::database::Transaction;
 use faultline_components::flexible::books::Operation;
-use faultline_components::flexible::{self, Books, Probe, Reader, service_name};
+use faultline_components::flexible::{self, Probe, Reader, ServiceRows, service_name};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
 /// Compensation runs in reverse step order.
-pub const LAST_FIRST: Claim =
+pub const LAST_FIRST: PropertySpec =
     always("last-step-is-undone-first", "Steps are compensated in reverse order", "按步骤的逆序补偿")
         .so_far("Compensation order is correct so far", "目前补偿顺序正确")
         .broken("Steps were compensated out of order", "补偿顺序错误")
         .held("Steps were compensated in reverse order", "均按逆序补偿")
         .source("Garcia-Molina, Salem 1987: T1 … Tj, Cj … C1");
-pub const NO_WAY_BACK: Claim = always(
+pub const NO_WAY_BACK: PropertySpec = always(
     "no-way-back-after-the-pivot",
     "Nothing is compensated after the pivot",
     "关键步骤完成之后，不再补偿任何步骤",
@@ -26,7 +26,7 @@ pub const NO_WAY_BACK: Claim = always(
 .broken("Compensation ran after the pivot", "关键步骤之后仍做了补偿")
 .held("No compensation after the pivot", "关键步骤之后没有补偿")
 .source("Richardson 2018, §4.3: after the pivot only forward");
-pub const TOLD_THE_TRUTH: Claim = always(
+pub const TOLD_THE_TRUTH: PropertySpec = always(
     "nobody-is-told-what-is-taken-back",
     "No order is rolled back after the customer is notified",
     "已通知顾客的订单不会回滚",
@@ -55,7 +55,7 @@ pub static PROPERTIES: [Property; 12] = [
 pub struct SagaProbe;
 
 impl Probe for SagaProbe {
-    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Books> {
+    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
         view.node::<Service>(node).map(|(_, store)| &store.books)
     }
 
@@ -88,7 +88,7 @@ struct ReverseOrder {
 }
 
 impl ReverseOrder {
-    fn check(&mut self, view: &View) -> Judgement {
+    fn check(&mut self, view: &View) -> MonitorOutput {
         let node = view.step.node;
         if let Some((Some(service), _)) = view.node::<Service>(node) {
             self.steps.insert(node, service.step());
@@ -105,8 +105,8 @@ impl ReverseOrder {
                     if let Some((_, later)) = applied.last().filter(|later| **later > step) {
                         let (here, later) =
                             (service_name::<SagaProbe>(view, node), service_name::<SagaProbe>(view, *later));
-                        return Judgement::Broken(say!(
-                            "{here} compensated order {transaction:#} before {later}, whose step came later",
+                        return MonitorOutput::Broken(say!(
+                            "{here} compensated order {transaction:#} before the later step at {later} was compensated",
                             "{}服务已补偿订单 {transaction:#}，但排在其后的{}服务尚未补偿",
                             here.zh,
                             later.zh
@@ -115,7 +115,7 @@ impl ReverseOrder {
                 }
             }
         }
-        Judgement::Unchanged
+        MonitorOutput::Unchanged
     }
 }
 
@@ -127,7 +127,7 @@ struct PivotIsFinal {
 }
 
 impl PivotIsFinal {
-    fn check(&mut self, view: &View) -> Judgement {
+    fn check(&mut self, view: &View) -> MonitorOutput {
         let node = view.step.node;
         for (transaction, operation) in new_effects(&mut self.reader, view) {
             match operation {
@@ -139,7 +139,7 @@ impl PivotIsFinal {
                 }
                 _ if self.passed.contains(&transaction) => {
                     let here = service_name::<SagaProbe>(view, node);
-                    return Judgement::Broken(say!(
+                    return MonitorOutput::Broken(say!(
                         "{here} compensates order {transaction:#} after its pivot, which cannot be undone",
                         "订单 {transaction:#} 的关键步骤已经完成、无法撤销，{}服务却做了补偿",
                         here.zh
@@ -148,7 +148,7 @@ impl PivotIsFinal {
                 _ => {}
             }
         }
-        Judgement::Unchanged
+        MonitorOutput::Unchanged
     }
 }
 
@@ -161,7 +161,7 @@ struct NotificationIsFinal {
 }
 
 impl NotificationIsFinal {
-    fn check(&mut self, view: &View) -> Judgement {
+    fn check(&mut self, view: &View) -> MonitorOutput {
         let heard = match view.delivered().and_then(|message| message.payload.get::<Message>()) {
             Some(Message::Text { transaction }) => Some(*transaction),
             _ => None,
@@ -173,11 +173,11 @@ impl NotificationIsFinal {
         let wrong =
             heard.into_iter().chain(compensated).find(|it| self.told.contains(it) && self.compensated.contains(it));
         match wrong {
-            Some(transaction) => Judgement::Broken(say!(
+            Some(transaction) => MonitorOutput::Broken(say!(
                 "the customer was told by SMS that order {transaction:#} had shipped, but it was rolled back",
                 "已发短信通知顾客订单 {transaction:#} 已发货，订单却被回滚：短信无法撤回"
             )),
-            None => Judgement::Unchanged,
+            None => MonitorOutput::Unchanged,
         }
     }
 }

@@ -8,7 +8,7 @@ use super::settings::{Isolation, Settings, TextMessage};
 use super::store::{Event, Record, Store};
 use faultline_components::business::{Business, Order};
 use faultline_components::database::{Change, RowNumber, Schema, Transaction};
-use faultline_components::flexible::barrier::{self, Passage};
+use faultline_components::flexible::barrier::{self, BarrierDecision};
 use faultline_components::flexible::books::{Levels, Operation, Posting, Written};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
@@ -70,11 +70,11 @@ impl Service {
     }
 
     /// The barrier's decision on an operation; without a guard everything runs.
-    fn passage(&self, operation: Operation, transaction: Transaction) -> Passage {
+    fn passage(&self, operation: Operation, transaction: Transaction) -> BarrierDecision {
         if self.settings.guarded {
             self.store.barrier.arrives(transaction, operation)
         } else {
-            Passage { rows: Vec::new(), runs: true }
+            BarrierDecision { rows: Vec::new(), runs: true }
         }
     }
 
@@ -338,21 +338,21 @@ impl Role for Service {
         }
     }
 
-    fn face(&self, disk: &Store) -> Face {
+    fn face(&self, disk: &Store) -> NodeStatus {
         if self.store.books.posted() != disk.books.posted() {
-            return Face { word: Text::new("writing", "写入中"), mood: Mood::Busy };
+            return NodeStatus { word: Text::new("writing", "写入中"), mood: StatusKind::Busy };
         }
         if disk.flags().next().is_some() {
-            return Face { word: Text::new("locked", "已加锁"), mood: Mood::Holding };
+            return NodeStatus { word: Text::new("locked", "已加锁"), mood: StatusKind::Holding };
         }
         match disk.last() {
             Some(Outcome::Commit) => {
-                Face { word: Text::new("done", "已完成"), mood: Mood::Decided(Outcome::Commit) }
+                NodeStatus { word: Text::new("done", "已完成"), mood: StatusKind::Decided(Outcome::Commit) }
             }
             Some(Outcome::Abort) => {
-                Face { word: Text::new("compensated", "已补偿"), mood: Mood::Decided(Outcome::Abort) }
+                NodeStatus { word: Text::new("compensated", "已补偿"), mood: StatusKind::Decided(Outcome::Abort) }
             }
-            None => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
+            None => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
         }
     }
 

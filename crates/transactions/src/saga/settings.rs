@@ -46,9 +46,8 @@ settings! {
         pivot: u8 = number("pivot", 0..=8, 0)
             .named("Pivot", "关键步骤")
             .help(
-                "The step that cannot be compensated: once it commits, the saga can only go forward. 0 means no \
-                 pivot.",
-                "无法补偿的那一步（pivot）：一旦完成，就只能向前。取 0 表示每一步都可补偿。",
+                "The step that cannot be compensated: once it commits, only forward recovery is possible. 0 means no pivot.",
+                "无法补偿的那一步（pivot）：一旦提交，Saga 就只能向前恢复。取 0 表示每一步都可补偿。",
             )
             .source(
                 "Richardson, Microservices Patterns, 2018, §4.3.2",

@@ -3,7 +3,7 @@
 use faultline_components::business::Order;
 use faultline_components::database::{RowNumber, Transaction};
 use faultline_components::flexible::barrier::{self, Barrier};
-use faultline_components::flexible::books::{Books, Levels, Operation, Posting, Written};
+use faultline_components::flexible::books::{Levels, Operation, Posting, ServiceRows, Written};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
@@ -87,7 +87,7 @@ impl Named for Record {
 /// A service's disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Store {
-    pub books: Books,
+    pub books: ServiceRows,
     pub barrier: Barrier,
     /// The row's value before and after each saga's action.
     found: SortedMap<Transaction, (Levels, Levels)>,

@@ -15,8 +15,7 @@ pub static MODELLED: &[Text] = &[
         "编排式：每个响应都写日志；协同式：事件保存在各服务的本地消息表里，直到被确认。",
     ),
     Text::new(
-        "Backward and forward recovery, a pivot, failing compensations, and dtm’s barrier, following its source \
-         (barrier.go).",
+        "Backward and forward recovery, a pivot, failing compensations, and dtm’s barrier, based on its source code (barrier.go).",
         "向后与向前恢复、关键步骤（pivot）、会失败的补偿，以及按源码（barrier.go）实现的 dtm 屏障表。",
     ),
     Text::new(

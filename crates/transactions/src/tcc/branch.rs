@@ -9,7 +9,7 @@ use faultline_components::business::{Business, Order};
 use faultline_components::database::{Change, Schema, Transaction};
 use faultline_components::flexible::barrier;
 use faultline_components::flexible::books::{Operation, Posting};
-use faultline_components::flexible::fence::{self, Answer, Status};
+use faultline_components::flexible::fence::{self, Response, Status};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 
@@ -160,8 +160,8 @@ impl Branch {
             return self.commit(nothing(transaction, operation), verdict.row, Vec::new(), turn);
         }
         match verdict.answer {
-            Answer::True | Answer::Ok | Answer::BusinessResult => Done::Yes,
-            Answer::False | Answer::DuplicateKey | Answer::RecordNotExists => Done::No,
+            Response::True | Response::Ok | Response::BusinessResult => Done::Yes,
+            Response::False | Response::DuplicateKey | Response::RecordNotExists => Done::No,
         }
     }
 
@@ -284,23 +284,23 @@ impl Role for Branch {
         }
     }
 
-    fn face(&self, disk: &Table) -> Face {
+    fn face(&self, disk: &Table) -> NodeStatus {
         let confirming = self.table.reserved().any(|transaction| self.failing.contains(&transaction));
         if confirming {
-            Face { word: Text::new("failing", "业务故障"), mood: Mood::Waiting }
+            NodeStatus { word: Text::new("failing", "业务故障"), mood: StatusKind::Waiting }
         } else if self.table.books.posted() != disk.books.posted() {
-            Face { word: Text::new("writing", "写入中"), mood: Mood::Busy }
+            NodeStatus { word: Text::new("writing", "写入中"), mood: StatusKind::Busy }
         } else if disk.reserved().next().is_some() {
-            Face { word: Text::new("reserved", "已预留"), mood: Mood::Holding }
+            NodeStatus { word: Text::new("reserved", "已预留"), mood: StatusKind::Holding }
         } else {
             match disk.last_outcome() {
                 Some(Outcome::Commit) => {
-                    Face { word: Text::new("confirmed", "已确认"), mood: Mood::Decided(Outcome::Commit) }
+                    NodeStatus { word: Text::new("confirmed", "已确认"), mood: StatusKind::Decided(Outcome::Commit) }
                 }
                 Some(Outcome::Abort) => {
-                    Face { word: Text::new("cancelled", "已取消"), mood: Mood::Decided(Outcome::Abort) }
+                    NodeStatus { word: Text::new("cancelled", "已取消"), mood: StatusKind::Decided(Outcome::Abort) }
                 }
-                None => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
+                None => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
             }
         }
     }

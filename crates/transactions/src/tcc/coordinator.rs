@@ -17,6 +17,9 @@ use faultline_components::database::Transaction;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
+#[doc(hidden)]
+pub use crate::deprecated::tcc_coordinator::*;
+
 /// Primary or standby.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Rank {
@@ -26,7 +29,7 @@ pub enum Rank {
 
 /// The second phase of an order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Announcing {
+pub struct SecondPhase {
     pub outcome: Outcome,
     /// The branches that have not acknowledged.
     pub left: SortedSet<NodeId>,
@@ -42,7 +45,7 @@ pub struct Coordinator {
     rank: Rank,
     /// The log, including writes that are not yet durable.
     log: Log,
-    announcing: SortedMap<Transaction, Announcing>,
+    announcing: SortedMap<Transaction, SecondPhase>,
     /// Records that the standby has not acknowledged, by order and kind.
     unreplicated: SortedMap<(Transaction, u8), Record>,
     /// At the standby: orders that the initiator began here because the primary did not respond.
@@ -66,7 +69,7 @@ impl Coordinator {
     }
 
     /// An order's second phase, while it is in progress.
-    pub fn announcing(&self, transaction: Transaction) -> Option<&Announcing> {
+    pub fn announcing(&self, transaction: Transaction) -> Option<&SecondPhase> {
         self.announcing.get(&transaction)
     }
 
@@ -205,7 +208,7 @@ impl Coordinator {
         }
         turn.send_connected(INITIATOR, Message::Result { transaction, outcome });
         let nobody = left.is_empty();
-        self.announcing.insert(transaction, Announcing { outcome, left, repeated: 0 });
+        self.announcing.insert(transaction, SecondPhase { outcome, left, repeated: 0 });
         if nobody {
             self.finish(transaction, turn);
         } else {
@@ -408,7 +411,7 @@ impl Role for Coordinator {
         }
     }
 
-    fn face(&self, disk: &Log) -> Face {
+    fn face(&self, disk: &Log) -> NodeStatus {
         let deciding = self.log.all_open().any(|(transaction, entry)| {
             let durable = disk.outcome(transaction) == entry.decided;
             entry.decided.is_some() && !self.is_persisted(transaction, DECIDED, durable)
@@ -417,17 +420,19 @@ impl Role for Coordinator {
         let undecided = self.log.all_open().any(|(_, entry)| entry.decided.is_none());
         let stands_by = self.rank == Rank::StandBy && self.log.all_open().next().is_some();
         match (announcing, self.last) {
-            _ if deciding => Face { word: Text::new("deciding", "写入决定"), mood: Mood::Busy },
+            _ if deciding => NodeStatus { word: Text::new("deciding", "记录事务决定"), mood: StatusKind::Busy },
             (Some(Outcome::Commit), _) => {
-                Face { word: Text::new("confirming", "确认中"), mood: Mood::Decided(Outcome::Commit) }
+                NodeStatus { word: Text::new("confirming", "确认中"), mood: StatusKind::Decided(Outcome::Commit) }
             }
             (Some(Outcome::Abort), _) => {
-                Face { word: Text::new("cancelling", "取消中"), mood: Mood::Decided(Outcome::Abort) }
+                NodeStatus { word: Text::new("cancelling", "取消中"), mood: StatusKind::Decided(Outcome::Abort) }
             }
-            _ if stands_by => Face { word: Text::new("standby", "待命"), mood: Mood::Idle },
-            _ if undecided => Face { word: Text::new("open", "进行中"), mood: Mood::Waiting },
-            (None, Some(outcome)) => Face { word: Text::new("done", "完成"), mood: Mood::Decided(outcome) },
-            (None, None) => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
+            _ if stands_by => NodeStatus { word: Text::new("standby", "待命"), mood: StatusKind::Idle },
+            _ if undecided => NodeStatus { word: Text::new("open", "进行中"), mood: StatusKind::Waiting },
+            (None, Some(outcome)) => {
+                NodeStatus { word: Text::new("done", "完成"), mood: StatusKind::Decided(outcome) }
+            }
+            (None, None) => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
         }
     }
 }

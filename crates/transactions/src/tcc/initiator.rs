@@ -191,8 +191,8 @@ impl Role for Initiator {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
-        let waiting = |word| Face { word, mood: Mood::Waiting };
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
+        let waiting = |word| NodeStatus { word, mood: StatusKind::Waiting };
         match self.orders.waiting.first().map(|(_, under_way)| &under_way.stage) {
             _ if self.unanswered().is_none() => self.orders.face(),
             Some(Stage::Beginning) => waiting(Text::new("beginning", "开启事务")),
@@ -203,8 +203,8 @@ impl Role for Initiator {
             Some(Stage::Ending { wants: Outcome::Commit }) => waiting(Text::new("committing", "请求提交")),
             Some(Stage::Ending { wants: Outcome::Abort }) => waiting(Text::new("aborting", "请求回滚")),
             None => match self.last {
-                Some(outcome) => Face { word: Text::new("done", "完成"), mood: Mood::Decided(outcome) },
-                None => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
+                Some(outcome) => NodeStatus { word: Text::new("done", "完成"), mood: StatusKind::Decided(outcome) },
+                None => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
             },
         }
     }

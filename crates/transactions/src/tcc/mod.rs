@@ -42,7 +42,7 @@ use faultline_components::atomic_commitment::parameters::{TRANSACTION, is_partic
 use faultline_components::atomic_commitment::{NAMES, name, participant, participant_number};
 use faultline_components::business::Business;
 use faultline_components::database::Transaction;
-use faultline_components::flexible::{self, Account, Books, Probe, Site};
+use faultline_components::flexible::{self, Account, Probe, ServiceRows, Site};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::{self, Ending, Trace};
@@ -194,7 +194,7 @@ fn journals(settings: &Settings, table: &Table) -> Vec<Journal> {
 }
 
 impl Probe for TryConfirmCancel {
-    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Books> {
+    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
         view.node::<Branch>(node).map(|(_, table)| &table.books)
     }
 

@@ -20,9 +20,8 @@ settings! {
         guard: Guard = choice("guard")
             .named("Guard", "防护机制")
             .help(
-                "How a branch handles duplicate calls, empty rollbacks and late Try calls: Seata’s fence table, dtm’s \
-                 barrier, or only its own reservations.",
-                "分支如何处理幂等、空回滚和悬挂：Seata 的事务控制表、dtm 的子事务屏障，或只检查业务的预留记录。",
+                "How a branch handles duplicate calls, empty rollbacks and late Try calls: with Seata’s fence table, with dtm’s barrier, or by checking only its own reservations.",
+                "分支如何保证幂等并处理空回滚和悬挂：使用 Seata 的事务控制表、dtm 的子事务屏障，或只检查业务的预留记录。",
             )
             .source(
                 "Seata: tcc_fence_log, useTCCFence; dtm: barrier.go",

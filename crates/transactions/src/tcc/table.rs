@@ -2,7 +2,7 @@
 
 use faultline_components::database::Transaction;
 use faultline_components::flexible::barrier::{self, Barrier};
-use faultline_components::flexible::books::{Books, Operation, Posting};
+use faultline_components::flexible::books::{Operation, Posting, ServiceRows};
 use faultline_components::flexible::fence::Status;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -60,7 +60,7 @@ impl Named for Record {
 /// A branch's disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Table {
-    pub books: Books,
+    pub books: ServiceRows,
     /// Seata's `tcc_fence_log`.
     fence: SortedMap<Transaction, Status>,
     /// dtm's `barrier`.

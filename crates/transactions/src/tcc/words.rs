@@ -17,14 +17,12 @@ pub static MODELLED: &[Text] = &[
         "每行数据有可用、冻结、待入账三个量；每个操作与控制记录在同一个本地事务里提交。",
     ),
     Text::new(
-        "Seata’s fence and dtm’s barrier, following their source (SpringFenceHandler, barrier.go). Seata’s deletion \
-         of the row after a duplicate Try is an optional mistake.",
+        "Seata’s fence and dtm’s barrier, based on their source code (SpringFenceHandler, barrier.go). Seata deletes the fence row after a duplicate Try; here you can enable that as a mistake.",
         "Seata 的事务控制表与 dtm 的子事务屏障，按源码（SpringFenceHandler、barrier.go）实现。Seata 在 Try 重复时删除控制记录的行为，可作为错误选项开启。",
     ),
     Text::new(
-        "A coordinator that registers branches, times out, decides once and retries forever, and a standby that \
-         replicates its log and takes over.",
-        "协调者：注册分支、超时回滚、只决定一次、无限重试；备用协调者复制日志，并可接管。",
+        "A coordinator that registers branches, enforces the global timeout, makes one final decision and retries indefinitely, and a standby that replicates its log and can take over.",
+        "协调者负责注册分支和超时回滚，决定一旦作出就不再更改，并无限重试；备用协调者复制日志，并可接管事务。",
     ),
 ];
 

@@ -339,18 +339,20 @@ impl Role for Coordinator {
         }
     }
 
-    fn face(&self, _disk: &CoordinatorDisk) -> Face {
-        let word = |word: Text, mood| Face { word, mood };
+    fn face(&self, _disk: &CoordinatorDisk) -> NodeStatus {
+        let word = |word: Text, mood| NodeStatus { word, mood };
         match self.runs.values().next_back().map(|run| &run.phase) {
             None => match self.last {
-                Some(outcome) => word(LocalState::Decided(outcome).name(), Mood::Decided(outcome)),
-                None => word(Text::new("idle", "空闲"), Mood::Idle),
+                Some(outcome) => word(LocalState::Decided(outcome).name(), StatusKind::Decided(outcome)),
+                None => word(Text::new("idle", "空闲"), StatusKind::Idle),
             },
-            Some(Phase::Voting { .. }) => word(Text::same("WAIT"), Mood::Busy),
-            Some(Phase::PreCommitting { .. }) => word(Text::same("PRECOMMIT"), Mood::Busy),
-            Some(Phase::Ending { .. }) => word(Text::new("collecting", "收集中"), Mood::Busy),
-            Some(Phase::Unsure { .. }) => word(Text::new("asking", "询问中"), Mood::Waiting),
-            Some(Phase::Decided { outcome, .. }) => word(LocalState::Decided(*outcome).name(), Mood::Decided(*outcome)),
+            Some(Phase::Voting { .. }) => word(Text::same("WAIT"), StatusKind::Busy),
+            Some(Phase::PreCommitting { .. }) => word(Text::same("PRECOMMIT"), StatusKind::Busy),
+            Some(Phase::Ending { .. }) => word(Text::new("collecting", "收集中"), StatusKind::Busy),
+            Some(Phase::Unsure { .. }) => word(Text::new("asking", "询问中"), StatusKind::Waiting),
+            Some(Phase::Decided { outcome, .. }) => {
+                word(LocalState::Decided(*outcome).name(), StatusKind::Decided(*outcome))
+            }
         }
     }
 }

@@ -6,7 +6,7 @@ use super::settings::Mistake;
 use super::state::{Attempt, LocalState};
 use faultline_components::atomic_commitment::COORDINATOR;
 use faultline_components::business::Business;
-use faultline_components::database::{self, Resumed, Schema, Standing, Transaction, Writing};
+use faultline_components::database::{self, Resumed, Schema, Transaction, TransactionState, Writing};
 use faultline_protocol::prelude::*;
 
 impl Participant {
@@ -21,8 +21,8 @@ impl Participant {
         let changes = Business::changes(self.number, site.order);
         let schema = self.schema();
         let writing = match self.database.standing(transaction) {
-            Some(Standing::Prepared) => Writing::Granted,
-            Some(Standing::Waiting(_)) if requester.is_some_and(|(_, attempt)| attempt.is_first()) => return,
+            Some(TransactionState::Prepared) => Writing::Granted,
+            Some(TransactionState::Waiting(_)) if requester.is_some_and(|(_, attempt)| attempt.is_first()) => return,
             Some(_) => Writing::Refused { row: site.order.row },
             None => self.database.write(&turn.disk().stored, &schema, transaction, &changes),
         };
@@ -97,7 +97,7 @@ impl Participant {
             site.waits_for_row = None;
         }
         turn.write(ParticipantRecord::PreAborted { transaction });
-        if !matches!(self.database.standing(transaction), Some(Standing::Prepared)) {
+        if !matches!(self.database.standing(transaction), Some(TransactionState::Prepared)) {
             let resumed = self.database.withdraw(&turn.disk().stored, &self.schema(), transaction);
             self.resume(resumed, turn);
         }
@@ -146,7 +146,7 @@ impl Participant {
 
     /// Logs and fsyncs the decision. A commit in READY first executes the order, which can no longer be rejected.
     pub(super) fn decide(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
-        let executed = self.database.standing(transaction) == Some(Standing::Prepared);
+        let executed = self.database.standing(transaction) == Some(TransactionState::Prepared);
         let schema = self.schema();
         let mut resumed = Vec::new();
         let record = match (outcome, executed) {
@@ -195,7 +195,7 @@ impl Participant {
                     return None;
                 }
             }
-            Some(Standing::Waiting(_)) => return None,
+            Some(TransactionState::Waiting(_)) => return None,
             Some(_) => {}
         }
         self.database.prepare(transaction, Transaction(1))

@@ -8,7 +8,7 @@ use super::state::{Attempt, LocalState, Report};
 use super::termination::Termination;
 use faultline_components::atomic_commitment::COORDINATOR;
 use faultline_components::business::{Business, Order};
-use faultline_components::database::{Database, Schema, Standing, Transaction};
+use faultline_components::database::{Database, Schema, Transaction, TransactionState};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
@@ -289,17 +289,19 @@ impl Role for Participant {
         }
     }
 
-    fn face(&self, disk: &ParticipantDisk) -> Face {
+    fn face(&self, disk: &ParticipantDisk) -> NodeStatus {
         let last = || self.database.latest_decided(&disk.stored).map(|(_, outcome)| LocalState::Decided(outcome));
         let state = self.sites.values().next_back().map(|site| site.state).or_else(last);
-        let Some(state) = state else { return Face { word: Text::new("idle", "空闲"), mood: Mood::Idle } };
-        let mood = match state {
-            LocalState::Initial => Mood::Idle,
-            LocalState::Decided(outcome) => Mood::Decided(outcome),
-            LocalState::PreCommitted => Mood::Holding,
-            LocalState::Ready | LocalState::PreAborted => Mood::Waiting,
+        let Some(state) = state else {
+            return NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle };
         };
-        Face { word: state.name(), mood }
+        let mood = match state {
+            LocalState::Initial => StatusKind::Idle,
+            LocalState::Decided(outcome) => StatusKind::Decided(outcome),
+            LocalState::PreCommitted => StatusKind::Holding,
+            LocalState::Ready | LocalState::PreAborted => StatusKind::Waiting,
+        };
+        NodeStatus { word: state.name(), mood }
     }
 
     fn conditions(&self, disk: &ParticipantDisk, _now: LocalTime) -> Vec<Condition> {
@@ -311,7 +313,7 @@ impl Role for Participant {
             if self.database.holds(transaction) {
                 add(ConditionKind::Holds, transaction);
             }
-            if matches!(standing, Standing::Waiting(_)) {
+            if matches!(standing, TransactionState::Waiting(_)) {
                 add(ConditionKind::WaitsForLock, transaction);
             }
         }

@@ -12,7 +12,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
 /// The rule that 3PC adds to 2PC: no commit while an operational participant is uncertain.
-pub const NOBODY_LAGS: Claim = always(
+pub const NOBODY_LAGS: PropertySpec = always(
     "nobody-lags-behind-a-commit",
     "Non-blocking rule: no commit until every operational participant is in PRECOMMIT",
     "非阻塞规则：未宕机的参与者都进入 PRECOMMIT 后才能提交",
@@ -119,7 +119,7 @@ impl Lagging {
         })
     }
 
-    fn check(&mut self, view: &View) -> Judgement {
+    fn check(&mut self, view: &View) -> MonitorOutput {
         let node = view.step.node;
         if let Some(ParticipantRecord::Database(Record::Committed { transaction })) =
             view.wrote().and_then(|record| record.get::<ParticipantRecord>())
@@ -127,10 +127,10 @@ impl Lagging {
             self.0.entry(node).or_default().insert(*transaction);
         }
         if !view.step.kind.is_event() {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
-        let Some(written) = self.0.get_mut(&node) else { return Judgement::Unchanged };
-        let Some((_, disk)) = view.node::<Participant>(node) else { return Judgement::Unchanged };
+        let Some(written) = self.0.get_mut(&node) else { return MonitorOutput::Unchanged };
+        let Some((_, disk)) = view.node::<Participant>(node) else { return MonitorOutput::Unchanged };
         let durable = |transaction: &Transaction| disk.state(*transaction) == LocalState::Decided(Outcome::Commit);
         let committed: Vec<Transaction> = written.iter().copied().filter(durable).collect();
         written.retain(|transaction| !durable(transaction));
@@ -140,12 +140,12 @@ impl Lagging {
         for transaction in committed {
             if let Some((other, state)) = Lagging::laggard(view, transaction) {
                 let (here, there, state) = (title(node), title(other), state.word());
-                return Judgement::Broken(say!(
+                return MonitorOutput::Broken(say!(
                     "{here} committed order {transaction:#} while {there} was still in {state}",
                     "{here:#}已提交订单 {transaction:#}，而{there:#}还停在 {state}"
                 ));
             }
         }
-        Judgement::Unchanged
+        MonitorOutput::Unchanged
     }
 }

@@ -22,8 +22,7 @@ pub static MODELLED: &[Text] = &[
          或启动终止协议。",
     ),
     Text::new(
-        "Termination with a backup coordinator, elected by attempt number: Skeen's rule among nodes that never \
-         crashed, or quorums of the mutually exclusive PRECOMMIT and PREABORT states.",
+        "Termination protocol with a backup coordinator, elected by attempt number. It decides by Skeen's rule among nodes that never crashed, or by a quorum in PRECOMMIT or PREABORT, which are mutually exclusive.",
         "终止协议：按尝试编号选出新协调者；采用 Skeen 规则（只统计未宕机过的节点），\
          或基于 PRECOMMIT 与 PREABORT 两个互斥状态的 Quorum。",
     ),
@@ -58,9 +57,8 @@ pub static INTERVENTIONS: &[Intervention] = &[Intervention {
     key: "lose",
     name: Text::new("Lose a log record", "丢失日志记录"),
     help: Text::new(
-        "The disk loses the participant's PRECOMMIT record, with its undo and redo. It takes effect at the next \
-         restart.",
-        "磁盘丢失参与者的 PRECOMMIT 记录及 undo、redo，下次重启时生效。",
+        "The disk loses the participant's PRECOMMIT record, including its undo and redo logs. The loss takes effect at the next restart.",
+        "磁盘丢失参与者的 PRECOMMIT 记录（含 undo 和 redo 日志），下次重启时生效。",
     ),
     applies: is_participant,
     arguments: TRANSACTION,

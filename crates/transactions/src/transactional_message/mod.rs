@@ -34,7 +34,7 @@ mod words;
 use faultline_components::broker::server::Server;
 use faultline_components::broker::{self};
 use faultline_components::database::Transaction;
-use faultline_components::flexible::{self, Books};
+use faultline_components::flexible::{self, ServiceRows};
 use faultline_components::messaging::client::{self, Client};
 use faultline_components::messaging::consumer::Receiver;
 use faultline_components::messaging::show::{self, Look, Place};
@@ -158,7 +158,7 @@ fn in_hands(look: &impl Look, mut nodes: impl Iterator<Item = NodeId>, transacti
 }
 
 impl flexible::Probe for TransactionalMessage {
-    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Books> {
+    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
         let stock = || view.node::<Store>(node).map(|(_, disk)| &disk.books);
         stock().or_else(|| view.node::<Payments>(node).map(|(_, disk)| &disk.books))
     }

@@ -198,12 +198,14 @@ impl Role for Producer {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         let executing = self.under_way.values().any(|pending| pending.executing);
         match (self.under_way.is_empty(), executing) {
-            (true, _) => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
-            (false, false) => Face { word: Text::new("half sent", "已发半消息"), mood: Mood::Waiting },
-            (false, true) => Face { word: Text::new("executing", "执行中"), mood: Mood::Busy },
+            (true, _) => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
+            (false, false) => {
+                NodeStatus { word: Text::new("half message sent", "已发半消息"), mood: StatusKind::Waiting }
+            }
+            (false, true) => NodeStatus { word: Text::new("executing", "执行中"), mood: StatusKind::Busy },
         }
     }
 }

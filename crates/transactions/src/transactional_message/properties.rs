@@ -12,7 +12,7 @@ use faultline_components::{flexible, messaging};
 use faultline_protocol::prelude::*;
 
 /// Half messages are invisible until they are committed.
-pub const HALF_HIDDEN: Claim = always(
+pub const HALF_HIDDEN: PropertySpec = always(
     "half-messages-stay-hidden",
     "Consumers never see an uncommitted half message",
     "未提交的半消息对消费者不可见",
@@ -21,7 +21,7 @@ pub const HALF_HIDDEN: Claim = always(
 .broken("An uncommitted message was delivered", "投递了未提交的消息")
 .held("Only committed messages were delivered", "只投递了已提交的消息")
 .source("Apache RocketMQ, Transaction message 事务消息");
-pub const SETTLED: Claim = eventually(
+pub const SETTLED: PropertySpec = eventually(
     "every-message-is-settled",
     "Eventually every half message is resolved or parked, and every message is consumed or dead-lettered",
     "最终，每条半消息都有结果或被搁置，每条消息都被消费或进入死信队列",
@@ -49,16 +49,16 @@ fn half_hidden() -> Box<dyn Monitor> {
         match view.delivered().and_then(|message| message.payload.get::<Message>()) {
             Some(Message::Broker(Brokered::End { subject, outcome: Some(Outcome::Commit), .. })) => {
                 committed.insert(subject.0);
-                Judgement::Unchanged
+                MonitorOutput::Unchanged
             }
             Some(Message::Broker(Brokered::Deliver { body, .. })) if !committed.contains(body.transaction.0) => {
                 let transaction = body.transaction;
-                Judgement::Broken(say!(
+                MonitorOutput::Broken(say!(
                     "Payments received the message for order {transaction:#} before it was committed",
                     "订单 {transaction:#} 的消息还没有提交，支付服务就收到了"
                 ))
             }
-            _ => Judgement::Unchanged,
+            _ => MonitorOutput::Unchanged,
         }
     })
 }
@@ -72,7 +72,7 @@ fn first_unresolved(log: &Log<Event>) -> Option<(Transaction, bool)> {
 fn settled() -> Box<dyn Monitor> {
     watching(Outstanding::default(), |outstanding, view| {
         if outstanding.has_begun() && (!view.step.kind.is_event() || view.node::<Broker>(view.step.node).is_none()) {
-            return Judgement::Unchanged;
+            return MonitorOutput::Unchanged;
         }
         let broker = view.nodes().find_map(|node| view.node::<Broker>(node));
         let first = broker.and_then(|(server, disk)| first_unresolved(server.map_or(disk, Server::log)));

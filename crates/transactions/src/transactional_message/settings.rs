@@ -39,8 +39,7 @@ settings! {
         check: Check = choice("check-back")
             .named("Check-back", "回查方式")
             .help(
-                "How a producer answers a check-back when the transaction has no row: UNKNOWN, or rollback after \
-                 writing a tombstone that takes the unique key and blocks the commit.",
+                "How a producer answers a check-back when the transaction has no row: UNKNOWN, or rollback after inserting a tombstone under the same unique key, which prevents the commit.",
                 "查不到事务记录时，生产者如何响应回查：返回 UNKNOWN，等待下次回查；或先写墓碑记录占用唯一键，使事务无法提交，再返回回滚。",
             )
             .source(
@@ -79,9 +78,7 @@ settings! {
         flushing: Flushing = choice("flush")
             .named("Flush mode", "刷盘方式")
             .help(
-                "Whether a message is flushed to disk before it is acknowledged. Asynchronous flush runs every 500 \
-                 ms, but only once 16 KiB have accumulated. On a quiet broker a message can wait 10 s, and a power \
-                 failure loses it.",
+                "Whether a message is flushed to disk before it is acknowledged. Asynchronous flush runs every 500 ms, but only once 16 KiB have accumulated. Under low traffic, a message can stay unflushed for 10 s and be lost in a power failure.",
                 "消息是否先落盘再确认。异步刷盘每 500 ms 检查一次，累积到 16 KiB 才写入；消息少时最多要等 10 s，其间断电就会丢失。",
             )
             .cited(
@@ -98,8 +95,7 @@ settings! {
         redeliver: Span = shared::REDELIVER.source(
             "30 s: RocketMQ's consumer retries an unanswered pull (CONSUMER_TIMEOUT_MILLIS_WHEN_SUSPEND). A message \
              that a live consumer never finishes is redelivered after 15 min (consumeTimeout)",
-            "30 s：RocketMQ 消费者的拉取请求超时后重新拉取（CONSUMER_TIMEOUT_MILLIS_WHEN_SUSPEND）。消费者在线、收到后却一直没处理完的\
-             消息，要等 15 分钟（consumeTimeout）",
+            "30 s：RocketMQ 消费者的拉取请求超时后重新拉取（CONSUMER_TIMEOUT_MILLIS_WHEN_SUSPEND）。如果消费者在线却一直没有处理完消息，15 分钟后才会重投（consumeTimeout）",
         ),
         work: Span = time("work", Span::ZERO..=Span::seconds(3_600), Span::ZERO)
             .named("Transaction duration", "本地事务时长")

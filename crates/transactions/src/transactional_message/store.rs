@@ -11,7 +11,7 @@ use faultline_components::business::Order;
 use faultline_components::database::Transaction;
 use faultline_components::flexible::Operation;
 use faultline_components::messaging::SENDER;
-use faultline_components::messaging::tables::{Desk, Record, Tables};
+use faultline_components::messaging::tables::{Record, Tables, VolatileState};
 use faultline_components::ranges::Ranges;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -72,12 +72,12 @@ struct Open {
 pub struct Store {
     #[serde(skip)]
     settings: Settings,
-    desk: Desk<Verdicts>,
+    desk: VolatileState<Verdicts>,
     open: SortedMap<Transaction, Open>,
 }
 
 impl Store {
-    pub fn desk(&self) -> &Desk<Verdicts> {
+    pub fn desk(&self) -> &VolatileState<Verdicts> {
         &self.desk
     }
 
@@ -182,7 +182,7 @@ impl Role for Store {
 
     /// Recovery: open transactions are rolled back.
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
-        let desk = Desk::recovered(&settings.business(), SENDER, turn.disk());
+        let desk = VolatileState::recovered(&settings.business(), SENDER, turn.disk());
         Store { settings: *settings, desk, open: SortedMap::new() }
     }
 
@@ -200,10 +200,10 @@ impl Role for Store {
         self.finish(timer.0, turn);
     }
 
-    fn face(&self, _disk: &Tables<Verdicts>) -> Face {
+    fn face(&self, _disk: &Tables<Verdicts>) -> NodeStatus {
         match self.open.is_empty() {
-            true => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
-            false => Face { word: Text::new("uncommitted", "事务未提交"), mood: Mood::Busy },
+            true => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
+            false => NodeStatus { word: Text::new("uncommitted", "事务未提交"), mood: StatusKind::Busy },
         }
     }
 }

@@ -8,9 +8,7 @@ pub const SUMMARY: Text = Text::new(
      transaction and sends commit or rollback, once. If that is lost, the broker checks back with any producer in \
      the group, every 30 s (60 s before RocketMQ 5.1.1), up to 15 times. A missing row doesn't mean rollback: the \
      transaction may still be open.",
-    "生产者先发半消息，消息队列存下它，但消费者看不到。然后执行本地事务，并把结果通知消息队列一次。如果这次通知丢了，\
-     消息队列就每 30 秒（RocketMQ 5.1.1 之前是 60 秒）向生产者组的任意实例回查，最多 15 次。回查时查不到记录，并不等\
-     于没有提交：事务可能还没结束。",
+    "生产者先发送半消息，消息队列将其存储，但对消费者不可见。然后生产者执行本地事务，并发送二次确认（只发一次）。如果二次确认丢失，消息队列就每 30 秒（RocketMQ 5.1.1 之前是 60 秒）向生产者组的任意实例回查，最多 15 次。回查时查不到记录，并不代表事务已回滚：事务可能还没结束。",
 );
 
 pub static MODELLED: &[Text] = &[

@@ -9,7 +9,7 @@ use super::settings::Settings;
 use faultline_components::atomic_commitment::cards::{self as shared, Vote, database_card};
 use faultline_components::atomic_commitment::{CLIENT, COORDINATOR, participant_number};
 use faultline_components::business::{Business, Site};
-use faultline_components::database::{Standing, Transaction};
+use faultline_components::database::{Transaction, TransactionState};
 use faultline_components::messaging::show::Look;
 use faultline_components::order_cards::{Progress, acks, applied, decision, flagged, votes};
 use faultline_protocol::prelude::*;
@@ -70,7 +70,7 @@ fn is_blocked(
     let is_in_flight = |wanted: &dyn Fn(&MessageName) -> bool| {
         world.in_flight().any(|name| name.subject == transaction.subject() && wanted(name))
     };
-    site.database.and_then(|database| database.standing(transaction)) == Some(Standing::Prepared)
+    site.database.and_then(|database| database.standing(transaction)) == Some(TransactionState::Prepared)
         && match coordinator {
             _ if world.network().is_cut(COORDINATOR, site.node) => true,
             None => !is_in_flight(&|name| name.to == site.node),

@@ -66,7 +66,7 @@ impl Role for Client {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         self.orders.face()
     }
 }

@@ -256,23 +256,27 @@ impl Role for Coordinator {
         }
     }
 
-    fn face(&self, disk: &Log) -> Face {
+    fn face(&self, disk: &Log) -> NodeStatus {
         let collecting = self.open.values().any(|stage| matches!(stage, Stage::Collecting { .. }));
         let announcing = self.open.iter().find_map(|(transaction, stage)| match stage {
             Stage::Announcing { outcome, .. } => Some((*outcome, disk.decision(*transaction).is_some())),
             Stage::Collecting { .. } => None,
         });
         match (collecting, announcing, self.last) {
-            (true, ..) => Face { word: Text::new("collecting", "收集投票"), mood: Mood::Waiting },
-            (false, Some((_, false)), _) => Face { word: Text::new("deciding", "写入决定"), mood: Mood::Busy },
+            (true, ..) => NodeStatus { word: Text::new("collecting", "收集投票"), mood: StatusKind::Waiting },
+            (false, Some((_, false)), _) => {
+                NodeStatus { word: Text::new("deciding", "记录事务决定"), mood: StatusKind::Busy }
+            }
             (false, Some((Outcome::Commit, _)), _) => {
-                Face { word: Text::new("committing", "提交中"), mood: Mood::Decided(Outcome::Commit) }
+                NodeStatus { word: Text::new("committing", "提交中"), mood: StatusKind::Decided(Outcome::Commit) }
             }
             (false, Some((Outcome::Abort, _)), _) => {
-                Face { word: Text::new("aborting", "回滚中"), mood: Mood::Decided(Outcome::Abort) }
+                NodeStatus { word: Text::new("aborting", "回滚中"), mood: StatusKind::Decided(Outcome::Abort) }
             }
-            (false, None, Some(outcome)) => Face { word: Text::new("done", "完成"), mood: Mood::Decided(outcome) },
-            (false, None, None) => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
+            (false, None, Some(outcome)) => {
+                NodeStatus { word: Text::new("done", "完成"), mood: StatusKind::Decided(outcome) }
+            }
+            (false, None, None) => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
         }
     }
 }

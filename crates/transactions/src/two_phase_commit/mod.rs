@@ -71,9 +71,8 @@ static INTERVENTIONS: &[Intervention] = &[
         key: "lose",
         name: Text::new("Lose a log record", "丢失日志记录"),
         help: Text::new(
-            "The disk loses a participant's prepared record or the coordinator's decision. It takes effect at the \
-             next restart.",
-            "磁盘丢失参与者的 prepared 记录或协调者的决定，下次重启时生效。",
+            "The disk loses a participant's prepared record or the coordinator's decision. The loss takes effect at the next restart.",
+            "磁盘丢失参与者的 prepared 记录或协调者的决定记录，下次重启时生效。",
         ),
         applies: has_a_log,
         arguments: TRANSACTION,

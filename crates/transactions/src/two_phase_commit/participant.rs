@@ -7,7 +7,7 @@ use super::message::{Message, Timer};
 use super::settings::{Mistake, Settings};
 use faultline_components::atomic_commitment::{CLIENT, COORDINATOR};
 use faultline_components::business::{Business, Order};
-use faultline_components::database::{Database, Resumed, Schema, Standing, Stored, Transaction, Writing};
+use faultline_components::database::{Database, Resumed, Schema, Stored, Transaction, TransactionState, Writing};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
@@ -141,7 +141,7 @@ impl Participant {
 
     fn commit(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         match (self.database.standing(transaction), self.database.outcome(turn.disk(), transaction)) {
-            (Some(Standing::Prepared), _) => {
+            (Some(TransactionState::Prepared), _) => {
                 self.decide(transaction, Outcome::Commit, turn);
                 turn.send(COORDINATOR, Message::Ack { transaction });
             }
@@ -163,7 +163,7 @@ impl Participant {
     fn abort(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         match (self.database.standing(transaction), self.database.outcome(turn.disk(), transaction)) {
             // The ack follows the pending fsync.
-            (Some(Standing::Deciding(_)), _) => return,
+            (Some(TransactionState::Deciding(_)), _) => return,
             (None, Some(Outcome::Commit)) => {
                 turn.send(COORDINATOR, Message::Heuristic { transaction });
                 return;
@@ -199,7 +199,7 @@ impl Participant {
 
     /// Handles the inquiry timer. Deciding here instead of asking is a mistake.
     fn handle_inquiry_timeout(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        if self.database.standing(transaction) != Some(Standing::Prepared) {
+        if self.database.standing(transaction) != Some(TransactionState::Prepared) {
             return;
         }
         match self.settings.mistake {
@@ -297,7 +297,7 @@ impl Role for Participant {
         match *timer {
             Timer::Inquiry(transaction) => self.handle_inquiry_timeout(transaction, turn),
             Timer::LockWait(transaction) => {
-                if let Some(Standing::Waiting(_)) = self.database.standing(transaction) {
+                if let Some(TransactionState::Waiting(_)) = self.database.standing(transaction) {
                     self.vote_no(transaction, turn);
                 }
             }
@@ -324,28 +324,28 @@ impl Role for Participant {
         prepared
     }
 
-    fn face(&self, disk: &Stored) -> Face {
+    fn face(&self, disk: &Stored) -> NodeStatus {
         let open = || self.database.open();
-        let any = |wanted: fn(Standing) -> bool| open().any(|(_, state)| wanted(state));
+        let any = |wanted: fn(TransactionState) -> bool| open().any(|(_, state)| wanted(state));
         if open().any(|(transaction, _)| self.database.in_doubt(disk, transaction)) {
-            Face { word: Text::new("prepared", "已准备"), mood: Mood::Holding }
-        } else if any(|state| matches!(state, Standing::Deciding(Outcome::Commit))) {
-            Face { word: Text::new("committing", "提交中"), mood: Mood::Busy }
-        } else if any(|state| matches!(state, Standing::Deciding(Outcome::Abort))) {
-            Face { word: Text::new("rolling back", "回滚中"), mood: Mood::Busy }
-        } else if any(|state| matches!(state, Standing::Working | Standing::Prepared)) {
-            Face { word: Text::new("working", "执行中"), mood: Mood::Busy }
-        } else if any(|state| matches!(state, Standing::Waiting(_))) {
-            Face { word: Text::new("lock wait", "等锁"), mood: Mood::Waiting }
+            NodeStatus { word: Text::new("prepared", "已准备"), mood: StatusKind::Holding }
+        } else if any(|state| matches!(state, TransactionState::Deciding(Outcome::Commit))) {
+            NodeStatus { word: Text::new("committing", "提交中"), mood: StatusKind::Busy }
+        } else if any(|state| matches!(state, TransactionState::Deciding(Outcome::Abort))) {
+            NodeStatus { word: Text::new("rolling back", "回滚中"), mood: StatusKind::Busy }
+        } else if any(|state| matches!(state, TransactionState::Working | TransactionState::Prepared)) {
+            NodeStatus { word: Text::new("working", "执行中"), mood: StatusKind::Busy }
+        } else if any(|state| matches!(state, TransactionState::Waiting(_))) {
+            NodeStatus { word: Text::new("lock wait", "等锁"), mood: StatusKind::Waiting }
         } else {
             match self.database.latest_decided(disk).map(|(_, outcome)| outcome) {
                 Some(Outcome::Commit) => {
-                    Face { word: Text::new("committed", "已提交"), mood: Mood::Decided(Outcome::Commit) }
+                    NodeStatus { word: Text::new("committed", "已提交"), mood: StatusKind::Decided(Outcome::Commit) }
                 }
                 Some(Outcome::Abort) => {
-                    Face { word: Text::new("aborted", "已回滚"), mood: Mood::Decided(Outcome::Abort) }
+                    NodeStatus { word: Text::new("aborted", "已回滚"), mood: StatusKind::Decided(Outcome::Abort) }
                 }
-                None => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
+                None => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
             }
         }
     }
@@ -357,7 +357,7 @@ impl Role for Participant {
             if self.database.holds(transaction) {
                 add(ConditionKind::Holds);
             }
-            if let Standing::Waiting(_) = state {
+            if let TransactionState::Waiting(_) = state {
                 add(ConditionKind::WaitsForLock);
             }
             if self.database.in_doubt(disk, transaction) {

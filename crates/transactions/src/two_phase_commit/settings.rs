@@ -41,8 +41,7 @@ settings! {
         ] })
             .named("Initiator", "发起者")
             .help(
-                "The node that starts the commit. If the first participant prepares first and then calls the \
-                 coordinator, one message is saved.",
+                "The node that starts the commit. Having the first participant prepare and then call the coordinator saves one message.",
                 "由谁发起提交。第一个参与者先准备，再通知协调者，可以少发一条消息。",
             )
             .cited("Gray, Lamport 2006: Consensus on Transaction Commit, §3"),

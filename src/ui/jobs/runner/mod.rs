@@ -7,10 +7,10 @@ mod sliced;
 use crate::ui::environment::now_ms;
 use faultline::scenario::Scenario;
 use faultline::scenario::link::Link;
-use faultline::scenario::run::{Making, Run, Scene};
+use faultline::scenario::run::{IncrementalRun, Run, Scene};
 use faultline::scenario::share::{Part, Share};
 use faultline::scenario::wire::{Order, Report};
-use faultline::scenario::work::{Answer, Task};
+use faultline::scenario::work::{Task, TaskResult};
 use faultline::sim::driver::Limits;
 use faultline::sim::trace::EventIndex;
 use faultline::state::address::CATALOGUE;
@@ -34,7 +34,7 @@ pub enum JobEvent {
     /// The requested scene of the latest run.
     Scene(Box<Scene>),
     /// A task's partial or final result.
-    TaskProgress { inquiry: u32, answer: Box<Answer>, done: bool, took_micros: u64 },
+    TaskProgress { inquiry: u32, answer: Box<TaskResult>, done: bool, took_micros: u64 },
     /// The task was lost with its worker.
     TaskLost { inquiry: u32 },
 }
@@ -100,7 +100,8 @@ impl JobRunner {
         match &mut state.executor {
             Executor::WorkerPool(pool) => pool.send(0, Order::Run { number, link: Link::of(scenario).to_string() }),
             executor => {
-                *executor = Executor::Slices(Some(self.slice(number, Making::new(scenario, Limits::default()), 0.0)))
+                *executor =
+                    Executor::Slices(Some(self.slice(number, IncrementalRun::new(scenario, Limits::default()), 0.0)))
             }
         }
     }
@@ -232,7 +233,7 @@ impl JobRunner {
     }
 
     /// Schedules one time slice of a run on the main thread. Each slice schedules the next.
-    fn slice(&self, number: u32, mut making: Making, took_millis: f64) -> Timeout {
+    fn slice(&self, number: u32, mut making: IncrementalRun, took_millis: f64) -> Timeout {
         let this = self.clone();
         Timeout::new(0, move || {
             let start = now_ms();

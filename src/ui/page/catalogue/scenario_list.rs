@@ -25,7 +25,7 @@ const IDLE_MS: u32 = 40;
 pub(super) struct RunSummary {
     id: &'static str,
     picture: Rc<Thumbnail>,
-    status: verdict::Standing,
+    status: verdict::PropertyStatus,
     /// "No two databases decide differently: violated".
     property: Text,
     word: Text,
@@ -37,7 +37,7 @@ impl RunSummary {
         let asked = run.asked();
         let (status, property, word) = match asked {
             Some(judged) => (verdict::at_end(judged), judged.property.title.clone(), verdict::word(judged)),
-            None => (verdict::Standing::Undecided, Text::same(""), Text::same("")),
+            None => (verdict::PropertyStatus::Undecided, Text::same(""), Text::same("")),
         };
         RunSummary { id: listed.entry.id, picture: Rc::new(Thumbnail::of(&run)), status, property, word }
     }

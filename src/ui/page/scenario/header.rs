@@ -12,7 +12,7 @@ use faultline::scenario::window::left_open;
 use faultline::scenario::words::span;
 use faultline::sim::time::Span;
 use faultline::state::variation::changed_settings;
-use faultline::state::{Bench, beginning, words};
+use faultline::state::{PlayerState, beginning, words};
 use faultline::text::Text;
 use yew::prelude::*;
 
@@ -44,7 +44,7 @@ pub fn header(app: &AppContext) -> Html {
 }
 
 /// The catalogue scenario that the run repeats under other settings, and those settings.
-fn variation(bench: &Bench) -> Option<(&'static Entry, Text)> {
+fn variation(bench: &PlayerState) -> Option<(&'static Entry, Text)> {
     let entry = bench.entry.filter(|_| bench.written().is_none() && bench.beside.is_none())?.0;
     Some((entry, changed_settings(entry, &bench.run)?))
 }
@@ -102,7 +102,7 @@ fn caveats(app: &AppContext) -> Html {
 }
 
 /// The status of a long run: still being simulated, or finished in the background and how fast.
-fn progress(bench: &Bench) -> Option<Text> {
+fn progress(bench: &PlayerState) -> Option<Text> {
     let events = bench.run.len();
     Some(match bench.took_micros {
         None if beginning::is_begun(&bench.run) => say!(

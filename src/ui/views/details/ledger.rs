@@ -186,10 +186,13 @@ fn draw_sum(ctx: &ViewContext, sum: &ConservedSum) -> Html {
     let difference = signed(now - expected);
     let (class, content) = match (now == expected, sum.under_way) {
         (true, _) => ("sum", Text::new("conserved", "守恒")),
-        (false, true) => {
-            ("sum way", say!("{difference} while the decision is in flight", "差 {difference}，决定尚未送达所有节点"))
+        (false, true) => (
+            "sum way",
+            say!("{difference} while the decision is in flight", "相差 {difference}，事务决定尚未送达所有节点"),
+        ),
+        (false, false) => {
+            ("sum broken", say!("{difference}: expected {expected}", "相差 {difference}，应为 {expected}"))
         }
-        (false, false) => ("sum broken", say!("{difference}: expected {expected}", "差 {difference}，应为 {expected}")),
     };
     html! {
         <p class={class}>

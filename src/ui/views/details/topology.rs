@@ -11,7 +11,7 @@ use faultline::scenario::run::NodeScene;
 use faultline::sim::fault::Fault;
 use faultline::sim::payload::{Outcome, Tone};
 use faultline::sim::recorder::Status;
-use faultline::sim::show::{ConditionKind, Mood};
+use faultline::sim::show::{ConditionKind, StatusKind};
 use faultline::sim::time::Instant;
 use faultline::sim::trace::NodeId;
 use faultline::state::selection::{Anchor, Selection, Target};
@@ -239,8 +239,8 @@ fn draw_node(ctx: &ViewContext, map: &Map, plate: f64, node: NodeId) -> Html {
                 <rect class="waits" x={written(left + plate - 8.0)} y={written(top)} width="8" height={written(PLATE_HEIGHT)} fill="url(#topology-hatch)" />
             }
             { match mood {
-                Some(Mood::Decided(Outcome::Commit)) => html! { <circle class="commit" cx={written(left + plate - 18.0)} cy={written(top)} r="5" /> },
-                Some(Mood::Decided(Outcome::Abort)) => html! { <rect class="abort" x={written(left + plate - 24.0)} y={written(top - 2.5)} width="12" height="5" /> },
+                Some(StatusKind::Decided(Outcome::Commit)) => html! { <circle class="commit" cx={written(left + plate - 18.0)} cy={written(top)} r="5" /> },
+                Some(StatusKind::Decided(Outcome::Abort)) => html! { <rect class="abort" x={written(left + plate - 24.0)} y={written(top - 2.5)} width="12" height="5" /> },
                 _ => Html::default(),
             } }
             if status == "down" {

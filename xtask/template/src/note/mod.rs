@@ -92,10 +92,10 @@ impl Role for Client {
         self.send_request(turn);
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match self.is_acknowledged {
-            true => Face::new("Done", "已完成", Mood::Idle),
-            false => Face::new("Waiting", "等待响应", Mood::Waiting),
+            true => NodeStatus::new("Done", "已完成", StatusKind::Idle),
+            false => NodeStatus::new("Waiting", "等待响应", StatusKind::Waiting),
         }
     }
 }
@@ -122,26 +122,26 @@ impl Role for Server {
         turn.send(from, Message::Ack { id });
     }
 
-    fn face(&self, disk: &Records<Written>) -> Face {
+    fn face(&self, disk: &Records<Written>) -> NodeStatus {
         match disk.0.is_empty() {
-            true => Face::new("Empty", "空", Mood::Idle),
-            false => Face::new("Stored", "已保存", Mood::Idle),
+            true => NodeStatus::new("Empty", "空", StatusKind::Idle),
+            false => NodeStatus::new("Stored", "已保存", StatusKind::Idle),
         }
     }
 }
 
 // The properties, which are checked after every step.
 
-const ANSWERED: Claim = eventually("answered", "The client eventually gets a response", "客户端最终收到响应")
+const ANSWERED: PropertySpec = eventually("answered", "The client eventually gets a response", "客户端最终收到响应")
     .so_far("The client has no response yet", "客户端尚未收到响应")
     .broken("The client got no response", "客户端一直没有收到响应")
     .held("The client got a response", "客户端收到了响应")
     .source("RFC 9110, §9.2.2: an idempotent request can be retried if no response arrives");
 
-fn answered(_: &mut (), view: &View) -> Judgement {
+fn answered(_: &mut (), view: &View) -> MonitorOutput {
     match view.node::<Client>(CLIENT) {
-        Some((Some(client), _)) if client.is_acknowledged => Judgement::Met,
-        _ => Judgement::Pending(Text::new("the client is waiting for a response", "客户端正在等待响应")),
+        Some((Some(client), _)) if client.is_acknowledged => MonitorOutput::Met,
+        _ => MonitorOutput::Pending(Text::new("the client is waiting for a response", "客户端正在等待响应")),
     }
 }
 

@@ -4,7 +4,7 @@ use super::super::measures::{Totals, lines};
 use super::{Load, Provider};
 use faultline_check::chart::{Chart, Figure, Line, Series, Shape, named};
 use faultline_check::measure::Unit;
-use faultline_components::balancing::algorithms::Looks;
+use faultline_components::balancing::algorithms::AlgorithmInput;
 use faultline_protocol::prelude::*;
 use faultline_sim::trace::Ending;
 
@@ -67,7 +67,7 @@ impl Load {
                 vec![measured(Text::new("index", "指数"), 3)],
             ),
         ];
-        if self.settings.algorithm.looks() == Looks::AtKey {
+        if self.settings.algorithm.looks() == AlgorithmInput::AtKey {
             let line = |name, line: &Line| Series { name, node: None, points: line.points() };
             charts.push(chart(
                 "keys-moved",

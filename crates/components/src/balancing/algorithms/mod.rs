@@ -42,12 +42,15 @@ pub use shortest_response::ShortestResponse;
 pub use two_choices::TwoChoices;
 pub use weighted_random::WeightedRandom;
 
+#[doc(hidden)]
+pub use crate::deprecated::balancing_algorithms::*;
+
 use super::{Aim, Balancer, Fleet, Index, Request, Ring};
 use serde::Serialize;
 
 /// An algorithm's input besides membership.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Looks {
+pub enum AlgorithmInput {
     /// None: random or round robin.
     AtNothing,
     /// The providers' load.
@@ -135,12 +138,12 @@ impl Algorithm {
         Algorithm::ALL.into_iter().find(|algorithm| algorithm.key() == key)
     }
 
-    pub const fn looks(self) -> Looks {
+    pub const fn looks(self) -> AlgorithmInput {
         match self {
             Algorithm::LeastActive
             | Algorithm::LeastConnections
             | Algorithm::ShortestResponse
-            | Algorithm::TwoChoices => Looks::AtLoad,
+            | Algorithm::TwoChoices => AlgorithmInput::AtLoad,
             Algorithm::DubboRing
             | Algorithm::NginxRing
             | Algorithm::Ketama
@@ -150,8 +153,8 @@ impl Algorithm {
             | Algorithm::Jump
             | Algorithm::Rendezvous
             | Algorithm::Modulo
-            | Algorithm::IpHash => Looks::AtKey,
-            _ => Looks::AtNothing,
+            | Algorithm::IpHash => AlgorithmInput::AtKey,
+            _ => AlgorithmInput::AtNothing,
         }
     }
 

@@ -304,12 +304,12 @@ impl<M: Carries<Message<B>>, B: Body + Named> Role for Server<M, B> {
         true
     }
 
-    fn face(&self, _disk: &Log<B>) -> Face {
+    fn face(&self, _disk: &Log<B>) -> NodeStatus {
         let rebalances = self.setup.ownership != Ownership::Locks && self.group.phase != Phase::Stable;
         match self.log.lag() {
-            _ if rebalances => Face::new("Rebalancing", "重平衡", Mood::Waiting),
-            0 => Face::new("Idle", "空闲", Mood::Idle),
-            _ => Face::new("Backlog", "有积压", Mood::Busy),
+            _ if rebalances => NodeStatus::new("Rebalancing", "重平衡", StatusKind::Waiting),
+            0 => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
+            _ => NodeStatus::new("Backlog", "有积压", StatusKind::Busy),
         }
     }
 }

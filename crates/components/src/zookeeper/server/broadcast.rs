@@ -1,7 +1,7 @@
 //! Zab: discovery, synchronisation and atomic broadcast.
 
 use super::super::ensemble::{Follower, Leading, Phase, Place, Stage};
-use super::super::message::{Between, Message, Origin, Timer};
+use super::super::message::{Message, Origin, PeerMessage, Timer};
 use super::super::tree::Change;
 use super::super::{Error, INIT_LIMIT_TICKS, Request, SYNC_LIMIT_TICKS, SessionId, Zxid};
 use super::{Record, Server, record};
@@ -27,7 +27,7 @@ impl<M: Carries<Message>> Server<M> {
                 self.promised = epoch;
                 turn.write(Record::Promise { epoch });
                 turn.fsync();
-                followers.into_iter().for_each(|follower| self.say(follower, Between::NewEpoch { epoch }, turn));
+                followers.into_iter().for_each(|follower| self.say(follower, PeerMessage::NewEpoch { epoch }, turn));
             }
             Phase::Discovery if leading.count(promised == leading.epoch, |follower| follower.counts) >= quorum => {
                 leading.phase = Phase::Synchronisation;
@@ -43,7 +43,7 @@ impl<M: Carries<Message>> Server<M> {
                 leading.phase = Phase::Broadcast;
                 leading.proposed = Zxid { epoch, counter: 0 };
                 let loaded = leading.at_least(Stage::Loaded);
-                loaded.into_iter().for_each(|follower| self.say(follower, Between::UpToDate, turn));
+                loaded.into_iter().for_each(|follower| self.say(follower, PeerMessage::UpToDate, turn));
                 self.begin_to_serve(turn);
             }
             Phase::Broadcast => {
@@ -57,7 +57,7 @@ impl<M: Carries<Message>> Server<M> {
                 {
                     self.pending.pop_front();
                     for follower in leading.at_least(Stage::Loading) {
-                        self.say(follower, Between::Commit { zxid: next.zxid }, turn);
+                        self.say(follower, PeerMessage::Commit { zxid: next.zxid }, turn);
                     }
                     self.commit(&next, turn);
                 }
@@ -97,13 +97,13 @@ impl<M: Carries<Message>> Server<M> {
     }
 
     /// Handles a request forwarded to the leader.
-    pub(super) fn on_forwarded(&mut self, said: Between, turn: &mut Turn<Self>) {
+    pub(super) fn on_forwarded(&mut self, said: PeerMessage, turn: &mut Turn<Self>) {
         if !self.is_leader() {
             return;
         }
         let Place::Leading(leading) = &self.place else { return };
         match said {
-            Between::Forward { origin, session, request } => {
+            PeerMessage::Forward { origin, session, request } => {
                 // Reject requests still in flight from a session's previous server, to preserve order. A close is
                 // accepted from any server.
                 let is_late = leading.sessions.is_elsewhere(session, origin.server) && request != Request::Close;
@@ -116,8 +116,8 @@ impl<M: Carries<Message>> Server<M> {
                 }
                 self.propose(Some(origin), change, turn);
             }
-            Between::Open { origin, timeout } => self.propose(Some(origin), Change::OpenSession { timeout }, turn),
-            Between::Revalidate { origin, session } => {
+            PeerMessage::Open { origin, timeout } => self.propose(Some(origin), Change::OpenSession { timeout }, turn),
+            PeerMessage::Revalidate { origin, session } => {
                 let timeout = leading.ahead.session(session);
                 self.touch_via(session, origin.server, turn.now());
                 self.watch_sessions(turn);
@@ -139,7 +139,7 @@ impl<M: Carries<Message>> Server<M> {
         if origin.server == turn.me() {
             return self.attach(origin, session, timeout, turn);
         }
-        self.say(origin.server, Between::Valid { origin, session, timeout }, turn);
+        self.say(origin.server, PeerMessage::Valid { origin, session, timeout }, turn);
     }
 
     /// Assigns the next zxid and broadcasts the proposal.
@@ -157,7 +157,7 @@ impl<M: Carries<Message>> Server<M> {
         // Before the fsync: what is ordered after it waits for its end.
         self.watch_sessions(turn);
         for follower in followers {
-            self.say(follower, Between::Propose(proposal.clone()), turn);
+            self.say(follower, PeerMessage::Propose(proposal.clone()), turn);
         }
         turn.write(record(&proposal));
         turn.fsync();
@@ -179,14 +179,14 @@ impl<M: Carries<Message>> Server<M> {
             of.stage = Stage::Loading;
         }
         let (epoch, proposals) = (leading.epoch, self.pending.iter().cloned().collect());
-        self.say(follower, Between::NewLeader { epoch, tree: self.tree.clone(), proposals }, turn);
+        self.say(follower, PeerMessage::NewLeader { epoch, tree: self.tree.clone(), proposals }, turn);
     }
 
     /// Handles a message from a follower or prospective follower.
-    pub(super) fn on_follower_message(&mut self, from: NodeId, said: &Between, turn: &mut Turn<Self>) {
+    pub(super) fn on_follower_message(&mut self, from: NodeId, said: &PeerMessage, turn: &mut Turn<Self>) {
         let own = self.election_rank();
         let Place::Leading(leading) = &mut self.place else { return };
-        if let Between::Follow { promised } = said {
+        if let PeerMessage::Follow { promised } = said {
             let stage = Stage::Asked { promised: *promised };
             // A repeated request does not undo an accepted epoch.
             let counts = leading.followers.get(&from).is_some_and(|before| before.counts);
@@ -194,7 +194,7 @@ impl<M: Carries<Message>> Server<M> {
             leading.followers.insert(from, follower);
             if leading.phase > Phase::Gathering {
                 let epoch = leading.epoch;
-                self.say(from, Between::NewEpoch { epoch }, turn);
+                self.say(from, PeerMessage::NewEpoch { epoch }, turn);
             }
             return self.advance(turn);
         }
@@ -202,7 +202,7 @@ impl<M: Carries<Message>> Server<M> {
         let Some(follower) = leading.followers.get_mut(&from) else { return };
         follower.heard = turn.now();
         match said {
-            Between::Promised { epoch, standing } if *epoch == leads_in => {
+            PeerMessage::Promised { epoch, standing } if *epoch == leads_in => {
                 if phase == Phase::Discovery && standing.is_some_and(|standing| standing > own) {
                     // A follower has a newer history, so step down.
                     return self.look_for_leader(turn);
@@ -214,18 +214,18 @@ impl<M: Carries<Message>> Server<M> {
                     Phase::Synchronisation | Phase::Broadcast => self.load(from, turn),
                 }
             }
-            Between::Loaded { epoch } if *epoch == leads_in && follower.stage == Stage::Loading => {
+            PeerMessage::Loaded { epoch } if *epoch == leads_in && follower.stage == Stage::Loading => {
                 follower.stage = Stage::Loaded;
                 if phase == Phase::Broadcast {
-                    self.say(from, Between::UpToDate, turn);
+                    self.say(from, PeerMessage::UpToDate, turn);
                 }
                 self.advance(turn);
             }
-            Between::Accepted { zxid } => {
+            PeerMessage::Accepted { zxid } => {
                 follower.accepted = follower.accepted.max(*zxid);
                 self.advance(turn);
             }
-            Between::Touched { sessions } => {
+            PeerMessage::Touched { sessions } => {
                 sessions.iter().for_each(|session| self.touch(*session, turn.now()));
                 self.watch_sessions(turn);
             }
@@ -234,12 +234,12 @@ impl<M: Carries<Message>> Server<M> {
     }
 
     /// Handles a message from the leader.
-    pub(super) fn on_leader_message(&mut self, said: &Between, turn: &mut Turn<Self>) {
+    pub(super) fn on_leader_message(&mut self, said: &PeerMessage, turn: &mut Turn<Self>) {
         let Place::Following(following) = &mut self.place else { return };
         following.heard = turn.now();
         let leader = following.leader;
         match said {
-            Between::NewEpoch { epoch } => {
+            PeerMessage::NewEpoch { epoch } => {
                 turn.cancel(Timer::Join);
                 if *epoch < self.promised {
                     return self.look_for_leader(turn);
@@ -250,37 +250,37 @@ impl<M: Carries<Message>> Server<M> {
                     turn.write(Record::Promise { epoch: *epoch });
                     turn.fsync();
                 }
-                self.say(leader, Between::Promised { epoch: *epoch, standing }, turn);
+                self.say(leader, PeerMessage::Promised { epoch: *epoch, standing }, turn);
             }
-            Between::NewLeader { epoch, tree, proposals } => {
+            PeerMessage::NewLeader { epoch, tree, proposals } => {
                 self.tree = tree.clone();
                 self.pending = proposals.iter().cloned().collect();
                 self.epoch = *epoch;
                 turn.write(Record::Load { epoch: *epoch, tree: tree.clone() });
                 proposals.iter().for_each(|proposal| turn.write(record(proposal)));
                 turn.fsync();
-                self.say(leader, Between::Loaded { epoch: *epoch }, turn);
+                self.say(leader, PeerMessage::Loaded { epoch: *epoch }, turn);
                 if let Some(last) = proposals.last() {
-                    self.say(leader, Between::Accepted { zxid: last.zxid }, turn);
+                    self.say(leader, PeerMessage::Accepted { zxid: last.zxid }, turn);
                 }
             }
-            Between::UpToDate => following.serving = true,
-            Between::Propose(proposal) => {
+            PeerMessage::UpToDate => following.serving = true,
+            PeerMessage::Propose(proposal) => {
                 turn.write(record(proposal));
                 turn.fsync();
-                self.say(leader, Between::Accepted { zxid: proposal.zxid }, turn);
+                self.say(leader, PeerMessage::Accepted { zxid: proposal.zxid }, turn);
                 self.pending.push_back(proposal.clone());
             }
-            Between::Commit { zxid } => {
+            PeerMessage::Commit { zxid } => {
                 while self.pending.front().is_some_and(|next| next.zxid <= *zxid) {
                     let Some(next) = self.pending.pop_front() else { break };
                     self.commit(&next, turn);
                 }
             }
-            Between::Valid { origin, session, timeout } => self.attach(*origin, *session, *timeout, turn),
-            Between::Heartbeat => {
+            PeerMessage::Valid { origin, session, timeout } => self.attach(*origin, *session, *timeout, turn),
+            PeerMessage::Heartbeat => {
                 let sessions = std::mem::take(&mut following.touched).into_iter().collect();
-                self.say(leader, Between::Touched { sessions }, turn);
+                self.say(leader, PeerMessage::Touched { sessions }, turn);
             }
             _ => {}
         }
@@ -307,7 +307,7 @@ impl<M: Carries<Message>> Server<M> {
         }
         if let Place::Leading(leading) = &self.place {
             for follower in leading.at_least(Stage::Loaded) {
-                self.say(follower, Between::Heartbeat, turn);
+                self.say(follower, PeerMessage::Heartbeat, turn);
             }
         }
         turn.set(Timer::HalfTick, self.half_a_tick());

@@ -1,7 +1,7 @@
 //! Fast leader election.
 
 use super::super::ensemble::{FINALIZE_WAIT, Following, JOIN_AGAIN, Leading, Looking, Place, REPEAT_MAX};
-use super::super::message::{Between, Message, Timer, Vote};
+use super::super::message::{Message, PeerMessage, Timer, Vote};
 use super::Server;
 use crate::Carries;
 use faultline_protocol::prelude::*;
@@ -28,7 +28,7 @@ impl<M: Carries<Message>> Server<M> {
         let Place::Looking(looking) = &self.place else { return };
         let (me, round, vote) = (turn.me(), looking.round, looking.vote);
         for peer in self.setup.ensemble.iter().filter(|peer| **peer != me) {
-            turn.send(*peer, M::carrying(Message::Between(Between::Vote { round, vote, settled: false })));
+            turn.send(*peer, M::carrying(Message::Between(PeerMessage::Vote { round, vote, settled: false })));
         }
         turn.set(Timer::Vote, looking.repeat_after);
     }
@@ -56,7 +56,7 @@ impl<M: Carries<Message>> Server<M> {
         };
         if !settled {
             let vote = Vote { leader, ..vote };
-            let settled = Between::Vote { round: self.round, vote, settled: true };
+            let settled = PeerMessage::Vote { round: self.round, vote, settled: true };
             turn.send(from, M::carrying(Message::Between(settled)));
         }
     }
@@ -67,7 +67,7 @@ impl<M: Carries<Message>> Server<M> {
         let Place::Looking(looking) = &mut self.place else { return };
         if round < looking.round {
             // The sender missed the start of this round.
-            let again = Between::Vote { round: looking.round, vote: looking.vote, settled: false };
+            let again = PeerMessage::Vote { round: looking.round, vote: looking.vote, settled: false };
             return turn.send(from, M::carrying(Message::Between(again)));
         }
         let before = (looking.round, looking.vote);
@@ -118,7 +118,7 @@ impl<M: Carries<Message>> Server<M> {
     /// Sends FOLLOWERINFO until the leader responds.
     pub(super) fn join(&mut self, turn: &mut Turn<Self>) {
         if let Place::Following(following) = &self.place {
-            self.say(following.leader, Between::Follow { promised: self.promised }, turn);
+            self.say(following.leader, PeerMessage::Follow { promised: self.promised }, turn);
             turn.set(Timer::Join, JOIN_AGAIN);
         }
     }

@@ -1,6 +1,6 @@
 //! An ensemble and its clients in a simulated network.
 
-use super::super::client::{Client, Heard, Timer as ClientTimer};
+use super::super::client::{Client, ClientEvent, Timer as ClientTimer};
 use super::super::message::Message;
 use super::super::server::{Server, Setup};
 use super::super::*;
@@ -18,7 +18,7 @@ struct User {
     #[serde(skip)]
     script: Vec<(Span, Request)>,
     #[serde(skip)]
-    heard: Vec<(LocalTime, Heard)>,
+    heard: Vec<(LocalTime, ClientEvent)>,
     client: Client,
 }
 
@@ -63,20 +63,20 @@ impl Carries<ClientTimer> for UserTimer {
 }
 
 impl User {
-    fn hear(&mut self, heard: Vec<Heard>, turn: &Turn<User>) {
+    fn hear(&mut self, heard: Vec<ClientEvent>, turn: &Turn<User>) {
         self.heard.extend(heard.into_iter().map(|heard| (turn.now(), heard)));
     }
 
     /// The answers, without their numbers.
-    fn answers(&self) -> Vec<Result<Answer, Error>> {
-        let answer = |(_, heard): &(LocalTime, Heard)| match heard {
-            Heard::Answer { answer, .. } => Some(answer.clone()),
+    fn answers(&self) -> Vec<Result<Response, Error>> {
+        let answer = |(_, heard): &(LocalTime, ClientEvent)| match heard {
+            ClientEvent::Answer { answer, .. } => Some(answer.clone()),
             _ => None,
         };
         self.heard.iter().filter_map(answer).collect()
     }
 
-    fn heard_at(&self, wanted: &Heard) -> Option<u64> {
+    fn heard_at(&self, wanted: &ClientEvent) -> Option<u64> {
         self.heard.iter().find(|(_, heard)| heard == wanted).map(|(at, _)| at.as_micros() / 1_000)
     }
 }
@@ -110,8 +110,8 @@ impl Role for User {
         let heard = self.client.disconnected(peer, turn);
         self.hear(heard, turn);
     }
-    fn face(&self, _disk: &Diskless) -> Face {
-        Face { word: Text::same("user"), mood: Mood::Idle }
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
+        NodeStatus { word: Text::same("user"), mood: StatusKind::Idle }
     }
 }
 
@@ -180,7 +180,10 @@ fn standalone_server_behaves_like_an_ensemble() {
         assert_eq!(cluster.leaders().len(), 1, "{servers} servers");
         let answers = cluster.user(0).answers();
         assert_eq!(created(&answers[0]), Some("/a"), "{servers} servers");
-        assert!(matches!(answers[1], Ok(Answer::Stat(Stat { owner: Some(_), .. }))), "{servers} servers: {answers:?}");
+        assert!(
+            matches!(answers[1], Ok(Response::Stat(Stat { owner: Some(_), .. }))),
+            "{servers} servers: {answers:?}"
+        );
     }
 }
 
@@ -195,11 +198,11 @@ fn watch_event_precedes_reads_of_the_change() {
     let watches = vec![(Span::seconds(1), exists("/a", true)), (Span::millis(1_500), exists("/a", true))];
     let creates = vec![(Span::millis(1_200), create("/a", NODE))];
     let cluster = Cluster::after(Span::seconds(3), 3, &[watches, creates], &[]);
-    let heard: Vec<&Heard> = cluster.user(0).heard.iter().map(|(_, heard)| heard).collect();
-    let event = Heard::Event(Event { kind: EventKind::Created, path: word("/a") });
-    assert!(matches!(heard[1], Heard::Answer { answer: Err(Error::NoNode), .. }));
+    let heard: Vec<&ClientEvent> = cluster.user(0).heard.iter().map(|(_, heard)| heard).collect();
+    let event = ClientEvent::Event(Event { kind: EventKind::Created, path: word("/a") });
+    assert!(matches!(heard[1], ClientEvent::Answer { answer: Err(Error::NoNode), .. }));
     assert_eq!(*heard[2], event);
-    assert!(matches!(heard[3], Heard::Answer { answer: Ok(Answer::Stat(_)), .. }));
+    assert!(matches!(heard[3], ClientEvent::Answer { answer: Ok(Response::Stat(_)), .. }));
 }
 
 #[test]
@@ -208,7 +211,7 @@ fn an_ephemeral_node_outlives_its_crashed_client_by_the_session_timeout() {
     let watcher = vec![(Span::seconds(2), exists("/a", true))];
     let crash = Fault::Crash { node: NodeId(3), place: at(Span::seconds(3)) };
     let cluster = Cluster::after(Span::seconds(20), 3, &[holder, watcher], &[crash]);
-    let gone = Heard::Event(Event { kind: EventKind::Deleted, path: word("/a") });
+    let gone = ClientEvent::Event(Event { kind: EventKind::Deleted, path: word("/a") });
     let after = cluster.user(1).heard_at(&gone).expect("the watcher hears of it");
     // The last heartbeat is between 2 and 3 s; the timeout is 4 s and a tick 2 s.
     assert!((6_000..=9_100).contains(&after), "gone after {after} ms");
@@ -276,7 +279,7 @@ fn paused_client_learns_of_expiry_on_reconnect() {
     let holder = vec![(Span::seconds(1), create("/a", EPHEMERAL))];
     let pause = Fault::Pause { node: NodeId(3), place: at(Span::seconds(2)), lasting: Span::seconds(12) };
     let cluster = Cluster::after(Span::seconds(20), 3, &[holder], &[pause]);
-    let expired = cluster.user(0).heard_at(&Heard::Expired).expect("it is told");
+    let expired = cluster.user(0).heard_at(&ClientEvent::Expired).expect("it is told");
     assert!(expired >= 14_000, "told after {expired} ms");
     assert_eq!(cluster.paths(0), [""; 0]);
 }
@@ -314,7 +317,7 @@ fn acknowledged_writes_survive_random_faults() {
         let answered = [0, 1].iter().flat_map(|user| cluster.user(*user).answers());
         let mut count = 0;
         for answer in answered {
-            if let Ok(Answer::Created(path, _)) = answer {
+            if let Ok(Response::Created(path, _)) = answer {
                 count += 1;
                 assert!(everywhere.contains(&path.to_string()), "seed {seed}: {path} was answered");
             }

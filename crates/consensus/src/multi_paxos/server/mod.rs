@@ -8,6 +8,9 @@ mod reads;
 
 pub use leadership::{Candidacy, Leadership};
 
+#[doc(hidden)]
+pub use crate::deprecated::multi_paxos_server::Standing;
+
 use super::groups::Groups;
 use super::log::{Command, Disk, Record, Snapshot};
 use super::message::{Message, Timer};
@@ -279,15 +282,11 @@ impl Role for Server {
         leads.into_iter().collect()
     }
 
-    fn face(&self, _disk: &Disk) -> Face {
+    fn face(&self, _disk: &Disk) -> NodeStatus {
         match self.standing {
-            ServerState::Follower => Face::new("Follower", "Follower", Mood::Idle),
-            ServerState::Candidate(_) => Face::new("Candidate", "Candidate", Mood::Waiting),
-            ServerState::Leader(_) => Face::new("Leader", "Leader", Mood::Holding),
+            ServerState::Follower => NodeStatus::new("Follower", "Follower", StatusKind::Idle),
+            ServerState::Candidate(_) => NodeStatus::new("Candidate", "Candidate", StatusKind::Waiting),
+            ServerState::Leader(_) => NodeStatus::new("Leader", "Leader", StatusKind::Holding),
         }
     }
 }
-
-#[deprecated = "renamed to `ServerState`"]
-#[doc(hidden)]
-pub type Standing = ServerState;

@@ -14,19 +14,19 @@ use std::ops::Range;
 
 const PAPER: &str = "Ongaro, Ousterhout 2014: Raft, extended version, Figure 3";
 
-pub const ELECTION_SAFETY: Claim =
+pub const ELECTION_SAFETY: PropertySpec =
     always("one-leader", "Election Safety: at most one leader per term", "选举安全性：每个任期最多一个 Leader")
         .so_far("At most one leader per term so far", "目前每个任期最多一个 Leader")
         .broken("Two leaders were elected in one term", "同一任期选出了两个 Leader")
         .held("Each term had at most one leader", "每个任期最多一个 Leader")
         .source(PAPER);
-pub const ONE_VOTE: Claim =
+pub const ONE_VOTE: PropertySpec =
     always("one-vote", "A server grants at most one vote per term", "每台服务器在一个任期内最多投一票")
         .so_far("At most one vote per term so far", "目前没有服务器重复投票")
         .broken("A server voted twice in one term", "有服务器在同一任期投了两票")
         .held("No server voted twice in one term", "没有服务器在同一任期投两票")
         .source("Ongaro, Ousterhout 2014: Raft, extended version, §5.2");
-pub const LEADER_COMPLETENESS: Claim = always(
+pub const LEADER_COMPLETENESS: PropertySpec = always(
     "committed-stays",
     "Leader Completeness: committed entries are never lost",
     "Leader 完整性：已提交的日志不会丢失",
@@ -35,7 +35,7 @@ pub const LEADER_COMPLETENESS: Claim = always(
 .broken("A committed entry was lost", "已提交的日志丢失了")
 .held("No committed entry was lost", "已提交的日志没有丢失")
 .source(PAPER);
-pub const STATE_MACHINE_SAFETY: Claim = always(
+pub const STATE_MACHINE_SAFETY: PropertySpec = always(
     "same-order",
     "State Machine Safety: all servers apply the same entry at each index",
     "状态机安全性：各服务器在同一位置应用的日志相同",
@@ -44,7 +44,7 @@ pub const STATE_MACHINE_SAFETY: Claim = always(
 .broken("Two servers applied different entries", "两台服务器应用了不同的日志")
 .held("All servers applied the same entries", "各服务器应用的日志一致")
 .source(PAPER);
-pub const LOG_MATCHING: Claim = always(
+pub const LOG_MATCHING: PropertySpec = always(
     "logs-match",
     "Log Matching: logs that share an entry are identical up to it",
     "日志匹配：两份日志若有索引和任期相同的条目，此前的内容完全相同",
@@ -53,7 +53,7 @@ pub const LOG_MATCHING: Claim = always(
 .broken("Two logs differ before a shared entry", "相同条目之前的日志不一致")
 .held("Log Matching held", "满足日志匹配特性")
 .source(PAPER);
-pub const LEADER_STABILITY: Claim = always(
+pub const LEADER_STABILITY: PropertySpec = always(
     "healthy-leader-stays",
     "Leader stability: a leader with a quorum is not deposed",
     "Leader 稳定性：仍有多数派支持的 Leader 不会被迫退位",
@@ -62,30 +62,31 @@ pub const LEADER_STABILITY: Claim = always(
 .broken("A healthy leader was deposed", "正常的 Leader 被迫退位")
 .held("No healthy leader was deposed", "没有正常的 Leader 被迫退位")
 .source("Ongaro 2014: Consensus: Bridging Theory and Practice, §4.2.3 and §9.6");
-pub const ELECTION_PROGRESS: Claim = always("elections-go-on", "Elections never stall needlessly", "选举能正常推进")
-    .so_far("No election stalled needlessly so far", "目前没有选举无故停滞")
-    .broken("An election stalled needlessly", "选举无故停滞")
-    .held("No election stalled needlessly", "没有选举无故停滞")
-    .source("Ongaro, Ousterhout 2014: Raft, extended version, Figure 2 and §5.2");
-pub const REPLICATION_PROGRESS: Claim =
+pub const ELECTION_PROGRESS: PropertySpec =
+    always("elections-go-on", "Elections never stall unnecessarily", "选举能正常推进")
+        .so_far("No avoidable election stall so far", "目前选举没有异常停滞")
+        .broken("An avoidable election stall occurred", "选举异常停滞")
+        .held("No avoidable election stall occurred", "选举没有异常停滞")
+        .source("Ongaro, Ousterhout 2014: Raft, extended version, Figure 2 and §5.2");
+pub const REPLICATION_PROGRESS: PropertySpec =
     always("replication-goes-on", "Replication makes progress", "日志复制能正常推进")
         .so_far("Replication has made progress so far", "目前日志复制正常推进")
         .broken("Replication stalled or went backwards", "日志复制停滞或倒退")
         .held("Replication made progress", "日志复制正常推进")
         .source("Ongaro, Ousterhout 2014: Raft, extended version, §5.3");
-pub const LEASE_REVOCATION: Claim =
+pub const LEASE_REVOCATION: PropertySpec =
     always("lease-ends", "A leadership transfer revokes the lease", "发起 Leader 转移后租约即失效")
         .so_far("No lease used after a transfer so far", "目前没有在转移后使用租约")
         .broken("A lease outlived a leadership transfer", "Leader 转移后仍在使用租约")
         .held("No lease outlived a leadership transfer", "Leader 转移后没有再使用租约")
         .source("Ongaro 2014: Consensus: Bridging Theory and Practice, §6.4.1");
-pub const MONOTONIC_TERMS: Claim =
+pub const MONOTONIC_TERMS: PropertySpec =
     always("monotonic-terms", "Terms never decrease within a log", "同一份日志中的任期不会递减")
         .so_far("No log has decreasing terms so far", "目前没有日志出现任期递减")
         .broken("Terms decrease within a log", "有日志出现了任期递减")
         .held("No log had decreasing terms", "没有日志出现任期递减")
         .source("Ongaro, Ousterhout 2014: Raft, extended version, Figure 2: currentTerm increases monotonically");
-pub const ANSWERED: Claim = client::ANSWERED.source("Ongaro, Ousterhout 2014: Raft, extended version, §5.4.3");
+pub const ANSWERED: PropertySpec = client::ANSWERED.source("Ongaro, Ousterhout 2014: Raft, extended version, §5.4.3");
 
 pub static PROPERTIES: &[Property] = &[
     ELECTION_SAFETY.watched(|| watching(SortedMap::<u32, NodeId>::new(), election_safety)),
@@ -109,37 +110,37 @@ fn current_server<'a>(view: &View<'a>) -> Option<(&'a Server, &'a Disk)> {
 }
 
 /// `leaders` is the leader of each term.
-fn election_safety(leaders: &mut SortedMap<u32, NodeId>, view: &View) -> Judgement {
+fn election_safety(leaders: &mut SortedMap<u32, NodeId>, view: &View) -> MonitorOutput {
     let Some((server, _)) = current_server(view).filter(|(server, _)| server.leadership().is_some()) else {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     };
     let (me, term) = (view.step.node, server.term());
     match leaders.insert(term, me) {
         Some(other) if other != me => {
             let (other, me) = (other.0, me.0);
-            Judgement::Broken(say!(
+            MonitorOutput::Broken(say!(
                 "Server {other} and Server {me} are both leaders in term {term}",
                 "服务器 {other} 和服务器 {me} 都是任期 {term} 的 Leader"
             ))
         }
-        _ => Judgement::Unchanged,
+        _ => MonitorOutput::Unchanged,
     }
 }
 
 /// `votes` is each server's last vote: its term and candidate.
-fn one_vote(votes: &mut SortedMap<NodeId, (u32, NodeId)>, view: &View) -> Judgement {
-    let Some(sent) = view.sent() else { return Judgement::Unchanged };
-    let Some(Message::Voted { term, granted: true }) = sent.payload.get() else { return Judgement::Unchanged };
+fn one_vote(votes: &mut SortedMap<NodeId, (u32, NodeId)>, view: &View) -> MonitorOutput {
+    let Some(sent) = view.sent() else { return MonitorOutput::Unchanged };
+    let Some(Message::Voted { term, granted: true }) = sent.payload.get() else { return MonitorOutput::Unchanged };
     let (voter, candidate) = (sent.name.from, sent.name.to);
     match votes.insert(voter, (*term, candidate)) {
         Some((before, other)) if before == *term && other != candidate => {
             let (voter, one, other) = (voter.0, other.0, candidate.0);
-            Judgement::Broken(say!(
+            MonitorOutput::Broken(say!(
                 "Server {voter} voted for Server {one} and for Server {other} in term {term}",
                 "服务器 {voter} 在任期 {term} 既投票给服务器 {one}，又投票给服务器 {other}"
             ))
         }
-        _ => Judgement::Unchanged,
+        _ => MonitorOutput::Unchanged,
     }
 }
 
@@ -176,8 +177,8 @@ impl Committed {
     }
 }
 
-fn leader_completeness(seen: &mut Committed, view: &View) -> Judgement {
-    let Some((server, disk)) = current_server(view) else { return Judgement::Unchanged };
+fn leader_completeness(seen: &mut Committed, view: &View) -> MonitorOutput {
+    let Some((server, disk)) = current_server(view) else { return MonitorOutput::Unchanged };
     let (me, last, known) = (view.step.node, disk.log.last(), seen.entries.len());
     let mut missing = seen.record(&server.written.log, server.commit, server.term());
     if last.term == disk.term && last.term > 0 {
@@ -200,12 +201,12 @@ fn leader_completeness(seen: &mut Committed, view: &View) -> Judgement {
     {
         return lost(id, leader);
     }
-    Judgement::Unchanged
+    MonitorOutput::Unchanged
 }
 
-fn lost(EntryId { index, term }: EntryId, at: NodeId) -> Judgement {
+fn lost(EntryId { index, term }: EntryId, at: NodeId) -> MonitorOutput {
     let at = at.0;
-    Judgement::Broken(say!(
+    MonitorOutput::Broken(say!(
         "Entry {index} from term {term} was committed, but Server {at} doesn't have it",
         "任期 {term} 的日志 {index} 已提交，服务器 {at} 却缺少这条日志"
     ))
@@ -218,8 +219,8 @@ struct Applied {
     servers: SortedMap<NodeId, u32>,
 }
 
-fn state_machine_safety(seen: &mut Applied, view: &View) -> Judgement {
-    let Some((server, _)) = current_server(view) else { return Judgement::Unchanged };
+fn state_machine_safety(seen: &mut Applied, view: &View) -> MonitorOutput {
+    let Some((server, _)) = current_server(view) else { return MonitorOutput::Unchanged };
     let me = view.step.node;
     let before = seen.servers.insert(me, server.applied).unwrap_or(0).min(server.applied);
     for index in before + 1..=server.applied {
@@ -228,7 +229,7 @@ fn state_machine_safety(seen: &mut Applied, view: &View) -> Judgement {
         match seen.entries.get(index as usize - 1) {
             Some(other) if *other != 0 && *other != term => {
                 let me = me.0;
-                return Judgement::Broken(say!(
+                return MonitorOutput::Broken(say!(
                     "Server {me} and another server applied different entries at index {index}",
                     "服务器 {me} 在索引 {index} 应用的日志与其他服务器不同"
                 ));
@@ -239,7 +240,7 @@ fn state_machine_safety(seen: &mut Applied, view: &View) -> Judgement {
             }
         }
     }
-    Judgement::Unchanged
+    MonitorOutput::Unchanged
 }
 
 /// Records the predecessor of each term's first entry within `indexes`, and returns a term that has a different
@@ -253,35 +254,35 @@ pub fn find_log_mismatch(before: &mut SortedMap<u32, EntryId>, log: &Log, mut in
     })
 }
 
-fn log_matching(before: &mut SortedMap<u32, EntryId>, view: &View) -> Judgement {
+fn log_matching(before: &mut SortedMap<u32, EntryId>, view: &View) -> MonitorOutput {
     let Some(Record::Entries { first, entries }) = view.wrote().and_then(|record| record.get()) else {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     };
-    let Some((server, _)) = current_server(view) else { return Judgement::Unchanged };
+    let Some((server, _)) = current_server(view) else { return MonitorOutput::Unchanged };
     let term = find_log_mismatch(before, &server.written.log, *first..first + entries.len() as u32);
-    term.map_or(Judgement::Unchanged, |term| {
+    term.map_or(MonitorOutput::Unchanged, |term| {
         let me = view.step.node.0;
-        Judgement::Broken(say!(
-            "Server {me}'s log differs from another log before their entries from term {term}",
+        MonitorOutput::Broken(say!(
+            "Server {me}'s log shares an entry from term {term} with another log, but the preceding entries differ",
             "服务器 {me} 与另一台服务器都有任期 {term} 的日志，此前的内容却不同"
         ))
     })
 }
 
 /// Elections compare logs by their last term, which is only sound if no earlier entry has a higher one.
-fn monotonic_terms((): &mut (), view: &View) -> Judgement {
+fn monotonic_terms((): &mut (), view: &View) -> MonitorOutput {
     let Some(Record::Entries { first, entries }) = view.wrote().and_then(|record| record.get()) else {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     };
-    let Some((server, _)) = current_server(view) else { return Judgement::Unchanged };
+    let Some((server, _)) = current_server(view) else { return MonitorOutput::Unchanged };
     let log = &server.written.log;
     let decrease = (*first..first + entries.len() as u32).find_map(|index| {
         let (previous, id) = (log.id_at(index - 1)?, log.id_at(index)?);
         (id.term < previous.term).then_some((previous.term, id))
     });
-    decrease.map_or(Judgement::Unchanged, |(previous, EntryId { term, index })| {
+    decrease.map_or(MonitorOutput::Unchanged, |(previous, EntryId { term, index })| {
         let me = view.step.node.0;
-        Judgement::Broken(say!(
+        MonitorOutput::Broken(say!(
             "Entry {index} on Server {me} has term {term}, but follows an entry from term {previous}",
             "服务器 {me} 的条目 {index} 属于任期 {term}，前一条却属于任期 {previous}"
         ))
@@ -289,41 +290,41 @@ fn monotonic_terms((): &mut (), view: &View) -> Judgement {
 }
 
 /// `healthy` is each server's term, and whether it is a leader with a quorum.
-fn leader_stability(healthy: &mut SortedMap<NodeId, (u32, bool)>, view: &View) -> Judgement {
+fn leader_stability(healthy: &mut SortedMap<NodeId, (u32, bool)>, view: &View) -> MonitorOutput {
     let me = view.step.node;
     let Some((server, _)) = current_server(view) else {
         // A crash doesn't count as being deposed.
         healthy.remove(&me);
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     };
     let (me, term, is_healthy) = (me.0, server.term(), server.is_followed(view.now(me)));
     let before = healthy.insert(view.step.node, (term, is_healthy));
     if before.is_some_and(|(older, was_healthy)| was_healthy && older < term) {
-        return Judgement::Broken(say!(
-            "Server {me} was deposed by term {term} although it still had a quorum",
-            "服务器 {me} 仍有多数派支持，却因任期 {term} 被迫退位"
+        return MonitorOutput::Broken(say!(
+            "Server {me} was forced to step down by the higher term {term}, although it still had a quorum",
+            "服务器 {me} 仍有多数派支持，却因发现更高的任期 {term} 而被迫退位"
         ));
     }
-    Judgement::Unchanged
+    MonitorOutput::Unchanged
 }
 
 /// `transfers` is the term and target of each leader's last TimeoutNow. It may arrive at any time, and the target is
 /// then elected without waiting for the lease to expire.
-fn lease_revocation(transfers: &mut SortedMap<NodeId, (u32, NodeId)>, view: &View) -> Judgement {
+fn lease_revocation(transfers: &mut SortedMap<NodeId, (u32, NodeId)>, view: &View) -> MonitorOutput {
     let me = view.step.node;
     if let Some(sent) = view.sent()
         && let Some(Message::Lead { term }) = sent.payload.get()
     {
         transfers.insert(me, (*term, sent.name.to));
     }
-    let Some((term, successor)) = transfers.get(&me) else { return Judgement::Unchanged };
+    let Some((term, successor)) = transfers.get(&me) else { return MonitorOutput::Unchanged };
     let lease =
         current_server(view).filter(|(server, _)| server.term() == *term).and_then(|(server, _)| server.lease());
     if lease.is_none_or(|lease| lease <= view.now(me)) {
-        return Judgement::Unchanged;
+        return MonitorOutput::Unchanged;
     }
     let (me, successor) = (me.0, successor.0);
-    Judgement::Broken(say!(
+    MonitorOutput::Broken(say!(
         "Server {me} still uses its lease after sending TimeoutNow to Server {successor}, which may be elected at any moment",
         "服务器 {me} 仍在使用租约，但它已向服务器 {successor} 发送 TimeoutNow，对方随时可能当选"
     ))

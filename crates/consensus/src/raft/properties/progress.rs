@@ -87,8 +87,8 @@ fn is_candidate(server: &Server) -> bool {
     matches!(server.standing, RaftState::Candidate { .. })
 }
 
-pub fn election_progress(states: &mut SortedMap<NodeId, ElectionState>, view: &View) -> Judgement {
-    let Some((server, _)) = current_server(view) else { return Judgement::Unchanged };
+pub fn election_progress(states: &mut SortedMap<NodeId, ElectionState>, view: &View) -> MonitorOutput {
+    let Some((server, _)) = current_server(view) else { return MonitorOutput::Unchanged };
     let me = view.step.node;
     let state = states.entry(me).or_default();
     let violation = match view.step.kind {
@@ -104,7 +104,7 @@ pub fn election_progress(states: &mut SortedMap<NodeId, ElectionState>, view: &V
         kind if kind.is_event() => state.on_event(server, view),
         _ => None,
     };
-    violation.map_or(Judgement::Unchanged, Judgement::Broken)
+    violation.map_or(MonitorOutput::Unchanged, MonitorOutput::Broken)
 }
 
 /// Candidates with equal timeouts split the vote again. Timeouts are random to the microsecond, so two such terms in a
@@ -125,9 +125,9 @@ fn check_lockstep(states: &mut SortedMap<NodeId, ElectionState>, me: NodeId) -> 
 }
 
 /// `acknowledged` is the term and index of each follower's highest acknowledgement.
-pub fn replication_progress(acknowledged: &mut SortedMap<NodeId, (u32, u32)>, view: &View) -> Judgement {
-    let Some(message) = view.sent().or_else(|| view.delivered()) else { return Judgement::Unchanged };
-    let Some((server, _)) = current_server(view) else { return Judgement::Unchanged };
+pub fn replication_progress(acknowledged: &mut SortedMap<NodeId, (u32, u32)>, view: &View) -> MonitorOutput {
+    let Some(message) = view.sent().or_else(|| view.delivered()) else { return MonitorOutput::Unchanged };
+    let Some((server, _)) = current_server(view) else { return MonitorOutput::Unchanged };
     let (node, sends) = (view.step.node, view.sent().is_some());
     let peer = if sends { message.name.to } else { message.name.from };
     let (me, other) = (node.0, peer.0);
@@ -154,7 +154,7 @@ pub fn replication_progress(acknowledged: &mut SortedMap<NodeId, (u32, u32)>, vi
         }
         _ => None,
     };
-    violation.map_or(Judgement::Unchanged, Judgement::Broken)
+    violation.map_or(MonitorOutput::Unchanged, MonitorOutput::Broken)
 }
 
 /// After a rejection, nextIndex must be at most the rejected index, and above matchIndex.

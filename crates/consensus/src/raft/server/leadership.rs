@@ -111,16 +111,4 @@ impl Leadership {
     }
 }
 
-impl Leadership {
-    #[deprecated = "renamed to `add_followers`"]
-    #[doc(hidden)]
-    pub fn meet(&mut self, followers: impl Iterator<Item = NodeId>, last: u32, now: LocalTime) {
-        self.add_followers(followers, last, now);
-    }
-
-    #[deprecated = "renamed to `start_round`"]
-    #[doc(hidden)]
-    pub fn ask_all(&mut self, now: LocalTime) -> u32 {
-        self.start_round(now)
-    }
-}
+impl Leadership {}

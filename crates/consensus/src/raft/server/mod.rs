@@ -10,6 +10,9 @@ pub use election::is_up_to_date;
 pub use leadership::{Follower, Leadership};
 pub use replication::committed;
 
+#[doc(hidden)]
+pub use crate::deprecated::raft_server::{Standing, *};
+
 use super::figures;
 use super::log::{Command, Disk, EntryId, Record, Snapshot};
 use super::message::{Message, Timer};
@@ -349,22 +352,12 @@ impl Role for Server {
         leads.into_iter().collect()
     }
 
-    fn face(&self, _disk: &Disk) -> Face {
+    fn face(&self, _disk: &Disk) -> NodeStatus {
         match self.standing {
-            RaftState::Follower => Face::new("Follower", "Follower", Mood::Idle),
-            RaftState::PreCandidate { .. } => Face::new("PreVote", "预投票", Mood::Waiting),
-            RaftState::Candidate { .. } => Face::new("Candidate", "Candidate", Mood::Waiting),
-            RaftState::Leader(_) => Face::new("Leader", "Leader", Mood::Holding),
+            RaftState::Follower => NodeStatus::new("Follower", "Follower", StatusKind::Idle),
+            RaftState::PreCandidate { .. } => NodeStatus::new("PreVote", "预投票", StatusKind::Waiting),
+            RaftState::Candidate { .. } => NodeStatus::new("Candidate", "Candidate", StatusKind::Waiting),
+            RaftState::Leader(_) => NodeStatus::new("Leader", "Leader", StatusKind::Holding),
         }
     }
-}
-
-#[deprecated = "renamed to `RaftState`"]
-#[doc(hidden)]
-pub type Standing = RaftState;
-
-#[deprecated = "renamed to `is_up_to_date`"]
-#[doc(hidden)]
-pub fn is_as_new(candidate: EntryId, own: EntryId, mistake: Mistake) -> bool {
-    is_up_to_date(candidate, own, mistake)
 }

@@ -43,8 +43,8 @@ impl Role for Driver {
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
-        Face::new("idle", "空闲", Mood::Idle)
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
+        NodeStatus::new("idle", "空闲", StatusKind::Idle)
     }
 }
 

@@ -40,7 +40,7 @@ fn choice_of(mistake: &str) -> Option<(&'static str, &'static str)> {
     Some(("mistake", choice))
 }
 
-fn property_of(outcome: &str) -> Claim {
+fn property_of(outcome: &str) -> PropertySpec {
     match outcome.split(';').next().unwrap_or(outcome) {
         "two leaders in one term" => ELECTION_SAFETY,
         "committed entry lost" | "committed configuration lost" => LEADER_COMPLETENESS,
@@ -50,7 +50,7 @@ fn property_of(outcome: &str) -> Claim {
     }
 }
 
-fn verdict(run: &Run, property: Claim) -> &Verdict {
+fn verdict(run: &Run, property: PropertySpec) -> &Verdict {
     &run.verdicts.iter().find(|judged| judged.property.id == property.id).expect("a verdict").verdict
 }
 

@@ -4,7 +4,7 @@ use super::super::properties::{ANSWERED, LINEARIZABLE};
 use super::cluster::{Cluster, Read};
 use super::number;
 use crate::tests::scenario;
-use faultline_check::{Claim, Verdict};
+use faultline_check::{PropertySpec, Verdict};
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
 use faultline_testkit::table;
@@ -43,7 +43,7 @@ fn read_index_matches_the_vectors() {
     }
 }
 
-fn holds(link: &str, property: Claim) -> bool {
+fn holds(link: &str, property: PropertySpec) -> bool {
     let run = Run::of(scenario(link));
     run.verdicts.iter().any(|judged| judged.property.id == property.id && judged.verdict == Verdict::Holds)
 }

@@ -4,7 +4,7 @@ use super::{Event, format_timeout};
 use faultline_components::locking::stage::{Stage, Timer};
 use faultline_components::zookeeper::client::Timer as LibraryTimer;
 use faultline_components::zookeeper::message::ToClient;
-use faultline_components::zookeeper::{Answer, Error, sequence};
+use faultline_components::zookeeper::{Error, Response, sequence};
 use faultline_protocol::prelude::*;
 
 impl Event<'_> {
@@ -63,18 +63,18 @@ impl Event<'_> {
         })
     }
 
-    fn on_response(&self, answer: &Result<Answer, Error>) -> Option<Text> {
+    fn on_response(&self, answer: &Result<Response, Error>) -> Option<Text> {
         let here = self.name();
         let (before, after) = (self.before()?, self.after()?);
         Some(match (answer, before.stage(), after.stage()) {
-            (Ok(Answer::Created(path, _)), ..) => {
+            (Ok(Response::Created(path, _)), ..) => {
                 let number = sequence(path).unwrap_or_default();
                 say!(
                     "{here} has znode {number} and lists the children to find its predecessor",
                     "{here:#}创建了 {number} 号节点，接着查询子节点以确定前驱节点"
                 )
             }
-            (Ok(Answer::Children(_)), Stage::Asking, Stage::Holding(holding)) => match holding.fencing_token {
+            (Ok(Response::Children(_)), Stage::Asking, Stage::Holding(holding)) => match holding.fencing_token {
                 Some(token) => say!(
                     "{here} is first in the queue and believes it holds the lock, with fencing token {token}",
                     "{here:#}序号最小，认为自己持有锁，fencing token 为 {token}"
@@ -84,25 +84,25 @@ impl Event<'_> {
                     "{here:#}序号最小，认为自己持有锁"
                 ),
             },
-            (Ok(Answer::Children(_)), ..) if self.moment.sends("get-data") => {
+            (Ok(Response::Children(_)), ..) if self.moment.sends("get-data") => {
                 let watched = after.recipe().watched().and_then(|watched| sequence(&watched.path)).unwrap_or_default();
                 say!(
                     "{here} is not first in the queue, so it watches znode {watched} instead of polling",
                     "{here:#}的序号不是最小的，于是监听 {watched} 号节点，无需轮询"
                 )
             }
-            (Ok(Answer::Children(_)), ..) if self.moment.sends("exists") => say!(
+            (Ok(Response::Children(_)), ..) if self.moment.sends("exists") => say!(
                 "{here} finds a znode with its GUID: the create succeeded, and only the response was lost",
                 "{here:#}找到带自己 GUID 的节点：create 已成功，只是响应丢了"
             ),
-            (Ok(Answer::Children(_)), ..) if self.moment.sends("create") => say!(
+            (Ok(Response::Children(_)), ..) if self.moment.sends("create") => say!(
                 "No znode has {here}'s GUID: the create failed and is safe to retry",
                 "没有哪个节点带有{here:#}的 GUID：create 未成功，可以安全重试"
             ),
-            (Ok(Answer::Children(_)), ..) => {
+            (Ok(Response::Children(_)), ..) => {
                 say!("{here} assumes that the first znode is its own", "{here:#}把序号最小的节点当成了自己的")
             }
-            (Ok(Answer::Data(..)), _, Stage::Waiting) => {
+            (Ok(Response::Data(..)), _, Stage::Waiting) => {
                 let owner = after
                     .recipe()
                     .watched()
@@ -117,17 +117,17 @@ impl Event<'_> {
                 "The znode was deleted before the watch was set, so {here} lists the children again",
                 "节点在注册 watch 之前已被删除，{here:#}重新查询子节点"
             ),
-            (Ok(Answer::Done), Stage::Releasing, _) => {
+            (Ok(Response::Done), Stage::Releasing, _) => {
                 say!("{here} has released the lock: its znode is deleted", "{here:#}已释放锁：它的节点已删除")
             }
             (Err(Error::NoNode), Stage::Releasing, _) => {
                 say!("The znode no longer exists: there is nothing to release", "节点已不存在，无需释放锁")
             }
-            (Ok(Answer::Stat(_)), ..) => say!(
-                "{here} recovers its znode's czxid, which was in the lost response",
+            (Ok(Response::Stat(_)), ..) => say!(
+                "{here} retrieves its znode's czxid, because the create response was lost",
                 "{here:#}重新取得自己节点的 czxid"
             ),
-            (Ok(Answer::Done), Stage::Done, _) => {
+            (Ok(Response::Done), Stage::Done, _) => {
                 say!("{here} has closed its session", "{here:#}已关闭会话")
             }
             _ => return None,

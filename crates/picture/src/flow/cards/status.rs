@@ -5,7 +5,7 @@ use faultline_scenario::run::{Run, Scene};
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::Outcome;
 use faultline_sim::recorder::Status;
-use faultline_sim::show::Mood;
+use faultline_sim::show::StatusKind;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, NodeId, StepKind, StretchKind};
 use faultline_text::{Text, without_gloss};
@@ -36,10 +36,10 @@ impl Badge {
         let band = card.and_then(|card| card.band.as_ref()).map(|band| band.kind);
         let class = match (band, face.mood) {
             (Some(BandKind::Leader), _) => "leader",
-            (Some(BandKind::FalseBelief), _) | (_, Mood::Waiting) => "waiting",
-            (_, Mood::Holding) => "held",
-            (_, Mood::Decided(Outcome::Commit)) => "value",
-            (_, Mood::Idle | Mood::Busy | Mood::Decided(Outcome::Abort)) => "idle",
+            (Some(BandKind::FalseBelief), _) | (_, StatusKind::Waiting) => "waiting",
+            (_, StatusKind::Holding) => "held",
+            (_, StatusKind::Decided(Outcome::Commit)) => "value",
+            (_, StatusKind::Idle | StatusKind::Busy | StatusKind::Decided(Outcome::Abort)) => "idle",
         };
         let mut en = face.word.en.to_string();
         if let Some(initial) = en.get_mut(..1) {

@@ -6,7 +6,7 @@ pub mod reads;
 pub mod writes;
 
 use super::disk::{Change, Disk, Record};
-use super::message::{ClientMessage, Message, Ticket, Timer};
+use super::message::{ClientMessage, Message, RequestId, Timer};
 use super::settings::{Mistake, Settings};
 use super::versions::Versions;
 use faultline_components::causality::VersionVector;
@@ -15,6 +15,9 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use std::collections::VecDeque;
 use std::mem::take;
+
+#[doc(hidden)]
+pub use crate::deprecated::quorum_store_server::*;
 
 /// The keys of the interventions.
 pub const RUN_REPAIR: &str = "run-repair";
@@ -25,7 +28,7 @@ const REPAIR_ROUNDS: u64 = 3;
 
 /// A pending client request.
 #[derive(Clone, Copy, Debug, Serialize)]
-pub struct Asker {
+pub struct PendingRequest {
     client: NodeId,
     number: u32,
 }
@@ -41,11 +44,11 @@ pub struct Server {
     /// The disk is lost when the next fsync completes.
     is_losing_disk: bool,
     /// The last ID that it allocated.
-    ticket: Ticket,
+    ticket: RequestId,
     /// Each client's last request: a duplicate must not become a second write.
     served: SortedMap<NodeId, u32>,
-    writes: SortedMap<Ticket, writes::Write>,
-    reads: SortedMap<Ticket, reads::Read>,
+    writes: SortedMap<RequestId, writes::Write>,
+    reads: SortedMap<RequestId, reads::Read>,
     /// For each replica that missed a write, when it became unresponsive.
     silent_since: SortedMap<NodeId, LocalTime>,
     /// The number of messages delayed by a sampled latency.
@@ -77,7 +80,7 @@ impl Role for Server {
             state: turn.disk().clone(),
             syncing: VecDeque::new(),
             is_losing_disk: false,
-            ticket: Ticket { number: 0, started: turn.now() },
+            ticket: RequestId { number: 0, started: turn.now() },
             served: SortedMap::new(),
             writes: SortedMap::new(),
             reads: SortedMap::new(),
@@ -142,14 +145,14 @@ impl Role for Server {
         true
     }
 
-    fn face(&self, disk: &Disk) -> Face {
+    fn face(&self, disk: &Disk) -> NodeStatus {
         match &disk.versions {
-            Versions::Nothing if disk.hints.is_empty() => Face::new("Empty", "无数据", Mood::Idle),
-            Versions::Nothing => Face::new("Has hints", "存有 hint", Mood::Holding),
-            versions if versions.is_tombstone() => Face::new("Tombstone", "墓碑", Mood::Idle),
+            Versions::Nothing if disk.hints.is_empty() => NodeStatus::new("Empty", "无数据", StatusKind::Idle),
+            Versions::Nothing => NodeStatus::new("Has hints", "存有 hint", StatusKind::Holding),
+            versions if versions.is_tombstone() => NodeStatus::new("Tombstone", "墓碑", StatusKind::Idle),
             versions => {
                 let values = versions.told();
-                Face { word: say!("Has {values}", "存有 {}", values.zh), mood: Mood::Idle }
+                NodeStatus { word: say!("Has {values}", "存有 {}", values.zh), mood: StatusKind::Idle }
             }
         }
     }
@@ -167,14 +170,14 @@ impl Server {
     }
 
     /// The ID allocated since `before`, if any.
-    pub fn opened_since(&self, before: &Server) -> Option<Ticket> {
+    pub fn opened_since(&self, before: &Server) -> Option<RequestId> {
         (self.ticket != before.ticket).then_some(self.ticket)
     }
 
     fn handle(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match message {
             Message::Client(ClientMessage::Request { number, verb, session }) => {
-                self.on_request(Asker { client: from, number: *number }, *verb, session, turn);
+                self.on_request(PendingRequest { client: from, number: *number }, *verb, session, turn);
             }
             Message::Client(_) => {}
             Message::Store { ticket, versions } | Message::Repair { ticket, versions } => {
@@ -197,7 +200,7 @@ impl Server {
         }
     }
 
-    fn on_request(&mut self, asker: Asker, verb: Verb, context: &VersionVector, turn: &mut Turn<Self>) {
+    fn on_request(&mut self, asker: PendingRequest, verb: Verb, context: &VersionVector, turn: &mut Turn<Self>) {
         if self.served.get(&asker.client).is_some_and(|last| *last >= asker.number) {
             return;
         }
@@ -226,7 +229,7 @@ impl Server {
     }
 
     /// Returns only durable data: a power loss must not undo what a read has observed.
-    fn on_fetch(&mut self, ticket: Ticket, from: NodeId, of_stand_in: bool, turn: &mut Turn<Self>) {
+    fn on_fetch(&mut self, ticket: RequestId, from: NodeId, of_stand_in: bool, turn: &mut Turn<Self>) {
         let disk = turn.disk();
         let versions = if of_stand_in {
             Versions::merged(disk.hints.values().map(|hint| &hint.versions))
@@ -266,7 +269,7 @@ impl Server {
     }
 
     /// Starts a read, write or repair, with its timeout.
-    fn next_ticket(&mut self, turn: &mut Turn<Self>) -> Ticket {
+    fn next_ticket(&mut self, turn: &mut Turn<Self>) -> RequestId {
         self.ticket.number += 1;
         turn.set(Timer::Silence { ticket: self.ticket }, self.settings.replica_timeout());
         self.ticket

@@ -1,10 +1,10 @@
 //! The read coordinator: queries all N and merges the first R responses. Anti-entropy is a read without a client, which
 //! repairs every replica.
 
-use super::super::message::{ClientMessage, Message, Ticket, Timer};
+use super::super::message::{ClientMessage, Message, RequestId, Timer};
 use super::super::settings::{Mistake, ReadRepair};
 use super::super::versions::Versions;
-use super::{Asker, Server};
+use super::{PendingRequest, Server};
 use faultline_protocol::prelude::*;
 
 /// A read or repair in progress.
@@ -20,9 +20,9 @@ pub struct Read {
 #[derive(Clone, Debug, Serialize)]
 pub enum Stage {
     /// It has fewer than R responses.
-    Collecting(Asker),
+    Collecting(PendingRequest),
     /// Blocking read repair: the response waits for these replicas' acknowledgements.
-    WritingBack(Asker, Vec<NodeId>),
+    WritingBack(PendingRequest, Vec<NodeId>),
     /// No client is waiting. Each late response is compared with the others.
     Comparing,
 }
@@ -39,11 +39,11 @@ impl Read {
 
 impl Server {
     /// The open read or repair with this ID.
-    pub fn read(&self, ticket: Ticket) -> Option<&Read> {
+    pub fn read(&self, ticket: RequestId) -> Option<&Read> {
         self.reads.get(&ticket)
     }
 
-    pub(super) fn begin_read(&mut self, asker: Option<Asker>, turn: &mut Turn<Self>) {
+    pub(super) fn begin_read(&mut self, asker: Option<PendingRequest>, turn: &mut Turn<Self>) {
         let (ticket, replicas) = (self.next_ticket(turn), self.settings.replicas(turn.now()));
         for &replica in &replicas {
             self.send(replica, Message::Fetch { ticket, of_stand_in: false }, turn);
@@ -54,7 +54,7 @@ impl Server {
 
     pub(super) fn on_read_response(
         &mut self,
-        ticket: Ticket,
+        ticket: RequestId,
         from: NodeId,
         versions: &Versions,
         turn: &mut Turn<Self>,
@@ -86,7 +86,7 @@ impl Server {
         self.reads.insert(ticket, read);
     }
 
-    pub(super) fn on_repair_ack(&mut self, ticket: Ticket, from: NodeId, turn: &mut Turn<Self>) {
+    pub(super) fn on_repair_ack(&mut self, ticket: RequestId, from: NodeId, turn: &mut Turn<Self>) {
         let Some(Read { stage: Stage::WritingBack(asker, stale), .. }) = self.reads.get_mut(&ticket) else { return };
         stale.retain(|replica| *replica != from);
         let asker = *asker;
@@ -98,7 +98,7 @@ impl Server {
         }
     }
 
-    pub(super) fn on_read_timeout(&mut self, ticket: Ticket, turn: &mut Turn<Self>) {
+    pub(super) fn on_read_timeout(&mut self, ticket: RequestId, turn: &mut Turn<Self>) {
         let Some(mut read) = self.reads.remove(&ticket) else { return };
         let fallbacks = self.fallbacks(turn);
         match read.stage {
@@ -110,7 +110,8 @@ impl Server {
                 self.reads.insert(ticket, read);
                 turn.set(Timer::Silence { ticket }, self.settings.replica_timeout());
             }
-            Stage::Collecting(Asker { client, number }) | Stage::WritingBack(Asker { client, number }, _) => {
+            Stage::Collecting(PendingRequest { client, number })
+            | Stage::WritingBack(PendingRequest { client, number }, _) => {
                 turn.send(client, Message::Client(ClientMessage::Error { number }));
             }
             Stage::Comparing => {}
@@ -124,7 +125,7 @@ impl Server {
     }
 
     /// Sends the merged versions to each stale replica, and returns those replicas.
-    fn repair(&mut self, ticket: Ticket, read: &mut Read, turn: &mut Turn<Self>) -> Vec<NodeId> {
+    fn repair(&mut self, ticket: RequestId, read: &mut Read, turn: &mut Turn<Self>) -> Vec<NodeId> {
         let (merged, mut stale) = (read.merged(), Vec::new());
         for (server, versions) in &mut read.copies {
             let differs = match self.settings.mistake {
@@ -140,7 +141,7 @@ impl Server {
         stale
     }
 
-    fn respond(&self, Asker { client, number }: Asker, read: &Read, turn: &mut Turn<Self>) {
+    fn respond(&self, PendingRequest { client, number }: PendingRequest, read: &Read, turn: &mut Turn<Self>) {
         let merged = read.merged();
         let mut values = merged.values();
         if self.settings.mistake == Mistake::FirstSibling {

@@ -1,10 +1,10 @@
 //! The write coordinator: sends to all N and acknowledges after W. A failed write is not rolled back.
 
 use super::super::disk::Change;
-use super::super::message::{ClientMessage, Message, Ticket, Timer};
+use super::super::message::{ClientMessage, Message, RequestId, Timer};
 use super::super::settings::Mistake;
 use super::super::versions::{Cell, Versions};
-use super::{Asker, Server};
+use super::{PendingRequest, Server};
 use faultline_components::causality::VersionVector;
 use faultline_protocol::prelude::*;
 
@@ -12,7 +12,7 @@ use faultline_protocol::prelude::*;
 #[derive(Clone, Debug, Serialize)]
 pub struct Write {
     /// `None` once the client has a response.
-    asker: Option<Asker>,
+    asker: Option<PendingRequest>,
     pub versions: Versions,
     pub needed: u8,
     pub confirmed: u8,
@@ -23,13 +23,13 @@ pub struct Write {
 
 impl Server {
     /// The open write with this ID.
-    pub fn write(&self, ticket: Ticket) -> Option<&Write> {
+    pub fn write(&self, ticket: RequestId) -> Option<&Write> {
         self.writes.get(&ticket)
     }
 
     pub(super) fn begin_write(
         &mut self,
-        asker: Asker,
+        asker: PendingRequest,
         value: Option<u32>,
         context: &VersionVector,
         turn: &mut Turn<Self>,
@@ -65,13 +65,13 @@ impl Server {
         );
     }
 
-    pub(super) fn on_write_ack(&mut self, ticket: Ticket, from: NodeId, turn: &mut Turn<Self>) {
+    pub(super) fn on_write_ack(&mut self, ticket: RequestId, from: NodeId, turn: &mut Turn<Self>) {
         let Some(write) = self.writes.get_mut(&ticket) else { return };
         let is_sender = |(replica, fallback): &(NodeId, Option<NodeId>)| *replica == from || *fallback == Some(from);
         let Some(index) = write.missing.iter().position(is_sender) else { return };
         write.missing.remove(index);
         write.confirmed += 1;
-        if let Some(Asker { client, number }) = write.asker.take_if(|_| write.confirmed >= write.needed) {
+        if let Some(PendingRequest { client, number }) = write.asker.take_if(|_| write.confirmed >= write.needed) {
             // No context: it would cover siblings that the client has not read.
             turn.send(client, Message::Client(ClientMessage::Done { number, session: VersionVector::default() }));
         }
@@ -81,7 +81,7 @@ impl Server {
         }
     }
 
-    pub(super) fn on_write_timeout(&mut self, ticket: Ticket, turn: &mut Turn<Self>) {
+    pub(super) fn on_write_timeout(&mut self, ticket: RequestId, turn: &mut Turn<Self>) {
         let Some(mut write) = self.writes.remove(&ticket) else { return };
         let fallbacks = self.fallbacks(turn);
         if !write.has_timed_out && !fallbacks.is_empty() {
@@ -96,7 +96,7 @@ impl Server {
             self.writes.insert(ticket, Write { has_timed_out: true, ..write });
             return turn.set(Timer::Silence { ticket }, self.settings.replica_timeout());
         }
-        if let Some(Asker { client, number }) = write.asker {
+        if let Some(PendingRequest { client, number }) = write.asker {
             turn.send(client, Message::Client(ClientMessage::Error { number }));
         }
         for (replica, _) in write.missing {

@@ -4,7 +4,7 @@
 //! rest are left to the next owner. Only then does a Kafka consumer rejoin, or a RocketMQ consumer unlock.
 
 use super::super::message::{BrokerMessage, Message, Step, Timer};
-use super::super::settings::{FRONT, Mistake, Settings, Way};
+use super::super::settings::{FRONT, Mistake, Settings, Strategy};
 use super::Instance;
 use super::workers::{Job, Origin, Workers};
 use faultline_components::broker::partitioned::{Partition, locks};
@@ -60,7 +60,7 @@ impl Consumer {
     }
 
     fn has_locks(&self) -> bool {
-        self.settings.way == Way::LockedQueue
+        self.settings.way == Strategy::LockedQueue
     }
 
     pub fn report(&mut self, turn: &mut Turn<Instance>) {

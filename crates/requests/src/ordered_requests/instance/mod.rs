@@ -126,11 +126,11 @@ impl Role for Instance {
         joins
     }
 
-    fn face(&self, _disk: &Diskless) -> Face {
+    fn face(&self, _disk: &Diskless) -> NodeStatus {
         match (self.jobs().len(), &self.source) {
-            (0, Source::None) => Face::new("Standby", "未加入", Mood::Idle),
-            (0, _) => Face::new("Idle", "空闲", Mood::Idle),
-            _ => Face::new("Working", "处理中", Mood::Busy),
+            (0, Source::None) => NodeStatus::new("Standby", "未加入", StatusKind::Idle),
+            (0, _) => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
+            _ => NodeStatus::new("Working", "处理中", StatusKind::Busy),
         }
     }
 }

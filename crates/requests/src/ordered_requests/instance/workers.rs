@@ -1,14 +1,14 @@
 //! An instance's thread pool and in-memory queues. A job takes the lock (if any), processes its step and writes it.
 
 use super::super::message::{Action, Call, Message, Step, Timer};
-use super::super::settings::{FAILING_ORDER, Failing, OnFailure, Settings, Way};
+use super::super::settings::{FAILING_ORDER, Failing, OnFailure, Settings, Strategy};
 use super::super::tables::{self, Row};
 use super::Instance;
 use faultline_components::Word;
 use faultline_components::broker::SUSPENDED;
 use faultline_components::broker::partitioned::Partition;
 use faultline_components::redis::{Command, Reply, message::Message as Redis, script::Script};
-use faultline_components::store::{self, Answer, Query};
+use faultline_components::store::{self, Query, Response};
 use faultline_protocol::prelude::*;
 
 /// The number of failures after which [`OnFailure::Skip`] skips a step.
@@ -134,7 +134,7 @@ impl Job {
 
     fn release_thread(&mut self, phase: Phase, settings: &Settings, turn: &mut Turn<Instance>) {
         self.phase = phase;
-        if settings.way == Way::Lock {
+        if settings.way == Strategy::Lock {
             let command =
                 Command::Eval(Script::DeleteIfMine { key: self.step.key_text().into(), token: self.token(turn) });
             turn.send(settings.redis(), Message::Redis(Redis::Ask { number: self.number, command }));
@@ -171,10 +171,10 @@ impl Workers {
         // A different hash from the ring's or the partitioner's, or an instance's keys would share a few threads.
         let by_key = Some(step.key % self.settings.threads);
         let queue = match self.settings.way {
-            Way::Any | Way::Hash | Way::Lock => None,
-            Way::HashQueue => by_key,
-            Way::Partitions | Way::LockedQueue if self.settings.fans_out => by_key,
-            Way::Partitions | Way::LockedQueue => origin.map(|origin| origin.partition),
+            Strategy::Any | Strategy::Hash | Strategy::Lock => None,
+            Strategy::HashQueue => by_key,
+            Strategy::Partitions | Strategy::LockedQueue if self.settings.fans_out => by_key,
+            Strategy::Partitions | Strategy::LockedQueue => origin.map(|origin| origin.partition),
         };
         self.enqueued += 1;
         self.jobs.push(Job {
@@ -197,7 +197,7 @@ impl Workers {
                 |job: &Job| job.phase == Phase::Queued && !self.jobs.iter().any(|other| other.blocks(job));
             let Some(index) = self.jobs.iter().position(is_runnable) else { return };
             match self.settings.way {
-                Way::Lock => self.jobs[index].lock(&self.settings, turn),
+                Strategy::Lock => self.jobs[index].lock(&self.settings, turn),
                 _ => self.jobs[index].work(&self.settings, turn),
             }
         }
@@ -224,10 +224,10 @@ impl Workers {
         }
     }
 
-    pub fn written(&mut self, number: u32, answer: &Answer<Row>, turn: &mut Turn<Instance>) {
+    pub fn written(&mut self, number: u32, answer: &Response<Row>, turn: &mut Turn<Instance>) {
         let Some(job) = find(&mut self.jobs, number, Phase::Writing) else { return };
         match answer {
-            Answer::RolledBack(found) if tables::is_early(job.step, *found) => {
+            Response::RolledBack(found) if tables::is_early(job.step, *found) => {
                 job.is_prepared = true;
                 job.release_thread(Phase::SetAside, &self.settings, turn);
                 job.back_off(turn);

@@ -9,7 +9,7 @@ use super::master::Master;
 use super::message::{Message, Reply, Request, Statement, Timer};
 use super::plans::Plan;
 use super::tables::{Document, Key, Product, Row, Store};
-use faultline_components::store::{self, Answer, Commit, Query, Write};
+use faultline_components::store::{self, Commit, Query, Response, Write};
 use faultline_protocol::prelude::*;
 
 pub(super) fn narrate(moment: &Moment) -> Option<Text> {
@@ -85,23 +85,24 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
     };
     match moment.delivered()? {
         Message::Store(store::Message::Answer { call, answer }) => match answer {
-            Answer::Committed if writes > 0 => Some(Text::new(
+            Response::Committed if writes > 0 => Some(Text::new(
                 "The commit succeeds, and the application then writes to the index",
                 "数据库已提交，应用接着写索引",
             )),
-            Answer::Committed if moment.sends("search") => Some(LOOKUP),
-            Answer::Committed => {
-                Some(Text::new("The application learns that the transaction committed", "应用得知事务已提交"))
+            Response::Committed if moment.sends("search") => Some(LOOKUP),
+            Response::Committed => {
+                Some(Text::new("The application receives the commit acknowledgement", "应用收到事务提交成功的响应"))
             }
-            Answer::RolledBack(_) => {
-                Some(Text::new("The application learns that the transaction rolled back", "应用得知事务已回滚"))
-            }
-            Answer::Found(Row::Product(Product { price, .. })) => Some(say!(
+            Response::RolledBack(_) => Some(Text::new(
+                "The application is notified that the transaction rolled back",
+                "应用收到事务已回滚的响应",
+            )),
+            Response::Found(Row::Product(Product { price, .. })) => Some(say!(
                 "The product page reads the database and shows price {price}",
                 "详情页读的是数据库，价格 {price}"
             )),
-            Answer::Rows(_) if call.statement == Statement::List => list(),
-            Answer::Rows(_) => Some(say!(
+            Response::Rows(_) if call.statement == Statement::List => list(),
+            Response::Rows(_) => Some(say!(
                 "The application has scanned all rows. Documents to reindex: {writes}",
                 "应用读到了全部记录，需要写入 {writes} 个文档"
             )),

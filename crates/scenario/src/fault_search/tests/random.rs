@@ -58,7 +58,7 @@ fn random_fault(kind: Kind, run: &Run, name: &[u64]) -> Fault {
 /// violations.
 fn cross_check(link: &str, kinds: &[Kind], in_all: u8, lists: u64) -> usize {
     let budget = Budget::new(kinds.iter().map(|kind| Allowance::of(*kind, 1)).collect(), in_all);
-    let ask = Ask { aim: Aim::Each, budget, ..ask(link, "", "crash", 1) };
+    let ask = SearchParameters { aim: StopCondition::Each, budget, ..ask(link, "", "crash", 1) };
     let scenario = ask.scenario.clone();
     let (progress, found) = Search::new(ask).finish();
     assert_eq!(progress.not_replayed, 0);

@@ -1,6 +1,6 @@
 //! Narration of the servers' request handling and of Redis.
 
-use super::super::message::{Action, Answer, Ask, Page, ServerTimer};
+use super::super::message::{Action, HttpRequest, HttpResponse, Page, ServerTimer};
 use super::super::server::{COMMANDS_OF_A_REQUEST, DENIED};
 use super::super::session::{Cookie, Holds, SessionId};
 use super::super::settings::{Mistake, Storage};
@@ -17,7 +17,7 @@ fn key_name(key: &str) -> Text {
 }
 
 impl Event<'_> {
-    pub(super) fn request_at_server(&self, ask: &Ask) -> Option<Text> {
+    pub(super) fn request_at_server(&self, ask: &HttpRequest) -> Option<Text> {
         let here = self.here;
         if let Action::LogIn { user } = ask.action {
             return Some(say!(
@@ -65,7 +65,7 @@ impl Event<'_> {
         })
     }
 
-    fn immediate_response(&self, ask: &Ask, session: &Text, answer: &Answer) -> Text {
+    fn immediate_response(&self, ask: &HttpRequest, session: &Text, answer: &HttpResponse) -> Text {
         let here = self.here;
         let token = ask.cookie.as_ref().and_then(|cookie| match &cookie.holds {
             Holds::Token(token) => Some(token),

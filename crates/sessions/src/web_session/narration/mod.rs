@@ -5,7 +5,7 @@ mod replication;
 
 use super::browser::{Browser, LoginState};
 use super::cards::items;
-use super::message::{Action, Answer, Ask, Click, Message, Page, ServerTimer, SetCookie};
+use super::message::{Action, Click, HttpRequest, HttpResponse, Message, Page, ServerTimer, SetCookie};
 use super::properties::Store;
 use super::server::{Keys, Server};
 use super::session::{COOKIE_BYTES_MAX, SessionId};
@@ -83,7 +83,7 @@ impl Event<'_> {
     }
 
     /// The HTTP response sent in this event.
-    fn response(&self) -> Option<Answer> {
+    fn response(&self) -> Option<HttpResponse> {
         self.sent(|_, message| if let Message::Answer(answer) = message { Some(answer.clone()) } else { None })
     }
 
@@ -189,7 +189,7 @@ impl Event<'_> {
         })
     }
 
-    fn response_at_browser(&self, answer: &Answer) -> Option<Text> {
+    fn response_at_browser(&self, answer: &HttpResponse) -> Option<Text> {
         let here = self.here;
         if is_foreign(answer.number) {
             return Some(self.response_to_attacker(answer));
@@ -237,7 +237,7 @@ impl Event<'_> {
         })
     }
 
-    fn response_to_attacker(&self, answer: &Answer) -> Text {
+    fn response_to_attacker(&self, answer: &HttpResponse) -> Text {
         let here = self.here;
         match &answer.page {
             Page::Shows { session, .. } if session.user != user_of(answer.number) => {
@@ -257,7 +257,7 @@ impl Event<'_> {
         }
     }
 
-    fn routed(&self, ask: &Ask) -> Text {
+    fn routed(&self, ask: &HttpRequest) -> Text {
         let (here, request) = (self.here, request_name(ask.number));
         let Some(to) = self.sent(|to, message| matches!(message, Message::Ask(_)).then_some(to)) else {
             return say!("{here} has no server available, so {request} fails", "没有可用的服务器，{request:#}失败");

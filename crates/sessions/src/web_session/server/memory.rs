@@ -10,7 +10,7 @@
 //! A starting server requests a state transfer from all peers and waits for all of them. Tomcat asks only one, for at
 //! most 60 s (`stateTransferTimeout`).
 
-use super::super::message::{Action, Ask, Located, Message, Page, Peer};
+use super::super::message::{Action, HttpRequest, Located, Message, Page, Peer};
 use super::super::session::{Session, SessionId};
 use super::super::settings::{Mistake, Storage};
 use super::{Server, Stage, Turn, changed, is_expired};
@@ -28,7 +28,7 @@ pub enum ReplicaRole {
 
 /// A session in memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct Kept {
+pub struct LocalSession {
     pub session: Session,
     /// The last access time, by this server's wall clock.
     pub used: WallTime,
@@ -68,7 +68,14 @@ impl Server {
 
     /// Applies a request to the live session, which concurrent requests on this server share. If the session was
     /// invalidated meanwhile, the user stays logged out.
-    pub(super) fn save_in_memory(&mut self, number: u32, id: SessionId, read: Session, ask: &Ask, turn: &mut Turn) {
+    pub(super) fn save_in_memory(
+        &mut self,
+        number: u32,
+        id: SessionId,
+        read: Session,
+        ask: &HttpRequest,
+        turn: &mut Turn,
+    ) {
         let is_login = matches!(ask.action, Action::LogIn { .. });
         let Some(now) = self.sessions.get(&id).map(|kept| kept.session).or(is_login.then_some(read)) else {
             self.answer(number, Page::PleaseLogIn, turn);
@@ -80,7 +87,7 @@ impl Server {
             Storage::Backup => ReplicaRole::Primary { backup: self.pick_backup(before) },
             _ => ReplicaRole::Primary { backup: None },
         };
-        self.sessions.insert(id, Kept { session, used: turn.wall(), part });
+        self.sessions.insert(id, LocalSession { session, used: turn.wall(), part });
         let page = Page::Shows { id, session };
         // Replication sees `setAttribute` calls, not in-place mutations.
         let is_set = self.settings.mistake != Mistake::ChangesInPlace || !matches!(ask.action, Action::Add { .. });
@@ -227,7 +234,7 @@ impl Server {
     }
 
     fn insert_session(&mut self, id: SessionId, session: Session, role: ReplicaRole, used: WallTime) {
-        self.sessions.insert(id, Kept { session, used, part: role });
+        self.sessions.insert(id, LocalSession { session, used, part: role });
     }
 
     /// Acknowledges a change if its sender is waiting.

@@ -7,11 +7,14 @@ mod memory;
 mod store;
 mod token;
 
-pub use memory::{Kept, ReplicaRole};
+pub use memory::{LocalSession, ReplicaRole};
 pub use store::{COMMANDS_OF_A_REQUEST, DENIED, key_of};
 pub use token::Keys;
 
-use super::message::{Action, Answer, Ask, Located, Message, Page, Peer, ServerTimer, SetCookie};
+#[doc(hidden)]
+pub use crate::deprecated::web_session_server::*;
+
+use super::message::{Action, HttpRequest, HttpResponse, Located, Message, Page, Peer, ServerTimer, SetCookie};
 use super::session::{Cookie, Holds, Session, SessionId};
 use super::settings::{Mistake, Routing, Settings, Storage};
 use faultline_components::redis;
@@ -39,7 +42,7 @@ enum Stage {
 #[derive(Clone, Debug, Serialize)]
 struct Job {
     balancer: NodeId,
-    ask: Ask,
+    ask: HttpRequest,
     stage: Stage,
     /// The request's own snapshot of the session.
     session: Option<Session>,
@@ -53,7 +56,7 @@ pub struct Server {
     #[serde(skip)]
     settings: Settings,
     place: u8,
-    sessions: SortedMap<SessionId, Kept>,
+    sessions: SortedMap<SessionId, LocalSession>,
     /// The locations of sessions that other servers hold.
     located: SortedMap<SessionId, Located>,
     /// The peers that it believes to be up.
@@ -67,11 +70,11 @@ pub struct Server {
 
 impl Server {
     /// The sessions that it holds.
-    pub fn sessions(&self) -> impl Iterator<Item = (SessionId, &Kept)> {
+    pub fn sessions(&self) -> impl Iterator<Item = (SessionId, &LocalSession)> {
         self.sessions.iter().map(|(id, kept)| (*id, kept))
     }
 
-    pub fn kept(&self, id: SessionId) -> Option<&Kept> {
+    pub fn kept(&self, id: SessionId) -> Option<&LocalSession> {
         self.sessions.get(&id)
     }
 
@@ -94,7 +97,7 @@ impl Server {
         self.keys
     }
 
-    fn on_request(&mut self, balancer: NodeId, ask: &Ask, turn: &mut Turn) {
+    fn on_request(&mut self, balancer: NodeId, ask: &HttpRequest, turn: &mut Turn) {
         let number = ask.number;
         if self.jobs.contains_key(&number) {
             return;
@@ -180,11 +183,11 @@ impl Server {
             Page::Error => SetCookie::Keep,
         };
         let keeps = matches!(page, Page::Shows { id, .. } if self.sessions.contains_key(&id));
-        turn.send_connected(job.balancer, Message::Answer(Answer { number, page, cookie, keeps }));
+        turn.send_connected(job.balancer, Message::Answer(HttpResponse { number, page, cookie, keeps }));
     }
 
     /// A token is reissued with every page. A session ID is set at login, and again if its route changes.
-    fn cookie(&self, ask: &Ask, id: SessionId, session: Session, turn: &Turn) -> SetCookie {
+    fn cookie(&self, ask: &HttpRequest, id: SessionId, session: Session, turn: &Turn) -> SetCookie {
         let route = (self.settings.routing == Routing::Cookie).then_some(self.place);
         let holds = match self.settings.keeping {
             Storage::Token => Holds::Token(self.sign(id, session, turn.wall())),
@@ -219,7 +222,7 @@ impl Server {
 }
 
 /// A request's session ID. A login creates one from its own request number.
-fn session_of(ask: &Ask) -> SessionId {
+fn session_of(ask: &HttpRequest) -> SessionId {
     match (ask.action, &ask.cookie) {
         (Action::LogIn { .. }, _) | (_, None) => SessionId(ask.number),
         (_, Some(cookie)) => cookie.id(),
@@ -307,14 +310,14 @@ impl Role for Server {
         true
     }
 
-    fn face(&self, _disk: &Keys) -> Face {
+    fn face(&self, _disk: &Keys) -> NodeStatus {
         match (self.jobs.is_empty(), self.is_member) {
-            (false, _) => Face { word: Text::new("Serving", "处理中"), mood: Mood::Busy },
+            (false, _) => NodeStatus { word: Text::new("Serving", "处理中"), mood: StatusKind::Busy },
             (true, _) if !self.awaits.is_empty() => {
-                Face { word: Text::new("Joining", "加入中"), mood: Mood::Waiting }
+                NodeStatus { word: Text::new("Joining", "加入中"), mood: StatusKind::Waiting }
             }
-            (true, false) => Face { word: Text::new("Out of pool", "未加入"), mood: Mood::Idle },
-            (true, true) => Face { word: Text::new("Up", "正常"), mood: Mood::Idle },
+            (true, false) => NodeStatus { word: Text::new("Out of pool", "未接入流量"), mood: StatusKind::Idle },
+            (true, true) => NodeStatus { word: Text::new("Up", "正常"), mood: StatusKind::Idle },
         }
     }
 }
@@ -323,7 +326,3 @@ impl Role for Server {
 fn is_expired(unused_for: Span, time_out: Span) -> bool {
     unused_for >= time_out
 }
-
-#[deprecated = "renamed to `ReplicaRole`"]
-#[doc(hidden)]
-pub type Part = ReplicaRole;

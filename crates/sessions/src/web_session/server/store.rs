@@ -12,7 +12,7 @@
 use super::super::message::{Action, Message, Page, ServerTimer};
 use super::super::session::{ATTRIBUTE_NAMES, Session, SessionId, USED_FIELD};
 use super::super::settings::{Mistake, Storage};
-use super::{Kept, ReplicaRole, Server, Stage, Turn, session_of};
+use super::{LocalSession, ReplicaRole, Server, Stage, Turn, session_of};
 use faultline_components::Word;
 use faultline_components::redis::{self, Command, Reply};
 use serde::Serialize;
@@ -166,7 +166,7 @@ impl Server {
 
     fn saved(&mut self, number: u32, id: SessionId, session: Session, turn: &mut Turn) {
         if self.settings.local_copy {
-            let kept = Kept { session, used: turn.wall(), part: ReplicaRole::Primary { backup: None } };
+            let kept = LocalSession { session, used: turn.wall(), part: ReplicaRole::Primary { backup: None } };
             self.sessions.insert(id, kept);
         }
         self.answer(number, Page::Shows { id, session }, turn);

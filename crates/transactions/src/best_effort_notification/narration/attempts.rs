@@ -66,9 +66,8 @@ impl Narrator<'_> {
                 "订单 {transaction:#} 在第 {attempts} 次通知时得到确认：{here:#}的任务完成",
             ),
             Status::GivenUp => say!(
-                "{here} gives up on order {transaction:#} after the scheduled {attempts} attempts; Payments can \
-                 still query for it",
-                "{here:#}通知 {attempts} 次后按规则放弃订单 {transaction:#}；支付服务仍可以主动查询",
+                "{here} gives up on order {transaction:#} after all {attempts} scheduled attempts; Payments can still query the order",
+                "订单 {transaction:#} 已通知 {attempts} 次，{here:#}按规则停止重试；支付服务仍可以主动查询",
             ),
         })
     }
@@ -81,8 +80,7 @@ impl Narrator<'_> {
                 "订单 {transaction:#} 的最后一次通知超时，{here:#}不再重试",
             ),
             NotifierTimer::NoAnswer(transaction) => say!(
-                "The notification for order {transaction:#} times out: Payments may be down, slow or already done. \
-                 {here} will retry",
+                "The notification for order {transaction:#} times out: Payments may be down or slow, or may already have processed it. {here} will retry",
                 "订单 {transaction:#} 的通知超时：支付服务可能宕机、太慢，也可能已处理完。{here:#}将重试",
             ),
             NotifierTimer::Attempt(transaction) => say!(

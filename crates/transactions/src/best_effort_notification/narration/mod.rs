@@ -131,8 +131,7 @@ impl Narrator<'_> {
                 let (en, zh) = (description.en, description.zh);
                 Some(match (self.moment.writes("local-commit"), self.moment.writes("order-rejected")) {
                     (true, _) => say!(
-                        "{here} deducts stock for order {transaction:#} ({en}) without consulting Payments, which is \
-                         only notified",
+                        "{here} deducts stock for order {transaction:#} ({en}) without consulting Payments, which is notified afterwards",
                         "{here:#}为订单 {transaction:#} 扣库存（{zh}），无需支付服务同意，事后才通知它",
                     ),
                     (_, true) => say!(
@@ -233,8 +232,7 @@ impl Narrator<'_> {
         let here = self.here;
         match timer {
             ReceiverTimer::Work(transaction) => say!(
-                "{here} finishes processing order {transaction:#} and only now responds; the notifier may have timed \
-                 out",
+                "{here} finishes processing order {transaction:#} and responds, but the notifier may already have timed out",
                 "{here:#}处理完订单 {transaction:#}，现在才返回响应；通知服务可能早已超时",
             ),
             ReceiverTimer::Reconcile => say!(

@@ -1,7 +1,7 @@
 //! Narration of events at the orchestrator.
 
 use super::Event;
-use crate::saga::log::{Course, Record};
+use crate::saga::log::{Record, SagaState};
 use crate::saga::message::Message;
 use crate::saga::orchestrator::Orchestrator;
 use faultline_components::business::Business;
@@ -41,8 +41,8 @@ impl Event<'_> {
                 "{from:#}执行失败，{here:#}开始逆序补偿"
             ),
             Message::Refused { .. } => match after.course(transaction) {
-                Some(Course::Forward(_)) => say!(
-                    "{from} rejects its step, but the saga can only go forward, so {here} keeps retrying",
+                Some(SagaState::Forward(_)) => say!(
+                    "{from} rejects its step, but only forward recovery is possible, so {here} keeps retrying",
                     "{from:#}执行失败，但只能向前恢复：{here:#}会一直重试"
                 ),
                 _ => say!(
@@ -94,9 +94,8 @@ impl Event<'_> {
                 ),
             },
             Record::Turned { .. } => say!(
-                "The decision to compensate order {transaction:#} is durable: {here} will not go forward again, even \
-                 after a crash",
-                "补偿订单 {transaction:#} 的决定已落盘：{here:#}即使重启也不会再向前执行"
+                "The decision to compensate order {transaction:#} is durable: {here} will not resume forward execution, even after a crash",
+                "订单 {transaction:#} 的补偿决定已落盘：{here:#}即使重启也不会再执行正向操作"
             ),
             Record::Ended { outcome: Outcome::Commit, .. } => say!(
                 "The completion record for order {transaction:#} is on disk, so {here} responds to the client",
@@ -122,15 +121,15 @@ impl Event<'_> {
         let here = &self.here;
         let (after, _) = self.moment.runs::<Orchestrator>()?;
         Some(match after.course(transaction)? {
-            Course::Forward(step) => say!(
+            SagaState::Forward(step) => say!(
                 "Step {step} of order {transaction:#} has not reported success, so {here} retries it",
                 "订单 {transaction:#} 的第 {step} 步没有返回成功，{here:#}重试"
             ),
-            Course::Back { .. } => say!(
+            SagaState::Back { .. } => say!(
                 "{here} retries a compensation of order {transaction:#}",
                 "{here:#}重试订单 {transaction:#} 的补偿"
             ),
-            Course::Over(_) => say!(
+            SagaState::Over(_) => say!(
                 "Order {transaction:#} may still hold a semantic lock, so {here} retries the unlock",
                 "订单 {transaction:#} 可能还持有语义锁，{here:#}重试解锁"
             ),

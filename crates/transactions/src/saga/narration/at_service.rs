@@ -35,14 +35,12 @@ impl Event<'_> {
                     "{here:#}执行订单 {transaction:#} 的步骤失败：{why:#}"
                 ),
                 _ if self.moment.sends("done") || self.moment.sends("noted") => say!(
-                    "{here} finds order {transaction:#} in its barrier table and skips the step: it is already \
-                     applied or compensated",
+                    "{here} finds order {transaction:#} in its barrier table and skips the step, which has already been applied or compensated",
                     "{here:#}在屏障表里查到订单 {transaction:#}：这一步已执行或已补偿，直接跳过"
                 ),
                 _ => say!(
-                    "{here} rejects its step of order {transaction:#}, but the saga can only go forward: the event is \
-                     redelivered until it succeeds",
-                    "{here:#}执行订单 {transaction:#} 的步骤失败，但只能向前恢复：事件会重投到成功为止"
+                    "{here} rejects its step of order {transaction:#}, but only forward recovery is possible: the event is redelivered until the step succeeds",
+                    "{here:#}执行订单 {transaction:#} 的步骤失败，但只能向前恢复：事件会一直重投，直到执行成功"
                 ),
             },
             Message::Compensate { .. } | Message::Unwound { .. } => match wrote {
@@ -102,9 +100,8 @@ impl Event<'_> {
                 let lost = before.after(*operation, change.by).available - now;
                 match (operation.undoes(), lost != 0) {
                     (true, true) => say!(
-                        "{here} restores the value from before order {transaction:#} ({now} in row {row}), \
-                         overwriting other orders’ updates",
-                        "{here:#}写回订单 {transaction:#} 之前的旧值（第 {row} 行的值为 {now}），覆盖了其他订单的更新"
+                        "{here} restores the value saved before order {transaction:#} ran ({now} in row {row}), overwriting other orders’ updates",
+                        "{here:#}写回订单 {transaction:#} 执行前的旧值（第 {row} 行的值为 {now}），覆盖了其他订单的更新"
                     ),
                     (true, _) => say!(
                         "{here} has compensated order {transaction:#}: row {row} is now {now}",

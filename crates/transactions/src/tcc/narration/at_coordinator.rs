@@ -90,9 +90,8 @@ impl Event<'_> {
                 "{from:#}确认失败，{here:#}改发 Cancel，但已确认的分支无法回滚"
             ),
             Message::Failed { .. } => say!(
-                "{from} fails the second phase of order {transaction:#}. The decision is final, so {here} keeps \
-                 retrying",
-                "{from:#}执行订单 {transaction:#} 的二阶段失败。决定不变，{here:#}会一直重试"
+                "The second phase of order {transaction:#} fails at {from}. The decision is final, so {here} keeps retrying",
+                "{from:#}在订单 {transaction:#} 的第二阶段执行失败。决定不变，{here:#}会一直重试"
             ),
             Message::Replicate { record } => match (record, after.log().outcome(transaction)) {
                 (Record::Decided { outcome, .. }, Some(ours)) if ours != *outcome => say!(
@@ -194,9 +193,8 @@ impl Event<'_> {
                 })
             }
             None => Some(say!(
-                "Standby has not acknowledged: {here} cannot continue order {transaction:#} alone and resends the \
-                 record",
-                "备用协调者没有确认：{here:#}不能独自推进订单 {transaction:#}，重发记录"
+                "The standby has not acknowledged the record for order {transaction:#}. {here} cannot continue without it and resends the record",
+                "备用协调者没有确认，{here:#}不能单独继续处理订单 {transaction:#}，于是重发记录"
             )),
         }
     }

@@ -149,16 +149,14 @@ impl Event<'_> {
                 ),
             },
             Message::Refused { .. } if self.moment.sends("give-up") => say!(
-                "One failed Try is enough: Initiator asks to roll back order {transaction:#} at every branch, \
-                 including {from}",
+                "A single failed Try forces a rollback: the initiator asks the coordinator to roll back order {transaction:#} on every branch, including {from}",
                 "一个 Try 失败就要全局回滚：订单 {transaction:#} 的所有分支都会收到 Cancel，包括{from:#}"
             ),
             Message::Refused { .. } => {
                 say!("The initiator ignores a late rejection from {from}", "发起方忽略{from:#}迟到的失败响应")
             }
             Message::Result { outcome: Outcome::Commit, .. } if before.stage(transaction).is_some() => say!(
-                "Initiator learns that order {transaction:#} is committed, although some branches may not have \
-                 confirmed yet",
+                "The initiator learns that order {transaction:#} is committed, although some branches may not have confirmed yet",
                 "发起方得知订单 {transaction:#} 已提交，但各分支可能还没确认完"
             ),
             Message::Result { outcome: Outcome::Abort, .. } if before.stage(transaction).is_some() => say!(
@@ -174,9 +172,8 @@ impl Event<'_> {
         let (here, transaction) = (&self.here, Transaction::of(&timer));
         Some(match timer {
             Timer::Call(_) if self.moment.sends("give-up") => say!(
-                "A Try times out. Initiator cannot know whether it took effect, so it asks to roll back order \
-                 {transaction:#}",
-                "Try 调用超时，发起方不知道是否已预留，于是请求回滚订单 {transaction:#}"
+                "A Try times out. The initiator cannot know whether it took effect, so it asks the coordinator to roll back order {transaction:#}",
+                "Try 调用超时，发起方不知道资源是否已预留，于是请求回滚订单 {transaction:#}"
             ),
             Timer::Call(_) => say!(
                 "The request to the coordinator for order {transaction:#} times out, so the initiator retries",

@@ -13,7 +13,7 @@ use super::settings::Settings;
 use super::state::LocalState;
 use faultline_components::atomic_commitment::{CLIENT, COORDINATOR, narration as shared, participant_number};
 use faultline_components::business::Business;
-use faultline_components::database::{Record, Standing, Transaction};
+use faultline_components::database::{Record, Transaction, TransactionState};
 use faultline_protocol::prelude::*;
 use faultline_sim::node::Node;
 use std::sync::Arc;
@@ -190,14 +190,12 @@ impl Event<'_> {
         Some(match (ahead.is_empty(), behind.is_empty()) {
             (false, false) if self.terminates() => say!(
                 "The coordinator crashes between two preCommits, leaving {precommitted} in PRECOMMIT and {ready} in READY. They must reach the same state before deciding",
-                "协调者在两条 preCommit 之间宕机：{precommitted:#}将处于 PRECOMMIT，{ready:#}处于 READY。\
-                 必须先统一状态，才能决定"
+                "协调者的 preCommit 发到一半就宕机了：{precommitted:#}将处于 PRECOMMIT，{ready:#}处于 READY。必须先统一状态，才能作出决定"
             ),
             (false, false) => say!(
                 "The coordinator crashes between two preCommits, leaving {precommitted} in PRECOMMIT and {ready} in \
                  READY. Their timeouts will lead to opposite decisions",
-                "协调者在两条 preCommit 之间宕机：{precommitted:#}将处于 PRECOMMIT，{ready:#}处于 READY，\
-                 超时后会作出相反的决定"
+                "协调者的 preCommit 发到一半就宕机了：{precommitted:#}将处于 PRECOMMIT，{ready:#}处于 READY，超时后双方会作出相反的决定"
             ),
             (false, true) => say!(
                 "The coordinator crashes after sending preCommit to {precommitted}. No participant is left in READY, \

@@ -37,7 +37,7 @@ impl Event<'_> {
         let standing = self.moment.runs::<Participant>()?.0.database.standing(transaction);
         let after = self.site_after(transaction).map(|site| (site.state, site.refuses));
         Some(match (before.map(|site| site.state), after, standing) {
-            (_, _, Some(Standing::Waiting(row))) => {
+            (_, _, Some(TransactionState::Waiting(row))) => {
                 let holder = self.moment.runs::<Participant>()?.0.database.holder(row).map(order_name)?;
                 say!(
                     "{here} cannot acknowledge preCommit for order {transaction:#} yet: phase 1 reserved nothing, \
@@ -51,9 +51,8 @@ impl Event<'_> {
                 "{here:#}收到新协调者{leader:#}的 preCommit，执行订单并进入 PRECOMMIT"
             ),
             (Some(LocalState::Ready), Some((LocalState::PreCommitted, _)), _) => say!(
-                "{here} receives preCommit, so all voted yes: it executes the order, locks the row, and logs undo \
-                 and redo",
-                "{here:#}收到 preCommit，得知全票赞成：执行订单，锁住该行，记录 undo 与 redo"
+                "{here} receives preCommit, which means that all participants voted yes. It executes the order, locks the row, and writes undo and redo logs",
+                "{here:#}收到 preCommit，得知全票赞成，于是执行订单、加行锁，并写入 undo 和 redo 日志"
             ),
             (Some(LocalState::PreCommitted), ..) => {
                 say!("{here} is already in PRECOMMIT and acknowledges again", "{here:#}已处于 PRECOMMIT，再次返回 ack")

@@ -71,9 +71,8 @@ impl Narrator<'_> {
                     )
                 } else if self.moment.writes("tombstone") {
                     say!(
-                        "Order {transaction:#} has no row, so a tombstone takes its unique key and prevents it from \
-                         committing",
-                        "没有订单 {transaction:#} 的记录：写入墓碑记录占用唯一键，使其无法再提交",
+                        "Order {transaction:#} has no row, so a tombstone is inserted under its unique key to prevent the order from committing",
+                        "查不到订单 {transaction:#} 的记录，于是写入墓碑记录占用唯一键，使该订单无法再提交",
                     )
                 } else if open && !self.moment.sends("standing") {
                     say!(

@@ -187,8 +187,7 @@ impl Narrator<'_> {
                 "{here:#}把订单 {transaction:#} 复制到目标主题，消费者可见；随后在 Op 主题里记下这条半消息已提交",
             ),
             (Some(Outcome::Commit), Some(End::Resolved(Outcome::Abort))) => say!(
-                "Order {transaction:#} was already rolled back, but {from} now sends commit: {here} doesn't check, \
-                 and delivers it",
+                "Order {transaction:#} was already rolled back, but {from} now sends commit: {here} doesn't check for an earlier outcome, and delivers the message",
                 "订单 {transaction:#} 的消息已回滚，{from:#}却又发来 commit：{here:#}不检查已有记录，仍然投递",
             ),
             (Some(Outcome::Commit), Some(End::Reappended)) => say!(
@@ -197,8 +196,7 @@ impl Narrator<'_> {
                 "{from:#}提交的是订单 {transaction:#} 的旧半消息：{here:#}仍然投递，之后还会回查重新追加的那一条",
             ),
             (Some(Outcome::Commit), _) => say!(
-                "This half message for order {transaction:#} is already resolved, but {here} doesn't check and \
-                 delivers it again",
+                "This half message for order {transaction:#} is already resolved, but {here} doesn't check its status and delivers it again",
                 "订单 {transaction:#} 的这条半消息已处理过：{here:#}不检查已有记录，再次投递",
             ),
             (Some(Outcome::Abort), _) => say!(
@@ -314,9 +312,8 @@ impl Narrator<'_> {
                         "{here:#}扫描到未决的半消息，向生产者组的一个实例回查",
                     ),
                     (_, false, true) if self.moment.ran::<Broker>()?.0.has_message_immunity() => say!(
-                        "{here} sends no check-back in this scan, but the scan still counts toward the message's \
-                         limit",
-                        "{here:#}这次扫描没有回查生产者，但照样消耗这条消息的一次回查次数",
+                        "{here} sends no check-back in this scan, but the scan still counts towards the message's check-back limit",
+                        "{here:#}这次扫描没有向生产者发起回查，但仍计入这条消息的回查次数",
                     ),
                     (_, false, true) => say!(
                         "{here} finds no live producer for the check-back, but the attempt still counts towards the limit",

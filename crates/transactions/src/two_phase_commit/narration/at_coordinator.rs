@@ -33,8 +33,7 @@ impl Event<'_> {
                     let yes = yes.len();
                     let all = self.moment.after.len() - 2;
                     say!(
-                        "The coordinator has {yes} of {all} yes votes; one no or a timeout would still abort order \
-                         {transaction:#}",
+                        "The coordinator has {yes} of {all} yes votes; a single no vote or a timeout would still abort order {transaction:#}",
                         "协调者已收到 {yes}/{all} 张赞成票；只要一票反对或超时，订单 {transaction:#} 仍会回滚"
                     )
                 }

@@ -4,7 +4,7 @@ use super::Event;
 use crate::two_phase_commit::participant::Participant;
 use faultline_components::atomic_commitment::participant_number;
 use faultline_components::business::Business;
-use faultline_components::database::{Record, Standing, Stored, Transaction};
+use faultline_components::database::{Record, Stored, Transaction, TransactionState};
 use faultline_components::order_cards::order_name;
 use faultline_protocol::prelude::*;
 
@@ -16,22 +16,22 @@ impl Event<'_> {
         let was = before.database().standing(transaction);
         let decided = before.database().outcome(disk_before, transaction);
         Some(match (after.database().standing(transaction), decided) {
-            (Some(Standing::Prepared), Some(_)) => say!(
-                "{here} reopens order {transaction:#} after deciding it, which reverses the decision",
+            (Some(TransactionState::Prepared), Some(_)) => say!(
+                "{here} reopens order {transaction:#}, which it had already decided, and so reverses its decision",
                 "{here:#}已对订单 {transaction:#} 作出决定，却重新执行该订单：决定被推翻"
             ),
             (Some(_), _) if was.is_some() => say!(
                 "{here} receives a duplicate prepare for order {transaction:#} and does not execute it again",
                 "{here:#}重复收到订单 {transaction:#} 的 prepare，不会再次执行"
             ),
-            (Some(Standing::Waiting(row)), _) => {
+            (Some(TransactionState::Waiting(row)), _) => {
                 let holder = after.database().holder(row).map(order_name)?;
                 say!(
                     "{here} cannot vote on order {transaction:#} yet: its row is locked by {holder}",
                     "{here:#}还不能对订单 {transaction:#} 投票：要写的行被{holder:#}锁住"
                 )
             }
-            (Some(Standing::Deciding(_)) | None, None) => {
+            (Some(TransactionState::Deciding(_)) | None, None) => {
                 let why = Business::refusal(participant_number(self.node)?);
                 say!(
                     "{here} rejects order {transaction:#} because {why}; it has not voted yes, so it can roll back \
@@ -68,16 +68,16 @@ impl Event<'_> {
         let state = before.database().standing(transaction);
         let decided = before.database().outcome(disk, transaction);
         Some(match (outcome, state, decided) {
-            (Outcome::Commit, Some(Standing::Prepared), _) => say!(
+            (Outcome::Commit, Some(TransactionState::Prepared), _) => say!(
                 "{here} receives commit for order {transaction:#}, and will release its lock once the commit is \
                  durable",
                 "{here:#}收到订单 {transaction:#} 的 commit，落盘后释放行锁"
             ),
-            (Outcome::Abort, Some(Standing::Waiting(_)), _) => say!(
+            (Outcome::Abort, Some(TransactionState::Waiting(_)), _) => say!(
                 "{here} aborts order {transaction:#}, which was still waiting for a row lock",
                 "{here:#}回滚还在等锁的订单 {transaction:#}"
             ),
-            (Outcome::Abort, Some(Standing::Prepared | Standing::Working), _) => say!(
+            (Outcome::Abort, Some(TransactionState::Prepared | TransactionState::Working), _) => say!(
                 "{here} receives abort and rolls back order {transaction:#} from its undo log",
                 "{here:#}收到 abort，用 undo 日志回滚订单 {transaction:#}"
             ),
@@ -133,7 +133,7 @@ impl Event<'_> {
         let waits = |place: Option<(&Participant, &Stored)>| -> Vec<Transaction> {
             place.map_or_else(Vec::new, |(role, _)| {
                 let open = role.database().open();
-                open.filter(|(_, state)| matches!(state, Standing::Waiting(_))).map(|(t, _)| t).collect()
+                open.filter(|(_, state)| matches!(state, TransactionState::Waiting(_))).map(|(t, _)| t).collect()
             })
         };
         let after = waits(self.moment.runs::<Participant>());

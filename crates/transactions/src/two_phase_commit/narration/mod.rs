@@ -8,7 +8,7 @@ use super::message::{Message, Timer};
 use super::participant::Participant;
 use faultline_components::atomic_commitment::{CLIENT, COORDINATOR, narration as shared};
 use faultline_components::business::Business;
-use faultline_components::database::{Record, Standing, Stored, Transaction};
+use faultline_components::database::{Record, Stored, Transaction, TransactionState};
 use faultline_protocol::prelude::*;
 use faultline_sim::node::Node;
 use std::sync::Arc;
@@ -170,16 +170,16 @@ impl Event<'_> {
             Timer::Inquiry(_) => {
                 let (after, _) = self.moment.runs::<Participant>()?;
                 match after.database().standing(transaction) {
-                    Some(Standing::Prepared) => say!(
+                    Some(TransactionState::Prepared) => say!(
                         "{here} is still in doubt about order {transaction:#}: it asks the coordinator and keeps its \
                          locks",
                         "{here:#}仍不知道订单 {transaction:#} 的结果：询问协调者，继续持锁"
                     ),
-                    Some(Standing::Deciding(Outcome::Abort)) => say!(
+                    Some(TransactionState::Deciding(Outcome::Abort)) => say!(
                         "{here} times out and aborts order {transaction:#} unilaterally, although it voted yes",
                         "{here:#}等待超时，虽已投赞成票，仍自行回滚订单 {transaction:#}"
                     ),
-                    Some(Standing::Deciding(Outcome::Commit)) => say!(
+                    Some(TransactionState::Deciding(Outcome::Commit)) => say!(
                         "{here} times out and commits order {transaction:#} without knowing the decision",
                         "{here:#}等待超时，还不知道协调者的决定就自行提交订单 {transaction:#}"
                     ),
@@ -257,11 +257,11 @@ impl Event<'_> {
         }
         let (before, after) = (before?, after?);
         let (transaction, state) = after.database().open().find(|(transaction, state)| {
-            matches!(state, Standing::Deciding(_))
-                && before.database().standing(*transaction) == Some(Standing::Prepared)
+            matches!(state, TransactionState::Deciding(_))
+                && before.database().standing(*transaction) == Some(TransactionState::Prepared)
         })?;
         Some(match state {
-            Standing::Deciding(Outcome::Commit) => say!(
+            TransactionState::Deciding(Outcome::Commit) => say!(
                 "An operator commits order {transaction:#} at {here} without the coordinator: a heuristic decision",
                 "运维绕过协调者，在{here:#}人工提交订单 {transaction:#}：启发式决定"
             ),

@@ -1,0 +1,63 @@
+//! Deprecated names, kept for programs written against an earlier release. Each module here is re-exported at the
+//! path that it is named after.
+
+use faultline_protocol::prelude::*;
+
+pub mod multi_paxos_server {
+    #[deprecated = "renamed to `ServerState`"]
+    pub use crate::multi_paxos::server::ServerState as Standing;
+}
+
+pub mod paxos_rules {
+    #[deprecated = "renamed to `AcceptorState`"]
+    pub type Kept = crate::paxos::rules::AcceptorState;
+}
+
+pub mod raft_server {
+    use crate::raft::log::EntryId;
+    use crate::raft::server::is_up_to_date;
+    use crate::raft::settings::Mistake;
+
+    #[deprecated = "renamed to `RaftState`"]
+    pub use crate::raft::server::RaftState as Standing;
+    #[deprecated = "renamed to `is_up_to_date`"]
+    pub fn is_as_new(candidate: EntryId, own: EntryId, mistake: Mistake) -> bool {
+        is_up_to_date(candidate, own, mistake)
+    }
+}
+
+impl crate::raft::message::Message {
+    #[deprecated = "renamed to `has_proposed_term`"]
+    #[doc(hidden)]
+    pub fn is_trial(&self) -> bool {
+        self.has_proposed_term()
+    }
+}
+
+impl crate::raft::progress::Progress {
+    #[deprecated = "renamed to `on_ack`"]
+    #[doc(hidden)]
+    pub fn has(&mut self, matched: u32) {
+        self.on_ack(matched);
+    }
+
+    #[deprecated = "renamed to `on_reject`"]
+    #[doc(hidden)]
+    pub fn lacks(&mut self, rejected: u32, hint: u32) -> bool {
+        self.on_reject(rejected, hint)
+    }
+}
+
+impl crate::raft::server::Leadership {
+    #[deprecated = "renamed to `add_followers`"]
+    #[doc(hidden)]
+    pub fn meet(&mut self, followers: impl Iterator<Item = NodeId>, last: u32, now: LocalTime) {
+        self.add_followers(followers, last, now);
+    }
+
+    #[deprecated = "renamed to `start_round`"]
+    #[doc(hidden)]
+    pub fn ask_all(&mut self, now: LocalTime) -> u32 {
+        self.start_round(now)
+    }
+}

@@ -1,0 +1,118 @@
+//! Deprecated names, kept for programs written against an earlier release. Each module here is re-exported at the
+//! path that it is named after.
+
+pub mod flow {
+    #[doc(hidden)]
+    pub mod heads {
+        use crate::flow::lanes::{Geometry, Orientation};
+        use crate::flow::sheet::Sheet;
+        use crate::flow::{cards, ruler};
+        use faultline_scenario::run::{NodeScene, Run, Scene};
+        use faultline_sim::time::Instant;
+        use faultline_text::Language;
+
+        #[deprecated = "use `Layout::fit`"]
+        pub fn extent(run: &Run, _language: Language, orientation: Orientation, width: f64) -> f64 {
+            cards::extent(&Geometry::fit(orientation, run.topology.nodes.len(), width, 0), width)
+        }
+
+        #[deprecated = "use `cards::draw`"]
+        pub fn names(sheet: &Sheet, extent: f64, nodes: &[NodeScene]) -> String {
+            cards::draw(sheet, extent, &Scene { nodes: nodes.to_vec(), ..sheet.run.sketch(0) }).concat()
+        }
+
+        #[deprecated = "use `ruler::playhead`"]
+        pub fn pen(geometry: &Geometry) -> String {
+            ruler::playhead(geometry, Instant::START)
+        }
+    }
+}
+
+pub mod flow_camera {
+    #[deprecated = "the playhead keeps a distance from the far edge: see `Camera::with_trail`"]
+    pub const PEN_AT: f64 = 0.85;
+}
+
+pub mod flow_draw {
+    use crate::flow::bands::band_of;
+    use faultline_protocol::card::BandKind;
+    use faultline_sim::show::ConditionKind;
+
+    #[deprecated = "bands are centred on their lifeline"]
+    pub fn bar_side(kind: ConditionKind) -> f64 {
+        if band_of(kind) == BandKind::Waiting { -1.0 } else { 1.0 }
+    }
+}
+
+pub mod flow_lanes {
+    #[deprecated = "a violation no longer displaces the lanes"]
+    pub const BREAK_PX: f64 = 0.0;
+    #[deprecated = "a violation is marked at its event"]
+    pub const BREAK_AFTER_PX: f64 = 0.0;
+}
+
+pub mod flow_ruler {
+    #[deprecated = "there is no ruler where time runs down"]
+    pub const RULER_DOWN_PX: f64 = 0.0;
+}
+
+pub mod history {
+    #[deprecated = "renamed to `ViolationMarker`"]
+    pub type Tear = crate::history::ViolationMarker;
+    #[deprecated = "renamed to `BarStyle`"]
+    pub use crate::history::BarStyle as Look;
+}
+
+pub mod log {
+    #[deprecated = "renamed to `BarStyle`"]
+    pub use crate::log::BarStyle as Look;
+    #[deprecated = "renamed to `EntryChange`"]
+    pub use crate::log::EntryChange as News;
+    #[deprecated = "renamed to `EntryColour`"]
+    pub use crate::log::EntryColour as Ink;
+    #[deprecated = "renamed to `ViolationMarker`"]
+    pub type Tear = crate::log::ViolationMarker;
+    #[deprecated = "renamed to `QuorumLine`"]
+    pub type Comb = crate::log::QuorumLine;
+}
+
+pub mod pace {
+    use crate::axis::Axis;
+    use faultline_scenario::run::Run;
+    use faultline_sim::time::Instant;
+    use faultline_sim::trace::EventIndex;
+
+    #[deprecated = "playback pauses at `Story::steps`"]
+    pub fn news(run: &Run) -> Vec<EventIndex> {
+        run.story().steps.clone()
+    }
+    #[deprecated = "playback no longer pauses where a repetition begins: use `Axis::repeat`"]
+    pub fn folded(run: &Run, axis: &Axis) -> Option<(EventIndex, Instant)> {
+        let (repeat, ..) = axis.repeat()?;
+        Some((run.trace.event_at(repeat.from), repeat.to))
+    }
+}
+
+pub mod svg {
+    #[deprecated = "see `Layout::cards`"]
+    pub const HEADS_DOWN_PX: f64 = 122.0;
+    #[deprecated = "renamed to `ColourScheme`"]
+    pub use crate::svg::ColourScheme as Inks;
+}
+
+impl crate::flow::camera::Camera {
+    #[deprecated = "every camera has most of its view behind the playhead"]
+    #[doc(hidden)]
+    #[must_use]
+    pub fn looking_back(self) -> Self {
+        self
+    }
+}
+
+impl crate::flow::Flow {
+    #[deprecated = "a violation no longer displaces the lanes"]
+    #[doc(hidden)]
+    pub fn shift(&self, _along: f64) -> f64 {
+        0.0
+    }
+}

@@ -1,0 +1,43 @@
+//! Deprecated names, kept for programs written against an earlier release. Each module here is re-exported at the
+//! path that it is named after.
+
+use crate::web_session::browser::LoginState;
+use crate::web_session::session::{Contents, SessionId};
+
+pub mod web_session_browser {
+    #[deprecated = "renamed to `LoginState`"]
+    pub use crate::web_session::browser::LoginState as Standing;
+}
+
+pub mod web_session_message {
+    #[deprecated = "renamed to `HttpRequest`"]
+    pub type Ask = crate::web_session::message::HttpRequest;
+    #[deprecated = "renamed to `HttpResponse`"]
+    pub type Answer = crate::web_session::message::HttpResponse;
+}
+
+pub mod web_session_server {
+    #[deprecated = "renamed to `ReplicaRole`"]
+    pub use crate::web_session::server::ReplicaRole as Part;
+    #[deprecated = "renamed to `LocalSession`"]
+    pub type Kept = crate::web_session::server::LocalSession;
+}
+
+pub mod web_session_settings {
+    #[deprecated = "renamed to `Storage`"]
+    pub use crate::web_session::settings::Storage as Keeping;
+}
+
+impl crate::web_session::browser::Browser {
+    #[deprecated = "renamed to `login_state`"]
+    #[doc(hidden)]
+    pub fn standing(&self) -> LoginState {
+        self.login_state()
+    }
+
+    #[deprecated = "renamed to `confirmed`"]
+    #[doc(hidden)]
+    pub fn told(&self) -> Option<(SessionId, Contents)> {
+        self.confirmed()
+    }
+}
