@@ -7,8 +7,14 @@ use clap::{ArgMatches, Command};
 use faultline_check::search::Search;
 use faultline_check::worlds::{self, TimerRule};
 use faultline_check::{Property, PropertyKind};
+use faultline_protocol::Protocol;
 use faultline_scenario::fault_search::Budget;
+use faultline_scenario::words::Words;
 use faultline_scenario::{Scenario, alias, order_search};
+use faultline_sim::payload::Subject;
+use faultline_sim::topology::Topology;
+use faultline_sim::trace::NodeId;
+use faultline_sim::untimed::Names;
 use serde_json::{Map, Value};
 use std::io::Write;
 
@@ -60,6 +66,7 @@ pub(super) fn check(scenario: Scenario, arguments: &ArgMatches, out: &mut dyn Wr
         Request::read(scenario, arguments)?;
     let total = budget.in_all();
     let all = order_search::worlds(&scenario, properties, rule, budget);
+    let all = if bounds.json { all } else { all.with_names(DisplayNames::of(&scenario)) };
     let worlds = if partial_order { all.in_part().ok_or_else(liveness_conflict)? } else { all };
     let mut findings = Vec::new();
     let mut result = SearchResult::measure::<Failure>(&bounds, |options, watch| {
@@ -101,6 +108,28 @@ pub(super) fn check(scenario: Scenario, arguments: &ArgMatches, out: &mut dyn Wr
         result.write(out)?;
     }
     Ok(exit_code(&result.report, &bounds))
+}
+
+/// Names for readers. JSON keeps the IDs that links use.
+struct DisplayNames {
+    protocol: &'static dyn Protocol,
+    topology: Topology,
+}
+
+impl DisplayNames {
+    fn of(scenario: &Scenario) -> DisplayNames {
+        DisplayNames { protocol: scenario.protocol, topology: scenario.protocol.topology(&scenario.values) }
+    }
+}
+
+impl Names for DisplayNames {
+    fn node(&self, node: NodeId) -> String {
+        self.topology.display_name(node).en.into_owned()
+    }
+
+    fn item(&self, kind: &'static str, subject: Subject) -> String {
+        Words::new(self.protocol, &self.topology).named(kind, subject).en.into_owned()
+    }
 }
 
 fn liveness_conflict() -> Failure {

@@ -10,6 +10,7 @@ use super::fault::{Fault, Place};
 use super::fingerprint::Hasher;
 use super::happen::MessageFaults;
 use super::name::{LocalName, MessageName, Moment};
+use super::payload::Subject;
 use super::recorder::{Recorder, Silent, Status};
 use super::role::Effect;
 use super::time::{Instant, Span};
@@ -237,9 +238,9 @@ impl World {
         self.flights.get(&index).map(|flight| flight.name)
     }
 
-    /// Describes an action by the IDs that links use: "p1 receives prepare from c".
-    pub fn described(&self, action: Action, topology: &Topology) -> String {
-        let name = |node: NodeId| topology.name(node);
+    /// Describes an action: "p1 receives prepare.1 from c".
+    pub fn described(&self, action: Action, names: &dyn Names) -> String {
+        let (name, what) = (|node| names.node(node), |kind, subject| names.item(kind, subject));
         match action {
             Action::Deliver(index) => {
                 let Some(message) = self.message_under_way(index) else { return "nothing".to_owned() };
@@ -252,14 +253,14 @@ impl World {
                 format!(
                     "{} {verb} {} from {}",
                     name(message.to),
-                    what(message.kind, message.subject.0),
+                    what(message.kind, message.subject),
                     name(message.from)
                 )
             }
-            Action::Fire { node, kind, subject } => format!("{}'s timer {} fires", name(node), what(kind, subject.0)),
+            Action::Fire { node, kind, subject } => format!("{}'s timer {} fires", name(node), what(kind, subject)),
             Action::Sync(node) => match self.moment(action) {
                 Some(Moment::Durable(LocalName { kind, subject, .. })) => {
-                    format!("{}'s {} is durable", name(node), what(kind, subject.0))
+                    format!("{}'s {} is durable", name(node), what(kind, subject))
                 }
                 _ => format!("{}'s fsync is complete", name(node)),
             },
@@ -308,6 +309,20 @@ impl World {
 }
 
 /// Formats `kind.subject`, omitting subject 0.
-fn what(kind: &str, subject: u32) -> String {
-    if subject == 0 { kind.to_owned() } else { format!("{kind}.{subject}") }
+/// How [`World::described`] names things.
+pub trait Names {
+    fn node(&self, node: NodeId) -> String;
+    /// A message, timer or record.
+    fn item(&self, kind: &'static str, subject: Subject) -> String;
+}
+
+/// The IDs that links use.
+impl Names for Topology {
+    fn node(&self, node: NodeId) -> String {
+        self.name(node).to_owned()
+    }
+
+    fn item(&self, kind: &'static str, Subject(subject): Subject) -> String {
+        if subject == 0 { kind.to_owned() } else { format!("{kind}.{subject}") }
+    }
 }

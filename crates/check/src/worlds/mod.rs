@@ -19,6 +19,7 @@ use faultline_sim::network::NodeSet;
 use faultline_sim::recorder::Status;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::{FaultIndex, MessageIndex, NodeId};
+use faultline_sim::untimed::Names;
 pub use faultline_sim::untimed::TimerRule;
 use faultline_sim::world::{Action, World};
 use state::{MonitorRecorder, StateStore, Unpacked};
@@ -37,6 +38,8 @@ pub struct Worlds {
     /// Whether partial-order reduction is on.
     uses_sleep_sets: bool,
     store: StateStore,
+    /// Replaces link IDs in the names of actions.
+    names: Option<Box<dyn Names + Send + Sync>>,
 }
 
 /// A protocol-specific fault at a node, with its arguments.
@@ -99,6 +102,7 @@ impl Worlds {
             interventions: Vec::new(),
             uses_sleep_sets: false,
             store,
+            names: None,
         }
     }
 
@@ -106,6 +110,12 @@ impl Worlds {
     #[must_use]
     pub fn with_interventions(self, interventions: Vec<Intervention>) -> Worlds {
         Worlds { interventions, ..self }
+    }
+
+    /// Describes actions with these names instead of link IDs.
+    #[must_use]
+    pub fn with_names(self, names: impl Names + Send + Sync + 'static) -> Worlds {
+        Worlds { names: Some(Box::new(names)), ..self }
     }
 
     /// Enables partial-order reduction with sleep sets: the same states, depths and counterexamples with fewer
@@ -123,6 +133,13 @@ impl Worlds {
         self.store.unpack(state, self.properties.len())
     }
 
+    fn names(&self) -> &dyn Names {
+        match &self.names {
+            Some(names) => names.as_ref(),
+            None => &self.topology,
+        }
+    }
+
     fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.topology.nodes.len() as u8).map(NodeId)
     }
@@ -131,7 +148,7 @@ impl Worlds {
     fn partition_name(&self, number: FaultIndex) -> String {
         let (sides, one_way) = &self.cuts[usize::from(number) - 1];
         let names =
-            |side: &Vec<NodeId>| side.iter().map(|node| self.topology.name(*node)).collect::<Vec<_>>().join(", ");
+            |side: &Vec<NodeId>| side.iter().map(|node| self.names().node(*node)).collect::<Vec<_>>().join(", ");
         let sides: Vec<String> = sides.iter().map(names).collect();
         format!("the {}partition of {}", if *one_way { "one-way " } else { "" }, sides.join(" from "))
     }

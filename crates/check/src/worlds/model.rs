@@ -5,6 +5,7 @@ use super::state::{BoxedMonitor, MonitorStatus, Unpacked, Watched};
 use super::{Act, Intervention, WorldState, Worlds};
 use crate::model::{Model, Predicate, StateProperty};
 use crate::property::{Property, PropertyKind};
+use faultline_sim::payload::Subject;
 use faultline_sim::trace::{MessageIndex, NodeId, Trace};
 use faultline_sim::world::World;
 use std::sync::{Mutex, PoisonError};
@@ -132,36 +133,36 @@ impl Model for Worlds {
 
     fn action_name(&self, state: &WorldState, transition: &Transition) -> String {
         let unpacked = self.unpack(state);
-        let (world, topology) = (&unpacked.world, &self.topology);
+        let (world, names) = (&unpacked.world, self.names());
         let message = |index: MessageIndex, verb: &str| match world.message_under_way(index) {
             Some(name) => {
-                let (from, to) = (topology.name(name.from), topology.name(name.to));
-                format!("{} from {from} to {to} {verb}", name.kind)
+                let (from, to) = (names.node(name.from), names.node(name.to));
+                format!("{} from {from} to {to} {verb}", names.item(name.kind, Subject(0)))
             }
             None => format!("nothing {verb}"),
         };
         let act = &transition.act;
         match *act {
-            Act::Happens(action) => world.described(action, topology),
+            Act::Happens(action) => world.described(action, names),
             Act::CrashesIn(action, effects) | Act::PausesIn(action, effects) => {
-                let node = world.node_of(action).map_or("", |node| topology.name(node));
+                let node = world.node_of(action).map_or_else(String::new, |node| names.node(node));
                 let does = if matches!(act, Act::CrashesIn(..)) { "crashes" } else { "pauses" };
-                format!("{}; {node} {does} after {effects} of its effects", world.described(action, topology))
+                format!("{}; {node} {does} after {effects} of its effects", world.described(action, names))
             }
-            Act::Pause(node) => format!("{} pauses", topology.name(node)),
-            Act::Wake(node) => format!("{} resumes", topology.name(node)),
+            Act::Pause(node) => format!("{} pauses", names.node(node)),
+            Act::Wake(node) => format!("{} resumes", names.node(node)),
             Act::Cut(number) => format!("{} begins", self.partition_name(number)),
             Act::Heal(number) => format!("{} heals", self.partition_name(number)),
             Act::Intervene(index) => {
                 let Intervention { node, key, arguments } = &self.interventions[usize::from(index)];
                 let arguments: String = arguments.iter().map(|argument| format!(".{argument}")).collect();
-                format!("{key}{arguments} is injected at {}", topology.name(*node))
+                format!("{key}{arguments} is injected at {}", names.node(*node))
             }
-            Act::Crash(node) => format!("{} crashes", topology.name(node)),
+            Act::Crash(node) => format!("{} crashes", names.node(node)),
             Act::PowerLoss { node, kept } => {
-                format!("{} loses power; {kept} of its unsynced writes survive", topology.name(node))
+                format!("{} loses power; {kept} of its unsynced writes survive", names.node(node))
             }
-            Act::Restart(node) => format!("{} restarts", topology.name(node)),
+            Act::Restart(node) => format!("{} restarts", names.node(node)),
             Act::Drop(index) => message(index, "is dropped"),
             Act::Duplicate(index) => message(index, "is duplicated"),
         }

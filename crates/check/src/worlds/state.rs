@@ -4,7 +4,7 @@
 use super::budget::Remaining;
 use super::sleep_set::SleepSet;
 use crate::intern::Interner;
-use crate::property::{Judgement, Monitor, View};
+use crate::property::{Monitor, MonitorOutput, View};
 use faultline_sim::fingerprint::{Hasher, encoded, hash_into};
 use faultline_sim::network::NodeSet;
 use faultline_sim::node::Node;
@@ -240,10 +240,10 @@ impl Recorder for MonitorRecorder<'_> {
                 continue;
             }
             *status = match monitor.0.observe(&view) {
-                Judgement::Unchanged => continue,
-                Judgement::Broken(why) => MonitorStatus::Broken(why),
-                Judgement::Met => MonitorStatus::Met,
-                Judgement::Pending(why) => MonitorStatus::Pending(why),
+                MonitorOutput::Unchanged => continue,
+                MonitorOutput::Broken(why) => MonitorStatus::Broken(why),
+                MonitorOutput::Met => MonitorStatus::Met,
+                MonitorOutput::Pending(why) => MonitorStatus::Pending(why),
             };
         }
         self.looked_at |= view.looked_at();
