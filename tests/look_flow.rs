@@ -6,7 +6,7 @@ use faultline::picture::flow::marks::Shape;
 use faultline::picture::flow::recap::Recap;
 use faultline::picture::flow::sheet::LEAD_PX;
 use faultline::picture::flow::{Flow, Layout, Orientation, Sheet, Target, cards};
-use faultline::picture::svg::{Inks, TOKENS, View, write};
+use faultline::picture::svg::{ColourScheme, TOKENS, View, write};
 use faultline::picture::{Axis, Scale};
 use faultline::protocols::Value;
 use faultline::scenario::catalogue::{Catalogue, Listed};
@@ -158,7 +158,7 @@ fn every_fault_before_the_decisive_event_is_in_the_resting_frame_or_in_its_recap
     let picture = Picture::of("redis-lock-pause");
     let (layout, last) = (picture.layout(PHONE), picture.run.len() - 1);
     let recap = Recap::of(&layout, &picture.sheet(PHONE, Language::English).0, picture.px(last), last);
-    assert!(recap.svg.contains("Earlier: Paused for 40 s (Client 1)"), "{}", recap.svg);
+    assert!(recap.svg.contains("Earlier: Paused for 40 s (Client 1) · TTL expires"), "{}", recap.svg);
 }
 
 #[test]
@@ -307,7 +307,7 @@ fn several_runs_share_one_axis() {
 fn exported_svg_has_every_message_and_the_theme_colours() {
     let picture = Picture::of("2pc-all-yes");
     let (sheet, _) = picture.sheet(DESKTOP, Language::English);
-    let text = write(&sheet, &View::whole(&sheet, Inks::Both));
+    let text = write(&sheet, &View::whole(&sheet, ColourScheme::Both));
     let named = text.split("data-message=\"").skip(1).filter_map(|rest| rest.split('"').next());
     let mut named: Vec<usize> = named.flat_map(str::split_whitespace).map(|index| index.parse().unwrap()).collect();
     named.sort_unstable();

@@ -47,6 +47,7 @@ words! {
     LEGEND: "Legend", "图例";
     MORE_ACTIONS: "More actions", "更多操作";
     FIND_FAILURE: "Find a counterexample", "自动找反例";
+    FIND_FAILURE_SHORT: "Find a violation", "自动找反例";
     CHECKED: "Checked properties", "检查的性质";
 
     // Sections.

@@ -7,7 +7,7 @@ use super::picks::Picks;
 use super::provider::Provider;
 use super::settings::{Settings, Weights};
 use faultline_components::balancing::Index;
-use faultline_components::balancing::algorithms::Looks;
+use faultline_components::balancing::algorithms::AlgorithmInput;
 use faultline_protocol::prelude::*;
 
 pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
@@ -53,15 +53,14 @@ fn balancer_card(balancer: Option<&Balancer>, moment: &Moment, settings: &Settin
     });
     let card = Card::new(Icon::Balancer);
     let card = match settings.algorithm.looks() {
-        Looks::AtLoad => {
+        AlgorithmInput::AtLoad => {
             let counts = balancer.map(|balancer| listed(&mut balancer.counts().into_iter(), " · "));
             card.with(Text::new("in flight", "在途计数"), checked(counts, is_miscounted))
         }
-        Looks::AtKey if Picks::follows_keys(settings) => {
+        AlgorithmInput::AtKey if Picks::follows_keys(settings) => {
             // The ring counts every remapped key; this counts only clients that have sent a request since.
-            let moved = picks.map(|Picks { moved, .. }| moved.len()).zip(picks.map(Picks::keys_seen));
-            let moved = moved.map(|(moved, seen)| say!("{moved}/{seen} rerouted", "已改派 {moved}/{seen}"));
-            card.optional(Text::new("clients", "客户端"), moved)
+            let moved = picks.map(|picks| picks.moved.len()).map(|moved| say!("{moved} so far", "目前 {moved} 个"));
+            card.optional(Text::new("rerouted", "已迁移"), moved)
         }
         _ => {
             let latest = picks.map(|picks| &picks.latest).filter(|latest| !latest.is_empty());
@@ -127,7 +126,9 @@ fn provider_card(provider: Option<&Provider>, place: Index, balancer: Option<&Ba
 pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> MessageLabel {
     let (en, zh) = match *message {
         Message::Call { attempt: 2.., .. } => ("retry", "重试"),
-        Message::Request { key, .. } | Message::Call { key, .. } if settings.algorithm.looks() == Looks::AtKey => {
+        Message::Request { key, .. } | Message::Call { key, .. }
+            if settings.algorithm.looks() == AlgorithmInput::AtKey =>
+        {
             let client = say!("client {key}", "客户端 {key}");
             let route = moment.ran::<Balancer>().and_then(|(balancer, _)| balancer.picks().route(key));
             let has_moved = |route: &Index| matches!(message, Message::Call { seen, .. } if seen.picked != *route);

@@ -2,7 +2,7 @@
 
 use super::settings::Settings;
 use faultline_components::balancing::Index;
-use faultline_components::balancing::algorithms::Looks;
+use faultline_components::balancing::algorithms::AlgorithmInput;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
 /// One cycle of the weights 5, 1, 1.
@@ -23,7 +23,7 @@ pub(super) struct Picks {
 
 impl Picks {
     pub fn follows_keys(settings: &Settings) -> bool {
-        settings.algorithm.looks() == Looks::AtKey && settings.keys <= KEYS_MAX
+        settings.algorithm.looks() == AlgorithmInput::AtKey && settings.keys <= KEYS_MAX
     }
 
     pub fn record(&mut self, key: u32, attempt: u32, provider: Index, settings: &Settings) {
@@ -42,9 +42,5 @@ impl Picks {
 
     pub fn route(&self, key: u32) -> Option<Index> {
         self.routes.get(&key).copied()
-    }
-
-    pub fn keys_seen(&self) -> usize {
-        self.routes.len()
     }
 }

@@ -7,6 +7,7 @@ use super::words::{fault_label, message_word};
 use crate::letters::BOLD;
 use crate::svg::{self, Style};
 use faultline_scenario::run::Run;
+use faultline_scenario::story::ExpiryMark;
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::{EventIndex, FaultIndex};
 use faultline_text::{Text, say};
@@ -47,7 +48,17 @@ impl Recap {
             Orientation::Down => (lanes.y, lanes.width),
         };
         let room = room - 2.0 * (MARGIN_PX + PADDING_PX);
-        let text = summary(sheet, &recap.faults, room);
+        let mut text = summary(sheet, &recap.faults, room);
+        let story = run.story();
+        let is_consequence = |expiry: &&ExpiryMark| {
+            expiry.event > story.faults[0].0 && expiry.event <= at && sheet.axis.px(expiry.at) < edge
+        };
+        if let Some(expiry) = story.expiries.iter().rfind(is_consequence) {
+            let longer = format!("{text} · {}", expiry.label.in_language(sheet.language));
+            if STYLE.width(&longer) <= room {
+                text = longer;
+            }
+        }
         let width = STYLE.width(&text).min(room) + 2.0 * PADDING_PX;
         let area = Area { x: column.x + MARGIN_PX, y: y + MARGIN_PX, width, height: HEIGHT_PX };
         svg::rect(&mut recap.svg, "tag fault", area, 5.0);

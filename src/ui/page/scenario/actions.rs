@@ -10,7 +10,7 @@ use faultline::say;
 use faultline::scenario::words::Words;
 use faultline::sim::fault::Fault;
 use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::Asked;
+use faultline::state::exploring::inquiry::SubmittedTask;
 use faultline::state::{Action, Change, Section, words};
 use faultline::text::Text;
 use yew::prelude::*;
@@ -71,11 +71,12 @@ fn fault_chips(app: &AppContext) -> Html {
 fn default_search(app: &AppContext) -> Html {
     let dispatcher = app.dispatcher.clone();
     let onclick = app.dispatcher.on(move |_: MouseEvent| {
-        Action::Explore(Command::Ask(Box::new(Asked::default_search(&dispatcher.state().bench, None))))
+        Action::Explore(Command::Ask(Box::new(SubmittedTask::default_search(&dispatcher.state().bench, None))))
     });
     html! {
         <button class="button" id="default-search" {onclick}>
             { icon(icon::SEARCH) }<span>{ app.text(&words::FIND_FAILURE) }</span>
+            <span class="short">{ app.text(&words::FIND_FAILURE_SHORT) }</span>
         </button>
     }
 }
