@@ -39,7 +39,7 @@ pub const fn choice<T: Choices>(key: &'static str) -> Setting<T> {
 /// The deliberate mistakes of a protocol.
 pub const fn mistakes<T: Choices>() -> Setting<T> {
     choice("mistake")
-        .named("Mistake", "植入的错误")
+        .named("Mistake", "故意引入的错误")
         .help("A deliberate one-line bug in the protocol.", "在协议中故意引入一行 bug。")
         .source("each violates one property and has its own scenario", "每个错误都会违反一条性质，并有对应的场景")
 }
