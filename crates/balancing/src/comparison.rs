@@ -12,7 +12,7 @@ pub static BALANCING: Comparison = Comparison {
         "轮询、随机、最少活跃、一致性哈希：哪种算法的延迟最高？",
     ),
     about: Text::new(
-        "Three providers with two workers each, a mean arrival interval of 3.5 ms and a mean service time of 15 ms: about 70% utilisation. Each number is the median across seeds; click it to open that run. The p99 is measured over one run's 300 requests.",
+        "There are three providers with two workers each. The mean inter-arrival time is 3.5 ms and the mean service time is 15 ms, giving about 70% utilisation. Each number is the median across seeds; click it to open that run. The p99 is measured over one run's 300 requests.",
         "三个提供者，各有两个工作线程；请求平均间隔 3.5 ms，平均处理耗时 15 ms，利用率约 70%。每个数字都是多次运行（不同随机种子）的中位数，点击可打开对应的那次运行；p99 按单次运行的 300 个请求统计。",
     ),
     advice: Text::new(
@@ -42,8 +42,8 @@ pub static BALANCING: Comparison = Comparison {
         Trial {
             title: Text::new("One provider is five times slower", "一个提供者慢了五倍"),
             note: Text::new(
-                "Round robin, random and hashing keep sending the slow provider a third of all requests, though it works at a fifth of the others' speed.",
-                "轮询、随机和哈希仍把三分之一的请求发给它，而它的速度只有其他提供者的五分之一。",
+                "Round robin, random and hashing keep sending a third of all requests to the slow provider, even though it runs at a fifth of the others' speed.",
+                "慢提供者的速度只有其他提供者的五分之一，轮询、随机和哈希却仍把三分之一的请求发给它。",
             ),
             loads: &[Load::of(Text::same(""), SLOW)],
             columns: LATENCIES,
@@ -52,7 +52,7 @@ pub static BALANCING: Comparison = Comparison {
             title: Text::new("Half of all requests are for one key", "一半请求访问同一个键"),
             note: Text::new(
                 "Hashing sends all requests for a key to one provider, however evenly the ring is balanced. With bounded loads, the excess spills over to the next provider.",
-                "哈希算法会把同一个键的请求全部发给一个提供者，哈希环再均匀也无法分散；有界负载的一致性哈希则会把超出上限的请求转给环上的下一个提供者。",
+                "按哈希路由时，同一个键的请求都会落到同一个提供者上，哈希环再均匀也无济于事。有界负载一致性哈希会把超出上限的请求转给下一个提供者。",
             ),
             loads: &[Load::of(Text::same(""), HOT)],
             columns: LATENCIES,
@@ -69,13 +69,12 @@ pub static HASHING: Comparison = Comparison {
         "下线或新增一个提供者时，有多少个键需要迁移？",
     ),
     about: Text::new(
-        "Four providers and 60 keys. Ideally a removal moves a quarter of the keys, about 15, and a fifth provider \
-         takes a fifth, about 12. A key counts as moved when its next request goes elsewhere.",
-        "四个提供者，60 个键。理想情况下，下线一个只迁移四分之一，约 15 个；加入第五个只迁移五分之一，约 12 个。某个键的下一次请求发往其他提供者，即计为迁移。",
+        "Four providers and 60 keys. Ideally, removing a provider moves a quarter of the keys (about 15), and adding a fifth provider moves a fifth of them (about 12). A key counts as moved when its next request goes to a different provider.",
+        "四个提供者，60 个键。理想情况下，下线一个提供者只需迁移四分之一的键（约 15 个），加入第五个只需迁移五分之一（约 12 个）。如果某个键的下一次请求发往了其他提供者，就计为一次迁移。",
     ),
     advice: Text::new(
         "Use ketama, Maglev or rendezvous if any provider can join or leave, jump hash if providers are added or removed only at the end, and modulo if the provider count is fixed.",
-        "提供者会增减时，用 ketama、Maglev 或 rendezvous；只在末尾增减时，用跳跃哈希；数量固定时，用取模。",
+        "任意提供者都可能上下线时，用 ketama、Maglev 或 rendezvous；只在列表末尾增删时，用跳跃哈希；数量固定时，用取模。",
     ),
     ways: &[
         way(Text::new("Modulo", "取模"), &["algorithm=modulo"]),
@@ -93,7 +92,7 @@ pub static HASHING: Comparison = Comparison {
             title: Text::new("Nothing changes", "没有变动"),
             note: Text::new(
                 "No key moves; the algorithms differ only in how evenly they spread keys.",
-                "没有键迁移；差别只在分配得是否均匀。",
+                "没有键发生迁移；各算法只在分布的均匀程度上有差别。",
             ),
             loads: &[Load::of(Text::same(""), KEYED)],
             columns: &[Column::Cost("keys-moved"), Column::Cost("busiest")],
@@ -101,8 +100,8 @@ pub static HASHING: Comparison = Comparison {
         Trial {
             title: Text::new("The second of four providers leaves", "四个提供者中的第二个下线"),
             note: Text::new(
-                "Modulo moves most keys. So does jump hash, which renumbers every later provider. Envoy's ring has a fixed size, so the remaining providers gain virtual nodes and exchange some keys. nginx's ip_hash keeps the slot of a server that is marked down.",
-                "取模会迁移大部分键。跳跃哈希也一样，因为后面的提供者都要重新编号。Envoy 的虚拟节点总数固定，其余提供者的虚拟节点会增加，彼此之间也会迁移一些键。nginx 的 ip_hash 会为标记为 down 的服务器保留位置。",
+                "Modulo hashing remaps most keys. So does jump hash, which renumbers all subsequent providers. Envoy's ring has a fixed size, so the remaining providers gain virtual nodes and some keys move between them. nginx's ip_hash keeps the slot of a server that is marked down.",
+                "取模会迁移大部分键。跳跃哈希也是如此，因为排在后面的提供者都要重新编号。Envoy 的虚拟节点总数固定，剩余提供者分到的虚拟节点变多，因此它们之间也会迁移一部分键。nginx 的 ip_hash 则会保留已下线（down）服务器的位置。",
             ),
             loads: &[Load::of(Text::same(""), LEFT)],
             columns: &[Column::Cost("keys-moved"), Column::Cost("busiest")],
@@ -110,8 +109,8 @@ pub static HASHING: Comparison = Comparison {
         Trial {
             title: Text::new("A fifth provider joins", "加入第五个提供者"),
             note: Text::new(
-                "Every algorithm except modulo remaps keys only to the new provider, with a few exceptions under Maglev and more under Envoy's ring. nginx's ip_hash manages this because the new server was already listed as down.",
-                "除取模外，各算法都只把键迁给新加入的提供者；Maglev 基本如此，Envoy 的哈希环稍差一些。nginx 的 ip_hash 能做到，是因为新服务器早已以 down 状态写在配置里。",
+                "Every algorithm except modulo remaps keys only to the new provider, with a few exceptions under Maglev and more under Envoy's ring. For nginx's ip_hash, this holds because the new server was already in the config, marked as down.",
+                "除取模外，各算法都只把键迁移到新加入的提供者；Maglev 有少量例外，Envoy 的哈希环例外更多。nginx 的 ip_hash 能做到这一点，是因为新服务器事先已写入配置并标记为 down。",
             ),
             loads: &[Load::of(Text::same(""), JOINED)],
             columns: &[Column::Cost("keys-moved"), Column::Cost("busiest")],

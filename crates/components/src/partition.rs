@@ -47,7 +47,7 @@ pub fn measures(requests: &[TimedRequest], timeline: Option<&Timeline>, ending: 
         measure(
             "read-time",
             "Read latency, no partition (slower client)",
-            "读延迟（无分区，较慢的客户端）",
+            "读延迟（无分区，取较慢的客户端）",
             Unit::Micros,
             slowest(false, 50),
         ),

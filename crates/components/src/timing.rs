@@ -7,7 +7,7 @@ pub const LATENCY_MODEL: Setting<LatencyModel> = choice("latency-model")
     .named("Latency model", "延迟模型")
     .help(
         "The distribution of message latency: constant, uniform from 0.5 to 1.5 times the typical value, or long-tailed.",
-        "消息延迟的分布：固定值；在典型值的 0.5 到 1.5 倍之间均匀分布；或长尾分布。",
+        "消息延迟的分布：固定值、均匀分布（典型值的 0.5 到 1.5 倍）或长尾分布。",
     )
     .source(
         "long-tailed: lognormal with sigma 1, typical of data-centre round trips",

@@ -11,10 +11,7 @@ pub static CONSENSUS: Comparison = Comparison {
         "Leader 宕机、被网络隔离或磁盘变慢时，客户端要等多久？",
     ),
     about: Text::new(
-        "A client increments a counter 20 times. Messages take 10 ms and an fsync takes 1 ms. The heartbeat \
-         interval is 50 ms, and the election timeout is 150 to 300 ms. Single-decree Paxos chooses one value and \
-         has no leader, so Proposer 1 takes that role. Each number is the median over the seeds, and links to its \
-         run.",
+        "A client increments a counter 20 times. Messages take 10 ms and an fsync takes 1 ms. The heartbeat interval is 50 ms, and the election timeout is 150 to 300 ms. Single-decree Paxos chooses one value and has no leader, so Proposer 1 stands in for the leader. Each number is the median across seeds and links to the corresponding run.",
         "客户端给计数器加一，共 20 次。网络延迟 10 ms，刷盘 1 ms；心跳间隔 50 ms，选举超时 150 到 300 ms。\
          Basic Paxos 只确定一个值，没有 Leader，这里用第一个 Proposer 代替。\
          每个数字都是多次运行的中位数，点击可打开对应的那次运行。",
@@ -56,8 +53,8 @@ pub static CONSENSUS: Comparison = Comparison {
         Trial {
             title: Text::new("Leader failure", "Leader 故障"),
             note: Text::new(
-                "In Raft and Multi-Paxos the leader fails after one second, and clients wait for the election. They retry on another server after a 100 ms timeout. In Paxos, Proposer 1 fails in phase 1 and Proposer 2 gets a request at 100 ms. The wait ends when either proposer learns the value, and each round counts as an election.",
-                "Raft 和 Multi-Paxos 的 Leader 在第 1 秒发生故障，客户端要等新 Leader 选出；请求超过 100 ms 未响应就换一台服务器重试。Paxos 的第一个 Proposer 在 Prepare 阶段发生故障，第二个在 100 ms 时收到请求；只要有一个 Proposer 得知选定的值，等待就结束，每一轮计为一次选举。",
+                "In Raft and Multi-Paxos the leader fails after one second, and clients wait for an election, retrying on another server after a 100 ms timeout. In Paxos, Proposer 1 fails in phase 1 and Proposer 2 gets a request at 100 ms. The wait ends when either proposer learns the value, and each round counts as an election.",
+                "Raft 和 Multi-Paxos 的 Leader 在第 1 秒发生故障，客户端要等新 Leader 选出；请求超过 100 ms 未响应就换一台服务器重试。Paxos 的第一个 Proposer 在 Prepare 阶段发生故障，第二个在 100 ms 时收到请求；任一 Proposer 得知选定的值，即视为恢复。每轮提案计为一次选举。",
             ),
             loads: &[
                 load(Text::new("crash", "宕机"), 2),
@@ -78,8 +75,7 @@ pub static CONSENSUS: Comparison = Comparison {
                 "A majority is enough, so a commit doesn't wait for the slow disk, even if it is the leader's. Only \
                  a Paxos proposer waits for its own disk: it must persist the proposal number before it sends \
                  Prepare.",
-                "多数派落盘即可提交，不用等慢盘，即使慢的是 Leader。\
-                 只有 Paxos 的 Proposer 要等自己的磁盘：提案编号先落盘，才能发送 Prepare。",
+                "多数派落盘即可提交，不用等慢盘，即使慢盘在 Leader 上。只有 Paxos 的 Proposer 必须等本地刷盘：提案编号落盘后才能发送 Prepare。",
             ),
             loads: &[
                 load(Text::new("on the leader", "Leader 磁盘慢"), 6),

@@ -11,9 +11,7 @@ pub static LEADERS: Comparison = Comparison {
         "Leader 宕机或被网络隔离：多久能完成切换？会不会同时有两个 Leader？",
     ),
     about: Text::new(
-        "Raft and Multi-Paxos elect one of three servers. With Redis and ZooKeeper, two clients compete for a lock, \
-         and the holder is the leader. Timeouts are typical: a 150 to 300 ms election timeout, a 30 s Redis lease \
-         and a 40 s ZooKeeper session. Each number is the median over the seeds, and links to its run.",
+        "Raft and Multi-Paxos elect one of three servers. With Redis and ZooKeeper, two clients compete for a lock, and the holder is the leader. The timeouts are typical values: a 150 to 300 ms election timeout, a 30 s Redis lease and a 40 s ZooKeeper session. Each number is the median across seeds and links to the corresponding run.",
         "Raft 和 Multi-Paxos 从三台服务器中选出 Leader；\
          Redis 和 ZooKeeper 则是两个客户端抢锁，持锁者就是 Leader。\
          超时都取常用值：选举超时 150 到 300 ms，Redis 租期 30 s，ZooKeeper 会话 40 s。\
@@ -54,8 +52,8 @@ pub static LEADERS: Comparison = Comparison {
     trials: &[Trial {
         title: Text::new("Crashes and partitions", "宕机与网络分区"),
         note: Text::new(
-            "Raft's time with two leaders is 0 only with CheckQuorum: a leader that doesn't hear from a majority within an election timeout steps down. In these runs it does so before its successor is elected, but that depends on timing and is not guaranteed. Without CheckQuorum (as in the Raft chapter's stale read, and in this Multi-Paxos implementation), the old leader doesn't step down until the partition heals. A lock changes hands only when its lease or session expires, and a partitioned holder may not notice. If the Redis primary crashes before it replicates the lock, Sentinel promotes a replica that grants the lock again.",
-            "Raft 只有开启 CheckQuorum 时，两个 Leader 并存的时间才是 0：Leader 在一个选举超时内收不到多数派的响应，就会主动退位。在这些运行中，退位都早于新 Leader 当选，但这取决于时序，协议并不保证。没有 CheckQuorum 时（Raft 一章里读到旧值的例子和这里的 Multi-Paxos 都是如此），旧 Leader 要到分区恢复才退位。锁要等租期或会话过期后才能被其他客户端获取，而被隔离的持锁者可能感知不到。如果 Redis 主库在把锁复制到从库之前宕机，Sentinel 提升的新主库会再次授予这把锁。",
+            "Raft avoids having two leaders at once only with CheckQuorum, which makes a leader step down if it doesn't hear from a majority within an election timeout. In these runs it steps down before its successor is elected, so the overlap is 0, but that depends on timing and is not guaranteed. Without CheckQuorum (as in the Raft chapter's stale read, and in this Multi-Paxos implementation), the old leader doesn't step down until the partition heals. A lock changes hands only when its lease or session expires, and a partitioned holder may not notice. If the Redis primary crashes before it replicates the lock, Sentinel promotes a replica that grants the lock again.",
+            "只有开启 CheckQuorum，Raft 的双 Leader 时长才为 0：Leader 在一个选举超时内收不到多数派的响应，就会主动退位。在这几次模拟中，旧 Leader 都在新 Leader 当选前退位，但这取决于时序，协议并不保证。没有 CheckQuorum 时（如 Raft 一章中读到旧值的例子，以及这里的 Multi-Paxos），旧 Leader 要到分区恢复后才退位。分布式锁则要等租约或会话过期，才能被其他客户端获取，而被隔离的持有者可能感知不到锁已失效。如果 Redis 主库在把锁复制到从库之前宕机，Sentinel 选出的新主库会再次授予这把锁。",
         ),
         loads: &[
             Load { name: Text::new("leader crashes", "Leader 宕机"), link: RUN_LENGTH, accident: Some(0) },

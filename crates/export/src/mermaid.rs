@@ -96,7 +96,7 @@ impl Diagram<'_> {
             StepKind::Lose(index, loss) => {
                 let lost = match loss {
                     Loss::Dropped => self.pick("dropped", "丢失"),
-                    Loss::Partitioned => self.pick("lost: partition", "丢失：网络分区"),
+                    Loss::Partitioned => self.pick("lost: network partition", "丢失：网络分区"),
                     Loss::ReceiverDown => self.pick("lost: receiver down", "丢失：接收方已宕机"),
                     Loss::ConnectionBroken => self.pick("lost: connection broken", "丢失：连接已断开"),
                 };

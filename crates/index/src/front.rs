@@ -14,7 +14,7 @@ pub const PITCH: Text = Text::new(
 );
 pub const CALL_TO_ACTION: Text = Text::new("Break this lock yourself", "亲手试试这把锁");
 pub const FINE_PRINT: Text =
-    Text::new("Open source. No sign-up. Share any run as a link.", "开源，无需注册，每次运行都是一个链接。");
+    Text::new("Open source. No sign-up. Share any run as a link.", "开源，无需注册，每次运行都能通过链接分享。");
 pub const CLICK_HINT: Text = Text::new("Click a node to crash it", "点击节点，让它宕机");
 pub const REPLAY: Text = Text::new("Replay", "重放");
 
@@ -37,7 +37,7 @@ pub const VARIANTS: [Variant; 2] = [
     Variant {
         id: FRONT_SCENARIOS[1],
         name: Text::new("With fencing", "启用 fencing"),
-        title: Text::new("A fencing token protects the data", "fencing token 保住了数据"),
+        title: Text::new("A fencing token protects the data", "fencing token 防止数据被覆盖"),
     },
 ];
 

@@ -19,8 +19,7 @@ pub static LOCKS: Comparison = Comparison {
     ),
     advice: Text::new(
         "Use Redis if the lock is only there to avoid duplicate work, and Redisson if contention is high. Use ZooKeeper if you need a fair lock. If the lock protects data, add fencing tokens in either case.",
-        "只为避免重复执行，用 Redis，竞争激烈时用 Redisson；需要公平锁，用 ZooKeeper。要保证数据正确，\
-         两者都要加 fencing token。",
+        "如果只为避免重复执行，用 Redis，竞争激烈时用 Redisson；如果需要公平锁，用 ZooKeeper。要保证数据正确，两者都必须配合 fencing token。",
     ),
     ways: &[
         ComparedStrategy::of(Text::same("memcached add"), "memcached-lock", &["turns=1"]),
@@ -57,7 +56,7 @@ pub static LOCKS: Comparison = Comparison {
             title: Text::new("A client crashes after 1.5 s", "客户端在 1.5 s 时宕机"),
             note: Text::new(
                 "Two clients arrive within 2 s. A crashed holder's lock is freed only when its TTL or session expires. Only runs in which the crashed client held the lock are counted.",
-                "两个客户端在 2 s 内先后请求加锁。持有者宕机后，要等 TTL 或会话过期，锁才会释放。只统计客户端在持锁期间宕机的那些运行。",
+                "两个客户端在 2 s 内先后请求加锁。持有者宕机后，要等 TTL 或会话过期，锁才会释放。统计只包含持锁期间宕机的情况。",
             ),
             loads: &[Load::of(Text::same(""), &["think=2s", "until=120s", "crash=c1@1.5s"])],
             columns: &[Column::Cost("freed-after"), Column::Failed(claim::ONE_HOLDER.id)],
@@ -65,8 +64,8 @@ pub static LOCKS: Comparison = Comparison {
         Trial {
             title: Text::new("A client is paused for 45 s", "客户端停顿 45 s"),
             note: Text::new(
-                "The pause outlasts every TTL and session. RedLock passes not because of its five instances, but because its client checks the lease before writing. The Redis and memcached locks do the same with “On lease expiry” set to “stop”. Without fencing, none of these locks is safe against a pause between the check and the write.",
-                "停顿时长超过了所有 TTL 和会话超时。RedLock 不出错，不是因为有五个节点，而是因为它的客户端写入前会检查租期；Redis 锁和 memcached 锁把“租期结束时”设为“停止执行”，效果也一样。若停顿发生在检查与写入之间，只有 fencing token 能防住。",
+                "The pause outlasts every TTL and session timeout. RedLock passes only because its client checks the lease before writing, not because it has five instances. The Redis and memcached locks also pass if “On lease expiry” is set to “stop”. Without fencing, none of these locks is safe against a pause between the check and the write.",
+                "停顿时长超过了所有 TTL 和会话超时。RedLock 没有出错，靠的不是五个节点，而是客户端在写入前检查租期；Redis 锁和 memcached 锁把“租期结束时”设为“停止执行”，也有同样的效果。如果停顿发生在检查与写入之间，就只能靠 fencing token 防护。",
             ),
             loads: &[
                 Load::of(

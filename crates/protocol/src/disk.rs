@@ -18,7 +18,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: RESUME,
         name: Text::new("The disk resumes", "磁盘恢复"),
-        help: Text::new("Pending fsyncs complete.", "积压的 fsync 依次完成。"),
+        help: Text::new("Any pending fsyncs now complete.", "积压的 fsync 依次完成。"),
         applies: has_disk,
         arguments: &[],
     },

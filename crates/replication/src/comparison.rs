@@ -58,7 +58,7 @@ pub static CAP: Comparison = Comparison {
             note: Text::new(
                 "Without write-back, quorum reads can return the new value and then the old one while a write is in \
          flight. A 1 s lease is safe only while clock drift is bounded.",
-                "写入尚未完成时，不回写的多数派读可能先读到新值，再读到旧值。1 秒的租约也只在时钟漂移有界时才安全。",
+                "写入尚未完成时，多数派读如果不回写，就可能先读到新值、再读到旧值。1 秒的租约也只有在时钟漂移有界时才安全。",
             ),
             loads: &[
                 Load::of(
@@ -83,7 +83,7 @@ pub static STORES: Comparison = Comparison {
         "同一次分区，五种存储各放弃了什么？",
     ),
     about: Text::new(
-        "Three servers have about 2 ms of latency between them. Server 1 is the initial leader or primary, if there is one. Client 1 is on Server 1's side of the partition and Client 2 on the other, and both read and write one value. In Raft, Client 1 increments a counter and Client 2 reads it. Each figure is the median over the seeds, and links to its run.",
+        "The latency between the three servers is about 2 ms. Server 1 is the initial leader or primary, if there is one. Client 1 is on Server 1's side of the partition and Client 2 is on the other side; both read and write the same value. In Raft, Client 1 increments a counter and Client 2 reads it. Each figure is the median across seeds and links to its run.",
         "三台服务器之间的延迟约 2 ms，有主节点的方案都以服务器 1 为初始主节点。分区后，客户端 1 与服务器 1 在同一侧，客户端 2 在另一侧，两者读写同一个值；Raft 保存的是计数器，由客户端 1 自增、客户端 2 读取。每个数字都是多次运行的中位数，点击可打开对应的运行。",
     ),
     advice: Text::new(
@@ -122,7 +122,7 @@ pub static STORES: Comparison = Comparison {
         title: TITLE,
         note: Text::new(
             "Raft clients retry until they get a response, so majority-side requests are delayed but don't fail. The other clients time out after 100 ms.",
-            "Raft 的客户端会一直重试，所以多数派一侧只是变慢，不会失败。其他存储的客户端 100 ms 就超时。",
+            "Raft 客户端会一直重试，所以多数派一侧的请求只会变慢，不会失败。其他存储的客户端超时时间为 100 ms。",
         ),
         loads: &[Load { name: Text::NONE, link: &["latency=2ms"], accident: Some(0) }],
         columns: COLUMNS,

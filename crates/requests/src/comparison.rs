@@ -27,7 +27,7 @@ pub static IDEMPOTENCY: Comparison = Comparison {
         payment(Text::new("Charge, then insert", "先扣款，后插记录"), &["way=charge-first"], FIRST_COMMIT),
         payment(Text::new("Insert, then charge", "先插记录，后扣款"), &["way=row-first"], FIRST_COMMIT),
         payment(Text::new("Delete token, then charge", "先删 Token"), &["way=token-first"], FIRST_COMMIT),
-        payment(Text::new("Charge, then delete token", "后删 Token"), &["way=token-last"], FIRST_COMMIT),
+        payment(Text::new("Charge, then delete token", "先扣款，后删 Token"), &["way=token-last"], FIRST_COMMIT),
         payment(
             Text::new("Claim with a lease", "带租约占位"),
             &["way=lease"],
@@ -70,8 +70,8 @@ pub static IDEMPOTENCY: Comparison = Comparison {
         Trial {
             title: Text::new("A crash at the worst moment", "在最坏的时机宕机"),
             note: Text::new(
-                "The instance crashes between charging and recording the key. If those two steps are atomic, it crashes after its first commit.",
-                "实例在扣款之后、写入幂等记录之前宕机；如果两者在同一个事务里，则在第一次提交之后宕机。",
+                "The instance crashes between charging and recording the key. If the strategy does both in one transaction, the instance crashes after its first commit instead.",
+                "实例在扣款之后、写入幂等记录之前宕机；如果这两步在同一个事务里，宕机时机改为首次提交事务之后。",
             ),
             loads: &[Load { name: Text::NONE, link: &[JITTER], accident: Some(0) }],
             columns: PAID,
@@ -80,7 +80,7 @@ pub static IDEMPOTENCY: Comparison = Comparison {
             title: Text::new("An instance pauses", "实例停顿"),
             note: Text::new(
                 "The instance pauses for 5 s after its first commit (with Redis, after the charge); the lease is 2 s.",
-                "实例在第一次提交（Redis 方案里就是扣款）之后停顿 5 秒；占位租约为 2 秒。",
+                "实例在首次提交后停顿 5 秒（Redis 方案是在扣款后停顿）；占位租约为 2 秒。",
             ),
             loads: &[Load { name: Text::NONE, link: &[JITTER], accident: Some(1) }],
             columns: PAID,
@@ -113,7 +113,7 @@ pub static ORDERING: Comparison = Comparison {
          每个数字都是多次运行（不同随机种子）的中位数，点击可打开对应的那次运行。",
     ),
     advice: Text::new(
-        "Use both a durable log, to tolerate crashes, and a sequence check in the database, to tolerate pauses. Keep producer retries in order too, or an out-of-order step can block its partition. If only the final state matters, version checks let all threads run in parallel.",
+        "Use both a durable log (to tolerate crashes) and a sequence check in the database (to tolerate pauses). Make sure producer retries preserve order too, or an out-of-order step can block its partition. If only the final state matters, version checks let all threads run in parallel.",
         "建议同时采用两项措施：消息持久化，防止宕机时丢失；数据库校验序号，防止停顿时乱序。生产者重试也要保序，否则提前到达的步骤可能阻塞分区。只关心最终状态时，可以改用版本号校验，所有线程都能并行。",
     ),
     ways: &[
@@ -130,8 +130,8 @@ pub static ORDERING: Comparison = Comparison {
         Trial {
             title: Text::new("The cost of ordering", "保序的代价"),
             note: Text::new(
-                "A burst of 16 orders; a hot key accounts for half. The longest queue is the bottleneck, so results depend on how evenly each broker hashes these keys.",
-                "16 笔订单同时到达；热点键占其中一半。瓶颈是最长的队列，两种消息队列的差别在于这批键的哈希分布是否均匀。",
+                "A burst of 16 orders, half of them for one hot key. The longest queue is the bottleneck, so results depend on how evenly each broker's hash distributes these keys.",
+                "16 笔订单同时到达，其中一半集中在一个热点键上。积压最多的队列是瓶颈，因此结果取决于两种消息队列各自能否把这批键均匀地哈希到各队列。",
             ),
             loads: &[
                 Load::of(Text::new("16 keys", "16 个键"), &[JITTER, "orders=16", "until=1min"]),
@@ -142,7 +142,7 @@ pub static ORDERING: Comparison = Comparison {
         Trial {
             title: Text::new("An instance joins", "加入一个实例"),
             note: Text::new(
-                "It joins while four orders are being inserted.",
+                "The new instance joins while four orders are being inserted.",
                 "新实例加入时，有四笔订单正在执行插入操作。",
             ),
             loads: &[Load::of(Text::NONE, &[JITTER, "orders=4", "standby=1", "do=s3@6ms:join", "until=30s"])],
@@ -151,7 +151,7 @@ pub static ORDERING: Comparison = Comparison {
         Trial {
             title: Text::new("An instance crashes", "一个实例宕机"),
             note: Text::new(
-                "It crashes in the middle of a step and doesn't restart.",
+                "The instance crashes mid-request and doesn't restart.",
                 "实例在处理过程中宕机，不再恢复。",
             ),
             loads: &[Load::of(Text::NONE, &[JITTER, "orders=4", "crash=s1@20ms", "until=90s"])],

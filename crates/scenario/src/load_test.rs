@@ -133,17 +133,19 @@ impl LoadReport {
             None if self.settled >= self.requests => {
                 say!("{requests} requests, all answered or failed", "{requests} 个请求均已响应或失败")
             }
-            None => say!("{settled} of {requests} requests so far", "已完成 {requests} 个请求中的 {settled} 个"),
+            None => {
+                say!("{settled} of {requests} requests completed so far", "已完成 {requests} 个请求中的 {settled} 个")
+            }
             Some(Ending::TooManyEvents | Ending::TooManyAtOneInstant) => {
                 let events = grouped(self.events.into());
                 say!(
-                    "Event limit reached after {events} events: {settled} of {requests} requests were answered or failed",
+                    "Event limit reached after {events} events: {settled} of {requests} requests had completed or failed",
                     "达到事件数上限（{events} 个）：{requests} 个请求中有 {settled} 个已响应或失败"
                 )
             }
             Some(_) => say!(
-                "{settled} of {requests} requests were answered or failed; the rest never completed",
-                "{requests} 个请求中有 {settled} 个已响应或失败，其余请求始终未完成"
+                "{settled} of {requests} requests got a response or an error; the rest never completed",
+                "{requests} 个请求中有 {settled} 个已结束（收到响应或失败），其余始终未完成"
             ),
         }
     }
@@ -153,7 +155,7 @@ impl LoadReport {
         let (settled, requests) = (grouped(self.settled.into()), grouped(self.requests.into()));
         say!(
             "Incomplete: stopped after {settled} of {requests} requests",
-            "压测未完成：已停止，{requests} 个请求中完成了 {settled} 个"
+            "压测中途停止：共 {requests} 个请求，已完成 {settled} 个"
         )
     }
 }

@@ -245,7 +245,7 @@ impl SweepResults {
             return match open {
                 None => say!(
                     "{so_far}{watched}: no violation; not a proof for other seeds",
-                    "{so_far_zh}{watched_zh}：未发现违反；对其他种子不作保证"
+                    "{so_far_zh}{watched_zh}：未发现反例，但不代表其他种子也如此"
                 ),
                 Some(open) => {
                     let (title, share) = (&open.title, share(open.not_yet, open.runs()));

@@ -228,8 +228,8 @@ impl Narrator<'_> {
                         "断电：未刷盘的写入全部丢失，即使其他节点已经看到",
                     ),
                     _ => say!(
-                        "loses power: unsynced writes after the first {kept} are lost, even if other nodes have seen them",
-                        "断电：未刷盘的写入只保留前 {kept} 条，其余的即使其他节点已经看到也会丢失"
+                        "loses power: only the first {kept} unsynced writes survive, and the rest are lost even if other nodes have seen them",
+                        "断电：未刷盘的写入只保留前 {kept} 条，其余全部丢失，即使已对其他节点可见"
                     ),
                 };
                 self.goes_down(*node, predicate, place)
@@ -244,8 +244,8 @@ impl Narrator<'_> {
             Fault::Pause { node, lasting, .. } => {
                 let (name, duration) = (self.name(*node), span(*lasting));
                 say!(
-                    "{name} is paused for {duration} and can't detect the pause: timeouts and leases keep running",
-                    "{name:#}停顿 {duration}，自身无感知：超时和租约照常计时"
+                    "{name} is paused for {duration} without realising it, while timeouts and leases keep running",
+                    "{name:#}停顿 {duration}，且自身无法感知；其间超时和租约照常计时"
                 )
             }
             Fault::Partition { groups, one_way: true, .. } => {
@@ -258,7 +258,7 @@ impl Narrator<'_> {
             Fault::Partition { groups, .. } => {
                 let (first, others) = self.words.sides(groups);
                 say!(
-                    "A partition separates {first} from {others}: neither side can distinguish it from a crash",
+                    "A partition separates {first} from {others}: to each side, it looks as if the other has crashed",
                     "{first:#}与{others:#}之间发生网络分区：双方都无法区分是分区还是对方宕机"
                 )
             }
@@ -298,7 +298,7 @@ impl Narrator<'_> {
                 let name = self.name(*node);
                 let error = if *error_ppm < 0 { Text::new("late", "推迟") } else { Text::new("early", "提前") };
                 say!(
-                    "The clocks of {name} start to drift: its timers and leases expire {error}",
+                    "{name}'s clocks start to drift, so its timers and leases expire {error}",
                     "{name:#}的时钟开始漂移：它的定时器和租约会{error:#}到期"
                 )
             }
@@ -316,7 +316,7 @@ impl Narrator<'_> {
                 let (name, duration) = (self.name(*node), span(*lasting));
                 say!(
                     "{name} resumes, unaware that it was paused for {duration}: its state may be stale",
-                    "{name:#}恢复运行，未感知到已停顿 {duration}：其状态可能已过期"
+                    "{name:#}恢复运行，但不知道自己停顿了 {duration}，本地状态可能已过期"
                 )
             }
             Some(Fault::Partition { groups, .. }) => {
@@ -357,7 +357,7 @@ impl Narrator<'_> {
         match message.ends.first().map(|end| trace.steps[*end as usize].kind) {
             Some(StepKind::Lose(_, Loss::ConnectionBroken)) => Some(say!(
                 ". Its connection to {to} breaks, so {what} is lost in flight",
-                "。它与{to:#}的连接随之断开，在途的{what:#}丢失"
+                "。该节点与{to:#}的连接随之断开，在途的{what:#}丢失"
             )),
             Some(StepKind::Deliver(_)) => Some(say!(
                 ". Its {what} to {to} is a datagram, so it still arrives",

@@ -81,7 +81,7 @@ impl Cell {
             (None, _) => Text::new("undecided", "未判定"),
             (Some(false), _) => {
                 let (states, number) = (counted(self.states, "state"), grouped(self.states));
-                say!("no: {states}", "不会：{number} 个状态")
+                say!("no: {states}", "不会：已搜索 {number} 个状态")
             }
             (Some(true), Some((Extent::ForEver, _))) => Text::new("yes, forever", "会，一直持续"),
             (Some(true), Some((_, Some(micros)))) => {

@@ -89,7 +89,7 @@ impl Carried {
                     fault: *origin,
                     why: say!(
                         "The fault never triggered in this run of {name}.",
-                        "该故障在{name:#}的这次运行中没有触发。"
+                        "在{name:#}的本次运行中，该故障未触发。"
                     ),
                 });
             }
@@ -188,8 +188,8 @@ impl Translator<'_> {
             Fault::Intervention { node, key, arguments, .. } => self.intervention(index, node, key, arguments)?,
             Fault::First { .. } => {
                 return Err(Text::new(
-                    "A scheduling choice applies only to its own run.",
-                    "调度顺序只适用于原来的运行。",
+                    "A scheduling choice applies only to the run it was made in.",
+                    "指定的调度顺序仅对原运行有效。",
                 ));
             }
         })

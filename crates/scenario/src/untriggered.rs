@@ -28,7 +28,7 @@ pub fn reason(run: &Run, fault: &Fault) -> Text {
             Some(message) if message.connected => Text::new(
                 "that message travels over a connection, which never drops or duplicates a single message; \
                  delay it, or partition the two nodes",
-                "这条消息通过连接传输，连接不会单独丢失或重复一条消息；可以改为延迟它，或在两个节点之间制造网络分区",
+                "这条消息通过连接传输，不会被单独丢弃或重复投递；可以改为注入延迟，或在两个节点之间制造网络分区",
             ),
             Some(_) => Text::new("another fault already has the same effect", "另一个故障已产生相同的效果"),
         };
@@ -53,7 +53,7 @@ pub fn reason(run: &Run, fault: &Fault) -> Text {
         }
         (Fault::Intervention { .. }, _) => Text::new(
             "at that point the node is down or paused, or the fault has no target",
-            "该节点此时已宕机、正在停顿，或者没有该故障可作用的对象",
+            "该节点此时已宕机或正在停顿，或者该故障没有作用对象",
         ),
         _ => EVENT_MISSING,
     }

@@ -201,7 +201,7 @@ impl<'a> Words<'a> {
             }
             Moment::Fires(name) => {
                 let what = self.local(name);
-                say!("its timer {what} fires", "{what:#}定时器触发")
+                say!("its {what} timer fires", "{what:#}定时器触发")
             }
         }
     }

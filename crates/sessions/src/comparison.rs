@@ -74,7 +74,7 @@ pub static SESSIONS: Comparison = Comparison {
             title: Text::new("Concurrent writes from two tabs", "两个标签页并发写入"),
             note: Text::new(
                 "Both requests read the session and write it back. Saving the whole session causes a lost update.",
-                "两个请求都读取会话再写回：如果写回整个会话，就会丢失更新。",
+                "两个请求都先读会话再写回；如果写回的是整个会话，就会丢失更新。",
             ),
             loads: &[Load::of(Text::same(""), &["users=3", "clicks=4", "tabs=2", "tabs-write=their-own"])],
             columns: &[Column::Guarantees],

@@ -55,7 +55,7 @@ pub fn edit(run: &Run, change: &Change) -> Result<Edited, Text> {
                 0 => set,
                 count => say!(
                     "{set} (faults removed because their nodes no longer exist: {count})",
-                    "{}（{count} 个故障已随节点一并移除）",
+                    "{}（相关节点已不存在，{count} 个故障被移除）",
                     set.zh
                 ),
             }

@@ -30,7 +30,7 @@ words! {
     MARKS: "Symbols and terms in this run", "本次运行中的符号与术语";
     WITHOUT_FAULTS: "without faults", "无故障";
     ORDER_ONLY: "order only", "只看顺序";
-    ORDER_ONLY_HINT: "Order only: each action takes one step. No fault schedule was found that reproduces this interleaving in a timed run.",
+    ORDER_ONLY_HINT: "Order only: each action counts as one step. The search found no fault schedule that reproduces this interleaving in a timed run.",
         "只看顺序：每个动作算作一步。在带时间的模拟中，未找到能复现这一顺序的故障组合。";
 
     // Actions.
@@ -40,7 +40,7 @@ words! {
     WHAT_IF: "What if", "假如";
     ASK: "Ask", "提问";
     SOMETHING_ELSE: "Other faults…", "其他故障…";
-    DRAW_FAULT: "Draw a fault on the diagram…", "在图上拖动注入…";
+    DRAW_FAULT: "Draw a fault on the diagram…", "在图上拖动以注入故障…";
     SEARCH_OTHERWISE: "Other searches…", "其他搜索方式…";
     SIDE_BY_SIDE: "Side by side…", "并排对比…";
     SETTINGS: "Settings", "参数";
@@ -110,7 +110,7 @@ words! {
 
     // Verdicts.
     COLON: ": ", "：";
-    GO_TO_VERDICT: "Go to the event that decides the verdict", "跳到决定结论的事件";
+    GO_TO_VERDICT: "Go to the event that determines the verdict", "跳到判定结果对应的事件";
     HOLDS: "holds", "成立";
     HOLDS_UNTESTED: "holds, but a fault never triggered", "成立，但有故障未触发";
     INCONCLUSIVE: "Inconclusive: a fault never triggered", "无法下结论：有故障未触发";

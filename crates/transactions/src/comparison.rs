@@ -45,13 +45,8 @@ pub static TRANSACTIONS: Comparison = Comparison {
         Trial {
             title: Text::new("One order, no faults", "一个订单，没有故障"),
             note: Text::new(
-                "Each run lasts two seconds. The message table's relay polls once a second. RocketMQ's broker \
-                 flushes twice a second under load, as here, and up to 10 s apart when idle. These intervals \
-                 determine when the decision is durable everywhere. Polling continues after the order completes, so \
-                 message counts cover the full two seconds.",
-                "每次运行两秒。本地消息表的中继每秒轮询一次；RocketMQ 的 Broker 繁忙时每半秒刷盘一次（这里即如此），\
-                 空闲时最长间隔 10 s。各方全部落盘的耗时取决于这些间隔。订单完成后轮询仍会继续，\
-                 消息数是这两秒内的总数。",
+                "Each run lasts two seconds. The message table's relay polls once a second. RocketMQ's broker flushes twice a second under load (as here), and as rarely as every 10 s when idle. These intervals determine when the decision is durable everywhere. Polling continues after the order completes, so message counts cover the full two seconds.",
+                "每次运行两秒。本地消息表的中继每秒轮询一次；RocketMQ 的 Broker 繁忙时每半秒刷盘一次（这里按繁忙计），空闲时最长间隔 10 s。这些间隔决定了各方多久才能全部落盘。订单完成后轮询仍会继续，因此消息数按完整的两秒统计。",
             ),
             loads: &[Load::of(Text::same(""), ONE)],
             columns: &[
@@ -65,13 +60,13 @@ pub static TRANSACTIONS: Comparison = Comparison {
         Trial {
             title: Text::new("Eight orders for one product", "八个订单抢同一件商品"),
             note: Text::new(
-                "Holding locks until the decision serializes the orders, and two orders deadlock if they lock the databases in a different sequence. 2PC recovers after InnoDB's 50 s lock wait timeout, 3PC after its 3 s phase timeout. Protocols that hold no locks run the orders concurrently; a polling relay is limited by its interval.",
+                "Holding locks until the decision serializes the orders, and two orders deadlock if they lock the databases in a different sequence. 2PC recovers after InnoDB's 50 s lock wait timeout, and 3PC after its 3 s phase timeout. Protocols that hold no locks run the orders concurrently, though a polling relay is limited by its poll interval.",
                 "锁要一直持有到协调者作出决定，所以订单只能串行执行；如果两个订单在各数据库上的加锁顺序不同，还会死锁：2PC 靠 InnoDB 的 50 s 锁等待超时解除死锁，3PC 靠 3 s 的阶段超时。不持锁的方案可以并发执行；轮询投递的吞吐量受限于轮询间隔。",
             ),
             loads: &[
                 Load::of(Text::new("1 at a time", "一次 1 个"), EIGHT_SEQUENTIAL),
-                Load::of(Text::new("2 at once", "同时 2 个"), EIGHT_BY_TWO),
-                Load::of(Text::new("4 at once", "同时 4 个"), EIGHT_BY_FOUR),
+                Load::of(Text::new("2 concurrent", "2 个并发"), EIGHT_BY_TWO),
+                Load::of(Text::new("4 concurrent", "4 个并发"), EIGHT_BY_FOUR),
             ],
             columns: &[
                 Column::Cost("decided-per-second"),
@@ -81,9 +76,9 @@ pub static TRANSACTIONS: Comparison = Comparison {
             ],
         },
         Trial {
-            title: Text::new("A one-minute crash at the worst moment", "在最坏的时刻宕机一分钟"),
+            title: Text::new("A one-minute outage at the worst moment", "在最不利的时刻宕机一分钟"),
             note: Text::new(
-                "Each protocol is tested with its worst-case crash: the coordinator in mid-transaction, the relay before it publishes, the producer before it commits its half message, or the receiver of the notification.",
+                "Each protocol is tested with its worst-case crash: the coordinator mid-transaction, the relay before it publishes, the producer before it commits its half message, or the notification receiver.",
                 "每种方案都选取影响最大的宕机时机：协调者在事务中途宕机，中继在发送前宕机，生产者在提交半消息前宕机，或通知的接收方宕机。",
             ),
             loads: &[Load { name: Text::same(""), link: CRASHED, accident: Some(0) }],

@@ -166,7 +166,7 @@ pub fn timers(app: &AppContext, form_state: &FormHandle) -> Html {
         ),
         (TimerRule::Any, "any", Text::new("At any time (any)", "任意时刻（any）")),
     ];
-    let legend = ("timers", Text::new("Timers fire", "定时器触发时机"));
+    let legend = ("timers", Text::new("Timer firing rule", "定时器触发时机"));
     radios(app, form_state, legend, form_state.timers, &rules, |state, rule| state.timers = rule)
 }
 

@@ -94,7 +94,7 @@ impl FormState {
             Mode::Faults if scenario.schedule.is_some() => Some(BY_ORDER),
             Mode::Orders => order_search::timer_conflict(scenario, self.timers),
             Mode::Load if !LoadTest::is_possible(scenario) => {
-                Some(Text::new("this run has no scalable workload", "本次运行的负载不支持扩大规模"))
+                Some(Text::new("this run's workload cannot be scaled up", "本次运行的负载不支持扩大规模"))
             }
             Mode::Faults if self.kinds.is_empty() => {
                 Some(Text::new("select at least one fault type", "请至少选择一种故障"))

@@ -30,7 +30,7 @@ pub fn gallery(app: &AppContext) -> Html {
             <h2>{ app.text(&Text::new("Deliberate mistakes", "故意引入的错误")) }</h2>
             <p class="help">{ app.text(&Text::new(
                 "Each is a one-line bug in the protocol. Click one to enable it in a fresh run and search for a short counterexample.",
-                "每一项都是协议实现中只涉及一行代码的 bug。点击后会在一次全新的运行中启用它，并搜索一个简短的反例。",
+                "每一项都是协议实现中的一个单行 bug。点击即可在新的运行中启用，并搜索简短的反例。",
             )) }</p>
             <ul>{ for mistakes.into_iter().map(|(parameter, mistake)| row(app, parameter, mistake)) }</ul>
         </section>

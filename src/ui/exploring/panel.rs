@@ -59,7 +59,7 @@ fn actions(app: &AppContext) -> Html {
     html! {
         <p class="go">
             <button class="button first" id="search-whole-run" onclick={whole} disabled={is_untimed}>
-                { translate("Search the whole run", "搜索整个运行") }
+                { translate("Search the whole run", "从头搜索") }
             </button>
             <button class="button" id="search-from-playhead" onclick={from_playhead} disabled={is_untimed || bench.cursor == 0}>
                 { app.text(&say!("Only after the playhead ({at})", "只搜索当前时刻（{at}）之后")) }

@@ -98,7 +98,7 @@ fn question(app: &AppContext, inquiry: &Inquiry) -> Html {
         <p class="muted small">
             { app.text(&property) }{ " · " }{ app.text(&how) }
             if let (Task::SearchOrders(_), false) = (&asked.task, asked.scenario.faults.is_empty()) {
-                { " · " }{ app.text(&Text::new("ignores this run’s faults: the search injects its own", "不含本次运行的故障：由搜索自行注入")) }
+                { " · " }{ app.text(&Text::new("ignores this run’s faults: the search injects its own", "不沿用本次运行的故障，搜索时会自动注入故障")) }
             }
         </p>
     }
@@ -212,7 +212,7 @@ fn verdicts(app: &AppContext, inquiry: &Inquiry, account: &order_search::Account
                 <th scope="row">{ app.text(&property.title) }</th>
                 <td>
                     { app.text(&verdict.judged.words(property.kind)) }
-                    if unshown { { app.text(&Text::new("; no playable run reproduces it", "；未找到能复现该结果的可播放运行")) } }
+                    if unshown { { app.text(&Text::new("; no replayable run reproduces this result", "；未能复现该结果，无法回放")) } }
                 </td>
             </tr>
         })
@@ -235,7 +235,7 @@ fn larger_budget(app: &AppContext, inquiry: &Inquiry) -> Html {
     html! {
         <p>
             <button type="button" class="button" id="explore-more" onclick={on_press}>
-                { app.text(&Text::new("Allow one more fault", "故障数上限加一")) }
+                { app.text(&Text::new("Allow one more fault", "再多允许一个故障")) }
             </button>
         </p>
     }

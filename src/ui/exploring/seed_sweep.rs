@@ -54,7 +54,7 @@ fn share(app: &AppContext, inquiry: &Inquiry, tally: &Tally) -> Html {
             app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Open(Box::new(opening.clone()))));
         html! {
             <button type="button" class="button" onclick={on_press}>
-                { app.text(&say!("Open the first such run: seed {seed}", "打开第一个：种子 {seed}")) }
+                { app.text(&say!("Open the first such run: seed {seed}", "打开首个此类运行（种子 {seed}）")) }
             </button>
         }
     });
@@ -143,7 +143,7 @@ fn unfinished(spread: &Spread) -> Option<Text> {
         (0, _) => Some(say!("never ends in {endless} (not shown)", "在 {forever} 次运行中永不结束（未画出）")),
         _ => Some(say!(
             "still ongoing in {open}; never ends in {forever} (not shown)",
-            "在 {ongoing} 次运行中仍在持续；在 {forever} 次运行中永不结束（未画出）"
+            "{ongoing} 次运行结束时仍在持续，{forever} 次运行中永不结束（图中未显示）"
         )),
     }
 }

@@ -74,13 +74,13 @@ pub fn strip(app: &AppContext) -> Html {
         _ => &[],
     };
     html! {
-        <div class="reach" role="group" aria-label={translate("Fewest faults needed to cause a violation, from each key step", "从各关键步骤起，触发反例所需的最少故障数")}
+        <div class="reach" role="group" aria-label={translate("Minimum number of faults that cause a violation, starting from each key step", "从各关键步骤起，触发反例所需的最少故障数")}
             aria-busy={inquiry.is_under_way().to_string()}>
             <div class="rail">
                 { for segments(reached).iter().map(|segment| draw(app, segment)) }
             </div>
             <p class="muted small">
-                { translate("Fewest crashes or dropped messages needed to cause a violation", "从该处起，触发反例所需的最少宕机或消息丢失次数") }
+                { translate("Fewest crashes or dropped messages needed to cause a violation", "从该处起，至少需要几次宕机或消息丢失才会出现反例") }
                 if inquiry.is_under_way() { { translate(" · searching", " · 搜索中") } }
                 <span class="spring"></span>
                 if let Some(ask) = ask {

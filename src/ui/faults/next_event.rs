@@ -30,7 +30,7 @@ const THEN: Text = Text::new("Choose the next event", "选择下一个事件");
 const UNDO: Text = Text::new("Undo", "撤销");
 const CLOSE: Text = Text::new("Close", "关闭");
 const TOO_LONG: Text = Text::new("This run is too long to schedule manually.", "本次运行太长，无法手动调度事件。");
-const NOTHING: Text = Text::new("No more events can occur.", "没有可发生的事件了。");
+const NOTHING: Text = Text::new("No more events can occur.", "没有可调度的事件。");
 
 pub fn list(app: &AppContext) -> Html {
     html! { <NextEvents app={app.clone()} /> }
@@ -167,7 +167,7 @@ fn groups(app: &AppContext, next: &Next, outcomes: &[End]) -> Html {
         <>
             { groups }
             if left_out > 0 {
-                <p class="muted small">{ app.text(&say!("{left_out} more events are scheduled later", "还有 {left_out} 个事件排在后面")) }</p>
+                <p class="muted small">{ app.text(&say!("{left_out} more events are scheduled later", "之后还有 {left_out} 个事件")) }</p>
             }
         </>
     }

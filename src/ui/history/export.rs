@@ -22,10 +22,11 @@ use yew::prelude::*;
 /// How long the object URL stays valid, so that the download can start.
 const OBJECT_URL_LIFETIME_MS: u32 = 60_000;
 const COPIED: Text = Text::new("Link copied. It contains all keys and values.", "链接已复制，其中包含所有 key 和值。");
-const IN_ADDRESS: Text =
-    Text::new("The link is in the address bar: copy it from there.", "链接已在地址栏中，请从那里复制。");
-const TOO_LONG: Text =
-    Text::new("Too long for a link: send the image or the file.", "历史记录太长，放不进链接：请发送图片或原文件。");
+const IN_ADDRESS: Text = Text::new("Copy the link from the address bar.", "链接已更新到地址栏，请手动复制。");
+const TOO_LONG: Text = Text::new(
+    "Too long for a link: share the image or the file instead.",
+    "历史记录太长，放不进链接：请发送图片或原文件。",
+);
 
 pub fn buttons(app: &AppContext, opened: &Opened, picture: Picture, title: String) -> Html {
     let dispatcher = app.dispatcher.clone();

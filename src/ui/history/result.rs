@@ -47,7 +47,7 @@ pub fn CheckResult(CheckResultProps { app, opened }: &CheckResultProps) -> Html 
     let (status, sentence, relevant) = match &history.explained {
         Explained::InOrder(_) => (
             PropertyStatus::Holds,
-            Text::new("A linearization exists that explains every response.", "存在一种线性化顺序，能解释所有响应。"),
+            Text::new("A linearization exists that explains every response.", "存在与所有响应都相符的线性化顺序。"),
             Vec::new(),
         ),
         Explained::Not(not) => {
@@ -123,7 +123,7 @@ fn navigation(
             <div class="controls">
                 { button(Text::new("Earlier", "更早"), Some(*window.steps().start())) }
                 { button(Text::new("Later", "更晚"), Some(*window.steps().end())) }
-                if let Explained::Not(_) = history.explained { { button(Text::new("Go to the violation", "回到出错处"), None) } }
+                if let Explained::Not(_) = history.explained { { button(Text::new("Go to the violation", "跳到违规处"), None) } }
             </div>
         </>
     }

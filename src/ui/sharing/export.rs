@@ -158,7 +158,7 @@ const NO_PAGE: Text = Text::new(
 );
 const NOT_HOSTED: Text = Text::new(
     "This is a custom run, so its image is not hosted. Save it next to your document.",
-    "这是自定义的运行，没有在线图片。请保存图片，并与文档放在同一目录下。",
+    "本次运行是自定义的，没有现成的在线图片。请保存图片，并与文档放在同一目录下。",
 );
 const BESIDE_POST: Text =
     Text::new("Save the image too, and host it with your post.", "请一并保存图片，并与文档放在同一目录下。");

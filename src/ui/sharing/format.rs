@@ -120,7 +120,7 @@ impl Format {
     pub fn description(self) -> Text {
         match self {
             Format::Link => Text::new("The link reproduces exactly this run.", "打开链接即可完整复现本次运行。"),
-            Format::Markdown => Text::new("An image that links to the run.", "图片加链接，点击图片即可打开运行。"),
+            Format::Markdown => Text::new("An image that links to the run.", "带链接的图片，点击即可查看本次运行。"),
             Format::Embed => Text::new(
                 "Readers can play the run and inject faults. Host the image with your post.",
                 "读者可以播放并注入故障。请将图片与文章放在一起。",
@@ -130,10 +130,10 @@ impl Format {
             }
             Format::Picture => Text::new(
                 "Self-contained; follows the reader’s light or dark theme.",
-                "独立的图片，随读者的偏好显示浅色或深色。",
+                "独立的图片文件，自动跟随读者的浅色或深色主题。",
             ),
             Format::Animation => Text::new(
-                "Plays once, without scripts; static if the reader prefers reduced motion.",
+                "Plays once and needs no scripts. It stays static if the reader has reduced motion enabled.",
                 "无需脚本，播放一次；读者开启“减少动态效果”时保持静止。",
             ),
             Format::Png => Text::new(
@@ -141,7 +141,7 @@ impl Format {
                 "图片中含有链接：将其拖到本页面即可重新打开该运行。",
             ),
             Format::Gif => Text::new(
-                "For chats and slides; runs at the same speed as the player.",
+                "For chat and slides. Plays at the same speed as the simulation.",
                 "用于聊天和幻灯片，节奏与播放器一致。",
             ),
             Format::Mermaid => Text::new(

@@ -158,8 +158,10 @@ fn copy_status(app: &AppContext, copied: Option<bool>) -> String {
 }
 
 const COPIED: Text = Text::new("Copied", "已复制");
-const NOT_COPIED: Text =
-    Text::new("The browser blocked copying. Select the text and copy it:", "浏览器不允许复制。请选中文本后复制：");
+const NOT_COPIED: Text = Text::new(
+    "The browser blocked copying. Select the text and copy it:",
+    "浏览器阻止了复制操作。请选中文本后手动复制：",
+);
 
 /// The checkbox that makes the link open paused at the playhead.
 fn from_here(app: &AppContext, handle: &SettingsHandle) -> Html {
@@ -168,7 +170,7 @@ fn from_here(app: &AppContext, handle: &SettingsHandle) -> Html {
     html! {
         <label class="check">
             <input type="checkbox" id="from-here" checked={handle.from_here} {onchange} />
-            <span>{ app.text(&say!("Open paused at {at}", "打开时停在 {at} 这一刻")) }</span>
+            <span>{ app.text(&say!("Open paused at {at}", "打开后暂停在 {at}")) }</span>
         </label>
     }
 }

@@ -45,7 +45,7 @@ pub fn options(app: &AppContext, handle: &SettingsHandle) -> Html {
                 { check("read-only", Text::new("Read-only", "只读"), handle.read_only, |settings| settings.read_only ^= true) }
             }
             if has(Setting::Autoplay) {
-                { check("autoplay", Text::new("Autoplay when visible", "可见时自动播放"), handle.autoplay, |settings| settings.autoplay ^= true) }
+                { check("autoplay", Text::new("Autoplay when visible", "进入可视区域时自动播放"), handle.autoplay, |settings| settings.autoplay ^= true) }
             }
             if has(Setting::Repeats) {
                 { check("repeats", Text::new("Loop", "循环播放"), handle.repeats, |settings| settings.repeats ^= true) }
@@ -155,7 +155,7 @@ fn view(app: &AppContext, handle: &SettingsHandle) -> Html {
     select(
         app,
         handle,
-        ("export-view", Text::new("Panel below the diagram", "下方显示")),
+        ("export-view", Text::new("Panel below the diagram", "图下方的面板")),
         &options,
         chosen,
         |settings, value| {

@@ -66,7 +66,7 @@ pub fn use_talk(app: &AppContext) -> Html {
             <div class="form">
                 <ol>{ for talk.scenes.iter().enumerate().map(|(index, scene)| line(app, index, scene)) }</ol>
                 <p class="acts">
-                    <button class="button" id="add-run" onclick={this} disabled={is_full}>{ translate("Add this run", "加入这次运行") }</button>
+                    <button class="button" id="add-run" onclick={this} disabled={is_full}>{ translate("Add this run", "添加本次运行") }</button>
                 </p>
                 <form class="acts" onsubmit={pasted}>
                     <input ref={field} class="field" id="add-link" autocomplete="off" spellcheck="false" disabled={is_full}
@@ -83,7 +83,7 @@ pub fn use_talk(app: &AppContext) -> Html {
                 </p>
                 if *copied == Some(false) { <pre class="by-hand" tabindex="0">{ address }</pre> }
                 <p class="muted small">
-                    { translate("Navigate with a remote, Space or ← →. B blanks the screen, Esc exits.", "翻页笔、空格、← → 都能翻页。B 黑屏，Esc 退出。") }
+                    { translate("Navigate with a clicker, Space or ← →. Press B to blank the screen and Esc to exit.", "翻页笔、空格、← → 都能翻页。B 黑屏，Esc 退出。") }
                 </p>
             </div>
         }
@@ -92,7 +92,7 @@ pub fn use_talk(app: &AppContext) -> Html {
         <li key="talk" class={classes!("talk", is_open.then_some("open"))}>
             <button class="opens" id="open-talk" aria-expanded={is_open.to_string()} onclick={toggle.clone()}>
                 <span>{ translate("Presentation", "讲解") }</span>
-                <span class="muted small">{ translate("several runs in sequence, full screen", "全屏连续讲解多次运行") }</span>
+                <span class="muted small">{ translate("several runs in sequence, full screen", "全屏依次演示多次运行") }</span>
             </button>
             if *is_open { { opened() } } else {
                 <button class="hands" tabindex="-1" aria-hidden="true" onclick={toggle}>{ translate("Arrange", "编排") }</button>

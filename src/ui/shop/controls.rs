@@ -58,7 +58,7 @@ pub fn techniques(shop: Shop) -> Html {
             shop.translate("only more hardware helps now", "只能加机器了"),
         ),
         false if switched_on == Technique::ALL.len() => {
-            (shop.translate("Scaling techniques", "扩展手段"), shop.translate("each has a cost", "每个都有代价"))
+            (shop.translate("Scaling techniques", "扩展手段"), shop.translate("each has a cost", "各有代价"))
         }
         false => (
             shop.translate("Scaling techniques", "扩展手段"),
@@ -66,9 +66,9 @@ pub fn techniques(shop: Shop) -> Html {
         ),
         true => (
             if switched_on == 0 {
-                shop.translate("Which one first?", "先加哪一个？")
+                shop.translate("Which do you add first?", "先加哪一个？")
             } else {
-                shop.translate("Which one next?", "再加哪一个？")
+                shop.translate("Which one next?", "接下来加哪一个？")
             },
             match shop.findings.is_some_and(Findings::fails_buyers) {
                 true => shop.translate("buyers who would get a response", "启用后能收到响应的买家数"),

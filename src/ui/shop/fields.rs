@@ -60,8 +60,10 @@ pub fn assumptions(shop: Shop) -> Html {
     let pages = shop.design.assumptions.pages().unwrap_or(0);
     let rest = say!("The other {pages}% of requests are product page views.", "其余 {pages}% 的请求是浏览商品页。");
     let summary = match is_changed {
-        true => shop
-            .translate("Where do the numbers come from? Some have been changed.", "这些数值从何而来？部分参数已修改。"),
+        true => shop.translate(
+            "Where do the numbers come from? Some differ from the defaults.",
+            "这些数值从何而来？部分参数已修改。",
+        ),
         false => {
             shop.translate("Where do the numbers come from? Enter your own.", "这些数值从何而来？可填入你自己的数据。")
         }

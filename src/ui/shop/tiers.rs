@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 pub fn table(shop: Shop) -> Html {
     let heads =
-        [("Machines", "机器数"), ("Offered load", "需求负载"), ("Admitted load", "实际到达"), ("Capacity", "容量")]
+        [("Machines", "机器数"), ("Offered load", "请求负载"), ("Admitted load", "实际负载"), ("Capacity", "容量")]
             .map(|(en, zh)| shop.translate(en, zh));
     let caption = match shop.design.load {
         Load::Steady(_) => shop.translate("Load per tier", "各层负载"),

@@ -65,7 +65,7 @@ fn balancer_card(balancer: Option<&Balancer>, moment: &Moment, settings: &Settin
         _ => {
             let latest = picks.map(|picks| &picks.latest).filter(|latest| !latest.is_empty());
             let latest = latest.map(|latest| listed(&mut latest.iter().map(|place| u32::from(*place) + 1), " "));
-            card.optional(Text::new("last picks", "最近选择"), latest)
+            card.optional(Text::new("recent picks", "最近选中"), latest)
         }
     };
     card.field(Text::new("algorithm", "算法"), Text::same(settings.algorithm.key()))
@@ -134,7 +134,7 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
             let has_moved = |route: &Index| matches!(message, Message::Call { seen, .. } if seen.picked != *route);
             let Some(route) = route.filter(has_moved) else { return MessageLabel::of(client) };
             let Text { en, zh } = moment.display_name(settings.provider(route));
-            return MessageLabel::new(say!("client {key}, was on {en}", "客户端 {key}，原在{zh}"), client);
+            return MessageLabel::new(say!("client {key}, moved from {en}", "客户端 {key}，原属{zh}"), client);
         }
         Message::Request { .. } | Message::Call { .. } => ("request", "请求"),
         Message::Reply { .. } | Message::Response { .. } => ("200 OK", "200 OK"),

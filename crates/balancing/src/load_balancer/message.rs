@@ -16,7 +16,7 @@ pub enum Message {
     #[request("call", "调用", "负载均衡器把请求转发给选中的提供者。")]
     Call { number: u32, attempt: u32, key: u32, seen: Arc<Seen> },
     /// The provider's response.
-    #[word("reply", "回复", "提供者处理完请求后返回的响应。")]
+    #[word("reply", "响应", "提供者处理完请求后返回的响应。")]
     Reply { number: u32, attempt: u32 },
     /// The provider's queue is full.
     #[word("refusal" = "rejected", "拒绝", "提供者的队列已满。")]

@@ -135,7 +135,7 @@ impl Event<'_> {
                 say!("The client receives the response to request {number}", "客户端收到请求 {number} 的响应")
             }
             Message::Failure { number } => {
-                say!("The client receives an error for request {number}", "客户端得知请求 {number} 失败")
+                say!("The client receives an error for request {number}", "客户端收到请求 {number} 的失败响应")
             }
             Message::Healthy { .. } => {
                 let place = balancer(self.moment.after, self.node)?.settings().place(from)?;
@@ -203,7 +203,7 @@ impl Event<'_> {
                 }
             }
             _ if awaited.1.is_last_of(after.settings().tries) => {
-                say!("{en}, and that was the last attempt", "{zh}，而这已是最后一次尝试")
+                say!("{en}, and that was the last attempt", "{zh}，且尝试次数已用完")
             }
             _ => say!("{en}, and no other provider is left to try", "{zh}，且没有其他提供者可供重试"),
         })
@@ -276,11 +276,11 @@ impl Event<'_> {
             ),
             _ if failed => say!(
                 "{here} loses its connection to {name} (requests in flight: {lost}) and cannot retry every request",
-                "{here:#} 与 {name:#} 的连接断开，其上有 {lost} 个请求，部分请求无法重试"
+                "{here:#} 与 {name:#} 的连接断开，{lost} 个在途请求中有部分无法重试"
             ),
             _ => say!(
-                "{here} loses its connection to {name} (requests in flight: {lost}) and retries on another provider",
-                "{here:#} 与 {name:#} 的连接断开，其上的 {lost} 个请求改发给其他提供者"
+                "{here} loses its connection to {name} and retries the in-flight requests ({lost}) on another provider",
+                "{here:#} 与 {name:#} 的连接断开，{lost} 个在途请求改发给其他提供者"
             ),
         })
     }
@@ -317,71 +317,73 @@ fn reason(settings: &Settings, seen: &Seen, key: u32) -> Text {
     let counts = algorithm.looks() == AlgorithmInput::AtLoad || algorithm == Algorithm::BoundedLoad;
     if counts && settings.mistake == Mistake::StaleCounts {
         return say!(
-            "it is chosen using stale in-flight counts from the last health check",
-            "依据是上次健康检查时的在途计数"
+            "it is chosen based on stale in-flight counts from the last health check",
+            "选择依据是上次健康检查时的在途请求数，该数据已过时"
         );
     }
     match algorithm {
         Algorithm::Random => say!("it is picked at random", "随机抽中"),
         Algorithm::WeightedRandom => {
-            say!("it is picked at random, with weight {weight}", "按权重随机抽中，它的权重是 {weight}")
+            say!("it is picked at random, with weight {weight}", "按权重随机选中（权重 {weight}）")
         }
         Algorithm::RoundRobin => say!("it is next in the rotation", "按轮询顺序选中"),
         Algorithm::NaiveWeighted => {
             say!(
-                "it is next in the rotation, and gets as many consecutive requests as its weight ({weight})",
-                "按轮询顺序选中，连续分配 {weight} 个请求"
+                "it is next in the rotation, and its weight gives it a run of {weight} consecutive requests",
+                "轮询到该提供者，按权重连续分配 {weight} 个请求"
             )
         }
         Algorithm::NginxSmooth | Algorithm::DubboSmooth => {
             say!("it has the highest current weight", "它的当前权重（current weight）最大")
         }
         Algorithm::LeastActive => {
-            say!("it has the fewest requests in flight ({in_flight})", "它的在途请求最少（{in_flight} 个）")
+            say!("it has the fewest requests in flight ({in_flight})", "该节点的在途请求最少（{in_flight} 个）")
         }
         Algorithm::LeastConnections => {
             say!(
                 "it has the fewest requests in flight ({in_flight}) relative to its weight",
-                "按权重折算，它的在途请求最少（{in_flight} 个）"
+                "按权重折算后，该提供者的在途请求最少（{in_flight} 个）"
             )
         }
         Algorithm::ShortestResponse => {
             say!(
                 "it has the lowest estimated response time, with {in_flight} in flight",
-                "按平均响应时间和在途请求数（{in_flight} 个）估算，它会最先响应"
+                "按平均响应时间和在途请求数（{in_flight} 个）估算，该节点的响应时间最短"
             )
         }
         Algorithm::TwoChoices => {
             say!(
                 "it is the less loaded of two random candidates ({in_flight} in flight)",
-                "随机选出两个候选，它的在途请求较少（{in_flight} 个）"
+                "在随机选出的两个候选中，该提供者的在途请求较少（{in_flight} 个）"
             )
         }
         Algorithm::DubboRing | Algorithm::NginxRing | Algorithm::Ketama | Algorithm::EnvoyRing => {
             say!(
                 "it owns the next virtual node after client {key}",
-                "哈希环上，客户端 {key} 之后的第一个虚拟节点属于它"
+                "在哈希环上，客户端 {key} 之后的第一个虚拟节点属于该提供者"
             )
         }
         Algorithm::BoundedLoad => {
             say!(
-                "it is the first provider after client {key} on the ring that is below its load bound",
-                "哈希环上，它是客户端 {key} 之后第一个未达上限的提供者"
+                "it is the first provider with spare capacity clockwise from client {key} on the ring",
+                "从客户端 {key} 的位置沿哈希环查找，该提供者是第一个未达负载上限的"
             )
         }
         Algorithm::Maglev => {
-            say!("it owns the lookup table slot of client {key}", "查找表中，客户端 {key} 对应的槽位属于它")
+            say!("client {key} maps to its slot in the lookup table", "客户端 {key} 在查找表中命中了该提供者的槽位")
         }
         Algorithm::Jump => say!("client {key} hashes to its bucket", "客户端 {key} 被哈希到它对应的桶"),
         Algorithm::Rendezvous => {
-            say!("it has the highest hash for client {key}", "各提供者分别与客户端 {key} 组合计算哈希，它的哈希值最大")
+            say!("it has the highest hash for client {key}", "对客户端 {key} 计算哈希时，该提供者的哈希值最大")
         }
         Algorithm::Modulo => {
             say!(
-                "the hash of client {key} modulo the provider count selects it",
-                "客户端 {key} 的哈希取模后，正好是它的序号"
+                "it is selected by hashing client {key} modulo the number of providers",
+                "客户端 {key} 的哈希值对提供者数量取模，命中该节点"
             )
         }
-        Algorithm::IpHash => say!("the subnet of client {key} hashes to it", "客户端 {key} 所在网段的哈希值映射到它"),
+        Algorithm::IpHash => {
+            say!("the subnet of client {key} hashes to this provider", "按客户端 {key} 所在网段的哈希值选中")
+        }
     }
 }

@@ -20,49 +20,49 @@ pub mod claim {
         "Every cycle distributes requests in exact proportion to the weights",
         "每一轮里，各提供者分到的请求数正好等于权重",
     )
-    .so_far("Every cycle matched the weights so far", "目前每轮都按权重分配")
+    .so_far("All cycles match the weights so far", "目前每轮都按权重分配")
     .broken("A cycle did not match the weights", "有一轮未按权重分配")
     .held("Every cycle matched the weights", "每轮都按权重分配")
     .source("nginx, commit 52327e06: smooth weighted round robin");
     pub const KEYS_STAY: PropertySpec = always(
         "keys-stay",
-        "A client is remapped only away from a failed provider or onto a newly added one",
-        "只有原提供者不可用或有新提供者加入时，客户端才会迁移",
+        "A client is remapped only if its provider fails or it moves to a newly added provider",
+        "仅当原提供者不可用，或被分配到新加入的提供者时，客户端才会迁移",
     )
-    .so_far("No needless remapping so far", "目前没有多余的迁移")
-    .broken("A client was remapped needlessly", "客户端发生了多余的迁移")
+    .so_far("No unnecessary remapping so far", "目前没有多余的迁移")
+    .broken("A client was remapped needlessly", "客户端发生了不必要的迁移")
     .held("No client was remapped needlessly", "没有多余的迁移")
     .source("Karger and others, Consistent Hashing and Random Trees, 1997");
     pub const BOUNDED: PropertySpec =
         always("bounded-load", "No provider exceeds its load bound", "已达负载上限的提供者不会被选中")
             .so_far("No load bound exceeded so far", "目前没有超过负载上限")
             .broken("A provider exceeded its bound", "有提供者超过负载上限")
-            .held("No provider exceeded its bound", "没有超过负载上限")
+            .held("No provider exceeded its bound", "提供者均未超过负载上限")
             .source("Mirrokni and others, Consistent Hashing with Bounded Loads, 2018");
     pub const LEAST_BUSY: PropertySpec = always(
         "least-busy",
         "A balancer picks the provider with the lowest in-flight count",
         "负载均衡器总是选择在途请求最少的提供者（按它自己的统计）",
     )
-    .so_far("Least-loaded provider picked so far", "目前均选中在途请求最少的节点")
-    .broken("A busier provider was picked", "选中了在途请求更多的节点")
+    .so_far("Every pick so far was the least loaded", "目前均选中在途请求最少的节点")
+    .broken("Least-loaded provider was not picked", "选中了在途请求更多的节点")
     .held("Always picked the least-loaded provider", "始终选中在途请求最少的节点")
     .source("Dubbo, LeastActiveLoadBalance; nginx, least_conn");
     pub const DEAD_GET_NOTHING: PropertySpec =
         always("dead-get-nothing", "No request goes to a provider that is marked down", "不向已摘除的提供者发送请求")
             .so_far("Down providers skipped so far", "目前没有请求发往已摘除节点")
-            .broken("A down provider got a request", "请求发给了已摘除节点")
+            .broken("Request sent to a provider marked down", "请求发给了已摘除节点")
             .held("Down providers were skipped", "没有请求发往已摘除节点")
             .source("HAProxy, Configuration Manual: fall; nginx: fail_timeout");
     pub const COUNTED_ONCE: PropertySpec =
         always("counted-once", "In-flight counts match the outstanding requests", "在途计数等于实际未完成的请求数")
             .so_far("Counts are correct so far", "在途计数目前正确")
             .broken("An in-flight count was wrong", "在途计数有误")
-            .held("Counts stayed correct", "在途计数始终正确")
+            .held("In-flight counts stayed correct", "在途计数始终正确")
             .source("Dubbo, RpcStatus.endCount: a call that fails also decrements the count");
     pub const ANSWERED: PropertySpec =
         eventually("every-request-answered", "Every request eventually succeeds", "每个请求最终都成功")
-            .so_far("A request has not succeeded yet", "有请求尚未成功")
+            .so_far("A request has yet to succeed", "有请求尚未成功")
             .broken("A request did not succeed", "有请求没有成功")
             .held("Every request succeeded", "请求全部成功")
             .source("Dubbo, Cluster fault tolerance: failover; nginx: proxy_next_upstream");
@@ -172,8 +172,8 @@ pub(super) fn keys_stay() -> Box<dyn Monitor> {
         if moved && is(&route.available, before.provider) && is(&before.available, route.provider) {
             let (from, to) = (number(before.provider), number(route.provider));
             return MonitorOutput::Broken(say!(
-                "Client {key} is remapped from Provider {from} to Provider {to}, although its previous provider is still up and the target is not newly added",
-                "客户端 {key} 从提供者 {from} 换到提供者 {to}，而前者仍然可用，后者也不是新加入的"
+                "Client {key} is remapped from Provider {from} to Provider {to}, although the former is still up and the latter is not new",
+                "客户端 {key} 从提供者 {from} 迁移到了提供者 {to}，但原节点仍然可用，目标节点也不是新加入的"
             ));
         }
         MonitorOutput::Unchanged
@@ -194,8 +194,8 @@ pub(super) fn bounded() -> Box<dyn Monitor> {
         }
         let name = number(seen.picked);
         MonitorOutput::Broken(say!(
-            "Provider {name} now has {load} of the balancer's {in_flight} requests in flight; its bound is {bound}",
-            "负载均衡器共有 {in_flight} 个在途请求，其中 {load} 个在提供者 {name}，超过上限 {bound}"
+            "Provider {name} now has {load} of the balancer's {in_flight} in-flight requests, exceeding its load bound of {bound}",
+            "负载均衡器共有 {in_flight} 个在途请求，提供者 {name} 占了 {load} 个，超过上限 {bound}"
         ))
     })
 }

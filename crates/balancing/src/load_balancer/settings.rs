@@ -34,15 +34,15 @@ settings! {
         backups: u16 = number("backups", 0..=PROVIDERS_MAX - 1, 0)
             .named("Backups", "备用节点")
             .help(
-                "How many providers at the end of the list are backups, which get requests only when no other provider is available.",
+                "The number of backup providers, taken from the end of the list. Backups get requests only when no other provider is available.",
                 "列表末尾有几个提供者作为备用节点。只有其他提供者都不可用时，备用节点才会收到请求。",
             )
             .source("nginx: server … backup", "nginx：server … backup"),
         weights: Weights = choice("weights")
             .named("Weights", "权重")
             .help(
-                "Each provider's share of the requests, in order. The pattern repeats for further providers.",
-                "各提供者分到的请求比例，按编号依次对应；提供者比权重多时，循环使用这组权重。",
+                "Each provider's share of the requests, in provider order. The pattern repeats if there are more providers than weights.",
+                "各提供者分到的请求比例，按提供者编号依次填写；权重个数少于提供者数量时，循环使用。",
             )
             .source("nginx: weight=1; Dubbo: weight 100", "nginx：weight=1；Dubbo：weight 100"),
         balancers: u32 = number("balancers", 1..=BALANCERS_MAX, 1)
@@ -76,7 +76,7 @@ settings! {
             .named("Key distribution", "热度分布")
             .help(
                 "Requests per client: uniform, Zipf-distributed, or half from one hot client.",
-                "各客户端的请求一样多、服从 Zipf 分布，或其中一个客户端占一半。",
+                "请求在客户端之间的分布：均匀分布、Zipf 分布，或单个热点客户端占一半。",
             )
             .source("Zipf: Breslau et al. 1999, exponent 0.8", "Zipf：Breslau 等 1999，指数 0.8"),
         /// Whether all clients are behind one NAT.
@@ -86,14 +86,14 @@ settings! {
         ] })
             .named("Client addresses", "客户端地址")
             .help(
-                "Each client in its own subnet, or all in one /24, as behind a NAT.",
-                "每个客户端在不同网段，或都在同一个 /24 网段（例如同一个 NAT 之后）。",
+                "Each client is in its own subnet, or all clients share one /24, as if behind a NAT.",
+                "各客户端位于不同网段，或全部位于同一个 /24 网段（例如共用一个 NAT 出口）。",
             ),
         service_times: ServiceTimes = choice("service-times")
             .named("Service times", "处理耗时分布")
             .help(
                 "The distribution of service times.",
-                "每个请求耗时相同，或按某种分布随机。",
+                "请求耗时固定，或服从某种随机分布。",
             ),
         service_time: Span = time("service", Span::micros(100)..=HOUR, Span::millis(15))
             .named("Service time", "处理耗时")
@@ -103,7 +103,7 @@ settings! {
             ),
         workers: u32 = number("workers", 1..=2_000, 2)
             .named("Workers", "工作线程")
-            .help("How many requests a provider serves concurrently.", "一个提供者同时处理多少个请求。")
+            .help("How many requests a provider serves concurrently.", "单个提供者可并发处理的请求数。")
             .source(
                 "Dubbo: threads, 200; fewer here, to show queueing",
                 "Dubbo：threads 默认 200；这里取小值，便于观察排队",
@@ -116,7 +116,7 @@ settings! {
             ),
         slow: SlowProvider = choice("slow-provider")
             .named("Slow provider", "慢节点")
-            .help("Which provider is slower than the others.", "哪个提供者处理得比其他的慢。"),
+            .help("The provider that runs slower than the others.", "指定处理速度较慢的提供者。"),
         slow_factor: u32 = number("slow-factor", 2..=100, 5)
             .named("Slowdown factor", "耗时倍数")
             .help("Multiplies the slow provider's service time.", "慢节点的处理耗时是其他节点的几倍。"),
@@ -128,7 +128,7 @@ settings! {
             .named("Max attempts", "尝试次数")
             .help(
                 "The maximum number of attempts per request, each on a different provider.",
-                "一个请求最多尝试几次，每次换一个提供者，都不成功才算失败。",
+                "单个请求的最大尝试次数，每次尝试都换一个提供者。",
             )
             .source("Dubbo: retries, 2 in addition to the first attempt", "Dubbo：retries 默认 2，即首次之后再试 2 次"),
         check_every: Span = time("check-every", Span::millis(1)..=HOUR, Span::seconds(2))
@@ -140,7 +140,7 @@ settings! {
             .source("HAProxy: inter, 2 s", "HAProxy：inter，2 s"),
         fall: u32 = number("fall", 1..=100, 3)
             .named("Unhealthy threshold", "失败阈值（fall）")
-            .help("Consecutive failed health checks before a provider is marked down.", "连续几次健康检查失败后摘除。")
+            .help("Consecutive failed health checks before a provider is marked down.", "健康检查连续失败多少次后摘除提供者。")
             .source("HAProxy: fall, 3", "HAProxy：fall，3"),
         rise: u32 = number("rise", 1..=100, 2)
             .named("Healthy threshold", "恢复阈值（rise）")
@@ -149,7 +149,7 @@ settings! {
         passive: PassiveChecks = choice("passive-checks")
             .named("Passive health checks", "被动检查")
             .help(
-                "When failed requests mark a provider down: after one, after five in a row, or never.",
+                "Whether a provider is marked down after one failed request, after five in a row, or never.",
                 "请求失败多少次后摘除提供者：一次、连续五次，或从不摘除。",
             )
             .source(
@@ -160,7 +160,7 @@ settings! {
             .named("Fail timeout", "摘除时长")
             .help(
                 "How long a failed provider stays marked down. An outlier's ejection time grows with each ejection.",
-                "失败的提供者被摘除多久；使用异常点检测时，时长随摘除次数递增。",
+                "提供者失败后被摘除的时长；使用异常点检测时，该时长随摘除次数递增。",
             )
             .source(
                 "nginx: fail_timeout, 10 s; Envoy: base_ejection_time, 30 s",
@@ -179,7 +179,7 @@ settings! {
             .named("Warm-up", "预热")
             .help(
                 "How long a provider's weight takes to ramp from 1 to its full value after startup; 0 disables warm-up.",
-                "提供者启动后，权重从 1 升到设定值要多久；0 表示不预热。",
+                "提供者启动后，权重从 1 升到设定值所需的时间；0 表示不预热。",
             )
             .source(
                 "Dubbo: warmup, 10 min; nginx: slow_start, commercial edition only",
@@ -189,14 +189,14 @@ settings! {
             .named("Virtual nodes", "虚拟节点")
             .help(
                 "Virtual nodes per provider on Dubbo's ring.",
-                "Dubbo 的哈希环上，每个提供者有多少个虚拟节点。",
+                "每个提供者在 Dubbo 哈希环上的虚拟节点数。",
             )
             .source("Dubbo: hash.nodes, 160", "Dubbo：hash.nodes 默认 160"),
         ring_size: u32 = number("ring-size", 1..=65_536, 1_024)
             .named("Ring size", "虚拟节点总数")
             .help(
                 "The minimum total number of virtual nodes on Envoy's ring. Also applies to consistent hashing with bounded loads.",
-                "Envoy 的哈希环上至少有多少个虚拟节点，由全部提供者分摊；有界负载用的也是这个环。",
+                "Envoy 哈希环的虚拟节点总数下限，由所有提供者分摊。同样适用于有界负载的一致性哈希。",
             )
             .source("Envoy: minimum_ring_size, 1,024", "Envoy：minimum_ring_size，1,024"),
         table_size: u32 = number("table-size", 2..=65_537, 65_537)
@@ -210,7 +210,7 @@ settings! {
             .named("Load bound", "负载上限")
             .help(
                 "A provider's maximum load, as a percentage of the average.",
-                "有界负载：每个提供者的负载最多是平均值的百分之多少。",
+                "有界负载：单个提供者的负载上限，以平均负载的百分比表示。",
             )
             .source(
                 "HAProxy: hash-balance-factor, typically 125 to 200",
@@ -298,7 +298,7 @@ pub enum Weights {
     #[word("5-1-1", "5, 1, 1")]
     FiveOneOne,
     /// 100 each
-    #[word("all-100", "各 100")]
+    #[word("all-100", "均为 100")]
     Hundred,
 }
 
@@ -378,20 +378,20 @@ impl Settings {
     pub fn conflict(&self) -> Option<Text> {
         if self.slow().is_some_and(|slow| slow >= self.providers + self.standby) {
             return Some(Text::new(
-                "The slow provider does not exist: change providers or slow-provider",
-                "指定的慢节点并不存在：请调整 providers 或 slow-provider",
+                "The slow provider does not exist: change the “providers” or “slow-provider” setting",
+                "指定的慢节点不存在：请调整 providers 或 slow-provider",
             ));
         }
         if self.backups >= self.providers {
             return Some(Text::new(
-                "All providers would be backups: set backups lower than providers",
+                "All providers would be backups: “backups” must be less than “providers”",
                 "所有提供者都被设成了备用节点：backups 必须小于 providers",
             ));
         }
         let is_random = matches!(self.algorithm, Algorithm::Random | Algorithm::WeightedRandom);
         let may_have_backups = self.algorithm.looks() != AlgorithmInput::AtKey && !is_random;
         (self.backups > 0 && !may_have_backups).then_some(Text::new(
-            "As in nginx, hash and random algorithms do not support backups: set backups=0 or another algorithm",
+            "As in nginx, hash and random algorithms do not support backup servers: set backups=0 or choose another algorithm",
             "与 nginx 一样，哈希类算法和 random 不能配备用服务器：请设 backups=0，或换一个算法",
         ))
     }

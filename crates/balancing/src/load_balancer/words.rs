@@ -10,8 +10,8 @@ pub(super) const SUMMARY: Text = Text::new(
 
 pub(super) static MODELLED: &[Text] = &[
     Text::new(
-        "Twenty algorithms. Five reproduce the published reference values of nginx, libmemcached, Envoy and Guava; nginx's hash ring is checked against nginx 1.22.",
-        "二十种算法。其中五种的结果与 nginx、libmemcached、Envoy、Guava 公布的数值完全一致；nginx 的一致性哈希与实际运行的 nginx 1.22 对照过。",
+        "Twenty algorithms. Five reproduce the published reference values from nginx, libmemcached, Envoy and Guava; the nginx hash ring is verified against a real nginx 1.22.",
+        "二十种算法。其中五种的结果与 nginx、libmemcached、Envoy、Guava 公布的参考值完全一致；nginx 的一致性哈希已用 nginx 1.22 实测验证。",
     ),
     Text::new(
         "Providers with workers, a bounded queue and service times; warm-up, slow providers, backups, joining and \
@@ -36,11 +36,11 @@ pub(super) static NOT_MODELLED: &[Text] = &[
         "非幂等请求：POST 一旦发出，nginx 默认不再重试。",
     ),
     Text::new(
-        "Dubbo's reselection after every provider has failed. Like nginx, this model fails the request instead.",
+        "Dubbo's reselection after all providers have failed. Like nginx, this model fails the request instead.",
         "Dubbo 的重新选择：所有提供者都失败后，Dubbo 还会重选一个；这里与 nginx 一样直接放弃。",
     ),
     Text::new(
-        "nginx's single probe request after fail_timeout: here the server returns to full traffic.",
+        "nginx's single probe request after fail_timeout. Here, the server gets full traffic again immediately.",
         "nginx 的探测请求：fail_timeout 到期后，nginx 先只放行一个请求；这里直接恢复全部流量。",
     ),
     Text::new(
@@ -49,7 +49,7 @@ pub(super) static NOT_MODELLED: &[Text] = &[
     ),
     Text::new(
         "Client-side timeouts and retries, and cancellation: a provider finishes abandoned requests.",
-        "客户端的超时、重试与请求取消：已被放弃的请求，提供者仍会处理完。",
+        "客户端的超时、重试与请求取消：本模型中，即使请求已被放弃，提供者也会处理完。",
     ),
 ];
 

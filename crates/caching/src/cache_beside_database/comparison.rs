@@ -17,7 +17,7 @@ static STALE: Searched = Searched {
     title: Text::new("Can a stale price stay in the cache?", "旧值会不会留在缓存里？"),
     note: Text::new(
         "Each cell is model checked on your machine: all interleavings of messages and timers, with arbitrary delays and no expiry. A “yes” opens a counterexample in which the price stays stale until the 60 s TTL expires. A “no” holds only under that column's assumptions.",
-        "每一格都是在本机运行模型检查的结果：遍历消息和定时器的所有交错，延迟任意，缓存不过期。点击“会”可打开反例，其中的旧值要等 60 秒过期后才消失。“不会”只针对这一列的情形。",
+        "每个单元格都是在本机运行模型检查的结果：遍历消息和定时器的所有交错顺序，延迟任意，缓存不过期。点击“会”可打开反例，其中的旧值要等 60 秒过期后才消失。“不会”仅在该列的假设下成立。",
     ),
     property: AGREES.id,
     lasting: STALE_FOR,
@@ -33,7 +33,7 @@ static STALE: Searched = Searched {
         situation("Writer crash, no reader", "写服务宕机，无读请求", &[NO_TIMEOUT, "readers=0"], "crash:w1=1"),
         situation(
             "Fills from a replica, at most one eviction",
-            "回源读从库，最多淘汰一次",
+            "回源查询从库，缓存最多淘汰一次",
             &[NO_TIMEOUT, EARLY_READ, "fill-from=replica"],
             "do.evict=1",
         ),
@@ -63,7 +63,7 @@ pub static COMPARISON: Comparison = Comparison {
     ),
     advice: Text::new(
         "Update the database, then delete the key, and always set a TTL. Leases or versioned sets reject late fills, and CDC survives a writer crash. Delayed double delete removes only fills that arrive within its delay. With replica reads and one eviction, all nine strategies can leave a stale price until the TTL expires.",
-        "先更新数据库再删缓存，并且一定要设过期时间。租约或带版本号更新能拒绝迟到的回填，订阅 binlog 能应对写服务宕机。延迟双删只能清掉在第二次删除之前到达的回填。如果回源读从库，再发生一次淘汰，九种方案都可能把旧值留到过期。",
+        "先更新数据库再删缓存，并且一定要设置过期时间。租约或带版本号更新能拒绝迟到的回填，订阅 binlog 能应对写服务宕机。延迟双删只能清除第二次删除前到达的回填。如果回源时读的是从库，且发生一次缓存淘汰，九种方案都可能让旧值一直保留到过期。",
     ),
     ways: &[
         strategy("Update, then delete", "先更新，再删缓存", &["way=delete-after"]),
@@ -71,7 +71,7 @@ pub static COMPARISON: Comparison = Comparison {
         strategy("Delayed double delete", "延迟双删", &["way=delete-twice"]),
         strategy("Dual write", "双写", &["way=set"]),
         strategy("Lease", "租约", &["way=lease"]),
-        strategy("Versioned delete", "版本号，写时删除", &["way=version-delete"]),
+        strategy("Versioned delete", "带版本号删缓存", &["way=version-delete"]),
         strategy("Versioned set", "版本号，写时更新", &["way=version-set"]),
         strategy("CDC invalidation", "订阅 binlog，删缓存", &["way=log-delete"]),
         strategy("CDC, versioned set", "订阅 binlog，按版本更新", &["way=log-set"]),
@@ -96,7 +96,7 @@ pub static COMPARISON: Comparison = Comparison {
             title: Text::new("A slow reader", "读请求很慢"),
             note: Text::new(
                 "The reader gets a cache miss just before the write, and its fill is delayed.",
-                "读请求恰好在写入前未命中，回填迟到。",
+                "读请求恰好在写入之前缓存未命中，随后的回填又被延迟。",
             ),
             loads: &[
                 Load::of(Text::new("by 200 ms", "晚 200 毫秒"), &[JITTER, "cached=off", "delay=r1:fill.100:c+200ms"]),
@@ -113,7 +113,7 @@ pub static COMPARISON: Comparison = Comparison {
         Trial {
             title: Text::new("The writer crashes", "写服务宕机"),
             note: Text::new(
-                "The writer crashes right after committing. A read arrives during the commit, and refills the key if it was deleted first.",
+                "The writer crashes right after committing. A read arrives during the commit; if the key was deleted first, that read refills it with the old value.",
                 "写服务提交后立即宕机。提交期间有一个读请求到达：如果先删了缓存，该请求就会回填旧值。",
             ),
             loads: &[Load::of(Text::NONE, &[JITTER, "read-at=2ms", "crash=w1@before:db:committed.80"])],

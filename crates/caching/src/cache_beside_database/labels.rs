@@ -64,13 +64,13 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
                 None => MessageLabel::new(Text::new("0 keys deleted", "删除 0 个键"), Text::new("0 keys", "0 个键")),
             }
         }
-        Message::Mark { .. } => word("SET marker", "设标记"),
+        Message::Mark { .. } => word("SET marker", "设置标记"),
         Message::Unmark => word("DEL marker", "清标记"),
         Message::Update { price, .. } => command(format!("UPDATE price = {price}"), format!("UPDATE {price}")),
         Message::Committed(_) => word("committed", "已提交"),
         Message::RolledBack => word("rolled back", "已回滚"),
         Message::Reload { price } => {
-            MessageLabel::new(say!("saved {price}: reload", "已保存 {price}，刷新"), Text::new("reload", "刷新"))
+            MessageLabel::new(say!("saved {price}, reloading", "已保存 {price}，刷新"), Text::new("reload", "刷新"))
         }
         Message::Logged { row, .. } => {
             command(format!("binlog: price = {}", versioned(row)), format!("binlog {}", row.price))

@@ -87,7 +87,7 @@ pub enum Message {
     #[word("deleted", "已删除", "删除已执行，无论键是否存在。")]
     #[about]
     Deleted { call: Call },
-    /// Sets the remote marker, which says that the replica may be stale.
+    /// Sets the remote marker, indicating that the replica may be stale.
     #[request("mark", "设标记", "在缓存中设置标记，表示从库可能存在延迟。")]
     #[about]
     Mark { call: Call },
@@ -133,7 +133,7 @@ pub enum Timer {
     #[word("save", "改价", "用户保存新价格。")]
     Save,
     /// A reader that did not get the lease retries.
-    #[word("ask-again" = "retry", "重试", "没拿到租约的读请求重试。")]
+    #[word("ask-again" = "retry", "重试", "未获得租约的读请求发起重试。")]
     AskAgain,
     /// The delay before the second delete has elapsed.
     #[word("second-delete" = "second delete", "第二次删除", "第二次删除的延迟已到。")]

@@ -78,10 +78,13 @@ fn at_reader(moment: &Moment, here: &Text) -> Option<Text> {
 fn response(moment: &Moment, reader: &Reader, served: u32, reads: usize, here: &Text) -> Text {
     let sentence = match moment.delivered() {
         Some(Message::Loaded { .. }) if reads > 1 => {
-            say!("{here} returns {served} to {reads} coalesced reads", "{here:#}向合并的 {reads} 个请求返回 {served}")
+            say!(
+                "{here} returns {served} to {reads} coalesced reads",
+                "{here:#}将 {served} 返回给被合并的 {reads} 个请求"
+            )
         }
         Some(Message::Loaded { .. }) if moment.sends("fill") => {
-            say!("{here} returns {served} and sends it to the cache", "{here:#}返回 {served}，并发出回填")
+            say!("{here} returns {served} and writes it to the cache", "{here:#}返回 {served}，并回填缓存")
         }
         Some(Message::Loaded { .. }) => say!("{here} returns {served}", "{here:#}返回 {served}"),
         Some(Message::Hit { .. }) => match (reader.settings.local, reader.local) {
@@ -147,7 +150,7 @@ fn at_cache(moment: &Moment, here: &Text) -> Option<Text> {
             let (Row { price, version }, held) = (row, before.row(key, now)?.version);
             say!(
                 "{here} has version {held}, so it rejects {price} at version {version}",
-                "{here:#}已有版本 {held}，拒绝版本为 {version} 的 {price}"
+                "{here:#}中已是版本 {held}，拒绝写入 {price}（版本 {version}）"
             )
         }
         (&(Message::Fill { row: Row { price, .. }, .. } | Message::Set { row: Row { price, .. }, .. }), _) => {
@@ -168,11 +171,11 @@ fn deleted(before: &Cache, after: &Cache, now: LocalTime, here: &Text) -> Text {
     if let Some(Row { price, .. }) = after.row(Key::List, now) {
         return say!(
             "{here} deletes the product's key, but the cached product list still has {price}",
-            "{here:#}删除商品的键，列表里仍是 {price}"
+            "{here:#}删除商品的缓存键，但列表缓存中的价格仍是 {price}"
         );
     }
     match before.row(Key::Product, now) {
-        Some(Row { price, .. }) => say!("{here} deletes {price}", "{here:#}删除 {price}"),
+        Some(Row { price, .. }) => say!("{here} deletes {price}", "{here:#}删除缓存值 {price}"),
         None if after.is_leased(Key::Product, now) => {
             Text::new("The delete does not revoke the lease", "删除之后，租约仍然有效")
         }
@@ -223,14 +226,14 @@ fn at_writer(moment: &Moment, here: &Text) -> Option<Text> {
             say!("{here}'s cache request times out, and it does not retry", "{here:#}操作缓存超时，不再重试")
         }
         (Some(Message::RolledBack), ..) => {
-            say!("{here} learns that the update to {price} rolled back", "{here:#}得知把价格改为 {price} 的事务已回滚")
+            say!("{here} learns that the update to {price} rolled back", "{here:#}得知事务已回滚，价格未能改为 {price}")
         }
         _ if !has_advanced => return switched(moment, here),
         (_, Some(Timer::SecondDelete), _) => say!("{here} sends the second delete", "{here:#}发出第二次删除"),
         (.., Some(Step::Sleep)) => {
             say!(
                 "{here} acknowledges the write and schedules the second delete",
-                "{here:#}返回成功，并将在延迟结束后再删一次缓存"
+                "{here:#}返回成功，稍后执行第二次缓存删除"
             )
         }
         (.., Some(Step::Delete | Step::Set)) if acknowledges => {

@@ -34,7 +34,7 @@ fn mailbox(view: &View, node: NodeId) -> Option<Mailbox> {
 fn entry(view: &View, cache: &Cache, key: Key, now: LocalTime) -> Option<QueuedMessage> {
     let state = match cache.row(key, now) {
         Some(row) => return Some(letter(view, key, row)),
-        None if cache.is_leased(key, now) => Text::new("leased", "已发租约"),
+        None if cache.is_leased(key, now) => Text::new("leased", "已发放租约"),
         None => cache.memory.peek(key.name(), now).map(|_| Text::new("read from the primary", "回源读主库"))?,
     };
     Some(QueuedMessage { name: key.name().into(), state, mood: StatusKind::Waiting })

@@ -22,12 +22,12 @@ pub mod claim {
     )
     .so_far("No stale price past the TTL so far", "目前没有读到超期的旧值")
     .broken("A stale price outlived the TTL", "超过过期时间后仍读到旧值")
-    .held("No stale price outlived the TTL", "没有读到超期的旧值")
+    .held("No stale price outlived the TTL", "超过 TTL 后没有再读到旧值")
     .source("an entry expires one TTL after its fill");
     pub const OWN_WRITE: PropertySpec =
         always("reads-own-write", "Read your writes", "读己之写：保存后能读到自己的修改")
             .so_far("No stale read after a save so far", "目前保存后没有读到旧值")
-            .broken("A reload after saving was stale", "保存后刷新，读到了旧值")
+            .broken("A read after a save was stale", "保存后刷新，读到了旧值")
             .held("No stale read after a save", "保存后没有读到旧值")
             .source("Nishtala 2013, §4.1: a writer invalidates its own cluster for read-after-write semantics");
     pub const MONOTONIC: PropertySpec = always("never-back", "Monotonic reads", "单调读：读到新值后不会再读到旧值")
@@ -89,7 +89,7 @@ fn bounded(times: &mut Times, view: &View) -> MonitorOutput {
         Some((price, age)) => {
             let age = age.short();
             MonitorOutput::Broken(say!(
-                "{price} is served {age} after it was overwritten",
+                "the stale price {price} is served {age} after it was overwritten",
                 "价格修改 {age} 之后，仍然读到 {price}"
             ))
         }
@@ -127,7 +127,7 @@ fn monotonic(_: &mut (), view: &View) -> MonitorOutput {
     });
     pairs.find(|(before, price)| is_older(view, *price, *before)).map_or(MonitorOutput::Unchanged, |(before, price)| {
         MonitorOutput::Broken(say!(
-            "a read returns the older price {price} after {before}",
+            "a read returns the older price {price} after an earlier read returned {before}",
             "读到 {before} 之后，又读到更旧的 {price}"
         ))
     })
@@ -139,7 +139,7 @@ fn committed(_: &mut (), view: &View) -> MonitorOutput {
         |(_, price)| {
             MonitorOutput::Broken(say!(
                 "a read returns {price}, which the database has not committed",
-                "读到了 {price}，而数据库并没有提交它"
+                "读到了数据库未提交的值 {price}"
             ))
         },
     )

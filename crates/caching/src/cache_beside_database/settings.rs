@@ -17,7 +17,7 @@ settings! {
             .help("How a write updates or invalidates the cache.", "写请求如何更新或删除缓存。")
             .source(
                 "Facebook's writers update, then delete: Nishtala 2013, §2",
-                "Facebook 先更新再删除：Nishtala 2013, §2",
+                "Facebook 先更新数据库，再删缓存：Nishtala 2013, §2",
             ),
         is_cached: bool = on("cached")
             .named("Warm cache", "缓存已预热")
@@ -42,11 +42,11 @@ settings! {
             .help("The first writer sets the price to 80, the second to 90.", "第一个写服务把价格改为 80，第二个改为 90。"),
         write_at: Span = time("write-at", Span::ZERO..=HOUR, Span::ZERO)
             .named("Write start time", "写入时刻")
-            .help("When the writes start.", "写请求何时开始。"),
+            .help("When the writes start.", "开始发送写请求的时刻。"),
         reloads: bool = off("reload")
             .named("Reload after saving", "保存后立即刷新")
             .help(
-                "As soon as the write is acknowledged, the user reloads the price through the first reader.",
+                "As soon as the write is acknowledged, the user reads the price again via the first reader.",
                 "写入成功后，用户立即通过第一个读服务读一次。",
             ),
         second_delete: Span = time("second-delete", Span::millis(1)..=HOUR, Span::millis(500))
@@ -56,18 +56,18 @@ settings! {
         timeout: Span = time("timeout", Span::ZERO..=Span::seconds(60), Span::millis(200))
             .named("Cache timeout", "缓存操作超时")
             .help(
-                "A cache write that times out is retried with the timeout doubled. 0 means no timeout.",
+                "A cache write that times out is retried with double the timeout. 0 means no timeout.",
                 "写缓存超时后重试，超时时间每次翻倍。0 表示无限等待。",
             ),
         fill_from: FillFrom = choice("fill-from")
-            .named("Read source on a miss", "回源目标")
+            .named("Source for cache fills", "回源目标")
             .help(
                 "A replica lags behind the primary. Concurrent writes share one remote marker, which is cleared as soon as any of them is replicated.",
                 "从库的数据落后于主库。并发的写入共用一个标记，最先同步到从库的那次写入会清除该标记。",
             )
             .source(
                 "remote markers and invalidation from the replica's log: Nishtala 2013, §5",
-                "remote marker 与按从库 binlog 失效：Nishtala 2013, §5",
+                "remote marker、根据从库 binlog 删除缓存：Nishtala 2013, §5",
             ),
         lag: Span = time("lag", Span::millis(1)..=HOUR, Span::millis(100))
             .named("Replication lag", "主从延迟")
@@ -82,8 +82,8 @@ settings! {
         local: Local = choice("local")
             .named("Client-side cache", "本地缓存")
             .help(
-                "A reader caches hits locally until the cache server invalidates them.",
-                "命中的值缓存在本地，直到收到失效通知。",
+                "A reader keeps cache hits in a local cache until the cache server invalidates them.",
+                "把命中的值缓存在本地，收到失效通知后清除。",
             )
             .source(
                 "CLIENT TRACKING: Redis documentation, Client-side caching",
@@ -91,7 +91,7 @@ settings! {
             ),
         second_cache: SecondCache = choice("second-cache")
             .named("Second cache server", "第二台缓存")
-            .help("Clients switch to it when you trigger a failover.", "触发故障转移后，客户端改用这一台。"),
+            .help("Clients switch to this server when you trigger a failover.", "触发故障转移后，客户端会切换到这台缓存。"),
         commit: Span = time("commit", Span::micros(100)..=Span::seconds(10), Span::millis(5))
             .named("Commit latency", "事务耗时")
             .help("Reads see the previous price until the commit completes.", "事务提交之前，回源读到的仍是旧值。"),
@@ -110,7 +110,7 @@ pub enum FillFrom {
     /// a replica
     #[word("replica", "从库")]
     Replica,
-    /// a replica, or the primary while marked
+    /// a replica, or the primary if the key is marked
     #[word("marker", "从库；有标记时读主库")]
     Marker,
     /// a replica, with CDC from its binlog
@@ -127,8 +127,8 @@ pub enum Sharing {
     /// on
     #[word("on", "开启")]
     On,
-    /// on, reset by a write
-    #[word("forget", "开启；写入后不再合并到之前的回源")]
+    /// on, restarted after a write
+    #[word("forget", "开启，写入后重新回源")]
     UntilWrite,
 }
 
@@ -155,8 +155,8 @@ pub enum SecondCache {
     /// an asynchronous replica
     #[word("replica", "异步复制的从库")]
     Replica,
-    /// an empty spare
-    #[word("spare", "空的备用机")]
+    /// an empty standby
+    #[word("spare", "无数据的备用机")]
     Spare,
     /// a spare, with a flush on failover
     #[word("flushed", "备用机；切换前先清空")]
@@ -172,7 +172,7 @@ pub enum Mistake {
     /// fills have no TTL
     #[mistake("no-ttl", "回填不设过期时间", claim::BOUNDED)]
     NoTtl,
-    /// the cache is changed before the commit
+    /// the cache is modified before the commit
     #[mistake("before-commit", "事务提交前就改缓存", claim::COMMITTED)]
     BeforeCommit,
     /// the write is acknowledged before the cache is changed

@@ -31,22 +31,22 @@ pub const MODELLED: &[Text] = &[
 
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
-        "Load and hit ratios: a run has a few requests for one row.",
+        "Load and hit ratios: each run has only a few requests, all for one row.",
         "负载和命中率：这里只有一条记录和几个请求。",
     ),
     Text::new(
-        "Unlimited retries: a writer makes three attempts and the CDC consumer ten. Reads are not retried.",
-        "无限重试：写服务最多尝试三次，Canal 十次；读请求不重试。",
+        "Unlimited retries. Writers make at most three attempts, and the CDC consumer at most ten. Reads are not retried.",
+        "无限重试：这里写服务最多尝试三次，Canal 最多十次，读请求不重试。",
     ),
     Text::new("Serving a stale value while another reader refreshes it.", "在其他请求回源期间，先返回旧值。"),
     Text::new(
-        "Interactive transactions: here a transaction is a single message, sent after any cache operations inside it.",
-        "交互式事务：这里一个事务就是一条消息，事务内的缓存操作都在这条消息发出之前执行。",
+        "Interactive transactions: here a transaction is a single message, and any cache operations in the transaction run before it is sent.",
+        "交互式事务：本模型把一个事务简化为一条消息，事务内的缓存操作都在发送该消息之前执行。",
     ),
     Text::new("Serialising a key's reads and writes with a lock or a queue.", "用锁或队列把同一个键的读写串行化。"),
     Text::new(
         "Failure detection: you trigger cache failover yourself. Local caches have no TTL.",
-        "故障检测：缓存切换由你手动触发。本地缓存没有过期时间。",
+        "故障检测：缓存的故障转移需手动触发。本地缓存没有过期时间。",
     ),
 ];
 

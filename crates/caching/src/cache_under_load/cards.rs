@@ -48,7 +48,7 @@ fn client_card(client: Option<&Client>) -> Card {
     let is_failing = client.is_some_and(|client| client.tally.timed_out > 0 && client.unrecovered().is_some());
     let timing_out = Text::new("Timing out", "持续超时");
     let alert = match client.and_then(|client| client.denied) {
-        Some(_) => Some(Text::new("False not found", "误报不存在")),
+        Some(_) => Some(Text::new("False “not found”", "误报不存在")),
         None => is_failing.then_some(timing_out),
     };
     let band = Band::new(BandKind::Wrong, Text::new("reads time out", "请求超时"), Text::new("timeouts", "超时"));

@@ -49,8 +49,8 @@ impl Charts {
         let capacity = level(CAPACITY, self.settings.database_capacity().per_second(), &loads);
         let title = Text::new("Database queries per second", "数据库 QPS");
         let note = Text::new(
-            "Each point is an average over an interval, so short bursts can peak higher than shown.",
-            "每个点是一段时间内的平均值，短时尖峰的实际值会比图中更高。",
+            "Each point is an average over an interval, so actual peaks may be higher than shown.",
+            "每个点是一段时间内的平均值，瞬时峰值可能高于图中所示。",
         );
         chart("loads", title, note, Unit::Count, vec![loads, capacity])
     }
@@ -65,7 +65,7 @@ impl Charts {
         let formula = formula.map(|formula| level(Text::new("predicted", "理论值"), (formula.tenths + 5) / 10, &hits));
         let note = Text::new(
             "Counts only the first cache lookup of each read, and only if the cache responds.",
-            "只统计每个请求的第一次缓存查询，不含缓存未响应的查询。",
+            "只统计每个请求的首次缓存查询；缓存未响应时不计入。",
         );
         chart(
             "hits",
@@ -81,7 +81,7 @@ impl Charts {
         let capacity = self.settings.cache_capacity()?.per_second();
         let mut series: Vec<Series> = self.lookups.iter().map(own).collect();
         series.push(level(CAPACITY, capacity, series.first()?));
-        let title = Text::new("Lookups per second, by cache server", "各台缓存的 QPS");
+        let title = Text::new("Lookups per second, by cache server", "各缓存节点的 QPS");
         let note = Text::new("Lookups beyond a server's capacity are queued.", "超出容量的查询在该服务器排队。");
         Some(chart("lookups", title, note, Unit::Count, series))
     }

@@ -35,7 +35,7 @@ pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {
         Message::Fill { read, .. } => command("SET null", read.key),
         Message::Lock(_) => MessageLabel::new(Text::same("SET lock NX"), Text::same("SET NX")),
         Message::Locked(_) => word("OK: locked", "加锁成功"),
-        Message::Busy(_) => word("nil: held", "锁被占用"),
+        Message::Busy(_) => word("nil: lock busy", "锁被占用"),
         Message::Unlock(_) => word("unlock", "解锁"),
         Message::Load(read) => command("SELECT", read.key),
         Message::Loaded { found, .. } => match found {

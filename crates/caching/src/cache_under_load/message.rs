@@ -81,11 +81,11 @@ pub enum Message {
     Load(Read),
     #[named_by(found)]
     Loaded { read: Read, found: Found },
-    /// A row was inserted: delete its cached null and add it to the Bloom filter.
-    #[request("inserted", "新增通知", "新增了一条记录：删除缓存的空值，并把它的键加入布隆过滤器。")]
+    /// A row was inserted: delete the cached null and add the key to the Bloom filter.
+    #[request("inserted", "新增通知", "通知有新增记录：删除缓存的空值，并把该记录的键加入布隆过滤器。")]
     Inserted(Key),
     /// Acknowledges the insert notification.
-    #[word("noted" = "ack", "已处理", "确认新增通知已处理。")]
+    #[word("noted" = "ack", "已处理", "确认已处理记录新增的通知。")]
     Noted(Key),
     /// Notifies clients that the row exists.
     #[word("announce", "发布", "通知客户端该记录已存在。")]
@@ -99,7 +99,7 @@ pub enum Reply {
     #[word("value", "返回数据", "这个键的值。")]
     Value,
     /// The database, or a cached null, says that the row does not exist.
-    #[word("not-found" = "not found", "不存在", "数据库或缓存的空值表明记录不存在。")]
+    #[word("not-found" = "not found", "不存在", "数据库中没有该记录，或命中了缓存的空值。")]
     NotFound,
     /// The Bloom filter says that the row does not exist.
     #[word("filtered", "被过滤", "布隆过滤器判定记录不存在。")]

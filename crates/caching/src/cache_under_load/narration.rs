@@ -13,7 +13,7 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     let (here, now) = (&moment.display_name(node), moment.view().now(node));
     if let (StepKind::Start, Some((cache, _))) = (moment.step().kind, moment.runs::<Cache>()) {
         return Some(match cache.entries.len() {
-            0 => say!("{here} starts empty", "{here:#}启动，没有数据"),
+            0 => say!("{here} starts empty", "{here:#}启动，缓存为空"),
             1 => say!("{here} starts with one key", "{here:#}启动，已预热 1 个键"),
             keys => say!("{here} starts with {keys} keys", "{here:#}启动，已预热 {keys} 个键"),
         });
@@ -119,7 +119,7 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text, now: LocalTime
         Message::Hit { again: false, .. } => say!("{here} returns the cached result", "{here:#}返回缓存的结果"),
         Message::Hit { .. } | Message::Miss { again: true, .. } if sends("load") => {
             say!(
-                "There is still no fresh value, so {here} queries the database",
+                "There is still no fresh value in the cache, so {here} queries the database",
                 "缓存里仍然没有新值，{here:#}持锁回源"
             )
         }
@@ -151,7 +151,7 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text, now: LocalTime
         Message::Busy(_) if moment.effects().is_empty() => {
             say!(
                 "The lock is already held and no read is waiting, so {here} stops trying to acquire it",
-                "锁被占用，且没有等待中的请求，{here:#}放弃加锁"
+                "锁已被占用，且本地没有请求在等待，{here:#}放弃加锁"
             )
         }
         Message::Busy(_) => say!("The lock is held, so {here} sleeps for {SLEEP}", "锁被占用，{here:#}休眠 {SLEEP}"),
@@ -186,7 +186,10 @@ fn loaded(moment: &Moment, found: Found, here: &Text) -> Text {
         (Found::Failed, false) => match (count("load"), count("error")) {
             (0, 0 | 1) => say!("{here}'s query fails", "{here:#}回源失败"),
             (0, reads) => {
-                say!("One query fails, and {reads} reads get its error", "一次回源失败，{reads} 个请求一起报错")
+                say!(
+                    "One query fails, and all {reads} waiting reads fail with it",
+                    "一次回源失败，{reads} 个请求一起报错"
+                )
             }
             _ => Text::new("The query fails, and each waiting read retries separately", "回源失败，等待的请求各自回源"),
         },
@@ -201,11 +204,11 @@ fn at_cache(moment: &Moment, cache: &Cache, here: &Text, now: LocalTime) -> Opti
             (true, key) if left == Span::ZERO => {
                 say!("{here} has {key}, but it is stale", "{here:#}里有{key:#}，但已逻辑过期")
             }
-            (true, key) => say!("{here} has {key} cached", "{here:#}里有{key:#}"),
+            (true, key) => say!("{here} has {key} cached", "{here:#}中已缓存{key:#}"),
         },
         (_, Some((_, Message::Miss { read, .. }))) => match (cache.entries.contains_key(&read.key), name(read.key)) {
             (true, key) => say!("The entry for {key} has expired", "{key:#}已经过期"),
-            (false, key) => say!("{here} has no entry for {key}", "{here:#}里没有{key:#}"),
+            (false, key) => say!("{here} has no entry for {key}", "{here:#}中没有缓存{key:#}"),
         },
         (_, Some((to, Message::Locked(read)))) => match (cache.locks.get(&read.key), name(read.key)) {
             (Some(lock), _) => {
@@ -221,7 +224,10 @@ fn at_cache(moment: &Moment, cache: &Cache, here: &Text, now: LocalTime) -> Opti
         (Some(Message::Get { .. }), None) => match moment.runs::<Cache>()?.0.waiting() {
             0 => say!("{here} starts the lookup", "{here:#}开始处理这次查询"),
             queued => {
-                say!("{here} is busy, and its queue grows to {queued}", "{here:#}正忙，这次查询排在第 {queued} 位")
+                say!(
+                    "{here} is busy, so its queue length grows to {queued}",
+                    "{here:#}正忙，这次查询排在第 {queued} 位"
+                )
             }
         },
         (Some(&Message::Fill { read, ttl, .. }), _) => match (cache.victim(now).map(name), name(read.key)) {
@@ -264,16 +270,16 @@ fn at_database(moment: &Moment, database: &Database) -> Option<Text> {
         },
         (_, Some((to, Message::Loaded { found, .. }))) => match found {
             Found::Row => say!("The database returns the row to {to}", "数据库把记录返回给{to:#}"),
-            Found::NoRow => say!("The database finds no row for {to}'s query", "{to:#}的查询没有查到记录"),
+            Found::NoRow => say!("The database finds no row for {to}'s query", "{to:#}的查询结果为空"),
             Found::Failed => say!("{to}'s query fails", "{to:#}的查询失败了"),
         },
         (_, Some((_, Message::Inserted(_)))) => say!("The row for key {key} is committed", "键 {key} 的记录已提交"),
         (_, Some((_, Message::Announce(_)))) => {
-            say!("The clients are notified that key {key} exists", "通知客户端键 {key} 已存在")
+            say!("The clients are notified that key {key} exists", "向客户端发送通知：键 {key} 已存在")
         }
         (Some(Message::Noted(_)), None) => {
             say!(
-                "The clients are not notified of key {key} until every node has acknowledged the insert",
+                "Clients are not told that key {key} exists until every node has acknowledged the insert",
                 "所有节点都确认之后，才会通知客户端键 {key} 已存在"
             )
         }

@@ -20,20 +20,17 @@ pub mod claim {
             .held("The database was never overloaded", "数据库始终没有过载")
             .source("arrivals beyond capacity, over a window of 100 ms or more, can only queue");
     pub const ONE_LOAD: PropertySpec =
-        always("one-load", "A missing key is loaded only once", "缺失的键只由一个请求回源")
+        always("one-load", "A missing key is loaded only once", "键未命中时只有一个请求回源")
             .so_far("No duplicate load so far", "目前没有重复回源")
             .broken("One key was loaded several times", "同一个键被重复回源")
-            .held("No load was duplicated", "没有重复回源")
+            .held("No duplicate loads", "没有重复回源")
             .source("Nishtala 2013, §3.2.1: one client gets the lease, and the others wait for its fill");
-    pub const ONE_PER_PROCESS: PropertySpec = always(
-        "one-per-process",
-        "At most one load per key in each process",
-        "每个进程对同一个键最多只有一次回源在进行",
-    )
-    .so_far("One load per process so far", "目前进程内没有并发回源")
-    .broken("Concurrent loads of a key in one process", "同一进程并发回源同一个键")
-    .held("One load per process at a time", "进程内没有并发回源")
-    .source("Go singleflight: one execution is in flight for a key at a time");
+    pub const ONE_PER_PROCESS: PropertySpec =
+        always("one-per-process", "At most one load per key in each process", "同一进程内，同一个键不会并发回源")
+            .so_far("No concurrent loads in a process so far", "目前进程内没有并发回源")
+            .broken("Concurrent loads of a key in one process", "同一进程并发回源同一个键")
+            .held("No concurrent loads within a process", "进程内没有并发回源")
+            .source("Go singleflight: one execution is in flight for a key at a time");
     pub const NO_MISS: PropertySpec = always("no-miss", "The hot key is always cached", "热点键一直在缓存里")
         .so_far("No read has missed so far", "目前请求全部命中")
         .broken("A read missed the cache", "有请求未命中缓存")
@@ -47,17 +44,17 @@ pub mod claim {
             .source("Nishtala 2013, §3.3: one key can be a fifth of a server's requests");
     pub const NEVER_DENIED: PropertySpec =
         always("never-denied", "An existing row is never reported missing", "存在的数据不会被误报为不存在")
-            .so_far("No false “not found” so far", "目前没有误报不存在")
+            .so_far("No false “not found” so far", "目前没有数据被误报为不存在")
             .broken("An existing row was reported missing", "数据存在，却返回不存在")
-            .held("No row was wrongly reported missing", "没有误报不存在")
+            .held("No row was wrongly reported missing", "没有数据被误判为不存在")
             .source("a read must find a row that was committed and announced before it");
     pub const RECOVERS: PropertySpec = eventually(
         "recovers",
-        "Recovery: after a failure, at least 10% of all reads succeed consecutively",
+        "Recovery: after a failure, an unbroken run of successful reads makes up at least 10% of all reads",
         "故障后能恢复：连续成功的请求数达到请求总数的 10%",
     )
-    .so_far("Reads have failed; no recovery yet", "有请求失败，还没恢复")
-    .broken("Reads still failed near the end", "临近结束仍有请求失败")
+    .so_far("Reads failing; not yet recovered", "有请求失败，还没恢复")
+    .broken("Reads still failing near the end", "临近结束仍有请求失败")
     .held("Reads eventually succeed", "请求最终都能成功")
     .source("Bronson 2021: a metastable failure persists after its trigger is removed");
 }
@@ -104,7 +101,7 @@ fn servers_cope(arrivals: &mut BTreeMap<NodeId, VecDeque<LocalTime>>, view: &Vie
     match capacity.and_then(|capacity| excess(arrivals.entry(server).or_default(), view.now(server), capacity)) {
         Some((arrived, possible, window)) => MonitorOutput::Broken(say!(
             "{arrived} lookups reach one server within {window}, but it can handle only {possible}",
-            "{window} 内有 {arrived} 次查询落到同一台缓存，它只能处理 {possible} 次"
+            "{window} 内有 {arrived} 次查询落到同一个缓存节点，超过其处理上限 {possible} 次"
         )),
         None => MonitorOutput::Unchanged,
     }
@@ -125,7 +122,7 @@ fn one_load(_: &mut (), view: &View) -> MonitorOutput {
     let cached = at::<Cache>(view, home).and_then(|cache| cache.entries.get(&key));
     if cached.is_some_and(|cached| view.now(home) < cached.expires) {
         return MonitorOutput::Broken(say!(
-            "key {key} is loaded although a fresh value is cached",
+            "key {key} is reloaded even though a fresh value is cached",
             "缓存里已经有键 {key} 的新值，却又回源了一次"
         ));
     }
@@ -169,8 +166,8 @@ fn recovers(outstanding: &mut Outstanding<u32>, view: &View) -> MonitorOutput {
     }
     outstanding.judge(client.and_then(Client::unrecovered), |_| {
         Text::new(
-            "reads have failed, and too few have succeeded since",
-            "有请求失败，且此后成功的请求太少，不足以判定为已恢复",
+            "too few successful reads since the failures to count as recovered",
+            "有请求失败，之后的成功请求数还不足以判定系统已恢复",
         )
     })
 }

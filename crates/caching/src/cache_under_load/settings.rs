@@ -40,36 +40,36 @@ settings! {
             .help("The predictions assume Poisson arrivals.", "理论公式假设请求按泊松过程到达。"),
         keys: u32 = number("keys", 1..=100_000, 1)
             .named("Rows", "数据行数")
-            .help("The database has keys 1 to N.", "数据库里有键 1 到 N。"),
+            .help("The database has keys 1 to N.", "数据库中键的范围为 1 到 N。"),
         popularity: Popularity = choice("popularity")
             .named("Key distribution", "访问分布")
-            .help("How reads are distributed over the rows.", "读请求怎样分布在各行上。"),
+            .help("How reads are distributed over the rows.", "读请求在各行数据上的分布。"),
         absent: u32 = number("absent", 0..=100, 0)
             .named("Reads of nonexistent IDs (%)", "查询不存在 ID 的请求占比（%）")
-            .help("These reads find no row in the database.", "这些请求在数据库里查不到记录。"),
+            .help("These reads find no row in the database.", "这类请求查询的记录在数据库中不存在。"),
         has_random_ids: bool = either("ids", const { &[
-            word("same", "always the same", "总是同一个"),
+            word("same", "always the same", "固定 ID"),
             word("random", "random", "随机生成"),
         ] })
             .named("Nonexistent ID", "不存在的 ID")
             .help(
-                "A dead link repeats one ID; an attacker generates random ones.",
+                "A broken link requests the same missing ID repeatedly; an attacker generates random IDs.",
                 "失效链接会反复请求同一个 ID，攻击者则会随机生成 ID。",
             ),
         ttl: Span = time("ttl", Span::millis(10)..=Span::days(10), Span::seconds(60))
             .named("TTL", "过期时间")
-            .help("T: how long a loaded row stays in the cache.", "即 T，回填的数据在缓存里保留多久。"),
+            .help("T: how long a loaded row stays in the cache.", "即 T，回填数据在缓存中的保留时长。"),
         warm: Span = time("warm", Span::ZERO..=HOUR, Span::millis(50))
             .named("Expiry time of preloaded entries", "预热数据的过期时刻")
             .help(
-                "The first rows are preloaded into the cache. Set to 0 to start with a cold cache.",
-                "缓存启动时已预热前几行数据，这些数据在此时刻过期；设为 0 则从空缓存开始。",
+                "The first few rows are preloaded into the cache and expire at this time. Set to 0 to start with a cold cache.",
+                "前几行数据会预热到缓存中，并在该时刻过期。设为 0 表示不预热。",
             ),
         jitter: u32 = number("jitter", 0..=50, 0)
             .named("TTL jitter (%)", "过期时间随机浮动（%）")
             .help(
-                "The maximum random variation of each TTL, up or down.",
-                "每个键的过期时间上下随机浮动的最大幅度。",
+                "The maximum random jitter added to or subtracted from each TTL.",
+                "各键 TTL 的最大随机偏移（可正可负）。",
             ),
         lock_ttl: Span = time("lock-ttl", Span::ZERO..=HOUR, Span::seconds(10))
             .named("Lock TTL", "锁的过期时间")
@@ -77,16 +77,16 @@ settings! {
             .source("Nishtala 2013: one lease per key every 10 s", "Nishtala 2013：每个键 10 秒只发一个租约"),
         beta: u32 = number("beta", 25..=400, 100)
             .named("Early refresh β (%)", "提前刷新的 β（%）")
-            .help("A higher β refreshes the key earlier and causes fewer concurrent loads.", "β 越大，刷新越早，并发回源越少。")
+            .help("A higher β means earlier refreshes and fewer concurrent cache fills.", "β 越大，刷新越早，并发回源越少。")
             .cited("Vattani 2015"),
         empty_ttl: Span = time("empty-ttl", Span::ZERO..=Span::days(1), Span::ZERO)
             .named("Negative cache TTL", "空值的过期时间")
-            .help("How long a null is cached. 0 disables negative caching.", "设为 0 则不缓存空值。"),
+            .help("How long a null result is cached. 0 disables negative caching.", "设为 0 则不缓存空值。"),
         filter_for: u32 = number("filter", 0..=100_000, 0)
             .named("Bloom filter capacity", "布隆过滤器的设计容量")
             .help(
-                "The number of rows at which the false positive rate is 1%. 0 disables the filter.",
-                "达到此行数时误判率为 1%；0 表示不启用。",
+                "The row count at which the false positive rate reaches 1%. Set it to 0 to disable the filter.",
+                "数据量达到该行数时，误判率为 1%；0 表示不启用。",
             )
             .cited("Bloom 1970"),
         limits_loads: bool = off("limit")
@@ -110,7 +110,7 @@ settings! {
         timeout: Span = time("timeout", Span::millis(10)..=Span::seconds(120), Span::seconds(1))
             .named("Timeout", "超时时间")
             .help(
-                "Applies to a client's read and to an instance's query.",
+                "Applies to both client reads and the instances' database queries.",
                 "同时用于客户端的读请求和实例的数据库查询。",
             ),
         retries: u8 = number("retries", 0..=5, 0)
@@ -118,7 +118,7 @@ settings! {
             .help("After a timeout or an error, the client retries immediately.", "超时或出错后，客户端立即重试。"),
         size: u32 = number("size", 1..=100_000, 1_000)
             .named("Entries per cache server", "每台缓存的容量")
-            .help("A row or a cached null takes one entry.", "一行数据或一个空值各占一个缓存项。"),
+            .help("Each cached row or null result takes up one entry.", "一行数据或一个空值各占一个缓存项。"),
         evicts: bool = unless("eviction", const { &[
             word("lru", "evict (allkeys-lru)", "淘汰（allkeys-lru）"),
             word("none", "reject writes (noeviction)", "拒绝写入（noeviction）"),
@@ -131,20 +131,20 @@ settings! {
             ),
         servers: u8 = number("servers", 1..=10, 1)
             .named("Cache servers", "缓存服务器数量")
-            .help("Keys are sharded evenly across them.", "键平均分片到各台服务器。"),
+            .help("Keys are sharded evenly across the cache servers.", "键均匀分布到各台服务器。"),
         cache_limit: u32 = number("cache-limit", 0..=100_000, 0)
             .named("Lookups per second per server", "每台缓存的 QPS 上限")
-            .help("Excess lookups are queued. 0 means unlimited.", "超出的查询排队；0 表示不限。"),
+            .help("Excess lookups are queued. 0 means unlimited.", "超出上限的查询需排队；0 表示不限。"),
         on_failure: OnFailure = choice("on-failure")
             .named("Cache fallback", "缓存降级方案")
-            .help("Where an instance reads when a cache server is unreachable.", "缓存服务器不可达时，实例改从哪里读取。")
+            .help("Where an instance reads from when a cache server is unreachable.", "缓存服务器不可达时，实例改从哪里读取。")
             .source(
                 "Nishtala 2013, §3.3: the spare server is its Gutter pool",
                 "Nishtala 2013，§3.3：备用缓存即 Gutter",
             ),
         hot_key: HotKey = choice("hot-key")
             .named("Hot key placement", "热点键存放位置")
-            .help("Where the hottest key, key 1, is read from.", "最热的键（键 1）从哪里读。"),
+            .help("Where reads of the hottest key (key 1) are served.", "最热的键（键 1）从哪里读。"),
         mistake: Mistake = mistakes(),
     }
 }
@@ -157,7 +157,7 @@ pub enum Strategy {
     /// singleflight: one load per process
     #[word("singleflight", "进程内合并回源（singleflight）")]
     Singleflight,
-    /// mutex: one load in total
+    /// mutex: one load across all processes
     #[word("lock", "互斥锁")]
     Lock,
     /// probabilistic early refresh
@@ -192,7 +192,7 @@ pub enum Popularity {
     #[word("one-hot", "20% 的请求读同一个热点键")]
     OneHot,
     /// the three newest rows
-    #[word("newest", "只读最新的三行")]
+    #[word("newest", "只读取最新三行")]
     Newest,
 }
 
@@ -211,7 +211,7 @@ pub enum OnFailure {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum HotKey {
-    /// on one server
+    /// on a single server
     #[word("one-server", "单台缓存服务器")]
     OneServer,
     /// replicated to every server
@@ -248,7 +248,7 @@ pub enum Mistake {
     /// an insert does not update the Bloom filter
     #[mistake("filter-not-told", "新增后不更新过滤器", claim::NEVER_DENIED)]
     FilterNotTold,
-    /// the random number has 100 values, including 0
+    /// the random number takes only 100 values, one of which is 0
     #[mistake("zero-throw", "随机数只有 100 种取值，且包含 0", claim::DATABASE_COPES)]
     ZeroThrow,
 }

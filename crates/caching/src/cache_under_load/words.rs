@@ -23,8 +23,7 @@ pub const MODELLED: &[Text] = &[
         "缓存空值、真实的布隆过滤器、过期时间随机浮动、回源限流。",
     ),
     Text::new(
-        "A database with a queue. It also executes queries that have timed out, and their results are not \
-         cached.",
+        "A database with a request queue. Queries that have timed out are still executed, but their results are not cached.",
         "带请求队列的数据库。已超时的查询仍会执行，但结果不会回填。",
     ),
     Text::new(
@@ -36,25 +35,28 @@ pub const MODELLED: &[Text] = &[
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
         "Updates: rows never change, so a cached row is never stale.",
-        "数据更新：这里记录不变，缓存不会出现脏数据。",
+        "数据更新：本模型中记录不会被修改，因此缓存不会出现脏数据。",
     ),
     Text::new(
         "Redis's approximate LRU, which samples five keys: this LRU is exact. Locks use no memory.",
         "Redis 的近似 LRU（抽样五个键）：这里使用精确的 LRU，且锁不占用内存。",
     ),
     Text::new(
-        "memcached's lease, which grants the lock in the miss response. Here that takes two round trips.",
-        "memcached 的租约在未命中时一并授予锁；这里需要两次往返。",
+        "memcached's leases, which grant the lock as part of the miss response. Here, locking after a miss takes a second round trip.",
+        "memcached 的租约机制：未命中时随响应一并授予锁。本模型需要两次往返。",
     ),
     Text::new(
         "Degradation under overload: a server queues up to 10,000 requests, but never slows down or crashes.",
-        "过载时的性能下降：这里的服务器最多排队一万个请求，不会因此变慢或宕机。",
+        "过载导致的性能下降（本模型中服务器最多排队一万个请求，不会因此变慢或宕机）。",
     ),
     Text::new(
-        "Rebuilding a Bloom filter: a restarted instance runs without one. The database node also acts as the writer.",
-        "布隆过滤器的重建：实例重启后不再使用过滤器。数据库节点同时充当新增记录的写入方。",
+        "Rebuilding a Bloom filter: a restarted instance runs without one. A separate writer: the database node inserts new rows itself.",
+        "布隆过滤器的重建：这里实例重启后不再使用过滤器。新增记录也由数据库节点自己写入。",
     ),
-    Text::new("Blocking early refresh: here it runs in the background.", "同步的提前刷新：这里提前刷新在后台回源。"),
+    Text::new(
+        "Synchronous early refresh: here the refresh runs in the background.",
+        "同步执行的提前刷新（本模型在后台异步刷新）。",
+    ),
 ];
 
 pub const TERMS: &[Term] = terms![Message::TERMS, Reply::TERMS, Found::TERMS, NewRow::TERMS, Timer::TERMS];
@@ -67,7 +69,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: FAIL,
         name: Text::new("Query failure", "查询失败"),
-        help: Text::new("The next query to finish returns an error.", "下一个执行完的查询将返回错误。"),
+        help: Text::new("Makes the next query that completes return an error.", "下一个执行完的查询将返回错误。"),
         applies: is_database,
         arguments: &[],
     },

@@ -56,13 +56,13 @@ pub(super) fn contradiction(
     } else {
         let says = match violating.answer.as_ref().and_then(|answer| answer.version) {
             Some(version) => say!(
-                "No linearization explains the response to {me} with version {version}.",
-                "没有任何线性化顺序能解释{me:#}收到的响应（版本 {version}）。"
+                "No linearization is consistent with the response {me} received (version {version}).",
+                "{me:#}收到的响应（版本 {version}）与所有可能的线性化顺序都矛盾。"
             ),
             None => {
                 say!(
                     "No linearization explains why {me} {saw} {observed}.",
-                    "没有任何线性化顺序能解释{me:#}为何{saw:#} {observed}。"
+                    "{me:#}{saw:#} {observed}，这与所有可能的线性化顺序都矛盾。"
                 )
             }
         };

@@ -105,8 +105,8 @@ pub fn database_card(
         flagged(card, Text::new("Reversed", "决定被推翻"), Text::new("aborted after committing", "提交之后又回滚"))
     } else if let Some(outcome) = deviation(sites, site, decision) {
         let detail = match outcome {
-            Outcome::Commit => Text::new("committed, but aborted elsewhere", "已提交，别处却已回滚"),
-            Outcome::Abort => Text::new("aborted, but committed elsewhere", "已回滚，别处却已提交"),
+            Outcome::Commit => Text::new("committed, but aborted elsewhere", "已提交，其他节点却已回滚"),
+            Outcome::Abort => Text::new("aborted, but committed elsewhere", "已回滚，其他库已提交"),
         };
         card.band(Some(Band::new(BandKind::Wrong, detail, applied(outcome))))
             .alert(Some(Text::new("Inconsistent", "不一致")))

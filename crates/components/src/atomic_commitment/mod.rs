@@ -102,7 +102,7 @@ pub mod claim {
     pub const AGREEMENT: PropertySpec =
         always("agreement", "Agreement: no two nodes decide differently", "一致性：所有节点的决定相同")
             .so_far("All decisions agree so far", "目前决定都一致")
-            .broken("One committed, another aborted", "部分节点提交，部分节点回滚")
+            .broken("Nodes disagree on the outcome", "部分节点提交，部分节点回滚")
             .held("All decisions agree", "决定都一致")
             .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
     pub const ALL_VOTED_YES: PropertySpec = always(
@@ -111,7 +111,7 @@ pub mod claim {
         "有效性：所有数据库都投赞成票才能提交",
     )
     .so_far("Every commit so far was unanimous", "已提交的事务目前均获全票赞成")
-    .broken("A commit lacked a yes vote", "事务未获全票赞成就已提交")
+    .broken("Committed without a unanimous vote", "事务未获全票赞成就已提交")
     .held("Every commit was unanimous", "已提交的事务均获全票赞成")
     .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
     pub const ABORT_HAS_A_REASON: PropertySpec = always(
@@ -120,7 +120,7 @@ pub mod claim {
         "非平凡性：没有反对票、超时或故障就不会回滚",
     )
     .so_far("No unjustified abort so far", "目前没有无故回滚")
-    .broken("An order was aborted for no reason", "订单被无故回滚")
+    .broken("An order was aborted without cause", "订单被无故回滚")
     .held("No unjustified abort", "没有无故回滚")
     .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
     pub const IRREVOCABLE: PropertySpec =
@@ -140,7 +140,7 @@ pub mod claim {
     .source("strict two-phase locking");
     pub const FORGETTING: PropertySpec = always(
         "forgets-only-what-is-done",
-        "The coordinator forgets a commit only after it is durable at every database",
+        "The coordinator forgets a committed transaction only after the commit is durable at every database",
         "所有数据库都将提交结果落盘后，协调者才能清除提交记录",
     )
     .so_far("No commit forgotten too early so far", "目前没有过早清除提交记录")
@@ -164,7 +164,7 @@ pub mod claim {
             .source("termination, as the client sees it");
     pub const CONSERVED: PropertySpec =
         eventually("goods-and-money-agree", "Stock and payments eventually match", "库存与支付最终一致")
-            .so_far("Stock and payments differ for now", "库存与支付暂时不一致")
+            .so_far("Stock and payments don't match yet", "库存与支付暂时不一致")
             .broken("Stock and payments do not match", "库存与支付不一致")
             .held("Stock and payments match", "库存与支付一致")
             .source("atomicity: no order stays partially applied");

@@ -156,7 +156,7 @@ impl<P: Probe> Watch<P> for AbortHasAReason {
                         let here = title(*node);
                         return MonitorOutput::Broken(say!(
                             "{here} aborted order {transaction:#} without a no vote, a timeout or a fault",
-                            "没有反对票、超时或故障，{here:#}却回滚了订单 {transaction:#}"
+                            "在没有反对票、超时或故障的情况下，{here:#}回滚了订单 {transaction:#}"
                         ));
                     }
                 }
@@ -185,7 +185,7 @@ impl<P: Probe> Watch<P> for Irrevocable {
             if decisions.record(observation) && decisions.committed.has(node) && decisions.aborted.has(node) {
                 return MonitorOutput::Broken(say!(
                     "{here} has both committed and aborted order {transaction:#}",
-                    "{here:#}对订单 {transaction:#} 既提交过又回滚过"
+                    "{here:#}既提交又回滚了订单 {transaction:#}"
                 ));
             }
         }
@@ -224,7 +224,7 @@ fn lock_violation(database: &Database, transaction: Transaction, node: NodeId) -
         let row = row + 1;
         return Some(say!(
             "{here} still holds the lock on row {row} for order {transaction:#}, which is already decided",
-            "订单 {transaction:#} 已有决定，{here:#}仍持有第 {row} 行的锁"
+            "订单 {transaction:#} 已有决定，但{here:#}仍持有第 {row} 行的锁"
         ));
     }
     let undecided =
@@ -296,7 +296,7 @@ impl<P: Probe> Watch<P> for NobodyInDoubt {
             ),
             1 => say!(
                 "{here} and one other database voted yes on order {transaction:#} and cannot decide unilaterally",
-                "{here:#}与另外一个数据库对订单 {transaction:#} 投过赞成票，不能自行决定"
+                "{here:#}和另一个数据库已对订单 {transaction:#} 投了赞成票，不能自行决定"
             ),
             _ => say!(
                 "{here} and {others} other databases voted yes on order {transaction:#} and cannot decide unilaterally",

@@ -12,13 +12,13 @@ pub const PARTICIPANTS: Setting<u8> = number("participants", 1..=PARTICIPANTS_MA
     .help("How many databases every order touches.", "每个订单涉及多少个数据库。")
     .source(
         "the smallest cluster that still has a majority with one node down",
-        "这是多数派不必包含全部节点的最小集群规模",
+        "一个节点宕机后仍能形成多数派的最小集群规模",
     );
 
 /// The number of orders.
 pub const ORDERS: Setting<u32> = number("orders", 1..=20_000, 1)
     .named("Orders", "订单数")
-    .help("How many orders the client places, one transaction each.", "客户端共下多少单，每单一个事务。")
+    .help("How many orders the client places, one transaction each.", "客户端的下单总数，每笔订单对应一个事务。")
     .source("one order is enough to show the protocol", "一个订单就足以演示协议");
 
 /// The number of concurrent orders.
@@ -52,8 +52,8 @@ pub const ANSWER_TIMEOUT: Setting<Span> =
 pub const REFUSE: Setting<Refuser> = choice("refuse")
     .named("Rejecting database", "拒绝方")
     .help(
-        "The database that rejects every order: out of stock, or the card is over its limit.",
-        "拒绝所有订单的数据库：库存不足，或银行卡超出限额。",
+        "The database that rejects every order, because the item is out of stock or the card is over its limit.",
+        "指定哪个数据库拒绝所有订单（库存不足或银行卡超出限额）。",
     )
     .source("a business rejection, not a fault", "这是业务上的拒绝，不是故障");
 

@@ -82,7 +82,7 @@ pub enum Record<B: Body> {
     /// A half message appended to the half topic, or re-appended for a check-back.
     ///
     /// `replaces` is the earlier copy, if it is re-appended.
-    #[word("append-half" = "append half message", "追加半消息", "半消息写入半消息主题，首次写入或回查时重新追加。")]
+    #[word("append-half" = "append half message", "追加半消息", "首次收到半消息或发起回查时，将其追加到半消息主题。")]
     #[about(half)]
     AppendHalf { offset: Offset, half: Half<B>, replaces: Option<Offset> },
     /// An op topic record: this half message is committed.
@@ -91,8 +91,8 @@ pub enum Record<B: Body> {
     #[commit("op-commit" = "op: commit", "Op：提交", "Op 主题中的记录：这条半消息已提交。")]
     #[abort("op-rollback" = "op: rollback", "Op：回滚", "Op 主题中的记录：这条半消息已回滚，但仍留在日志里。")]
     Operation { subject: Subject, half: Offset, outcome: Outcome },
-    /// Check-backs are exhausted: the message moves to a separate topic and is not delivered.
-    #[word("park", "搁置", "回查次数用尽仍没有结果：消息移到专门的主题，不再自动投递。")]
+    /// Check-back attempts are exhausted: the message is moved to a separate topic and is not delivered.
+    #[word("park", "停止回查", "回查次数用尽仍没有结果：消息移到专门的主题，不再自动投递。")]
     Park { subject: Subject, half: Offset },
 }
 

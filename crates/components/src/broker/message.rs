@@ -33,8 +33,8 @@ pub enum Message<B: Body> {
     #[request("check-back", "回查（check-back）", "消息队列向生产者组的任意一个实例询问本地事务的结果。")]
     #[about(body)]
     CheckBack { half: Offset, body: B },
-    /// A producer in the group is alive and can receive check-backs.
-    #[request("register", "注册", "生产者组的一个实例在线，可以向它回查。")]
+    /// Announces that a producer in the group is alive and can receive check-backs.
+    #[request("register", "注册", "声明生产者组中的某个实例在线，可以接收回查请求。")]
     Register,
     /// A delivery or redelivery to the consumer.
     #[request("deliver", "投递", "把消息投递给消费者，可能是第一次，也可能是重投。")]

@@ -62,7 +62,7 @@ pub fn half_mailboxes<B: Body>(node: NodeId, log: &Log<B>, checking: &Checking) 
         .map(|half| letter(&half.body, Text::new("check-backs exhausted", "回查次数用尽"), StatusKind::Holding))
         .collect();
     if !parked.is_empty() {
-        boxes.push(Mailbox { node, name: Text::new("Parked", "已搁置"), letters: parked });
+        boxes.push(Mailbox { node, name: Text::new("Parked", "已停止回查"), letters: parked });
     }
     boxes
 }

@@ -192,7 +192,7 @@ pub fn narrate<M: Asks>(moment: &Moment, _name: fn(NodeId) -> &'static str) -> O
 pub const LINEARIZABLE: PropertySpec = always(
     "linearizable",
     "Linearizability: clients see a single counter that applies each command once",
-    "线性一致性：客户端看到的是同一个计数器，每个命令只执行一次",
+    "线性一致性：在客户端看来只有一个计数器，每条命令只执行一次",
 )
 .so_far("The history is linearizable so far", "目前满足线性一致性")
 .broken("A response was not linearizable", "有响应违反了线性一致性")

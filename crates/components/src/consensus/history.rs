@@ -85,14 +85,13 @@ fn contradiction(calls: &[Call], index: usize, name: &dyn Fn(NodeId) -> Text) ->
         Some(other) => regression(wrong, other, &me, &name(client(other))),
         None if returned > most => {
             say!(
-                "{me} got {returned} when the counter could be at most {most}.",
-                "{me:#}得到 {returned}，而计数器当时最多是 {most}。"
+                "{me} got {returned}, but the counter could not have exceeded {most} at that point.",
+                "{me:#}收到的结果是 {returned}，但当时计数器的值不可能超过 {most}。"
             )
         }
-        None => say!(
-            "No linearization explains why {me} got {returned}.",
-            "没有一种线性化顺序能解释{me:#}为什么得到 {returned}。"
-        ),
+        None => {
+            say!("No linearization explains why {me} got {returned}.", "不存在能让{me:#}得到 {returned} 的线性化顺序。")
+        }
     };
     Contradiction {
         operation: index as u32,

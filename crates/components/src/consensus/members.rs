@@ -13,7 +13,7 @@ pub const fn intervention(arguments: &'static [Argument]) -> Intervention {
         name: Text::new("Change membership", "变更成员"),
         help: Text::new(
             "The leader reconfigures the cluster to this range of servers, using the selected algorithm.",
-            "Leader 按所选的变更方式，把集群成员改为这个范围内的服务器。",
+            "Leader 按所选的变更方式，将集群成员变更为指定范围内的服务器。",
         ),
         applies: is_server,
         arguments,

@@ -33,7 +33,7 @@ pub const PATIENCE: Setting<Span> = time("client-timeout", Span::millis(1)..=Spa
 /// The size of the initial configuration.
 pub const fn members(servers_max: u8) -> Setting<u8> {
     number("members", 0..=servers_max as u32, 0).named("Initial members", "初始成员数").help(
-        "How many servers are in the initial configuration, counting from Server 1; 0 means all. The others can be added later.",
+        "The number of servers in the initial configuration, starting from Server 1; 0 means all. The rest can be added later.",
         "初始配置包含几台服务器，从服务器 1 算起；0 表示全部。其余的可以之后加入。",
     )
 }

@@ -55,13 +55,13 @@ pub mod claim {
         "Eventual atomicity: every service applies an order, or none does",
         "最终一致：订单要么在所有服务生效，要么都不生效",
     )
-    .so_far("An order is partially applied for now", "有订单暂时只在部分服务生效")
+    .so_far("An order is still partially applied", "有订单暂时只在部分服务生效")
     .broken("An order is only partially applied", "有订单只在部分服务生效")
     .held("Every order is fully applied or undone", "订单都已全部生效或全部撤销")
     .source("atomicity of a distributed transaction");
     pub const NO_EFFECT_TWICE: PropertySpec =
         always("no-effect-twice", "Idempotence: no operation takes effect twice", "幂等：任何操作都不会重复生效")
-            .so_far("No duplicate effect so far", "目前没有重复生效")
+            .so_far("No duplicate effect so far", "目前没有操作重复生效")
             .broken("An operation took effect twice", "有操作重复生效了")
             .held("No operation took effect twice", "每个操作最多生效一次")
             .source("Seata: fence; dtm: barrier.go (repeated calls)");
@@ -83,7 +83,7 @@ pub mod claim {
     pub const ONE_WAY: PropertySpec = always(
         "never-both-ways",
         "No order is confirmed at one service and cancelled at another",
-        "同一个订单不会在一个服务中执行 Confirm，却在另一个服务中执行 Cancel",
+        "同一订单不会出现部分服务执行 Confirm、部分服务执行 Cancel 的情况",
     )
     .so_far("Branches agree so far", "各分支目前一致")
     .broken("One branch confirmed, another cancelled", "有的分支已确认，有的却已取消")
@@ -118,7 +118,7 @@ pub mod claim {
     .source("a reservation ends with its order");
     pub const CONSERVED: PropertySpec =
         eventually("goods-and-money-agree", "Stock and payments eventually match", "库存与支付最终一致")
-            .so_far("Stock and payments differ for now", "库存与支付暂时不一致")
+            .so_far("Stock and payments don't match yet", "库存与支付暂时不一致")
             .broken("Stock and payments are inconsistent", "库存与支付不一致")
             .held("Stock and payments are consistent", "库存与支付一致")
             .source("no goods and no money appear or vanish");
@@ -131,7 +131,7 @@ pub mod claim {
     pub const INTERMEDIATE: PropertySpec = sometimes(
         "intermediate-state-seen",
         "An order accesses a row modified by an unfinished order (no isolation)",
-        "订单读写了另一个未完成订单修改过的行（缺乏隔离性）",
+        "一个订单修改的行，在该订单完成前被其他订单访问（缺乏隔离性）",
     )
     .so_far("No intermediate state seen yet", "还没有订单读到中间状态")
     .broken("No order saw intermediate state", "没有订单读到中间状态")

@@ -105,8 +105,8 @@ impl Order {
             _ => {
                 let here = service_name::<P>(view, odd.unwrap_or(view.step.node));
                 say!(
-                    "{here} applied order {transaction:#} more than once, or undid more than it had applied",
-                    "{}服务重复执行了订单 {transaction:#}，或撤销的数量超过了实际执行的数量",
+                    "{here} applied order {transaction:#} more than once, or rolled back more than it had applied",
+                    "{}服务重复执行了订单 {transaction:#}，或撤销量大于执行量",
                     here.zh
                 )
             }
@@ -179,7 +179,7 @@ impl<P: Probe> Watch<P> for NoLateEffect {
                 let (here, what) = (service_name::<P>(view, node), operation.word());
                 return MonitorOutput::Broken(say!(
                     "{here} applied a late {what} after order {transaction:#} was rolled back, and nothing will undo it",
-                    "订单 {transaction:#} 在{}服务已回滚，迟到的 {what} 却又生效，而且不会再被撤销",
+                    "订单 {transaction:#} 在{}服务已回滚，但迟到的 {what} 仍然生效，且不会再被撤销",
                     here.zh
                 ));
             }
@@ -201,7 +201,7 @@ impl<P: Probe> Watch<P> for UndoesWhatWasDone {
             } else if operation.undoes() && !self.0.contains(&(*transaction, node)) {
                 let (here, what) = (service_name::<P>(view, node), operation.word());
                 return MonitorOutput::Broken(say!(
-                    "{here} rolled back order {transaction:#} ({what}), although it had never applied it",
+                    "{here} rolled back order {transaction:#} ({what}), which it had never applied",
                     "{}服务从未执行过订单 {transaction:#}，却对它做了回滚（{what}）",
                     here.zh
                 ));
@@ -314,7 +314,7 @@ impl<P: Probe> Watch<P> for NothingReserved {
                 let (here, row) = (service_name::<P>(view, *node), row + 1);
                 let held = if *frozen != 0 { frozen } else { pending };
                 MonitorOutput::Pending(say!(
-                    "row {row} of {here} still has {held} reserved for an unfinished order",
+                    "row {row} in {here} still has {held} reserved for an incomplete order",
                     "{}服务第 {row} 行仍为未完成的订单预留 {held}",
                     here.zh
                 ))

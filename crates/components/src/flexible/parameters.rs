@@ -19,7 +19,7 @@ pub const SERVICES: Setting<u8> = number("participants", 1..=PARTICIPANTS_MAX as
 /// The service that rejects every order.
 pub const REFUSE: Setting<Refuser> = shared::REFUSE.help(
     "The service that rejects every order, because the product is out of stock or the card is over its limit.",
-    "拒绝所有订单的服务：库存不足，或银行卡超限。",
+    "指定哪个服务因库存不足或银行卡超限而拒绝所有订单。",
 );
 
 /// How long a caller waits.

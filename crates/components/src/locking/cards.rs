@@ -80,7 +80,7 @@ fn contender(stage: Stage) -> Card {
         }
         Stage::Drawing(_) | Stage::LookingAgain(_) => {
             let (label, short) =
-                (Text::new("granted, needs token", "已加锁，取 token"), Text::new("granted", "已加锁"));
+                (Text::new("granted, awaiting token", "已加锁，取 token"), Text::new("granted", "已加锁"));
             (short.clone(), Some(Band::new(BandKind::Waiting, label, short)))
         }
         Stage::Releasing => (Text::new("releasing", "释放中"), None),

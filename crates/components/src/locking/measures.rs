@@ -31,7 +31,7 @@ pub fn measures<P: Probe>(trace: &Trace, ending: Ending) -> Vec<Measure> {
         measure("polls-per-grant", "Polls per acquisition", "每次加锁的轮询次数", Unit::Tenths, per_grant(polls)),
         measure(
             "hand-over",
-            "Longest handover to a waiter",
+            "Longest lock handoff time",
             "锁交接的最长耗时",
             Unit::Micros,
             longest_handover(trace, &ends),
@@ -39,27 +39,27 @@ pub fn measures<P: Probe>(trace: &Trace, ending: Ending) -> Vec<Measure> {
         measure(
             "freed-after",
             "Longest recovery time after a holder crash",
-            "持有者宕机到锁释放的最长耗时",
+            "从持有者宕机到锁释放的最长时间",
             Unit::Micros,
             freed_after(trace, &ends),
         ),
         measure(
             "only-believed",
             "Time a client wrongly believed it held the lock",
-            "客户端误以为持锁的时长",
+            "客户端误以为自己持有锁的时长",
             Unit::Micros,
             false_belief_time(trace, &ends),
         ),
         measure(
             "without-leader",
             "Longest time without a live holder",
-            "无存活持有者的最长时间",
+            "无有效持有者的最长时间",
             Unit::Micros,
             // A lock that ends up free is an outage only if a client is waiting for it.
             Total { goes_on: leading.without.goes_on && is_waited_for(trace), ..leading.without },
         ),
         measure("two-leaders", "Time with two lock holders", "两个客户端同时持锁的时长", Unit::Micros, leading.several),
-        measure("locks-held", "Time the lock was held", "总持锁时长", Unit::Micros, held(trace, &ends)),
+        measure("locks-held", "Total lock hold time", "总持锁时长", Unit::Micros, held(trace, &ends)),
     ]
 }
 

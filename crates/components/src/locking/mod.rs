@@ -192,13 +192,13 @@ pub mod claim {
         "No stale write: an earlier holder never overwrites a later holder's data",
         "无过期写入：旧持有者不会覆盖新持有者的数据",
     )
-    .so_far("No newer data overwritten so far", "新数据还没被覆盖")
+    .so_far("No newer data overwritten so far", "目前新数据未被覆盖")
     .broken("Newer data was overwritten", "新数据被旧写入覆盖")
     .held("Newer data was never overwritten", "新数据没有被覆盖")
     .source("M. Kleppmann, How to do distributed locking, 2016: fencing tokens");
     pub const OWNER_RELEASES: PropertySpec =
         always("only-the-owner-releases", "Only the owner releases the lock", "锁只能由持有者释放")
-            .so_far("Only owners released the lock so far", "目前锁都由持有者自己释放")
+            .so_far("No release by a non-owner so far", "目前锁都由持有者自己释放")
             .broken("Another client's lock was released", "误删了其他客户端的锁")
             .held("Only owners released the lock", "锁都由持有者自己释放")
             .source("Redis documentation, Distributed locks: safe release");
@@ -218,7 +218,7 @@ pub mod claim {
     )
     .so_far("A crashed client still holds the lock", "宕机的客户端仍持有锁")
     .broken("A crashed client still holds the lock", "宕机的客户端一直持有锁")
-    .held("No crashed client holds the lock", "锁未被宕机客户端占用")
+    .held("No crashed client holds the lock", "宕机的客户端均未持有锁")
     .source("Redis documentation, Distributed locks: deadlock free");
     pub const CONTENDED: PropertySpec = sometimes(
         "contended",

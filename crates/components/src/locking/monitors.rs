@@ -162,7 +162,7 @@ pub fn fairness<P: Probe>() -> Box<dyn Monitor> {
         waiting.order.extend(arrived);
         match overtaken {
             Some((new, first)) if P::PROMISES_ORDER => MonitorOutput::Broken(say!(
-                "Client {new} gets the lock before Client {first}, which asked first and is still waiting",
+                "Client {new} acquires the lock ahead of Client {first}, which requested it earlier and is still waiting",
                 "客户端 {new} 先于更早排队的客户端 {first} 拿到锁"
             )),
             Some(_) => MonitorOutput::Met,

@@ -118,15 +118,15 @@ impl<'a, R: Recipe> Event<'a, R> {
                 "{node:#}加锁成功，再向发号器申请 fencing token"
             ),
             (Stage::LookingAgain(token), Stage::Holding(_)) => say!(
-                "{node} still owns the lock, so token {token} is valid and it starts work",
+                "{node} still holds the lock, so token {token} is valid, and the client starts its work",
                 "{node:#}仍持锁，token {token} 有效，开始执行业务"
             ),
             (Stage::LookingAgain(token), Stage::Waiting) => say!(
                 "{node} has lost the lock and discards token {token}, which may be higher than the next holder's",
-                "{node:#}已丢锁，弃用 token {token}：它可能比下一个持有者的还大"
+                "{node:#}已失去锁，丢弃 token {token}，因为它可能大于下一个持有者的 token"
             ),
             (Stage::Asking, Stage::Asking) if self.moment.sends("get") => say!(
-                "{node} is denied, but an earlier request timed out, so it checks whether it owns the lock",
+                "{node} fails to acquire the lock, but an earlier request timed out, so it checks whether it is already the owner",
                 "{node:#}加锁失败，但之前有请求超时，于是检查自己是否已持锁"
             ),
             (Stage::Asking, Stage::Waiting) => {
@@ -141,7 +141,7 @@ impl<'a, R: Recipe> Event<'a, R> {
         let node = self.name();
         match repeated {
             true => say!(
-                "{node} finds no lock to release; its first attempt may have succeeded",
+                "{node} finds no lock to release; its earlier release attempt may have succeeded",
                 "{node:#}发现没有锁可释放，可能上一次已释放成功"
             ),
             false => say!("{node} learns only now that it had already lost the lock", "{node:#}此时才发现锁早已丢失"),
@@ -184,7 +184,7 @@ impl<'a, R: Recipe> Event<'a, R> {
                 ),
             },
             Timer::LeaseEnd(_) => say!(
-                "{node}'s lease expires on its own clock, so it stops working",
+                "{node}'s lease has expired according to its local clock, so it stops work",
                 "按{node:#}自己的时钟，租期已过，于是停止执行业务"
             ),
         })
@@ -210,12 +210,12 @@ impl<'a, R: Recipe> Event<'a, R> {
             }
             counter::Message::Token { token, .. } => match self.after()?.stage() {
                 Stage::LookingAgain(_) => say!(
-                    "{node} gets token {token} and rechecks the lock, in case it was paused",
+                    "{node} gets token {token}, then rechecks that it still holds the lock in case of a pause",
                     "{node:#}取到 token {token}，再复查锁的归属，以防中途发生过停顿"
                 ),
                 Stage::Holding(_) => say!(
                     "{node} gets token {token} and starts work without rechecking the lock",
-                    "{node:#}取到 token {token}，不复查锁就开始执行业务"
+                    "{node:#}获取 token {token} 后，未再次校验锁就开始执行业务"
                 ),
                 _ => say!("{node} no longer needs this token", "{node:#}已不需要这个 token"),
             },

@@ -10,13 +10,13 @@ use faultline_protocol::prelude::*;
 pub const CLIENTS: Setting<u8> = number("clients", 1..=CLIENTS_MAX as u32, 2)
     .named("Clients", "客户端数量")
     .help("Clients competing for the lock.", "竞争这把锁的客户端数。")
-    .source("the minimum for contention", "产生竞争的最小值");
+    .source("the minimum for contention", "至少两个客户端才会产生竞争");
 
 /// Acquisitions per client.
 pub const TURNS: Setting<u32> = number("turns", 1..=1_000, 1)
     .named("Rounds", "轮数")
     .help("Acquisitions per client.", "每个客户端的加锁次数。")
-    .source("arbitrary default", "无特殊依据");
+    .source("arbitrary default", "自行设定的默认值");
 
 /// The length of the critical section.
 pub const WORK: Setting<Span> = time("work", Span::ZERO..=Span::seconds(3_600), Span::seconds(1))
@@ -31,21 +31,22 @@ pub const THINK: Setting<Span> = time("think", Span::ZERO..=Span::seconds(3_600)
     .source("short, to cause contention", "取小值以制造竞争");
 
 /// Whether a client checks its lease.
-pub const LEASE_END: Setting<bool> =
-    either("lease-end", const { &[word("ignored", "keep working", "继续执行"), word("heeded", "stop", "停止执行")] })
-        .named("On lease expiry", "租期结束时")
-        .help(
-            "Whether the client checks its lease before writing. A pause can still follow the check.",
-            "写入前是否检查租期。检查之后仍可能停顿。",
-        )
-        .source("Kleppmann 2016: typical code", "Kleppmann 2016：常见写法");
+pub const LEASE_END: Setting<bool> = either(
+    "lease-end",
+    const { &[word("ignored", "keep working", "继续执行"), word("heeded", "stop", "停止执行")] },
+)
+.named("On lease expiry", "租期结束时")
+.help(
+    "Whether the client checks its lease before writing. The client can still pause between the check and the write.",
+    "写入前是否检查租期。检查之后仍可能停顿。",
+)
+.source("Kleppmann 2016: typical code", "Kleppmann 2016：常见写法");
 
 /// Fencing for a lock that has no token of its own.
 pub const FENCING_BY_COUNTER: Setting<bool> = off("fencing")
     .named("Fencing token", "fencing token（防护令牌）")
     .help(
-        "This lock has no fencing token, so a durable counter is added. After acquiring the lock, a \
-         client gets a token, rechecks ownership and sends the token with its write.",
+        "This lock has no built-in fencing token, so enabling this adds a durable counter. After acquiring the lock, a client gets a token, rechecks ownership and sends the token with its write.",
         "这种锁不提供 fencing token，开启后增加一个持久化的发号器。客户端加锁后先取 token，\
          再复查锁的归属，写入时带上 token。",
     )
@@ -61,11 +62,11 @@ pub const AFTER_TOKEN: Setting<bool> = unless(
         ]
     },
 )
-.named("After getting a token", "取 token 之后")
+.named("After getting a token", "获取 token 后")
 .help(
     "The recheck proves that the token was issued while the lock was held. Without it, a paused \
      client can get a higher token than the next holder.",
-    "复查可确认 token 取自持锁期间。否则，停顿过的客户端的 token 可能比下一个持有者的更大。",
+    "再次校验可确保 token 是在持锁期间获取的。否则，客户端从停顿中恢复后，可能拿到比新持有者更大的 token。",
 )
 .source("Kleppmann 2016: tokens must increase with every grant", "Kleppmann 2016：每次加锁成功，token 都要递增");
 

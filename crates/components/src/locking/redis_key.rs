@@ -116,8 +116,8 @@ where
     pub fn fsynced(&self) -> Text {
         let node = self.name();
         say!(
-            "{node} fsyncs its AOF; until now, these acknowledged changes were not durable",
-            "{node:#}将 AOF 刷盘；此前这些改动已确认，但未落盘"
+            "{node} fsyncs its AOF, so the changes it already acknowledged are now durable",
+            "{node:#}将 AOF 刷盘，此前已确认的写入至此才持久化"
         )
     }
 }

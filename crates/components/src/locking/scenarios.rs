@@ -68,7 +68,7 @@ pub const LATE_BUT_FIRST: Text = Text::new(
 pub const NOT_STOPPED: Text = Text::new(
     "No: the storage has not seen a higher token yet. The write is harmless, because it overwrites \
      nothing newer.",
-    "拦不住：存储还没见过更大的 token。但它没有覆盖新数据，所以无害。",
+    "拦不住：存储还没收到过更大的 token。不过这次写入没有覆盖更新的数据，所以没有影响。",
 );
 pub const ACCEPTED: Expectation = claim::NO_STALE_WRITE.holds("the late write precedes the next holder's first");
 

@@ -52,12 +52,12 @@ pub fn receiver_card(business: Business, disk: &Tables<Inbox>, sender: &Committe
     let unpaid = sender.orders.difference(&disk.done).next().map(Transaction);
     if disk.done.difference(sender.orders).next().is_some() {
         let detail = Text::new("charged for an uncommitted order", "订单未提交，却已收款");
-        card = flagged(card, Text::new("False charge", "误扣款"), detail);
+        card = flagged(card, Text::new("Wrongly charged", "误扣款"), detail);
     } else if unpaid.is_some_and(|order| disk.table.has_rejected(order)) {
-        let detail = Text::new("refused, stock deducted", "拒绝收款，库存却已扣减");
+        let detail = Text::new("charge refused, stock deducted", "拒绝收款，库存却已扣减");
         card = flagged(card, Text::new("Unpaid", "未收款"), detail);
     } else if unpaid.is_some_and(|order| !(sender.in_hands)(order) && !is_in_flight(order)) {
-        let detail = Text::new("message lost: never charged", "消息丢失，永远不会收款");
+        let detail = Text::new("message lost: never charged", "消息丢失，始终未收款");
         card = flagged(card, Text::new("Message lost", "消息丢失"), detail);
     }
     let (balance, expected) = (service.available(), -sender.books.net_change() * PRICE_YUAN);
@@ -92,7 +92,7 @@ pub fn broker_card(business: Business, log: &Log<Event>, has_halves: bool) -> Ca
     }
     if !log.parked().is_empty() {
         let detail = Text::new("check-backs exhausted: never delivered", "回查超限，不再投递");
-        return flagged(card, Text::new("Parked", "已搁置"), detail);
+        return flagged(card, Text::new("Parked", "停止回查"), detail);
     }
     let rolled_back = log.resolved().filter(|resolved| resolved.end == End::Resolved(Outcome::Abort)).last();
     let (kind, event, label, short) = if let Some(entry) = head.filter(|entry| entry.failures > 0) {

@@ -34,7 +34,7 @@ pub enum Row {
     /// A dedup record: this order's message has been processed.
     #[word("seen", "去重记录", "去重记录：该订单的消息已处理过。")]
     Seen { transaction: Transaction },
-    /// A record for manual handling: the receiver refused this order.
+    /// A record that the receiver rejected this order, which needs manual handling.
     #[word("rejected", "拒绝记录", "待人工处理的记录：接收方拒绝了该订单。")]
     Rejected { transaction: Transaction },
 }
@@ -101,7 +101,7 @@ pub enum Mistake {
 /// How the receiver handles an order that it refuses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Refusal {
-    /// record it
+    /// record the rejection
     ///
     /// The order is flagged for manual handling and not redelivered.
     #[word("record", "记录并转人工")]

@@ -102,7 +102,7 @@ pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment, e
         ),
         (_, Some("local-commit")) if is_atomic(moment) => say!(
             "{here} charges for order {transaction:#} ({en}) and writes its dedup record in one local transaction",
-            "{here:#}为订单 {transaction:#} 收款（{zh}），并写入去重表，两者在同一个本地事务里",
+            "{here:#}在同一个本地事务中为订单 {transaction:#} 收款（{zh}）并写入去重表",
         ),
         (_, Some("local-commit")) => say!(
             "{here} charges for order {transaction:#} ({en}) with no dedup record in the same transaction",
@@ -149,7 +149,7 @@ fn durable_at_receiver(moment: &Moment, record: &Record<Row>) -> Option<Text> {
         Record::Local { posting, row: None } => {
             let transaction = posting.transaction;
             say!(
-                "{here} persists the charge for order {transaction:#} with no dedup record in the same transaction",
+                "{here} persists the charge for order {transaction:#} without writing a dedup record in the same transaction",
                 "{here:#}已将订单 {transaction:#} 的收款记录落盘，但去重记录不在同一个事务里",
             )
         }
@@ -202,7 +202,7 @@ pub fn at_broker<M: Carries<Brokered<Event>>>(
                 ),
                 None => say!(
                     "{from} acknowledges order {transaction:#} again; {here} has already recorded it",
-                    "{from:#}再次确认已消费订单 {transaction:#} 的消息：{here:#}此前已记录过消费进度",
+                    "{from:#}重复发送了订单 {transaction:#} 的消费确认，{here:#}此前已记录",
                 ),
             }
         }
@@ -266,7 +266,7 @@ fn durable_at_broker(moment: &Moment, record: &broker::Record<Event>) -> Option<
                     "{here:#}已将订单 {transaction:#} 半消息的提交记录写入 Op 主题并落盘",
                 ),
                 Outcome::Abort => say!(
-                    "{here} persists the rollback of the half message for order {transaction:#} in the op topic",
+                    "{here} persists a rollback record for order {transaction:#}'s half message in the op topic",
                     "{here:#}已将订单 {transaction:#} 半消息的回滚记录写入 Op 主题并落盘",
                 ),
             }

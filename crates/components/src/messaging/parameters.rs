@@ -14,16 +14,16 @@ pub const TIME_MAX: Span = Span::seconds(100_000);
 pub const REFUSE: Setting<Refuser> = choice("refuse")
     .named("Rejecting service", "拒绝方")
     .help(
-        "Which service rejects orders. If the sender is out of stock, nothing commits. If the account at the receiver is over its limit, the sender has already committed by then.",
+        "Which service rejects orders. If the sender rejects (out of stock), nothing commits. If the receiver rejects (account over its limit), the sender has already committed.",
         "哪一方因业务原因拒绝订单。发送方库存不足时，事务不会提交；接收方账户超限时，发送方已经提交。",
     )
-    .source("neither service, so the default run is the happy path", "默认都不拒绝，先看正常流程");
+    .source("neither service, so the default run is the happy path", "默认双方都不拒绝，即正常流程");
 
 /// How the receiver handles a refusal.
 pub const ON_REFUSAL: Setting<Refusal> = choice("on-refusal")
     .named("On rejection", "业务拒绝的处理方式")
     .help(
-        "How the receiver handles an order that it rejects: record it for manual handling, or return an error, which causes repeated redelivery.",
+        "What the receiver does when it rejects an order: record the order for manual handling, or return an error, which causes repeated redelivery.",
         "接收方拒绝订单后的处理方式：记录并转人工处理；或按普通错误返回失败，导致消息反复重投。",
     )
     .source(
@@ -54,8 +54,8 @@ pub const CLEAN: Intervention = Intervention {
     key: "clean",
     name: Text::new("Clear the dedup table", "清空去重表"),
     help: Text::new(
-        "Deletes every row of the receiver's dedup table, assuming that no more duplicates will arrive.",
-        "假定不会再有重复消息，删除接收方去重表的全部记录。",
+        "Deletes every row from the receiver's dedup table, on the assumption that no more duplicates will arrive.",
+        "清空接收方的去重表（假定之后不会再收到重复消息）。",
     ),
     applies: is_receiver,
     arguments: &[],
@@ -70,6 +70,6 @@ pub fn is_receiver(node: NodeId, topology: &Topology) -> bool {
 pub const fn mistakes<T: Choices>() -> Setting<T> {
     choice("mistake").named("Mistake", "故意引入的错误").help(
         "A deliberate one-line bug in the protocol, of a kind seen in real systems.",
-        "在协议中故意引入一个只有一行代码的 bug。这类错误在真实系统中都出现过。",
+        "在协议中故意引入一处单行代码的 bug。这类错误都曾在真实系统中出现过。",
     )
 }

@@ -24,7 +24,7 @@ pub const READ_YOUR_WRITES: PropertySpec =
 pub const MONOTONIC_READS: PropertySpec =
     always("monotonic-reads", "Monotonic reads: reads never go back in time", "单调读：读到的值不会回退")
         .so_far("Reads are monotonic so far", "目前满足单调读")
-        .broken("A client's reads went back in time", "客户端先读到新值，又读到旧值")
+        .broken("A client's reads were not monotonic", "客户端先读到新值，又读到旧值")
         .held("Reads were monotonic", "满足单调读")
         .source("Terry and others, Session Guarantees, 1994, §3.2");
 pub const AVAILABLE: PropertySpec =

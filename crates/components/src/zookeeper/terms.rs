@@ -55,7 +55,7 @@ pub const ALL: &[Term] = &[
         "sync",
         Text::same("sync"),
         Text::new(
-            "Waits until the server has applied all earlier commits.",
+            "Waits until the server has applied all previously committed transactions.",
             "等待服务器把此前已提交的事务应用到本地。",
         ),
     ),
@@ -140,7 +140,7 @@ pub const ALL: &[Term] = &[
         "new-epoch",
         Text::same("LEADERINFO"),
         Text::new(
-            "The new epoch, higher than any that the quorum has accepted.",
+            "The new epoch, higher than any the quorum has accepted.",
             "新的 epoch，比多数派已接受的任何 epoch 都大。",
         ),
     ),
@@ -208,7 +208,10 @@ pub const ALL: &[Term] = &[
     term(
         "touched",
         Text::new("active sessions", "活跃会话"),
-        Text::new("The sessions active on a follower since the last ping.", "上次心跳以来，Follower 上活跃的会话。"),
+        Text::new(
+            "The sessions that have been active on a follower since the last ping.",
+            "上次心跳以来，Follower 上活跃的会话。",
+        ),
     ),
     term(
         "half-tick",

@@ -54,10 +54,10 @@ pub enum Record {
     #[about]
     Promised { number: Number },
     /// The server persists the proposal that it accepted in this slot.
-    #[word("proposal", "提案记录", "服务器把该槽位接受的提案落盘。")]
+    #[word("proposal", "提案记录", "服务器持久化在该槽位上已接受的提案。")]
     Proposal { slot: u32, proposal: Proposal },
     /// A snapshot of the state machine, which replaces the earlier slots.
-    #[word("state", "快照", "当前状态的快照，此前的槽位不必再保留。")]
+    #[word("state", "快照", "状态机的快照，生成后即可清理之前的槽位。")]
     #[about]
     State(Snapshot),
 }

@@ -12,7 +12,8 @@ pub enum Message {
     #[request("prepare" = "Prepare", "Prepare", "阶段一，覆盖此后所有槽位：请求承诺不再接受编号更小的提案。")]
     #[about]
     Prepare { number: Number, first: u32 },
-    /// Phase 1b: the promise, with the proposals accepted in those slots, and a snapshot if some are compacted.
+    /// Phase 1b: the promise. It carries the proposals already accepted for the requested slots, plus a snapshot if any
+    /// slots have been compacted.
     #[word(
         "promise" = "Promise",
         "Promise",
@@ -33,7 +34,7 @@ pub enum Message {
     #[about(slot)]
     Accepted { number: Number, slot: u32 },
     /// The leader's heartbeat, which announces the chosen prefix of the log.
-    #[request("heartbeat" = "Heartbeat", "Heartbeat", "Leader 的心跳，携带已选定槽位的进度。")]
+    #[request("heartbeat" = "Heartbeat", "Heartbeat", "Leader 的心跳，告知日志已连续选定到哪个槽位。")]
     #[about]
     Heartbeat { number: Number, chosen: u32, below: u32, round: u32 },
     /// The heartbeat response, which lists the follower's missing slots.
@@ -54,7 +55,7 @@ pub enum Message {
     #[word("value", "结果", "计数器的值。")]
     Value { number: u32, value: u32 },
     /// The server is not the leader, and redirects the client to the leader if known.
-    #[word("elsewhere" = "redirect", "重定向", "该服务器不是 Leader；如果知道当前的 Leader，就返回给客户端。")]
+    #[word("elsewhere" = "redirect", "重定向", "该服务器不是 Leader；如果已知当前 Leader，则让客户端重定向。")]
     Elsewhere { number: u32, leader: Option<NodeId> },
 }
 
@@ -89,7 +90,7 @@ pub enum Timer {
     /// The client sends its next request.
     #[word("next" = "next request", "下一个请求", "客户端发送下一个请求。")]
     Next,
-    /// The request timed out, and the client retries at another server.
+    /// The request times out, and the client retries on another server.
     #[word("patience" = "request timeout", "请求超时", "客户端请求超时，换一台服务器重试。")]
     Patience,
 }

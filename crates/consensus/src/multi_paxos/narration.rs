@@ -90,7 +90,7 @@ fn becomes_leader(me: &Text, before: &Server, after: &Server, number: String) ->
         ),
         (_, 0) => say!(
             "A majority has promised {number}: {me} becomes leader and first re-proposes the reported commands",
-            "多数派已承诺 {number}：{me:#}成为 Leader，先重新提议 Promise 返回的命令"
+            "多数派已承诺 {number}：{me:#}成为 Leader，首先重新提议 Promise 中携带的命令"
         ),
         _ => say!(
             "A majority has promised {number}: {me} becomes leader, re-proposes the reported commands and fills gaps with no-ops",
@@ -123,15 +123,15 @@ fn chosen(before: &Server, after: &Server) -> Option<Text> {
     Some(match last - before.applied {
         2.. if after.settings.mistake == Mistake::OutOfOrder => say!(
             "Slot {last} is chosen and applied immediately, ignoring earlier gaps",
-            "槽位 {last} 已选定并被立即执行，没有检查前面是否有空洞"
+            "槽位 {last} 选定后立即执行，未检查之前的槽位是否有空洞"
         ),
         1 => say!(
             "A majority has accepted {command} in slot {last}: it is chosen",
-            "多数派已在槽位 {last} 接受{command:#}，该槽位选定"
+            "多数派已接受槽位 {last} 上的{command:#}，该槽位的值已选定"
         ),
         count => say!(
             "Every slot up to {last} is now chosen, so {count} commands are applied in order",
-            "槽位 {last} 及之前都已选定：按序执行 {count} 条命令"
+            "槽位 {last} 及之前的槽位均已选定，按序执行 {count} 条命令"
         ),
     })
 }
@@ -158,7 +158,7 @@ fn delivered(moment: &Moment, from: &Text, message: &Message, before: &Server, a
             match other {
                 Some(other) => Some(say!(
                     "{me} overwrites {other} in slot {slot} with {command}, which has a higher proposal number",
-                    "{me:#}用{command:#}覆盖槽位 {slot} 的{other:#}：前者的提案编号更大"
+                    "{command:#}的提案编号更大，{me:#}用它覆盖了槽位 {slot} 中的{other:#}"
                 )),
                 None => Some(say!("{me} accepts {command} in slot {slot}", "{me:#}在槽位 {slot} 接受{command:#}")),
             }
@@ -174,7 +174,7 @@ fn delivered(moment: &Moment, from: &Text, message: &Message, before: &Server, a
             let slot = after.applied;
             Some(say!(
                 "{me} learns which slots are chosen and applies the log up to slot {slot}",
-                "{me:#}得知了哪些槽位已选定，将日志执行到槽位 {slot}"
+                "{me:#}获知已选定的槽位，将日志应用到槽位 {slot}"
             ))
         }
         (Message::Refuse { promised }, _) => Some(say!(
@@ -211,7 +211,7 @@ fn delivered(moment: &Moment, from: &Text, message: &Message, before: &Server, a
         (Message::Add { .. } | Message::Read { .. }, _) if after.waits_for_slots() > before.waits_for_slots() => {
             let window = after.settings.window;
             Some(say!(
-                "{me} queues the command: the window of in-flight slots is limited to {window}",
+                "{me} queues the command: it has reached the limit on in-flight slots ({window})",
                 "未选定的槽位已达上限 {window} 个，{me:#}将命令加入队列"
             ))
         }
@@ -235,7 +235,7 @@ fn delivered(moment: &Moment, from: &Text, message: &Message, before: &Server, a
         (Message::Following { lacks, .. }, _) => {
             let count = lacks.len();
             Some(say!(
-                "{from} is missing {count} of the slots, so {me} resends them",
+                "{from} is missing some slots ({count}), so {me} resends them",
                 "{from:#}缺少 {count} 个槽位，由{me:#}补发"
             ))
         }
@@ -260,7 +260,7 @@ fn durable(moment: &Moment, after: &Server) -> Option<Text> {
         }
         (Record::Promised { .. }, Some(Message::Heartbeat { .. })) => say!(
             "{me} has persisted its own promise and now sends its first heartbeat",
-            "{me:#}自己的承诺已落盘，随后以 Leader 身份发送心跳"
+            "{me:#}已将自己的承诺落盘，开始以 Leader 身份发送心跳"
         ),
         (Record::Proposal { slot, .. }, None) if after.leadership().is_some() => say!(
             "The leader has persisted slot {slot}, so its own vote now counts",

@@ -13,9 +13,9 @@ use faultline_sim::sorted::SortedMap;
 
 pub const ONE_COMMAND: PropertySpec =
     always("one-command", "At most one command is chosen per slot", "每个槽位最多选定一条命令")
-        .so_far("At most one command per slot so far", "目前每个槽位最多一条命令")
+        .so_far("At most one command per slot so far", "目前每个槽位最多选定一条命令")
         .broken("Two commands are chosen in one slot", "同一槽位选定了两条命令")
-        .held("Each slot had at most one command", "每个槽位最多选定了一条命令")
+        .held("At most one command was chosen per slot", "每个槽位最多选定了一条命令")
         .source("Lamport, Paxos Made Simple, 2001, §3");
 pub const SAME_ORDER: PropertySpec = always(
     "same-order",
@@ -101,7 +101,7 @@ fn one_command(acceptances: &mut Acceptances, view: &View) -> MonitorOutput {
             let (one, other) = (settings.called(before.command), settings.called(command));
             let first = before.number;
             return MonitorOutput::Broken(say!(
-                "In slot {slot}, command {one} was chosen in proposal {first}, and {other} in proposal {number}",
+                "In slot {slot}, command {one} was chosen under proposal {first}, and {other} under proposal {number}",
                 "槽位 {slot} 先以编号 {first} 选定了 {one}，又以编号 {number} 选定了 {other}"
             ));
         }

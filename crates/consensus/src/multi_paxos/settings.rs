@@ -20,7 +20,7 @@ settings! {
                 "The number of replicas. Progress needs a majority, so four tolerate no more crashes than three.",
                 "副本数量。需要多数派才能工作，所以四台的容错能力与三台相同。",
             )
-            .source("the smallest cluster that tolerates one crash", "能容忍一台宕机的最小规模"),
+            .source("the smallest cluster that tolerates one crash", "能容忍一台宕机的最小集群规模"),
         first: u8 = number("candidate", 0..=SERVERS_MAX as u32, 1)
             .named("First candidate", "首个 Candidate")
             .help(
@@ -52,7 +52,7 @@ settings! {
         spread: Span = time("spread", Span::ZERO..=Span::seconds(60), Span::millis(100))
             .named("Election jitter", "选举超时抖动")
             .help(
-                "The maximum random time added to each election timeout, so that elections rarely collide.",
+                "The maximum random delay added to each election timeout, so that servers rarely start elections at the same time.",
                 "每次选举超时额外增加的随机时间上限，用于避免多台服务器同时发起选举。",
             )
             .cited("van Renesse, Altinbuken 2015: Paxos Made Moderately Complex, §3"),
@@ -60,7 +60,7 @@ settings! {
             .named("Window (α)", "窗口大小（α）")
             .help(
                 "The maximum number of in-flight slots. A membership change takes effect this many slots later.",
-                "同时处于未选定状态的槽位数上限。成员变更也要再过这么多个槽位才生效。",
+                "在途（尚未选定）槽位数的上限。成员变更在 α 个槽位之后生效。",
             )
             .cited("van Renesse, Altinbuken 2015: Paxos Made Moderately Complex, §2.1 (WINDOW)"),
         reads: Reads = choice("reads")
@@ -78,7 +78,7 @@ settings! {
             .named("Snapshot interval", "快照间隔")
             .help(
                 "Take a snapshot and compact the log after this many applied slots. 0 disables snapshots.",
-                "两次快照之间执行的槽位数，快照后压缩日志；0 表示不做快照。",
+                "每执行多少个槽位生成一次快照，并压缩日志；0 表示不生成快照。",
             )
             .cited("Chandra, Griesemer, Redstone 2007: Paxos Made Live, §5.5"),
         sessions: bool = unless("sessions", const { &[
@@ -87,7 +87,7 @@ settings! {
         ] })
             .named("Client sessions", "客户端会话")
             .help(
-                "Servers cache each client's last response, so a command that is chosen twice is applied once.",
+                "Servers cache each client's last response, so a command is applied only once even if it is chosen twice.",
                 "服务器缓存每个客户端最近的响应，重复选定的命令只执行一次。",
             )
             .cited("van Renesse, Altinbuken 2015: Paxos Made Moderately Complex"),
@@ -131,11 +131,11 @@ pub enum Mistake {
     /// ignore proposals returned in a Promise
     #[mistake("reports-ignored", "忽略 Promise 返回的提案", ONE_COMMAND)]
     ReportsIgnored,
-    /// put new commands before reported ones
+    /// propose new commands before recovered ones
     #[mistake("new-commands-first", "先提议新命令，再恢复旧命令", ONE_COMMAND)]
     NewCommandsFirst,
     /// recover only from the new leader's own log
-    #[mistake("own-report-only", "只采用自己接受过的命令", ONE_COMMAND)]
+    #[mistake("own-report-only", "只根据本地日志恢复命令", ONE_COMMAND)]
     OwnReportOnly,
     /// prepare only the first undecided slot
     #[mistake("one-slot-prepared", "只对第一个未选定的槽位做 Prepare", ONE_COMMAND)]
@@ -146,7 +146,7 @@ pub enum Mistake {
     /// announce chosen slots without a proposal number
     #[mistake("notice-without-number", "收到选定通知时不校验编号", SAME_ORDER)]
     NoticeWithoutNumber,
-    /// stay leader after promising a higher number
+    /// remain leader after promising a higher proposal number
     #[mistake("counts-itself-always", "已承诺更大编号仍不退位", ONE_COMMAND)]
     CountsItselfAlways,
     /// omit chosen slots from a Promise

@@ -49,7 +49,7 @@ fn proposer_card(node: NodeId, proposer: Option<&Proposer>, all_learned: &[Value
             Text::new("phase 2", "阶段二"),
         )),
         Stage::Knows { value } => {
-            Some(Band::new(BandKind::Value, say!("learned {value}", "得知 {value}"), literal(value)))
+            Some(Band::new(BandKind::Value, say!("learned {value}", "已学习 {value}"), literal(value)))
         }
     });
     let conflicts = learned.is_some_and(|own| all_learned.iter().any(|other| *other != own));
@@ -93,7 +93,7 @@ pub(super) fn label(message: &Message) -> MessageLabel {
         Message::Promise { number, accepted: None } => ("Promise", literal(number)),
         Message::Promise { number, accepted: Some(proposal) } => {
             let accepted = proposal_text(proposal);
-            ("Promise", say!("{number}, has {accepted}", "{number}，已接受 {accepted}"))
+            ("Promise", say!("{number}, accepted {accepted}", "{number}，已接受 {accepted}"))
         }
         Message::Refuse { number, promised } => ("Reject", literal(format_args!("{number} < {promised}"))),
         Message::Accept { number, value } => ("Accept", proposal_text(Proposal { number, value })),

@@ -26,7 +26,7 @@ pub fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
         measure(
             "known-after",
             "Time from the first Prepare until the value is learned",
-            "从首个 Prepare 到得知选定值的耗时",
+            "从发出首个 Prepare 到得知选定值的耗时",
             Unit::Micros,
             Total { value: until_chosen, goes_on: chosen.is_none() },
         ),

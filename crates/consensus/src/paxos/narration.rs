@@ -45,11 +45,11 @@ impl Event<'_> {
             let (own, round) = (proposer.own(), last.0);
             return Some(match (round, proposer.settings().mistake) {
                 (0, _) if proposer.settings().proposers == 1 => {
-                    say!("{here} receives a client request to propose {own}", "{here:#}收到客户端请求，要提议 {own}")
+                    say!("{here} receives a client request to propose {own}", "{here:#}收到客户端请求，准备提议 {own}")
                 }
                 (0, _) => say!(
                     "{here} will propose {own}. Other proposers have other values, and only one can be chosen",
-                    "{here:#}要提议 {own}。其他提议者要提议不同的值，而最终只能选定一个"
+                    "{here:#}准备提议 {own}。其他提议者的值各不相同，而最终只能选定一个"
                 ),
                 (_, Mistake::ReuseNumber) => say!(
                     "{here} restarts from round 1, reusing a proposal number",
@@ -57,7 +57,7 @@ impl Event<'_> {
                 ),
                 _ => say!(
                     "{here} restarts, reads its last round ({round}) from disk and picks a higher one",
-                    "{here:#}重启，从磁盘记录得知第 {round} 轮已经用过，于是选取更大的编号"
+                    "{here:#}重启，从磁盘读出上次的轮次 {round}，并选取更大的轮次"
                 ),
             });
         }
@@ -66,7 +66,7 @@ impl Event<'_> {
         Some(match (acceptor.settings().mistake, disk.accepted) {
             (Mistake::Forget, _) => say!(
                 "{here} restarts with no state, losing its promise for {promised}",
-                "{here:#}重启后状态丢失，对 {promised} 的承诺也随之丢失"
+                "{here:#}重启后丢失全部状态，包括对提案 {promised} 的承诺"
             ),
             (_, Some(Proposal { number, value })) => say!(
                 "{here} restarts and recovers its accepted proposal: {value} ({number})",
@@ -108,7 +108,7 @@ impl Event<'_> {
                 let Proposal { number: accepted_in, value } = accepted;
                 say!(
                     "{here} will promise {number} and report its accepted proposal, {value} ({accepted_in})",
-                    "{here:#}将承诺 {number}，并返回已接受的提案 {value}（{accepted_in}）"
+                    "{here:#}将对编号 {number} 做出承诺，并返回已接受的提案 {value}（{accepted_in}）"
                 )
             }
             _ => say!(
@@ -136,12 +136,12 @@ impl Event<'_> {
                 "{here:#}已接受过提案 {number}，再次响应{from:#}"
             ),
             Some(promised) if promised == number => say!(
-                "{here} has promised nothing higher than {number}, so it accepts {value}",
+                "{here} has made no promise higher than {number}, so it accepts {value}",
                 "{here:#}没有承诺过更大的编号，于是接受 {value}"
             ),
             _ => say!(
-                "{here} missed Prepare {number} but may still accept {value}, which also counts as a promise",
-                "{here:#}没收到 Prepare {number}，但仍可接受 {value}，接受提案也相当于做出承诺"
+                "{here} missed Prepare {number} but may still accept {value}; accepting also counts as a promise",
+                "{here:#}未收到 Prepare {number}，但仍可接受 {value}；接受该提案即视为做出承诺"
             ),
         })
     }
@@ -168,18 +168,18 @@ impl Event<'_> {
         Some(match (count.cmp(&needed), other) {
             (std::cmp::Ordering::Equal, Some(other)) => say!(
                 "{value} is chosen although {other} already was: safety is violated",
-                "{other} 已经选定，{value} 却又被选定：违反了安全性"
+                "已选定 {other} 之后又选定了 {value}，违反安全性"
             ),
             (std::cmp::Ordering::Equal, None) if !before => say!(
                 "{value} is now chosen: {count} of {all} acceptors have accepted proposal {number}. No node knows this yet",
                 "{value} 已被选定：{all} 个接受者中已有 {count} 个接受提案 {number}，但还没有节点知道这个结果"
             ),
             (std::cmp::Ordering::Less, None) if !before => say!(
-                "{value} ({number}) is accepted by {count} of {all} acceptors, and needs {needed} to be chosen",
+                "{value} ({number}) has been accepted by {count} of {all} acceptors; {needed} must accept it before it is chosen",
                 "{all} 个接受者中有 {count} 个以编号 {number} 接受了 {value}。达到 {needed} 个才算选定"
             ),
             (_, Some(other)) => say!(
-                "{here} persists {value}, which changes nothing: {other} is chosen",
+                "{here} persists {value}, but this has no effect: {other} has already been chosen",
                 "{here:#}将 {value} 落盘，但不影响结果：已选定的是 {other}"
             ),
             _ => say!(
@@ -205,7 +205,7 @@ impl Event<'_> {
         if !self.is_chosen(value) {
             return say!(
                 "{here} believes that {value} is chosen, but no quorum has persisted it under one proposal number",
-                "{here:#}以为 {value} 已选定，但实际上还没有多数派以同一编号将它落盘"
+                "{here:#}误以为 {value} 已选定，但还没有多数派在同一提案编号下持久化该值"
             );
         }
         say!("{here} learns that {value} is chosen", "{here:#}得知 {value} 已选定")
@@ -214,8 +214,8 @@ impl Event<'_> {
     fn missed_notification(&self, value: Value) -> Text {
         let here = &self.here;
         say!(
-            "{here} misses the notification that {value} is chosen. Any later round will find the same value",
-            "{here:#}没有收到“{value} 已选定”的通知。结果不受影响，再运行一轮就能得知"
+            "{here} misses the notification that {value} was chosen. Any later round will find the same value",
+            "{here:#}没有收到“{value} 已选定”的通知，但之后任何一轮都会得到同一个值"
         )
     }
 
@@ -226,12 +226,12 @@ impl Event<'_> {
         let number = after.number()?;
         Some(match timer {
             Timer::NewRound if number.round == 1 => say!(
-                "{here} picks proposal number {number}: the round number followed by its own ID, which makes it unique",
+                "{here} picks proposal number {number}, made unique by appending its own ID to the round number",
                 "{here:#}选取提案编号 {number}：轮次加上自己的 ID，保证唯一"
             ),
             Timer::NewRound => say!(
                 "{here} starts a new round with proposal number {number}, higher than any it has seen",
-                "{here:#}开始新一轮，编号 {number} 比它见过的都大"
+                "{here:#}发起新一轮提案，编号 {number} 大于所有已知编号"
             ),
             Timer::AskAgain => say!(
                 "{here} has no quorum of responses yet, and resends its request for proposal {number}",
@@ -245,14 +245,14 @@ impl Event<'_> {
         Some(match self.moment.runs::<Proposer>()?.0.settings().mistake {
             Mistake::PrepareWithValue => say!(
                 "{here} sends Prepare with its value, which acceptors will treat as accepted",
-                "{here:#}发出带值的 Prepare，接受者会把它当作已接受的值"
+                "{here:#}在 Prepare 中携带了提议值，接受者会将其视为已接受"
             ),
             Mistake::ReuseNumber => {
                 say!("{here} sends Prepare {number}, with no value", "{here:#}发出 Prepare {number}，不带值")
             }
             _ => say!(
-                "{here} has persisted {number} so that it never reuses it. It sends Prepare, with no value",
-                "{here:#}已将编号 {number} 落盘，避免重复使用。它发出 Prepare，不带值"
+                "{here} has persisted proposal number {number} to avoid reusing it, and sends Prepare, which carries no value",
+                "{here:#}已将编号 {number} 落盘以避免重复使用，随后发送 Prepare（不携带提案值）"
             ),
         })
     }
@@ -265,7 +265,7 @@ impl Event<'_> {
             Stage::Proposes { proposal, .. } if proposal.number == number => {
                 return Some(say!(
                     "{here} already has a quorum of promises",
-                    "{here:#}已获得足够的承诺，无需再计入{from:#}的承诺"
+                    "{here:#}收到的承诺已达到 Quorum，忽略{from:#}的承诺"
                 ));
             }
             _ => {
@@ -301,21 +301,21 @@ impl Event<'_> {
         let reported = promises.values().copied().chain([last]).flatten().max_by_key(|proposal| proposal.number);
         match reported {
             None => say!(
-                "{count} of {all} acceptors have promised and none reports a value, so {here} proposes its own, {own}",
+                "{count} of {all} acceptors have promised and none reports an accepted value, so {here} proposes its own value, {own}",
                 "{all} 个接受者中已有 {count} 个做出承诺，而且都没有接受过提案：{here:#}可以提议自己的值 {own}"
             ),
             Some(highest) if highest.value != value => {
                 let Proposal { number, value: required } = highest;
                 say!(
                     "{here} proposes {value}, although the highest-numbered reported proposal is {required} ({number})",
-                    "{here:#}提议 {value}，而返回的提案中编号最大的是 {required}（{number}）"
+                    "{here:#}提议 {value}，但已接受的提案中，编号最大者的值是 {required}（编号 {number}）"
                 )
             }
             Some(highest) if value == own => {
                 let Proposal { number, .. } = highest;
                 say!(
-                    "{value} was accepted in proposal {number}, so {here} proposes it again with its new number",
-                    "{value} 曾以编号 {number} 被接受：{here:#}用新编号再次提议它"
+                    "{value} was accepted under proposal {number}, so {here} re-proposes it with a new proposal number",
+                    "提案 {number} 的值 {value} 曾被接受，因此{here:#}用新编号再次提议该值"
                 )
             }
             Some(highest) => {
@@ -348,7 +348,7 @@ impl Event<'_> {
             (Stage::Proposes { .. }, Stage::Proposes { accepted, .. }) => {
                 let (count, needed) = (accepted.len(), after.settings().acceptances());
                 say!(
-                    "{here} has {count} of the {needed} Accepted responses it needs",
+                    "{here} has received {count} of the {needed} required Accepted responses",
                     "{here:#}需要 {needed} 个 Accepted 响应，已收到 {count} 个"
                 )
             }
@@ -382,8 +382,8 @@ impl Event<'_> {
                 "{from:#}已承诺编号 {promised}。{here:#}放弃提案 {number}，立即重试"
             ),
             Retry::OneLeader => say!(
-                "{from} has promised {promised}, so {here} abandons {number}. Only the first proposer may retry",
-                "{from:#}已承诺编号 {promised}。{here:#}放弃提案 {number}：只有第一个提议者会重试"
+                "{from} has promised {promised}, so {here} abandons proposal {number}. Only the first proposer may retry",
+                "{from:#}已承诺编号 {promised}，{here:#}放弃提案 {number}，因为只允许第一个提议者重试"
             ),
         })
     }

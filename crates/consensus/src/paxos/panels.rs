@@ -95,7 +95,9 @@ fn accepted(acceptances: &Book, settings: &Settings) -> Vec<Quorum> {
     let quorum = |(Proposal { value, .. }, servers): (Proposal, Vec<NodeId>)| {
         let (decides, count, all) = (is_quorum(&servers), servers.len(), settings.acceptors);
         let says = match decides {
-            true => say!("{value} chosen: accepted by {count} of {all}", "{value} 已选定：{all} 台中 {count} 台接受过"),
+            true => {
+                say!("{value} chosen: accepted by {count} of {all}", "{value} 已选定：{all} 台中有 {count} 台已接受")
+            }
             false => say!(
                 "{value} accepted by {count} of {all}: not chosen",
                 "{value} 未选定：{all} 台中只有 {count} 台接受"

@@ -20,9 +20,9 @@ pub mod claim {
         .held("At most one value was chosen", "最多只选定了一个值")
         .source("Lamport, Paxos Made Simple, 2001, §2.1");
     pub const PROPOSED: PropertySpec =
-        always("only-proposed", "Only a proposed value is chosen", "只有被提议的值才能选定")
-            .broken("An unproposed value is chosen", "选定了从未提议过的值")
-            .held("Only proposed values were chosen", "只选定了提议过的值")
+        always("only-proposed", "Only a proposed value is chosen", "被选定的值必须是提议过的值")
+            .broken("The chosen value was never proposed", "选定了从未提议过的值")
+            .held("Only proposed values were chosen", "选定的值都来自提案")
             .source("Lamport, Paxos Made Simple, 2001, §2.1");
     pub const SAFE: PropertySpec = always(
         "higher-numbers-agree",
@@ -47,8 +47,8 @@ pub mod claim {
             .source("Lamport, Paxos Made Simple, 2001, §2.2: different proposals have different numbers");
     pub const ANNOUNCED: PropertySpec =
         always("announced-is-chosen", "Only a chosen value is learned", "只有选定的值才会被学习")
-            .so_far("Only chosen values learned so far", "目前只学习了已选定的值")
-            .broken("A value is learned but not chosen", "学习了尚未选定的值")
+            .so_far("Only chosen values learned so far", "目前学习到的都是已选定的值")
+            .broken("An unchosen value was learned", "学习者得知了未选定的值")
             .held("Only chosen values were learned", "只学习了已选定的值")
             .source("Lamport, Paxos Made Simple, 2001, §2.1: a learner learns only what has been chosen");
     pub const HIGHEST: PropertySpec = always(
@@ -131,8 +131,8 @@ fn one_value(acceptances: &mut Book, view: &View) -> MonitorOutput {
         Some(Proposal { number: later, value: other }) => {
             let Proposal { number, value } = first;
             MonitorOutput::Broken(say!(
-                "{value} was chosen in proposal {number}, and {other} in proposal {later}",
-                "{value} 以编号 {number} 选定，{other} 又以编号 {later} 选定"
+                "{value} was chosen with proposal number {number}, and {other} with {later}",
+                "提案 {number} 选定了 {value}，提案 {later} 却又选定了 {other}"
             ))
         }
         None => MonitorOutput::Unchanged,
@@ -187,8 +187,8 @@ fn higher_numbers_agree((acceptances, promised): &mut Accepted, view: &View) -> 
         return MonitorOutput::Unchanged;
     }
     MonitorOutput::Broken(say!(
-        "{value} is accepted in proposal {number}, but a lower-numbered proposal may have chosen another value",
-        "{value} 以编号 {number} 被接受，但编号更小的提案可能已经选定了另一个值"
+        "{value} is accepted under proposal {number}, but a different value may already have been chosen under a lower number",
+        "提案 {number}（值为 {value}）被接受，但编号更小的提案可能已经选定了另一个值"
     ))
 }
 
@@ -205,8 +205,8 @@ fn promises_are_kept(promises: &mut SortedMap<NodeId, Number>, view: &View) -> M
     let Some(number) = promised_in(view) else { return MonitorOutput::Unchanged };
     match promises.insert(node, number) {
         Some(promised) if promised > number => MonitorOutput::Broken(say!(
-            "An acceptor promised {promised}, then granted a request with the lower number {number}",
-            "接受者已承诺 {promised}，却又同意了编号更小（{number}）的请求"
+            "An acceptor promised {promised}, then granted a request with a lower proposal number, {number}",
+            "接受者已承诺 {promised}，却又同意了编号更小的请求 {number}"
         )),
         _ => MonitorOutput::Unchanged,
     }
@@ -299,8 +299,8 @@ fn highest_number_decides(rounds: &mut SortedMap<NodeId, Round>, view: &View) ->
     let (count, needed) = (round.promises.len(), proposer.settings().promises());
     if count < needed {
         return MonitorOutput::Broken(say!(
-            "{value} is proposed under {number} with only {count} of the {needed} promises needed",
-            "以编号 {number} 提议 {value} 时只有 {count} 个承诺，需要 {needed} 个"
+            "{value} is proposed with proposal number {number} after only {count} of the {needed} required promises",
+            "以编号 {number} 提议 {value} 时只收到 {count} 个承诺，不足所需的 {needed} 个"
         ));
     }
     let required = value_to_propose(round.promises.values().copied(), proposer.own());
@@ -308,8 +308,8 @@ fn highest_number_decides(rounds: &mut SortedMap<NodeId, Round>, view: &View) ->
         return MonitorOutput::Unchanged;
     }
     MonitorOutput::Broken(say!(
-        "{value} is proposed under {number}, but the promises require {required}",
-        "以编号 {number} 提议了 {value}，而按收到的承诺应提议 {required}"
+        "{value} is proposed with number {number}, but the promises received require proposing {required}",
+        "提案 {number} 的值是 {value}，但根据收到的 Promise，必须提议 {required}"
     ))
 }
 

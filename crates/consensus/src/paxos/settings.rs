@@ -24,13 +24,13 @@ settings! {
             .cited("Howard, Malkhi, Spiegelman, Flexible Paxos, 2016"),
         retry: Retry = choice("retry")
             .named("Retry strategy", "重试策略")
-            .help("Which proposers start a new round after a rejection, and when.", "被拒绝后，哪些提议者在何时开始新一轮。")
+            .help("Which proposers start a new round after a rejection, and when.", "提案被拒绝后，由哪些提议者重试，以及何时重试。")
             .cited("Lamport, Paxos Made Simple, 2001, §2.4"),
         timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(3_600), Span::millis(100))
             .named("Timeout", "超时时间")
             .help(
                 "How long a proposer waits for a quorum before it starts a new round. It retransmits once before that.",
-                "提议者等待 Quorum 响应的时间，超时则开始新一轮。此前会重发一次。",
+                "提议者等待 Quorum 响应的时间。等待期间会重发一次请求，超时后开始新一轮。",
             )
             .source("about five round trips", "约五次往返"),
         back_off: Span = time("back-off", Span::millis(1)..=Span::seconds(60), Span::millis(100))
@@ -50,12 +50,12 @@ settings! {
             word("after-fsync", "after fsync", "落盘之后"),
             wrong("before-fsync", "before fsync", "落盘之前", claim::ONE_VALUE),
         ] })
-            .named("When acceptors respond", "接受者响应时机")
+            .named("Acceptor response timing", "接受者响应时机")
             .help("Whether an acceptor persists its state before it responds.", "接受者是否先落盘再响应。")
             .cited("Lamport, Paxos Made Simple, 2001, §2.5"),
         slow_disk: u8 = shared::slow_disk(5).help(
-            "The ID of the acceptor and proposer whose disks are 30 times slower; 0 for none.",
-            "ID 等于该值的接受者和提议者，磁盘慢 30 倍；0 表示没有慢盘。",
+            "The acceptor and the proposer with this ID have disks that are 30 times slower. 0 means no slow disks.",
+            "指定一个 ID，对应的接受者和提议者磁盘慢 30 倍；0 表示没有慢盘。",
         ),
         latency: Span = shared::LATENCY,
         fsync: Span = shared::FSYNC,
@@ -69,7 +69,7 @@ pub enum Quorums {
     /// majorities
     #[word("majority", "多数派")]
     Majority,
-    /// 3 of 4 promise, 2 accept
+    /// 3 of 4 to promise, 2 to accept
     #[word("3-and-2", "4 台中 3 台承诺、2 台接受")]
     ThreeAndTwo,
 }
@@ -77,7 +77,7 @@ pub enum Quorums {
 /// The retry strategy after a rejection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Retry {
-    /// randomized backoff
+    /// randomised backoff
     #[word("random-wait", "随机退避后重试")]
     RandomWait,
     /// immediate retry
@@ -115,14 +115,14 @@ pub enum Mistake {
     /// a proposer counts stale promises
     #[mistake("any-answer", "计入旧编号的承诺", claim::ONE_VALUE)]
     AnyAnswer,
-    /// accepting does not raise the promised number
+    /// an acceptor accepts without updating its promised number
     #[mistake("low-promise", "接受提案时不更新承诺编号", claim::ONE_VALUE)]
     LowPromise,
-    /// Prepare carries a value, which counts as accepted
-    #[mistake("prepare-with-value", "Prepare 携带值，且被当作已接受的值", claim::SAFE)]
+    /// Prepare carries a value that acceptors treat as accepted
+    #[mistake("prepare-with-value", "把 Prepare 携带的值当作已接受的值", claim::SAFE)]
     PrepareWithValue,
     /// acceptances are counted by value, not by proposal number
-    #[mistake("count-by-value", "统计接受数时只看值，不看编号", claim::ANNOUNCED)]
+    #[mistake("count-by-value", "按值而非提案编号统计多数派", claim::ANNOUNCED)]
     CountByValue,
 }
 

@@ -5,20 +5,20 @@ use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
     "Consensus on a single value. In phase 1 a proposer collects promises from a majority of acceptors, which report what they have accepted. In phase 2 it proposes the highest-numbered reported value, or its own if there is none. Any two majorities intersect, so a chosen value never changes.",
-    "就单个值达成共识。Prepare 阶段，提议者获得多数派接受者的承诺，并得知它们已接受的提案；Accept 阶段，提议其中编号最大的提案的值，如果没有则提议自己的值。任意两个多数派必有交集，所以选定的值不会再变。",
+    "就单个值达成共识。Prepare 阶段，提议者获得多数派接受者的承诺，并得知它们已接受的提案；Accept 阶段，提议者从中选出编号最大的提案并沿用其值，没有这样的提案才提议自己的值。任意两个多数派必有交集，所以选定的值不会再变。",
 );
 
 pub static MODELLED: &[Text] = &[
     Text::new(
         "Competing proposers, each with its client's value; acceptors that persist promises and accepted proposals.",
-        "相互竞争的提议者，各自替客户端提议一个值；接受者把承诺和接受的提案都写入磁盘。",
+        "多个提议者相互竞争，各自提议自己客户端的值；接受者会持久化承诺和已接受的提案。",
     ),
     Text::new(
         "Dropped, duplicated, delayed and reordered messages; crashes, power loss and partitions.",
         "消息丢失、重复、延迟和乱序；节点宕机、断电和网络分区。",
     ),
     Text::new(
-        "Randomized backoff, immediate retry or a single leader; flexible quorums.",
+        "Randomised backoff, immediate retry or a single leader; flexible quorums.",
         "被拒绝后随机退避、立即重试或只由 Leader 重试；Flexible Paxos 的 Quorum。",
     ),
 ];

@@ -144,7 +144,7 @@ pub enum Record {
     /// An update to currentTerm and votedFor.
     #[word("term", "任期（term）", "持久化 currentTerm 和 votedFor。")]
     Term { term: u32, vote: Option<NodeId> },
-    /// Log entries, replacing any existing ones from their first index on.
+    /// New log entries. They overwrite the existing log from the index of the first new entry.
     #[word("entries", "日志条目", "从指定位置起写入日志，覆盖原有条目。")]
     Entries { first: u32, entries: Vec<Entry> },
     /// A snapshot of the state machine. The entries that it covers are discarded.

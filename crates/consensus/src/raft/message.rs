@@ -27,13 +27,13 @@ impl About for Append {
 
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Message {
-    /// PreVote asks whether the sender could win an election. No term or vote changes.
+    /// PreVote asks whether the sender could win an election, without changing any server's term or vote.
     #[request("pre-vote" = "PreVote", "PreVote", "预投票：试探自己能否当选，双方都不改变任期，也不真正投票。")]
     PreVote { term: u32, last: EntryId },
     /// The response to PreVote: whether the server would grant its vote.
     #[word("pre-voted" = "PreVote response", "PreVote 响应", "PreVote 的响应：本节点是否会投赞成票。")]
     PreVoted { term: u32, granted: bool },
-    /// RequestVote asks for a vote in the candidate's term, with its lastLogIndex and lastLogTerm.
+    /// A candidate's request for a vote. It carries the candidate's term, lastLogIndex and lastLogTerm.
     #[request("vote" = "RequestVote", "RequestVote", "Candidate 请求投票，带上任期、lastLogIndex 和 lastLogTerm。")]
     Vote {
         term: u32,
@@ -77,9 +77,9 @@ pub enum Message {
     #[word("value" = "response", "响应（response）", "返回给客户端的计数器值。")]
     Value { number: u32, value: u32 },
     /// NotLeader redirects a client to the leader, if the server knows it.
-    #[word("elsewhere" = "NotLeader", "NotLeader", "本节点不是 Leader；如果知道 Leader 是谁，就让客户端重定向。")]
+    #[word("elsewhere" = "NotLeader", "NotLeader", "本节点不是 Leader；若已知当前 Leader，则将客户端重定向到该节点。")]
     Elsewhere { number: u32, leader: Option<NodeId> },
-    /// ReadIndex asks the leader for its commitIndex, so that a follower can serve a read.
+    /// A follower sends ReadIndex to get the leader's commitIndex before serving a read.
     #[request("ask-index" = "ReadIndex", "ReadIndex", "Follower 处理读请求前，向 Leader 获取 commitIndex。")]
     #[about]
     AskIndex { term: u32, request: Request },
@@ -149,7 +149,7 @@ pub enum Timer {
     /// The client sends its next request.
     #[word("next" = "next request", "下一个请求", "客户端发送下一个请求。")]
     Next,
-    /// The request timed out, and the client retries at another server.
+    /// The request times out, and the client retries on another server.
     #[word("patience" = "request timeout", "请求超时", "请求超时，客户端换一台服务器重试。")]
     Patience,
 }

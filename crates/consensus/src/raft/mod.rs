@@ -91,7 +91,7 @@ static INTERVENTIONS: &[Intervention] = &[
             "Leader 暂停接受请求，补齐目标节点的日志后向它发送 TimeoutNow。",
         ),
         applies: is_server,
-        arguments: &[Argument::number("to", "to server", "目标服务器", 1..=settings::SERVERS_MAX as u32)],
+        arguments: &[Argument::number("to", "target server", "目标服务器", 1..=settings::SERVERS_MAX as u32)],
     },
     members::intervention(MEMBERS),
     Intervention {

@@ -16,7 +16,7 @@ settings! {
             .named("Servers", "服务器数量")
             .help(
                 "The cluster size. A quorum is a majority, so four servers tolerate no more crashes than three.",
-                "集群的节点数。多数派同意才能提交，所以四台能容忍的宕机数并不比三台多。",
+                "集群的节点数。提交需要多数派同意，因此四个节点的容错能力与三个节点相同。",
             )
             .source("the smallest cluster that tolerates a crash", "能容忍一台宕机的最小集群"),
         /// The server whose first election timeout is the shortest; 0 for random timeouts.
@@ -47,7 +47,7 @@ settings! {
             .named("Election timeout jitter", "选举超时随机范围")
             .help(
                 "The maximum random time added to each election timeout, which makes split votes rare.",
-                "每次给选举超时随机增加的时间上限，用来减少选票瓜分。",
+                "选举超时随机增量的上限，用于降低选票被瓜分的概率。",
             )
             .cited("Ongaro, Ousterhout 2014: Raft, extended version, §5.2"),
         beat: Span = time("heartbeat", Span::millis(1)..=Span::seconds(60), Span::millis(50))
@@ -72,7 +72,7 @@ settings! {
             .named("Leader stickiness", "Leader 粘性")
             .help(
                 "A server that has heard from the leader within the election timeout ignores RequestVote and PreVote.",
-                "节点如果在一个选举超时时间内收到过 Leader 的消息，就会忽略 RequestVote 和 PreVote。",
+                "节点若在选举超时时间内收到过 Leader 的消息，就会忽略 RequestVote 和 PreVote。",
             )
             .cited("Ongaro 2014, §4.2.3; etcd-io/raft: CheckQuorum"),
         no_op: bool = on("no-op")
@@ -89,7 +89,7 @@ settings! {
         hints: bool = on("hints")
             .named("Fast log backtracking", "日志快速回退")
             .help(
-                "A rejection includes a hint about where the two logs may last match. Without it, the leader decrements nextIndex one entry at a time.",
+                "A rejection includes a hint at the last index where the two logs may match. Without the hint, the leader decrements nextIndex one entry at a time.",
                 "Follower 拒绝时带上日志可能匹配的位置；否则 Leader 每次只能把 nextIndex 减一。",
             )
             .cited("Ongaro, Ousterhout 2014: Raft, extended version, §5.3"),
@@ -97,23 +97,22 @@ settings! {
             .named("Read mode", "读取方式")
             .help(
                 "How the leader ensures that a read is linearizable.",
-                "Leader 如何保证线性一致读。",
+                "Leader 保证线性一致读的方式。",
             )
             .cited("Ongaro 2014, §6.4; etcd-io/raft: ReadOnlySafe, ReadOnlyLeaseBased"),
         /// The server that the reading client tries first; 0 if only the leader serves reads.
         reads_at: u8 = number("reads-at", 0..=SERVERS_MAX as u32, 0)
             .named("Read target", "处理读请求的服务器")
             .help(
-                "The server that the reading client tries first. Choosing one enables follower reads, in which the follower gets a read index from the leader. With 0, only the leader serves reads.",
-                "读客户端首先访问的服务器。设置后 Follower 也处理读请求：先向 Leader 获取 ReadIndex。0 表示只由 Leader 处理。",
+                "The server that the client sends reads to first. Setting this enables follower reads: the follower gets a read index from the leader. 0 means only the leader serves reads.",
+                "客户端发起读请求时首先访问的服务器。设置后 Follower 也可处理读请求，但要先向 Leader 获取 ReadIndex。0 表示只由 Leader 处理。",
             )
             .cited("Ongaro 2014, §6.4"),
         lease: Span = time("lease", Span::ZERO..=Span::seconds(60), Span::millis(135))
             .named("Leader lease", "Leader 租约")
             .help(
-                "How long the leader may serve reads locally after sending a heartbeat that a majority \
-                 acknowledges. The lease must expire before another leader can be elected.",
-                "Leader 可以直接读取本地数据的时长，从发出心跳时算起，前提是该心跳得到多数派确认。租约必须在新 Leader 可能当选之前到期。",
+                "How long the leader may serve reads locally, measured from when it sent the last heartbeat acknowledged by a majority. The lease must expire before another leader can be elected.",
+                "心跳得到多数派确认后，Leader 可直接读取本地数据的时长，从发出心跳时算起。租约必须在新 Leader 可能当选之前到期。",
             )
             .source("90% of the election timeout, to allow for clock drift", "选举超时的 90%，为时钟漂移留余量"),
         snapshot_every: u32 = number("snapshot", 0..=1_000_000, 0)
@@ -247,10 +246,10 @@ pub enum Mistake {
     /// count votes from an older term
     #[mistake("old-votes-counted", "计入旧任期的选票", ELECTION_SAFETY)]
     OldVotesCounted,
-    /// treat half as a majority
+    /// treat exactly half as a majority
     #[mistake("half-is-enough", "把恰好半数当作多数派", ELECTION_SAFETY)]
     HalfIsEnough,
-    /// use one majority of old and new members
+    /// use a single majority across old and new members
     #[mistake("union-is-enough", "新旧配置合并计算多数派", ELECTION_SAFETY)]
     UnionIsEnough,
     /// vote without comparing logs
@@ -269,7 +268,7 @@ pub enum Mistake {
     #[mistake("previous-not-checked", "心跳跳过一致性检查", LEADER_COMPLETENESS)]
     PreviousNotChecked,
     /// commit up to the follower's last entry
-    #[mistake("commits-own-last", "Follower 提交到本地日志末尾", LEADER_COMPLETENESS)]
+    #[mistake("commits-own-last", "Follower 直接提交全部本地日志", LEADER_COMPLETENESS)]
     CommitsOwnLast,
     /// acknowledge the follower's last index
     #[mistake("confirms-own-last", "Follower 确认时返回本地日志末尾的索引", LEADER_COMPLETENESS)]
@@ -286,16 +285,16 @@ pub enum Mistake {
     /// truncate the log on every AppendEntries
     #[mistake("cuts-always", "每次 AppendEntries 都截断日志", LEADER_COMPLETENESS)]
     CutsAlways,
-    /// commit older terms by counting replicas
+    /// commit entries from older terms by counting replicas
     #[mistake("older-terms-counted", "按副本数提交旧任期的日志", LEADER_COMPLETENESS)]
     OlderTermsCounted,
     /// count acknowledgements from an older term
-    #[mistake("old-answers-counted", "计入旧任期的确认", LEADER_COMPLETENESS)]
+    #[mistake("old-answers-counted", "把旧任期的 ack 计入多数派", LEADER_COMPLETENESS)]
     OldAnswersCounted,
-    /// count the leader's replica before fsync
+    /// the leader counts itself before fsync
     #[mistake("counts-itself-early", "Leader 未落盘就把自己计入多数派", LEADER_COMPLETENESS)]
     CountsItselfEarly,
-    /// serve reads before committing in this term
+    /// serve reads before committing an entry in the current term
     #[mistake("reads-too-early", "未提交本任期日志就处理读请求", LINEARIZABLE)]
     ReadsTooEarly,
     /// restart in term 0
@@ -352,7 +351,7 @@ impl Settings {
     pub fn conflict(&self) -> Option<Text> {
         let servers = self.servers;
         if self.first.max(self.slow_disk).max(self.members_at_start).max(self.reads_at) > servers {
-            return Some(say!("There are only {servers} servers.", "只有 {servers} 台服务器。"));
+            return Some(say!("There are only {servers} servers.", "集群中只有 {servers} 台服务器。"));
         }
         (self.beat >= self.election).then(|| {
             Text::new("The heartbeat interval must be shorter than the election timeout.", "心跳间隔必须小于选举超时。")

@@ -4,7 +4,7 @@ use faultline_components::consensus::members;
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "Several servers act as one fault-tolerant server. An entry and all preceding entries are committed once the leader that created it has replicated it to a majority. If the leader fails, the others elect one that has every committed entry.",
+    "Several servers act as one fault-tolerant server. Once a leader has replicated an entry from its own term to a majority, that entry and all preceding entries are committed. If the leader fails, the others elect a new leader that has every committed entry.",
     "多台服务器对外表现为一台能容错的服务器。Leader 把自己任期内的日志复制到多数派后，这条日志及之前的日志即视为已提交。Leader 失联后，其余服务器会选出拥有全部已提交日志的新 Leader。",
 );
 
@@ -33,7 +33,7 @@ const INTERVENTIONS: &[Term] = &[
     term(
         "hand-over",
         Text::new("transfer", "转移 Leader"),
-        Text::new("An operator transfers leadership to another server.", "运维人员把 Leader 转移到另一台服务器。"),
+        Text::new("An operator transfers leadership to another server.", "运维人员把 Leader 角色转移给另一台服务器。"),
     ),
     members::TERM,
     term(

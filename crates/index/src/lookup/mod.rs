@@ -95,7 +95,7 @@ impl Results<'_> {
                 "没有与“{typed}”完全匹配的场景。以下场景包含所有搜索词，但这些词分散在不同位置："
             ),
             Coverage::Corrected(word) => say!(
-                "No exact match for “{word}”. These scenarios have a similar word:",
+                "No exact match for “{word}”. These scenarios contain a similar word:",
                 "没有与“{word}”完全匹配的场景。以下场景包含拼写相近的词："
             ),
             Coverage::Partial => {

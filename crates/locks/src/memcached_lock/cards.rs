@@ -36,7 +36,7 @@ pub(super) fn label(message: &Message, request: Option<&Message>, moment: &Momen
                 Command::Add { expires: 0, .. } => (Text::new("add lock, no TTL", "add lock，无 TTL"), "add"),
                 Command::Add { expires, .. } => (say!("add lock, TTL {expires} s", "add lock，TTL {expires} s"), "add"),
                 Command::Cas { .. } => (Text::new("cas lock, expire now", "cas lock，立即过期"), "cas"),
-                Command::DeleteUnique { .. } => (Text::new("md lock, if unchanged", "md lock，未变才删"), "md"),
+                Command::DeleteUnique { .. } => (Text::new("md lock, if unchanged", "md lock，条件删除"), "md"),
                 _ => (literal(format_args!("{} lock", message.kind())), message.kind()),
             };
             MessageLabel::new(long, Text::same(short))

@@ -46,7 +46,7 @@ fn on_request(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
     Some(match (command, reply?) {
         (Command::Add { .. }, Reply::Stored) => match other {
             Some(other) if was.is_some_and(|hold| event.believes(hold)) => say!(
-                "{other}'s lock has expired on the server, so {client} acquires it without {other} noticing",
+                "{other}'s lock has expired on the server, so {client} acquires it while {other} still believes it is the holder",
                 "{other:#}的锁已在服务端过期，{client:#}加锁成功；而{other:#}仍认为自己持有锁"
             ),
             Some(_) => say!(
@@ -79,7 +79,7 @@ fn on_request(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
         (Command::Cas { .. } | Command::DeleteUnique { .. }, Reply::Exists) => match other {
             Some(other) => say!(
                 "{other} acquired the lock after {client}'s gets: the CAS value differs, so cas fails",
-                "{client:#}执行 gets 之后，{other:#}获得了锁：版本号不符，锁保持不变"
+                "{client:#}执行 gets 之后，锁已被{other:#}获取：版本号不匹配，释放失败"
             ),
             None => say!("The CAS value differs, so the item is unchanged", "版本号不符，键保持不变"),
         },
@@ -115,7 +115,7 @@ fn on_response(event: &Event, reply: &Reply) -> Option<Text> {
                 "{here:#}收到 DELETED，但无法得知删的是谁的锁"
             ),
             _ if left_behind(event) => say!(
-                "{here} does not find its lock and assumes it is released, but the lock is on another server",
+                "{here} cannot find its lock and assumes it has been released, but the lock is still held on another server",
                 "{here:#}查不到自己的锁，误以为锁已释放；其实锁在另一台服务器上"
             ),
             _ => event.nothing_released(before.recipe().repeats()),

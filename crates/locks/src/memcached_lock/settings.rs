@@ -57,16 +57,15 @@ settings! {
         release: Release = choice("release")
             .named("Release command", "释放命令")
             .help(
-                "A plain delete, or a safe release: gets returns the owner ID and CAS value, then cas (with a \
-                 negative TTL) or md removes only that version.",
-                "可以直接 delete，也可以安全释放：先用 gets 取得持有者标识和版本号，再用 cas（写入即过期）或 md 仅在版本号未变时删除。",
+                "A plain delete, or a safe release. In a safe release, gets returns the owner ID and CAS value, and then cas (with a negative TTL) or md deletes the key only if it is unchanged.",
+                "可以直接 delete，也可以安全释放：先用 gets 读取持有者标识和版本号，再用 cas（TTL 设为负数）或 md 删除，版本号不匹配则不删除。",
             )
             .source("memcached, doc/protocol.txt: cas, md", "memcached，doc/protocol.txt：cas、md"),
         servers: u8 = number("servers", 1..=SERVERS_MAX as u32, 1)
             .named("Servers", "服务器数量")
             .help(
                 "Keys are sharded across independent servers, with client-side routing.",
-                "相互独立的服务器的数量。键分片到这些服务器上，由各客户端自行路由。",
+                "各服务器相互独立，键分片存储，由客户端负责路由。",
             )
             .source("a single lock needs only one", "单个锁只需一台服务器"),
         failures_max: u32 = number("failures", 1..=10, 2)

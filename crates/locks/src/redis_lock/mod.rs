@@ -96,8 +96,8 @@ static INTERVENTIONS: &[Intervention] = &[
         key: "min-replicas",
         name: Text::new("Set min-replicas-to-write", "设置 min-replicas-to-write"),
         help: Text::new(
-            "The primary rejects writes after 10 s with too few replicas (min-replicas-max-lag).",
-            "从库不足超过 10 秒（min-replicas-max-lag），主库拒绝写入。",
+            "The primary rejects writes once it has had too few replicas for 10 s (min-replicas-max-lag).",
+            "可用从库数量不足且持续超过 10 秒（min-replicas-max-lag）时，主库拒绝写入。",
         ),
         applies: |node, topology| topology.name(node) == PRIMARY,
         arguments: &[Argument::number("replicas", "replicas", "从库数量", 0..=1)],

@@ -46,7 +46,7 @@ settings! {
             .named("Fencing token", "fencing token（防护令牌）")
             .help(
                 "The lock script issues an increasing token, and the storage rejects lower ones.",
-                "加锁脚本返回递增的 token，存储拒绝更小的 token。",
+                "加锁脚本返回递增的 token，存储会拒绝 token 过期的写入。",
             )
             .cited("Redisson: RFencedLock"),
         two_commands: bool = either("acquire", const { &[
@@ -55,8 +55,8 @@ settings! {
         ] })
             .named("Acquire command", "加锁命令")
             .help(
-                "Plain only. A crash between two commands leaves a lock with no TTL.",
-                "仅原生实现。两条命令之间宕机，锁永不过期。",
+                "Applies only to the plain implementation. A crash between the two commands leaves the lock with no TTL.",
+                "仅适用于原生实现。若客户端在两条命令之间宕机，锁将永不过期。",
             )
             .source(
                 "Redis documentation, SETNX: deprecated",
@@ -64,8 +64,8 @@ settings! {
             ),
         releases_always: bool = shared::RELEASE_BY_SCRIPT
             .help(
-                "Plain only. DEL can delete another client's lock.",
-                "仅原生实现。直接 DEL 可能误删别人的锁。",
+                "Plain implementation only. DEL can delete another client's lock.",
+                "仅适用于原生实现。直接 DEL 可能误删其他客户端的锁。",
             )
             .source("Redis documentation: Distributed locks", "Redis 文档：Distributed locks"),
         new_token: bool = either("after-no-reply", const { &[
@@ -74,8 +74,8 @@ settings! {
         ] })
             .named("Retry after a timeout", "超时后重试")
             .help(
-                "Plain only. With a new ID, a client can block on its own lock.",
-                "仅原生实现。换新标识可能被自己的锁阻塞。",
+                "Plain Redis lock only. If it retries with a new ID, a client can block on its own lock.",
+                "仅适用于原生实现。重试时若换用新标识，客户端可能被自己之前加的锁阻塞。",
             )
             .source("both are common", "两种写法都常见"),
         replica: bool = either("replica", const { &[word("off", "none", "无"), word("on", "one", "一个")] })
@@ -89,7 +89,7 @@ settings! {
                 "Redis 文档 Replication",
             ),
         waits: bool = either("wait", const { &[
-            word("none", "no", "不等"),
+            word("none", "no", "不等待"),
             word("replica", "yes (WAIT)", "等待（WAIT）"),
         ] })
             .named("Wait for the replica", "等待从库确认")
@@ -108,8 +108,8 @@ settings! {
         ] })
             .named("On READONLY", "收到 READONLY 时")
             .help(
-                "For a client that missed the failover. Sentinel clients look up the new primary.",
-                "客户端错过了主从切换时的行为。Sentinel 客户端会查询新主库。",
+                "Applies to a client that missed the failover. Sentinel clients look up the new primary.",
+                "客户端未感知到主从切换时的处理方式。Sentinel 客户端会查询新主库的地址。",
             )
             .source(
                 "Redis documentation, Guidelines for Sentinel clients",
@@ -121,8 +121,8 @@ settings! {
                 "是否开启 AOF，以及刷盘策略。",
             ),
         retry: Span = shared::RETRY.help(
-            "Plain only. Maximum random delay before a retry.",
-            "仅原生实现。重试前随机等待的上限。",
+            "Plain Redis lock only. The maximum random delay before a retry.",
+            "仅适用于原生实现。重试前的最大随机等待时间。",
         ),
         request_timeout: Span = time("request-timeout", Span::millis(1)..=Span::seconds(60), Span::seconds(3))
             .named("Request timeout", "请求超时")
@@ -207,7 +207,7 @@ impl Settings {
     pub fn conflict(&self) -> Option<Text> {
         if self.redisson && (self.two_commands || self.releases_always || self.new_token) {
             return Some(Text::new(
-                "Redisson uses its own Lua scripts: acquire, release and after-no-reply need recipe=plain",
+                "Redisson uses its own Lua scripts: the settings “acquire”, “release” and “after-no-reply” require recipe=plain",
                 "Redisson 使用自己的 Lua 脚本：acquire、release、after-no-reply 需要 recipe=plain",
             ));
         }

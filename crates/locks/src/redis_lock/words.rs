@@ -5,8 +5,8 @@ use faultline_components::redis::terms as redis;
 use faultline_protocol::prelude::*;
 
 pub(super) const SUMMARY: Text = Text::new(
-    "SET NX PX acquires the lock; a Lua script releases it. The TTL frees the lock if its holder crashes or is just slow. A watchdog renews the TTL; a fencing token lets the storage reject stale writes.",
-    "用 SET NX PX 加锁，用 Lua 脚本解锁。TTL 能防止死锁，但业务太慢也会丢锁。看门狗负责续期；fencing token 让存储拒绝旧的写入。",
+    "SET NX PX acquires the lock; a Lua script releases it. The TTL expires the lock if its holder crashes, but also if the holder is merely slow. A watchdog renews the TTL; a fencing token lets the storage reject stale writes.",
+    "用 SET NX PX 加锁，用 Lua 脚本解锁。TTL 能防止死锁，但业务耗时过长时，锁会提前过期。看门狗负责续期；fencing token 让存储层能拒绝旧持有者的写入。",
 );
 
 pub(super) static MODELLED: &[Text] = &[
@@ -29,15 +29,18 @@ pub(super) static MODELLED: &[Text] = &[
 ];
 
 pub(super) static NOT_MODELLED: &[Text] = &[
-    Text::new("Sentinel voting: you or the scenario trigger the failover.", "Sentinel 投票：切换由场景或手动触发。"),
     Text::new(
-        "WAIT on Redisson's renewals: with wait=replica, each is sent once, without WAIT.",
+        "Sentinel voting: failover is triggered manually or by the scenario.",
+        "Sentinel 投票（本模型中主从切换由场景触发或手动触发）。",
+    ),
+    Text::new(
+        "WAIT on Redisson's renewals: even with wait=replica, each renewal is sent once, without WAIT.",
         "Redisson 续期时的 WAIT：wait=replica 时，续期只发一次，不带 WAIT。",
     ),
     Text::new("Snapshots (RDB) and Redis Cluster.", "快照（RDB）与 Redis Cluster。"),
     Text::new(
-        "Intentional reentrancy: here only retries re-enter Redisson's lock.",
-        "业务主动重入：这里只有重试才会重入。",
+        "Intentional re-entrancy: here Redisson's lock is re-entered only by retries.",
+        "业务代码主动重入锁（本模型中只有重试会触发重入）。",
     ),
 ];
 
@@ -94,7 +97,7 @@ const INTERVENTIONS: &[Term] = &[
     Term {
         kind: "min-replicas",
         label: Text::same("min-replicas-to-write"),
-        gloss: Text::new("Writes fail without replicas.", "从库不足则拒绝写入。"),
+        gloss: Text::new("Writes are rejected if too few replicas are available.", "从库不足则拒绝写入。"),
     },
     Term {
         kind: "fail-over",

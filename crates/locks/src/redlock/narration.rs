@@ -135,7 +135,7 @@ fn on_response(event: &Event, from: NodeId, reply: &Reply) -> Option<Text> {
     let is_new = before.stage() == Stage::Asking;
     Some(match (before.stage(), after.stage()) {
         (Stage::Asking, Stage::Asking) if *reply == Reply::Ok => say!(
-            "{node} gets a grant from {server} and has {agreed} of the {quorum} required grants",
+            "{node} gets a grant from {server} and now has {agreed} of the {quorum} grants it needs",
             "{node:#}收到{server:#}的成功响应：已有 {agreed} 个节点成功，需要 {quorum} 个"
         ),
         (Stage::Asking, Stage::Asking) => say!(
@@ -143,19 +143,19 @@ fn on_response(event: &Event, from: NodeId, reply: &Reply) -> Option<Text> {
             "{node:#}在{server:#}上加锁失败：目前有 {agreed} 个节点成功，需要 {quorum} 个"
         ),
         (Stage::Asking, Stage::Holding(_)) => say!(
-            "{server}'s grant completes a majority, so {node} considers the lock acquired",
+            "{server}'s grant gives {node} a majority, so it considers the lock acquired",
             "{server:#}返回成功，成功节点数已过半，{node:#}认为加锁成功"
         ),
         (Stage::Asking, Stage::Waiting) if *reply == Reply::Ok => say!(
             "{node} has a majority, but the validity time has run out, so it releases the lock",
-            "{node:#}虽已在过半节点加锁，但有效期已耗尽，于是解锁"
+            "{node:#}已在过半节点上加锁成功，但锁的有效期已过，于是释放锁"
         ),
         (Stage::Asking, Stage::Waiting) => say!(
-            "{node} can no longer win a majority, so it releases its grants and will retry",
+            "{node} can no longer reach a majority, so it releases the locks it acquired and will retry",
             "{node:#}已无法在过半节点上加锁，先解锁，稍后重试"
         ),
         (Stage::LookingAgain(_), Stage::LookingAgain(_)) if *reply != Reply::Ok => say!(
-            "{node} rechecks {server} and has {agreed} of the {quorum} confirmations it needs",
+            "{node} rechecks the lock on {server} and now has {agreed} of the {quorum} required confirmations",
             "{node:#}复查{server:#}上的锁：已有 {agreed} 个节点确认，需要 {quorum} 个"
         ),
         (Stage::Releasing, Stage::Releasing) => {
@@ -191,12 +191,12 @@ fn on_client_timer(event: &Event, timer: Timer) -> Option<Text> {
             "租期过了 1/3，{node:#}向所有节点发送续期请求"
         ),
         (Timer::Reply(_), Stage::Releasing, _) => say!(
-            "{node}'s release times out; any instance that missed it keeps the lock until it expires",
-            "{node:#}解锁超时；未收到请求的节点会把锁保留到过期"
+            "{node}'s unlock request times out; any instance that didn't receive it keeps the lock until the TTL expires",
+            "{node:#}解锁超时；未收到解锁请求的节点会一直保留锁，直到过期"
         ),
         (Timer::Reply(_), ..) => say!(
-            "{node} times out without a majority, so it releases its grants and will retry",
-            "{node:#}等待超时，成功节点数仍未过半，先解锁，稍后重试"
+            "{node} times out without a majority, so it releases the locks it acquired and will retry",
+            "{node:#}等待超时，未能在多数节点上加锁，于是释放已获取的锁，稍后重试"
         ),
     })
 }
@@ -207,7 +207,7 @@ fn on_fault(event: &Event) -> Option<Text> {
     let node = event.name();
     if event.holder_dies() {
         return Some(say!(
-            "{node} crashes while holding the lock, which stays held on each instance until it expires",
+            "{node} crashes while holding the lock, which remains on each instance until it expires",
             "{node:#}持锁时宕机，只能等各节点上的锁过期"
         ));
     }

@@ -15,7 +15,7 @@ settings! {
         masters: u8 = number("masters", 1..=MASTERS_MAX as u32, 5)
             .named("Redis instances", "Redis 节点数")
             .help(
-                "Independent masters, with no replication between them. A majority must grant the lock.",
+                "Independent primaries, with no replication between them. A majority must grant the lock.",
                 "相互独立、互不复制的主节点数。在过半节点上加锁成功才算持锁。",
             )
             .source("Redis documentation, Distributed locks: N = 5", "Redis 文档 Distributed locks：N = 5"),
@@ -33,7 +33,7 @@ settings! {
             .named("Validity check", "有效期检查")
             .help(
                 "Checked: the lock is acquired only if the TTL exceeds the elapsed time plus the drift allowance. Unchecked: elapsed time is ignored.",
-                "检查：TTL 减去加锁耗时和时钟漂移后仍有剩余，才算加锁成功。不检查：只要过半节点成功即可，不论耗时多久。",
+                "开启检查时，TTL 减去加锁耗时和时钟漂移后仍大于 0，才算加锁成功。不检查时，只要过半节点成功即可，不考虑耗时。",
             )
             .source(
                 "Redis documentation, Distributed locks; unchecked in RedissonRedLock 2.2.17 to 2.2.24. Later \
@@ -47,7 +47,7 @@ settings! {
             .named("Clock drift allowance", "时钟漂移余量")
             .help(
                 "Subtracted from the TTL, because an instance's clock may run faster than the client's.",
-                "从 TTL 中扣除的时间，因为节点的时钟可能比客户端快。",
+                "计算有效期时从 TTL 中扣除的余量，以防节点时钟比客户端走得快。",
             )
             .source(
                 "redlock-rb: CLOCK_DRIFT_FACTOR, 0.01, and 2 ms",
@@ -72,7 +72,7 @@ settings! {
             .help(
                 "Mutual exclusion holds only within the validity time. A client that keeps working can overlap \
                  with the next holder.",
-                "互斥只在有效期内成立。客户端到期后继续执行，就可能与下一个持有者并发执行。",
+                "互斥只在有效期内成立。如果有效期过后客户端仍继续执行，就可能与下一个持有者同时进入临界区。",
             )
             .source("Redis documentation, Distributed locks", "Redis 文档 Distributed locks"),
         fencing: bool = shared::FENCING_BY_COUNTER,
@@ -120,7 +120,7 @@ settings! {
             .named("Retry delay", "重试延迟")
             .help(
                 "A random delay keeps competing clients from splitting the vote again.",
-                "随机延迟可避免多个客户端反复冲突、谁都无法在过半节点上加锁。",
+                "随机延迟可避免多个客户端反复冲突，导致都无法在过半节点上加锁成功。",
             )
             .source("Redis documentation, Distributed locks", "Redis 文档 Distributed locks"),
         zones: bool = either("zones", const { &[
@@ -129,8 +129,7 @@ settings! {
         ] })
             .named("Zones", "机房")
             .help(
-                "With several zones, each client is close to some instances and has twice the latency to the \
-                 others.",
+                "With multiple zones, each client is close to some instances, and its latency to the others is twice as high.",
                 "多机房时，每个客户端离部分节点较近，到其余节点的延迟加倍。",
             )
             .source(

@@ -6,8 +6,7 @@ use faultline_protocol::prelude::*;
 
 pub(super) const SUMMARY: Text = Text::new(
     "A client holds the lock once a majority of independent Redis instances grant it within the TTL, so a minority may be down. Safety still depends on timing: a clock jump or a restart without persistence leads to two holders, and a pause after the validity check causes a stale write.",
-    "在多个独立的 Redis 节点上加锁，过半成功且未超过有效期才算持锁，因此能容忍少数节点宕机。\
-     但它依赖时间假设：时钟跳变或重启丢数据会产生两个持有者；检查有效期之后的停顿会导致过期写入。",
+    "向多个独立的 Redis 节点加锁，在有效期内过半节点加锁成功才算持有锁，因此能容忍少数节点宕机。但它依赖时间假设：时钟跳变或重启丢数据会产生两个持有者；客户端若在检查有效期后发生停顿，可能在锁过期后仍然写入。",
 );
 
 pub(super) static MODELLED: &[Text] = &[
@@ -28,7 +27,7 @@ pub(super) static MODELLED: &[Text] = &[
 
 pub(super) static NOT_MODELLED: &[Text] = &[
     Text::new(
-        "A retry limit, which client libraries have: here a client retries until it gets the lock.",
+        "A retry limit, as in client libraries: here a client retries until it acquires the lock.",
         "重试次数上限：客户端库通常有，这里会一直重试到加锁成功。",
     ),
     Text::new("Replicas of the instances.", "各节点的从库。"),

@@ -70,7 +70,7 @@ fn server(moment: &Moment, node: NodeId, settings: &Settings) -> Card {
     let remark = match queue.len() - 1 {
         _ if is_orphaned => Some(Text::new("orphaned", "无人释放")),
         0 => None,
-        behind => Some(say!("{behind} queued", "{behind} 个排队")),
+        behind => Some(say!("{behind} queued", "{behind} 个等待者")),
     };
     let band = cards::lock_band(holder, remark);
     let first_to_expire = queue.iter().filter_map(|(hold, session)| Some((ends(*session)?, hold.client))).min();

@@ -65,8 +65,8 @@ static INTERVENTIONS: &[Intervention] = &[
         key: "delete-node",
         name: Text::new("Delete a znode manually", "删除一个节点"),
         help: Text::new(
-            "An operator deletes a znode on the leader: an orphan, or the current holder's.",
-            "运维人员在 Leader 上删除一个节点：可能是孤儿节点，也可能属于当前持有者。",
+            "An operator deletes a znode on the leader: either an orphaned znode or the current holder's.",
+            "运维人员在 Leader 上手动删除一个节点，可以是孤儿节点，也可以是当前持有者的节点。",
         ),
         applies: |node, topology| topology.name(node).starts_with('z'),
         arguments: &[Argument::number("number", "number", "序号", 0..=9_999)],

@@ -15,7 +15,7 @@ settings! {
             .named("Servers", "服务器数量")
             .help(
                 "A standalone server, or an ensemble that commits each write on a quorum.",
-                "单机；或集群，每次写入都需多数派确认。",
+                "单机部署或集群部署；集群的每次写入都需多数派确认。",
             )
             .source(
                 "ZooKeeper's Administrator's Guide: standalone, three or five",
@@ -42,8 +42,8 @@ settings! {
         session: Span = time("session", Span::millis(1)..=Span::seconds(3_600), Span::seconds(60))
             .named("Requested session timeout", "申请的会话超时")
             .help(
-                "The server clamps it to between 2 and 20 ticks: 4 to 40 s with a 2 s tick.",
-                "服务器将其限制在 2 到 20 个 tick：tick 为 2 秒时，即 4 到 40 秒。",
+                "The server clamps the timeout to the range 2–20 ticks, which is 4–40 s with a 2 s tick.",
+                "服务器会把该值限制在 2 到 20 个 tick 之间；tick 为 2 秒时，即 4 到 40 秒。",
             )
             .source(
                 "Curator: DEFAULT_SESSION_TIMEOUT_MS, 60,000; with a tick of 2 s ZooKeeper grants 40 s",
@@ -66,10 +66,8 @@ settings! {
         ] })
             .named("On connection loss", "连接断开时")
             .help(
-                "A disconnected holder cannot know whether its session is valid. It either stops on a disconnect \
-                 or connection timeout, or continues until it receives Expired.",
-                "连接断开后，持有者无法确定会话是否有效。可以在断开或连接超时时立即暂停业务，也可以继续执行，\
-                 直到收到 Expired。",
+                "A disconnected holder cannot know whether its session is still valid. It can either stop working on a disconnect or connection timeout, or keep working until it receives an Expired event.",
+                "连接断开后，持有者无法确定会话是否有效。可选择在连接断开或超时后暂停业务，或者继续执行到收到 Expired 事件为止。",
             )
             .source(
                 "Curator's InterProcessMutex does not check; its documentation advises a ConnectionStateListener",
@@ -80,19 +78,19 @@ settings! {
             .help(
                 "Whether writes carry the czxid of the holder's znode, so that Storage rejects lower tokens. \
                  Unlike the sequence number, the czxid does not reset if the parent is recreated.",
-                "写入是否带上锁节点的 czxid，存储据此拒绝较小的 token。节点序号在父节点重建后会归零，czxid 不会。",
+                "写入时是否携带锁节点的 czxid，供存储拒绝较小的 token。父节点重建后，节点序号会归零，而 czxid 不会。",
             )
             .source(
                 "Kleppmann 2016: the zxid or the znode's version as the token",
                 "Kleppmann 2016：用 zxid 或 znode 版本号作 token",
             ),
         releases_first: bool = either("release", const { &[
-            word("own", "own znode", "自己的节点"),
+            word("own", "own znode", "自己创建的节点"),
             wrong("first", "first znode", "序号最小的节点", claim::OWNER_RELEASES),
         ] })
             .named("Znode to delete on release", "释放方式")
             .help(
-                "Delete the client's own znode, or the first one without checking its owner.",
+                "Whether a client deletes its own znode, or deletes the first znode without checking the owner.",
                 "删除自己的节点；或不校验持有者，直接删除序号最小的节点。",
             )
             .source(

@@ -32,9 +32,8 @@ pub(super) static MODELLED: &[Text] = &[
 
 pub(super) static NOT_MODELLED: &[Text] = &[
     Text::new(
-        "Client-side session expiry (ZooKeeper since 3.9.3, after 4/3 of the timeout; Curator's LOST). Here only \
-         the ensemble expires sessions.",
-        "客户端自行判定会话过期（ZooKeeper 3.9.3 起为超时的 4/3；Curator 的 LOST）。这里只由集群判定。",
+        "Client-side session expiry (at 4/3 of the session timeout since ZooKeeper 3.9.3; Curator's LOST state). Here, only the ensemble expires sessions.",
+        "客户端自行判定会话过期（ZooKeeper 3.9.3 起，阈值为会话超时时间的 4/3；对应 Curator 的 LOST）。这里只由集群判定。",
     ),
     Text::new(
         "Deleting and recreating the lock's parent znode: here it is the clients' chroot.",

@@ -17,7 +17,7 @@ impl MarkKind {
             MarkKind::Holds => Text::new("Holder", "持有"),
             MarkKind::BelievesToHold => Text::new("Stale holder", "误以为持锁"),
             MarkKind::WaitsForLock => Text::new("Waiting", "等待中"),
-            MarkKind::InDoubt => Text::new("In doubt", "存疑"),
+            MarkKind::InDoubt => Text::new("In doubt", "结果未知"),
             MarkKind::Leads => Text::new("Leader", "Leader"),
             MarkKind::Disconnected => Text::new("Disconnected", "连接断开"),
             MarkKind::Paused => Text::new("Paused", "停顿"),
@@ -78,11 +78,11 @@ impl MarkKind {
                 Text::new("Second arrowhead: the message is delivered twice", "第二个箭头：消息重复送达")
             }
             MarkKind::Delayed => {
-                Text::new("Ring: a delayed message's original arrival time", "圆环：延迟的消息本应在此到达")
+                Text::new("Ring: when a delayed message would have arrived", "圆环：延迟的消息本应在此到达")
             }
             MarkKind::Partition => Text::new("Zigzag: a network partition", "锯齿线：网络分区"),
             MarkKind::OneWay => Text::new(
-                "Zigzag with end ticks: messages from the marked side are dropped",
+                "Zigzag with ticks: a one-way partition that drops messages from the marked side",
                 "带短线的锯齿线：这一侧发出的消息全部丢失",
             ),
             MarkKind::SlowLink => Text::new("Dotted line: a slow link", "点线：链路变慢"),

@@ -54,7 +54,7 @@ impl Tile {
             (true, _) => ("lost", [Text::new("crashed, holds the lock", "已宕机，仍持有锁"), CRASHED]),
             (false, true) => ("held", [Text::new("holds the lock", "持有锁"), Text::new("holder", "持有锁")]),
             (false, false) => {
-                ("held", [Text::new("owner, not yet notified", "已获锁，尚不知情"), Text::new("owner", "已获锁")])
+                ("held", [Text::new("owner, not yet notified", "已获锁，未收到通知"), Text::new("owner", "已获锁")])
             }
         };
         let tag = holder.entry.clone().or_else(|| token(holder.fencing_token));

@@ -18,7 +18,7 @@ static LOOKS: [(&str, Text); 6] = [
     ("value", Text::new("copied", "已复制")),
     ("held", Text::new("moved", "已迁入")),
     ("wrong", Text::new("stale", "旧值")),
-    ("belief", Text::new("deleted", "本已删除")),
+    ("belief", Text::new("deleted", "应已删除")),
 ];
 
 fn look(state: RowState) -> &'static (&'static str, Text) {

@@ -66,7 +66,7 @@ impl Strip {
     /// Labels the marker on the side that has room.
     fn label_marker(&mut self, x: f64, micros: u64) {
         let (seconds, tenth) = (micros / 1_000_000, micros / 100_000 % 10);
-        let text = say!("first timed-out request: {seconds}.{tenth} s", "首个超时的请求：{seconds}.{tenth} 秒");
+        let text = say!("first request timeout: {seconds}.{tenth} s", "首次请求超时：第 {seconds}.{tenth} 秒");
         let wide = letters::width(text.in_language(self.room.language)) * 1.1;
         let from =
             if x > self.room.width / 2.0 { (x - 6.0 - wide).max(0.0) } else { (x + 8.0).min(self.room.width - wide) };
@@ -86,7 +86,7 @@ pub fn draw(findings: &Findings, room: Room, top: f64) -> Group {
         false => Text::new("Response times, 10 s window", "10 秒内各请求的响应时间"),
     };
     strip.label("muted", 0.0, top + 13.0, &caption);
-    strip.label("muted end", width, top + 13.0, &say!("max: {seconds} s (timeout)", "上限：{seconds} 秒超时"));
+    strip.label("muted end", width, top + 13.0, &say!("max: {seconds} s (timeout)", "上限：{seconds} 秒（超时）"));
     let first_timeout = findings.outcome.as_ref().and_then(|outcome| outcome.first_gave_up);
     let marker_x = first_timeout.map_or(width, |at| strip.x(at.as_micros()));
     strip.marks.path("ground", |path| {

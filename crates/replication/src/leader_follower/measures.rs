@@ -33,14 +33,14 @@ pub(super) fn measures(trace: &Trace, faults: &[Fault], ending: Ending) -> Vec<M
         measure(
             "reads-per-server",
             "Maximum reads served by one server",
-            "单库处理的最大读请求数",
+            "单库读请求数最大值",
             Unit::Count,
             reads.values().copied().max(),
         ),
         measure(
             "writes-per-follower",
             "Maximum writes applied by one replica",
-            "单个从库回放的最大写入数",
+            "单个从库回放写入数的最大值",
             Unit::Count,
             most_applied,
         ),

@@ -20,7 +20,7 @@ pub enum Message {
     PassBack { number: u32, client: NodeId, answer: ClientMessage },
 
     /// The primary tells a server to replicate from it, like CHANGE REPLICATION SOURCE TO.
-    #[request("follow" = "change source", "切换复制源", "主库通知其他库从自己复制，相当于 CHANGE REPLICATION SOURCE TO。")]
+    #[request("follow" = "change source", "切换复制源", "主库通知其他实例将复制源切换到该主库，相当于 CHANGE REPLICATION SOURCE TO。")]
     Follow { term: u32 },
     /// A replica reports its position and requests the binlog from there.
     #[request("subscribe" = "binlog dump", "请求 binlog", "从库上报自己的位点，请求之后的 binlog。")]
@@ -109,8 +109,8 @@ pub enum Timer {
     /// The primary stops waiting for a replica's ACK.
     #[word("wait-limit" = "ACK timeout", "ACK 超时", "主库等待从库 ACK 超时。")]
     WaitLimit { index: u32 },
-    /// A read stops waiting for the replica to reach its position.
-    #[word("read-wait" = "read wait timeout", "等待位点超时", "读请求等待从库回放到指定位点超时。")]
+    /// A read times out while waiting for the replica to reach the required log position.
+    #[word("read-wait" = "read wait timeout", "等待位点超时", "读请求等待从库回放到指定位点，等待超时。")]
     ReadWait { ticket: u32 },
     /// The server retries a broken connection.
     #[word("reconnect", "重连", "连接断开后尝试重连。")]

@@ -50,7 +50,7 @@ fn at_monitor(moment: &Moment, monitor: &FailoverMonitor) -> Option<Text> {
     let (from, term) = (sender(moment), monitor.term);
     if moment.fired::<Timer>().is_some() {
         return Some(say!(
-            "The monitor's heartbeat timeout expires, so it starts a failover in term {term}",
+            "The monitor times out waiting for a heartbeat and starts a failover in term {term}",
             "心跳超时，监控节点发起主从切换，进入任期 {term}"
         ));
     }
@@ -298,10 +298,7 @@ impl AtServer<'_> {
         let (me, value) = (&self.me, self.value(index));
         let is_degraded = |server: &Server| matches!(&server.state, ServerState::Leads(primary) if primary.is_degraded);
         if is_degraded(self.before) && !is_degraded(self.after) {
-            say!(
-                "{from} has caught up, so {me} resumes waiting for ACKs",
-                "{from:#}已追平日志，{me:#}恢复为等待 ACK 后再返回"
-            )
+            say!("{from} has caught up, so {me} resumes waiting for ACKs", "{from:#}已追平日志，{me:#}恢复等待从库 ACK")
         } else if self.acknowledges() {
             say!(
                 "{from} acknowledges x = {value}. One ACK is enough, so {me} returns OK",
@@ -322,7 +319,7 @@ impl AtServer<'_> {
         } else if self.moment.sends("follow") {
             return Some(say!(
                 "{me} tells the other servers to replicate from it",
-                "{me:#}通知其他库将复制源切换为自己"
+                "{me:#}通知其他实例切换复制源，改从本实例复制"
             ));
         } else if self.moment.sends("subscribe") {
             return Some(say!("{me} reports its position and requests the binlog", "{me:#}上报位点，请求 binlog"));
@@ -345,7 +342,7 @@ impl AtServer<'_> {
         } else {
             say!(
                 "{me} persists x = {value}, but reads can't see it until it is applied",
-                "{me:#}持久化 x = {value}，但回放之前还读不到"
+                "{me:#}持久化 x = {value}，回放后才对读请求可见"
             )
         })
     }

@@ -30,10 +30,10 @@ pub enum Clients {
     /// write, then read from a replica after 4 s
     #[word("read-later", "写入，4 秒后读从库")]
     ReadLater,
-    /// one writes; another reads the primary, then a replica
+    /// one client writes; another reads from the primary, then from a replica
     #[word("witness", "一个客户端写，另一个先读主库再读从库")]
     Witness,
-    /// one writes to the primary, another to a replica
+    /// one client writes to the primary, another to a replica
     #[word("two-writers", "两个客户端分别写主库和从库")]
     TwoWriters,
     /// random load: two clients, on the primary and a replica

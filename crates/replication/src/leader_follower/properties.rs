@@ -19,9 +19,9 @@ pub mod claim {
             .held("No acknowledged write was lost", "已确认的写入均未丢失")
             .source("MySQL replication: the purpose of semisynchronous replication");
     pub const READS_KEPT: PropertySpec =
-        always("reads-kept", "Writes that a client has read survive failover", "主从切换不丢已被读到的写入")
-            .so_far("No observed write lost so far", "目前没有丢失已被读到的写入")
-            .broken("The failover lost an observed write", "主从切换丢了已被读到的写入")
+        always("reads-kept", "Writes that a client has read survive failover", "已读到的写入在主从切换后不丢失")
+            .so_far("No observed write lost so far", "目前已读到的数据均未丢失")
+            .broken("The failover lost an observed write", "主从切换丢失了客户端已读到的数据")
             .held("No observed write was lost", "已被读到的写入均未丢失")
             .source("MySQL replication: why AFTER_SYNC is the default wait point");
     pub const ONE_LEADER: PropertySpec = always(
@@ -37,7 +37,7 @@ pub mod claim {
         eventually("copies-equal", "Convergence: live servers eventually agree", "最终一致性：存活的各库最终收敛")
             .so_far("The servers have not converged yet", "主从数据暂时不一致")
             .broken("The servers did not converge", "主从数据仍不一致")
-            .held("The live servers have converged", "存活的各库数据一致")
+            .held("The live servers have converged", "存活节点数据一致")
             .source("every server applies the same log in the same order");
 }
 
@@ -136,7 +136,7 @@ fn one_leader(accepted: &mut Accepted, view: &View) -> MonitorOutput {
     let value = write.value;
     MonitorOutput::Broken(say!(
         "The old primary (term {term}) accepted {value} after the new one (term {newest}) had accepted a write",
-        "新主库（任期 {newest}）已经接受写入，旧主库（任期 {term}）又写入了 {value}"
+        "新主库（任期 {newest}）已开始处理写入，旧主库（任期 {term}）却仍写入了 {value}"
     ))
 }
 

@@ -16,7 +16,7 @@ settings! {
         way: SyncMode = choice("way")
             .named("Replication mode", "复制模式")
             .help(
-                "Whether the primary waits for one replica to receive or apply a write before acknowledging it.", "主库返回成功之前，需要等待某个从库把复制进行到哪一步。",
+                "Whether the primary acknowledges a write only after one replica has received or applied it.", "主库返回成功之前，是否等待一个从库收到或回放这次写入。",
             )
             .source("MySQL replication is asynchronous by default; semi-sync: rpl_semi_sync_source_wait_point", "MySQL 复制默认是异步的；半同步见 rpl_semi_sync_source_wait_point"),
         reads: Reads = choice("reads")
@@ -28,11 +28,11 @@ settings! {
             .help("Which requests clients send, and to which server.", "客户端向哪个库发什么请求。"),
         followers: u8 = number("followers", 1..=8, 2)
             .named("Replicas", "从库数量")
-            .help("The primary never needs more than one ACK, as with rpl_semi_sync_source_wait_for_replica_count=1.", "只需一个从库的 ACK，相当于 rpl_semi_sync_source_wait_for_replica_count=1。"),
+            .help("The primary waits for only one ACK, as with rpl_semi_sync_source_wait_for_replica_count=1.", "只需一个从库的 ACK，相当于 rpl_semi_sync_source_wait_for_replica_count=1。"),
         apply: Span = time("apply", Span::micros(10)..=MINUTE, Span::millis(1))
             .named("Apply time", "回放耗时")
             .help(
-                "How long a replica takes to apply each write. Writes are applied serially.", "从库串行回放每次写入的耗时。",
+                "How long a replica takes to apply each write. Writes are applied serially.", "从库串行回放时，每次写入的回放耗时。",
             ),
         read_wait: Span = time("read-wait", Span::millis(1)..=Span::seconds(3_600), Span::seconds(10))
             .named("Read wait timeout", "等待位点超时")
@@ -66,13 +66,13 @@ settings! {
         rewinds: bool = on("rewind")
             .named("Truncate a divergent log", "截断分叉的日志")
             .help(
-                "Whether a server discards the writes that the new primary doesn't have.", "是否丢弃本库上存在、但新主库上没有的写入。",
+                "Whether a server discards the writes that the new primary doesn't have.", "是否丢弃本库中未复制到新主库的写入。",
             )
             .cited("pg_rewind"),
         service: Span = time("service", Span::ZERO..=Span::seconds(1), Span::ZERO)
             .named("Service time", "单个请求的处理耗时")
             .help(
-                "The time taken to serve a read or a write, or to apply a log entry. Each server processes them serially.", "每次读、写或回放占用的时间；每个库串行处理。",
+                "The time taken to serve a read or a write, or to apply a log entry. Each server processes them serially.", "处理一次读、写或日志回放的耗时；每个库都串行处理。",
             ),
         requests: u32 = number("requests", 1..=400, 40)
             .named("Load duration", "负载时长")
@@ -122,7 +122,7 @@ pub enum Reads {
     /// wait for the client's log position
     #[word("wait", "等待位点")]
     Wait,
-    /// primary for 1 s after a write
+    /// the primary, for 1 s after a write
     #[word("leader-after-write", "写后 1 秒内读主库")]
     LeaderAfterWrite,
 }

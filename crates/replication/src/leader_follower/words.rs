@@ -18,7 +18,7 @@ pub const MODELLED: &[Text] = &[
         "四种复制模式，取自 MySQL 和 PostgreSQL。从库先接收日志，再回放。",
     ),
     Text::new(
-        "A replica acknowledges after its fsync, like MySQL with sync_relay_log=1. By default MySQL doesn't wait for the fsync.",
+        "A replica acknowledges after an fsync, as MySQL does with sync_relay_log=1. By default, MySQL doesn't wait for the fsync.",
         "从库刷盘后才确认，相当于 MySQL 设置了 sync_relay_log=1。MySQL 默认不等刷盘就确认。",
     ),
     Text::new(
@@ -26,11 +26,11 @@ pub const MODELLED: &[Text] = &[
         "五种读路由策略。客户端随请求带上自己的位点。",
     ),
     Text::new(
-        "Failover by a single monitor, which needs responses from all but one server. Fencing uses a lease.",
-        "由单个监控节点做主从切换，最多允许一个库不响应。用租约隔离旧主库。",
+        "Failover by a single monitor, which tolerates at most one unresponsive server. Fencing uses a lease.",
+        "由单个监控节点做主从切换，切换时最多容忍一个数据库无响应；通过租约隔离旧主库。",
     ),
     Text::new(
-        "Rejoining of the old primary, and truncation of its divergent log.",
+        "The old primary rejoining and truncating its divergent log.",
         "旧主库恢复后重新加入，并截断分叉的日志。",
     ),
 ];
@@ -39,10 +39,10 @@ pub const NOT_MODELLED: &[Text] = &[
     Text::new("Tables and transactions: the database holds a single value.", "表和事务：数据库里只有一个值。"),
     Text::new(
         "A proxy: servers forward requests themselves. A sticky client stays pinned to its replica even when that replica is down.",
-        "读写分离代理：请求由各库自行转发。固定读某个从库的客户端，即使该从库宕机也不会切换。",
+        "读写分离代理。这里由各数据库实例自行转发请求；客户端绑定某个从库后，即使该从库宕机也不会切换。",
     ),
     Text::new(
-        "Waiting for several ACKs; parallel apply that preserves commit order; crash recovery time.",
+        "Waiting for ACKs from multiple replicas; parallel replication with preserved commit order; crash recovery time.",
         "等待多个从库的 ACK；保证提交顺序的并行回放；崩溃恢复的耗时。",
     ),
     Text::new(
@@ -63,7 +63,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         key: LARGE_WRITE,
         name: Text::new("Make the next write a large transaction", "将下一次写入设为大事务"),
         help: Text::new(
-            "On the primary: replicas take 1,000 times as long to apply it.",
+            "Applies to the primary. Replicas take 1,000 times as long as usual to apply this write.",
             "作用于主库：从库回放这次写入的耗时是平常的 1000 倍。",
         ),
         applies: is_server,

@@ -22,7 +22,7 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, ending: Ending) -> Ve
     vec![
         Measure::of("time-until-equal", name, Unit::Micros, convergence_time(trace, topology), ending),
         count("updates", "Updates", "更新次数", updates),
-        count("largest-state", "Entries in the largest state", "最大状态条目数", largest),
+        count("largest-state", "Maximum state size (entries)", "最大状态条目数", largest),
         count("messages", "Messages sent", "发送的消息数", trace.messages.len()),
         count("entries-sent", "State entries and operations sent", "发送的状态项和操作数", sent),
     ]

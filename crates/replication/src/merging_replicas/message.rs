@@ -27,10 +27,10 @@ pub enum Message {
     /// A replica's full state, for the receiver to merge.
     #[request("state", "状态", "副本的完整状态，供接收方合并。")]
     State(Snapshot),
-    /// The merged state, returned because the sender lacks some updates.
-    #[word("state-back" = "state reply", "回传状态", "发送方缺少部分更新，因此把合并后的状态回传给它。")]
+    /// The merged state, sent back to a replica that is missing updates.
+    #[word("state-back" = "state reply", "回传状态", "对方缺少部分更新，因此回传合并后的状态。")]
     StateBack(Snapshot),
-    /// The state is merged and persisted; the receiver has no other updates.
+    /// The receiver has merged and persisted the state, and has no updates to send back.
     #[word("ack", "确认", "状态已合并并落盘，接收方没有需要回传的更新。")]
     Ack(VersionVector),
     /// One update, sent once, for the receiver to apply.

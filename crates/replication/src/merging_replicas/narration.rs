@@ -37,8 +37,8 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
                 )
             }
             Message::Ack(_) => say!(
-                "{from} acknowledges an older state: {here} has been updated since sending it",
-                "{from:#}确认的是旧状态，{here:#}的状态此后又有更新"
+                "{from} acknowledges an outdated state: {here} has had further updates since",
+                "{from:#}确认的是旧状态：{here:#}发出该状态后又有了更新"
             ),
         });
     }
@@ -113,7 +113,7 @@ fn updated(here: &Text, update: Update, before: &State, after: &State) -> Text {
             let time = stamp(held);
             say!(
                 "the local clock is not ahead of the stored timestamp {time}, so the value remains {shown}",
-                "本机时间没有超过已存的时间戳 {time}，结果仍是：{shown_zh}"
+                "本机时间不晚于已保存的时间戳 {time}，因此值仍为：{shown_zh}"
             )
         }
         (State::LastWrite(held), _) => {
@@ -137,11 +137,11 @@ fn refused(here: &Text, update: Update, value: &Value) -> Text {
         }
         _ if value.allows(update) => {
             say!(
-                "{here} refuses the sale: stock remains, but it has no quota",
+                "{here} rejects the sale: there is still stock, but the local quota is exhausted",
                 "{here:#}显示仍有库存，但本地没有配额，拒绝出售"
             )
         }
-        _ => say!("{here} refuses the sale: the item is out of stock", "{here:#}显示库存不足，拒绝出售"),
+        _ => say!("{here} rejects the sale: the item is out of stock", "{here:#}显示库存不足，拒绝出售"),
     }
 }
 
@@ -197,11 +197,13 @@ fn remark(before: &Snapshot, theirs: &Snapshot, after: &Snapshot) -> Option<Text
                     "时间戳相同，值大的胜出，{zh}被丢弃"
                 )
             }
-            State::LastWrite(_) => say!("The later timestamp wins, and {en} is lost", "时间戳大的胜出，{zh}被丢弃"),
+            State::LastWrite(_) => {
+                say!("The later timestamp wins, and {en} is discarded", "时间戳大的胜出，{zh}被丢弃")
+            }
             State::TwoPhase { .. } => say!("The tombstone is permanent, so {en} is lost", "墓碑永久有效，{zh}被丢弃"),
             // With dots, an update is lost only if its dot is reused.
             _ => say!(
-                "The tag for {en} has been used before, so the update is lost",
+                "The tag for {en} duplicates an earlier tag, so the update is lost",
                 "{zh}的标签与旧标签重复，更新被丢弃"
             ),
         });

@@ -8,13 +8,13 @@ const WEEKS: u8 = 52;
 /// The workload, which also determines the replicated object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Plan {
-    /// two add milk, one removes it
+    /// two users add milk, one removes it
     #[word("milk", "两人都添加牛奶，其中一人又删除")]
     Milk,
     /// one adds milk, another removes it
     #[word("bought", "一人加牛奶，另一人删掉")]
     Bought,
-    /// two edit the list concurrently
+    /// two users edit the list concurrently
     #[word("evening", "两人各自修改清单")]
     Evening,
     /// a year of adds and removes
@@ -26,10 +26,10 @@ pub enum Plan {
     /// every user likes a post
     #[word("likes", "每人点一个赞")]
     Likes,
-    /// two sell the last item
+    /// two users both sell the last item
     #[word("sell", "两人同时卖出最后一件库存")]
     Sell,
-    /// two rename a contact
+    /// two users rename a contact
     #[word("rename", "两人修改同一个备注")]
     Rename,
 }

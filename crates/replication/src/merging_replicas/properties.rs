@@ -22,14 +22,14 @@ pub mod claim {
         eventually("arrives", "Every saved update eventually reaches every replica", "已保存的更新最终同步到所有副本")
             .so_far("An update has not reached every replica", "有更新尚未同步到所有副本")
             .broken("An update did not reach every replica", "有更新未能同步到所有副本")
-            .held("Every replica has every update", "每个副本都收到了全部更新")
+            .held("All updates reached all replicas", "每个副本都收到了全部更新")
             .source("Shapiro 2011: convergence assumes that every update reaches every replica");
 
     pub const IDEMPOTENT: PropertySpec =
         always("idempotent", "Idempotence: duplicates have no effect", "幂等性：重复消息不改变状态")
-            .so_far("No duplicate has had an effect so far", "目前重复消息没有改变状态")
+            .so_far("Duplicates have had no effect so far", "目前重复消息没有改变状态")
             .broken("A duplicate changed a replica's state", "重复消息改变了状态")
-            .held("No duplicate had any effect", "重复消息没有改变状态")
+            .held("Duplicates had no effect", "重复消息没有改变状态")
             .source("Shapiro 2011: a merge is a least upper bound, so commutative, associative and idempotent");
 
     pub const NOTHING_LOST: PropertySpec = always("nothing-lost", "No lost updates", "不丢失更新")
@@ -52,12 +52,11 @@ pub mod claim {
             .held("No removed item reappeared", "已删除的条目均未复活")
             .source("Bieniusa 2012: an element is in the set only by an add that no remove has observed");
 
-    pub const EXACT: PropertySpec =
-        always("exact", "Each update is counted exactly once", "收到的每次更新恰好计数一次")
-            .so_far("Every count is exact", "目前各副本的计数都准确")
-            .broken("A count is wrong", "计数错误")
-            .held("Every count is exact", "各副本的计数均准确")
-            .source("Shapiro 2011: a counter's value is its increments less its decrements");
+    pub const EXACT: PropertySpec = always("exact", "Each update is counted exactly once", "每次更新恰好计数一次")
+        .so_far("Every count is exact", "目前各副本的计数都准确")
+        .broken("A count is wrong", "计数错误")
+        .held("Every count is exact", "各副本的计数均准确")
+        .source("Shapiro 2011: a counter's value is its increments less its decrements");
 
     pub const NOT_OVERSOLD: PropertySpec = always("not-oversold", "No overselling", "不超卖")
         .so_far("No overselling so far", "目前没有超卖")
@@ -119,8 +118,8 @@ fn nothing_lost(here: &Text, value: &Value, history: &History) -> Option<Text> {
     let DottedUpdate { dot, update, .. } = history.lost(value).next()?;
     let (author, Text { en, zh }) = (display_name(value.object(), dot.replica), update.text());
     Some(say!(
-        "{author} saved {en}, but {here} discarded it although no user reverted it",
-        "{author:#}保存的{zh}没有被用户撤销，却被{here:#}丢弃了"
+        "{author} saved {en}, but {here} discarded it even though no user had undone the change",
+        "{author:#}保存的{zh}被{here:#}丢弃，而用户从未撤销这次更新"
     ))
 }
 
@@ -136,7 +135,7 @@ fn stays_removed(here: &Text, value: &Value, history: &History) -> Option<Text> 
     let Text { en, zh } = history.revived(value)?.text();
     Some(say!(
         "{here} still has {en}, although it has received a matching remove for every add",
-        "{zh}的所有添加都已被删除操作撤销，{here:#}也收到了这些删除操作，清单上却还有{zh}"
+        "{here:#}已收到与每次添加对应的删除操作，清单上却仍有{zh}"
     ))
 }
 
@@ -149,8 +148,8 @@ fn exact(here: &Text, value: &Value, history: &History) -> Option<Text> {
     (expected != *value).then(|| {
         let (Text { en, zh }, Text { en: expected, zh: expected_zh }) = (value.text(), expected.text());
         say!(
-            "{here} shows {en}, but the updates that it has received add up to {expected}",
-            "{here:#}显示 {zh}，按它收到的更新应该是 {expected_zh}"
+            "{here} shows {en}, but the updates it has received should yield {expected}",
+            "{here:#}显示 {zh}，但根据已收到的更新，应为 {expected_zh}"
         )
     })
 }

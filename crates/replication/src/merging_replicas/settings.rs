@@ -14,7 +14,7 @@ settings! {
     pub struct Settings {
         plan: Plan = choice("users")
             .named("Workload", "用户行为")
-            .help("The shared data, and each user's updates to their local replica.", "共享的数据，以及各用户对本地副本的更新。"),
+            .help("The type of shared data, and the updates that each user makes to their local replica.", "选择共享哪种数据，以及各用户如何更新本地副本。"),
         merge: Merge = choice("merge")
             .named("Merge rule", "合并规则")
             .help(
@@ -81,7 +81,7 @@ pub enum Mistake {
     /// a merge adds the counts
     #[mistake("sum-on-merge", "合并时把计数相加", claim::IDEMPOTENT)]
     SumOnMerge,
-    /// a merge is the plain union of two lists
+    /// a merge simply takes the union of two lists
     #[mistake("union", "合并时只取两份清单的并集", claim::STAYS_REMOVED)]
     Union,
     /// a replica reuses its ID after data loss

@@ -26,17 +26,17 @@ pub const MODELLED: &[Text] = &[
     ),
     Text::new("A state is persisted before it is acknowledged or sent.", "状态先落盘，再提示“已保存”并发给其他副本。"),
     Text::new(
-        "Properties are checked against each replica's causal history, which merges never use.",
-        "模拟器另外记录每个副本的因果历史，用于检查性质，合并不会读取它。",
+        "The simulator tracks each replica's causal history only to check properties. Merges never use it.",
+        "模拟器单独记录每个副本的因果历史，仅用于检查性质，不参与合并。",
     ),
 ];
 
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
         "Continuous gossip. A replica stops sending once every peer has acknowledged its causal history.",
-        "持续的 Gossip：一个副本的因果历史被其他所有副本确认后，它就停止发送。",
+        "持续的 Gossip：本模型中，副本的因果历史一旦被其他所有副本确认，该副本就停止发送。",
     ),
-    Text::new("Delta CRDTs: the full state is always sent.", "增量同步（delta）：状态总是完整发送。"),
+    Text::new("Delta CRDTs: the full state is always sent.", "增量同步（delta）；本模型总是发送完整状态。"),
     Text::new(
         "Operation-based sets and registers, and the reliable causal broadcast they need.",
         "基于操作的集合和寄存器，以及所需的可靠因果广播。",
@@ -69,15 +69,15 @@ interventions! {
     "remove-eggs" at Object::List: ("Remove eggs", "删除鸡蛋"),
         ("The user removes eggs, if they are on this replica's list.", "如果本副本的清单上有鸡蛋，用户就删掉它。");
     "like" at Object::Likes: ("Like", "点赞"),
-        ("The user adds one like.", "用户点一个赞。");
+        ("The user adds one like.", "用户点赞一次。");
     "sell" at Object::Stock: ("Sell one", "卖出一件"),
-        ("The user sells one item, if this replica allows it.", "如果本副本允许，用户就卖出一件。");
+        ("The user sells one item, if this replica allows it.", "用户卖出一件商品（需通过本副本的库存检查）。");
     "restock" at Object::Stock: ("Restock one", "补货一件"),
         ("This replica adds one unit of stock.", "本副本的库存加一。");
     "rename" at Object::Name: ("Rename", "修改备注"),
-        ("The user renames the contact, overwriting every name this replica shows.", "用户修改备注，覆盖本副本显示的所有名字。");
+        ("The user renames the contact, overwriting all the names currently shown on this replica.", "用户修改联系人的备注名，覆盖本副本当前显示的所有备注名。");
     "reinstall" at Object::List, Object::Likes, Object::Stock, Object::Name: ("Reinstall the app", "重装应用"),
-        ("The replica loses all its data, in memory and on disk, and continues with an empty state.", "副本丢失内存和磁盘上的全部数据，从空白状态继续运行。");
+        ("The replica loses all its data, in memory and on disk, and continues with an empty state.", "副本丢失内存和磁盘上的全部数据，以空状态继续运行。");
 }
 
 pub static TERMS: &[Term] = terms![Message::TERMS, Cause::TERMS, Timer::TERMS, INTERVENTION_TERMS];

@@ -15,7 +15,7 @@ pub enum Message {
     #[request("forward", "转发", "把客户端请求转发给 Leader。")]
     Forward { request: Request },
     /// The leader's response to a forwarded request.
-    #[word("answer" = "response", "Leader 响应", "Leader 对转发请求的响应。")]
+    #[word("answer" = "response", "Leader 响应", "Leader 处理转发来的请求后返回的响应。")]
     Answer { request: Request, values: Vec<u32> },
 
     /// Asks a replica for its current version.
@@ -28,7 +28,7 @@ pub enum Message {
     #[request("store", "保存", "请求副本保存该版本；如果副本已有较新的版本，则忽略。")]
     Store { request: Request, version: Version },
     /// The replica has stored this version or a newer one.
-    #[word("stored" = "store ACK", "保存确认", "副本已保存该版本或更新的版本。")]
+    #[word("stored" = "store ACK", "保存成功", "副本已保存该版本或更新的版本。")]
     Stored { request: Request, tag: Tag },
 
     /// A server's full state, replicated asynchronously.
@@ -50,7 +50,7 @@ pub enum Message {
     #[request("elect" = "vote request", "请求投票", "Candidate 请求其他节点在新任期投票给自己。")]
     Elect { epoch: u32 },
     /// A vote, with the voter's version. The voter now rejects earlier epochs.
-    #[word("vote", "投票", "投票并附上自己的版本，此后拒绝更早的任期。")]
+    #[word("vote", "投票", "投票并附上本地的版本，此后拒绝旧任期的请求。")]
     Vote { epoch: u32, version: Option<Version> },
     /// The request is rejected because its epoch is stale.
     #[word("superseded" = "stale epoch", "任期过期", "请求的任期已过期，被拒绝。")]
@@ -75,10 +75,10 @@ pub enum Timer {
     #[word("patience" = "quorum timeout", "多数派超时", "服务器等待多数派响应超时。")]
     Patience,
     /// The leader is unresponsive and its lease has expired.
-    #[word("suspect" = "leader timeout", "Leader 超时", "Leader 没有响应，它的租约也已到期。")]
+    #[word("suspect" = "leader timeout", "Leader 超时", "Leader 无响应，且租约已到期。")]
     Suspect,
     /// The lease expires, so a deferred vote can be granted.
-    #[word("lease-ends" = "lease expires", "租约到期", "租约到期，可以投出之前推迟的选票。")]
+    #[word("lease-ends" = "lease expires", "租约到期", "租约到期，可以处理此前暂缓的投票请求。")]
     LeaseEnds,
 }
 

@@ -112,7 +112,7 @@ fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
             let (needed, all) = (after.settings.read_quorum(), after.settings.replicas);
             say!(
                 "{here} queries the other replicas. It needs {needed} of {all} to respond, including itself",
-                "{here:#}查询其他副本的版本：需要 {all} 个中的 {needed} 个响应（含自身）"
+                "{here:#}查询其他副本的版本：{all} 个副本中需有 {needed} 个响应（含自身）"
             )
         }
         (Message::Ask { .. }, ..) => {
@@ -145,14 +145,14 @@ fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
                 }
                 (_, Some(value), _) => {
                     say!(
-                        "{here} has a quorum, and assigns x = {value} a higher version",
+                        "{here} has a quorum and tags x = {value} with a higher version",
                         "{here:#}收到的响应已达到 Quorum，为 x = {value} 分配更大的版本号"
                     )
                 }
                 (Some((_, Phase::Storing { version: Version { value, .. }, .. })), ..) => {
                     say!(
                         "The latest value, {value}, may not be on a quorum yet, so {here} writes it back first",
-                        "最新值 {value} 可能尚未写入足够多的副本，{here:#}先回写"
+                        "最新值 {value} 可能尚未写入足够多的副本，{here:#}先将其回写"
                     )
                 }
                 (None, _, value) => {
@@ -169,7 +169,7 @@ fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
             match now {
                 Some(_) => say!(
                     "{sender} acknowledges x = {value}, but {here} has no quorum yet",
-                    "{sender:#}已确认 x = {value}，但{here:#}收到的确认尚未达到 Quorum"
+                    "{sender:#}已确认 x = {value}，但{here:#}收到的确认数尚未达到 Quorum"
                 ),
                 None => {
                     say!(
@@ -324,9 +324,9 @@ fn merge_event(moment: &Moment, here: &Text, sender: &Text, content: &Content) -
         () if has != received => {
             say!(
                 "The writes are concurrent, so {here} keeps the siblings {has}",
-                "写入是并发的，{here:#}同时保留 {has:#}"
+                "这些写入是并发的，{here:#}保留多个版本：{has:#}"
             )
         }
-        () => say!("{here} applies x = {received} from {sender}", "{here:#}从{sender:#}同步到 x = {received:#}"),
+        () => say!("{here} applies x = {received} from {sender}", "{here:#}应用{sender:#}发来的 x = {received:#}"),
     })
 }

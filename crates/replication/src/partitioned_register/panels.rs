@@ -21,7 +21,7 @@ pub(super) fn disks(view: &View, settings: &Settings) -> Panel {
         }
     };
     let boxes = replicas(view).into_iter().map(mailbox).collect();
-    Panel::Mailboxes(Mailboxes { title: Text::new("Values on disk", "各磁盘上的值"), boxes })
+    Panel::Mailboxes(Mailboxes { title: Text::new("Values on disk", "已落盘的值"), boxes })
 }
 
 fn tag(Tag { epoch, number, writer }: Tag, strategy: Strategy) -> Text {

@@ -85,7 +85,7 @@ fn nothing_lost((writes, outstanding): &mut (Writes, Outstanding<u32>), view: &V
     outstanding.judge(lost.first().copied(), |value| {
         say!(
             "The write of {value} was acknowledged, then overwritten by a write that had not seen it",
-            "值 {value} 的写入已确认，却被另一次未观察到它的写入覆盖"
+            "已确认写入的值 {value} 被覆盖，而覆盖方从未读到过该值"
         )
     })
 }

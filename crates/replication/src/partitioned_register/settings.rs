@@ -24,15 +24,15 @@ settings! {
         lease: Span = time("lease", Span::millis(1)..=Span::seconds(60), Span::seconds(1))
             .named("Lease duration", "租约时长")
             .help(
-                "How long a follower promises not to vote for another server. The leader uses only 90% of this time, to allow for clock drift.", "租约期内 Follower 不给其他节点投票。Leader 只用其中的 90%，为时钟漂移留余量。",
+                "How long a follower promises not to vote for another server. The leader uses only 90% of this time, to allow for clock drift.", "租约期内，Follower 不给其他节点投票。Leader 只使用租约时长的 90%，为时钟漂移留出余量。",
             ),
         clients: Clients = choice("clients")
             .named("Workload", "客户端负载")
-            .help("The requests that the two clients send, and when.", "两个客户端在什么时候发什么请求。"),
+            .help("Which requests the two clients send, and when.", "两个客户端发送的请求及发送时机。"),
         requests: u32 = number("requests", 1..=400, 40)
             .named("Request count", "请求数")
             .help(
-                "For the random load: requests per client, 15 ms apart. A request is skipped if the previous one is pending.", "随机读写时每个客户端的请求数，间隔 15 ms；上一个请求未返回则跳过。",
+                "For the random workload: the number of requests per client, sent 15 ms apart. A request is skipped if the previous one is still pending.", "随机读写时每个客户端发送的请求数。请求间隔为 15 ms；若上一个请求尚未返回，则跳过本次请求。",
             ),
         timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(60), Span::millis(100))
             .named("Client timeout", "客户端超时")
@@ -88,7 +88,7 @@ pub enum Quorums {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Clients {
     /// both clients read and write
-    #[word("both-write", "两边都读写")]
+    #[word("both-write", "两个客户端都读写")]
     BothWrite,
     /// two concurrent writes
     #[word("write-at-once", "两边并发写")]
@@ -115,8 +115,8 @@ pub enum Mistake {
     /// versions have no writer ID
     #[mistake("no-writer", "版本号不带节点 ID", LINEARIZABLE)]
     NoWriter,
-    /// quorum of reachable replicas only
-    #[mistake("reachable", "只按可达的副本算多数派", LINEARIZABLE)]
+    /// quorum counts only reachable replicas
+    #[mistake("reachable", "只按可达副本计算多数派", LINEARIZABLE)]
     Reachable,
     /// ACK before fsync
     #[mistake("early-answer", "刷盘前就返回 ACK", LINEARIZABLE)]

@@ -8,7 +8,7 @@ use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
     "The CAP theorem on one replicated value. During a partition, a server either waits for a quorum and is unavailable (CP), or responds locally and may return stale data (AP). Compare seven strategies under the same partition.",
-    "用一个多副本的值演示 CAP 定理。网络分区时，服务器要么等待多数派，牺牲可用性（CP）；要么直接响应，牺牲一致性（AP）。同一次分区，对比七种策略。",
+    "用多副本寄存器演示 CAP 定理。网络分区时，服务器要么等待多数派，牺牲可用性（CP）；要么直接响应，牺牲一致性（AP）。在同一分区故障下对比七种策略。",
 );
 
 pub const MODELLED: &[Text] = &[
@@ -26,7 +26,7 @@ pub const MODELLED: &[Text] = &[
     ),
     Text::new(
         "A request counts as available only if it completes within the client timeout. The theorem itself puts no bound on response time.",
-        "可用性按请求能否在客户端超时前完成来判定；定理本身不限制响应时间。",
+        "这里以请求能否在客户端超时前完成来判定可用性；定理本身不限制响应时间。",
     ),
 ];
 

@@ -57,7 +57,7 @@ fn fields(node: NodeId, disk: &Disk, moment: &Moment, settings: &Settings) -> Ca
         true => card.field(Text::new("siblings", "并发版本"), literal(values.len())),
         false => card.optional(Text::new("timestamp", "时间戳"), disk.versions.stamp().map(clock_reading).map(literal)),
     };
-    card.optional(Text::new("hint for", "暂存给"), hinted(disk, moment))
+    card.optional(Text::new("hint for", "hint 目标"), hinted(disk, moment))
 }
 
 /// The replicas for which a server keeps hints.
@@ -98,7 +98,7 @@ pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {
         }
         Message::Client(message) => cards::label(message),
         Message::Store { versions, .. } => named(Text::new("store", "写副本"), &content(versions)),
-        Message::StandIn { versions, .. } => named(Text::new("keep hint", "暂存"), &content(versions)),
+        Message::StandIn { versions, .. } => named(Text::new("keep hint", "暂存 hint"), &content(versions)),
         Message::Ack { .. } | Message::Taken { .. } => MessageLabel::of(Text::same("ACK")),
         Message::Fetch { .. } => MessageLabel::of(Text::new("fetch", "读副本")),
         Message::Copy { versions, .. } => MessageLabel::of(content(versions)),

@@ -11,7 +11,7 @@ use faultline_sim::random::one_of;
 /// The source of latencies between servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Delays {
-    /// by the latency model
+    /// from the latency model
     #[word("plain", "按延迟模型")]
     Plain,
     /// LinkedIn, SSDs

@@ -32,7 +32,7 @@ pub struct Record {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 #[about]
 pub enum Change {
-    /// The local versions, merged with an incoming one.
+    /// The result of merging an incoming version into the local versions.
     #[word("stored", "保存", "把收到的版本合并进本地数据。")]
     Stored,
     /// A hint for an unresponsive replica.
@@ -45,7 +45,7 @@ pub enum Change {
     #[word("purged", "清除墓碑", "清除已过保留期的墓碑。")]
     Purged,
     /// The node continues with an empty disk.
-    #[word("emptied", "磁盘清空", "节点换上空磁盘继续运行。")]
+    #[word("emptied" = "disk wiped", "磁盘清空", "节点的磁盘被清空，之后继续运行。")]
     Emptied,
 }
 

@@ -30,7 +30,7 @@ pub enum Message {
     /// The versions on the node's disk.
     #[word("copy" = "read response", "副本数据", "该节点磁盘上的版本。")]
     Copy { ticket: RequestId, versions: Versions },
-    /// The merged versions, for a stale replica.
+    /// The merged versions, sent to a stale replica.
     #[request("repair", "修复", "把合并后的结果写回落后的副本。")]
     Repair { ticket: RequestId, versions: Versions },
     /// Replays a write that the replica missed (hinted handoff).
@@ -38,7 +38,7 @@ pub enum Message {
     #[about]
     Hint { versions: Versions },
     /// The replica has the hint on disk.
-    #[word("taken" = "hint ACK", "hint 已收到", "副本已把 hint 落盘。")]
+    #[word("taken" = "hint ACK", "hint 确认", "副本已把 hint 落盘。")]
     #[about]
     Taken { versions: Versions },
     /// A node has restarted. Real stores announce this by gossip.
@@ -72,9 +72,9 @@ impl About for RequestId {
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Timer {
     /// The coordinator stops waiting for unresponsive nodes.
-    #[word("silence" = "replica timeout", "副本超时", "协调节点停止等待无响应的节点。")]
+    #[word("silence" = "replica timeout", "副本超时", "协调节点不再等待未响应的节点。")]
     Silence { ticket: RequestId },
-    /// The next attempt to replay a hint is due.
+    /// The next hint replay attempt is due.
     #[word("hand-off" = "handoff", "定时补发", "再次尝试补发 hint。")]
     HandOff { number: u32, replica: NodeId },
     /// A tombstone's grace period ends.
@@ -84,6 +84,6 @@ pub enum Timer {
     #[word("anti-entropy", "反熵修复", "定期修复：比对所有副本。")]
     AntiEntropy,
     /// A message's sampled network delay has elapsed.
-    #[word("transit", "传输延迟", "为这条消息采样的网络延迟已结束。")]
+    #[word("transit" = "network delay", "传输延迟", "这条消息的随机网络延迟已结束。")]
     Transit { number: u32, to: NodeId, message: Message },
 }

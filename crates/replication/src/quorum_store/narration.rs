@@ -116,7 +116,7 @@ impl Scene<'_> {
             if self.moment.sends("value") {
                 return say!(
                     "{me} queries all replicas, but with R = {r} its local read is sufficient",
-                    "{me:#}查询所有副本，但 R = {r}，本地读取即可返回"
+                    "{me:#}向所有副本发起查询；由于 R = {r}，读到本地副本即可返回"
                 );
             }
             return say!(
@@ -139,7 +139,7 @@ impl Scene<'_> {
         };
         say!(
             "{made}. The write is sent to {to}, and {needed} must acknowledge it",
-            "{made:#}，写往{to:#}，需要 {needed} 个确认"
+            "{made:#}，写请求发往{to:#}，需要 {needed} 个确认"
         )
     }
 
@@ -199,7 +199,10 @@ impl Scene<'_> {
                 replayed.or_else(|| self.moment.writes("hint-removed").then(dropped))
             }
             Timer::Purge => self.moment.writes("purged").then(|| {
-                say!("{me} purges the tombstone, its only record of the delete", "{me:#}清除墓碑，这次删除不再有记录")
+                say!(
+                    "{me} purges the tombstone, its only record of the delete",
+                    "{me:#}清除墓碑，这次删除不再留有任何记录"
+                )
             }),
             Timer::AntiEntropy => Some(say!(
                 "{me} starts an anti-entropy repair and reads all replicas",

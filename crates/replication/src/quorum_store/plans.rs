@@ -15,13 +15,13 @@ pub enum Clients {
     /// write, then read from the last replica
     #[word("write-read", "先写入，再读最后一个副本")]
     WriteRead,
-    /// one writes, another reads twice
+    /// one client writes, another reads twice
     #[word("two-reads", "一个客户端写，另一个连读两次")]
     TwoReads,
     /// two writes, then a read
     #[word("two-writes", "连写两次，再读")]
     TwoWrites,
-    /// two writers, then reads after 1 s
+    /// two clients write, then read 1 s later
     #[word("two-writers", "两个客户端各写一次，一秒后再读")]
     TwoWriters,
     /// two concurrent read-modify-writes
@@ -30,8 +30,8 @@ pub enum Clients {
     /// write, delete, then read
     #[word("delete", "写入、删除，再读")]
     Delete,
-    /// write during a join, then read the new node
-    #[word("join", "新节点加入期间写入，再到新节点读")]
+    /// write while a node joins, then read from that node
+    #[word("join", "扩容期间写入，再读新节点")]
     Join,
     /// repeated write-then-read
     #[word("staleness", "反复先写后读")]

@@ -82,7 +82,7 @@ fn fresh(freshness: &mut Freshness, view: &View) -> MonitorOutput {
     let found = listed(&found);
     MonitorOutput::Broken(say!(
         "A read returned {found}, although the write of {missed} was acknowledged before the read began",
-        "值 {missed} 的写入在读请求发出前就已确认，读到的却是 {}",
+        "值 {missed} 的写入已确认，之后发起的读请求却返回 {}",
         found.zh
     ))
 }
@@ -94,8 +94,8 @@ fn kept((known, losses): &mut (Known, Losses), view: &View) -> MonitorOutput {
     }
     losses.lost(clients_overwrite).first().map_or(MonitorOutput::Unchanged, |value| {
         MonitorOutput::Broken(say!(
-            "The write of {value} was acknowledged, but no disk has that write or a causally later one",
-            "值 {value} 的写入已确认，但该写入以及基于它的后续写入都不在任何磁盘上"
+            "The write of {value} was acknowledged, but neither it nor any causally later write is on any disk",
+            "值 {value} 的写入已确认，但所有磁盘上都找不到该写入或其因果后继"
         ))
     })
 }
@@ -109,7 +109,7 @@ fn stays_deleted(has_deleted: &mut SortedSet<NodeId>, view: &View) -> MonitorOut
     match versions.values().first().filter(|_| has_deleted.contains(&view.step.node)) {
         Some(value) => MonitorOutput::Broken(say!(
             "A replica that had deleted {value} now has it again",
-            "副本删除 {value} 后，又重新写入了该值"
+            "已删除的值 {value} 在副本上复活"
         )),
         None => MonitorOutput::Unchanged,
     }

@@ -18,7 +18,7 @@ settings! {
         n: u8 = number("n", 1..=6, 3)
             .named("N: replicas", "N：副本数")
             .help(
-                "The replication factor. Every write is sent to all N.",
+                "The replication factor. Every write is sent to all N replicas.",
                 "副本因子。每次写入都发给全部 N 个副本。",
             )
             .source(DYNAMO.0, DYNAMO.1),
@@ -36,14 +36,14 @@ settings! {
         wait: Span = time("wait", Span::ZERO..=MINUTES_10, Span::millis(10))
             .named("Delay (t)", "间隔 t")
             .help(
-                "The time between client steps, such as from a write's acknowledgement to the next read.",
-                "客户端前后两步的间隔，比如写入确认后隔多久再读。",
+                "The delay between client operations, for example between a write being acknowledged and the next read.",
+                "客户端相邻两次操作的间隔，例如从写入确认到下一次读取的时间。",
             ),
         requests: u32 = number("requests", 1..=10_000, 40)
             .named("Request count", "请求数")
             .help(
-                "For repeating workloads: the number of write-read pairs or 15 ms intervals.",
-                "用于循环负载：先写后读的轮数，或随机读写的时间片数（每片 15 ms）。",
+                "For looping workloads: the number of write-then-read pairs, or of 15 ms intervals of random requests.",
+                "仅用于循环执行的负载，表示“先写后读”的轮数，或随机读写的时间片数（每片 15 ms）。",
             ),
         is_sloppy: bool = either("quorum", const { &[
             word("strict", "strict", "严格"),
@@ -61,7 +61,7 @@ settings! {
         others: u8 = number("others", 0..=3, 0)
             .named("Non-replica nodes", "其他节点数")
             .help(
-                "Nodes that do not replicate this key. They can be coordinators or fallbacks.",
+                "Nodes that hold no replica of this key. They can act as coordinators or fallback nodes.",
                 "不保存这个键的节点，可作为协调节点或备用节点。",
             ),
         keeps_siblings: bool = either("conflicts", const { &[
@@ -93,7 +93,7 @@ settings! {
             ),
         gc_grace: Span = time("gc-grace", Span::ZERO..=Span::days(10), Span::seconds(20))
             .named("Tombstone grace period", "墓碑保留期")
-            .help("Tombstones are purged after this time. Hints expire at the same age.", "墓碑超过这个时长即被清除。hint 的有效期与之相同。")
+            .help("Tombstones are purged after this time. Hints expire at the same age.", "墓碑的保留时长，到期即清除。hint 的有效期与之相同。")
             .source(
                 "Cassandra repair: gc_grace_seconds is 10 days, shortened here",
                 "Cassandra repair：gc_grace_seconds 默认 10 天，这里缩短了",
@@ -109,14 +109,14 @@ settings! {
             word("counts", "counts towards R", "计入 R"),
             word("waits", "waits for other replicas", "继续等其他副本"),
         ] })
-            .named("“Not found” response", "副本查不到时")
+            .named("“Not found” response", "空响应的处理")
             .help("Whether an empty response counts towards R.", "空响应是否计入 R。")
             .source("Riak KV: notfound_ok is true by default", "Riak KV：notfound_ok 默认为 true"),
         timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(60), Span::millis(100))
             .named("Request timeout", "请求超时")
             .help(
                 "The client's timeout. A coordinator waits 40% of this time for replicas, then another 40% for fallback nodes.",
-                "客户端的超时时间。协调节点用其中 40% 等待副本，再用同样长的时间等待备用节点。",
+                "客户端的超时时间。协调节点先用 40% 的时间等待副本，再用 40% 等待备用节点。",
             ),
         delays: Delays = choice("delays")
             .named("Measured latencies", "实测延迟")
@@ -162,7 +162,7 @@ pub enum Mistake {
     /// a hint gets a new timestamp
     #[mistake("restamped-hint", "补发 hint 时换了时间戳", claim::FRESH)]
     RestampedHint,
-    /// a delete leaves no lasting tombstone
+    /// a delete does not keep a tombstone
     #[mistake("no-tombstone", "删除后不保留墓碑", claim::STAYS_DELETED)]
     NoTombstone,
     /// a read returns only the first sibling

@@ -15,7 +15,7 @@ pub const SUMMARY: Text = Text::new(
 pub const MODELLED: &[Text] = &[
     Text::new("One key on N replicas, with strict or sloppy quorums.", "一个键，N 个副本，严格或宽松的 Quorum。"),
     Text::new(
-        "Cassandra's last write wins, by the coordinator's clock; or dotted version vectors with siblings.",
+        "Last-write-wins using coordinator timestamps (as in Cassandra), or dotted version vectors with siblings.",
         "Cassandra 的最后写入者胜（LWW），时间戳取自协调节点的时钟；或用 Dotted Version Vector 保留并发版本。",
     ),
     Text::new(
@@ -23,8 +23,8 @@ pub const MODELLED: &[Text] = &[
         "hint、读修复、反熵修复和墓碑。以小时和天计的时长都缩短到了秒级。",
     ),
     Text::new(
-        "A write counts as lost if no disk has that write or a causally later one. Overwriting it just because another write has a higher timestamp still counts as losing it.",
-        "如果一次写入以及基于它的后续写入都不在任何磁盘上，就判定为丢失。仅因时间戳较小而被覆盖，也算丢失。",
+        "A write counts as lost if neither it nor a causally later write is on any disk. A write that is overwritten only because another has a higher timestamp also counts as lost.",
+        "如果任何磁盘上都找不到某次写入，也找不到基于它的后续写入，就判定该写入丢失。仅因时间戳较小而被覆盖，也算丢失。",
     ),
 ];
 
@@ -44,7 +44,7 @@ pub const NOT_MODELLED: &[Text] = &[
     ),
     Text::new(
         "Compaction: a tombstone is purged as soon as it expires, unless siblings are kept. Hints on fallback nodes expire too.",
-        "Compaction：墓碑一到期就清除，保留并发版本时则不清除。备用节点上的 hint 同样会过期。",
+        "Compaction：这里墓碑到期即清除（保留并发版本时除外），备用节点上的 hint 也会过期。",
     ),
     Text::new(
         "Columns, TTLs, counters and compare-and-set. A write is acknowledged only after an fsync.",
@@ -74,7 +74,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         key: LOSE_DISK,
         name: Text::new("Wipe the disk", "磁盘损坏，换上空盘"),
         help: Text::new(
-            "The node loses its data and hints. If siblings are kept, this works only on a node that has not coordinated any write.",
+            "The node loses its data and hints. When siblings are enabled, this fault applies only to a node that has never coordinated a write.",
             "本地数据和 hint 全部丢失。保留并发版本时，此故障只对从未协调过写请求的节点生效。",
         ),
         applies: is_server,

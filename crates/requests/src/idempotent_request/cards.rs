@@ -42,14 +42,14 @@ fn client_card(view: &View, client: Option<&Client>) -> Card {
         let is_charged = times_charged(view, client.customer()) > 0;
         Some(match (client.belief(), client.response) {
             (Belief::Paid, Some(Reply::Paid(receipt))) if receipt.customer != client.customer() => {
-                Text::new("Wrong receipt", "回执错发")
+                Text::new("Wrong receipt", "回执不匹配")
             }
             (Belief::Paid, Some(Reply::Paid(receipt))) if receipt.amount != client.request.amount => {
                 Text::new("Wrong amount", "金额不符")
             }
             (Belief::Paid, _) if !is_charged => Text::new("Not charged", "并未扣款"),
             (Belief::TurnedAway, _) if !is_charged => Text::new("Locked out", "无法支付"),
-            (Belief::Unpaid, _) if is_charged => Text::new("Was charged", "其实已扣款"),
+            (Belief::Unpaid, _) if is_charged => Text::new("Actually charged", "其实已扣款"),
             _ => return None,
         })
     });

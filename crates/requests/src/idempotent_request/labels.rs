@@ -20,7 +20,7 @@ pub(super) fn outcome(reply: Reply) -> Text {
         Reply::InProgress => ("409 in progress", "409 处理中"),
         Reply::Mismatch => ("422 mismatch", "422 参数不符"),
         Reply::Invalid => ("400 invalid", "400 参数缺失"),
-        Reply::Failed => ("500 error", "500 出错"),
+        Reply::Failed => ("500 error", "500 内部错误"),
         Reply::NotFound => ("not found", "查无此单"),
         Reply::Closed => ("closed", "已关单"),
     };
@@ -63,7 +63,7 @@ pub(super) fn label(message: &Message, moment: &Moment) -> Option<MessageLabel> 
             }
             (Step::CheckToken, Response::Found(_)) => word("token valid", "Token 有效"),
             (Step::CheckToken | Step::DeleteToken, Response::Missing | Response::RolledBack(_)) => {
-                word("token used", "Token 已用")
+                word("token used", "Token 已使用")
             }
             (_, Response::RolledBack(Some(_))) => {
                 MessageLabel::new(Text::new("stale version", "拒绝：版本已变"), Text::new("rejected", "拒绝"))
@@ -110,7 +110,7 @@ fn statement(step: Step, query: &Query<Row>) -> MessageLabel {
         _ => ("SELECT", "SELECT"),
     };
     let mut long = match writes.first() {
-        Some(Write::Update(_, version)) => say!("{en} if v{version}", "{zh}（须为 v{version}）"),
+        Some(Write::Update(_, version)) => say!("{en} if v{version}", "{zh}（条件：v{version}）"),
         _ => say!("{en} key {key}", "{zh} 键 {key}"),
     };
     if amount > 0 {
@@ -137,7 +137,7 @@ fn redis_label(message: &Redis) -> MessageLabel {
             MessageLabel::new(Text::new("replicate SET", "复制 SET"), Text::new("replicate", "复制"))
         }
         Redis::Changed { .. } => word("replicate", "复制"),
-        Redis::Promoted | Redis::Follow => word("new master", "新主库"),
+        Redis::Promoted | Redis::Follow => word("new primary", "新主库"),
         _ => MessageLabel::routine(Text::new("sync", "同步")),
     }
 }

@@ -65,7 +65,7 @@ pub enum Reply {
     #[commit("paid", "支付成功", "支付成功，附回执。")]
     Paid(Receipt),
     /// A duplicate request; the original result is not returned.
-    #[word("duplicate", "重复提交", "重复请求，不返回首次请求的结果。")]
+    #[word("duplicate", "重复提交", "提示请求重复，但不返回首次请求的结果。")]
     Duplicate,
     /// A request with this key is in progress; retry later.
     #[word("in-progress" = "409 in progress", "409 处理中", "相同幂等键的请求正在处理中，请稍后重试。")]
@@ -77,12 +77,12 @@ pub enum Reply {
     #[word("invalid" = "400 invalid", "400 参数缺失", "缺少幂等键或金额，不保存任何记录。")]
     Invalid,
     /// An error, either before or after the charge.
-    #[word("failed" = "500 error", "500 出错", "处理出错，可能在扣款前，也可能在扣款后。")]
+    #[word("failed" = "500 error", "500 内部错误", "处理出错，可能在扣款前，也可能在扣款后。")]
     Failed,
     /// No record has been committed for this key yet.
     #[word("not-found" = "not found", "查无此单", "该幂等键目前没有已提交的记录。")]
     NotFound,
-    /// The payment is closed; this key can no longer be used to pay.
+    /// The payment is closed; this idempotency key can't be used for further attempts.
     #[abort("closed", "已关单", "已关单，该幂等键不能再用于支付。")]
     Closed,
 }

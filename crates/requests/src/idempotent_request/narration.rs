@@ -103,7 +103,7 @@ fn transaction(step: Step, commits: bool) -> Option<Text> {
         }
         (Step::Record, _) => ("The idempotency record is written unconditionally", "不做检查，直接写入幂等记录"),
         (Step::DeleteToken, true) => {
-            ("The token is deleted, so later requests will be rejected", "Token 已删除，之后的请求都会被拒绝")
+            ("The token is now deleted, so later requests will be rejected", "Token 已删除，之后的请求都会被拒绝")
         }
         (Step::DeleteToken, false) => ("The token has already been deleted", "Token 已被删除"),
         (Step::Claim, true) => ("The key is claimed and marked “in progress”", "占位成功，记录状态为“处理中”"),
@@ -112,7 +112,7 @@ fn transaction(step: Step, commits: bool) -> Option<Text> {
         }
         (Step::FinishAndCharge, true) => (
             "The version matches, so the response and the charge commit in one transaction",
-            "版本号匹配，响应和扣款在同一个事务里提交",
+            "版本号匹配，保存响应和扣款在同一个事务里完成",
         ),
         (Step::Finish, true) => {
             ("The version matches, so the response is stored for retries", "版本号匹配，保存响应供重试使用")
@@ -134,7 +134,7 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text) -> Option<Text
         return Some(say!("{here} throws an exception", "{here:#}抛出异常，处理中断"));
     }
     if let Message::Redis(Redis::Promoted) = received {
-        return Some(say!("{here} switches to the new master", "{here:#}改连新的主库"));
+        return Some(say!("{here} switches to the new primary", "{here:#}改连新的主库"));
     }
     let step = match moment.sent().next()?.1 {
         Message::Reply { reply, .. } => return replies(received, *reply, here),
@@ -158,7 +158,7 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text) -> Option<Text
         }
         (Message::Store(store::Message::Answer { answer: Response::Rows(_), .. }), _) => say!(
             "The sweeper on {here} finds an abandoned payment and retries it",
-            "{here:#}的补偿任务发现一笔无人处理的支付，重新发起"
+            "{here:#}的补偿任务发现一笔中断的支付，开始重试"
         ),
         (Message::Redis(_), Step::CallProvider) => say!(
             "SET NX succeeds, so {here} calls the provider with the idempotency key",
@@ -170,14 +170,14 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text) -> Option<Text
         (_, Step::InsertAndCharge) => {
             say!("{here} sends the insert and the charge as one transaction", "{here:#}在同一个事务里插入记录并扣款")
         }
-        (_, Step::Charge) => say!("{here} charges the customer without checking again", "{here:#}接着扣款，不再做检查"),
+        (_, Step::Charge) => say!("{here} charges the customer without checking again", "{here:#}不再检查，直接扣款"),
         (_, Step::Insert | Step::Record | Step::Finish) => {
             say!("{here} stores the response under the idempotency key", "{here:#}把响应保存到这个幂等键下")
         }
         (_, Step::Look) => say!("{here} looks up the idempotency key", "{here:#}按幂等键查记录"),
-        (_, Step::Claim) => say!("{here} first tries to claim the key", "{here:#}先尝试用这个幂等键占位"),
+        (_, Step::Claim) => say!("{here} first tries to claim the key", "{here:#}先尝试抢占该幂等键"),
         (_, Step::TakeOver) => {
-            say!("The claim is no longer held, so {here} tries to take it over", "占位已失效，{here:#}尝试接管")
+            say!("The claim is no longer held, so {here} tries to take it over", "幂等键的占用已失效，{here:#}尝试接管")
         }
         (_, Step::CallProvider) => {
             say!(
@@ -188,7 +188,7 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text) -> Option<Text
         (_, Step::FinishAndCharge) => {
             say!(
                 "{here} charges the customer only if it still owns the claim",
-                "{here:#}发起扣款，前提是自己仍是占位的持有者"
+                "{here:#}发起扣款，扣款时校验自己是否仍持有占位"
             )
         }
         _ => return None,
@@ -220,8 +220,8 @@ fn replies(received: &Message, reply: Reply, here: &Text) -> Option<Text> {
             say!("{here} returns “duplicate” without the original result", "{here:#}只返回“重复提交”，不带第一次的结果")
         }
         Reply::NotFound => say!(
-            "{here} returns “not found”: it can't see requests in flight",
-            "{here:#}查不到在途的请求，返回“查无此单”"
+            "{here} returns “not found”, because in-flight requests are not visible to the query",
+            "支付请求仍在途中，{here:#}查不到，返回“查无此单”"
         ),
         _ if is_replay => {
             say!("{here} returns the stored response for this key", "{here:#}返回之前为该幂等键保存的响应")
@@ -275,7 +275,7 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
     let Message::Reply { request, reply } = moment.delivered()? else { return None };
     Some(match (reply, client.belief()) {
         _ if !before.awaits(request) => {
-            say!("{here} ignores a response that it is no longer waiting for", "{here:#}已不再等待这个响应，直接忽略")
+            say!("{here} ignores a response that it is no longer waiting for", "{here:#}收到已不再需要的响应，直接忽略")
         }
         (Reply::Paid(Receipt { number, .. }), _) => {
             say!("{here} receives “paid” with receipt #{number}", "{here:#}收到“支付成功”，回执 #{number}")

@@ -22,7 +22,7 @@ pub mod claim {
             .held("Every confirmed payment was charged", "返回成功的都已扣款")
             .source("goods ship once a payment is confirmed");
     pub const NOT_LOCKED_OUT: PropertySpec =
-        eventually("not-locked-out", "No unpaid order is locked out", "未支付的订单不会一直被拒绝")
+        eventually("not-locked-out", "No unpaid order is locked out", "未支付的订单不会被永久拦截")
             .so_far("Rejected, not charged yet", "重试被拒绝，且尚未扣款")
             .broken("An unpaid order was locked out", "未支付的订单被误判为重复提交")
             .held("No order was locked out", "没有订单被误判为重复提交")
@@ -35,7 +35,7 @@ pub mod claim {
             .source("IETF Idempotency-Key draft: a retry gets the result of the completed operation");
     pub const RIGHT_AMOUNT: PropertySpec =
         always("right-amount", "The confirmed amount matches the request", "确认的金额与请求一致")
-            .so_far("No amount mismatch so far", "目前没有金额不符")
+            .so_far("No amount mismatch so far", "目前未出现金额不一致")
             .broken("The wrong amount was confirmed", "返回成功，金额却不符")
             .held("No wrong amount was confirmed", "没有出现金额不符")
             .source("IETF Idempotency-Key draft: a key with another payload gets 422");
@@ -43,7 +43,7 @@ pub mod claim {
         always("own-receipt", "Customers receive only their own receipts", "用户只会收到自己的回执")
             .so_far("No misdirected receipt so far", "目前没有发错回执")
             .broken("A receipt went to the wrong customer", "用户收到了他人的回执")
-            .held("No receipt went to the wrong customer", "没有发错回执")
+            .held("No receipt went to the wrong customer", "回执均未错发给他人")
             .source("IETF Idempotency-Key draft, Security Considerations: no client may get another's entries");
     pub const UNPAID_IS_TRUE: PropertySpec =
         always("unpaid-means-uncharged", "An order shown as unpaid is never charged", "显示未支付的订单不会被扣款")
@@ -90,7 +90,7 @@ fn charged_once(_: &mut (), view: &View) -> MonitorOutput {
     let mut charged = SortedSet::new();
     match charges_at(view, view.step.node).find(|charge| !charged.insert(charge.customer)) {
         Some(Receipt { amount, .. }) => MonitorOutput::Broken(say!(
-            "an order that is already paid is charged another {amount}",
+            "an order that has already been paid is charged another {amount}",
             "订单已支付，又被扣款 {amount}"
         )),
         None => MonitorOutput::Unchanged,
@@ -115,7 +115,7 @@ fn not_locked_out(outstanding: &mut Outstanding<u8>, view: &View) -> MonitorOutp
     outstanding.judge(unpaid, |customer| {
         say!(
             "customer {customer}'s retry is rejected as a duplicate, but the original request never resulted in a charge",
-            "用户 {customer} 的重试被拒绝，而之前的请求并没有扣款"
+            "用户 {customer} 的重试被判为重复请求，但原请求并未扣款"
         )
     })
 }

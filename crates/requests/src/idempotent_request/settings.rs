@@ -12,7 +12,7 @@ settings! {
             .help("How the service detects a duplicate payment request.", "服务如何识别重复的支付请求。"),
         plan: Plan = choice("customer")
             .named("Customer behaviour", "用户行为")
-            .help("The requests that the customer sends when there are no faults.", "没有故障时，用户发出哪些请求。"),
+            .help("The customer's request pattern in a fault-free run.", "没有故障时，用户发出哪些请求。"),
         on_timeout: OnTimeout = choice("on-timeout")
             .named("On timeout", "超时之后")
             .help(
@@ -40,25 +40,25 @@ settings! {
             )
             .source(
                 "shortened from the 90 s of rocket-rides-atomic and the 5 min of the Idempo gem",
-                "rocket-rides-atomic 为 90 秒，Idempo gem 为 5 分钟，这里缩短了",
+                "rocket-rides-atomic 为 90 秒，Idempo gem 为 5 分钟，这里取了更小的值",
             ),
         // Not a `time`: searches scale their pauses and run length to the longest of those, for every strategy.
         retention_hours: u32 = number("retention-hours", 1..=168, 24)
             .named("Response TTL, in hours", "响应的 TTL（小时）")
             .help(
-                "With a Redis strategy: how long the stored response is kept. A later retry counts as a new request.",
-                "Redis 方案中，响应保存多久。过期之后的重试会被当成新请求。",
+                "How long the Redis strategies keep the stored response. A retry after it expires is treated as a new request.",
+                "Redis 方案中响应的保存时长。过期后，重试会被当作新请求。",
             )
             .source("Stripe keeps keys for at least 24 hours", "Stripe 至少保留 24 小时"),
         errors: Errors = choice("errors")
-            .named("On error", "出错之后")
+            .named("On error", "异常处理")
             .help(
-                "With a claim-based strategy: what a retry gets after an exception. The Redis strategies delete the key unless they store the error, so the retry starts over.",
-                "使用占位方案时，请求抛出异常后，重试会得到什么结果。Redis 方案如果不保存错误，就会删除键，重试时从头执行。",
+                "What a retry gets after an exception, with a claim-based strategy. The Redis strategies either store the error or delete the key, in which case the retry starts from scratch.",
+                "在占位方案中，请求抛出异常后如何处理重试。Redis 方案如果不保存错误，就会删除键，重试时从头执行。",
             )
             .source("Stripe: API v2 resumes, API v1 replays the error", "Stripe：API v2 继续处理，API v1 返回原错误"),
         provider_honours_keys: bool = unless("provider", const { &[
-            word("honours-keys", "honours keys", "支持幂等键"),
+            word("honours-keys", "supports idempotency keys", "支持幂等键"),
             word("ignores-keys", "ignores keys", "不支持幂等键"),
         ] })
             .named("Provider", "支付渠道")
@@ -68,13 +68,13 @@ settings! {
             )
             .cited("Stripe"),
         in_redis: bool = either("keys-in", const { &[
-            word("database", "the strategy's own store", "方案自带的存储"),
+            word("database", "the strategy's default store", "方案默认的存储"),
             word("redis", "Redis (SET NX)", "Redis（SET NX）"),
         ] })
             .named("Key store", "幂等键存储")
             .help(
-                "Stores the idempotency key for “insert, then charge” in Redis instead of the database. The two Redis strategies always use Redis.",
-                "把“先插唯一记录，后扣款”的键从数据库改存到 Redis。两种 Redis 方案始终使用 Redis。",
+                "For “insert, then charge”, stores the idempotency key in Redis instead of the database. The two Redis strategies always use Redis.",
+                "把“先插唯一记录，后扣款”方案的幂等键改存到 Redis，而不是数据库。两种 Redis 方案不受此项影响。",
             ),
         latency_model: LatencyModel = LATENCY_MODEL,
         latency: Span = LATENCY,
@@ -91,7 +91,7 @@ pub enum Plan {
     /// double-clicks
     #[word("double-click", "连点两次")]
     DoubleClick,
-    /// pays 100, then 200 under the same key
+    /// pays 100, then 200 with the same key
     #[word("other-amount", "先付 100，再用同一个键付 200")]
     OtherAmount,
     /// has the same key as another customer
@@ -140,9 +140,9 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// a new key for each attempt
-    #[mistake("key-per-attempt", "每次重试都换键", claim::ONCE)]
+    #[mistake("key-per-attempt", "每次重试换新幂等键", claim::ONCE)]
     KeyPerAttempt,
-    /// a new key after a 500
+    /// use a new key after HTTP 500
     #[mistake("key-after-error", "收到 500 就换键", claim::ONCE)]
     KeyAfterError,
     /// payloads are not compared
@@ -151,7 +151,7 @@ pub enum Mistake {
     /// keys are not scoped by customer
     #[mistake("shared-keys", "幂等键不区分用户", claim::OWN_RECEIPT)]
     SharedKeys,
-    /// a retry only gets “duplicate”
+    /// a retry returns only a “duplicate” error
     #[mistake("no-reply", "重试只返回“重复提交”", claim::SAME_ANSWER)]
     NoReply,
     /// releases a claim without an owner check

@@ -31,16 +31,16 @@ pub enum Strategy {
     /// claim with a lease
     #[word("lease", "带租约占位")]
     Lease,
-    /// claim, charge only as its owner
+    /// claim, verify ownership on charge
     #[word("fenced", "占位，扣款时校验持有者")]
     Fenced,
     /// claim, pass a key to the provider
-    #[word("provider-key", "占位，带幂等键调支付渠道")]
+    #[word("provider-key", "先占位，再携带幂等键调用支付渠道")]
     ProviderKey,
     /// Redis: SET NX PX, charge, store the response
-    #[word("redis-claim", "Redis：SET NX PX 占位，扣款，存响应")]
+    #[word("redis-claim", "Redis：SET NX PX 占位，扣款，保存响应")]
     RedisClaim,
-    /// Redis, and pass the key to the provider
+    /// Redis claim, with the key passed to the provider
     #[word("redis-provider", "Redis 占位，带幂等键调支付渠道")]
     RedisProvider,
 }
@@ -95,11 +95,11 @@ pub enum Step {
     /// Writes the idempotency record and response unconditionally.
     #[request("record", "写记录", "写入幂等记录和结果，不做任何检查。")]
     Record,
-    /// Inserts the idempotency record and response; the unique index admits only one.
-    #[request("insert", "插记录", "插入幂等记录和结果；唯一键保证只有一次成功。")]
+    /// Inserts the idempotency record and response; the unique index lets only one insert succeed.
+    #[request("insert", "插入记录", "插入幂等记录和结果；唯一键保证只有一次成功。")]
     Insert,
     /// Inserts the idempotency record and charges, atomically.
-    #[request("insert-and-charge" = "insert + charge", "插记录并扣款", "插入幂等记录并扣款：要么都成功，要么都回滚。")]
+    #[request("insert-and-charge" = "insert + charge", "插入记录并扣款", "插入幂等记录并扣款：要么都成功，要么都回滚。")]
     InsertAndCharge,
     /// Checks that the form's one-time token is unused.
     #[request("check-token" = "check token", "查 Token", "检查表单的一次性 Token 是否还在。")]
@@ -114,19 +114,19 @@ pub enum Step {
     #[request("take-over" = "take over", "接管", "接管已过期或已释放的占位，版本号加一。")]
     TakeOver,
     /// Stores the response if the claim's version is unchanged.
-    #[request("finish", "存结果", "版本号没变才保存结果。")]
+    #[request("finish", "保存结果", "版本号没变才保存结果。")]
     Finish,
     /// Stores the response and charges, atomically, if the claim's version is unchanged.
     #[request("finish-and-charge" = "finish + charge", "存结果并扣款", "版本号没变，才在同一事务里保存结果并扣款。")]
     FinishAndCharge,
-    /// Asks the provider to charge, with a key derived from the idempotency record.
-    #[request("collect" = "charge at provider", "请求扣款", "请支付渠道扣款，带上由幂等记录生成的键。")]
+    /// Asks the payment provider to make the charge, using a key derived from the idempotency record.
+    #[request("collect" = "charge at provider", "请求扣款", "请求支付渠道扣款，并携带根据幂等记录生成的键。")]
     CallProvider,
     /// Releases the claim after an error, so that a retry can take over.
-    #[request("release", "释放占位", "出错后释放占位，让重试可以继续。")]
+    #[request("release", "释放占位", "出错后删除占位的幂等记录，以便重试。")]
     Release,
     /// Scans for abandoned payments.
-    #[request("scan", "扫表", "查找做到一半、无人处理的支付。")]
+    #[request("scan", "扫表", "查找中途中断、一直未完成的支付。")]
     Scan,
     /// `SET key in-progress NX PX lease`: only one request succeeds until the key expires.
     #[kind("set")]

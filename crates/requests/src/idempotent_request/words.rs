@@ -21,15 +21,14 @@ pub const MODELLED: &[Text] = &[
     ),
     Text::new(
         "Unique keys, local transactions, claims with leases and versions.",
-        "唯一键、本地事务、带租约和版本号的占位。",
+        "唯一键、本地事务，以及基于租约和版本号的幂等键抢占。",
     ),
     Text::new(
         "A provider with its own ledger; Redis with an asynchronous replica.",
         "独立记账的支付渠道；异步复制的 Redis。",
     ),
     Text::new(
-        "The usual Redis design: SET NX PX marks the key as in progress, and the response overwrites it with a longer \
-         TTL. If Redis is down, the request fails with 500.",
+        "The usual Redis design: SET NX PX marks the key as in progress, and the marker is later overwritten with the response, using a longer TTL. If Redis is down, the request fails with a 500.",
         "常见的 Redis 方案：用 SET NX PX 把键标记为处理中，完成后用响应覆盖，并设置更长的 TTL。Redis 宕机时，请求返回 500。",
     ),
     Text::new(
@@ -57,7 +56,7 @@ pub const NOT_MODELLED: &[Text] = &[
         "支付渠道自己的幂等键保留期和参数校验：这里渠道永久保留幂等键，也不比对金额。",
     ),
     Text::new(
-        "A load balancer, fetching the token, declined cards and refunds.",
+        "Load balancing, token issuance, declined cards and refunds.",
         "负载均衡器、获取 Token 的过程、余额不足和退款。",
     ),
 ];
@@ -110,7 +109,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         name: Text::new("Fail over to the replica", "升为主库"),
         help: Text::new(
             "The replica is promoted with only the keys it has received.",
-            "从库升为主库，只保留已同步的键。",
+            "从库提升为主库，尚未同步的键会丢失。",
         ),
         applies: |node, topology| topology.name(node) == "r2",
         arguments: &[],

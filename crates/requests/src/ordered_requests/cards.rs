@@ -96,11 +96,11 @@ fn instance_card(view: &View, world: &World, node: NodeId, jobs: &[Job], setting
             Some(Band::new(BandKind::Waiting, label, Text::new("retrying", "重试中")))
         }
         (_, Some(steps)) if is_replaced => {
-            let label = say!("replaced, still on {steps}", "已被接替，仍在处理{}", steps.zh);
+            let label = say!("replaced, still processing {steps}", "已被接替，仍在处理{}", steps.zh);
             Some(Band::new(BandKind::FalseBelief, label, Text::new("replaced", "已被接替")))
         }
         _ if is_hot => {
-            let label = Text::new("backlog from one seller", "同一卖家的订单在排队");
+            let label = Text::new("backlog from one seller", "同一卖家的订单积压");
             Some(Band::new(BandKind::Waiting, label, Text::new("hot key", "热点键")))
         }
         (_, Some(_)) if settings.orders as usize >= NAMED_MAX => Some(Band::new(BandKind::Held, busy.clone(), busy)),
@@ -182,7 +182,7 @@ fn redis_card(
     });
     let card = Card::new(Icon::Cache);
     if settings.orders > 1 {
-        return card.field(Text::new("locks held", "锁数"), literal(holders.count()));
+        return card.field(Text::new("locks held", "持锁数"), literal(holders.count()));
     }
     let (holder, ends) = holders.map(|(holder, ends)| (moment.display_name(holder), ends)).next().unzip();
     let band = holder.clone().map(|it| Band::new(BandKind::Held, say!("lock = {it}", "锁 = {}", it.zh), it));

@@ -51,7 +51,7 @@ pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
         |id, en, zh, unit, value| Measure::of(id, Text::new(en, zh), unit, Total { value, goes_on: false }, ending);
     vec![
         measure("throughput", "Steps per second", "每秒处理的步骤数", Unit::Count, throughput),
-        measure("longest-wait", "Max latency of finished steps", "已完成步骤的最大延迟", Unit::Micros, latencies.max()),
+        measure("longest-wait", "Max latency (completed steps)", "已完成步骤的最大延迟", Unit::Micros, latencies.max()),
         measure("unfinished", "Unfinished steps", "未完成的步骤数", Unit::Count, Some(unfinished)),
         measure("repeated", "Duplicate writes", "重复执行的步骤数", Unit::Count, Some(repeated)),
         measure("refused", "Rejected writes", "被拒绝的写入数", Unit::Count, Some(refused)),

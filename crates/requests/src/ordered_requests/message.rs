@@ -86,7 +86,7 @@ pub enum Action {
     /// Step 2: sets it to “updated”.
     #[request("update", "修改", "第 2 步：状态设为“已修改”。")]
     Update,
-    /// Step 3: sets it to “deleted”; the row remains as a tombstone.
+    /// Step 3: sets the status to “deleted”; the row remains as a tombstone.
     #[request("delete", "删除", "第 3 步：状态设为“已删除”（逻辑删除）。")]
     Delete,
 }
@@ -145,7 +145,7 @@ pub enum ClientTimer {
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 pub enum Timer {
     /// A thread finishes the business logic that precedes the write.
-    #[word("work", "业务处理", "线程执行完写库前的业务逻辑。")]
+    #[word("work", "业务处理", "线程已执行完业务逻辑，即将写库。")]
     Work { job: u32, step: Step },
     /// A blocked or failed step is retried.
     #[word("retry", "重试", "重试被阻塞或失败的步骤。")]

@@ -85,12 +85,12 @@ fn at_router(moment: &Moment) -> Option<Text> {
         }
         (Message::Register, _) => say!("{from} is registered with the router", "{from:#}已在接入服务注册"),
         (Message::Done(_), None) => {
-            say!("The router records that {from} has finished a step", "接入服务得知{from:#}已完成一个步骤")
+            say!("The router records that {from} has finished a step", "接入服务记录：{from:#}已完成一个步骤")
         }
         (Message::Done(_), Some(to)) => {
             say!(
-                "The old instance has drained this key, so the buffered steps are forwarded to {to}",
-                "这个键在旧实例上已处理完，暂存的请求转给{to:#}"
+                "The old instance has finished all in-flight steps for this key, so the buffered steps are forwarded to {to}",
+                "旧实例已处理完该键的积压请求，暂存的请求随即转发给{to:#}"
             )
         }
         _ => return None,
@@ -121,7 +121,7 @@ fn at_broker(moment: &Moment) -> Option<Text> {
             say!("{from} joins and waits for the other members", "{from:#}已加入，等待其他成员")
         }
         BrokerMessage::Heartbeat { .. } if !has_response => {
-            say!("A heartbeat renews the session of {from}", "{from:#}通过心跳为会话续期")
+            say!("A heartbeat renews {from}'s session", "{from:#}通过心跳为会话续期")
         }
         BrokerMessage::Unlock { .. } => {
             say!("{from} releases the queue locks that it still holds", "{from:#}释放自己仍持有的队列锁")
@@ -177,7 +177,7 @@ fn at_instance(moment: &Moment, here: &Text) -> Option<Text> {
     match moment.delivered()? {
         Message::Broker(BrokerMessage::Assigned { partitions, .. }) => Some(assigned(partitions, here)),
         Message::Broker(BrokerMessage::Locked { acquired, renewed }) if acquired.len() + renewed.len() > 0 => {
-            Some(say!("{here} receives confirmation of its queue locks", "{here:#}收到队列锁的加锁结果"))
+            Some(say!("{here} gets confirmation that it holds its queue locks", "{here:#}收到队列加锁成功的响应"))
         }
         Message::Do(_) | Message::Broker(BrokerMessage::Deliver { .. }) => {
             let new = after.last().filter(|new| job(before, new.number).is_none())?;
@@ -185,7 +185,7 @@ fn at_instance(moment: &Moment, here: &Text) -> Option<Text> {
             Some(match new.phase {
                 Phase::Queued => say!("{here} queues {step} in memory", "{here:#}把{step:#}放进内存队列"),
                 Phase::Locking => say!("{here} requests the lock for {step}", "{here:#}先为{step:#}申请锁"),
-                _ => say!("A thread on {here} starts {step}", "{here:#}的一个线程开始处理{step:#}"),
+                _ => say!("A thread on {here} starts processing {step}", "{here:#}的一个线程开始处理{step:#}"),
             })
         }
         Message::Redis(Redis::Answer { number, reply }) => {
@@ -209,11 +209,11 @@ fn at_instance(moment: &Moment, here: &Text) -> Option<Text> {
                 }
                 Some(Row::Fence { .. }) => say!(
                     "A consumer from a newer generation has already written to this order, so {here} drops {step}",
-                    "已有更高 generation 的写入，{here:#}丢弃{step:#}"
+                    "该订单已被更高 generation 的消费者写入，{here:#}丢弃{step:#}"
                 ),
                 _ => say!(
                     "The stored version is the same or newer, so {here} drops {step}",
-                    "订单已有相同或更高的版本，{here:#}丢弃{step:#}"
+                    "订单的当前版本号不低于消息中的版本号，{here:#}丢弃{step:#}"
                 ),
             })
         }

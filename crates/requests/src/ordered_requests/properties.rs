@@ -17,8 +17,8 @@ pub mod claim {
             .held("Nothing was applied out of order", "没有出现乱序")
             .source("Terry and others, Session Guarantees, 1994: monotonic writes");
     pub const ONE_AT_A_TIME: PropertySpec =
-        always("one-at-a-time", "No concurrent writes to an order", "同一订单不被并发修改")
-            .so_far("No race on an order so far", "目前没有并发修改")
+        always("one-at-a-time", "No concurrent writes to an order", "同一订单不会被并发修改")
+            .so_far("No races on any order so far", "目前没有并发修改")
             .broken("Two threads raced on the same order", "两个线程并发修改同一订单")
             .held("No two threads raced on an order", "没有出现并发修改")
             .source("a read-modify-write must not interleave with another write");
@@ -143,5 +143,5 @@ fn others_go_on(progress: &mut Progress, view: &View) -> MonitorOutput {
 }
 
 fn behind(step: Text) -> Text {
-    say!("{step} was accepted, but the order is in an earlier state", "{step:#}已受理，订单却还是之前的状态")
+    say!("{step} was accepted, but the order is in an earlier state", "{step:#}已受理，但订单仍停留在之前的状态")
 }

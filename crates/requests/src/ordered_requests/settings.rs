@@ -33,8 +33,8 @@ settings! {
         guard: Guard = choice("guard")
             .named("Write condition", "写库条件")
             .help(
-                "The database's check on each write. An early step is retried; a stale one is dropped.",
-                "数据库对每次写入的校验。提前到达的步骤稍后重试，过期的直接丢弃。",
+                "The condition that the database checks on each write. Steps that arrive too early are retried; stale steps are dropped.",
+                "数据库每次写入前校验的条件。提前到达的消息稍后重试，过时的消息直接丢弃。",
             ),
         orders: u32 = number("orders", 1..=48, 1)
             .named("Orders", "订单数量")
@@ -56,7 +56,7 @@ settings! {
             .help("The number of instances at the start.", "初始的实例数量。"),
         standby: u8 = number("standby", 0..=1, 0)
             .named("Standby instances", "备用实例数")
-            .help("Instances that can join during the run.", "运行过程中还可以加入多少个实例。"),
+            .help("Instances that can join during the run.", "运行期间最多可新增的实例数。"),
         threads: u32 = number("threads", 1..=64, 4)
             .named("Threads", "线程数")
             .help("How many steps an instance processes concurrently.", "每个实例能同时处理的步骤数。"),
@@ -68,10 +68,10 @@ settings! {
             ),
         gap: Span = time("gap", Span::millis(1)..=Span::seconds(60), Span::millis(5))
             .named("Step interval", "步骤间隔")
-            .help("How long the client waits before issuing an order's next step.", "客户端隔多久发起订单的下一步。"),
+            .help("How long the client waits before issuing an order's next step.", "同一订单相邻两步请求之间的间隔。"),
         client_waits: bool = unless("client", const { &[
-            word("waits", "waits for each acknowledgement", "收到确认再发下一步"),
-            word("pipelines", "sends without waiting", "不等确认，连续发送"),
+            word("waits", "waits for each acknowledgement", "收到确认后再发送下一步"),
+            word("pipelines", "pipelines requests", "不等确认，连续发送"),
         ] })
             .named("Send mode", "发送方式")
             .help("A request that is not acknowledged within 1 s is resent.", "一秒内没有得到确认的请求会重发。"),
@@ -82,7 +82,7 @@ settings! {
             .named("Key handover", "键的迁移方式")
             .help(
                 "Whether the router buffers a key's new steps until the previous instance has finished the earlier ones.",
-                "别的实例还没处理完某个键时，接入服务是否先暂存这个键的新请求。",
+                "原实例尚未处理完某个键的请求时，接入服务是否暂存该键的新请求。",
             ),
         partitions: u32 = number("partitions", 1..=PARTITIONS_MAX, 6)
             .named("Partitions", "分区数")
@@ -171,7 +171,7 @@ pub enum Guard {
     /// none
     #[word("none", "不校验")]
     None,
-    /// next sequence number only
+    /// accept only the next sequence number
     #[word("sequence", "只接受下一个序号")]
     Sequence,
     /// higher version only
@@ -185,7 +185,7 @@ pub enum Guard {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Failing {
     /// never
-    #[word("never", "不失败")]
+    #[word("never", "从不失败")]
     Never,
     /// once per delivery
     #[word("once", "每次投递都先失败一次")]
@@ -204,7 +204,7 @@ pub enum OnFailure {
     #[word("skip", "尝试三次后跳过")]
     Skip,
     /// requeue and continue
-    #[word("requeue", "重新入队，其余照常处理")]
+    #[word("requeue", "重新入队，继续处理后续消息")]
     Requeue,
 }
 
@@ -259,7 +259,7 @@ impl Settings {
             return Some(Text::new("handover=drained needs a hash ring", "handover=drained 需要一致性哈希"));
         }
         (self.heartbeat >= self.session)
-            .then_some(Text::new("heartbeat must be shorter than session", "heartbeat 必须短于 session"))
+            .then_some(Text::new("“heartbeat” must be shorter than “session”", "heartbeat 必须小于 session"))
     }
 
     /// Whether the parameter can affect a run, given the others.

@@ -36,17 +36,17 @@ pub const MODELLED: &[Text] = &[
 
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
-        "Pull-based consumption: here the broker assigns and pushes, even to a paused consumer. A real consumer pulls, and resumes with only what it had already fetched.",
-        "拉取模式：这里由 Broker 分配并推送，消费者停顿时也不例外。真实的消费者主动拉取，恢复时只持有停顿前拉取的消息。",
+        "Pull-based consumption. Here the broker assigns partitions and pushes messages, even to a paused consumer. A real consumer polls, so after a pause it holds only the messages it had already fetched.",
+        "拉取模式：这里由 Broker 分配分区并推送消息，消费者停顿期间也照常推送。真实的消费者主动拉取，从停顿中恢复时，本地只有此前已拉取的消息。",
     ),
     Text::new(
         "Reordering of an idempotent producer's first batch. Kafka 3.8 accepts any sequence number from a producer that is new to a partition, so the second batch can overtake a failed first one. Here no other batch is sent while the first is in flight.",
         "幂等生产者首批消息的乱序。在 Kafka 3.8 中，生产者首次写入某个分区时，任意序号都会被接受，因此首批发送失败时，第二批可能先写入。这里首批单独发送，收到确认后才发送后续消息。",
     ),
-    Text::new("Batching: here an offset is committed after each step.", "批量处理：这里每处理一步就提交位移。"),
+    Text::new("Batching: here an offset is committed after each step.", "批量处理（本模型每处理一步就提交一次位移）。"),
     Text::new(
         "A fenced handover on the hash ring, where the database checks the ring's epoch. Here only Kafka's generations provide fencing.",
-        "哈希环上带 fencing 的键迁移，即由数据库校验哈希环的 epoch。这里只有 Kafka 的 generation 能用于 fencing。",
+        "哈希环迁移键时的 fencing（由数据库校验哈希环的 epoch）。这里只支持基于 Kafka generation 的 fencing。",
     ),
     Text::new(
         "Broker replicas, cooperative rebalancing, max.poll.interval.ms and dead-letter queues.",

@@ -15,7 +15,7 @@ pub enum QueueRecord {
     /// An order enters the queue.
     #[word("enqueued", "入队", "订单进入队列。")]
     Enqueued { ticket: RequestId, offset: Offset },
-    /// An order is acknowledged or dropped.
+    /// An order leaves the queue, either acknowledged or dropped.
     #[word("removed", "出队", "订单已确认，或被丢弃。")]
     Removed { ticket: RequestId, offset: Offset },
 }

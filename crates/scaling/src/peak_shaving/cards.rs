@@ -131,7 +131,7 @@ fn database_card(database: Option<&OrderDatabase>, disk: &Tables, settings: &Set
     let alert = disk.anomaly.map(|anomaly| match anomaly {
         Anomaly::Oversold => Text::new("Oversold", "超卖"),
         Anomaly::DuplicateOrder => Text::new("Duplicate order", "重复下单"),
-        Anomaly::PaidOrderClosed => Text::new("Paid but closed", "误关订单"),
+        Anomaly::PaidOrderClosed => Text::new("Paid order closed", "订单被误关闭"),
     });
     let regime = if for_worker > Some(0) {
         band(BandKind::Waiting, ["overloaded: all workers busy", "overload"], ["过载：线程全忙", "过载"])
@@ -172,7 +172,7 @@ pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {
         Message::Get(ticket) => (ticket, "GET stock", "GET stock"),
         Message::Decrement(ticket) => (ticket, "DECR stock", "DECR stock"),
         Message::SomeLeft(ticket) => (ticket, "in stock", "有库存"),
-        Message::NoneLeft(ticket) => (ticket, "no stock", "无库存"),
+        Message::NoneLeft(ticket) => (ticket, "out of stock", "无库存"),
         Message::Taken(ticket) => (ticket, "reserved", "预扣成功"),
         Message::Marked(ticket) => (ticket, "duplicate", "重复请求"),
         Message::PutBack(ticket) => (ticket, "release", "回补"),

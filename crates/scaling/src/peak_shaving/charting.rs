@@ -180,7 +180,7 @@ impl Sale {
         let unsold = self.stock.saturating_sub(sold);
         let wait = Text::new("Maximum latency", "最大延迟");
         [
-            count("answered", "Buyers who got a result", "拿到结果的买家", self.answered),
+            count("answered", "Buyers who got a result", "收到结果的买家数", self.answered),
             count("refused", "Rejected as busy", "因繁忙被拒绝", self.refused),
             count("gave-up", "Timed out and gave up", "超时放弃", self.gave_up),
             ("longest-wait", wait, Unit::Micros, self.longest_wait.as_micros()),
@@ -248,7 +248,7 @@ impl Charting for Sale {
             "transactions",
             Text::new("Transactions per second", "每秒事务数（TPS）"),
             Text::new(
-                "A transaction is wasted if its buyer has given up or already has a result.",
+                "A transaction counts as wasted if the buyer has already given up or received a result.",
                 "如果买家已放弃或已拿到结果，对应的事务就算作无效事务。",
             ),
             Shape::Slopes,

@@ -26,10 +26,8 @@ pub static COMPARISON: Comparison = Comparison {
         "24 个买家以 50 QPS 的速率发起请求，数据库每秒处理 20 单。超时时间为 500 毫秒，每人最多请求三次。每个数字都是不同随机种子下的中位数，点击可打开对应的运行。",
     ),
     advice: Text::new(
-        "A queue adds no capacity. More buyers get a result here only because late results are still pushed to them. \
-         Bounding the queue caps the latency, at the cost of shedding load. \
-         When stock is scarce, reserve it in Redis first: latency is lowest, but a lost order leaves a unit unsold.",
-        "队列不会提高处理能力；这里拿到结果的人更多，是因为晚到的结果仍会推送给买家。有界队列能限制延迟，代价是拒绝一部分请求。库存很少时，先在 Redis 预扣库存：延迟最低，但每丢失一笔订单就会少卖一件。",
+        "A queue adds no capacity. More buyers get a result here only because late results are still pushed to them. Bounding the queue caps latency at the cost of shedding load. When stock is scarce, reserve it in Redis first: this gives the lowest latency, but a lost order leaves a unit unsold.",
+        "队列不会提高处理能力；这里收到结果的买家更多，只是因为超时后结果仍会推送。有界队列能限制延迟，代价是拒绝一部分请求。库存很少时，先在 Redis 预扣库存：延迟最低，但每丢失一笔订单就会少卖一件。",
     ),
     ways: &[
         strategy(Text::new("Direct to the database", "直接写数据库"), &["way=direct"], &[&["drop=g:order.1:db"]]),
@@ -55,7 +53,7 @@ pub static COMPARISON: Comparison = Comparison {
             columns: COLUMNS,
         },
         Trial {
-            title: Text::new("Three units in stock, one order lost", "库存只有三件，且丢失一单"),
+            title: Text::new("Three units in stock, one order lost", "库存三件，丢失一单"),
             note: Text::new("The first order is dropped as it leaves the gateway.", "第一单从网关发出后丢失。"),
             loads: &[Load { name: Text::NONE, link: &[BURST, "stock=3"], accident: Some(0) }],
             columns: &[Column::Cost("answered"), Column::Cost("unsold")],

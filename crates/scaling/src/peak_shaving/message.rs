@@ -33,7 +33,8 @@ pub enum Message {
     #[named_by(reply)]
     Answer { ticket: RequestId, reply: Reply },
 
-    /// An atomic Lua script: if a unit is left and the buyer has no marker, decrement the stock and set the marker.
+    /// An atomic Lua script: if stock remains and the buyer has no dedup marker, it decrements the stock and sets the
+    /// marker.
     #[request("take" = "reserve", "预扣", "原子执行的 Lua 脚本：有库存且买家没有去重标记，就扣减并写入标记。")]
     Take(RequestId),
     /// Reads the stock without reserving any.
@@ -42,7 +43,7 @@ pub enum Message {
     /// Decrements the stock unconditionally and sets the buyer's marker.
     #[request("decr" = "DECR", "DECR", "无条件扣减一件，并写入去重标记。")]
     Decrement(RequestId),
-    /// Redis has stock at this moment.
+    /// Redis currently shows the item as in stock.
     #[word("some-left" = "in stock", "有库存", "此刻 Redis 里还有库存。")]
     SomeLeft(RequestId),
     /// Redis has no stock left.
@@ -86,7 +87,7 @@ pub enum Message {
     /// The broker may delete this order and deliver the next.
     #[word("ack", "ack", "消费确认：消息队列可以删除该订单，并投递下一条。")]
     Ack { ticket: RequestId, offset: Offset },
-    /// The database has restarted, and asks for its unacknowledged orders.
+    /// After a restart, the database requests redelivery of its unacknowledged orders.
     #[request("subscribe", "重新订阅", "数据库已重启，请求重新投递未确认的订单。")]
     Subscribe,
     /// `sold` is the number of active orders after this transaction.
@@ -104,7 +105,7 @@ pub enum Decision {
     #[word("duplicate", "订单已存在", "这个买家已经有订单了。")]
     Duplicate,
     /// The order is rejected for lack of stock.
-    #[abort("no-stock" = "no stock", "库存不足", "库存不足，订单被拒绝。")]
+    #[abort("no-stock" = "out of stock", "库存不足", "库存不足，订单被拒绝。")]
     NoStock,
     /// The order has expired, and its stock is restored.
     #[abort("expired", "订单过期", "订单已过期，库存已回补。")]
@@ -117,7 +118,7 @@ pub enum Reply {
     /// The order is in the queue; the result will follow.
     #[word("accepted", "排队中", "订单已入队，结果稍后通知。")]
     Accepted,
-    /// An earlier request has reserved a unit; its result will follow.
+    /// An earlier request has already reserved a unit; the result will follow.
     #[word("repeated" = "duplicate request", "重复请求", "之前的请求已经预扣，请等待结果。")]
     Repeated,
     /// The purchase has succeeded.
@@ -126,7 +127,7 @@ pub enum Reply {
     /// There is no stock left.
     #[abort("sold-out" = "sold out", "已售罄", "没有库存了。")]
     SoldOut,
-    /// The order was accepted, but the database had no stock for it.
+    /// The order was queued, but the item was out of stock in the database.
     #[abort("failed", "抢购失败", "订单已入队，但数据库库存不足。")]
     Failed,
     /// The request was shed because the queue is overloaded.
@@ -166,7 +167,7 @@ pub enum Timer {
     /// A transaction commits and releases its row lock.
     #[word("unlock", "释放行锁", "事务提交，释放库存行的锁。")]
     Unlock(u32, Worker),
-    /// The expiry job closes the unpaid orders that it has read.
-    #[word("close", "关单", "关单任务关闭此前查到的未支付订单。")]
+    /// The expiry job closes the unpaid orders that it found earlier.
+    #[word("close", "关单", "关单任务把此前查到的未支付订单关闭。")]
     Close,
 }

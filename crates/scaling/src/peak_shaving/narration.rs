@@ -93,7 +93,7 @@ fn at_gateway(moment: &Moment) -> Option<Text> {
             say!("The gateway asks Redis to reserve a unit for buyer {buyer}", "网关请求 Redis 为买家 {buyer} 预扣库存")
         }
         (_, Message::Get(_)) => {
-            say!("The gateway first reads the stock for buyer {buyer}", "网关先为买家 {buyer} 查询库存")
+            say!("The gateway first checks the stock level for buyer {buyer}", "网关先为买家 {buyer} 查询库存")
         }
         (_, Message::Decrement(_)) => say!(
             "GET shows that stock is available, so the gateway sends DECR for buyer {buyer}",
@@ -155,7 +155,7 @@ fn at_redis(moment: &Moment) -> Option<Text> {
         ),
         (Message::Decrement(_), _) => {
             say!(
-                "DECR for buyer {buyer} runs without a stock check: {left} left",
+                "Redis runs DECR for buyer {buyer} without checking stock, leaving {left}",
                 "买家 {buyer} 的 DECR 未校验库存就直接扣减，剩余 {left} 件"
             )
         }
@@ -175,7 +175,7 @@ fn at_redis(moment: &Moment) -> Option<Text> {
         (Message::PutBack(_), _) if left == before.left => {
             say!(
                 "Buyer {buyer}'s request has no deduplication marker, so nothing is released",
-                "买家 {buyer} 的这次请求没有去重标记，不回补"
+                "买家 {buyer} 的这次请求没有去重标记，因此不回补库存"
             )
         }
         (Message::PutBack(_), _) => {
@@ -218,22 +218,22 @@ fn at_broker(moment: &Moment) -> Option<Text> {
         (Message::Publish(RequestId { buyer, .. }), Some(_)) => {
             say!(
                 "A worker is idle, so the queue delivers buyer {buyer}'s order immediately",
-                "有空闲线程，买家 {buyer} 的订单立即投递"
+                "有空闲线程，队列立即投递买家 {buyer} 的订单"
             )
         }
         (Message::Publish(RequestId { buyer, .. }), None) => {
             say!(
-                "Buyer {buyer}'s order waits in the queue: the backlog is {backlog}",
+                "Buyer {buyer}'s order waits in the queue (backlog: {backlog})",
                 "买家 {buyer} 的订单开始排队，当前积压 {backlog} 单"
             )
         }
         (Message::Subscribe, None) if backlog == 0 => Text::new(
             "The database resubscribes, but the queue has nothing to redeliver",
-            "数据库重新订阅，但队列里没有可投递的订单",
+            "数据库重新订阅，但队列里没有需要重新投递的订单",
         ),
         (Message::Ack { .. }, Some(Message::Order { ticket: RequestId { buyer, .. }, .. })) => {
             say!(
-                "The queue delivers buyer {buyer}'s order next: the backlog is {backlog}",
+                "The queue delivers buyer {buyer}'s order next (backlog: {backlog})",
                 "队列投递买家 {buyer} 的订单，积压 {backlog} 单"
             )
         }
@@ -258,7 +258,7 @@ fn at_database(moment: &Moment) -> Option<Text> {
                 Decision::Ordered => {
                     say!(
                         "Buyer {buyer}'s order is committed: the stock is {left}",
-                        "买家 {buyer} 的订单已提交，库存是 {left}"
+                        "买家 {buyer} 的订单已提交，剩余库存 {left}"
                     )
                 }
                 Decision::Duplicate => {
@@ -299,7 +299,7 @@ fn order_arrives(moment: &Moment, database: &OrderDatabase) -> Option<Text> {
     Some(if waiting > 0 {
         say!(
             "All workers are busy, so buyer {buyer}'s order waits at position {waiting}",
-            "没有空闲线程，买家 {buyer} 的订单排在第 {waiting} 位"
+            "没有空闲线程，买家 {buyer} 的订单排在队列第 {waiting} 位"
         )
     } else if moment.sends("ack") {
         say!(
@@ -319,7 +319,7 @@ fn fired_at_database(moment: &Moment, database: &OrderDatabase) -> Option<Text> 
         Timer::Update(_, worker) | Timer::Unlock(_, worker) => worker,
         _ if moment.writes("closure") => {
             return Some(Text::new(
-                "The expiry job closes the orders that were unpaid when it read them",
+                "The expiry job closes the orders that its earlier query found unpaid",
                 "关单任务关闭刚才查到的未支付订单",
             ));
         }
@@ -333,7 +333,7 @@ fn fired_at_database(moment: &Moment, database: &OrderDatabase) -> Option<Text> 
     } else if lock.serving().any(|(_, holder)| *holder == worker) {
         say!("Buyer {buyer}'s transaction acquires the row lock", "买家 {buyer} 的事务拿到行锁")
     } else if moment.writes("sale") && before.tables.has_order(buyer) {
-        say!("Without a unique key, buyer {buyer} gets a duplicate order", "没有唯一键，买家 {buyer} 重复下单")
+        say!("Without a unique key, buyer {buyer} gets a duplicate order", "由于没有唯一键，买家 {buyer} 重复下单")
     } else if moment.writes("sale") {
         say!(
             "Buyer {buyer}'s transaction decrements the stock row to {left}",

@@ -21,7 +21,7 @@ pub mod claim {
         .held("No duplicate orders", "没有重复下单")
         .source("the purchase limit; retries and redeliveries must be idempotent");
     pub const BOUGHT_IS_TRUE: PropertySpec =
-        always("bought-means-order", "A confirmed purchase is never rejected", "已确认的抢购不会被拒单")
+        always("bought-means-order", "A confirmed purchase is never rejected", "抢购成功后不会再被拒单")
             .so_far("No false confirmation so far", "目前没有误报成功")
             .broken("A confirmed purchase was rejected", "已确认的抢购被拒单")
             .held("No purchase was falsely confirmed", "没有误报抢购成功")
@@ -50,7 +50,7 @@ pub mod claim {
             .source("“accepted” promises a result");
     pub const COUNTS_AGREE: PropertySpec =
         eventually("counts-agree", "Redis and the database are eventually consistent", "Redis 和数据库的库存最终一致")
-            .so_far("Redis and the database differ", "Redis 与数据库暂不一致")
+            .so_far("Redis and the database are out of sync", "Redis 与数据库暂不一致")
             .broken("Redis and the database diverged", "Redis 与数据库持续不一致")
             .held("Redis and the database agree", "Redis 与数据库一致")
             .source("too low a count in Redis undersells; too high a count admits orders that will fail");
@@ -71,9 +71,9 @@ pub mod claim {
         .held("No paid order was closed", "没有误关订单")
         .source("its unit would be sold twice");
     pub const LAST_PIECES_FOUND: PropertySpec =
-        always("last-pieces-found", "No order is rejected while any bucket has stock", "任一分桶有库存时不拒单")
+        always("last-pieces-found", "No order is rejected while any bucket has stock", "只要还有分桶有库存，就不拒单")
             .so_far("No false “sold out” so far", "目前没有误报售罄")
-            .broken("An order was rejected with stock left", "仍有库存时订单被拒绝")
+            .broken("An order was rejected while in stock", "仍有库存时订单被拒绝")
             .held("No false “sold out”", "没有误报售罄")
             .source("the buckets together are one stock");
 }
@@ -258,8 +258,8 @@ fn last_pieces_found(_: &mut (), view: &View) -> MonitorOutput {
     let left = database(view).and_then(|(running, _)| running).map(|database| database.tables.left());
     broken_by(left.filter(|left| *left > 0).map(|left| {
         say!(
-            "buyer {buyer} is rejected although other buckets still have {left} in stock",
-            "别的分桶还剩 {left} 件，买家 {buyer} 却被拒单"
+            "buyer {buyer} is rejected even though there is still stock in other buckets ({left} left)",
+            "其他分桶还有 {left} 件库存，买家 {buyer} 的订单却被拒绝"
         )
     }))
 }

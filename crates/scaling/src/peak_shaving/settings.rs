@@ -36,7 +36,7 @@ settings! {
             ),
         chance: Chance = choice("random")
             .named("Randomness", "随机因素")
-            .help("Which time intervals follow an exponential distribution.", "哪些时长服从指数分布。"),
+            .help("Which time intervals follow an exponential distribution.", "指定服从指数分布的时间间隔。"),
         timeout: Span = time("timeout", Span::millis(20)..=Span::seconds(3_600), Span::seconds(3))
             .named("Client timeout", "客户端超时")
             .help("How long a buyer waits for the result of one attempt.", "买家等待单次请求结果的最长时间。"),
@@ -45,11 +45,11 @@ settings! {
             .help("How many times a buyer retries after a timeout.", "超时后最多重试几次。"),
         clicks: u8 = number("clicks", 1..=100, 1)
             .named("Submissions by buyer 1", "买家 1 的提交次数")
-            .help("Simultaneous identical requests, as from a double click.", "同时发出的相同请求数，模拟重复提交。"),
+            .help("The number of identical requests sent at once, as with a double click.", "同时发出的相同请求数，模拟重复提交。"),
         limit: u32 = number("limit", 1..=1_000_000, 5_900)
             .named("Queue limit", "队列长度上限")
             .help(
-                "The length of the bounded queue, including unacknowledged orders.",
+                "The capacity of the bounded queue. Unacknowledged orders count towards it.",
                 "有界队列的最大长度，包含已投递但未确认的订单。",
             )
             .source(
@@ -58,7 +58,7 @@ settings! {
             ),
         policy: Policy = choice("policy")
             .named("Queue policy", "排队策略")
-            .help("Which order is served next, and which is rejected.", "决定优先处理哪些订单、拒绝哪些订单。")
+            .help("Determines which order is served next and which is rejected.", "决定优先处理哪些订单、拒绝哪些订单。")
             .source(
                 "RabbitMQ's queue length limit: overflow=reject-publish or drop-head; Maurer 2015: LIFO",
                 "RabbitMQ 队列长度上限：overflow=reject-publish 或 drop-head；Maurer 2015：后进先出",
@@ -69,7 +69,7 @@ settings! {
         hold: Span = time("hold", Span::ZERO..=Span::seconds(10), Span::ZERO)
             .named("Row lock hold time", "行锁持有时间")
             .help(
-                "The part of the service time from the stock update to the commit. At 0 there is no lock contention.",
+                "The portion of the service time between the stock update and the commit. Set it to 0 for no lock contention.",
                 "每单耗时中，从更新库存到事务提交所占的时间。设为 0 表示没有锁竞争。",
             ),
         rows: u32 = number("rows", 1..=10, 1)
@@ -220,7 +220,7 @@ impl Settings {
         let least = self.overhead();
         (self.service <= least).then(|| {
             say!(
-                "service must exceed {least}: it includes hold and, behind a queue, an fsync and a round trip",
+                "service must exceed {least}, because it includes the hold time and, with a queue, an fsync and a round trip",
                 "service 必须大于 {least}：它包含 hold，有队列时还包含一次刷盘和一次往返"
             )
         })

@@ -16,14 +16,14 @@ pub enum Transaction {
     /// An order is inserted, and the stock is decremented.
     #[commit("sale", "成交", "插入订单，库存减一。")]
     Sale { ticket: RequestId, row: u32 },
-    /// The buyer is rejected, and so is any redelivery of the order.
-    #[abort("refusal" = "rejection", "拒单", "拒绝该买家的订单，重复投递时同样拒绝。")]
+    /// The order is rejected, as are any redeliveries of it.
+    #[abort("refusal" = "rejection", "拒单", "拒绝该买家的订单，消息重复投递时也会拒绝。")]
     Refusal(u32),
     /// An order is paid.
     #[word("payment", "支付", "订单已支付。")]
     Payment { buyer: u32, number: u32 },
     /// An order is closed, and the stock is incremented.
-    #[word("closure", "关单", "关闭订单，库存加一。")]
+    #[word("closure" = "close order", "关单", "关闭订单，库存加一。")]
     Closure { buyer: u32, number: u32 },
 }
 

@@ -9,7 +9,7 @@ use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
     "A flash sale brings more requests than the database can serve, and more buyers than units in stock. Redis reserves the stock, a bounded queue absorbs the burst, and the database is the source of truth.",
-    "秒杀时，请求量超过数据库的处理能力，买家也比库存多。Redis 预扣库存，有界队列削峰，最终以数据库为准。",
+    "秒杀时，请求量超过数据库的处理能力，买家人数也超过库存量。用 Redis 预扣库存，用有界队列削峰，最终以数据库为准。",
 );
 
 pub const MODELLED: &[Text] = &[
@@ -34,28 +34,31 @@ pub const MODELLED: &[Text] = &[
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
         "Database slowdown under overload: here every transaction takes the same time, even for a rejected order.",
-        "数据库过载后变慢：这里每个事务耗时相同，拒单也不例外。",
+        "数据库过载时的性能下降：这里所有事务耗时相同，包括拒单的事务。",
     ),
     Text::new(
         "The capacity of the gateway, Redis and the broker: they are never the bottleneck.",
-        "网关、Redis 和消息队列自身的容量：它们不会成为瓶颈。",
-    ),
-    Text::new("Polling for the result: it is pushed to the buyer once.", "轮询结果：这里只向买家推送一次。"),
-    Text::new(
-        "Consumers as separate processes: the workers crash with the database.",
-        "独立部署的消费者：这里工作线程随数据库一起宕机。",
+        "网关、Redis 和消息队列的容量上限：这里假设三者都不会成为瓶颈。",
     ),
     Text::new(
-        "Silent drops, as with RabbitMQ's drop-head: the buyer of a dropped order gets “busy”.",
-        "像 RabbitMQ 的 drop-head 那样静默丢弃：这里订单被丢弃时，买家会看到“系统繁忙”。",
+        "Polling for the result: here the result is pushed to the buyer once.",
+        "轮询结果：这里只向买家推送一次。",
+    ),
+    Text::new(
+        "Separate consumer processes. Here the workers crash together with the database.",
+        "独立部署的消费者：本模型中，数据库宕机时工作线程也会一起停止。",
+    ),
+    Text::new(
+        "Silent drops, as with RabbitMQ's drop-head: here the buyer gets a “busy” response when an order is dropped.",
+        "静默丢弃（如 RabbitMQ 的 drop-head）：本模型丢弃订单时，会向买家返回“系统繁忙”。",
     ),
     Text::new("Rate limiting, captchas and bots.", "网关限流、验证码和防刷。"),
     Text::new(
         "Sentinel and replica resynchronisation. A node that restarts after a failover connects to the old primary.",
-        "哨兵和从库重新同步。主从切换后重启的节点仍会连旧主库。",
+        "Sentinel 与从库的重新同步：这里主从切换后，重启的节点仍会连接旧主库。",
     ),
     Text::new(
-        "Scheduled payment, expiry and reconciliation: you trigger each manually.",
+        "Scheduled jobs for payment, expiry and reconciliation. Here, you trigger each one manually.",
         "支付、关单和对账的定时任务：这里都是手动触发。",
     ),
 ];
@@ -101,7 +104,10 @@ pub const INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: PAY,
         name: Text::new("Payment callback", "支付回调"),
-        help: Text::new("Marks the buyer's order as paid, unless it is closed.", "订单只要还没关闭，就记为已支付。"),
+        help: Text::new(
+            "Marks the buyer's order as paid, unless it is closed.",
+            "将订单标记为已支付（已关闭的订单除外）。",
+        ),
         applies: is_database,
         arguments: &[Argument::subject("buyer", "buyer", "买家", 1..=2_000)],
     },

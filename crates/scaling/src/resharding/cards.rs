@@ -115,7 +115,7 @@ fn shard_card(place: u8, map: &Map, edited: Option<&EditedRow>, copied_up_to: Ke
         let used = tables.iter().filter(|rows| **rows > 0).count() as u32;
         card = card.field(Text::new("tables used", "非空的表"), fraction(used, settings.tables));
     }
-    card = card.field(Text::new("rows owned", "负责行数"), fraction(owned, settings.rows));
+    card = card.field(Text::new("rows owned", "归属行数"), fraction(owned, settings.rows));
     if settings.added > 0 {
         let copied = |keys: &[Key]| literal(keys.partition_point(|key| *key <= copied_up_to));
         if place < settings.shards {
@@ -177,7 +177,7 @@ fn client_card(client: Option<&Client>, node: NodeId, view: &View, layout: &Layo
 fn query_card(analyst: Option<&Analyst>, layout: &Layout) -> Card {
     let settings = &layout.settings;
     let asked = analyst.map(|analyst| fraction(analyst.asked.into(), settings.shards.into()));
-    let mut card = Card::new(Icon::Client).optional(Text::new("shards hit", "访问分片"), asked);
+    let mut card = Card::new(Icon::Client).optional(Text::new("shards hit", "访问分片数"), asked);
     if settings.work != Work::Count {
         let fetched = analyst.map(|analyst| analyst.rows.len() as u32);
         card = card.optional(Text::new("returned", "返回行数"), number(fetched));

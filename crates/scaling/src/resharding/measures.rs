@@ -48,7 +48,7 @@ pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
         count("shards-asked", "Shards queried", "查询访问的分片数", (queries > 0).then_some(queries)),
         count("rows-sent", "Rows returned by shards", "各分片返回的总行数", (queries > 0).then_some(rows_sent)),
         share("fullest-shard", "Share of rows on the largest shard", "最大分片的数据占比", fullest, shards().sum()),
-        count("tables-used", "Tables with rows", "有数据的表", tables_that(true)),
+        count("tables-used", "Non-empty tables", "有数据的表", tables_that(true)),
         count("tables-empty", "Empty tables", "空表", tables_that(false)),
     ]
 }

@@ -57,8 +57,8 @@ pub enum Verb {
     /// Read this row.
     #[request("read", "读取", "读取这一行。")]
     Read,
-    /// Repeats on the new shard a write that the old shard has committed.
-    #[request("second-write" = "second write", "双写", "把旧分片已提交的结果再写到新分片。")]
+    /// The write that the old shard has committed, repeated on the new shard.
+    #[request("second-write" = "second write", "双写", "将旧分片上已提交的写入同步到新分片。")]
     SecondWrite(Option<Row>),
 }
 
@@ -78,8 +78,8 @@ pub enum Reply {
     /// The requested row.
     #[word("row", "查到记录", "查到了这一行。")]
     Row(Row),
-    /// No row was found, or none was changed.
-    #[word("zero-rows" = "0 rows", "0 行", "没有查到，或没有改动任何行。")]
+    /// No row was found or affected.
+    #[word("zero-rows" = "0 rows", "0 行", "未查到记录，或影响行数为 0。")]
     ZeroRows,
     /// Another shard owns the row: update your routing table.
     #[word("moved" = "MOVED", "MOVED", "该行属于另一个分片，请更新路由表。")]
@@ -117,7 +117,7 @@ pub enum Order {
     /// Return the rows to be migrated in this batch.
     #[request("copy", "读存量", "读出这一批中要迁移的行。")]
     Copy { keys: RangeInclusive<Key>, position: Option<u32> },
-    /// Return the binlog changes to migrating rows.
+    /// Return the binlog events for the rows being migrated.
     #[request("follow" = "read log", "读日志", "读出 binlog 中与迁移有关的变更。")]
     Follow { position: Option<u32> },
     /// Write these rows.
@@ -150,13 +150,13 @@ pub enum Order {
 #[about]
 pub enum Report {
     /// A snapshot of rows at a binlog position, and the changes up to it.
-    #[word("rows", "数据", "某个 binlog 位点上的数据，以及此前的变更。")]
+    #[word("rows", "数据", "某个 binlog 位点的数据快照，以及该位点之前的变更。")]
     Rows { log: Tail, rows: Vec<RowChange>, scanned: Scanned },
     /// Changes from the binlog.
     #[word("log", "日志", "binlog 中的变更。")]
     Log(Tail),
-    /// Writes are now blocked. Includes the final binlog changes, if requested.
-    #[word("stopped", "已停写", "写入已暂停；如有需要，附上 binlog 最后的变更。")]
+    /// Confirms that writes are blocked, and includes the final binlog changes if requested.
+    #[word("stopped", "已停写", "写入已暂停；可按请求附带 binlog 中的最后一批变更。")]
     Stopped(Tail),
     /// The rows to verify.
     #[word("listed" = "all rows", "全部数据", "用于比对的数据。")]
@@ -183,21 +183,21 @@ pub struct Scanned {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Timer {
     /// The application's next request is due.
-    #[word("next" = "next request", "下一个请求", "到了应用发送下一个请求的时间。")]
+    #[word("next" = "next request", "下一个请求", "定时触发应用的下一个请求。")]
     Next,
-    /// A write has reached the wait limit.
-    #[word("limit", "等待上限", "写请求的等待时间达到上限。")]
+    /// A blocked write has timed out.
+    #[word("limit" = "wait limit", "等待上限", "写请求的等待时间达到上限。")]
     Limit,
-    /// The transfer of a batch of rows or changes is complete.
+    /// A batch of rows or changes has been transferred.
     #[word("transfer", "传输", "这批数据或变更传输完成。")]
     Transfer,
-    /// The migrator's pause is over.
+    /// The migrator resumes after its pause.
     #[word("rest", "批次间隔", "迁移程序等待结束，继续下一步。")]
     Rest,
     /// The migrator retries after a broken connection.
     #[word("retry", "重试", "连接断开后，迁移程序重试。")]
     Retry,
     /// The cutover times out while writes are still blocked.
-    #[word("timeout" = "timeout", "切换超时", "停写时间已达到切换允许的上限。")]
+    #[word("timeout" = "timeout", "切换超时", "停写时间达到上限，切换仍未完成。")]
     Timeout,
 }

@@ -368,7 +368,7 @@ impl Role for Mover {
         match (self.at.stage, self.at.epoch) {
             (Stage::Import | Stage::Migrate, _) => NodeStatus::new("Preparing", "标记槽", StatusKind::Busy),
             (Stage::Copy, _) => NodeStatus::new("Copying", "复制存量", StatusKind::Busy),
-            (Stage::Follow, _) => NodeStatus::new("Catching up", "追日志", StatusKind::Busy),
+            (Stage::Follow, _) => NodeStatus::new("Catching up", "追增量", StatusKind::Busy),
             (Stage::Stop, _) => NodeStatus::new("Cutting over", "停写", StatusKind::Holding),
             (Stage::Compare, _) => NodeStatus::new("Comparing", "校验", StatusKind::Busy),
             (Stage::Assign | Stage::Switch, _) => NodeStatus::new("Switching", "切换", StatusKind::Holding),

@@ -29,10 +29,7 @@ fn counted(count: usize, noun: &str) -> String {
 
 fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
     if moment.fired() == Some(&Timer::Limit) {
-        return Some(say!(
-            "A blocked write from {here} reaches the maximum wait time",
-            "{here:#}的写入等待时间达到上限"
-        ));
+        return Some(say!("A blocked write from {here} hits the wait limit", "{here:#}的写入等待时间达到上限"));
     }
     if let Some((to, &Message::Request(Request { key, verb, .. }))) = moment.sent().next() {
         let to = moment.display_name(to);
@@ -45,8 +42,8 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
             }
             (Some(Message::Reply { reply: Reply::Ask(_), .. }), _) => {
                 say!(
-                    "{here} gets an ASK redirect and sends ASKING to {to}, followed by this command only",
-                    "{here:#}收到 ASK，带上 ASKING 把这条命令发给{to:#}"
+                    "{here} gets an ASK redirect, so it sends ASKING to {to} and retries just this command there",
+                    "{here:#}收到 ASK 重定向，先向{to:#}发送 ASKING，再发送这条命令"
                 )
             }
             (_, Verb::SecondWrite(_)) => say!(
@@ -177,7 +174,10 @@ fn on_order(moment: &Moment, order: &Order, before: &Shard, shard: &Shard, here:
     Some(match (order, report) {
         (Order::Copy { .. }, Some(Report::Rows { rows, scanned, .. })) => {
             let (moving, count, all) = (rows.len(), scanned.rows, counted(scanned.rows as usize, "row"));
-            say!("{here} scans {all}, of which {moving} must move", "{here:#}扫描 {count} 行，其中 {moving} 行要迁走")
+            say!(
+                "{here} scans {all}, of which {moving} must be migrated",
+                "{here:#}扫描 {count} 行，其中 {moving} 行要迁走"
+            )
         }
         (Order::Copy { .. }, _) if moment.writes("locked") => {
             say!("{here} locks the keys being migrated", "{here:#}锁定这批要迁移的键")
@@ -195,7 +195,7 @@ fn on_order(moment: &Moment, order: &Order, before: &Shard, shard: &Shard, here:
         (Order::Switch(_), _) => say!("{here} reverts to the old routing table", "{here:#}改回旧路由"),
         (Order::Compare, Some(Report::Listed(rows))) => {
             let (count, rows) = (rows.len(), counted(rows.len(), "row"));
-            say!("{here} returns {rows} for verification", "{here:#}返回 {count} 行用于校验")
+            say!("{here} returns {rows} for verification", "{here:#}返回 {count} 行数据供校验")
         }
         (Order::Resume, _) => say!("{here} keeps its routing table and resumes writes", "{here:#}路由不变，恢复写入"),
         (Order::Importing, _) => {
@@ -239,7 +239,7 @@ fn loaded(moment: &Moment, changes: &[RowChange], before: &Shard, shard: &Shard,
             (None, Some(Row { version, .. }), Some(Row { version: newer, .. })) if version < newer => {
                 return say!(
                     "{here} loads version {version} of row {key}, but {name} is already at version {newer}",
-                    "{here:#}导入第 {key} 行的版本 {version}，而{name:#}上已经是版本 {newer}"
+                    "{here:#}导入第 {key} 行的版本 {version}，而该行在{name:#}上已是版本 {newer}"
                 );
             }
             (Some(_), None, _) => {
@@ -266,11 +266,11 @@ fn at_mover(moment: &Moment, mover: &Mover) -> Option<Text> {
         let (changes, rows) = (counted(count, "change"), counted(count, "row"));
         return match (mover.at.stage, moment.sends("load")) {
             (Stage::Copy, true) => Some(Text::new(
-                "The migrator sends the batch with the values that the rows had when they were read",
+                "The migrator sends the batch, a snapshot of the rows at read time",
                 "迁移程序发出这批数据，内容是读取时的快照",
             )),
             (Stage::Compare, true) => Some(say!(
-                "Verification finds {rows} with mismatches, to be repaired from the old shards",
+                "Verification finds mismatches in {rows}, which will be repaired from the old shards",
                 "校验发现 {count} 行不一致，按旧分片修复"
             )),
             (_, true) => {
@@ -296,7 +296,7 @@ fn reported(moment: &Moment, mover: &Mover) -> Option<Text> {
     let (before, _) = moment.ran::<Mover>()?;
     if moment.sends("forget") {
         return Some(Text::new(
-            "The keys have arrived, so the source nodes can delete them",
+            "The keys have been migrated, so the source nodes can delete them",
             "键已迁到新节点，可以从旧节点上删除了",
         ));
     }
@@ -325,14 +325,14 @@ fn awaiting(count: usize) -> Text {
 
 fn entered(stage: Stage, epoch: u32) -> Text {
     let (en, zh) = match (stage, epoch) {
-        (Stage::Import, _) => ("The migrator prepares the target nodes first", "迁移程序先让新节点做好准备"),
+        (Stage::Import, _) => ("The migrator prepares the target nodes first", "迁移程序先通知目标节点准备导入"),
         (Stage::Migrate, _) => {
-            ("The migrator then notifies the slots' source nodes", "迁移程序接着通知这些槽所在的旧节点")
+            ("The migrator then notifies the source nodes of those slots", "迁移程序接着通知这些槽所在的旧节点")
         }
         (Stage::Copy, _) => ("The migrator starts a backfill batch", "迁移程序开始复制一批存量数据"),
         (Stage::Follow, _) => ("The backfill is complete, and binlog replay starts", "全量复制完毕，开始增量同步"),
         (Stage::Stop, 0) => ("The migrator prepares to block writes", "迁移程序准备停写"),
-        (Stage::Stop, _) => ("The migrator blocks writes again to roll back", "为了回滚，迁移程序再次停写"),
+        (Stage::Stop, _) => ("The migrator blocks writes again to roll back", "迁移程序再次停写，准备回滚"),
         (Stage::Compare, _) => ("The migrator verifies the new shards against the old", "迁移程序开始比对新旧分片"),
         (Stage::Assign, _) => (
             "All keys have migrated, so the slots are assigned to the target nodes",
@@ -362,8 +362,8 @@ fn at_analyst(moment: &Moment, analyst: &Analyst) -> Option<Text> {
                 "该卖家的订单都在一个分片上，只需查询该分片",
             ),
             Work::Page => Text::new(
-                "Each shard must return all rows up to the end of the page",
-                "每个分片都要返回从第一页到这一页的所有行",
+                "Each shard must return all rows up to the end of the requested page",
+                "每个分片都要返回从第一页到目标页的所有行",
             ),
             Work::TwoKeys => {
                 let [one, other] = [1, 2].map(|key| analyst.layout.slot(key));

@@ -17,7 +17,7 @@ pub mod claim {
         "No lost writes: each row's shard eventually has its latest value",
         "每一行最终都在所属分片上，且是最新值",
     )
-    .so_far("A row is still missing its last write", "有一行尚未同步最新写入")
+    .so_far("A row's latest write is still missing", "有一行尚未同步最新写入")
     .broken("A committed write is lost", "已提交的写入丢失")
     .held("Every row is up to date on its shard", "每一行在所属分片上都是最新值")
     .source("a migration must not change the data");
@@ -45,7 +45,7 @@ pub mod claim {
     pub const SHORT_WAIT: PropertySpec =
         always("short-wait", "No write is blocked beyond the wait limit", "写入等待时间不超过上限")
             .so_far("No write has waited too long so far", "目前没有写入等待过久")
-            .broken("A write exceeded the wait limit", "写入等待超过了上限")
+            .broken("A write exceeded the wait limit", "写入等待时间超过上限")
             .held("No write waited too long", "没有写入等待过久")
             .source("Vitess, VTGate Buffering: if enabled, requests are buffered during a switch, for a limited time");
     pub const UNIQUE_IDS: PropertySpec = always("unique-ids", "IDs are unique across shards", "ID 在所有分片中唯一")
@@ -133,7 +133,7 @@ fn rows_intact((commits, outstanding): &mut Wrong, view: &View) -> MonitorOutput
     }
     let wrong = commits.first_wrong(view, |key, row| !commits.is_deleted(key) && row != commits.last(key));
     outstanding.judge(wrong.or_else(|| commits.first_missed(view)), |(key, _)| {
-        say!("the shard that owns row {key} is missing its last write", "第 {key} 行的最后一次写入不在其所属分片上")
+        say!("the shard that owns row {key} is missing its last write", "第 {key} 行所在的分片缺少该行的最新写入")
     })
 }
 
@@ -157,8 +157,8 @@ fn one_writer(commits: &mut Commits, view: &View) -> MonitorOutput {
     };
     written.into_iter().find(is_contested).map_or(MonitorOutput::Unchanged, |key| {
         MonitorOutput::Broken(say!(
-            "the former owner commits a write to row {key} after the new owner has written it",
-            "第 {key} 行已在新分片写入，原来的分片却又提交了一次写入"
+            "the old shard commits a write to row {key} after the new shard has already written to that row",
+            "新分片已写入第 {key} 行，之后原分片又提交了对该行的写入"
         ))
     })
 }
@@ -183,14 +183,14 @@ fn no_step_back((commits, seen): &mut (Commits, SortedMap<(NodeId, Key), u32>), 
     }
     MonitorOutput::Broken(say!(
         "the client reads a version of row {key} older than one it has already seen",
-        "客户端读到了第 {key} 行的旧版本，而它之前已见过更新的版本"
+        "客户端先读到第 {key} 行的新版本，之后又读到了旧版本"
     ))
 }
 
 fn short_wait(_: &mut (), view: &View) -> MonitorOutput {
     match view.step.kind {
         StepKind::Fire(timer) if view.trace.local(timer).payload.get() == Some(&Timer::Limit) => MonitorOutput::Broken(
-            Text::new("a write is still blocked at the wait limit", "等待时间已达上限，写入仍未返回"),
+            Text::new("a write is still blocked when the wait limit is reached", "写入阻塞时间超过上限"),
         ),
         _ => MonitorOutput::Unchanged,
     }

@@ -20,7 +20,7 @@ pub enum Query {
     #[request("list", "查卖家订单", "查询这个卖家的订单。")]
     List { seller: u32 },
     /// The first N orders by ID.
-    #[request("first" = "first rows", "查前 N 行", "按 ID 升序取前 N 行。")]
+    #[request("first" = "first N rows", "查前 N 行", "按 ID 升序取前 N 行。")]
     First(u32),
     /// Counts the rows in each table.
     #[request("count", "统计行数", "统计每张表的行数。")]

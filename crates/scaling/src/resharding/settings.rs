@@ -11,7 +11,7 @@ settings! {
     pub struct Settings {
         way: Strategy = choice("way")
             .named("Strategy", "迁移方案")
-            .help("How rows are migrated to their new shards.", "数据怎样迁移到新分片。")
+            .help("How rows are migrated to their new shards.", "将数据迁移到新分片的方式。")
             .cited("Vitess, VReplication"),
         placement: Placement = choice("placement")
             .named("Placement", "分片算法")
@@ -21,7 +21,7 @@ settings! {
             .help("The shard count before resharding.", "扩容前的分片数量。"),
         added: u8 = number("added", 0..=8, 1)
             .named("Shards added", "新增分片数")
-            .help("With 0, nothing is migrated.", "为 0 时不迁移。"),
+            .help("Set to 0 to skip the migration.", "为 0 时不迁移。"),
         rows: u32 = number("rows", 2..=100_000, 20)
             .named("Rows", "数据行数")
             .help("Orders with IDs starting at 1. The first half belong to seller 1.", "订单 ID 从 1 开始，前一半属于卖家 1。"),
@@ -30,31 +30,31 @@ settings! {
             .help("The column that rows are sharded by; in Redis, the hash tag.", "用于分片的列；在 Redis 里就是键的 hash tag。"),
         work: Work = choice("work")
             .named("Workload", "业务操作")
-            .help("In workloads with only a few writes, the writes target the rows that are migrated first.", "单次写入针对的是最先迁移的那几行。"),
+            .help("Workloads with only a few writes target the rows that are migrated first.", "如果只有少量写入，写的都是最先迁移的那几行。"),
         begins: Span = time("begins", Span::ZERO..=Span::seconds(60), Span::millis(5))
             .named("Time of first write", "首次写入时刻")
             .help("The migration starts at time 0.", "迁移从 0 时刻开始。"),
         requests: u32 = number("requests", 1..=1_000, 40)
             .named("Requests per instance", "每个实例的请求数")
-            .help("Applies to the steady workload, in which 5% of requests are deletes and 25% are reads.", "持续读写时：5% 是删除，25% 是读取。"),
+            .help("Applies to the steady workload, in which 5% of requests are deletes and 25% are reads.", "用于持续读写场景，其中删除请求占 5%，读请求占 25%。"),
         batch: u32 = number("batch", 1..=10_000, 1_000)
             .named("Batch size", "每批行数")
-            .help("The number of IDs that one backfill batch covers.", "每轮复制覆盖多少个 ID。"),
+            .help("The size of the ID range copied in each backfill batch.", "每批复制的 ID 数量。"),
         speed: u32 = number("speed", 1..=100_000, 100)
             .named("Backfill rate (rows/s)", "每秒复制行数")
-            .help("Determines how long a batch is in flight.", "决定一批数据的传输耗时。"),
+            .help("Determines how long a batch is in flight.", "影响每批数据的传输耗时。"),
         lag: Span = time("lag", Span::ZERO..=Span::seconds(60), Span::millis(5))
             .named("Replication lag at cutover", "切换时的同步延迟")
             .help(
                 "How long the new shard takes to catch up if changes are still pending when writes stop.",
-                "停写时如果还有未同步的增量，追平所需的时间。",
+                "停写后，新分片追平剩余增量数据所需的时间。",
             ),
         switch_timeout: Span = time("switch-timeout", Span::millis(1)..=Span::seconds(3_600), Span::seconds(30))
             .named("Cutover timeout", "切换超时")
             .help("The cutover is aborted if writes are blocked this long.", "停写超过这个时长，就放弃切换。")
             .cited("Vitess, SwitchTraffic: --timeout"),
         limit: Span = time("limit", Span::millis(1)..=Span::seconds(3_600), Span::seconds(10))
-            .named("Write wait limit", "写入等待上限")
+            .named("Max write stall", "写入等待上限")
             .help("A write that is blocked for longer than this counts as an outage.", "等待超过该时长即视为不可用。")
             .source(
                 "Vitess, VTGate Buffering: up to 10 s per request with --enable-buffer, which is off by default",
@@ -64,7 +64,7 @@ settings! {
             .named("Verification", "数据校验")
             .help(
                 "With dual writes: which rows are verified and repaired once writes have stopped.",
-                "双写方案中，停写后比对并修复哪些数据。",
+                "采用双写方案时，停写后校验并修复的数据范围。",
             ),
         back: Back = choice("back")
             .named("Rollback", "回滚")
@@ -78,10 +78,10 @@ settings! {
             .cited("Redis cluster specification"),
         page: u32 = number("page", 1..=1_000, 10)
             .named("Page", "页码")
-            .help("Which page of all orders to query, ten per page.", "查全部订单的第几页，每页十条。"),
+            .help("The page to fetch when listing all orders (ten per page).", "分页查询全部订单时的页码，每页 10 条。"),
         tables: u32 = number("tables", 1..=64, 1)
             .named("Tables per shard", "每库表数")
-            .help("Splits each shard into several tables. The effect is visible only when the workload counts rows.", "分库之后再分表；统计行数时可以看到。"),
+            .help("Splits each shard into several tables. The effect is visible only when the workload counts rows.", "在每个库内再分表。只有统计行数时才能看出效果。"),
         table_by_quotient: bool = unless("table-by", const { &[
             word("quotient", "(ID / shards) mod tables", "(ID / 库数) % 表数"),
             word("id", "ID mod tables", "ID % 表数"),
@@ -93,7 +93,7 @@ settings! {
             word("from-one", "each shard starts at 1", "每个分片都从 1 自增"),
         ] })
             .named("Auto-increment IDs", "自增 ID")
-            .help("How shards assign IDs to inserted rows.", "各分片怎样给新插入的行分配 ID。"),
+            .help("How shards assign IDs to inserted rows.", "各分片为新插入的行分配 ID 的方式。"),
         latency_model: LatencyModel = LATENCY_MODEL,
         latency: Span = LATENCY,
         fsync: Span = FSYNC,
@@ -150,7 +150,7 @@ pub enum ShardKey {
     /// the seller
     #[word("seller", "卖家")]
     Seller,
-    /// the shop: the same for all rows
+    /// the shop (same value in every row)
     #[word("shop", "商城（所有行都相同）")]
     Shop,
 }
@@ -166,7 +166,7 @@ pub enum Work {
     /// deletes a row
     #[word("delete", "删除一行")]
     Delete,
-    /// updates a row, and again 20 ms later
+    /// updates a row twice, 20 ms apart
     #[word("twice", "修改一行，20 毫秒后再改")]
     Twice,
     /// two instances update one row
@@ -181,7 +181,7 @@ pub enum Work {
     /// lists seller 1's orders
     #[word("list", "查卖家 1 的订单")]
     List,
-    /// queries a page of all orders
+    /// fetches one page of the full order list
     #[word("page", "分页查全部订单")]
     Page,
     /// counts the rows of every table
@@ -203,7 +203,7 @@ pub enum Check {
     /// every row of the old shards
     #[word("old-rows", "逐行校验旧库的数据")]
     OldRows,
-    /// also rows that only the new shards have
+    /// both directions, including extra rows in the new shards
     #[word("both-ways", "双向校验，包括新库多出的行")]
     BothWays,
 }
@@ -217,7 +217,7 @@ pub enum Back {
     #[word("with-log", "回滚，并反向同步 binlog")]
     WithLog,
     /// roll back routing only
-    #[word("without-log", "回滚，只改路由")]
+    #[word("without-log", "仅回滚路由")]
     WithoutLog,
 }
 
@@ -230,13 +230,13 @@ pub enum Mistake {
     #[mistake("unchecked", "分片不校验路由", claim::ONE_WRITER)]
     Unchecked,
     /// binlog replay starts after the backfill
-    #[mistake("log-from-end", "从复制结束的位点追 binlog", claim::NO_STEP_BACK)]
+    #[mistake("log-from-end", "全量复制结束后才取 binlog 位点", claim::NO_STEP_BACK)]
     LogFromEnd,
-    /// cutover without catching up
+    /// cut over before catching up
     #[mistake("switch-early", "增量没追平就切换", claim::NO_STEP_BACK)]
     SwitchEarly,
     /// differences are repaired after cutover
-    #[mistake("repair-late", "切换之后还按旧库修复", claim::NO_STEP_BACK)]
+    #[mistake("repair-late", "切换后仍以旧库为准修复", claim::NO_STEP_BACK)]
     RepairLate,
 }
 
@@ -272,11 +272,11 @@ impl Settings {
         let needs_log = self.back != Back::Never || matches!(self.mistake, Mistake::LogFromEnd | Mistake::SwitchEarly);
         let compares = self.check != Check::None || self.mistake == Mistake::RepairLate;
         let (en, zh) = if self.is_query() && self.added > 0 {
-            ("queries and inserts need added=0", "查询和插入需要 added=0")
+            ("queries and inserts need added=0", "查询和插入操作要求 added=0")
         } else if self.work == Work::TwoKeys && self.placed_by() != Placement::Slots {
             ("work=two-keys needs placement=slots", "work=two-keys 需要 placement=slots")
         } else if needs_log && self.way != Strategy::Log {
-            ("rollback and binlog mistakes need way=log", "回滚以及与 binlog 有关的错误需要 way=log")
+            ("rollback and binlog mistakes need way=log", "回滚选项和与 binlog 有关的错误选项都需要 way=log")
         } else if compares && !self.way.writes_twice() {
             ("verification and repair need a dual-write strategy", "校验和修复需要双写方案")
         } else if self.mistake == Mistake::Unchecked && self.way == Strategy::Slots {

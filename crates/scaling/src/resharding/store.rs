@@ -68,15 +68,15 @@ pub enum Record {
     #[word("inserted", "新增行", "新插入的行的 ID。")]
     Inserted(Vec<u32>),
     /// The shard blocks writes.
-    #[word("read-only", "只读", "分片暂不处理写入。")]
+    #[word("read-only", "只读", "分片暂停写入。")]
     ReadOnly,
     /// The shard's routing table. Writes are accepted again.
-    #[word("routing", "路由", "分片采用的路由表；此后可以写入。")]
+    #[word("routing", "路由", "分片当前使用的路由表；切换后恢复写入。")]
     Routing(Epoch),
     /// The slots being moved are marked as importing or migrating.
     #[word("slots-open" = "slots open", "槽迁移中", "要迁移的槽已标记为导入中或迁出中。")]
     SlotsOpen,
-    /// Keys up to this one are locked for migration.
+    /// Keys up to and including this one are locked for migration.
     #[word("locked", "锁定", "该键及之前的键已锁定，正在迁移。")]
     Locked(Key),
 }

@@ -24,7 +24,7 @@ pub const MODELLED: &[Text] = &[
     ),
     Text::new("Slot migration with ASK, ASKING, MOVED and hash tags.", "槽迁移，包括 ASK、ASKING、MOVED 和 hash tag。"),
     Text::new(
-        "A migrator that resumes from its checkpoint after a crash, and retries an unreachable shard five times.",
+        "A migrator that resumes from its checkpoint after a crash and retries up to five times if a shard is unreachable.",
         "迁移程序宕机后从保存的进度继续；连不上分片时最多重试五次。",
     ),
     Text::new("Scatter-gather queries, deep pagination, tables within shards.", "跨分片查询、深分页、库内分表。"),
@@ -39,10 +39,10 @@ pub const NOT_MODELLED: &[Text] = &[
         "Binlog streaming: here the binlog is polled, and cutover starts regardless of lag. Vitess checks the lag first.",
         "binlog 流式推送：这里采用轮询，且切换前不检查同步延迟。Vitess 会先检查延迟。",
     ),
-    Text::new("Proxies: writes block at the shard.", "代理层：写入直接在分片上等待。"),
+    Text::new("Proxies: writes block at the shard.", "代理层：这里的写请求直接阻塞在分片上。"),
     Text::new(
         "Real Redis MIGRATE transfers keys directly between nodes, slot by slot, and blocks both nodes. Here all slots migrate at once, the migrator relays the keys, only those keys are blocked, and every write is fsynced.",
-        "Redis 的 MIGRATE 在节点间直接传输并阻塞两端，逐槽进行。这里所有槽同时迁移，由迁移程序中转，只阻塞这批键，且每次写入都落盘。",
+        "Redis 的 MIGRATE 逐槽在节点间直接传输，期间阻塞两端节点。这里所有槽同时迁移，由迁移程序中转，只阻塞正在迁移的键，且每次写入都落盘。",
     ),
     Text::new(
         "Atomic slot migration in Redis 8.4 and Valkey 9, which copies and then streams changes, like CDC.",

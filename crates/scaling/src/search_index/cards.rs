@@ -92,9 +92,9 @@ fn follower_card(follower: Option<&Follower>, position: u32, commits: u32) -> Ca
     let attempts = follower.map_or(0, Follower::attempts);
     Card::new(Icon::Server)
         .optional(Text::new("backlog", "积压"), number(follower.map(|follower| follower.backlog() as u32)))
-        .field(Text::new("log read", "同步位点"), fraction(position, commits))
+        .field(Text::new("log position", "同步位点"), fraction(position, commits))
         .band(band(BandKind::Waiting, ["retrying"; 2], ["重试中"; 2]).filter(|_| attempts > 1))
-        .alert((attempts >= ATTEMPTS_MAX).then_some(Text::new("Stuck", "卡住")))
+        .alert((attempts >= ATTEMPTS_MAX).then_some(Text::new("Stuck", "同步停滞")))
 }
 
 fn index_card(index: Option<&Index>, disk: &Disk, is_primary: bool, source: &Source, settings: &Settings) -> Card {

@@ -76,12 +76,12 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
             with(Text::new("replicate", "复制"), &content)
         }
         Message::Replicated(_) => plain("ack", "ack"),
-        Message::StaleTerm(_) => plain("stale term", "任期过期"),
+        Message::StaleTerm(_) => plain("stale term", "任期已过期"),
         Message::FailReplica { .. } => MessageLabel::new(
             Text::new("mark replica out of sync", "把副本移出同步集合"),
             Text::new("fail shard", "移除副本"),
         ),
-        Message::WhoLeads => plain("primary?", "查询主分片"),
+        Message::WhoLeads => plain("find primary", "查询主分片"),
         Message::Routing(routing) if routing.term == 1 && routing.replica.is_none() => {
             MessageLabel::new(Text::new("replica out of sync", "副本已移出同步集合"), Text::new("removed", "已移除"))
         }

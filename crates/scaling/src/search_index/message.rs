@@ -20,7 +20,7 @@ pub enum Message {
     /// The replica has persisted this write to its translog.
     #[word("replicated", "已复制", "副本分片已把这次写入记入 translog 并落盘。")]
     Replicated(u32),
-    /// The write has a stale primary term: there is a newer primary.
+    /// The write carries a stale primary term: a newer primary has taken over.
     #[word("stale-term" = "stale term", "任期过期", "这次写入属于旧任期，已经有新的主分片了。")]
     #[about]
     StaleTerm(Routing),
@@ -32,7 +32,7 @@ pub enum Message {
     #[request("who-leads" = "find primary", "查询主分片", "向主节点查询当前的主分片。")]
     WhoLeads,
     /// The cluster state: primary term, primary and in-sync replica.
-    #[word("routing", "集群状态", "主节点发布的任期、主分片和同步副本。")]
+    #[word("routing", "集群状态", "主节点发布的集群状态：任期、主分片和同步副本。")]
     #[about]
     Routing(Routing),
     #[inner]
@@ -50,7 +50,7 @@ pub enum Request {
     #[named_by(body)]
     Write { id: u8, body: Body, condition: Condition },
     /// Searches all products, as of the last refresh.
-    #[request("search", "搜索", "搜索全部商品，结果以上一次刷新为准。")]
+    #[request("search", "搜索", "搜索全部商品，结果以最近一次 refresh 为准。")]
     Search,
     /// Reads one document by ID, in real time.
     #[request("get" = "get by ID", "按 ID 查", "按 ID 读取一个文档，实时可见。")]
@@ -98,7 +98,7 @@ pub enum Reply {
     #[word("hits", "搜索结果", "搜到的文档。")]
     Hits(Vec<Document>),
     /// The document with this ID, if there is one.
-    #[word("document", "文档", "这个 ID 对应的文档，也可能不存在。")]
+    #[word("document", "文档", "该 ID 对应的文档；不存在则为空。")]
     Document(Option<Document>),
 }
 
@@ -136,7 +136,7 @@ pub enum Statement {
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 pub enum Timer {
     /// The application's next action is due.
-    #[word("next", "下一步操作", "到了应用执行下一步操作的时间。")]
+    #[word("next", "下一步操作", "定时触发应用的下一步操作。")]
     Next,
     /// The index has not responded to a write in time.
     #[word("timeout" = "timeout", "写入超时", "写入方等待索引响应超时。")]

@@ -13,8 +13,8 @@ pub enum Plan {
     /// saves a new product and searches immediately
     #[word("save-and-look", "新增商品后马上搜索")]
     SaveAndLook,
-    /// lowers a price, then opens the list and page
-    #[word("change-and-look", "改价后马上看列表和详情")]
+    /// lowers a price, then opens the list and detail pages
+    #[word("change-and-look", "改价后立即查看列表页和详情页")]
     ChangeAndLook,
     /// lowers a price twice
     #[word("two-changes", "连续改两次价格")]

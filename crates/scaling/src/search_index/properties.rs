@@ -37,19 +37,19 @@ pub mod claim {
     .source("without faults, a change waits only for the indexer and one refresh");
     pub const FINDS: PropertySpec =
         always("saver-finds", "Read-your-writes: searches reflect saved changes", "读己之写：保存后能搜到")
-            .so_far("No saved change missed so far", "目前已保存的内容都能搜到")
+            .so_far("Searches reflect all saves so far", "目前已保存的内容都能搜到")
             .broken("A search missed a saved change", "保存成功，却搜不到")
             .held("No search missed a saved change", "搜索没有漏掉已保存的内容")
             .source("Elasticsearch refresh parameter: guaranteed only with wait_for or true");
     pub const COMMITTED: PropertySpec =
-        always("only-committed", "Searches return only committed data", "只会查到已提交的数据")
+        always("only-committed", "Searches return only committed data", "查询只返回已提交的数据")
             .so_far("No uncommitted data returned so far", "目前没查到未提交的数据")
             .broken("Uncommitted data was returned", "查到了未提交的数据")
-            .held("No uncommitted data was returned", "没查到未提交的数据")
+            .held("No uncommitted data was returned", "搜索未返回未提交的数据")
             .source("a document may be stale, but must come from a committed row");
     pub const KEPT: PropertySpec =
         always("acknowledged-kept", "Durability: acknowledged writes are never lost", "持久性：已确认的写入不丢失")
-            .so_far("No acknowledged write is lost so far", "目前已确认的写入均未丢失")
+            .so_far("No acknowledged write lost so far", "目前已确认的写入均未丢失")
             .broken("An acknowledged write is lost", "已确认的写入丢失")
             .held("No acknowledged write was lost", "已确认的写入均未丢失")
             .source("Elasticsearch replication model: every in-sync copy has every acknowledged write");
@@ -172,7 +172,7 @@ fn fresh(lag: &mut Lag, view: &View) -> MonitorOutput {
         let allowed = settings.lag_allowed().short();
         return MonitorOutput::Broken(say!(
             "searches still miss a change to product {id} after {allowed}",
-            "商品 {id} 的变更已提交超过 {allowed}，搜到的仍是旧值"
+            "商品 {id} 的变更提交后已过 {allowed}，搜到的仍是旧值"
         ));
     }
     let Some(settings) = lag.known.if_relevant(view) else { return MonitorOutput::Unchanged };
@@ -222,7 +222,7 @@ fn committed(known: &mut CachedSettings, view: &View) -> MonitorOutput {
     match returned(view).iter().find(|document| !was_committed(&history, **document)).map(|document| document.product) {
         Some(Product { id, version, .. }) => MonitorOutput::Broken(say!(
             "the index returns version {version} of product {id}, which the database has not committed",
-            "查到了商品 {id} 的版本 {version}，而数据库并没有提交它"
+            "查询返回了商品 {id} 的版本 {version}，但该版本在数据库中并未提交"
         )),
         None => MonitorOutput::Unchanged,
     }
@@ -245,7 +245,7 @@ fn kept((known, acknowledged): &mut (CachedSettings, Writes), view: &View) -> Mo
     match known.settings(view).and_then(|settings| missing(acknowledged, view, &settings)) {
         Some(id) => MonitorOutput::Broken(say!(
             "a write to product {id} was acknowledged, but the primary doesn't have it",
-            "商品 {id} 的一次写入已经确认，主分片上却没有"
+            "商品 {id} 的一次写入已被确认，但主分片上没有这次写入"
         )),
         None => MonitorOutput::Unchanged,
     }
@@ -264,7 +264,7 @@ fn no_dirty_read((known, read): &mut (CachedSettings, Writes), view: &View) -> M
     match known.settings(view).and_then(|settings| missing(read, view, &settings)) {
         Some(id) => MonitorOutput::Broken(say!(
             "a read of product {id} returned a value that is not on the primary",
-            "商品 {id} 的一次写入已被读到，主分片上却没有"
+            "商品 {id} 的一次写入已被读到，但主分片上没有这次写入"
         )),
         None => MonitorOutput::Unchanged,
     }

@@ -39,7 +39,7 @@ settings! {
             word("rows", "database rows, looked up by ID", "按搜到的 ID 回表查询"),
         ] })
             .named("Result source", "列表数据来源")
-            .help("Where the application reads the displayed results from.", "应用展示的搜索结果从哪里读取。"),
+            .help("Where the application reads the displayed results from.", "应用展示搜索结果时使用的数据源。"),
         lag: Span = time("lag", Span::millis(1)..=Span::seconds(10), Span::millis(50))
             .named("Replication lag", "同步延迟")
             .help("How long a commit takes to reach the indexer.", "事务提交后，变更多久才到达同步程序。"),
@@ -47,7 +47,7 @@ settings! {
             .named("Workers", "同步线程数")
             .help(
                 "How many changes the indexer sends concurrently, even for the same row.",
-                "同步程序并发发送的变更数，同一行的变更也可能并发。",
+                "同步程序发送变更的并发数。同一行的多次变更也可能并发发送。",
             ),
         marks_deleted: bool = either("removal", const { &[
             word("delete", "hard delete", "物理删除文档"),
@@ -61,7 +61,7 @@ settings! {
             .cited("Elasticsearch Delete API: index.gc_deletes"),
         replicas: u8 = number("replicas", 0..=1, 0)
             .named("Replicas", "副本数")
-            .help("With a replica, a master tracks the in-sync set.", "有副本时，另有主节点维护同步副本集合。")
+            .help("With a replica, a master tracks the in-sync set.", "启用副本后，由主节点维护同步副本集合（in-sync set）。")
             .source("Elasticsearch defaults to 1; 0 keeps the diagram small", "Elasticsearch 默认为 1，这里取 0，让图更简洁"),
         syncs_later: bool = either("translog", const { &[
             word("request", "request: before every response", "request：每次响应之前"),
@@ -83,7 +83,7 @@ pub enum Strategy {
     /// CDC: an indexer reads the binlog
     #[word("log", "订阅 binlog（Canal）")]
     Log,
-    /// an indexer relays a transactional outbox
+    /// an indexer reads from a transactional outbox
     #[word("outbox", "本地消息表（outbox）")]
     Outbox,
     /// dual writes: database, then index
@@ -107,7 +107,7 @@ pub enum Versions {
     #[word("external", "external：版本号必须更大")]
     External,
     /// external_gte: higher or equal version
-    #[word("external-gte", "external_gte：版本号相等也可以")]
+    #[word("external-gte", "external_gte：允许版本号相等")]
     ExternalGte,
     /// none: last write wins
     #[word("none", "不带版本号：后到的覆盖先到的")]
@@ -149,7 +149,7 @@ pub enum Mistake {
     /// only the changed fields are sent
     #[mistake("partial", "只发送变化的字段", claim::FRESH)]
     Partial,
-    /// the primary drops its replica without the master
+    /// the primary removes its replica without asking the master
     #[mistake("alone", "主分片绕过主节点剔除副本", claim::KEPT)]
     Alone,
 }
@@ -194,7 +194,7 @@ impl Settings {
     pub fn conflict(&self) -> Option<Text> {
         (self.syncs_later && self.replicas > 0).then_some(Text::new(
             "translog=async is modelled only for replicas=0",
-            "translog=async 只模拟了 replicas=0 的情形",
+            "translog=async 仅支持在 replicas=0 时模拟",
         ))
     }
 

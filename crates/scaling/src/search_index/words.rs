@@ -35,11 +35,11 @@ pub const MODELLED: &[Text] = &[
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
         "Queries, ranking and merges: a search finds all products, and segments are only counted.",
-        "查询条件、打分和段合并：搜索总是返回全部商品，段只统计数量。",
+        "查询条件、打分和段合并（本模型中搜索总是返回全部商品，且只统计段的数量）。",
     ),
     Text::new(
         "Search-idle shards, which defer refresh until the next search, and the limit of 1,000 refresh listeners.",
-        "分片处于搜索空闲（search idle）状态时推迟到下次搜索才刷新的机制，以及刷新监听器最多 1000 个的限制。",
+        "搜索空闲（search idle）：空闲分片推迟到下次搜索时才刷新；刷新监听器的数量上限（1000 个）。",
     ),
     Text::new(
         "Multiple shards, searches on replicas, recovery of a removed replica, and master election. You trigger \
@@ -47,20 +47,19 @@ pub const NOT_MODELLED: &[Text] = &[
         "多个分片、在副本上搜索、被移除的副本重新加入，以及主节点选举。主分片切换由你手动触发。",
     ),
     Text::new(
-        "Parallel fsync and replication: here the primary fsyncs first. Requests always go to the first node.",
-        "落盘与复制并行：这里的主分片先落盘，再复制。应用总是把请求发给第一个节点。",
+        "Running fsync and replication in parallel: here the primary fsyncs first. Request routing: requests always go to the first node.",
+        "落盘与复制并行执行（本模型中主分片先落盘再复制，应用总是把请求发给第一个节点）。",
     ),
     Text::new(
         "Conflicts caused by a write that is later lost: here a 409 is returned only after the conflicting write is durable.",
-        "引发版本冲突的写入随后丢失的情况：这里会等那次写入持久化之后才返回 409。",
+        "某次写入引发版本冲突后又丢失的情况：这里会等该写入持久化后再返回 409。",
     ),
     Text::new(
-        "Aliases: a rebuild shows only the new index, and a failed bulk load is not resumed. Reconciliation compares \
-         rows, not range checksums.",
-        "别名切换：重建索引时只画出新索引，全量导入失败后也不会续传。对账是逐行比较，而不是按范围比较校验和。",
+        "Index aliases: during a rebuild only the new index is shown, and a failed bulk load is not resumed. Reconciliation compares individual rows, not range checksums.",
+        "别名切换：这里重建索引时只显示新索引，全量导入失败后不会断点续传。对账采用逐行比较，而非按范围比较校验和。",
     ),
     Text::new(
-        "A polling relay: the outbox is read from the binlog, as in Debezium. The indexer makes up to seven attempts.",
+        "A polling relay. Here outbox rows are read from the binlog, as in Debezium, and the indexer makes up to seven attempts.",
         "轮询消息表：这里像 Debezium 那样从 binlog 读消息表。同步程序最多尝试七次。",
     ),
 ];
@@ -106,7 +105,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         name: Text::new("Promote the replica", "把副本分片升为主分片"),
         help: Text::new(
             "The master triggers a failover. Only an in-sync replica can be promoted.",
-            "主节点切换主分片。只有同步副本才能升为主分片。",
+            "主节点触发主分片切换。只有同步副本集合中的副本才能升为主分片。",
         ),
         applies: |node, topology| topology.name(node) == "m",
         arguments: &[],

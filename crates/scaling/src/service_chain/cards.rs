@@ -10,7 +10,7 @@ use super::users::Users;
 use crate::cards::{band, checked, fraction, joined, number};
 use faultline_protocol::prelude::*;
 
-const CALLS: Text = Text::new("calls in", "收到调用");
+const CALLS: Text = Text::new("calls received", "收到调用");
 const QUEUED: Text = Text::new("queued", "排队");
 
 pub(super) fn cards(view: &View, settings: &Settings) -> Vec<Card> {
@@ -63,7 +63,7 @@ fn service_card(service: Option<&Service>, settings: &Settings) -> Card {
         .optional(Text::new("workers", "线程"), workers)
         .optional(QUEUED, number(waiting))
         .band(regime)
-        .alert(is_stuck.then_some(Text::new("Breaker stuck", "熔断卡死")))
+        .alert(is_stuck.then_some(Text::new("Breaker stuck", "持续熔断")))
 }
 
 fn database_card(store: Option<&Store>, requests: u32, settings: &Settings) -> Card {
@@ -126,11 +126,11 @@ fn call_label(call: &Call, settings: &Settings) -> MessageLabel {
         let deadline = match deadline {
             Deadline::Within(left) => {
                 let left = left.short();
-                say!("{left} left", "剩 {left}")
+                say!("{left} left", "剩余 {left}")
             }
             Deadline::At(time) => {
                 let time = Span::micros(time.as_micros().max(0).unsigned_abs()).short();
-                say!("due at {time}", "截止于 {time}")
+                say!("due at {time}", "截止时间 {time}")
             }
         };
         long = joined(&long, " · ", &deadline);

@@ -121,7 +121,7 @@ impl Charting for Tally {
                 Text::new("Database calls executed per second", "数据库每秒处理的调用"),
                 Text::new(
                     "A call counts as goodput only if all upstream callers, including the user, are still waiting when it finishes.",
-                    "调用完成时，上游各层（包括用户）都还在等待结果，这次调用才计入有效吞吐。",
+                    "只有调用完成时上游各层（包括用户）仍在等待结果，这次调用才计入有效吞吐量。",
                 ),
                 Shape::Slopes,
                 vec![

@@ -25,14 +25,14 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
         figure(
             "queued-calls",
             "Calls queued by the worker pool's concurrency limit",
-            "因线程池并发限制而排队的调用",
+            "因线程池已满而排队的调用",
             Unit::Count,
             Some(queued_calls(trace, topology)),
         ),
         figure(
             "work-in-flight",
             "Peak in-flight database work (a retry storm persists only if this work takes longer than the timeout)",
-            "数据库在途工作量峰值（大于超时时间时，重试风暴才会持续）",
+            "数据库积压工作量峰值（处理耗时超过超时时间，重试风暴才会持续）",
             Unit::Micros,
             work_of(tally.in_flight_max, trace).map(Span::as_micros),
         ),

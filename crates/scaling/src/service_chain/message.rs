@@ -127,7 +127,7 @@ pub enum Timer {
     #[word("click" = "request", "请求", "用户发起一次请求。")]
     Click(u32),
     /// The caller stops waiting. The callee is not notified.
-    #[word("time-out" = "timeout", "超时", "调用方等待超时，被调用方不会收到通知。")]
+    #[word("time-out" = "timeout", "超时", "调用方等待超时，但被调用方并不知情。")]
     TimeOut(CallId),
     /// The backoff before a retry has elapsed.
     #[word("back-off" = "backoff", "退避", "重试前的退避时间结束。")]

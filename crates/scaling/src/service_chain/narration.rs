@@ -34,7 +34,10 @@ fn both(first: &Text, second: &Text) -> Text {
 fn at_users(moment: &Moment, before: &Users) -> Option<Text> {
     if let Some(&Timer::Click(request)) = moment.fired() {
         return Some(match before.settings.takes_second_path(request) {
-            true => say!("A user sends request {request}, on the second path", "用户发起请求 {request}，走第二条路径"),
+            true => say!(
+                "A user sends request {request}, which takes the second path",
+                "用户发起请求 {request}，走第二条路径"
+            ),
             false => say!("A user sends request {request}", "用户发起请求 {request}"),
         });
     }
@@ -100,7 +103,7 @@ fn at_service(moment: &Moment, before: &Service, after: &Service, here: &Text) -
             "{here:#}为请求 {request} 发起的第 {attempt} 次调用失败"
         ),
         None => say!(
-            "{here}'s attempt {attempt} for request {request} times out",
+            "{here} times out on attempt {attempt} of request {request}",
             "{here:#}为请求 {request} 发起的第 {attempt} 次调用超时"
         ),
     };
@@ -113,9 +116,10 @@ fn at_service(moment: &Moment, before: &Service, after: &Service, here: &Text) -
     let reaction = match moment.sent().next().map(|(_, message)| message) {
         _ if answer == Response::Reply => return Some(outcome),
         _ if after.backs_off(ticket) => say!("{here} backs off", "{here:#}开始退避"),
-        _ if !settings.is_retried(answer) => {
-            Text::new("The rejection is passed upstream without a retry", "调用被拒绝后不重试，直接把错误返回给上游")
-        }
+        _ if !settings.is_retried(answer) => Text::new(
+            "The rejection is propagated upstream without a retry",
+            "调用被拒绝后不重试，直接把错误返回给上游",
+        ),
         _ if settings.tries_at(me) == 1 => {
             say!("{here} returns the error without retrying", "{here:#}不重试，直接返回错误")
         }
@@ -123,7 +127,7 @@ fn at_service(moment: &Moment, before: &Service, after: &Service, here: &Text) -
             say!("{here} exhausts its attempts and returns the error", "{here:#}的重试次数已用完，向上游返回错误")
         }
         Some(Message::Call(_)) => say!("{here} retries", "{here:#}发起重试"),
-        Some(Message::BreakerOpen(_)) => Text::new("The breaker blocks the retry", "重试被熔断器拦截"),
+        Some(Message::BreakerOpen(_)) => Text::new("The circuit breaker blocks the retry", "重试被熔断器拦截"),
         Some(Message::Late(_)) if answer != Response::Late => {
             Text::new("The deadline leaves no time for a retry", "剩余时间不足，不再重试")
         }
@@ -185,7 +189,7 @@ fn at_database(moment: &Moment, after: &Store, here: &Text) -> Option<Text> {
             Some(_) => deadline_exceeded(here, request),
             None if after.trouble == Some(StoreFault::Stalled) => say!(
                 "{here} receives call {number} while stalled: {waiting} queued",
-                "{here:#}在卡顿期间收到第 {number} 次调用，有 {waiting} 个调用在排队"
+                "{here:#}在卡顿期间收到第 {number} 次调用，当前有 {waiting} 个调用排队"
             ),
             None if waiting > 0 => say!(
                 "{here} receives call {number}: {waiting} queued",

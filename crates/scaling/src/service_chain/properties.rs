@@ -14,24 +14,24 @@ pub mod claim {
 
     pub const FEW_CALLS: PropertySpec = always(
         "few-calls",
-        "Database calls stay within the limit for single-layer retries or retry budgets",
-        "数据库调用量不超过单层重试或预算的上限",
+        "Database calls stay within the bound set by single-layer retries or a retry budget",
+        "数据库调用量不超过单层重试或重试预算允许的上限",
     )
     .so_far("Calls are within bounds so far", "目前调用量没有超限")
     .broken("Retries amplified the database load", "重试放大了数据库的调用量")
     .held("Calls stayed within bounds", "调用量没有超限")
     .source("Brooker, Timeouts: retry at a single point of the stack");
     pub const NO_WASTE: PropertySpec =
-        always("no-work-for-nobody", "No work starts after its caller has timed out", "调用方超时后，下游不再开始处理")
-            .so_far("No work for timed-out calls so far", "目前没有处理已超时的调用")
+        always("no-work-for-nobody", "No work starts after its caller has timed out", "下游不再处理调用方已超时的请求")
+            .so_far("No timed-out call processed so far", "目前没有处理已超时的调用")
             .broken("Work started for a timed-out call", "调用方已超时，下游仍开始处理")
-            .held("No work started for a timed-out call", "没有处理已超时的调用")
+            .held("No work was started for timed-out calls", "没有处理已超时的调用")
             .source("Google SRE, Cascading Failures: work done after the deadline is wasted");
     pub const RECOVERS: PropertySpec =
         eventually("recovers", "The system eventually recovers: most requests succeed", "系统最终恢复，多数请求成功")
             .so_far("Most requests are failing", "最近的请求多数失败")
             .broken("The system never recovered", "系统始终没有恢复")
-            .held("Most requests succeeded by the end", "最近的请求多数成功")
+            .held("Recovered: most requests succeeded", "最近的请求多数成功")
             .source("Bronson 2021: a metastable failure outlasts its trigger");
     pub const GOODPUT: PropertySpec = always(
         "goodput",
@@ -50,7 +50,7 @@ pub mod claim {
     pub const CONTAINED: PropertySpec = always(
         "contained",
         "Fault isolation: no request on the second path fails",
-        "故障隔离：第二条路径的请求不会失败",
+        "故障隔离：第二条调用链路上的请求不会失败",
     )
     .so_far("The second path is unaffected so far", "目前第二条路径没受影响")
     .broken("A request on the second path failed", "第二条路径的请求失败")
@@ -64,9 +64,9 @@ pub mod claim {
             .source("Brooker, Timeouts: a call with side effects is safe to retry only if it is idempotent");
     pub const BREAKER_PROBES: PropertySpec =
         always("breaker-probes", "An open circuit breaker goes half-open after 5 s", "熔断器打开 5 秒后进入半开状态")
-            .so_far("No breaker is stuck so far", "目前熔断器没有卡死")
+            .so_far("No breaker is stuck so far", "目前熔断器均按时进入半开状态")
             .broken("A circuit breaker is stuck open", "熔断到期后未进入半开状态")
-            .held("No breaker got stuck", "熔断器没有卡死")
+            .held("No breaker got stuck", "熔断器均按时进入半开状态")
             .source("Resilience4j: an open breaker goes half-open after waitDurationInOpenState");
 }
 
@@ -118,8 +118,8 @@ fn few_calls(calls: &mut u64, view: &View) -> MonitorOutput {
         return MonitorOutput::Unchanged;
     }
     MonitorOutput::Broken(say!(
-        "The database has been sent {calls} calls, but the requests so far allow at most {allowed}",
-        "发往数据库的调用已有 {calls} 次，按目前的请求数最多只应有 {allowed} 次"
+        "The database has been sent {calls} calls, but the bound for the requests so far is {allowed}",
+        "数据库已被调用 {calls} 次，而按当前请求数计算，上限为 {allowed} 次"
     ))
 }
 
@@ -139,7 +139,7 @@ fn no_waste(timed_out: &mut BTreeMap<Origin, Instant>, view: &View) -> MonitorOu
     let since = since.short();
     MonitorOutput::Broken(say!(
         "Work for request {click} starts {since} after its caller timed out",
-        "调用方超时 {since} 之后，下游仍开始处理请求 {click} 的这次调用"
+        "调用方已超时 {since}，下游才开始处理请求 {click}"
     ))
 }
 

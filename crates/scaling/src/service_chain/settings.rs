@@ -21,10 +21,10 @@ settings! {
         depth: u8 = number("depth", 1..=5, 2)
             .named("Services in the chain", "调用链层数")
             .help(
-                "A successful request takes 4 events plus 2 per service: 8 with two services, 14 with five.",
+                "A successful request generates 4 events plus 2 per service: 8 with two services, 14 with five.",
                 "一次正常请求产生 4 个事件，每层再加 2 个：两层 8 个，五层 14 个。",
             )
-            .source("Brooker, Timeouts: the example has five layers", "Brooker, Timeouts 一文中的例子有五层"),
+            .source("Brooker, Timeouts: the example has five layers", "Brooker 在 Timeouts 一文中举的例子有五层调用"),
         retries: Retries = choice("retries")
             .named("Retry policy", "重试策略")
             .help("Which services retry after an error or a timeout.", "出错或超时后，哪些服务会重试。"),
@@ -33,31 +33,31 @@ settings! {
             .help("Includes the first attempt, so 1 means no retries.", "包含第一次调用，1 表示不重试。")
             .source(
                 "Dubbo: retries=2, so three attempts; unlike this model, it doesn't retry an exception thrown by the service",
-                "Dubbo：retries=2，共三次；与这里不同，它不重试服务抛出的业务异常",
+                "Dubbo：retries=2，即最多调用三次；与本模型不同，Dubbo 不会对业务异常重试",
             ),
         budget: u32 = number("budget", 1..=100, 10)
             .named("Retry budget (%)", "重试预算（%）")
             .help(
-                "The number of retries allowed per 100 first attempts. The budget starts at zero and accumulates up to ten retries.",
+                "The number of retries allowed per 100 initial attempts. The budget starts at zero and is capped at ten retries.",
                 "每 100 次首次调用允许的重试次数。预算从零开始，最多累积 10 次。",
             )
             .cited("Google SRE, Handling Overload"),
         timeout: Span = time("timeout", Span::millis(10)..=Span::seconds(600), Span::seconds(1))
             .named("Call timeout", "调用超时")
-            .help("How long a service waits for one attempt.", "服务等待一次调用的时长。")
+            .help("How long a service waits for one attempt.", "服务每次调用下游的超时时间。")
             .source("Dubbo: timeout=1000", "Dubbo：timeout=1000"),
         timeouts_fall: bool = either("timeouts", const { &[
             word("equal", "equal", "每层相同"),
             word("falling", "decreasing", "逐层递减"),
         ] })
-            .named("Timeouts by layer", "各层超时时间")
+            .named("Per-layer timeouts", "各层超时时间")
             .help(
                 "Decreasing: the last service uses the call timeout, and each caller's timeout covers all of its callee's attempts.",
-                "逐层递减：最后一层使用“调用超时”的值，其余每层的超时时间都足够下一层完成全部重试。",
+                "逐层递减：最后一层使用“调用超时”的值，其余各层的超时时间都能覆盖下一层的全部重试。",
             ),
         back_off: Span = time("back-off", Span::ZERO..=Span::seconds(60), Span::ZERO)
             .named("Backoff", "退避时间")
-            .help("The delay before the first retry. It doubles with each retry, and stops growing after five doublings.", "首次重试前的等待时间，之后逐次翻倍，最多翻倍五次。")
+            .help("The delay before the first retry. It doubles with each retry, up to five times.", "首次重试前的等待时间，之后逐次翻倍，最多翻倍五次。")
             .source("Dubbo retries immediately", "Dubbo 会立即重试"),
         jitter: bool = off("jitter")
             .named("Jitter", "随机抖动")
@@ -76,13 +76,12 @@ settings! {
             .source("Resilience4j: failureRateThreshold=50, slidingWindowSize=100, waitDurationInOpenState=60s", "Resilience4j：failureRateThreshold=50，slidingWindowSize=100，waitDurationInOpenState=60s"),
         second_path: SecondPath = choice("second-path")
             .named("Second path", "第二条路径")
-            .help("The route of even-numbered requests.", "偶数号请求走哪条路径。"),
+            .help("The path that even-numbered requests take.", "编号为偶数的请求使用的调用路径。"),
         workers: u32 = number("workers", 2..=100_000, 200)
             .named("Workers per service", "每个服务的线程数")
             .help(
-                "A worker is occupied while it waits for the next layer, so the pool acts as a concurrency limit. Retries can keep the database overloaded only if workers ÷ database capacity exceeds the timeout.",
-                "线程在等待下一层响应期间一直被占用，所以线程池就是并发限制。只有线程数 ÷ 数据库处理能力大于超时时间，\
-                 重试才可能让数据库持续过载。",
+                "A worker stays busy while it waits for the next layer, so the pool acts as a concurrency limit. Retries can keep the database overloaded only if the maximum queueing delay (workers ÷ database capacity) exceeds the timeout.",
+                "等待下游响应时线程一直被占用，因此线程数就是并发上限。只有当“线程数 ÷ 数据库吞吐量”大于超时时间时，重试才可能导致数据库持续过载。",
             )
             .source("Dubbo: threads=200", "Dubbo：threads=200"),
         pool_per_callee: bool = either("pools", const { &[
@@ -99,21 +98,21 @@ settings! {
             .help("The database executes one call at a time.", "数据库逐个处理调用。")
             .source(
                 "1,000 calls a second, scaled down by a factor of 100. To scale back up, also multiply the request rate, the number of requests and the workers by 100",
-                "取每秒 1000 次的百分之一。还原到实际规模时，请求速率、请求总数和线程数也要乘以 100",
+                "按每秒 1000 次调用缩小 100 倍。要还原到实际规模，请求速率、请求总数和线程数也需乘以 100",
             ),
         rate: u32 = number("load", 1..=10_000, 3)
             .named("Request rate (requests/s)", "请求速率（QPS）")
             .help("Open-loop load: requests keep arriving regardless of response time.", "开环负载：无论系统多慢，请求都照常到达。"),
         clicks: u32 = number("clicks", 1..=1_000_000, 30)
             .named("Requests", "请求总数")
-            .help("With ten or more, the run can be scaled up as a load test.", "请求数达到 10 个时，可放大规模进行压测。"),
+            .help("With 10 or more requests, the run can be scaled up into a load test.", "请求数不少于 10 个时，可放大规模进行压测。"),
         is_random: bool = either("timing", const { &[
             word("even", "even", "均匀"),
             word("random", "random", "随机"),
         ] })
             .named("Timing distribution", "请求间隔与耗时分布")
             .help(
-                "Random: arrival intervals and the database's service times are exponential, as in M/M/1.",
+                "Random: inter-arrival times and database service times are exponentially distributed, as in M/M/1.",
                 "随机：请求间隔和数据库耗时都服从指数分布，即 M/M/1。",
             ),
         patience: Span = time("patience", Span::millis(10)..=Span::seconds(600), Span::seconds(4))
@@ -121,7 +120,7 @@ settings! {
             .help("How long a user waits for a response.", "用户等待响应的最长时间。"),
         errors: u32 = number("errors", 0..=1_000, 0)
             .named("Errors per 1,000 calls", "每千次调用的出错数")
-            .help("Each service's own random error rate.", "每个服务自身随机出错的比例。"),
+            .help("The rate at which each service fails at random, excluding downstream errors.", "各服务自身的随机错误率。"),
         creates_orders: bool = either("click", const { &[
             word("reads", "read", "查询"),
             word("orders", "create an order", "下单"),
@@ -151,7 +150,7 @@ pub enum Breakers {
     #[word("off", "关闭")]
     Off,
     /// one per dependency, shared by its shards
-    #[word("on", "每个下游一个，各分片共用")]
+    #[word("on", "每个下游服务一个，其分片共用")]
     On,
     /// one per shard
     #[word("per-shard", "每个分片一个")]
@@ -169,7 +168,7 @@ pub enum SecondPath {
     /// Service A calls Service X, which shares the database
     #[word("shared-store", "服务 A 调用服务 X，共用同一个数据库")]
     SharedStore,
-    /// the same chain, to a second shard
+    /// the same call chain, ending at a second shard
     #[word("shard", "同一条调用链，另一个分片")]
     Shard,
 }
@@ -179,7 +178,7 @@ pub enum Mistake {
     /// none
     #[word("none", "无")]
     None,
-    /// “overloaded” is retried
+    /// retries on “overloaded” errors
     #[mistake("retry-overloaded", "收到“过载”也重试", claim::FEW_CALLS)]
     RetryOverloaded,
     /// retries are unlimited

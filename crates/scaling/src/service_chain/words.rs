@@ -6,8 +6,7 @@ use super::store::{FAIL, STALL};
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "Services call each other, and each retries failed calls. Retries multiply across layers, and can keep a database \
-     overloaded after the trigger has gone. Retry budgets, deadlines, circuit breakers and bulkheads limit the damage.",
+    "Services call each other, and each retries failed calls. Retries multiply across layers and can keep a database overloaded long after the original trigger is gone. Retry budgets, deadlines, circuit breakers and bulkheads limit the damage.",
     "系统拆分后，服务层层调用，每层失败都会重试。重试逐层放大，诱因消失后仍能让数据库持续过载。\
      重试预算、超时传递、熔断和线程池隔离可以限制影响。",
 );
@@ -15,18 +14,18 @@ pub const SUMMARY: Text = Text::new(
 pub const MODELLED: &[Text] = &[
     Text::new(
         "Up to five services in front of a database, with workers, queues and timeouts. Every message takes 1 ms.",
-        "数据库前面最多有五层服务，各有线程池、队列和超时。每条消息耗时 1 毫秒。",
+        "数据库上游最多有五层服务，每层都有各自的线程池、队列和超时设置。每条消息的传输耗时为 1 毫秒。",
     ),
     Text::new(
         "Retries at every layer, at the first only, or within a budget; exponential backoff with full jitter.",
         "每层重试、只在第一层重试、每层按预算重试；带随机抖动的指数退避。",
     ),
     Text::new(
-        "Deadline propagation as remaining time, circuit breakers and bulkheads.",
+        "Deadline propagation (sent as remaining time), circuit breakers and bulkheads.",
         "超时传递、熔断、按下游做线程池隔离。",
     ),
     Text::new(
-        "A database with a FIFO queue, whose speed doesn't depend on the backlog.",
+        "A database with a FIFO queue and a service time that doesn't depend on the backlog.",
         "数据库按顺序处理队列，速度不受队列长度影响。",
     ),
 ];
@@ -56,7 +55,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         key: STALL,
         name: Text::new("Database stall", "数据库卡顿"),
         help: Text::new(
-            "For this duration, calls are queued but not executed, as if blocked on a lock.",
+            "How long the database queues calls without executing them, as if blocked on a lock.",
             "在此期间调用只排队、不执行，相当于阻塞在锁上。",
         ),
         applies: is_database,

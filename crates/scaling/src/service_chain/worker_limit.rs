@@ -52,8 +52,8 @@ pub(super) fn explanation(moment: &Moment, settings: &Settings) -> Option<Text> 
     let (workers, work, timeout) = (settings.workers, below_timeout(settings)?.short(), settings.timeout.short());
     (queued_calls(moment.trace, moment.topology) > 0).then(|| {
         say!(
-            "The {workers} workers acted as a concurrency limit: their calls add up to {work} of database work, less than the {timeout} timeout",
-            "{workers} 个线程起到了限制并发的作用：数据库处理完它们同时发出的调用只需 {work}，小于 {timeout} 的超时时间"
+            "The pool of {workers} workers acted as a concurrency limit: the database needs only {work} to serve their concurrent calls, which is within the {timeout} timeout",
+            "{workers} 个线程相当于限制了并发数：数据库处理完这些并发调用只需 {work}，未达到 {timeout} 的超时时间"
         )
     })
 }

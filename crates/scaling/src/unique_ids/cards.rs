@@ -105,7 +105,8 @@ fn snowflake_card(card: Card, generator: Option<&Generator>, node: NodeId, view:
 
 fn with_limit(mut card: Card, disk: &Disk, settings: &Settings) -> Card {
     if settings.remembers {
-        card = card.optional(Text::new("disk limit", "时间上限"), disk.limit.map(|time| literal(format!("{time} ms"))));
+        card = card
+            .optional(Text::new("timestamp limit", "时间上限"), disk.limit.map(|time| literal(format!("{time} ms"))));
         // Show the limit before the worker ID, because it explains a rejection.
         card.fields[2..].reverse();
     }
@@ -151,7 +152,7 @@ fn client_card(client: Option<&Client>, settings: &Settings) -> Card {
         let is_skewed = spread.is_some_and(Spread::is_skewed);
         let fullest = spread.map(|spread| fraction(spread.most, spread.total));
         card = card
-            .with(Text::new("top shard", "最大分片"), checked(fullest, is_skewed))
+            .with(Text::new("largest shard", "最大分片"), checked(fullest, is_skewed))
             .field(Text::new("shard by", "分片规则"), literal(format!("ID mod {}", settings.shards)))
             .alert(is_skewed.then_some(Text::new("Skewed", "数据倾斜")));
     }
@@ -163,7 +164,7 @@ fn client_card(client: Option<&Client>, settings: &Settings) -> Card {
     if settings.format == Format::JsonNumber {
         let parsed = latest.map(Id::through_javascript);
         card = card
-            .with(Text::new("JS shows", "JS 显示"), checked(parsed.map(digits), parsed != latest))
+            .with(Text::new("Value in JS", "JS 解析值"), checked(parsed.map(digits), parsed != latest))
             .alert((parsed != latest).then_some(Text::new("ID rounded", "精度丢失")));
     }
     let failed = client.map(Client::failed);

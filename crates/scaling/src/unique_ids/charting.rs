@@ -91,7 +91,7 @@ impl Fold {
             title: FULLEST_NAME,
             note: say!(
                 "All IDs so far, sharded by ID mod {shards}.",
-                "统计到目前为止的全部 ID，按 ID 对 {shards} 取模。"
+                "统计目前已生成的全部 ID，分片规则为 ID 对 {shards} 取模。"
             ),
             unit: Unit::Percent,
             shape: Shape::Steps,
@@ -152,7 +152,7 @@ impl Charting for Fold {
 }
 
 fn closed_form(share: u64) -> Measure {
-    let name = Text::new("Largest shard's expected share", "最大分片占比的理论值");
+    let name = Text::new("Largest shard's expected share", "最大分片的理论占比");
     Measure::of(FULLEST_EXPECTED, name, Unit::Percent, Total::of(share), Ending::Quiescent)
 }
 

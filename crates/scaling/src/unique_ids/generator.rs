@@ -24,7 +24,7 @@ pub enum Record {
     #[word("limit", "时间上限", "已生成 ID 的时间戳上限。")]
     Limit(Millisecond),
     /// The worker ID, cached in a local file.
-    #[word("worker-file" = "worker file", "机器号文件", "缓存在本地文件里的机器号。")]
+    #[word("worker-file" = "worker ID file", "机器号文件", "缓存在本地文件里的机器号。")]
     Worker(u32),
 }
 

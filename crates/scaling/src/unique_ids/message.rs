@@ -17,7 +17,7 @@ pub enum Message {
     #[abort("refused", "拒绝", "发号器暂时无法生成 ID。")]
     Refused { request: u32, reason: Reason },
     /// Reserves a segment of the counter for this generator.
-    #[request("reserve", "申请号段", "从计数器申请一个号段，由该发号器独占。")]
+    #[request("reserve" = "reserve IDs", "申请号段", "从计数器申请一个号段，由该发号器独占。")]
     #[about]
     Reserve { length: u32 },
     /// The segment is allocated and persisted.
@@ -50,7 +50,7 @@ pub enum Reason {
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 pub enum Timer {
     /// The next order comes in.
-    #[word("order", "新订单", "来了一笔新订单。")]
+    #[word("order", "新订单", "一笔新订单到达。")]
     Order,
     /// The ID request times out.
     #[word("timeout", "请求超时", "客户端申请 ID 超时。")]
@@ -58,8 +58,8 @@ pub enum Timer {
     /// The generator finishes waiting and rereads its clock.
     #[word("clock" = "wait for the clock", "等待时钟", "发号器等待结束，再读一次时钟。")]
     Clock,
-    /// The next time report is due.
-    #[word("reporting", "定时上报", "定时上报本机时间。")]
+    /// The generator is due to report its timestamp.
+    #[word("reporting" = "time report", "定时上报", "定时上报本机时间。")]
     Reporting,
     /// The wait for a segment times out.
     #[word("segment-wait" = "wait for a segment", "等待号段", "请求等待新号段超时。")]

@@ -54,7 +54,7 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
     Some(match (client.reads(*id), competitors_guess(client)) {
         (shown, _) if shown != *id => say!("JavaScript shows {id} as {shown}", "JavaScript 把 {id} 显示成了 {shown}"),
         (_, Some((difference, orders))) => say!(
-            "The competitor's two IDs differ by {difference}, and {orders} orders were placed after the competitor's first order",
+            "The competitor's two IDs differ by {difference}, and {orders} orders were placed in between",
             "竞争对手的两个 ID 相差 {difference}，其间实际有 {orders} 笔订单"
         ),
         _ => say!("Order {request} gets ID {id}", "订单 {request} 拿到 ID {id}"),
@@ -117,11 +117,11 @@ fn snowflake(parts: IdFields, before: Option<IdFields>, here: &Text) -> Text {
             "{here:#} 的时钟读数仍是 {time} ms，序列号递增到 {sequence}"
         ),
         Some(last) if last > time => say!(
-            "{here} reads {time} ms from its clock and issues {parts}: its last timestamp, {last} ms, was lost",
-            "{here:#} 的时钟读数为 {time} ms，发出 {parts}：上次的时间戳 {last} ms 已丢失"
+            "{here} reads {time} ms from its clock and issues {parts}, because its last timestamp ({last} ms) was lost",
+            "{here:#} 丢失了上次的时间戳（{last} ms），按当前时钟 {time} ms 生成 {parts}"
         ),
         _ => say!(
-            "{here} reads {time} ms from its clock and starts at sequence {sequence}: {parts}",
+            "{here}'s clock reads {time} ms, and the sequence starts at {sequence}: {parts}",
             "{here:#} 的时钟读数为 {time} ms，序列号从 {sequence} 开始：{parts}"
         ),
     }
@@ -141,7 +141,7 @@ fn refused(moment: &Moment, reason: Reason, here: &Text) -> Text {
             let by = by.short();
             say!(
                 "{here} rejects the request: its clock is {by} behind the persisted timestamp limit",
-                "{here:#} 拒绝发号：时钟比已落盘的时间上限落后 {by}"
+                "{here:#} 拒绝发号：当前时钟比已持久化的时间戳上限落后 {by}"
             )
         }
         Reason::StartFailed => say!("{here} failed to start and issues no IDs", "{here:#} 启动失败，不发号"),
@@ -177,7 +177,7 @@ fn at_generator(moment: &Moment, here: &Text) -> Option<Text> {
                 )
             }
             _ => say!(
-                "{here} starts as worker {worker}, with no last timestamp",
+                "{here} starts as worker {worker}, with no record of its last timestamp",
                 "{here:#} 以机器号 {worker} 启动，没有上次时间戳的记录"
             ),
         });
@@ -192,11 +192,11 @@ fn at_generator(moment: &Moment, here: &Text) -> Option<Text> {
             )),
             (Some(time), true, _) => Some(say!(
                 "{here} passes the clock check: its clock is not behind its last reported time, {time} ms",
-                "{here:#} 通过检查：时钟不早于最后上报的 {time} ms"
+                "{here:#} 通过时钟检查：当前时间不早于最后上报的 {time} ms"
             )),
             (Some(time), false, true) => Some(say!(
                 "{here}'s clock is behind its last reported time, {time} ms, but it catches the exception and starts anyway",
-                "{here:#} 的时钟早于上报的 {time} ms，但异常被捕获，照常启动"
+                "{here:#} 的时钟落后于上次上报的 {time} ms，但它捕获异常后仍照常启动"
             )),
             _ => None,
         };
@@ -219,7 +219,7 @@ fn at_generator(moment: &Moment, here: &Text) -> Option<Text> {
         (None, Wait::Sleep(span)) => {
             let span = span.short();
             say!(
-                "{here} detects a small clock rollback and waits for twice its length: {span}",
+                "{here} detects a small clock rollback and waits for twice the rollback duration: {span}",
                 "{here:#} 发现时钟小幅回拨，等待回拨时长的两倍：{span}"
             )
         }

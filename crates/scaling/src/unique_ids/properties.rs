@@ -21,7 +21,7 @@ pub mod claim {
     pub const GROWING: PropertySpec =
         always("growing", "Each generator's IDs are monotonic", "每个发号器的 ID 单调递增")
             .so_far("IDs are monotonic so far", "目前各发号器的 ID 都在递增")
-            .broken("A generator's IDs did not increase", "某个发号器的 ID 未递增")
+            .broken("A generator's IDs were not monotonic", "某个发号器的 ID 未递增")
             .held("Each generator's IDs increased", "各发号器的 ID 始终递增")
             .source("RFC 9562, §2.1: keys that are unordered scatter inserts across an index");
     pub const ORDERED: PropertySpec = always("ordered", "IDs are globally monotonic", "全局递增：后发的 ID 更大")
@@ -32,18 +32,18 @@ pub mod claim {
     pub const ROUGHLY_ORDERED: PropertySpec =
         always("roughly-ordered", "IDs are time-ordered within the clock skew", "趋势递增：乱序不超过时钟偏差")
             .so_far("Ordered within clock skew so far", "目前乱序不超过时钟偏差")
-            .broken("Reordering exceeded the clock skew", "乱序超过了时钟偏差")
-            .held("Ordered within the clock skew", "乱序没有超过时钟偏差")
+            .broken("IDs out of order beyond the clock skew", "乱序超过了时钟偏差")
+            .held("Ordered within the clock skew", "ID 乱序幅度未超过时钟偏差")
             .source("Snowflake: the timestamp is in the highest bits");
     pub const IN_TIME: PropertySpec = always("in-time", "Every order gets an ID in time", "每笔订单都及时拿到 ID")
         .so_far("No request has failed so far", "目前没有取号失败")
         .broken("An order got no ID", "有订单没拿到 ID")
-        .held("No request for an ID failed", "没有取号失败")
+        .held("No request for an ID failed", "取号均未失败")
         .source("without an ID no row can be written");
     pub const EVEN: PropertySpec =
         always("even", "No shard holds over twice the average number of IDs", "各分片的数据量不超过平均值的两倍")
             .so_far("No data skew so far", "目前没有数据倾斜")
-            .broken("A shard exceeded twice the average", "有分片的数据量超过平均值的两倍")
+            .broken("A shard is over twice the average size", "有分片的数据量超过平均值的两倍")
             .held("No shard exceeded twice the average", "没有数据倾斜")
             .source("the fullest shard sets the limit; checked once shards average 25 IDs");
     pub const EXACT: PropertySpec =
@@ -53,7 +53,7 @@ pub mod claim {
             .held("No ID lost precision", "没有 ID 丢失精度")
             .source("RFC 8259, §6: JSON numbers are exact everywhere only up to 2⁵³ − 1");
     pub const DISCREET: PropertySpec = always("discreet", "IDs do not leak order volume", "ID 不泄露订单量")
-        .so_far("Order volume not leaked so far", "目前订单量没有泄露")
+        .so_far("No order volume leak so far", "目前订单量没有泄露")
         .broken("Two IDs leaked the order volume", "两个 ID 泄露了订单量")
         .held("Order volume was not leaked", "订单量没有泄露")
         .source("customers see their order numbers, and so does a competitor who orders");
@@ -96,7 +96,7 @@ fn growing(last: &mut SortedMap<NodeId, Id>, view: &View) -> MonitorOutput {
     last.insert(view.step.node, id).filter(|before| *before >= id).map_or(MonitorOutput::Unchanged, |before| {
         let (id, before) = (id.short(), before.short());
         MonitorOutput::Broken(say!(
-            "order {request} gets {id} from a generator that had issued {before}",
+            "order {request} gets {id} from a generator that had already issued {before}",
             "发号器已经发过 {before}，却给订单 {request} 发了 {id}"
         ))
     })
@@ -134,8 +134,8 @@ fn roughly_ordered((known, greatest): &mut OrderingState, view: &View) -> Monito
     }
     let (behind, apart) = (behind.short(), apart.short());
     MonitorOutput::Broken(say!(
-        "an ID's timestamp is {behind} behind that of an earlier ID, and the generators' clocks differ by {apart}",
-        "ID 的时间戳比之前发出的小 {behind}，而各发号器的时钟偏差是 {apart}"
+        "an ID's timestamp is {behind} older than that of a previously issued ID; the clock skew between generators is {apart}",
+        "新 ID 的时间戳比先前发出的 ID 早 {behind}，而发号器之间的时钟偏差为 {apart}"
     ))
 }
 
@@ -175,7 +175,7 @@ fn even(spread: &mut Option<Spread>, view: &View) -> MonitorOutput {
     }
     let (most, total, shards) = (spread.most, spread.total, spread.counts.len());
     MonitorOutput::Broken(say!(
-        "{most} of {total} IDs map to just one of {shards} shards",
+        "{most} of {total} IDs map to the same shard (out of {shards})",
         "{total} 个 ID 中有 {most} 个落在同一个分片上（共 {shards} 个分片）"
     ))
 }
@@ -199,7 +199,7 @@ pub fn competitors_guess(client: &Client) -> Option<(u128, u32)> {
 fn discreet(_: &mut (), view: &View) -> MonitorOutput {
     match client(view).and_then(competitors_guess) {
         Some((difference, orders)) if difference == orders.into() => MonitorOutput::Broken(say!(
-            "the competitor's two IDs differ by {orders}, exactly the number of orders placed since the competitor's first order",
+            "the competitor's two IDs differ by {orders}, which is exactly the number of orders placed in between",
             "竞争对手的两个 ID 相差 {orders}，正是其间的订单数"
         )),
         _ => MonitorOutput::Unchanged,

@@ -14,8 +14,7 @@ pub const SUMMARY: Text = Text::new(
 
 pub const MODELLED: &[Text] = &[
     Text::new(
-        "Real 64-bit Snowflake IDs, by Twitter's rules and by Leaf's. Every run begins on 1 January 2025, and \
-         11·1·0 means millisecond 11 of the run, worker 1, sequence 0.",
+        "Real 64-bit Snowflake IDs, generated with Twitter's or Leaf's algorithm. Every run begins on 1 January 2025, and 11·1·0 means millisecond 11 of the run, worker 1, sequence 0.",
         "真实的 64 位雪花 ID，按 Twitter 和 Leaf 两套规则生成。运行都从 2025 年 1 月 1 日开始，11·1·0 表示第 11 毫秒、\
          机器号 1、序列号 0。",
     ),
@@ -36,7 +35,7 @@ pub const MODELLED: &[Text] = &[
 
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
-        "ZooKeeper's ensemble and sessions: the registry is one server, and reports end with the last order.",
+        "ZooKeeper's ensemble and sessions: the registry is a single server, and timestamp reporting stops after the last order.",
         "ZooKeeper 集群和会话：注册中心只有一台，订单发完后也不再上报。",
     ),
     Text::new(

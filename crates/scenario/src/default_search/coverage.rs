@@ -97,13 +97,13 @@ impl PropertyResult {
         match self {
             PropertyResult::NoViolationFound => Text::new("no violation found", "未发现违反"),
             PropertyResult::Stopped => {
-                Text::new("undecided: the search stopped at a counterexample", "未判定：搜索在找到反例后停止")
+                Text::new("inconclusive: the search stopped at a counterexample", "未判定：搜索在找到反例后停止")
             }
             PropertyResult::Undecided => {
-                Text::new("undecided: still pending at the end of some runs", "未判定：部分运行结束时仍未达成")
+                Text::new("undecided: still pending at the end of some runs", "未判定：部分运行结束时，该性质仍未满足")
             }
             PropertyResult::ViolatedIfPermanent => {
-                Text::new("violated if a fault is permanent", "故障永不恢复时被违反")
+                Text::new("violated if a fault is permanent", "故障永不恢复时不成立")
             }
             PropertyResult::Violated => Text::new("violated", "被违反"),
             PropertyResult::AlreadyViolated => Text::new("violated with no additional fault", "未注入额外故障即被违反"),
@@ -139,13 +139,13 @@ impl Coverage {
             ),
             (
                 Text::new("Pauses and delays", "停顿与延迟"),
-                say!("sampled durations up to {longest}", "时长抽样，最长 {longest}"),
+                say!("sampled durations up to {longest}", "对时长抽样，上限为 {longest}"),
             ),
             (
                 Text::new("Not covered", "未覆盖"),
                 Text::new(
                     "other fault pairs, three or more faults, and other seeds, settings and workloads",
-                    "其他两两组合、三个及以上的故障、其他种子、配置和负载",
+                    "其他双故障组合、三个及以上的故障，以及其他种子、配置和负载",
                 ),
             ),
         ];

@@ -134,7 +134,9 @@ impl Search {
                 return say!("Counterexample found. {violation}.", "找到反例：{}。", violation.zh);
             }
             (Status::Found, _, _) | (_, Finding::Already(_), Some(_)) => None,
-            (_, Finding::Already(_), None) => (others == 0).then(|| Text::new("further violation", "其他违反")),
+            (_, Finding::Already(_), None) => {
+                (others == 0).then(|| Text::new("further violation", "其他违反性质的情况"))
+            }
             _ => Some(say!("violation of “{headline}”", "违反“{}”的情况", headline.zh)),
         };
         let after = self
@@ -162,7 +164,7 @@ impl Search {
         });
         let positive = match (violation, others) {
             (Some(violation), _) => {
-                say!("Another property can be violated. {violation}.", "另有性质可能被违反：{}。", violation.zh)
+                say!("Another property can be violated. {violation}.", "其他性质可能不成立：{}。", violation.zh)
             }
             (None, 0) => Text::NONE,
             (None, 1) => Text::new("1 other property can be violated.", "另有 1 条性质可能被违反。"),

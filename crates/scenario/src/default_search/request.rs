@@ -98,7 +98,7 @@ impl Request {
         let headline = (0..properties.len()).rev().max_by_key(|index| weight(properties[*index])).ok_or_else(|| {
             let what = Text::new(
                 "this protocol has no property that a single run can violate",
-                "没有可通过单次运行判定是否违反的性质",
+                "该协议的性质都无法通过单次运行找到反例",
             );
             Piece::of(scenario.protocol.id()).bad(what, Text::new("Use model checking instead", "请改用模型检查"))
         })?;

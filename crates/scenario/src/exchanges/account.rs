@@ -43,7 +43,7 @@ pub(super) fn sentence(standing: SearchStatus, walks: u64, found_none: bool) -> 
             let (result, result_zh) = if found_none {
                 ("No violation", "未发现违反")
             } else {
-                ("No further violation", "未发现其他违反")
+                ("No further violation", "未发现其他反例")
             };
             say!(
                 "{result} in {counted}; not a proof for other runs",

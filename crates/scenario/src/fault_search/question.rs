@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 /// The error for a fault search on an untimed interleaving.
 pub const BY_ORDER: Text = Text::new(
     "a fault search needs a timed run, but this run is an untimed interleaving",
-    "故障搜索需要带时间的运行，而这次运行只是不计时间的事件交错",
+    "故障搜索需要带时间信息的运行，而本次运行只有事件顺序，没有时间信息",
 );
 
 /// A search request.

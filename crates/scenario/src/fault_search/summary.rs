@@ -131,7 +131,7 @@ impl Break {
         if let Some(events) = self.order {
             return say!(
                 "An interleaving of {events} events triggers the violation",
-                "只需 {events} 个事件的交错即可触发"
+                "{events} 个事件交错执行即可触发该问题"
             );
         }
         match self.added.len() {
@@ -139,7 +139,7 @@ impl Break {
             1 => Text::new("One fault is enough", "一个故障即可触发"),
             count => say!(
                 "{count} faults are enough; no violation was found with fewer faults of these kinds",
-                "{count} 个故障即可触发；注入更少的同类故障时未发现违反"
+                "{count} 个故障即可触发；故障类型不变、数量更少时，未发现反例"
             ),
         }
     }
@@ -166,12 +166,12 @@ impl Account {
         match self.covered {
             None => say!("Incomplete: stopped after {counted}", "搜索未完成：已停止，共运行 {runs} 次"),
             Some(0) => say!(
-                "Incomplete: stopped after {counted}; {nothing} so far, but not all single faults were tried",
-                "搜索未完成：已停止，共运行 {runs} 次；目前{nothing_zh}，但尚未覆盖所有单故障情形"
+                "Incomplete: stopped after {counted}; {nothing} so far, but not every single-fault case was tried",
+                "搜索未完成：运行 {runs} 次后停止；目前{nothing_zh}，但尚未覆盖所有单故障场景"
             ),
             Some(covered) => say!(
                 "Incomplete: stopped after {counted}; {nothing} so far, and every run with at most {covered} of these faults was tried",
-                "搜索未完成：已停止，共运行 {runs} 次；目前{nothing_zh}，已覆盖不超过 {covered} 个故障的所有情形"
+                "搜索未完成：运行 {runs} 次后停止；目前{nothing_zh}，故障数不超过 {covered} 的情形已全部覆盖"
             ),
         }
     }

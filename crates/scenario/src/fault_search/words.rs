@@ -115,12 +115,12 @@ impl Progress {
                 let (nothing, nothing_zh) = if broken == 0 {
                     ("No violation", "未发现违反")
                 } else {
-                    ("No further violation", "未发现其他违反")
+                    ("No other violations", "未发现其他违反")
                 };
                 let (watched, watched_zh) = (self.watched(ask).en, self.watched(ask).zh);
                 say!(
                     "{nothing} in {counted} with at most {in_all}{watched}; not a proof beyond that; not searched: {left_out}",
-                    "最多 {in_all_zh}{watched_zh}：共运行 {runs} 次，{nothing_zh}；超出这个范围不作保证；未搜索：{left_out_zh}"
+                    "最多 {in_all_zh}{watched_zh}：共运行 {runs} 次，{nothing_zh}；结论仅在此范围内成立；未搜索：{left_out_zh}"
                 )
             }
             (SearchStatus::OutOfRuns | SearchStatus::OutOfMemory, covered) => {

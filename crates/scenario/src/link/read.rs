@@ -134,7 +134,7 @@ fn read_query(link: &mut Link, query: Piece, catalogue: Catalogue) -> Read<()> {
             if faults.len() == FAULTS_MAX {
                 return Err(part.bad(
                     say!("more than {FAULTS_MAX} faults", "故障超过 {FAULTS_MAX} 个"),
-                    Text::new("Remove the rest", "请删除多余的部分"),
+                    Text::new("Remove the extra faults", "请删除多余的部分"),
                 ));
             }
             faults.push((key, value));
@@ -285,7 +285,7 @@ fn read_protocols(value: Piece, catalogue: Catalogue) -> Read<Vec<&'static dyn P
         protocols.push(known.ok_or_else(|| {
             let ids = listed(catalogue.protocols().map(|protocol| protocol.id()));
             id.bad(
-                Text::new("unknown protocol, or too many", "协议不存在或数量过多"),
+                Text::new("unknown protocol, or too many protocols", "协议不存在或数量过多"),
                 say!("Expected one of: {ids}", "可选值：{ids:#}"),
             )
         })?);

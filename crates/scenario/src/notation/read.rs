@@ -136,7 +136,7 @@ impl Notation<'_> {
                 Text::new("invalid event", "事件无效"),
                 Text::new(
                     "Use commit.1:p1 for a send, c:prepare.1 for a receive, or “write:”, “durable:” or “timer:” followed by a name",
-                    "发送事件如 commit.1:p1，接收事件如 c:prepare.1，其他事件用 write:、durable: 或 timer: 加名称",
+                    "发送事件形如 commit.1:p1，接收事件形如 c:prepare.1；其他事件写成 write:、durable: 或 timer: 后跟名称",
                 ),
             )
         })?;

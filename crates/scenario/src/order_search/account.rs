@@ -69,7 +69,7 @@ impl Account {
                 .collect()
         });
         let identity = report.map(|report| match report.identity {
-            Identity::Exact => Text::new("States were compared exactly", "状态经过精确比较，不存在哈希冲突"),
+            Identity::Exact => Text::new("States were compared exactly, so collisions are impossible", "状态经过精确比较，不存在哈希冲突"),
             Identity::Fingerprint { collision_odds } => say!(
                 "States were compared by 64-bit fingerprints; the probability of a collision is at most {collision_odds:.1e}",
                 "用 64 位指纹区分状态；哈希冲突的概率不超过 {collision_odds:.1e}"
@@ -142,17 +142,17 @@ impl Account {
             (_, Some(Verdict { judged: VerdictSummary::Violated(steps), .. })) => {
                 let (found, shortest) = (counted(self.states, "state"), counted((*steps).into(), "step"));
                 say!(
-                    "Found in {found}, with a shortest counterexample of {shortest}",
-                    "在 {states} 个状态中找到，最短反例有 {steps} 步"
+                    "Found after exploring {found}; the shortest counterexample has {shortest}",
+                    "搜索 {states} 个状态后找到反例，最短为 {steps} 步"
                 )
             }
             (None, _) => say!(
                 "No violation in {all}: {states} states; not a proof beyond that",
-                "{all_zh}：共 {states} 个状态，未发现违反；超出这个范围不作保证"
+                "{all_zh}：共 {states} 个状态，未发现性质被违反；结论仅在此范围内成立"
             ),
             (Some((bound, bound_zh)), _) => say!(
                 "Incomplete: the search reached its {bound} limit after {states} states while checking {all}; no violation in the states checked, up to depth {depth}",
-                "搜索未完成：已达到{bound_zh}上限（{all_zh}中的 {states} 个状态）；已检查的状态（深度 {depth} 以内）中未发现违反"
+                "搜索未完成：检查{all_zh}时达到{bound_zh}上限；已检查 {states} 个状态（深度 {depth} 以内），未发现违反性质的情况"
             ),
         }
     }
@@ -177,17 +177,17 @@ impl VerdictSummary {
             _ => String::new(),
         };
         match (self, kind) {
-            (VerdictSummary::Holds, _) => Text::new("holds in every run searched", "在搜索过的所有运行中成立"),
+            (VerdictSummary::Holds, _) => Text::new("holds in all explored runs", "在搜索过的所有运行中成立"),
             (VerdictSummary::Violated(steps), PropertyKind::Eventually) => {
                 say!(
                     "never happens in one run, after a prefix of {counted}",
-                    "在某次运行中，执行 {steps} 步之后就再也无法达成"
+                    "某次运行执行 {steps} 步后，该性质再也无法满足"
                 )
             }
-            (VerdictSummary::Violated(steps), _) => say!("violated in {counted}", "{steps} 步后被违反"),
+            (VerdictSummary::Violated(steps), _) => say!("violated in {counted}", "执行 {steps} 步后不再成立"),
             (VerdictSummary::Seen(steps), _) => say!("reachable in {counted}", "{steps} 步可达"),
             (VerdictSummary::NotSeen, _) => Text::new("unreachable within these bounds", "在搜索范围内不可达"),
-            (VerdictSummary::NotJudged, _) => Text::new("undecided: the search ended early", "未判定：搜索提前结束"),
+            (VerdictSummary::NotJudged, _) => Text::new("inconclusive: the search ended early", "未判定：搜索提前结束"),
         }
     }
 }

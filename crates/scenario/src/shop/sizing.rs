@@ -46,7 +46,7 @@ fn scale_out(current: &Design, bottleneck: TierKind) -> Option<Remedy> {
         name: Text::new("Scale out with more machines", "水平扩容，增加机器"),
         changes: say!(
             "Machines for at most {UTILISATION_TARGET_PERCENT}% utilisation: {changes}.",
-            "把利用率控制在 {UTILISATION_TARGET_PERCENT}% 以内所需的机器数：{changes:#}。"
+            "要使利用率不超过 {UTILISATION_TARGET_PERCENT}%，所需机器数为：{changes:#}。"
         ),
     })
 }
@@ -74,7 +74,7 @@ fn scale_up(current: &Design, bottleneck: &Usage) -> Option<Remedy> {
         design: current.with_value(field, capacity),
         name: Text::new("Scale up to faster machines", "垂直扩容，换更快的机器"),
         changes: say!(
-            "This model cannot scale the {name} out any further. Each {machine} must handle {to} {unit} instead of {from}.",
+            "In this model, the {name} cannot be scaled out any further. Each {machine} must handle {to} {unit} instead of {from}.",
             "本模型中{name:#}已无法水平扩容。每台{machine:#}的容量要从 {from} 提高到 {to} {unit:#}。"
         ),
     })

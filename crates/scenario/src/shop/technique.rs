@@ -118,7 +118,7 @@ static ABOUT: [About; 7] = [
         ),
         breaks: price(
             "service-chain-243-calls",
-            "Retry amplification: three attempts at five layers turn one request into 243 calls",
+            "Retry amplification: three attempts at each of five layers turn one request into 243 calls",
             "重试放大：五层各尝试三次，一个请求变成 243 次调用",
         ),
         advice: Text::new(

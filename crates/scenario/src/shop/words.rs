@@ -15,25 +15,22 @@ pub const QUESTION: Text = Text::new("How do you design a system for high load?"
 /// The legend of the table of tiers.
 pub const LOAD_LEGEND: Text = Text::new(
     "Offered load is the load that a tier would receive if no upstream tier were saturated: use it to size the tier. Admitted load is the load that actually reached the tier's queue in the run. Utilisation is offered load divided by capacity.",
-    "需求负载是指上游都不饱和时这一层会收到的负载，容量规划以它为准。实际到达的负载是指运行中进入这一层队列的负载。利用率 = 需求负载 ÷ 容量。",
+    "需求负载：上游均未饱和时本层应收到的负载，用于容量规划。实际到达的负载：运行中进入本层队列的负载。利用率 = 需求负载 ÷ 容量。",
 );
 
 /// The explanation of the model, by paragraph.
 pub const EXPLANATION: [Text; 4] = [
     Text::new(
-        "Offered load is calculated from the request mix. Admitted load and latency come from a simulation: requests arrive at \
-         random for ten seconds, and each tier serves them in order, eight at a time on each machine. A request that has timed \
-         out is still processed.",
-        "需求负载按请求比例算出。实际到达的负载和延迟来自模拟运行：请求在 10 秒内随机到来，各层先到先服务，每台机器同时处理 8 个请求；已超时的请求仍会处理完。",
+        "Offered load is calculated from the request mix. Admitted load and latency come from a simulation: requests arrive at random for ten seconds, and each tier serves them in FIFO order, with up to eight concurrent requests per machine. Requests that have timed out are still processed.",
+        "需求负载按请求比例计算。实际到达的负载和延迟来自模拟运行：请求在 10 秒内随机到达，各层按到达顺序处理，每台机器的并发数为 8；已超时的请求仍会处理完。",
     ),
     Text::new(
         "The throughput limit is measured in a run of 2,000 requests: it is the minimum, over all tiers, of capacity divided by work \
          per request. Latency rises steeply near the limit.",
-        "吞吐上限通过运行 2,000 个请求测得：用各层容量除以单个请求的工作量，取最小值。接近上限时，延迟会急剧上升。",
+        "吞吐上限通过运行 2,000 个请求测得：用各层容量除以单个请求在该层的开销，再取最小值。接近上限时，延迟会急剧上升。",
     ),
     Text::new(
-        "The flash sale adds 10,000 buyers for 100 units in the third second, on top of 1,000 requests/s. Each buyer tries to decrement \
-         the stock. With a queue, the consumer returns “sold out” after the first 100 without querying the database.",
+        "The flash sale adds 10,000 buyers competing for 100 units during the third second, on top of 1,000 requests/s. Each buyer tries to decrement the stock. With a queue, the consumer returns “sold out” after the first 100 without querying the database.",
         "秒杀：平时流量为 1,000 QPS，第 3 秒另有 1 万人抢购 100 件商品，每人都要尝试扣减库存。使用消息队列时，第 100 人之后的请求由消费者直接返回“已售罄”，不再查库。",
     ),
     Text::new(
@@ -202,7 +199,10 @@ impl Findings {
         };
         let baseline = self.exceeded().map_or(Text::NONE, |limit| {
             let (name, rate) = (limit.part.name(), grouped(Load::Sale.rate().into()));
-            say!(" Even the usual {rate} requests/s overload the {name}.", "仅平时的 {rate} QPS 就已让{name:#}过载。")
+            say!(
+                " Even the usual {rate} requests/s overload the {name}.",
+                "即使是平时的 {rate} QPS，也已让{name:#}过载。"
+            )
         });
         say!(
             "Flash sale: {buyers} buyers, {STOCK} units. {result}{baseline}",
@@ -234,7 +234,7 @@ impl Findings {
                 Text::new("product pages that miss the cache", "未命中缓存的商品页查询")
             }
             Kind::Page if assumptions.hits > 50 => {
-                Text::new("product pages, mostly for a few hot products", "商品页查询，多是热点商品")
+                Text::new("product pages, mostly for a few hot products", "商品页查询，集中在热点商品")
             }
             Kind::Page => Text::new("product pages", "商品页查询"),
             Kind::Search if assumptions.search_queries > 1 => {

@@ -85,17 +85,17 @@ impl Grid {
             Some((dimension, _)) => {
                 let name = dimension.name();
                 say!(
-                    "Each run injects one fault of the kind bounded by “{name}”.",
+                    "Each run injects a single fault of the type set by “{name}”.",
                     "每次运行只注入一个故障，类型与“{}”对应。",
                     name.zh
                 )
             }
             None if pairs => {
-                Text::new("Each run has up to two faults of any kind.", "每次运行注入最多两个任意类型的故障。")
+                Text::new("Each run has up to two faults of any kind.", "每次运行最多注入两个故障，类型不限。")
             }
             None => Text::new(
                 "Each run injects the scenario's faults plus one more of any kind.",
-                "每次运行在场景自带的故障之外，再注入一个任意类型的故障。",
+                "除场景自带的故障外，每次运行再注入一个任意类型的故障。",
             ),
         };
         let labelled = |(dimension, points): &(Dimension, Vec<Point>)| {
@@ -128,8 +128,8 @@ impl Grid {
         let (title, all) = (&self.title, self.count(|outcome| !matches!(outcome, Outcome::Refused(_))));
         let line = match self.count(|outcome| matches!(outcome, Outcome::Violated(_))) {
             0 => say!(
-                "No violation of “{title}” was found in {all} configurations.",
-                "{all} 组配置中没有发现违反“{}”的情况。",
+                "No violation of “{title}” was found in any of the {all} configurations.",
+                "{all} 组配置均未发现违反“{}”。",
                 title.zh
             ),
             some => say!(

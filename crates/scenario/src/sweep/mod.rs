@@ -65,7 +65,8 @@ impl Sweep {
             [columns, rows] => (columns.read(&link.scenario)?, Some(rows.read(&link.scenario)?)),
             _ => {
                 let what = Text::new("a sweep varies one or two parameters", "参数扫描只能改变一到两个参数");
-                return Err(Piece::of(&request.link).bad(what, Text::new("Specify one or two", "请指定一到两个参数")));
+                return Err(Piece::of(&request.link)
+                    .bad(what, Text::new("Specify one or two parameters", "请指定一到两个参数")));
             }
         };
         if let Some((second, _)) = rows.as_ref().filter(|(second, _)| second.excludes(columns.0)) {

@@ -136,7 +136,7 @@ fn signer(keys: Keys) -> Card {
     let label = say!("signs with key {signs}, accepts {accepted}", "用密钥 {signs} 签名，接受 {accepted}");
     Card::new(Icon::Server)
         .field(Text::new("signing key", "签名密钥"), literal(signs))
-        .field(Text::new("accepts", "接受密钥"), accepted)
+        .field(Text::new("accepts", "验签密钥"), accepted)
         .band(Some(Band::new(BandKind::Value, label, say!("key {signs}", "密钥 {signs}"))))
 }
 
@@ -148,7 +148,7 @@ fn memory(view: &View, server: Option<&Server>, settings: &Settings) -> Card {
         return card;
     }
     let backups = kept().filter(|(_, kept)| matches!(kept.part, ReplicaRole::Backup { .. }));
-    card.optional(Text::new("as backup", "其中备份"), users(&mut backups.map(|(_, kept)| kept.session.user)))
+    card.optional(Text::new("as backup", "备份会话"), users(&mut backups.map(|(_, kept)| kept.session.user)))
 }
 
 fn store(view: &View, node: NodeId, settings: &Settings) -> Option<Card> {
@@ -175,7 +175,7 @@ fn store(view: &View, node: NodeId, settings: &Settings) -> Option<Card> {
         Text::new("partial session: no user", "会话残缺：没有用户字段"),
         Text::new("partial", "残缺"),
     );
-    Some(card.band(Some(band)).alert(Some(Text::new("Corrupt", "会话残缺"))))
+    Some(card.band(Some(band)).alert(Some(Text::new("Corrupt", "会话损坏"))))
 }
 
 /// The card of a server or Redis that holds these sessions. It is flagged if one of them lacks a confirmed item.
@@ -194,7 +194,7 @@ fn holder(view: &View, icon: Icon, sessions: &[(SessionId, Session)], settings: 
     if missing > 0 {
         let (all, lacking) = (count + missing, items(missing));
         let share = say!("{count} of {all}", "{count} / {all}");
-        let band = Band::new(BandKind::Wrong, say!("session lacks {lacking}", "会话少了{lacking:#}"), share.clone());
+        let band = Band::new(BandKind::Wrong, say!("session lacks {lacking}", "会话缺少{lacking:#}"), share.clone());
         return card.with(label, FieldValue::Wrong(share)).band(Some(band)).alert(Some(ITEMS_MISSING));
     }
     // With several users the count would change at every request.

@@ -78,7 +78,7 @@ fn peer(message: &Peer, moment: &Moment) -> MessageLabel {
             replicate(Text::new("replicate", "复制"), value.count_ones())
         }
         Peer::Delta { attribute: None, .. } => MessageLabel::of(Text::new("replicate", "复制")),
-        Peer::Copy { session, .. } => replicate(Text::new("back up", "备份"), session.contents.count()),
+        Peer::Copy { session, .. } => replicate(Text::new("backup", "备份"), session.contents.count()),
         Peer::Stored { .. } => MessageLabel::routine(Text::same("ACK")),
         Peer::Whereabouts { located, .. } => MessageLabel {
             long: carrying(&Text::new("primary", "主副本"), moment.display_name(located.primary)).long,
@@ -137,7 +137,7 @@ fn store_reply(reply: &Reply, moment: &Moment) -> MessageLabel {
         Reply::Text(text) => stored(Session::read(text)),
         Reply::Fields(fields) => match Session::from_fields(fields) {
             None if !fields.is_empty() => {
-                MessageLabel::new(Text::new("partial session", "残缺的会话"), Text::new("partial", "残缺"))
+                MessageLabel::new(Text::new("partial session", "会话不完整"), Text::new("partial", "残缺"))
             }
             session => stored(session),
         },

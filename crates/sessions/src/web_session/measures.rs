@@ -53,8 +53,8 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
         ),
         line(
             "sessions-in-memory",
-            "Peak session replicas in server memory",
-            "服务器内存中的会话副本数峰值",
+            "Peak number of session replicas in server memory",
+            "服务器内存中会话副本数的峰值",
             Unit::Count,
             Some(counts.replicas_max),
         ),

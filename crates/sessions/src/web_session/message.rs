@@ -17,7 +17,7 @@ pub enum Action {
     /// Adds one item to a session attribute, such as the cart.
     #[request("add", "加购", "往会话里加一件商品，比如加入购物车。")]
     Add { attribute: u8, item: u8 },
-    /// Reads the page. An attacker with a stolen cookie sends this too.
+    /// Requests the page. An attacker with a stolen cookie sends the same request.
     #[request("view", "查看", "查看页面；盗用 Cookie 的攻击者也会发送这种请求。")]
     View,
     /// Ends the session.
@@ -50,7 +50,7 @@ pub enum Page {
     #[word("goodbye" = "logged out", "已登出", "用户已登出。")]
     Goodbye { id: SessionId },
     /// A server error: HTTP 500 or 502.
-    #[word("broken" = "error", "错误页", "服务器出错，相当于 HTTP 500 或 502。")]
+    #[word("broken" = "error", "服务器错误", "服务器出错，相当于 HTTP 500 或 502。")]
     Error,
 }
 
@@ -95,12 +95,12 @@ pub enum Peer {
     #[word("stored" = "ACK", "确认（ACK）", "对方服务器确认收到修改或失效通知。")]
     Stored { number: u32 },
     /// Tells servers without a replica where the session is.
-    #[word("whereabouts" = "location", "会话位置（location）", "把会话的位置通知给没有副本的服务器。")]
+    #[word("whereabouts" = "location", "会话位置（location）", "向没有副本的服务器通告会话所在的位置。")]
     Whereabouts { id: SessionId, located: Located },
     /// The user has logged out: delete any replica of the session.
-    #[word("gone" = "invalidate", "失效（invalidate）", "会话已登出：有副本的服务器将其删除。")]
+    #[word("gone" = "invalidate", "失效（invalidate）", "用户已登出，各服务器删除该会话的副本。")]
     Gone { number: u32, id: SessionId },
-    /// A server without a replica requests the session.
+    /// A server that has no copy of the session requests one.
     #[request("fetch", "拉取", "没有副本的服务器拉取会话。")]
     Fetch { number: u32, id: SessionId },
     /// Returns the session, if it exists.

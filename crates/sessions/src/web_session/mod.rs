@@ -127,7 +127,7 @@ static INTERVENTIONS: &[Intervention] = &[
         name: Text::new("Cookie forgery", "伪造 Cookie"),
         help: Text::new(
             "An attacker sends an unsigned token for another user, or guesses a session ID.",
-            "攻击者以他人名义伪造没有签名的令牌，或者猜一个会话 ID。",
+            "攻击者冒用他人身份伪造未签名的令牌，或者猜测会话 ID。",
         ),
         applies: is_browser,
         arguments: &[],
@@ -137,7 +137,7 @@ static INTERVENTIONS: &[Intervention] = &[
         name: Text::new("Key eviction", "键被淘汰"),
         help: Text::new(
             "Redis is out of memory and evicts a key, selected by its index in sorted order.",
-            "内存已满，Redis 淘汰一个键；参数是该键按键名排序后的序号。",
+            "内存已满，Redis 淘汰一个键；参数指定淘汰按名称排序后的第几个键。",
         ),
         applies: |node, topology| topology.name(node) == STORE,
         arguments: &[Argument::number("place", "rank", "序号", 1..=20)],

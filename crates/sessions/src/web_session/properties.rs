@@ -24,18 +24,18 @@ pub mod claim {
         "Read your writes: a page shows every confirmed item",
         "读己之写：已确认加购的商品都会显示在页面上",
     )
-    .so_far("No items missing so far", "目前页面没有缺少商品")
+    .so_far("No items missing so far", "目前页面未遗漏商品")
     .broken("A page was missing confirmed items", "页面缺少已加购的商品")
-    .held("No page was missing items", "页面没有缺少商品")
+    .held("No page was missing items", "页面未丢失商品")
     .source("Terry and others, Session Guarantees, 1994: read your writes");
     pub const OUT_IS_OUT: PropertySpec = always("out-is-out", "Logout invalidates the session", "登出后会话立即失效")
-        .so_far("No session valid after logout so far", "目前登出的会话都已失效")
+        .so_far("No session has survived logout so far", "目前登出的会话都已失效")
         .broken("A session stayed valid after logout", "登出后会话仍然有效")
         .held("No session stayed valid after logout", "登出的会话都已失效")
         .source("OWASP Web Security Testing Guide, WSTG-SESS-06: logout");
     pub const OWN_ONLY: PropertySpec =
         always("own-session-only", "No user sees another user's page", "用户不会看到他人的页面")
-            .so_far("No page has leaked so far", "目前没有越权访问")
+            .so_far("No cross-user data leak so far", "目前没有越权访问")
             .broken("A user saw another user's page", "有用户看到了他人的页面")
             .held("Users saw only their own pages", "没有发生越权访问")
             .source("OWASP Web Security Testing Guide: session management");
@@ -44,7 +44,7 @@ pub mod claim {
         "No lost updates: every replica eventually has all confirmed items",
         "不丢失更新：会话的每个副本最终都包含已确认的商品",
     )
-    .so_far("Some session data is currently missing", "有会话暂时缺少数据")
+    .so_far("Some session data is currently missing", "部分会话的数据暂不完整")
     .broken("Session data was lost", "会话数据丢失")
     .held("No session data was lost", "会话数据没有丢失")
     .source("Tomcat, Clustering/Session Replication How-To");
@@ -118,8 +118,8 @@ pub(super) fn stays_logged_in() -> Box<dyn Monitor> {
         }
         let (user, time_out) = (user_of(number), browser.settings().time_out.short());
         MonitorOutput::Broken(say!(
-            "User {user} is asked to log in again, without having logged out or been idle for {time_out}",
-            "用户 {user} 既没有登出，闲置时间也未达到 {time_out}，却被要求重新登录"
+            "User {user} is asked to log in again, although they have not logged out or been idle for {time_out}",
+            "用户 {user} 未退出登录，空闲时间也未达到 {time_out}，却被要求重新登录"
         ))
     })
 }
@@ -192,7 +192,7 @@ fn missing(view: &View, user: u8, browser: &Browser) -> Option<Text> {
         ),
         Some(node) => say!(
             "User {user}'s session on {node} is missing {lacks} of the confirmed items",
-            "{node:#}上，用户 {user} 的会话丢失了 {lacks} 件已确认加入的商品"
+            "用户 {user} 在{node:#}上的会话缺少 {lacks} 件已成功加购的商品"
         ),
     })
 }

@@ -58,14 +58,14 @@ settings! {
             .help(
                 "With all-to-all replication: whether the response waits for every other server to acknowledge the \
                  change.",
-                "复制到所有服务器时，是否等其他服务器都确认后再响应。",
+                "会话全量复制（all-to-all）时，是否等其他服务器全部确认后再返回响应。",
             )
             .source("Tomcat: channelSendOptions=8, asynchronous", "Tomcat：channelSendOptions=8，即异步"),
         /// Whether a server caches sessions locally instead of reloading them from Redis.
         local_copy: bool = off("local-copy")
             .named("Local cache", "本地缓存")
             .help(
-                "An ad hoc cache in front of Redis: a server reuses the sessions that it has loaded and never invalidates them.",
+                "An ad hoc cache in front of Redis: each server reuses sessions it has already loaded and never invalidates them.",
                 "在 Redis 前自建的缓存：服务器直接复用已加载的会话，没有失效机制。",
             ),
         /// Whether logged-out tokens are on a denylist in Redis.
@@ -81,13 +81,13 @@ settings! {
             .source("RFC 7519: a token is valid until it expires", "RFC 7519：令牌到期前一直有效"),
         servers: u8 = number("servers", 1..=SERVERS_MAX, 3)
             .named("Servers", "服务器数量")
-            .help("The initial number of application servers.", "开始时有多少台应用服务器。"),
+            .help("The initial number of application servers.", "应用服务器的初始数量。"),
         standby: u8 = number("standby", 0..=STANDBY_MAX, 0)
             .named("Standby servers", "备用服务器")
-            .help("Additional servers that can join during the run.", "运行过程中还可以加入多少台服务器。"),
+            .help("Additional servers that can join during the run.", "运行期间最多可新增的服务器数。"),
         users: u8 = number("users", 1..=USERS_MAX, 2)
             .named("Users", "用户数量")
-            .help("The number of users, each with one browser.", "有多少个用户，每人一个浏览器。"),
+            .help("The number of users, each with one browser.", "用户总数，每个用户使用一个浏览器。"),
         /// Whether all users are behind one NAT.
         one_network: bool = either("addresses", const { &[
             word("apart", "separate networks", "不同网段"),
@@ -111,7 +111,7 @@ settings! {
         /// Whether each tab writes a different attribute.
         own_attributes: bool = either("tabs-write", const { &[
             word("the-same", "the same attribute", "同一个属性"),
-            word("their-own", "different attributes", "各自的属性"),
+            word("their-own", "different attributes", "不同的属性"),
         ] })
             .named("Concurrent writes", "并发修改的属性")
             .help(
@@ -127,7 +127,7 @@ settings! {
         work: Span = time("work", Span::ZERO..=Span::seconds(10), Span::millis(20))
             .named("Processing time", "业务耗时")
             .help(
-                "The time a request takes between reading the session and writing it back.",
+                "The time between a request reading the session and writing it back.",
                 "服务器处理一个请求时，从读出会话到写回会话的耗时。",
             ),
         item_bytes: u32 = number("item-bytes", 1..=4_000, 100)
@@ -151,7 +151,7 @@ settings! {
             .named("Redis timeout", "Redis 超时")
             .help(
                 "How long a server waits for Redis before the request fails.",
-                "服务器最多等 Redis 多久，超过就返回错误页。",
+                "服务器等待 Redis 响应的超时时间，超时后返回错误页。",
             )
             .source("Jedis: socketTimeout 2000 ms", "Jedis：socketTimeout 2000 ms"),
         append_only: AppendOnly = choice("append-only")
@@ -173,7 +173,7 @@ settings! {
         mistake: Mistake = choice("mistake")
             .named("Mistake", "故意引入的错误")
             .help(
-                "A deliberate bug. Token and key bugs apply only when the session is stored in the cookie.",
+                "A deliberate bug. Bugs in tokens and signing keys apply only when the session is stored in the cookie.",
                 "故意引入的错误；令牌和密钥相关的错误只在会话存于 Cookie 时生效。",
             ),
     }

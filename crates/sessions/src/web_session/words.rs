@@ -42,8 +42,7 @@ pub(super) static NOT_MODELLED: &[Text] = &[
         "Redis 快照（RDB）：默认 1 到 60 分钟才生成一次，对这些运行没有影响。",
     ),
     Text::new(
-        "Tomcat's state transfer from one member, with a 60 s timeout: here a server waits for all members. \
-         Tomcat 9 and earlier also save sessions to a file on a graceful shutdown.",
+        "Tomcat's state transfer from a single member, with a 60 s timeout. Here, a server waits for all members. Tomcat 9 and earlier also save sessions to a file on graceful shutdown.",
         "Tomcat 启动时只从一个成员拉取全部会话，最多等 60 秒；这里向所有成员拉取，并等到收齐。另外，Tomcat 9 \
          及更早版本正常停止时会把会话存入文件。",
     ),
@@ -66,7 +65,7 @@ pub(super) static NOT_MODELLED: &[Text] = &[
     ),
     Text::new(
         "Health checks: a restarted load balancer assumes that all configured servers are up.",
-        "健康检查：负载均衡器重启后，认为配置中的服务器都可用。",
+        "健康检查：本模型中，负载均衡器重启后默认所有已配置的服务器都可用。",
     ),
 ];
 
@@ -86,7 +85,7 @@ const OTHERS: &[Term] = &[
         "keys",
         Text::new("keys", "密钥"),
         Text::new(
-            "A server's configured signing key and accepted keys.",
+            "The server's signing key and the keys it accepts for verification.",
             "服务器配置的签名密钥，以及验签时接受的密钥。",
         ),
     ),

@@ -28,7 +28,8 @@ impl Page<'_> {
 
     pub(super) fn table(&self, table: &Table) -> Markup {
         let (broken, held) = (self.say("can happen", "会发生"), self.say("none found", "未发现"));
-        let press = self.say("Select a cell to see the search result for that case.", "点任意一格，看它的搜索结果。");
+        let press =
+            self.say("Select a cell to see the fault search result for that case.", "点任意一格，看它的搜索结果。");
         let rows = html! {
             @for row in table.rows.iter() {
                 tr {
@@ -59,7 +60,7 @@ impl Page<'_> {
 
     pub(super) fn search(&self) -> Markup {
         let further = self.chapter.further.as_ref().zip(self.runs.further.as_ref());
-        let each = self.say("Each thumbnail is one run that the search tried.", "每张缩略图是搜索尝试过的一次运行。");
+        let each = self.say("Each thumbnail is one run that the search tried.", "每张缩略图对应搜索过程中的一次运行。");
         html! {
             section.with-run id="search" data-nodes=(self.runs.cure.run.topology.nodes.len()) {
                 h2 { (self.say("Can it still go wrong?", "还会出错吗？")) }

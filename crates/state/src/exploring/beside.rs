@@ -128,7 +128,7 @@ pub fn keep(state: &mut State) {
     bench.remember(&beside.run);
     bench.rescale(bench.axis.scale());
     state.visits += 1;
-    state.notify(Text::new("Your run was replaced by the counterexample", "已用反例替换你的运行"));
+    state.notify(Text::new("Your run was replaced by the counterexample", "已用反例替换当前运行"));
 }
 
 /// Restores the user's run.

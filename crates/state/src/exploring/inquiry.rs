@@ -143,7 +143,7 @@ impl Inquiry {
         }
         let joined = |language| titles.iter().map(|title| title.in_language(language)).collect::<Vec<_>>();
         let (en, zh) = (joined(Language::English).join("”, “"), joined(Language::SimplifiedChinese).join("”、“"));
-        say!("Your run already violates “{en}”. ", "你的运行已经违反“{zh}”。")
+        say!("Your run already violates “{en}”. ", "本次运行已违反“{zh}”。")
     }
 
     fn describe_result(&self, answer: &TaskResult) -> Text {
@@ -164,7 +164,7 @@ impl Inquiry {
                 let sentence = &account.sentence;
                 say!(
                     "Counterexample found: “{title}” is violated. {sentence}.",
-                    "找到反例：“{}”被违反。{}。",
+                    "找到反例，违反了“{}”。{}。",
                     title.zh,
                     sentence.zh
                 )
@@ -207,7 +207,7 @@ impl Inquiry {
     }
 }
 
-const MISTAKE_ALONE: Text = Text::new("The mistake alone is enough", "无需注入故障，仅这处错误就会违反性质");
+const MISTAKE_ALONE: Text = Text::new("The mistake alone is enough", "即使不注入故障，这处错误也会导致性质不成立");
 
 const LOST: Text = Text::new(
     "The search ended without a result, probably because it ran out of memory. Try fewer faults or fault types.",
@@ -232,10 +232,9 @@ fn stopped(answer: &TaskResult) -> Text {
             say!("Incomplete: {so_far}", "抽样未完成：{}", so_far.zh)
         }
         TaskResult::LoadTested(report) => report.stopped(),
-        TaskResult::Reached(_) => Text::new(
-            "Incomplete: stopped before every key event was searched",
-            "搜索未完成：已停止，部分关键事件尚未搜索",
-        ),
+        TaskResult::Reached(_) => {
+            Text::new("Incomplete: stopped with some key events not yet searched", "搜索已中止，部分关键事件尚未覆盖")
+        }
         TaskResult::Table(_) | TaskResult::Studied(_) => Text::NONE,
     }
 }

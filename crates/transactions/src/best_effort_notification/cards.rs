@@ -53,7 +53,7 @@ fn notifier_card(settings: &Settings, notifier: Option<&Notifier>, disk: &Notice
     let is_early = attempts > 1 && gap.zip(gaps.get(usize::from(attempts) - 2)).is_some_and(|(gap, due)| gap < *due);
     let (kind, label, short) = match row.status {
         Status::Due(_) if is_early => {
-            let detail = Text::new("retries ahead of schedule", "重试间隔短于规定");
+            let detail = Text::new("retries earlier than scheduled", "重试间隔短于规定");
             return flagged(card, Text::new("Too early", "过早重试"), detail);
         }
         Status::Due(_) => (
@@ -62,7 +62,7 @@ fn notifier_card(settings: &Settings, notifier: Option<&Notifier>, disk: &Notice
             Text::new("notifying", "通知中"),
         ),
         Status::Confirmed => {
-            let label = say!("confirmed at attempt {attempts}", "第 {attempts} 次通知后记为成功");
+            let label = say!("confirmed on attempt {attempts}", "第 {attempts} 次通知后记为成功");
             (BandKind::Value, label, Text::new("confirmed", "已确认"))
         }
         Status::GivenUp => {
@@ -99,7 +99,7 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
             (Text::new("rejected", "拒绝"), Some(Text::new("bad signature", "验签失败")))
         }
         Message::Notice(Notice::Failure { .. }) if !settings.confirms() => {
-            (Text::new("wrong reply", "响应格式不符"), None)
+            (Text::new("invalid response", "响应格式不符"), None)
         }
         Message::Notice(Notice::Failure { .. }) => (Text::new("failure", "失败"), None),
     };

@@ -25,7 +25,7 @@ pub enum Notice {
     Notify { event: Event, is_signed: bool },
     /// The response that counts as success: status 200 or 204 (WeChat Pay API v3), XML with SUCCESS (API v2), or the
     /// body “success” (Alipay).
-    #[word("success" = "confirmed", "确认收到（success）", "发送方认可的响应：微信支付 API v3 是状态码 200 或 204，API v2 是含 SUCCESS 的 XML，支付宝是内容为 success。")]
+    #[word("success" = "confirmed", "确认收到（success）", "表示接收成功的响应：微信支付 API v3 要求状态码为 200 或 204，API v2 要求返回含 SUCCESS 的 XML，支付宝要求响应体为 success。")]
     Success { transaction: Transaction },
     /// Any other response. The notification will be retried.
     #[word("failure" = "not confirmed", "未确认（failure）", "其他任何响应。发送方会再次通知。")]

@@ -61,7 +61,7 @@ static INTERVENTIONS: &[Intervention] = &[
         help: Text::new(
             "An attacker who knows the callback URL sends a notification for a nonexistent order, without a valid \
              signature.",
-            "攻击者知道回调地址，为一个不存在的订单发来通知，但没有有效签名。",
+            "攻击者知道回调地址，伪造了一条通知：订单并不存在，签名也无效。",
         ),
         applies: shared::is_receiver,
         arguments: &[Argument::number("transaction", "order", "订单", 1..=20_000)],

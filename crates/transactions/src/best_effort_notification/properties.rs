@@ -13,20 +13,20 @@ use faultline_sim::sorted::SortedMap;
 /// Retries follow the schedule.
 pub const SCHEDULE: PropertySpec = always(
     "keeps-to-its-schedule",
-    "No retry is sent early or exceeds the attempt limit",
-    "重试不早于规定时间，也不超过最大次数",
+    "No retry is sent too early or beyond the attempt limit",
+    "重试不提前发出，次数不超过上限",
 )
-.so_far("Every attempt is on schedule so far", "目前都按规定的时间通知")
+.so_far("Every attempt is on schedule so far", "目前通知均符合重试规则")
 .broken("An attempt violated the schedule", "有通知违反了重试规则")
-.held("Every attempt followed the schedule", "都按规定的时间通知")
+.held("Every attempt followed the schedule", "通知均按规定时间发送")
 .source("WeChat Pay, Payment notification 支付通知; Alipay, Asynchronous notification 异步通知");
 pub const TOLD_OR_GIVEN_UP: PropertySpec = eventually(
     "told-or-given-up",
     "Eventually every notification is confirmed or recorded as abandoned",
-    "每个订单的通知最终要么得到接收方确认，要么被记为已放弃",
+    "每个订单的通知最终都会被接收方确认，或被标记为已放弃",
 )
 .so_far("An order awaits confirmation", "有订单在等待确认")
-.broken("An order is still unconfirmed", "还有订单没得到确认")
+.broken("An order is still unconfirmed", "仍有订单未被确认")
 .held("Every order is confirmed or abandoned", "通知都已确认或放弃")
 .source("WeChat Pay, Payment notification 支付通知: no notification is certain to succeed");
 
@@ -73,13 +73,13 @@ impl Keeps {
             None => MonitorOutput::Unchanged,
             Some((attempts, _)) if attempts as usize > gaps.len() => MonitorOutput::Broken(say!(
                 "the notification for order {transaction:#} is sent again, although the schedule allows only {attempts} attempts",
-                "订单 {transaction:#} 已通知 {attempts} 次，次数用完后又通知了一次"
+                "订单 {transaction:#} 的通知已达到 {attempts} 次上限，却仍再次发送"
             )),
             Some((attempts, early)) => {
                 let early = early.short();
                 MonitorOutput::Broken(say!(
                     "the retry after attempt {attempts} for order {transaction:#} is sent {early} too early",
-                    "订单 {transaction:#} 的第 {attempts} 次通知之后，重试比规定时间提前了 {early}"
+                    "订单 {transaction:#} 第 {attempts} 次通知后的重试比规定时间提前了 {early}"
                 ))
             }
         }
@@ -96,7 +96,7 @@ fn confirmed_or_abandoned() -> Box<dyn Monitor> {
         outstanding.judge(super::first_unsettled(view), |transaction| {
             say!(
                 "the notification for order {transaction:#} is neither confirmed nor abandoned",
-                "订单 {transaction:#} 的通知既没有得到接收方确认，也没有被记为已放弃"
+                "订单 {transaction:#} 的通知既未被接收方确认，也未被标记为已放弃"
             )
         })
     })

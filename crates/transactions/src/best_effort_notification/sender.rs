@@ -19,10 +19,10 @@ pub enum Row {
     #[word("order-committed" = "order committed", "订单：已提交", "发送方订单表中已提交的一行记录。")]
     Committed { event: Event },
     /// The broker has stored this order's message.
-    #[word("handed-over" = "handed over", "消息已入队", "这个订单的消息已经存入消息队列。")]
+    #[word("handed-over" = "enqueued", "消息已入队", "这个订单的消息已经存入消息队列。")]
     HandedOver { transaction: Transaction },
-    /// The sender refused this order, and a retry gets the same response.
-    #[word("order-rejected" = "order rejected", "订单：已拒绝", "发送方拒绝了这个订单，重复请求也得到同样的响应。")]
+    /// The sender rejected this order; a retry gets the same response.
+    #[word("order-rejected" = "order rejected", "订单：已拒绝", "发送方已拒绝该订单，重试也会返回相同的结果。")]
     Rejected { transaction: Transaction },
 }
 

@@ -31,8 +31,7 @@ settings! {
         schedule: Schedule = choice("schedule")
             .named("Retry schedule", "通知规则")
             .help(
-                "The provider whose rules the notifier follows: retry intervals, number of attempts, and which \
-                 response counts as success.",
+                "Which payment provider's rules the notifier follows: retry intervals, number of attempts, and what counts as a successful response.",
                 "采用哪家支付平台的规则：重试间隔、通知次数，以及哪种响应算成功。",
             )
             .source(
@@ -47,13 +46,13 @@ settings! {
             )
             .source("WeChat Pay, Notes on callbacks: respond within 5 s", "微信支付《回调通知注意事项》：5 秒内响应"),
         says_success: bool = unless("answers", const { &[
-            word("success", "as the sender requires", "按发送方的要求"),
+            word("success", "in the format the sender requires", "符合发送方要求"),
             word("other", "status 200 with the body “ok”", "状态码 200，内容为 ok"),
         ] })
             .named("Response", "响应内容")
             .help(
-                "What the receiver returns on success. WeChat Pay's API v3 accepts status 200 with any body; its API v2 and Alipay check the body.",
-                "接收方处理完之后返回什么。微信支付 API v3 只看状态码，200 就算确认；另外两种规则要看响应内容。",
+                "What the receiver returns on success. WeChat Pay API v3 accepts status 200 with any body; WeChat Pay API v2 and Alipay check the body.",
+                "接收方处理成功后返回的内容。微信支付 API v3 只要求状态码为 200；API v2 和支付宝还会检查响应体。",
             )
             .source(
                 "WeChat Pay, Payment notification; Alipay, Asynchronous notification",
@@ -62,8 +61,7 @@ settings! {
         failures: u8 = number("failures", 0..=20, 0)
             .named("Receiver failures", "接收方失败次数")
             .help(
-                "How many times the receiver fails on each notification before succeeding. A failure changes nothing \
-                 and returns status 500.",
+                "How many times each notification fails at the receiver before it succeeds. A failed attempt returns HTTP 500 and has no side effects.",
                 "每条通知在处理成功之前失败的次数。失败时不修改数据，返回状态码 500。",
             )
             .source("none", "无"),
@@ -83,7 +81,7 @@ settings! {
             )
             .source(
                 "off, to show why reconciliation is needed; WeChat Pay issues a daily statement",
-                "默认不对账，以便看出对账的作用；微信支付的账单每天一份",
+                "默认关闭，以便演示对账的必要性；微信支付每天提供一份账单",
             ),
         answer_timeout: Span = shared::ANSWER_TIMEOUT,
         latency_model: LatencyModel = shared::LATENCY_MODEL,

@@ -4,21 +4,18 @@ use faultline_components::messaging::words;
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "The sender commits first, then notifies the receiver and retries on a published backoff schedule (15 s, 15 s, \
-     30 s and longer) until it is acknowledged or runs out of attempts. WeChat Pay's API v3 checks the HTTP status, \
-     while Alipay checks the body. The receiver must verify the signature, be idempotent, and reconcile to recover \
-     missed notifications.",
+    "The sender commits first, then notifies the receiver and retries on a published backoff schedule (15 s, 15 s, 30 s and longer) until it gets an acknowledgement or runs out of attempts. WeChat Pay's API v3 checks the HTTP status, while Alipay checks the body. The receiver must verify the signature, be idempotent, and reconcile to recover missed notifications.",
     "发送方先提交，再通知接收方，失败就按公布的递增间隔（15 秒、15 秒、30 秒……）重试，直到接收方确认或达到最大次数。确认方式因平台而异：微信支付 API v3 看 HTTP 状态码，支付宝看响应内容。接收方必须验签、保证幂等，并通过对账补上遗漏的通知。",
 );
 
 pub static MODELLED: &[Text] = &[
     Text::new(
         "The exact retry schedules published by WeChat Pay and Alipay, the response that each accepts, and what happens after the last attempt.",
-        "微信支付与支付宝公布的通知间隔（精确到秒）、各自认可的响应，以及最后一次通知之后的处理。",
+        "微信支付与支付宝公布的通知间隔（精确到秒）、各自要求的响应格式，以及最后一次通知之后的处理方式。",
     ),
     Text::new(
         "A notifier that consumes from a broker and stores its tasks in a durable table or, as a deliberate mistake, an in-memory queue.",
-        "消息队列下游的通知服务：通知表持久化到磁盘，也可以故意改用内存队列。",
+        "通知服务：消费队列中的消息，把任务持久化到通知表；也可改用内存队列来演示错误做法。",
     ),
     Text::new(
         "Invalid, late and lost responses; forged notifications and signatures; a query API and reconciliation.",
@@ -30,7 +27,7 @@ pub static NOT_MODELLED: &[Text] = &[
     Text::new("Cryptography: a signature is simply valid or invalid.", "密码学细节：这里的签名只区分有效和无效。"),
     Text::new(
         "Rate limits, multiple receivers, and late or incorrect statements.",
-        "限流、多个接收方，以及迟到或有差错的对账单。",
+        "限流；多个接收方；对账单延迟或出错。",
     ),
 ];
 
@@ -77,7 +74,7 @@ const OWN: &[Term] = &[
     ),
     term(
         "given-up",
-        Text::new("given up", "已放弃"),
+        Text::new("abandoned", "已放弃"),
         Text::new("The last attempt failed, and there are no more retries.", "最后一次通知也失败了，不再重试。"),
     ),
     term(

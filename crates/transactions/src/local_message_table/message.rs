@@ -27,13 +27,13 @@ pub enum Table {
     #[request("poll", "轮询", "中继轮询消息表中待发送的记录。")]
     Poll,
     /// A relay tails the binlog and receives each row as it commits.
-    #[request("capture", "变更捕获", "中继订阅 binlog，每行记录一提交就能收到。")]
+    #[request("capture", "CDC 订阅", "中继订阅 binlog，每行记录一提交就能收到。")]
     Capture,
     /// Pending outbox rows.
-    #[word("rows", "待发送的行", "消息表中待发送的行。")]
+    #[word("rows", "待发送记录", "消息表中待发送的行。")]
     Rows { rows: Vec<(RowId, Event)> },
     /// The broker has stored this row's message.
-    #[request("mark-sent" = "mark sent", "标记已发送（mark sent）", "这一行的消息已存入消息队列。")]
+    #[request("mark-sent" = "mark sent", "标记已发送（mark sent）", "该行对应的消息已写入消息队列。")]
     #[about(transaction)]
     MarkSent { row: RowId, transaction: Transaction },
     /// The outbox row is now marked as sent.
@@ -56,7 +56,7 @@ pub enum SenderTimer {
     /// The local transaction finishes and commits.
     #[word("work" = "local transaction", "执行本地事务", "本地事务执行完毕，准备提交。")]
     Work(Transaction),
-    /// The callback for a sent message has timed out.
+    /// The sender times out waiting for a message's callback.
     #[word("rescan", "重新扫表", "消息已发出，但等待回执超时。")]
     Rescan(Transaction),
     /// The broker has not acknowledged a message.
@@ -68,7 +68,7 @@ pub enum SenderTimer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum RelayTimer {
     /// The next poll of the outbox is due.
-    #[word("poll-interval" = "poll interval", "轮询间隔", "到了下一次查询消息表的时间。")]
+    #[word("poll-interval" = "poll interval", "轮询间隔", "轮询间隔已到，再次查询消息表。")]
     Interval,
     /// The broker has not acknowledged a message.
     #[kind("republish")]

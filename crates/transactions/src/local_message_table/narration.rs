@@ -58,7 +58,7 @@ impl Narrator<'_> {
             }
             return (node == CLIENT).then(|| {
                 Text::new(
-                    "An order deducts stock in one database and records a charge in another. No transaction spans both, so they are linked by a message that must take effect exactly once",
+                    "An order deducts stock in one database and records a charge in another. No transaction spans both databases, so the first write triggers the second through a message, which must take effect exactly once",
                     "一个订单要在一个数据库里扣库存，在另一个数据库里收款。由于没有跨库事务，前者提交后要靠消息通知后者，而且消息必须恰好生效一次",
                 )
             });
@@ -70,7 +70,7 @@ impl Narrator<'_> {
                     say!("{here} restarts with an empty outbox", "{here:#}重启，消息表里没有未完成的消息",)
                 }
                 _ => say!(
-                    "{here} restarts with messages still outstanding in its outbox ({rows} in total)",
+                    "{here} restarts with pending messages in its outbox ({rows} in total)",
                     "{here:#}重启，消息表里还有 {rows} 条未完成的消息",
                 ),
             });
@@ -101,8 +101,8 @@ impl Narrator<'_> {
                         "订单 {transaction:#} 的消息已在消息队列落盘，{here:#}这时才把该行标记为已发送",
                     ),
                     false => say!(
-                        "The broker has stored order {transaction:#}; {here} has no row to mark",
-                        "消息队列已保存订单 {transaction:#}，{here:#}没有要标记的行",
+                        "The broker has stored order {transaction:#}; {here} has no outbox row to mark as sent",
+                        "消息队列已保存订单 {transaction:#}，{here:#}没有需要标记的消息记录",
                     ),
                 })
             }
@@ -148,7 +148,7 @@ impl Narrator<'_> {
                     (false, _) => say!(
                         "{here} begins the local transaction for order {transaction:#} ({en}) without consulting \
                          Payments",
-                        "{here:#}开始执行订单 {transaction:#} 的本地事务（{zh}），无需支付服务参与",
+                        "{here:#}开始执行订单 {transaction:#} 的本地事务（{zh}），不调用支付服务",
                     ),
                 })
             }
@@ -169,7 +169,7 @@ impl Narrator<'_> {
                     ),
                     None => say!(
                         "{here} receives a callback for order {transaction:#}, which has no pending outbox row",
-                        "{here:#}收到订单 {transaction:#} 的回执，消息表里已没有对应的待处理行",
+                        "{here:#}收到订单 {transaction:#} 的回执，但消息表里已没有对应的待处理记录",
                     ),
                 })
             }
@@ -207,7 +207,7 @@ impl Narrator<'_> {
                         "{here:#}先把 {count} 行标记为已发送，再发送：两步之间宕机就会丢消息",
                     ),
                     _ => say!(
-                        "{here} fetches the pending rows ({count} in total) and marks each as sent only after publishing it: at-least-once delivery",
+                        "{here} fetches the pending rows ({count} in total) and marks each as sent only after publishing it, which gives at-least-once delivery",
                         "{here:#}有 {count} 条消息要发送，发送成功后才标记：至少投递一次，可能重复",
                     ),
                 }
@@ -221,7 +221,7 @@ impl Narrator<'_> {
             Table::Marked { transaction, .. } => match self.moment.sends("publish") {
                 true => say!(
                     "{here} publishes order {transaction:#} after its row has already been marked as sent",
-                    "消息表里已经标记为已发送，{here:#}这时才发送订单 {transaction:#} 的消息",
+                    "{here:#}先在消息表中标记了“已发送”，现在才发送订单 {transaction:#} 的消息",
                 ),
                 false => say!(
                     "Order {transaction:#} is marked as sent in the outbox, so {here} is done with it",
@@ -270,7 +270,7 @@ impl Narrator<'_> {
                 "{here:#}库存不足，拒绝订单 {transaction:#}：没有提交任何数据",
             ),
             Record::Row(Change::Refused { transaction, .. }) => say!(
-                "Order {transaction:#} is recorded as rejected by Payments: stock is deducted but nothing is charged, so it needs manual handling",
+                "Order {transaction:#} is recorded as rejected by Payments: stock was deducted but nothing was charged, so manual intervention is needed",
                 "订单 {transaction:#} 已标记为“支付服务拒绝”：库存已扣减，但没有收款，需要人工处理",
             ),
             Record::Row(Change::Done { transaction, .. }) => say!(
@@ -313,7 +313,7 @@ impl Narrator<'_> {
             RelayTimer::Republish(transaction) => say!(
                 "The broker hasn't acknowledged order {transaction:#}, so {here} resends it, which may create a \
                  duplicate",
-                "消息队列没有确认订单 {transaction:#} 的消息，{here:#}重发，可能产生重复消息",
+                "消息队列未确认订单 {transaction:#} 的消息，因此{here:#}重新发送，这可能导致消息重复",
             ),
         }
     }
@@ -327,7 +327,7 @@ impl Narrator<'_> {
             let rows = disk.table.rows().count();
             return (rows > 0).then(|| {
                 say!(
-                    "{here} crashes; the outstanding messages in its outbox ({rows} in total) are safe on disk",
+                    "{here} crashes; the pending messages in its outbox ({rows} in total) are safe on disk",
                     "{here:#}宕机；磁盘上的消息表还在，有 {rows} 条未完成的消息",
                 )
             });
@@ -336,7 +336,7 @@ impl Narrator<'_> {
             return Some(match state_before.is_idle() {
                 true => say!(
                     "{here} crashes with nothing in flight; pending messages are in the outbox",
-                    "{here:#}宕机，没有正在发送的消息；待发送的都在消息表里",
+                    "{here:#}宕机，此时没有在途消息；待发送的消息仍保存在消息表中",
                 ),
                 false => say!(
                     "{here} crashes with unacknowledged messages in flight; the outbox records which are still \

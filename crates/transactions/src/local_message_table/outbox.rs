@@ -46,10 +46,10 @@ pub enum Change {
     #[about(transaction)]
     Done { row: RowId, transaction: Transaction },
     /// An outbox update: the receiver refused the order.
-    #[word("row-refused" = "row refused", "消息记录：被拒绝", "更新消息表：接收方拒绝执行。")]
+    #[word("row-refused" = "marked rejected", "消息记录：被拒绝", "更新消息表：接收方拒绝执行。")]
     #[about(transaction)]
     Refused { row: RowId, transaction: Transaction },
-    /// The sender refused this order, and a retry gets the same response.
+    /// The sender rejected this order, and will return the same response to any retry.
     #[word("order-rejected" = "order rejected", "订单：已拒绝", "发送方拒绝了这个订单，重复请求也得到同样的响应。")]
     Rejected { transaction: Transaction },
 }

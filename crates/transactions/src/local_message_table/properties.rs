@@ -14,7 +14,7 @@ use faultline_sim::sorted::SortedMap;
 pub const IN_ORDER: PropertySpec = always(
     "in-order-for-each-product",
     "Per-key ordering: for each product, Payments applies orders in the same sequence as Stock committed them",
-    "按 key 有序：同一商品的订单，支付服务的执行顺序与库存服务的提交顺序一致",
+    "按 key 有序：对于同一商品的订单，支付服务的执行顺序与库存服务的提交顺序一致",
 )
 .so_far("No reordering so far", "同一商品的订单暂无乱序")
 .broken("Per-product ordering was violated", "同一商品的订单出现乱序")
@@ -24,7 +24,7 @@ pub const OUTBOX_EMPTY: PropertySpec =
     eventually("the-table-empties", "The outbox eventually drains", "消息表里的消息最终都会处理完")
         .so_far("A message is pending in the outbox", "消息表里有待处理消息")
         .broken("A message is stuck in the outbox", "有消息滞留在消息表里")
-        .held("The outbox is drained", "消息表里没有待处理消息")
+        .held("The outbox has drained", "消息表里没有待处理消息")
         .source("Richardson, Microservices Patterns, 2018, §3.3");
 
 /// All properties.

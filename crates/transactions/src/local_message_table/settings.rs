@@ -69,16 +69,16 @@ settings! {
         batch: u32 = number("batch", 1..=10_000, 100)
             .named("Batch size", "每批行数")
             .help("The maximum number of rows per poll.", "中继一次最多取多少行。")
-            .source("a common LIMIT for such a query", "这类查询常用的上限"),
+            .source("a common LIMIT for such a query", "这类查询常用的 LIMIT 值"),
         callback: bool = on("callback")
             .named("Callback", "回执")
             .help(
                 "Whether the receiver confirms each message with a callback; the sender resends until the callback arrives. Without callbacks, the broker's acknowledgement is enough.",
-                "接收方执行之后是否通知发送方。开启时，没收到回执就会重发；关闭时，消息队列确认收到就算完成。",
+                "接收方处理完消息后是否发送回执。开启后，发送方会一直重发，直到收到回执；关闭后，消息队列确认收到即视为完成。",
             )
             .source(
                 "on, to detect lost messages; Debezium's outbox has no callbacks",
-                "默认开启，消息丢了也能发现；Debezium 的 outbox 没有回执",
+                "默认开启，以便发现消息丢失；Debezium 的 outbox 没有回执",
             ),
         rescan: Span = time("rescan", Span::millis(10)..=shared::TIME_MAX, Span::seconds(10))
             .named("Rescan interval", "重新扫表间隔")
@@ -101,7 +101,7 @@ settings! {
                 "The mean time from assigning the row ID to the commit. Each order takes a random time between zero and twice this value.",
                 "本地事务从分配自增 ID 到提交的平均耗时；每个订单的实际耗时在 0 到该值的两倍之间随机取值。",
             )
-            .source("0: a commit takes one disk write", "0：提交只需一次刷盘的时间"),
+            .source("0: a commit takes one disk write", "0：提交只耗费一次刷盘的时间"),
         answer_timeout: Span = shared::ANSWER_TIMEOUT,
         latency_model: LatencyModel = shared::LATENCY_MODEL,
         latency: Span = shared::LATENCY,
@@ -131,7 +131,7 @@ pub enum Mistake {
     #[mistake("mark-before-send", "还没发送就标记为已发送", messaging::claim::IN_HANDS)]
     MarkBeforeSend,
     /// send only rows above the highest ID sent so far
-    #[mistake("skip-gaps", "只发送 ID 大于已发送最大 ID 的行", messaging::claim::IN_HANDS)]
+    #[mistake("skip-gaps", "只扫描上次发送的最大 ID 之后的行", messaging::claim::IN_HANDS)]
     SkipGaps,
     /// the sender doesn't deduplicate by order ID
     #[mistake("forgets-orders", "发送方不按订单号去重", flexible::claim::NO_EFFECT_TWICE)]
@@ -246,7 +246,7 @@ impl Settings {
         if self.relaying == Relaying::Capture && self.relays > 1 {
             return Some(Text::new(
                 "relaying=capture reads a single log in order and requires relays=1",
-                "relaying=capture 按顺序读取一份日志，只能用 relays=1",
+                "relaying=capture 需要顺序读取同一份日志，因此要求 relays=1",
             ));
         }
         if self.transport == Transport::Broker {

@@ -12,11 +12,11 @@ pub const SUMMARY: Text = Text::new(
 pub static MODELLED: &[Text] = &[
     Text::new(
         "Both services' databases, with local transactions, the outbox, the dedup table, and disks on which fsynced writes survive a crash.",
-        "两个服务各自的数据库，包括本地事务、消息表、去重表，以及宕机后保留已落盘数据的磁盘。",
+        "两个服务各自的数据库，包括本地事务、消息表、去重表和磁盘（已落盘的数据宕机后不丢失）。",
     ),
     Text::new(
-        "Relays that poll, with or without row locks, or use CDC; row IDs assigned before the commit.",
-        "轮询（可加行锁）或订阅 binlog（CDC）的中继；自增 ID 在提交之前分配。",
+        "Polling relays (with or without row locks) and CDC relays; row IDs assigned before commit.",
+        "中继支持轮询（可加行锁）和订阅 binlog（CDC）；自增 ID 在提交之前分配。",
     ),
     Text::new(
         "A broker with a durable log, redelivery and per-key ordering; or direct calls with callbacks and rescans.",

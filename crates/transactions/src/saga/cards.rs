@@ -47,10 +47,10 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Opti
                 Text::new("compensated the pivot", "补偿了不可撤销的步骤"),
             )
         } else if last(Operation::Action).any(|(transaction, later)| Some(transaction) == undone && later > step) {
-            let detail = Text::new("compensated before a later step", "未按逆序补偿");
+            let detail = Text::new("not compensated in reverse order", "未按逆序补偿");
             flagged(card, Text::new("Wrong order", "顺序错误"), detail)
         } else if let Some(detail) = stuck {
-            flagged(card, Text::new("Stuck", "卡住"), detail)
+            flagged(card, Text::new("Stuck", "停滞"), detail)
         } else {
             card
         });
@@ -69,7 +69,7 @@ fn stuck(settings: &Settings, orchestrator: &Orchestrator, service: &Service) ->
             Some(Text::new("rejects every retry", "每次重试都被拒绝"))
         }
         SagaState::Back { .. } if service.lacks(entry.order) => {
-            Some(Text::new("cannot compensate: already spent", "钱已花，无法补偿"))
+            Some(Text::new("cannot compensate: funds already spent", "余额已花掉，无法补偿"))
         }
         SagaState::Back { .. } if service.failing().contains(&transaction) => {
             Some(Text::new("compensation keeps failing", "补偿一直失败"))
@@ -90,7 +90,7 @@ fn client_card(settings: &Settings, client: Option<&Client>, is_undone: &dyn Fn(
     }
     let label = Text::new("told “shipped”, but rolled back", "已通知发货，订单却已撤销");
     card.band(Some(Band::new(BandKind::FalseBelief, label, Text::new("misled", "通知有误"))))
-        .alert(Some(Text::new("Misled", "通知有误")))
+        .alert(Some(Text::new("Misinformed", "通知有误")))
 }
 
 fn orchestrator_card(moment: &Moment, settings: &Settings, orchestrator: Option<&Orchestrator>, disk: &Log) -> Card {

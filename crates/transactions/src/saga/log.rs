@@ -12,19 +12,19 @@ pub use crate::deprecated::saga_log::*;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Record {
     /// A log record: a saga begins.
-    #[word("opened", "已开启", "日志记录：一个 Saga 开始。")]
+    #[word("opened", "已开启", "日志记录：Saga 已开始。")]
     Opened { transaction: Transaction, order: Order },
     /// A log record: the step has committed.
     #[word("step-done", "步骤完成", "日志记录：这一步已提交。")]
     StepDone { transaction: Transaction, step: u8 },
     /// A log record: the saga starts compensating.
-    #[abort("turned", "开始补偿", "日志记录：Saga 开始补偿，不再向前执行。")]
+    #[abort("turned" = "compensating", "开始补偿", "日志记录：Saga 开始补偿，不再向前执行。")]
     Turned { transaction: Transaction, step: u8 },
     /// A log record: the step is compensated.
     #[word("step-undone", "步骤已补偿", "日志记录：这一步已补偿。")]
     StepUndone { transaction: Transaction, step: u8 },
     /// A log record: all steps have completed, or all started steps have been compensated.
-    #[decision("ended", "结束", "日志记录：所有步骤已完成，或已开始的步骤都已补偿。")]
+    #[decision("ended", "结束", "日志记录：所有步骤已完成，或补偿已全部完成。")]
     Ended { transaction: Transaction, outcome: Outcome },
     /// A log record: all semantic locks are released.
     ///

@@ -25,7 +25,7 @@ pub enum Message {
     /// The step failed a business check.
     ///
     /// dtm: FAILURE, 409.
-    #[word("refused", "拒绝", "这一步没有通过业务检查。")]
+    #[word("refused" = "rejected", "拒绝", "这一步没有通过业务检查。")]
     Refused { transaction: Transaction },
     /// Another saga holds the row’s semantic lock: retry later.
     ///
@@ -44,17 +44,17 @@ pub enum Message {
     /// The semantic lock is released.
     #[word("finished", "已解锁", "语义锁已释放。")]
     Finished { transaction: Transaction },
-    /// An event: this step has committed, which triggers the next.
-    #[request("happened", "步骤完成", "事件：这一步已提交，触发下一步。")]
+    /// An event announcing that this step has committed. It triggers the next step.
+    #[request("happened" = "step completed", "步骤完成", "事件：这一步已提交，触发下一步。")]
     Happened { transaction: Transaction, order: Order },
-    /// An event: this step is rolled back, which triggers the previous compensation.
-    #[abort("unwound", "回滚", "事件：这一步已回滚，触发前一步的补偿。")]
+    /// An event: this step has been rolled back, which triggers compensation of the previous step.
+    #[abort("unwound" = "compensated", "回滚", "事件：这一步已回滚，触发前一步的补偿。")]
     Unwound { transaction: Transaction, order: Order },
     /// Acknowledges an event, so that it is not republished.
-    #[word("noted", "确认", "事件已被接收方持久化，不必重发。")]
+    #[word("noted" = "ack", "确认", "事件已被接收方持久化，不必重发。")]
     Noted { transaction: Transaction, unwound: bool },
     /// An SMS telling the customer that the order is on its way. It cannot be compensated.
-    #[word("text", "短信", "通知顾客已发货的短信，无法补偿。")]
+    #[word("text" = "SMS", "短信", "给顾客发送发货短信，这一步无法补偿。")]
     Text { transaction: Transaction },
 }
 
@@ -67,7 +67,7 @@ pub enum Timer {
     /// The saga has not completed in time.
     #[word("global" = "saga timeout", "Saga 超时", "Saga 没有在时限内完成。")]
     Global(Transaction),
-    /// Retries an unanswered call or an unacknowledged event.
+    /// Retries a call that got no response, or an unacknowledged event.
     #[word("retry", "重试", "重试没有响应的调用，或重发未确认的事件。")]
     Retry(Transaction),
 }

@@ -66,16 +66,19 @@ static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: "mend",
         name: Text::new("Service recovers", "补偿恢复正常"),
-        help: Text::new("The service can compensate this order again.", "该服务恢复正常，可以补偿这个订单。"),
+        help: Text::new(
+            "The service recovers, so compensation for this order can now succeed.",
+            "该服务恢复正常，可以补偿这个订单。",
+        ),
         applies: is_participant,
         arguments: TRANSACTION,
     },
     Intervention {
         key: "spend",
-        name: Text::new("Credited funds are spent", "入账的钱被花掉"),
+        name: Text::new("Credited funds are spent", "入账资金已被使用"),
         help: Text::new(
-            "All funds that orders have credited to this row are spent, for example on paying a supplier. A semantic lock prevents this.",
-            "该订单记入这一行的款项全部被花掉，例如付给了供应商。加了语义锁的行不受影响。",
+            "Spends all the funds that orders have credited to this row, for example to pay a supplier. A semantic lock prevents this.",
+            "订单记入这一行的款项被全部支出，例如付给供应商。加了语义锁的行不受影响。",
         ),
         applies: is_participant,
         arguments: ROW,

@@ -12,7 +12,7 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 
 /// Compensation runs in reverse step order.
 pub const LAST_FIRST: PropertySpec =
-    always("last-step-is-undone-first", "Steps are compensated in reverse order", "按步骤的逆序补偿")
+    always("last-step-is-undone-first", "Compensations run in reverse order", "按步骤的逆序补偿")
         .so_far("Compensation order is correct so far", "目前补偿顺序正确")
         .broken("Steps were compensated out of order", "补偿顺序错误")
         .held("Steps were compensated in reverse order", "均按逆序补偿")
@@ -23,7 +23,7 @@ pub const NO_WAY_BACK: PropertySpec = always(
     "关键步骤完成之后，不再补偿任何步骤",
 )
 .so_far("No compensation after the pivot so far", "关键步骤之后暂无补偿")
-.broken("Compensation ran after the pivot", "关键步骤之后仍做了补偿")
+.broken("Compensation ran after the pivot", "关键步骤提交后仍执行了补偿")
 .held("No compensation after the pivot", "关键步骤之后没有补偿")
 .source("Richardson 2018, §4.3: after the pivot only forward");
 pub const TOLD_THE_TRUTH: PropertySpec = always(
@@ -106,7 +106,7 @@ impl ReverseOrder {
                         let (here, later) =
                             (service_name::<SagaProbe>(view, node), service_name::<SagaProbe>(view, *later));
                         return MonitorOutput::Broken(say!(
-                            "{here} compensated order {transaction:#} before the later step at {later} was compensated",
+                            "{here} compensated order {transaction:#} out of sequence: the later step at {later} had not been compensated yet",
                             "{}服务已补偿订单 {transaction:#}，但排在其后的{}服务尚未补偿",
                             here.zh,
                             later.zh
@@ -175,7 +175,7 @@ impl NotificationIsFinal {
         match wrong {
             Some(transaction) => MonitorOutput::Broken(say!(
                 "the customer was told by SMS that order {transaction:#} had shipped, but it was rolled back",
-                "已发短信通知顾客订单 {transaction:#} 已发货，订单却被回滚：短信无法撤回"
+                "顾客已收到订单 {transaction:#} 的发货短信，订单却被回滚，而短信无法撤回"
             )),
             None => MonitorOutput::Unchanged,
         }

@@ -36,7 +36,7 @@ settings! {
             .named("Recovery", "恢复方向")
             .help(
                 "When a step fails: compensate the earlier steps (backward), or retry until it succeeds (forward).",
-                "某一步失败时：补偿已完成的步骤（向后），还是重试到成功（向前）。",
+                "某一步失败时的恢复方式：补偿已完成的步骤（向后恢复），或重试直到成功（向前恢复）。",
             )
             .source(
                 "Garcia-Molina, Salem 1987; Seata: RecoverStrategy Compensate, Forward",
@@ -47,7 +47,7 @@ settings! {
             .named("Pivot", "关键步骤")
             .help(
                 "The step that cannot be compensated: once it commits, only forward recovery is possible. 0 means no pivot.",
-                "无法补偿的那一步（pivot）：一旦提交，Saga 就只能向前恢复。取 0 表示每一步都可补偿。",
+                "指定哪一步不可补偿（pivot）：该步骤提交后，Saga 只能向前恢复。0 表示所有步骤均可补偿。",
             )
             .source(
                 "Richardson, Microservices Patterns, 2018, §4.3.2",
@@ -56,12 +56,12 @@ settings! {
         /// Whether steps that credit a spendable amount come last.
         credits_last: bool = either("steps", const { &[
             word("as-listed", "as listed", "按列出的顺序"),
-            word("credits-last", "credits last", "入账放最后"),
+            word("credits-last", "credit steps last", "入账放最后"),
         ] })
             .named("Order of steps", "步骤顺序")
             .help(
                 "Run the services in the listed order, or move steps that credit money or points to the end.",
-                "按服务列出的顺序执行，或把钱、积分等入账步骤放到最后。",
+                "按服务的排列顺序执行，或把入账类步骤（增加余额、积分等）放到最后。",
             )
             .source("Richardson 2018, §4.3: reordering the steps", "Richardson 2018，§4.3：调整步骤的顺序"),
         guarded: bool = unless("guard", const { &[
@@ -71,15 +71,14 @@ settings! {
             .named("Guard", "防护机制")
             .help(
                 "How a service handles duplicate calls, null compensations and steps that arrive after their compensation.",
-                "服务如何保证幂等，以及如何处理空补偿和悬挂。",
+                "服务保证幂等、处理空补偿和悬挂的方式。",
             )
             .source("dtm: client/dtmcli/barrier.go", "dtm：client/dtmcli/barrier.go"),
         isolation: Isolation = choice("isolation")
             .named("Countermeasure", "隔离对策")
             .help(
-                "How the saga makes up for its lack of isolation: commutative updates, a semantic lock on each \
-                 changed row, or rereading a value before restoring it.",
-                "如何弥补 Saga 缺失的隔离性：可交换更新、给改过的行加语义锁，或写回旧值之前先比较。",
+                "How the saga mitigates its lack of isolation: commutative updates, a semantic lock on each modified row, or rereading a value before restoring it.",
+                "弥补 Saga 缺少隔离性的方式：可交换更新、给修改过的行加语义锁，或写回旧值前先比较。",
             )
             .source(
                 "Frank, Zahle 1998; Richardson 2018, §4.3. His “reread value” is stricter: the saga aborts, and may \
@@ -145,7 +144,7 @@ pub enum TextMessage {
     #[word("late", "结束时发")]
     WhenItIsOver,
     /// with the first step
-    #[mistake("early", "随第一步发", properties::TOLD_THE_TRUTH)]
+    #[mistake("early", "第一步就发送", properties::TOLD_THE_TRUTH)]
     WithTheFirstStep,
 }
 
@@ -159,7 +158,7 @@ pub enum Mistake {
     #[mistake("compensate-in-order", "先补偿第一步", properties::LAST_FIRST)]
     CompensateInOrder,
     /// compensate after the pivot
-    #[mistake("compensate-after-pivot", "越过关键步骤后仍补偿", properties::NO_WAY_BACK)]
+    #[mistake("compensate-after-pivot", "关键步骤完成后仍补偿", properties::NO_WAY_BACK)]
     CompensateAfterPivot,
 }
 
@@ -246,7 +245,7 @@ impl Settings {
         if self.choreographed && self.has_semantic_locks() {
             return Some(say!(
                 "semantic locks need an orchestrator to release them: style=orchestrated",
-                "语义锁需要由编排器释放：style=orchestrated"
+                "语义锁由编排器释放，因此需要 style=orchestrated"
             ));
         }
         let (pivot, steps) = (self.pivot, self.steps());

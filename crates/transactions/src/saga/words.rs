@@ -3,20 +3,18 @@
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "A long transaction is split into local transactions that commit at once, each with a compensation. If a step \
-     fails, the earlier ones are compensated in reverse order, or the step is retried until it succeeds. No locks are \
-     held between steps, so there is no isolation: other transactions can read changes that are later undone.",
-    "把长事务拆成多个立即提交的本地事务，每个都配一个补偿操作。某一步失败，就逆序补偿，或者重试到成功。步骤之间不持锁，代价是没有隔离性：其他事务可能读到之后会被撤销的改动。",
+    "A long transaction is split into local transactions, each of which commits immediately and has a compensation. If a step fails, either the earlier steps are compensated in reverse order or the failed step is retried until it succeeds. No locks are held between steps, so there is no isolation: other transactions can read changes that are later undone.",
+    "把长事务拆成多个立即提交的本地事务，每个都配一个补偿操作。某一步失败，就逆序补偿，或重试直到成功。步骤之间不持锁，代价是没有隔离性：其他事务可能读到中间状态，而这些修改之后可能被撤销。",
 );
 
 pub static MODELLED: &[Text] = &[
     Text::new(
-        "Orchestration with a log of every response, and choreography with an outbox in each service’s database.",
+        "Orchestration, with every response logged, and choreography, with an outbox in each service’s database.",
         "编排式：每个响应都写日志；协同式：事件保存在各服务的本地消息表里，直到被确认。",
     ),
     Text::new(
-        "Backward and forward recovery, a pivot, failing compensations, and dtm’s barrier, based on its source code (barrier.go).",
-        "向后与向前恢复、关键步骤（pivot）、会失败的补偿，以及按源码（barrier.go）实现的 dtm 屏障表。",
+        "Backward and forward recovery, a pivot step, failing compensations, and dtm’s barrier (modelled on barrier.go).",
+        "向后恢复与向前恢复、关键步骤（pivot）、补偿失败，以及参照源码（barrier.go）实现的 dtm 屏障表。",
     ),
     Text::new(
         "Irreversible effects: money that has been spent, an SMS that has been sent.",
@@ -31,7 +29,7 @@ pub static MODELLED: &[Text] = &[
 pub static NOT_MODELLED: &[Text] = &[
     Text::new(
         "Parallel steps, nested sagas, compensations that are not the exact inverse of their step.",
-        "并行步骤、嵌套 Saga，以及不是原步骤逆操作的补偿。",
+        "并行步骤、嵌套 Saga，以及无法完全抵消正向操作的补偿。",
     ),
     Text::new(
         "A message broker: here events go directly between services. For a model with a broker, see the transactional message scenarios.",
@@ -92,7 +90,7 @@ const OTHERS: &[Term] = &[
         Text::new("spent", "资金支出"),
         Text::new(
             "An unrelated local transaction spends the funds credited by orders.",
-            "另一个本地事务花掉了订单入账的钱。",
+            "订单入账的资金被另一个无关的本地事务支出。",
         ),
     ),
 ];

@@ -427,7 +427,7 @@ impl Role for Coordinator {
             (Some(Outcome::Abort), _) => {
                 NodeStatus { word: Text::new("cancelling", "取消中"), mood: StatusKind::Decided(Outcome::Abort) }
             }
-            _ if stands_by => NodeStatus { word: Text::new("standby", "待命"), mood: StatusKind::Idle },
+            _ if stands_by => NodeStatus { word: Text::new("standby", "备用"), mood: StatusKind::Idle },
             _ if undecided => NodeStatus { word: Text::new("open", "进行中"), mood: StatusKind::Waiting },
             (None, Some(outcome)) => {
                 NodeStatus { word: Text::new("done", "完成"), mood: StatusKind::Decided(outcome) }

@@ -17,10 +17,10 @@ pub enum Message {
     #[word("begun", "已开启", "事务已开启，全局超时开始计时。")]
     Begun { transaction: Transaction },
     /// Registers a branch before its Try, so that it always receives the second-phase call.
-    #[request("register", "注册分支", "在 Try 之前注册分支，保证它一定收到二阶段调用。")]
+    #[request("register", "注册分支", "在 Try 之前注册分支，保证该分支一定能收到二阶段调用。")]
     Register { transaction: Transaction, branch: NodeId },
     /// The branch is in the coordinator’s log.
-    #[word("registered", "已注册", "分支已进入协调者的日志，不会再被遗漏。")]
+    #[word("registered", "已注册", "分支已写入协调者的日志，不会被遗漏。")]
     Registered { transaction: Transaction, branch: NodeId },
     /// Checks the order and reserves its resources.
     #[request("try", "尝试（Try）", "检查能否满足订单，并预留所需资源。")]
@@ -29,13 +29,13 @@ pub enum Message {
     #[word("tried", "Try 成功", "资源已预留：之后的 Confirm 必须成功。")]
     Tried { transaction: Transaction },
     /// Nothing is reserved: a business check failed, or the fence rejected the Try.
-    #[word("refused", "拒绝", "未预留资源：业务检查失败，或 Try 被事务控制表拦截。")]
+    #[word("refused" = "rejected", "拒绝", "未预留资源：业务检查失败，或 Try 被事务控制表拦截。")]
     Refused { transaction: Transaction },
-    /// Every Try succeeded: requests a global commit.
+    /// Requests a global commit once every Try has succeeded.
     #[request("submit", "提交", "Try 全部成功，请求全局提交。")]
     Submit { transaction: Transaction },
     /// A Try failed or timed out: requests a global rollback.
-    #[request("give-up", "回滚", "有 Try 失败或超时，请求全局回滚。")]
+    #[request("give-up" = "rollback", "回滚", "有 Try 失败或超时，请求全局回滚。")]
     GiveUp { transaction: Transaction },
     /// Consumes the reservation.
     #[commit("confirm", "确认（Confirm）", "使用已预留的资源。")]
@@ -85,10 +85,10 @@ pub enum Timer {
     /// Retries an unacknowledged second-phase call or replication request.
     #[word("retry", "重试", "重试尚未确认的二阶段调用或日志复制。")]
     Retry(Transaction),
-    /// An order has been idle at the standby for too long.
-    #[word("take-over", "接管超时", "备用协调者长时间未收到某个订单的消息。")]
+    /// The standby has heard nothing about an order for too long.
+    #[word("take-over", "接管超时", "备用协调者长时间未收到某个订单的进展。")]
     TakeOver(Transaction),
     /// A fence row is due for deletion.
-    #[word("clean", "清理控制记录", "控制记录到了清理时间。")]
+    #[word("clean", "清理控制记录", "控制记录已到期，可以清理。")]
     Clean(Transaction),
 }

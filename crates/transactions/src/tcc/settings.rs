@@ -99,7 +99,7 @@ pub enum Mistake {
     #[mistake("cancel-after-failed-confirm", "Confirm 失败就改为 Cancel", claim::ONE_WAY)]
     CancelAfterFailedConfirm,
     /// decide without the standby
-    #[mistake("decide-alone", "不等备用协调者就作决定", claim::ONE_WAY)]
+    #[mistake("decide-alone", "未同步到备用协调者就作出决定", claim::ONE_WAY)]
     DecideAlone,
     /// respond to Try before fsync
     #[mistake("reply-before-fsync", "预留记录尚未落盘就返回成功", claim::NEVER_BELOW_ZERO)]
@@ -107,7 +107,7 @@ pub enum Mistake {
     /// write the fence row in a separate transaction
     #[mistake("fence-apart", "控制记录与业务数据不在同一个本地事务中", claim::UNDOES_WHAT_WAS_DONE)]
     FenceApart,
-    /// act outside the local transaction, then throw
+    /// cause a side effect outside the local transaction, then throw
     #[mistake("act-outside", "Try 在本地事务之外做了操作，然后抛异常", claim::NOTHING_RESERVED)]
     ActOutside,
     /// delete the fence row on a duplicate Try (as Seata does)

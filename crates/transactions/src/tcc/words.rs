@@ -3,10 +3,7 @@
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "Instead of holding row locks until the decision, each service reserves what an order needs and commits at once \
-     (Try). If every Try succeeds, the coordinator has each service consume its reservation (Confirm); otherwise each \
-     releases it (Cancel). Confirm and Cancel are retried until they succeed, and a fence table in each service’s \
-     database makes duplicate and late calls harmless.",
+    "Instead of holding row locks until the decision, each service reserves what an order needs and commits immediately (Try). If every Try succeeds, the coordinator tells each service to consume its reservation (Confirm); otherwise each releases it (Cancel). Confirm and Cancel are retried until they succeed, and a fence table in each service’s database makes duplicate and late calls harmless.",
     "各服务不必持锁等待协调者的决定，而是先预留资源并立即提交（Try）。全部成功，协调者就让各服务使用预留的资源（Confirm），否则全部释放（Cancel）。调用可能丢失、重复、迟到，所以二阶段会重试到成功，由各服务的事务控制表保证幂等，并处理空回滚和悬挂。",
 );
 
@@ -14,14 +11,14 @@ pub static MODELLED: &[Text] = &[
     Text::new(
         "Rows with available, frozen and pending amounts. Each operation is one local transaction that includes its \
          fence or barrier row.",
-        "每行数据有可用、冻结、待入账三个量；每个操作与控制记录在同一个本地事务里提交。",
+        "每行记录可用、冻结、待入账三项数额；业务操作与事务控制表的写入在同一个本地事务中提交。",
     ),
     Text::new(
-        "Seata’s fence and dtm’s barrier, based on their source code (SpringFenceHandler, barrier.go). Seata deletes the fence row after a duplicate Try; here you can enable that as a mistake.",
-        "Seata 的事务控制表与 dtm 的子事务屏障，按源码（SpringFenceHandler、barrier.go）实现。Seata 在 Try 重复时删除控制记录的行为，可作为错误选项开启。",
+        "Seata’s fence and dtm’s barrier, based on their source code (SpringFenceHandler, barrier.go). Seata deletes the fence row after a duplicate Try; here that behaviour is an optional deliberate mistake.",
+        "Seata 的事务控制表与 dtm 的子事务屏障，均按源码（SpringFenceHandler、barrier.go）实现。Seata 收到重复的 Try 时会删除控制记录，该行为可作为错误选项开启。",
     ),
     Text::new(
-        "A coordinator that registers branches, enforces the global timeout, makes one final decision and retries indefinitely, and a standby that replicates its log and can take over.",
+        "A coordinator that registers branches, enforces the global timeout, makes one final decision and retries indefinitely. A standby replicates the coordinator's log and can take over.",
         "协调者负责注册分支和超时回滚，决定一旦作出就不再更改，并无限重试；备用协调者复制日志，并可接管事务。",
     ),
 ];
@@ -30,7 +27,7 @@ pub static NOT_MODELLED: &[Text] = &[
     Text::new(
         "Coordinators that share a database, as in Seata and dtm. Here each has its own log, and nothing is decided \
          while the standby is unreachable.",
-        "Seata 与 dtm 那样共享数据库的集群：这里两个协调者各有一份日志，备用协调者不可达时，主协调者无法作出决定。",
+        "多个协调者共享数据库的集群（如 Seata、dtm）。这里两个协调者各存一份日志，备用协调者不可达时，主协调者无法作出决定。",
     ),
     Text::new(
         "Row locks within a local transaction, nested transactions, side effects outside the database.",
@@ -66,14 +63,17 @@ const OTHERS: &[Term] = &[
         "empty-rollback",
         Text::new("empty-rollback", "空回滚"),
         Text::new(
-            "A Cancel with nothing to release. If a guard is enabled, it records the Cancel.",
-            "没有资源可释放的 Cancel；有防护时会写入控制记录。",
+            "A Cancel with nothing to release. If a guard is enabled, the Cancel is recorded.",
+            "Cancel 时没有资源可释放；开启防护后，会在事务控制表中记录这次 Cancel。",
         ),
     ),
     term(
         "fence-row",
         Text::new("fence-row", "控制记录"),
-        Text::new("The fence row, written in a separate transaction: a mistake.", "控制记录单独提交：这是错误写法。"),
+        Text::new(
+            "The fence row, mistakenly written in a separate transaction.",
+            "错误写法：在单独的事务中写入事务控制记录。",
+        ),
     ),
     term(
         "cleaned",

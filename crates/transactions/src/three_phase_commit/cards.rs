@@ -24,8 +24,8 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
     let mut card = business.coordinator_card(progress(business, coordinator, log));
     let ended = |vote: Vote| coordinator?.ended.outcome(vote.transaction);
     if sites.iter().any(|site| vote(world, site).and_then(ended) == Some(Outcome::Commit)) {
-        let detail = Text::new("forgot an unacked commit", "提交未完成就清除了记录");
-        card = flagged(card, Text::new("Forgot", "过早清除"), detail);
+        let detail = Text::new("forgot an unacked commit", "未收齐 ack 就清除了记录");
+        card = flagged(card, Text::new("Purged early", "过早清除"), detail);
     }
     let decided =
         |transaction| log.runs.get(&transaction).and_then(|run| run.outcome).or(log.ended.outcome(transaction));

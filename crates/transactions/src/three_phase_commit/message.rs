@@ -17,7 +17,7 @@ pub struct Message {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 #[about]
 pub enum Body {
-    /// The client's request to apply an order at every database or at none.
+    /// The client's request to commit an order atomically across all databases.
     ///
     /// The client has the result of every order below `answered_below`.
     #[request("order", "下单", "客户端的请求：所有数据库要么都执行，要么都不执行。")]
@@ -34,7 +34,7 @@ pub enum Body {
     #[request("can-commit" = "canCommit", "询问能否提交（canCommit）", "阶段 1：检查并投票，不执行也不加锁。")]
     CanCommit { order: Order, ended_below: Transaction },
     /// A vote to commit. The sender is in READY; without a termination protocol it aborts on timeout.
-    #[word("yes", "赞成", "同意提交。发送方进入 READY；没有终止协议时，超时就回滚。")]
+    #[word("yes", "赞成", "同意提交。发送方进入 READY 状态；若未启用终止协议，超时后回滚。")]
     Yes,
     /// A vote to abort. There is nothing to roll back.
     #[word("no", "反对", "投反对票，此时没有需要回滚的写入。")]
@@ -45,10 +45,10 @@ pub enum Body {
     #[request("pre-commit" = "preCommit", "预提交（preCommit）", "阶段 2：全票赞成，执行、加锁并记录 undo 与 redo。")]
     PreCommit { attempt: Attempt },
     /// Move to PREABORT. With quorums, the receiver can no longer join a commit quorum.
-    #[request("pre-abort" = "preAbort", "预回滚（preAbort）", "进入 PREABORT；Quorum 模式下，此后不能再计入提交 Quorum。")]
+    #[request("pre-abort" = "preAbort", "预回滚（preAbort）", "进入 PREABORT 状态；Quorum 模式下，该参与者此后不再计入提交 Quorum。")]
     PreAbort { attempt: Attempt },
     /// The sender has durably entered the requested state.
-    #[word("ack", "确认（ack）", "发送方已进入要求的状态并落盘。")]
+    #[word("ack", "确认（ack）", "发送方已进入指定状态，且状态已落盘。")]
     Ack { attempt: Attempt, state: LocalState },
     /// The sender voted yes but cannot execute the order.
     #[word("refuse", "拒绝执行", "发送方已投赞成票，但执行失败。")]
@@ -59,13 +59,14 @@ pub enum Body {
     /// The decision is to roll back.
     #[abort("abort", "回滚（abort）", "决定回滚。")]
     Abort,
-    /// The decision is durable at the sender and need not be resent.
-    #[word("done", "完成", "决定已在本库落盘，不必再重发。")]
+    /// The participant has persisted the decision, so it need not be resent.
+    #[word("done", "完成", "决定已在发送方落盘，无需再重发。")]
     Done { outcome: Outcome },
-    /// A request for the receiver's state. From a backup coordinator, it also supersedes lower attempts.
+    /// A request for the receiver's state. When sent by a backup coordinator, it also supersedes lower-numbered
+    /// attempts.
     ///
     /// With attempt 0 it is only a query.
-    #[request("state-request" = "state?", "询问状态（state?）", "查询接收方的状态。若来自新协调者，编号更小的尝试随之作废。")]
+    #[request("state-request" = "state?", "询问状态（state?）", "查询接收方的状态。若由新协调者发出，还会使编号更小的轮次失效。")]
     StateRequest { attempt: Attempt },
     /// The sender's state: INIT, READY, PRECOMMIT, PREABORT, COMMIT or ABORT.
     ///
@@ -145,15 +146,15 @@ pub enum CoordinatorRecord {
     /// The coordinator's record of phase 2. From now on, a participant may be in PRECOMMIT.
     ///
     /// It is fsynced before the first preCommit is sent.
-    #[word("pre-committing" = "precommit", "进入阶段 2（precommit）", "协调者发送 preCommit 前写入的日志，此后可能有参与者处于 PRECOMMIT。")]
+    #[word("pre-committing" = "precommit", "进入阶段 2（precommit）", "协调者发送 preCommit 前写入的日志记录，表示可能已有参与者进入 PRECOMMIT。")]
     PreCommitting { transaction: Transaction },
     /// The coordinator's commit record.
     ///
     /// The coordinator's abort record.
     ///
     /// Either is fsynced before the decision is sent.
-    #[commit("decided-commit", "决定提交", "协调者决定提交的日志记录。")]
-    #[abort("decided-abort", "决定回滚", "协调者决定回滚的日志记录。")]
+    #[commit("decided-commit" = "commit decision", "决定提交", "协调者决定提交的日志记录。")]
+    #[abort("decided-abort" = "abort decision", "决定回滚", "协调者决定回滚的日志记录。")]
     Decided { transaction: Transaction, outcome: Outcome },
     /// The coordinator's end record: all participants have acknowledged the decision.
     ///
@@ -183,10 +184,10 @@ pub enum TimerKind {
     #[word("retry", "重发", "协调者向尚未确认的参与者重发决定。")]
     Retry,
     /// A participant stops waiting for the coordinator.
-    #[word("patience" = "participant timeout", "参与者超时", "参与者不再等待协调者。")]
+    #[word("patience" = "participant timeout", "参与者超时", "参与者等待协调者超时。")]
     Patience,
     /// A node stops waiting for responses in the termination protocol.
-    #[word("answers" = "response timeout", "响应超时", "终止协议中，节点不再等待其他节点的响应。")]
+    #[word("answers" = "response timeout", "响应超时", "终止协议中，节点等待其他节点响应超时。")]
     Answers,
     /// A node retries the termination protocol.
     #[word("again" = "next attempt", "重试", "重新执行终止协议。")]

@@ -18,8 +18,8 @@ pub const NOBODY_LAGS: PropertySpec = always(
     "非阻塞规则：未宕机的参与者都进入 PRECOMMIT 后才能提交",
 )
 .so_far("No commit before PRECOMMIT so far", "目前没有提前提交")
-.broken("Committed before all reached PRECOMMIT", "未全部进入 PRECOMMIT 就提交了")
-.held("All reached PRECOMMIT before a commit", "提交前都已进入 PRECOMMIT")
+.broken("Committed before all reached PRECOMMIT", "提交时有参与者尚未预提交")
+.held("All reached PRECOMMIT before any commit", "提交前都已进入 PRECOMMIT")
 .source("Skeen 1981: adjacent states");
 
 pub static PROPERTIES: &[Property] = &[

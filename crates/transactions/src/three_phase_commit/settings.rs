@@ -16,9 +16,8 @@ settings! {
         termination: TerminationMode = choice("termination")
             .named("Termination protocol", "终止协议")
             .help(
-                "What participants do when the coordinator is unresponsive: decide unilaterally, elect a backup \
-                 coordinator that collects all states, or also require a quorum.",
-                "协调者无响应时参与者怎么办：各自决定；选出新协调者收集所有状态；或者在此基础上还要求 Quorum。",
+                "What participants do when the coordinator is unresponsive: decide unilaterally, elect a backup coordinator that collects all states, or elect one that also needs a quorum.",
+                "协调者无响应时参与者的处理策略：各自决定；选举新协调者并由其收集所有参与者的状态；或在选举的基础上再要求达到 Quorum。",
             )
             .source(
                 "off is the variant in most introductions; the other options follow Skeen 1981 and 1982",
@@ -38,20 +37,19 @@ settings! {
             .help(
                 "Whether the rejecting database votes no on canCommit, or votes yes and then fails to execute \
                  preCommit.",
-                "拒绝方在 canCommit 就投反对票，还是先投赞成票、到 preCommit 才执行失败。",
+                "数据库拒绝订单的时机：在 canCommit 阶段投反对票，或先投赞成票，到 preCommit 阶段才执行失败。",
             )
             .source(
                 "possible because phase 1 takes no locks; in Skeen 1981 a yes vote is binding",
-                "阶段 1 不加锁才可能反悔；Skeen 1981 中赞成票不能反悔",
+                "阶段 1 不加锁，参与者才可能在投赞成票后拒绝执行；Skeen 1981 中赞成票不可撤回",
             ),
         phase_timeout: Span = time("phase-timeout", TIMEOUT_MIN..=TIMEOUT_MAX, Span::seconds(3))
             .named("Phase timeout", "阶段超时")
             .help(
-                "How long the coordinator waits for all votes, and then for all acks, before it aborts. A backup \
-                 coordinator uses it too.",
-                "协调者等待全部投票、全部 ack 的时间，超时则回滚。新协调者等待响应也用这个时间。",
+                "How long the coordinator waits in each phase (for votes, then for acks) before aborting. A backup coordinator uses the same timeout.",
+                "协调者等待全部投票或全部 ack 的超时时间，超时则回滚。新协调者等待响应时也使用该值。",
             )
-            .source("arbitrary: no product has a default", "自行设定：没有产品默认值可参考"),
+            .source("arbitrary: no product has a default", "自定义值：没有可参考的产品默认值"),
         participant_timeout: Span = time("participant-timeout", TIMEOUT_MIN..=TIMEOUT_MAX, Span::seconds(6))
             .named("Participant timeout", "参与者超时")
             .help(
@@ -59,13 +57,12 @@ settings! {
                  plus the maximum message delay.",
                 "参与者等待协调者下一条消息的时间，必须大于阶段超时加最大消息延迟。",
             )
-            .source("arbitrary: twice the phase timeout", "自行设定：阶段超时的两倍"),
+            .source("arbitrary: twice the phase timeout", "本模拟器的取值：阶段超时的两倍"),
         stagger: Span = time("stagger", Span::ZERO..=Span::seconds(60), Span::millis(200))
-            .named("Timeout stagger", "超时错开间隔")
+            .named("Timeout stagger", "超时递增量")
             .help(
-                "How much longer each participant waits than the previous one, so that usually only one becomes \
-                 backup coordinator. With 0, all compete at once.",
-                "每个参与者的超时时间比前一个长多少，这样通常只有一个参与者成为新协调者。0 表示同时竞选。",
+                "How much longer each participant waits than the previous one, so that usually only one becomes the backup coordinator. At 0, they all compete simultaneously.",
+                "各参与者的超时时间依次递增的间隔，通常可保证只有一个参与者成为新协调者。0 表示同时竞选。",
             )
             .source(
                 "like Raft's randomized election timeouts, spread over 150 ms (Ongaro, Ousterhout 2014)",
@@ -74,16 +71,15 @@ settings! {
         commit_quorum: u8 = number("commit-quorum", 0..=PARTICIPANTS_MAX as u32, 0)
             .named("Commit quorum", "提交 Quorum")
             .help(
-                "How many databases must be in PRECOMMIT to commit (Vc). 0 means a majority.",
-                "至少多少个数据库处于 PRECOMMIT 才能提交（Vc）。0 表示过半数。",
+                "The number of databases that must be in PRECOMMIT before the transaction can commit (Vc). 0 means a majority.",
+                "提交时，处于 PRECOMMIT 状态的数据库数量下限（Vc）。0 表示过半数。",
             )
             .cited("Skeen 1982: Vc + Va > N"),
         abort_quorum: u8 = number("abort-quorum", 0..=PARTICIPANTS_MAX as u32, 0)
             .named("Abort quorum", "回滚 Quorum")
             .help(
-                "How many databases must be in PREABORT to abort (Va). 0 means the smallest number that intersects \
-                 every commit quorum.",
-                "至少多少个数据库处于 PREABORT 才能回滚（Va）。0 表示与任何提交 Quorum 都有交集的最小值。",
+                "The number of databases that must be in PREABORT before an abort (Va). 0 selects the smallest quorum that intersects every commit quorum.",
+                "回滚所需的 PREABORT 状态数据库个数（Va）。设为 0 则自动取最小值，保证与任意提交 Quorum 相交。",
             )
             .cited("Skeen 1982: Vc + Va > N"),
         decision_retry: Span = time("decision-retry", TIMEOUT_MIN..=TIMEOUT_MAX, Span::seconds(1))
@@ -91,7 +87,7 @@ settings! {
             .help(
                 "How often the coordinator resends an unacknowledged decision, and how often a restarted node \
                  queries the others.",
-                "协调者每隔多久重发一次未被确认的决定；重启的节点也按此间隔询问。",
+                "协调者重发未确认决定的间隔；节点重启后也按此间隔向其他节点查询。",
             )
             .source("Seata: committingRetryPeriod, 1 s, with no retry limit", "Seata：committingRetryPeriod，1 s，不限次数"),
         answer_timeout: Span = shared::ANSWER_TIMEOUT.cited("Seata: DEFAULT_GLOBAL_TRANSACTION_TIMEOUT, 60 s"),
@@ -132,7 +128,7 @@ pub enum Mistake {
     #[mistake("reply-before-fsync", "PRECOMMIT 尚未落盘就返回 ack", claim::AGREEMENT)]
     ReplyBeforeFsync,
     /// proceed on a majority of yes votes
-    #[mistake("commit-on-majority", "多数赞成就继续", claim::ALL_VOTED_YES)]
+    #[mistake("commit-on-majority", "仅多数赞成就预提交", claim::ALL_VOTED_YES)]
     CommitOnMajority,
     /// participants time out before the coordinator
     #[mistake("impatient-participants", "参与者比协调者先超时", claim::AGREEMENT)]
@@ -143,8 +139,8 @@ pub enum Mistake {
     /// commit as soon as one participant is in PRECOMMIT
     #[mistake("commit-without-moving", "有一个参与者处于 PRECOMMIT 就直接提交", NOBODY_LAGS)]
     CommitWithoutMoving,
-    /// quorums of half the databases
-    #[mistake("small-quorums", "一半数据库就算 Quorum", claim::AGREEMENT)]
+    /// treat half of the databases as a quorum
+    #[mistake("small-quorums", "把半数数据库当作 Quorum", claim::AGREEMENT)]
     SmallQuorums,
     /// allow moves between PRECOMMIT and PREABORT
     #[mistake("ignores-preabort", "PRECOMMIT 与 PREABORT 不互斥", claim::AGREEMENT)]

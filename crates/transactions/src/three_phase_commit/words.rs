@@ -5,14 +5,12 @@ use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
     "Two-phase commit with an extra round, so that a coordinator crash need not block. canCommit collects votes, preCommit announces that all voted yes, and doCommit commits. On a timeout, a database aborts before preCommit and commits after it, so two databases can disagree. A termination protocol prevents that under crashes; quorums extend it to partitions.",
-    "在两阶段提交上再加一轮，避免协调者宕机造成阻塞：canCommit 收集投票，preCommit 通知全票赞成，doCommit 正式提交。\
-     数据库超时后自行决定：preCommit 之前回滚，之后提交，因此可能不一致。终止协议能应对宕机，\
-     Quorum 还能应对网络分区。",
+    "在两阶段提交的基础上增加一个阶段，避免协调者宕机造成阻塞：canCommit 收集投票，preCommit 通知投票全部通过，doCommit 正式提交。数据库超时后自行决定：未收到 preCommit 则回滚，已收到则提交，因此可能不一致。终止协议能应对宕机，Quorum 还能应对网络分区。",
 );
 
 pub static MODELLED: &[Text] = &[
     Text::new(
-        "canCommit only validates. On preCommit, a database executes, locks and writes undo and redo logs, or can still reject.",
+        "canCommit only validates. On preCommit, a database locks the row, executes the write and records undo and redo logs. It can still reject at this point.",
         "canCommit 只做检查：数据库收到 preCommit 才执行、加锁、写 undo 与 redo，此时仍可拒绝。",
     ),
     Text::new(
@@ -22,17 +20,15 @@ pub static MODELLED: &[Text] = &[
          或启动终止协议。",
     ),
     Text::new(
-        "Termination protocol with a backup coordinator, elected by attempt number. It decides by Skeen's rule among nodes that never crashed, or by a quorum in PRECOMMIT or PREABORT, which are mutually exclusive.",
-        "终止协议：按尝试编号选出新协调者；采用 Skeen 规则（只统计未宕机过的节点），\
-         或基于 PRECOMMIT 与 PREABORT 两个互斥状态的 Quorum。",
+        "A termination protocol with a backup coordinator, elected by attempt number. The backup decides either by Skeen's rule, counting only nodes that never crashed, or by a quorum in one of two mutually exclusive states, PRECOMMIT and PREABORT.",
+        "终止协议：按尝试编号选出新协调者，再按 Skeen 规则（只统计未宕机过的节点）或 Quorum 规则（PRECOMMIT 与 PREABORT 互斥）作出决定。",
     ),
     Text::new(
-        "Recovery: the coordinator reruns phase 2 if it was logged, and otherwise aborts; a participant resets its timeout. With a termination protocol, both query the others instead.",
-        "恢复：协调者没有阶段 2 的记录就回滚，有则重做阶段 2；参与者重新计时。启用终止协议时，两者改为先询问其他节点。",
+        "Recovery: the coordinator reruns phase 2 if it had logged that phase, and aborts otherwise; a participant restarts its timer. With a termination protocol, both query the other nodes instead.",
+        "故障恢复：协调者若已记录阶段 2 的日志，则重新执行阶段 2，否则回滚；参与者重置超时计时器。启用终止协议时，两者都改为先询问其他节点。",
     ),
     Text::new(
-        "A database that receives doCommit in READY executes it regardless of the row's constraints: a yes vote is \
-         binding.",
+        "A database that receives doCommit in READY commits without rechecking the row's constraints, because a yes vote is binding.",
         "数据库在 READY 状态收到 doCommit 时，不再检查约束，直接执行：赞成票不能反悔。",
     ),
 ];
@@ -43,8 +39,8 @@ pub static NOT_MODELLED: &[Text] = &[
         "完美的故障检测器。模拟中把超时视为宕机，这正是协议出错的原因。",
     ),
     Text::new(
-        "Finding the last node to fail after a total failure. Here recovery waits for all nodes.",
-        "全部宕机后确定最后宕机的节点。这里要等所有节点都恢复。",
+        "Determining which node failed last after a total failure. Here, recovery waits for all nodes.",
+        "全部节点宕机后，判定哪个节点最后宕机（本模型会等待所有节点恢复）。",
     ),
     Text::new("Weighted votes, E3PC and Paxos Commit.", "加权投票、E3PC 和 Paxos Commit。"),
     Text::new(
@@ -78,7 +74,7 @@ const PARTICIPANT_RECORDS: &[Term] = &[
         Text::new("READY", "就绪"),
         Text::new(
             "Log record of the yes vote, written before the vote is sent.",
-            "表示本库投赞成票的日志记录，落盘后才发出投票。",
+            "记录本库赞成票的日志，先落盘，再投票。",
         ),
     ),
     term(

@@ -48,7 +48,7 @@ carries! {
 /// A producer's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum ProducerTimer {
-    /// The broker has not acknowledged a half message.
+    /// The producer times out waiting for the broker to acknowledge a half message.
     #[word("send-timeout" = "send timeout", "发送超时", "消息队列没有确认收到半消息。")]
     SendTimeout(Transaction),
     /// The producer's periodic registration with the broker.

@@ -24,7 +24,7 @@ pub const HALF_HIDDEN: PropertySpec = always(
 pub const SETTLED: PropertySpec = eventually(
     "every-message-is-settled",
     "Eventually every half message is resolved or parked, and every message is consumed or dead-lettered",
-    "最终，每条半消息都有结果或被搁置，每条消息都被消费或进入死信队列",
+    "每条半消息最终都会提交、回滚或因回查超限转人工处理；每条消息最终都会被消费或进入死信队列",
 )
 .so_far("A message is still pending", "有消息尚未处理完")
 .broken("A message was never resolved", "有消息始终未处理完")
@@ -79,7 +79,7 @@ fn settled() -> Box<dyn Monitor> {
         outstanding.judge(first, |(transaction, is_half)| match is_half {
             true => say!(
                 "the half message for order {transaction:#} has not been committed, rolled back or parked",
-                "订单 {transaction:#} 的半消息既没有提交或回滚，也没有搁置"
+                "订单 {transaction:#} 的半消息仍未提交或回滚，也未因回查超限而终止"
             ),
             false => {
                 say!(

@@ -39,12 +39,12 @@ settings! {
         check: Check = choice("check-back")
             .named("Check-back", "回查方式")
             .help(
-                "How a producer answers a check-back when the transaction has no row: UNKNOWN, or rollback after inserting a tombstone under the same unique key, which prevents the commit.",
+                "How a producer answers a check-back when the transaction has no row: either return UNKNOWN, or block the commit by inserting a tombstone under the same unique key and then return rollback.",
                 "查不到事务记录时，生产者如何响应回查：返回 UNKNOWN，等待下次回查；或先写墓碑记录占用唯一键，使事务无法提交，再返回回滚。",
             )
             .source(
                 "RocketMQ documentation: UNKNOW while undecided; dtm: QueryPrepared inserts the row",
-                "RocketMQ 文档：结果未定时返回 UNKNOW；dtm：QueryPrepared 会插入这一行",
+                "RocketMQ 文档：结果未定时返回 UNKNOW；dtm：QueryPrepared 会插入墓碑记录",
             ),
         immunity: Span = time("immunity", Span::millis(1)..=shared::TIME_MAX, Span::seconds(6))
             .named("Immunity time", "首次回查时间")
@@ -54,11 +54,10 @@ settings! {
             )
             .cited("RocketMQ BrokerConfig: transactionTimeOut, 6 s"),
         message_immunity: Span = time("message-immunity", Span::ZERO..=shared::TIME_MAX, Span::ZERO)
-            .named("Per-message immunity time", "消息级首次回查时间")
+            .named("Per-message immunity time", "单条消息的首次回查时间")
             .help(
-                "Overrides the broker's immunity time for each message; 0 leaves it unset. Scans during this period count as check-backs. Once it expires, the broker rejects the producer's commit until it has sent a check-back.",
-                "设置在每条消息上，覆盖 Broker 的首次回查时间；0 表示不设置。这段时间内的扫描也计入回查次数；超过这段时间后，\
-                 生产者的提交会被拒绝，只能等回查。",
+                "A per-message override of the broker's immunity time; 0 leaves it unset. Scans during this period count towards the check-back limit. After this period, the broker rejects the producer's commit and relies on a check-back instead.",
+                "按消息设置，优先于 Broker 的首次回查时间；0 表示不设置。此期间的扫描也计入回查次数；到期后，Broker 会拒绝生产者主动提交，只能等待回查。",
             )
             .cited("RocketMQ 5: CHECK_IMMUNITY_TIME_IN_SECONDS"),
         check_interval: Span = time("check-interval", Span::millis(10)..=shared::TIME_MAX, Span::seconds(30))
@@ -72,14 +71,14 @@ settings! {
             .named("Max check-backs", "最大回查次数")
             .help(
                 "The number of check-backs before a half message is parked.",
-                "一条半消息最多回查的次数，达到上限后消息被搁置。",
+                "一条半消息的最大回查次数，达到上限后不再回查，也不投递。",
             )
             .cited("RocketMQ BrokerConfig: transactionCheckMax, 15"),
         flushing: Flushing = choice("flush")
             .named("Flush mode", "刷盘方式")
             .help(
                 "Whether a message is flushed to disk before it is acknowledged. Asynchronous flush runs every 500 ms, but only once 16 KiB have accumulated. Under low traffic, a message can stay unflushed for 10 s and be lost in a power failure.",
-                "消息是否先落盘再确认。异步刷盘每 500 ms 检查一次，累积到 16 KiB 才写入；消息少时最多要等 10 s，其间断电就会丢失。",
+                "消息是否先落盘再确认。异步刷盘每 500 ms 检查一次，累积到 16 KiB 才写入；消息较少时最长要等 10 s，其间断电会丢失消息。",
             )
             .cited(
                 "RocketMQ MessageStoreConfig: ASYNC_FLUSH; flushIntervalCommitLog 500 ms, flushCommitLogLeastPages 4, \
@@ -130,7 +129,7 @@ pub enum Flushing {
 /// The check-back response when the database has no row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Check {
-    /// answer UNKNOWN
+    /// return UNKNOWN
     #[word("unknown", "返回 UNKNOWN")]
     Unknown,
     /// write a tombstone, then answer rollback
@@ -148,7 +147,7 @@ pub enum Mistake {
     #[mistake("absent-rolls-back", "查不到记录就返回回滚", messaging::claim::IN_HANDS)]
     AbsentRollsBack,
     /// answer check-backs from the producer's own memory
-    #[mistake("from-memory", "仅凭生产者内存响应回查", messaging::claim::IN_HANDS)]
+    #[mistake("from-memory", "回查时只查生产者内存", messaging::claim::IN_HANDS)]
     FromMemory,
     /// run the local transaction without a half message
     #[mistake("runs-anyway", "半消息发送失败仍执行本地事务", messaging::claim::IN_HANDS)]
@@ -246,7 +245,7 @@ impl Settings {
         (self.check == Check::Tombstone && overrides_check_back).then_some(Text::new(
             "check-back=tombstone already defines the answer for a missing row, so it can't be combined with this \
              mistake",
-            "check-back=tombstone 已规定查不到记录时的返回值，不能与该错误同时启用",
+            "check-back=tombstone 已指定查不到记录时的回查结果，不能与这种错误做法同时启用",
         ))
     }
 

@@ -19,11 +19,11 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 /// A row about a transaction that did not commit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Row {
-    /// A record that the order was refused.
+    /// A record that the order was rejected.
     #[abort("order-rejected" = "order rejected", "订单：已拒绝", "订单被业务拒绝的记录。")]
     Rejected { transaction: Transaction },
-    /// A row that takes a transaction's unique key, so that it can no longer commit.
-    #[abort("tombstone", "墓碑（tombstone）", "占用事务唯一键的一行记录，使该事务无法再提交。")]
+    /// A row that claims the transaction's unique key, so the transaction can no longer commit.
+    #[abort("tombstone", "墓碑（tombstone）", "一条占位记录：抢先占用事务的唯一键，使该事务无法再提交。")]
     Tombstone { transaction: Transaction },
 }
 

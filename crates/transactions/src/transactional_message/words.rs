@@ -13,17 +13,15 @@ pub const SUMMARY: Text = Text::new(
 
 pub static MODELLED: &[Text] = &[
     Text::new(
-        "The half topic, the op topic and parked messages, in one append-only log; check-backs on RocketMQ's \
-         schedule, each re-appending the half message.",
-        "半消息主题、Op 主题和回查超限后的搁置主题，都在一份只追加的日志里；按 RocketMQ 的间隔回查，每次回查都重新追\
-         加半消息。",
+        "The half topic, the op topic and messages that exceeded the check-back limit, all in one append-only log. Check-backs follow RocketMQ's schedule, and each one re-appends the half message.",
+        "半消息主题、Op 主题和回查超限的消息，都存储在同一份追加写的日志中；按 RocketMQ 的间隔回查，每次回查都会重新追加半消息。",
     ),
     Text::new(
         "A late commit is applied regardless of earlier records, as in EndTransactionProcessor.",
         "迟到的 commit 照样执行，不检查已有记录，与 EndTransactionProcessor 的行为一致。",
     ),
     Text::new(
-        "Two producers sharing a database, and which transactions a check-back query can see. An unacknowledged half message is resent after 3 s, as the Java gRPC client does since 5.0.8; the classic client fails instead.",
+        "Two producers sharing a database, and the visibility of transactions to a check-back query. An unacknowledged half message is resent after 3 s, as in the Java gRPC client since 5.0.8; the classic client returns an error instead.",
         "共用一个数据库的两个生产者，以及回查时本地事务的可见性。半消息 3 秒未获确认就重发，与 5.0.8 起的 Java gRPC 客户端一致；经典客户端此时直接报错，不重发。",
     ),
     Text::new(
@@ -34,8 +32,8 @@ pub static MODELLED: &[Text] = &[
 
 pub static NOT_MODELLED: &[Text] = &[
     Text::new(
-        "Replicas, and sends that are stored but reported as timed out (FLUSH_DISK_TIMEOUT, SLAVE_NOT_AVAILABLE).",
-        "从节点，以及消息已存储、发送却返回超时的情况（FLUSH_DISK_TIMEOUT、SLAVE_NOT_AVAILABLE）。",
+        "Replicas, and messages that are stored even though the send is reported as timed out (FLUSH_DISK_TIMEOUT, SLAVE_NOT_AVAILABLE).",
+        "Broker 从节点；消息已存储但发送结果为超时的情况（FLUSH_DISK_TIMEOUT、SLAVE_NOT_AVAILABLE）。",
     ),
     Text::new(
         "Multiple queues per topic, consumer pulls, batched op records, and log expiry after 72 h.",
@@ -43,7 +41,7 @@ pub static NOT_MODELLED: &[Text] = &[
     ),
     Text::new(
         "Different immunity times within one run: message-immunity applies to every message.",
-        "同一次运行中各消息的首次回查时间不同：message-immunity 对所有消息生效。",
+        "按消息单独设置首次回查时间：这里所有消息共用 message-immunity。",
     ),
 ];
 

@@ -28,7 +28,7 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
     };
     let mut latest = sites.iter().filter_map(|site| site.stored.outcomes().next_back());
     if latest.any(|(transaction, outcome)| outcome == Outcome::Commit && is_unknown(transaction)) {
-        let detail = Text::new("no record of the commit", "没有这次提交的记录");
+        let detail = Text::new("no record of the commit", "无提交记录");
         card = flagged(card, Text::new("No record", "没有记录"), detail);
     }
     let databases = sites.iter().zip(1..).map(|(site, number)| {
@@ -42,7 +42,7 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
         let mut commits = log.unacknowledged().filter(|(_, outcome)| *outcome == Outcome::Commit);
         match commits.next().is_some_and(|(transaction, _)| has_no_record(site, transaction)) {
             true => {
-                let detail = Text::new("no record of the committed order", "订单已提交，这里却没有记录");
+                let detail = Text::new("no record of the committed order", "订单已提交，但本库无记录");
                 flagged(card, Text::new("No record", "没有记录"), detail)
             }
             false => card,
@@ -105,8 +105,8 @@ fn coordinator_card(business: &Business, coordinator: Option<&Coordinator>, log:
     });
     match (stage, logged) {
         (Stage::Announcing { outcome: Outcome::Abort, .. }, Some(Outcome::Commit)) => {
-            let detail = Text::new("logged commit, sends abort", "已记录提交，却发出回滚");
-            flagged(card, Text::new("Reversed", "决定被推翻"), detail)
+            let detail = Text::new("sends abort after logging commit", "已记录提交，却发出回滚");
+            flagged(card, Text::new("Decision reversed", "决定被推翻"), detail)
         }
         _ => card,
     }

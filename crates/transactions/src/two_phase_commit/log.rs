@@ -9,10 +9,10 @@ use faultline_sim::sorted::SortedMap;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Record {
     /// The coordinator's commit record. The order is committed once it is durable: the commit point.
-    #[commit("decided-commit", "决定提交", "协调者的日志记录，即提交点：一旦落盘，订单就已提交。")]
+    #[commit("decided-commit", "决定提交", "协调者日志中的提交记录。该记录落盘即为提交点，此后订单视为已提交。")]
     DecidedCommit { transaction: Transaction },
     /// The coordinator's abort record.
-    #[abort("decided-abort", "决定回滚", "协调者决定回滚的日志记录。")]
+    #[abort("decided-abort" = "abort decision", "决定回滚", "协调者决定回滚的日志记录。")]
     DecidedAbort { transaction: Transaction },
     /// The coordinator's end record: all participants have acknowledged the decision.
     ///

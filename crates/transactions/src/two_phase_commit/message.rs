@@ -12,7 +12,7 @@ pub enum Message {
     /// The client has the result of every order below `answered_below`.
     #[request("order", "下单", "客户端的请求：所有数据库要么都执行，要么都不执行。")]
     Order { transaction: Transaction, order: Order, answered_below: Transaction },
-    /// The first participant has prepared, and asks the coordinator to prepare the others.
+    /// The first participant has prepared and asks the coordinator to send prepare to the others.
     ///
     /// Only with `initiator=participant`. It implies the sender's yes vote.
     #[request("begin-commit", "发起提交", "第一个参与者已准备好，请协调者向其余参与者发送 prepare。")]
@@ -23,7 +23,7 @@ pub enum Message {
     #[request("prepare", "准备（prepare）", "阶段 1：执行写入，记录 undo 与 redo，然后投票。")]
     Prepare { transaction: Transaction, order: Order, ended_below: Transaction },
     /// A vote to commit. The sender can no longer decide unilaterally.
-    #[word("yes", "赞成", "投赞成票，此后发送方不能再单方面提交或回滚。")]
+    #[word("yes", "赞成", "赞成票。投票后，参与者不能再单方面提交或回滚。")]
     Yes { transaction: Transaction },
     /// A vote to abort. The sender has already rolled back.
     #[word("no", "反对", "投反对票，发送方已回滚。")]
@@ -34,7 +34,7 @@ pub enum Message {
     /// Phase 2: the decision is to roll back.
     #[abort("abort", "回滚（abort）", "阶段 2：决定回滚。")]
     Abort { transaction: Transaction },
-    /// The decision is durable at the sender and need not be resent.
+    /// The participant has persisted the decision, so the coordinator can stop resending it.
     #[word("ack", "确认（ack）", "决定已在本库落盘，不必再重发。")]
     Ack { transaction: Transaction },
     /// A request for the decision.
@@ -73,10 +73,10 @@ pub enum Timer {
     #[word("retry", "重发", "协调者向尚未确认的参与者重发决定。")]
     Retry(Transaction),
     /// An in-doubt participant asks for the decision again.
-    #[word("inquiry", "再次询问", "事务未决的参与者再次查询决定。")]
+    #[word("inquiry", "再次询问", "状态不确定的参与者再次查询决定。")]
     Inquiry(Transaction),
     /// A database stops waiting for a row lock and votes no.
-    #[word("lock-wait" = "lock wait", "等锁超时", "数据库不再等待行锁，投反对票。")]
+    #[word("lock-wait" = "lock wait", "等锁超时", "数据库等待行锁超时，投反对票。")]
     LockWait(Transaction),
     /// The client stops waiting and queries the order's result.
     #[word("answer" = "client timeout", "客户端超时", "客户端不再等待，查询订单结果。")]

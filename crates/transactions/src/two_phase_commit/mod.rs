@@ -72,7 +72,7 @@ static INTERVENTIONS: &[Intervention] = &[
         name: Text::new("Lose a log record", "丢失日志记录"),
         help: Text::new(
             "The disk loses a participant's prepared record or the coordinator's decision. The loss takes effect at the next restart.",
-            "磁盘丢失参与者的 prepared 记录或协调者的决定记录，下次重启时生效。",
+            "模拟磁盘丢失参与者的 prepared 记录或协调者的决定记录。该故障在节点下次重启时生效。",
         ),
         applies: has_a_log,
         arguments: TRANSACTION,

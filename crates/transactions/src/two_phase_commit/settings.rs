@@ -16,8 +16,8 @@ settings! {
         rows: u16 = shared::ROWS,
         refuse: Refuser = shared::REFUSE
             .help(
-                "The database that votes no on every order: out of stock, or the card is over its limit.",
-                "对所有订单投反对票的数据库：库存不足，或银行卡超出限额。",
+                "The database that votes no on every order, because the item is out of stock or the card is over its limit.",
+                "指定哪个数据库因库存不足或银行卡超限而对所有订单投反对票。",
             ),
         /// Presumed abort: an abort is neither logged by the coordinator nor acknowledged.
         presumed_abort: bool = either("presumption", const { &[
@@ -32,7 +32,7 @@ settings! {
             )
             .source(
                 "Mohan, Lindsay, Obermarck 1986; basic 2PC makes no presumption",
-                "Mohan、Lindsay、Obermarck 1986；基本协议没有推定",
+                "Mohan、Lindsay、Obermarck 1986；基本 2PC 不对事务结果做任何推定",
             ),
         /// The first participant initiates the transaction instead of the coordinator.
         participant_begins: bool = either("initiator", const { &[
@@ -41,15 +41,15 @@ settings! {
         ] })
             .named("Initiator", "发起者")
             .help(
-                "The node that starts the commit. Having the first participant prepare and then call the coordinator saves one message.",
-                "由谁发起提交。第一个参与者先准备，再通知协调者，可以少发一条消息。",
+                "The node that starts the commit. If the first participant prepares and then calls the coordinator, one message is saved.",
+                "发起提交的节点。如果由第一个参与者先完成准备再通知协调者，可以少发一条消息。",
             )
             .cited("Gray, Lamport 2006: Consensus on Transaction Commit, §3"),
         inquiry: bool = on("inquiry")
             .named("Inquiry", "主动询问")
             .help(
                 "Whether an in-doubt participant keeps asking the coordinator for the decision.",
-                "结果未知的参与者是否反复向协调者询问决定。",
+                "参与者不知道事务结果时，是否反复向协调者查询决定。",
             )
             .source(
                 "Mohan, Lindsay, Obermarck 1986; in XA the transaction manager asks instead",
@@ -104,7 +104,7 @@ pub enum Mistake {
     #[mistake("commit-on-majority", "多数赞成就提交", claim::ALL_VOTED_YES)]
     CommitOnMajority,
     /// abort when an ack is missing
-    #[mistake("abort-after-commit-point", "缺少 ack 就改为回滚", claim::AGREEMENT)]
+    #[mistake("abort-after-commit-point", "未收到 ack 就改为回滚", claim::AGREEMENT)]
     AbortAfterCommitPoint,
     /// abort unilaterally on timeout
     #[mistake("prepared-timeout-abort", "等待超时就自行回滚", claim::AGREEMENT)]
@@ -113,9 +113,9 @@ pub enum Mistake {
     #[mistake("prepared-timeout-commit", "等待超时就自行提交", claim::AGREEMENT)]
     PreparedTimeoutCommit,
     /// let a late prepare reopen an aborted order
-    #[mistake("reopen-after-abort", "迟到的 prepare 重新执行已回滚的订单", claim::IRREVOCABLE)]
+    #[mistake("reopen-after-abort", "允许迟到的 prepare 重新执行已回滚的订单", claim::IRREVOCABLE)]
     ReopenAfterAbort,
-    /// acknowledge a commit that has no prepared record
+    /// acknowledge a commit without a prepared record
     #[mistake("acknowledge-unknown", "没有 prepared 记录也确认 commit", claim::FORGETTING)]
     AcknowledgeUnknown,
     /// release locks after voting

@@ -19,7 +19,7 @@ pub static MODELLED: &[Text] = &[
     Text::new(
         "Votes, decisions and acks are datagrams that can be dropped, duplicated, delayed or reordered. Orders and \
          results use a connection.",
-        "投票、决定和 ack 都是数据报，可能丢失、重复、延迟、乱序；订单及其结果通过连接传输。",
+        "投票、决定和 ack 都以数据报发送，可能丢失、重复、延迟或乱序；订单及其结果通过连接传输。",
     ),
     Text::new(
         "Recovery: the coordinator resends its logged decisions; participants reacquire their locks and ask for the \

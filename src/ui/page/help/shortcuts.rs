@@ -9,7 +9,7 @@ use yew::prelude::*;
 const KEYS: [(&[&str], Text); 14] = [
     (&["←", "→"], Text::new("previous event, next event", "上一个、下一个事件")),
     (&["Shift ←", "Shift →"], Text::new("previous key step, next key step", "上一个、下一个关键步骤")),
-    (&["↑", "↓"], Text::new("select the node above, below", "选择上方、下方的节点")),
+    (&["↑", "↓"], Text::new("select the node above or below", "选择上方、下方的节点")),
     (&["Space"], Text::new("play, pause", "播放、暂停")),
     (&["Home", "End"], Text::new("go to the start, the end", "跳到开头、结尾")),
     (&["Enter"], Text::new("inject a fault into the selection", "对选中的对象注入故障")),
@@ -20,10 +20,10 @@ const KEYS: [(&[&str], Text); 14] = [
     (&["u", "Ctrl Z"], Text::new("undo", "撤销")),
     (&["r", "Ctrl Y"], Text::new("redo", "重做")),
     (&["Ctrl wheel"], Text::new("zoom", "缩放")),
-    (&["drag"], Text::new("along a lifeline: a pause or an outage", "沿生命线拖动：注入一段时间的停顿或宕机")),
+    (&["drag"], Text::new("along a lifeline: inject a pause or a crash", "沿生命线拖动：注入一段时间的停顿或宕机")),
     (&["drag"], Text::new("across lifelines: a partition", "横跨生命线拖动：注入网络分区")),
     (&["f"], Text::new("present full screen, step by step", "全屏逐步讲解")),
-    (&["?"], Text::new("this help", "显示帮助")),
+    (&["?"], Text::new("show this help", "显示帮助")),
 ];
 
 const TOUCHES: [(&[&str], Text); 5] = [
@@ -39,7 +39,10 @@ const TOUCHES: [(&[&str], Text); 5] = [
     ),
     (
         &["drag"],
-        Text::new("across lifelines, with Break on: a partition", "打开“注入故障”后横跨生命线拖动：注入网络分区"),
+        Text::new(
+            "across lifelines in Break mode to inject a partition",
+            "打开“注入故障”后横跨生命线拖动：注入网络分区",
+        ),
     ),
 ];
 

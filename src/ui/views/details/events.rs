@@ -354,7 +354,7 @@ fn copy(ctx: &ViewContext, rows: &Rows, causes: &Causes) {
             true => say!("{count} rows copied.", "已复制 {count} 行。"),
             false => Text::new(
                 "The browser blocked copying. Download the table from Share instead.",
-                "浏览器不允许在此复制：可在“分享”中下载表格。",
+                "浏览器不允许写入剪贴板，可在“分享”中下载表格。",
             ),
         }));
     };

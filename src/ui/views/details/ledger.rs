@@ -76,7 +76,7 @@ fn draw_database(ctx: &ViewContext, database: &Database) -> Html {
     let (others_used, rest) = (used.saturating_sub(shown.len()), database.rows.len() - shown.len().max(used));
     let counted = match (others_used, rest) {
         (0, rest) => say!("{rest} rows not in use", "其余 {rest} 行未被使用"),
-        (used, rest) => say!("{used} more rows in use, {rest} unused", "另有 {used} 行使用中，{rest} 行未被使用"),
+        (used, rest) => say!("{used} more rows in use, {rest} unused", "另有 {used} 行已使用，{rest} 行未使用"),
     };
     html! {
         <table class="rows">

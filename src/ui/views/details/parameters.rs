@@ -217,8 +217,8 @@ fn mistake_warning(ctx: &ViewContext, parameter: &Parameter, now: Value) -> Opti
     Some(match scenario.property(breaks) {
         Ok(_) => say!("A deliberate mistake: it can violate “{en}”.", "这是故意引入的错误，可能违反“{zh}”。"),
         Err(_) => say!(
-            "A deliberate mistake: it can violate “{en}”, which these parameters don’t guarantee anyway.",
-            "这是故意引入的错误，可能违反“{zh}”；但在这组参数下，协议本来就不保证它。"
+            "A deliberate mistake: it can violate “{en}”, although that property is not guaranteed with these parameters anyway.",
+            "这是故意引入的错误，可能违反“{zh}”；不过在当前参数下，协议本来就不保证这条性质。"
         ),
     })
 }
@@ -288,7 +288,7 @@ fn seed_field(ctx: &ViewContext, draft_state: &DraftHandle) -> Html {
     };
     let help = Text::new(
         "Seeds all randomness. The same seed always gives the same run.",
-        "所有随机结果都由它决定。种子相同，运行就完全相同。",
+        "决定模拟中的所有随机结果。种子相同，运行过程就完全相同。",
     );
     html! {
         <div class="parameter">
@@ -322,7 +322,7 @@ fn until_field(ctx: &ViewContext, draft_state: &DraftHandle) -> Html {
     let error = input.error;
     let help = Text::new(
         "How much virtual time to simulate. The run ends early if no events remain.",
-        "模拟多长的虚拟时间。没有待处理的事件时会提前结束。",
+        "模拟的时长（虚拟时间）。没有待处理的事件时会提前结束。",
     );
     html! {
         <div class="parameter">

@@ -72,7 +72,7 @@ fn choose(ctx: &ViewContext) -> Html {
     if !CATALOGUE.iter().any(|other| is_other(&other)) {
         let hint = Text::new(
             "No other protocol here solves the same problem. Edit this run to compare it with an earlier one.",
-            "没有其他协议解决同一个问题。修改本次运行后，可以和之前的运行对比。",
+            "暂无同类协议可供对比。修改本次运行后，可以和之前的运行对比。",
         );
         return html! { <p class="muted">{ ctx.text(&hint) }</p> };
     }
@@ -118,8 +118,8 @@ fn draw_difference(ctx: &ViewContext, other: &Run, difference: Option<Difference
     let content = match difference.only_in_time {
         false => say!("They diverge at {at}.", "两者从 {at} 起出现差异。"),
         true => say!(
-            "They take the same steps, but their timing diverges at {at}.",
-            "两者步骤相同，但从 {at} 起各步骤的发生时间不同。"
+            "Both runs take the same steps, but their timing diverges at {at}.",
+            "两者步骤相同，但从 {at} 起，各步骤发生的时刻不同。"
         ),
     };
     html! {
@@ -173,7 +173,7 @@ fn draw_left(ctx: &ViewContext, other: &Run, left: &[LeftBehind]) -> Html {
     }
     let scenario = &ctx.run.scenario;
     let name = other.scenario.protocol.name();
-    let head = say!("Faults that don’t apply to {name}", "无法应用到{name:#}的故障");
+    let head = say!("Faults that don’t apply to {name}", "不适用于{name:#}的故障");
     html! {
         <section class="left">
             <h2>{ ctx.text(&head) }</h2>

@@ -41,12 +41,12 @@ pub fn AlgorithmComparison(
     let own = values.choice(algorithms.0.algorithm);
     html! {
         <details class="beside-others" {ontoggle}>
-            <summary>{ ctx.text(&Text::new("The same keys with other algorithms", "同一批 key，换用其他算法")) }</summary>
+            <summary>{ ctx.text(&Text::new("The same keys with other algorithms", "同一批 key 在其他算法下的分布")) }</summary>
             if columns.is_empty() {
                 <p class="muted">{ ctx.text(&Text::new("Assigning keys…", "正在分配……")) }</p>
             } else {
                 <div class="scroll" tabindex="0" role="region"
-                    aria-label={ctx.text(&Text::new("The same keys with other algorithms", "同一批 key，换用其他算法"))}>
+                    aria-label={ctx.text(&Text::new("The same keys with other algorithms", "同一批 key 在其他算法下的分布"))}>
                     { table(ctx, *algorithms, ring, names, &columns) }
                 </div>
                 if let Some((_, table)) = of_them.filter(|(key, _)| *key != own) {

@@ -128,7 +128,7 @@ fn describe_balance(ring: Option<Evenness>, keys: Option<Evenness>) -> Text {
             let (most, least) = (multiple(keys.most), multiple(keys.least));
             say!(
                 "{of_ring}; by key count, the ratios are {most} and {least}",
-                "{of_ring:#}；按 key 数算，是 {most} 倍和 {least} 倍"
+                "{of_ring:#}；按 key 数计算，分别为 {most} 倍和 {least} 倍"
             )
         }
         None => of_ring,

@@ -130,7 +130,7 @@ pub fn moved(moved: Option<Moved>, previewed: Option<(Text, bool)>, keys: usize)
     };
     // A new node may get less than its fair share by chance.
     let enough = match moved < ideal {
-        true => say!("its fair share is {ideal}", "均分应为 {ideal} 个"),
+        true => say!("its fair share is {ideal}", "均分时应为 {ideal} 个"),
         false => say!("the minimum is {ideal}", "理论最少 {ideal} 个"),
     };
     match previewed {
@@ -140,7 +140,7 @@ pub fn moved(moved: Option<Moved>, previewed: Option<(Text, bool)>, keys: usize)
         ),
         Some((name, false)) => say!(
             "Adding {name} would remap {moved} of {keys} keys; {enough}",
-            "加入{name:#}会迁移 {keys} 个 key 中的 {moved} 个；{enough:#}"
+            "加入{name:#}后，{keys} 个 key 中有 {moved} 个需要迁移；{enough:#}"
         ),
         None => say!(
             "The last change moved {moved} of {keys} keys; {enough}",

@@ -74,10 +74,7 @@ impl<'a> Walk<'a> {
         };
         let fraction = self.distance_to(self.ends().until) / 2f64.powi(64) * 100.0;
         let fraction = if fraction < 0.1 { format!("{fraction:.3}") } else { format!("{fraction:.1}") };
-        text = say!(
-            "{text}, at a clockwise distance of {fraction}% of the ring",
-            "{text:#}，顺时针距离为环长的 {fraction}%"
-        );
+        text = say!("{text}, {fraction}% of the ring away clockwise", "{text:#}，顺时针距离为环长的 {fraction}%");
         if let Some(was) = self.was.map(name_of) {
             text = say!("{text}; previously on {was}", "{text:#}；之前属于{was:#}");
         }

@@ -60,7 +60,7 @@ impl Load {
                 Text::new("Fairness", "公平性"),
                 say!(
                     "Jain's index (Jain, Chiu and Hawe, 1984) of weighted request counts across available providers, over the last {over}: 1 if each provider gets its fair share, 1/n if one of n providers gets every request.",
-                    "Jain 公平性指数（Jain、Chiu、Hawe，1984）：根据最近 {over} 内各可用提供者的请求数（按权重折算）计算。完全按权重分配时为 1，n 个提供者的请求全部集中到一个上时为 1/n。"
+                    "Jain 公平性指数（Jain、Chiu、Hawe，1984）：根据最近 {over} 内各可用提供者的请求数（按权重折算）计算。完全按权重分配时为 1；n 个提供者中只有一个收到请求时为 1/n。"
                 ),
                 Unit::Thousandths,
                 Shape::Slopes,

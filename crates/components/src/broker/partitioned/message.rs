@@ -15,7 +15,7 @@ pub enum Message<B: Body + Named> {
     /// The message is in its partition, on disk.
     #[word("stored", "已保存", "消息已写入分区并落盘。")]
     Stored { body: B },
-    /// Rejected: the sequence number leaves a gap.
+    /// Rejected: there is a gap in the sequence numbers.
     #[word("out-of-sequence" = "out of sequence", "序号不连续", "序号不连续，拒绝写入。")]
     OutOfSequence { body: B },
     /// Tells a producer the current partition count.
@@ -39,15 +39,15 @@ pub enum Message<B: Body + Named> {
     #[named_by(body)]
     Deliver { body: B, partition: Partition, offset: u32 },
     /// Messages before this offset won't be redelivered.
-    #[request("commit-offset" = "commit offset", "提交位移", "这个位移之前的消息不必再投递。")]
+    #[request("commit-offset" = "commit offset", "提交位移", "该位移之前的消息不再重新投递。")]
     #[about]
     Commit { partition: Partition, offset: u32, generation: Option<u32> },
     /// Acquires queue locks and renews those already held.
     #[request("lock", "锁定队列", "申请队列锁，并为已有的锁续期。")]
     #[about]
     Lock { acquire: Vec<Partition>, renew: Vec<Partition> },
-    /// The requested locks that the consumer now holds.
-    #[word("locked", "加锁结果", "所申请的锁中，消费者当前持有的部分。")]
+    /// Lists which of the requested locks the consumer now holds.
+    #[word("locked", "加锁结果", "返回消费者申请的锁中已成功持有的那些。")]
     #[about]
     Locked { acquired: Vec<Partition>, renewed: Vec<Partition> },
     /// Releases queue locks.

@@ -94,7 +94,7 @@ impl<B: Body + Named> Message<B> {
             Message::Lock { acquire, .. } if acquire.is_empty() => MessageLabel::routine(Text::new("renew", "续期")),
             Message::Lock { acquire, .. } => of("lock", "加锁", acquire),
             Message::Locked { acquired, .. } if acquired.is_empty() => {
-                MessageLabel::routine(Text::new("no new lock", "未获得新锁"))
+                MessageLabel::routine(Text::new("no locks acquired", "未获得新锁"))
             }
             Message::Locked { acquired, .. } => of("locked", "已锁定", acquired),
             Message::Unlock { queues } => of("unlock", "解锁", queues),

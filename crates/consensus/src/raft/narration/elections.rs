@@ -51,7 +51,7 @@ pub fn request_vote(
         )),
         (_, Some(other)) => {
             let other = moment.display_name(other);
-            Some(say!("{me} has already voted for {other} in term {term}", "{me:#}在任期 {term} 已投给{other:#}"))
+            Some(say!("{me} has already voted for {other} in term {term}", "{me:#}在任期 {term} 已投票给{other:#}"))
         }
         _ if last < before.written.log.last() => Some(log_is_behind(me, candidate)),
         _ if last == before.written.log.last() && after.term() == term => Some(say!(
@@ -64,7 +64,7 @@ pub fn request_vote(
 
 fn ignored(me: &Text, from: &Text) -> Text {
     say!(
-        "{me} ignores {from}'s vote request because it still hears from the leader",
+        "{me} ignores {from}'s vote request because it has recently heard from the leader",
         "{me:#}仍能收到 Leader 的消息，忽略{from:#}的投票请求"
     )
 }
@@ -77,10 +77,10 @@ fn log_is_behind(me: &Text, from: &Text) -> Text {
 pub fn vote_response(me: &Text, from: &Text, granted: bool, before: &Server, after: &Server) -> Text {
     match (granted, &before.standing, &after.standing) {
         (true, RaftState::PreCandidate { .. }, RaftState::Candidate { .. }) => {
-            say!("{me} wins the PreVote and becomes a candidate", "{me:#}通过 PreVote，成为 Candidate")
+            say!("{me} wins the PreVote and becomes a candidate", "{me:#}赢得 PreVote，成为 Candidate")
         }
         (true, _, RaftState::Leader(_)) => {
-            say!("{me} is already the leader when {from}'s vote arrives", "{me:#}收到{from:#}的选票，但此时它已经当选")
+            say!("{me} is already the leader when {from}'s vote arrives", "{me:#}在当选后才收到{from:#}的选票")
         }
         (true, ..) => say!("{me} receives {from}'s vote", "{me:#}收到{from:#}的赞成票"),
         (false, ..) => say!("{me} learns that {from} denied the vote", "{me:#}得知{from:#}拒绝投票"),

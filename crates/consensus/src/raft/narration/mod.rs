@@ -140,7 +140,7 @@ fn server(moment: &Moment) -> Option<Text> {
                 Message::AskIndex { .. } => Some(read_index(moment, from)),
                 Message::Index { index, .. } => Some(match *index <= after.applied {
                     true => say!(
-                        "{me} has applied up to read index {index}, so it serves the read",
+                        "{me} has applied all entries up to read index {index}, so it serves the read",
                         "{me:#}已应用到 ReadIndex {index}，返回读结果"
                     ),
                     false => say!(
@@ -239,7 +239,7 @@ fn durable(moment: &Moment, after: &Server) -> Option<Text> {
                 )),
                 None if after.leadership().is_some() => Some(say!(
                     "{me} has persisted entry {last}, so its own copy now counts towards the majority",
-                    "{me:#}的日志 {last} 已落盘，自己的副本开始计入多数派"
+                    "{me:#}的日志 {last} 已落盘，可以把自己计入多数派"
                 )),
                 _ => Some(say!("{me} has persisted entry {last}", "{me:#}的日志 {last} 已落盘")),
             }
@@ -259,7 +259,7 @@ fn rejection(moment: &Moment, follower: NodeId, term: u32, asked: u32, before: &
     match moment.sent::<Message>().map(|(_, response)| response).next() {
         Some(Message::Append(_)) if is_acknowledged => say!(
             "{me} backtracks and resends entry {asked}, although {from} has since acknowledged it",
-            "{from:#}后来已确认日志 {asked}，{me:#}却仍然回退重发"
+            "{from:#}已确认日志 {asked}，{me:#}却仍回退并重发这条日志"
         ),
         None if is_still_missing && is_acknowledged => say!(
             "{me} ignores the rejection, because {from} acknowledged entry {asked} earlier",

@@ -47,7 +47,7 @@ pub const STATE_MACHINE_SAFETY: PropertySpec = always(
 pub const LOG_MATCHING: PropertySpec = always(
     "logs-match",
     "Log Matching: logs that share an entry are identical up to it",
-    "日志匹配：两份日志若有索引和任期相同的条目，此前的内容完全相同",
+    "日志匹配：若两份日志中某个条目的索引和任期相同，则该条目及之前的条目完全相同",
 )
 .so_far("Log Matching holds so far", "目前满足日志匹配特性")
 .broken("Two logs differ before a shared entry", "相同条目之前的日志不一致")
@@ -64,9 +64,9 @@ pub const LEADER_STABILITY: PropertySpec = always(
 .source("Ongaro 2014: Consensus: Bridging Theory and Practice, §4.2.3 and §9.6");
 pub const ELECTION_PROGRESS: PropertySpec =
     always("elections-go-on", "Elections never stall unnecessarily", "选举能正常推进")
-        .so_far("No avoidable election stall so far", "目前选举没有异常停滞")
-        .broken("An avoidable election stall occurred", "选举异常停滞")
-        .held("No avoidable election stall occurred", "选举没有异常停滞")
+        .so_far("No unnecessary election stalls so far", "目前选举没有异常停滞")
+        .broken("Leader election stalled unnecessarily", "选举异常停滞")
+        .held("No unnecessary election stalls occurred", "选举没有异常停滞")
         .source("Ongaro, Ousterhout 2014: Raft, extended version, Figure 2 and §5.2");
 pub const REPLICATION_PROGRESS: PropertySpec =
     always("replication-goes-on", "Replication makes progress", "日志复制能正常推进")
@@ -76,15 +76,15 @@ pub const REPLICATION_PROGRESS: PropertySpec =
         .source("Ongaro, Ousterhout 2014: Raft, extended version, §5.3");
 pub const LEASE_REVOCATION: PropertySpec =
     always("lease-ends", "A leadership transfer revokes the lease", "发起 Leader 转移后租约即失效")
-        .so_far("No lease used after a transfer so far", "目前没有在转移后使用租约")
+        .so_far("No post-transfer lease use so far", "目前没有在转移后使用租约")
         .broken("A lease outlived a leadership transfer", "Leader 转移后仍在使用租约")
         .held("No lease outlived a leadership transfer", "Leader 转移后没有再使用租约")
         .source("Ongaro 2014: Consensus: Bridging Theory and Practice, §6.4.1");
 pub const MONOTONIC_TERMS: PropertySpec =
     always("monotonic-terms", "Terms never decrease within a log", "同一份日志中的任期不会递减")
-        .so_far("No log has decreasing terms so far", "目前没有日志出现任期递减")
-        .broken("Terms decrease within a log", "有日志出现了任期递减")
-        .held("No log had decreasing terms", "没有日志出现任期递减")
+        .so_far("No log's terms have decreased so far", "目前各日志中的任期均未递减")
+        .broken("Terms decrease within a log", "日志中出现任期递减")
+        .held("No log had decreasing terms", "各日志的任期均未递减")
         .source("Ongaro, Ousterhout 2014: Raft, extended version, Figure 2: currentTerm increases monotonically");
 pub const ANSWERED: PropertySpec = client::ANSWERED.source("Ongaro, Ousterhout 2014: Raft, extended version, §5.4.3");
 
@@ -264,7 +264,7 @@ fn log_matching(before: &mut SortedMap<u32, EntryId>, view: &View) -> MonitorOut
         let me = view.step.node.0;
         MonitorOutput::Broken(say!(
             "Server {me}'s log shares an entry from term {term} with another log, but the preceding entries differ",
-            "服务器 {me} 与另一台服务器都有任期 {term} 的日志，此前的内容却不同"
+            "服务器 {me} 与另一台服务器有同一条任期 {term} 的日志，但之前的日志不一致"
         ))
     })
 }
@@ -301,7 +301,7 @@ fn leader_stability(healthy: &mut SortedMap<NodeId, (u32, bool)>, view: &View) -
     let before = healthy.insert(view.step.node, (term, is_healthy));
     if before.is_some_and(|(older, was_healthy)| was_healthy && older < term) {
         return MonitorOutput::Broken(say!(
-            "Server {me} was forced to step down by the higher term {term}, although it still had a quorum",
+            "Server {me} was forced to step down on seeing a higher term ({term}), although it still had a quorum",
             "服务器 {me} 仍有多数派支持，却因发现更高的任期 {term} 而被迫退位"
         ));
     }

@@ -46,7 +46,7 @@ impl ElectionState {
             let sender = sender.0;
             return Some(say!(
                 "Server {sender} sent a request with a stale term, and Server {me} did not reject it",
-                "服务器 {sender} 的请求带着过期的任期，服务器 {me} 却没有拒绝"
+                "服务器 {sender} 的请求任期已过期，服务器 {me} 却没有拒绝"
             ));
         }
         let (from, request) = view.delivered().and_then(|message| Some((message.name.from, message.payload.get()?)))?;
@@ -78,7 +78,7 @@ impl ElectionState {
         let sender = sender.0;
         Some(say!(
             "Server {me} resets its election timer for Server {sender}, whose log is less up to date",
-            "服务器 {sender} 的日志更旧，服务器 {me} 却因它的请求重置了选举计时器"
+            "服务器 {sender} 的日志更旧，其请求却让服务器 {me} 重置了选举计时器"
         ))
     }
 }
@@ -118,8 +118,8 @@ fn check_lockstep(states: &mut SortedMap<NodeId, ElectionState>, me: NodeId) -> 
     let me = me.0;
     (before == Some(term - 1)).then(|| {
         say!(
-            "Server {rival} and Server {me} are both candidates in term {term}, again with the same election timeout",
-            "服务器 {rival} 和服务器 {me} 都在任期 {term} 发起选举，选举超时再次完全相同"
+            "Server {rival} and Server {me} are both candidates in term {term}, and their election timeouts are identical again",
+            "服务器 {rival} 和服务器 {me} 都在任期 {term} 发起选举，两者的选举超时时间又一次相同"
         )
     })
 }
@@ -144,7 +144,7 @@ pub fn replication_progress(acknowledged: &mut SortedMap<NodeId, (u32, u32)>, vi
             (has_acknowledged && append.term == server.term() && !server.written.log.has(append.previous)).then(|| {
                 say!(
                     "Server {me} acknowledged entry {index} to Server {other}, but doesn't have it",
-                    "服务器 {me} 已向服务器 {other} 确认过日志 {index}，现在却没有这条日志"
+                    "服务器 {me} 曾向服务器 {other} 确认收到日志 {index}，但本地并没有这条日志"
                 )
             })
         }

@@ -19,7 +19,7 @@ impl Event<'_> {
                     say!("{node} is notified of the release and retries at once", "{node:#}收到释放通知，立即重试")
                 }
                 _ => say!(
-                    "{node} is notified of the release, but is not waiting for it",
+                    "{node} is notified of the release, but is not waiting for the lock",
                     "{node:#}收到释放通知，但此时并未等锁"
                 ),
             },
@@ -91,10 +91,13 @@ impl Event<'_> {
                 )
             }
             (Stage::Asking, Stage::Asking) if self.moment.sends("subscribe") => {
-                say!("{node} is rejected and subscribes to release events", "{node:#}加锁失败，订阅释放通知")
+                say!(
+                    "{node} fails to acquire the lock and subscribes to release notifications",
+                    "{node:#}加锁失败，订阅释放通知"
+                )
             }
             (Stage::Asking, Stage::Asking) if !self.moment.sends("get") => {
-                say!("{node} retries, in case it missed the release", "{node:#}再试一次，以防错过释放通知")
+                say!("{node} retries in case it missed the release notification", "{node:#}再试一次，以防错过释放通知")
             }
             (Stage::Releasing, _) => match reply {
                 Reply::Integer(1) => say!("{node} has released the lock", "{node:#}已释放锁"),
@@ -131,8 +134,8 @@ impl Event<'_> {
                     "{node:#}续期超时，Redisson 稍后重发"
                 ),
                 false => say!(
-                    "{node}'s last retry times out; it renews again after a third of the TTL",
-                    "{node:#}重试次数耗尽，1/3 租期后再续期"
+                    "{node}'s last retry times out; the next renewal is due after a third of the TTL",
+                    "{node:#}的重试次数已耗尽，等待 1/3 租期后再次续期"
                 ),
             },
             Timer::Reply(_) => self.unanswered(),
@@ -151,7 +154,7 @@ impl Event<'_> {
         is_late.then(|| {
             say!(
                 "{node} got no notification, but the TTL has elapsed, so it retries",
-                "没收到释放通知，但锁应已过期，{node:#}重试"
+                "{node:#}没有收到释放通知，但锁的 TTL 已到，于是重试"
             )
         })
     }

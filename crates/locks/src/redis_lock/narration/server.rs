@@ -65,7 +65,7 @@ impl Event<'_> {
         let has_no_ttl = matches!(command, Command::Set { expires_ms: None, .. });
         match (granted, other.map(|hold| (self.client_name(hold), self.believes(hold)))) {
             (true, Some((other, true))) => say!(
-                "{other}'s lock has expired, so {node} grants it to {client}; {other} has not noticed",
+                "{other}'s lock has expired, so {node} grants it to {client}; {other} still believes it holds the lock",
                 "{other:#}的锁已过期，{client:#}加锁成功；{other:#}仍以为自己持锁"
             ),
             (true, Some((other, false))) => say!(
@@ -84,12 +84,12 @@ impl Event<'_> {
                 "{other:#}持有锁；Redis 无等待队列，{client:#}需重试"
             ),
             (false, None) if self.hold_count() > 1 => say!(
-                "{client} already owns the lock; the retry re-enters it, requiring an extra release",
+                "{client} already holds the lock, so the retry counts as a reentrant acquisition and needs an extra release",
                 "锁已归{client:#}，这次重试算作重入，需要多释放一次"
             ),
             (false, None) => say!(
                 "{client} already owns the lock: an earlier request succeeded",
-                "锁已归{client:#}：之前的请求其实成功了"
+                "{client:#}已持有锁，说明之前的请求已经成功"
             ),
         }
     }
@@ -201,7 +201,7 @@ impl Event<'_> {
         }
         Some(match self.holder_unknown_to(self.node) {
             Some(holder) => say!(
-                "{node} is promoted to primary without {holder}'s lock",
+                "{node} is promoted to primary but does not have {holder}'s lock",
                 "{node:#}升为主库，但它没有{holder:#}的锁"
             ),
             None => {

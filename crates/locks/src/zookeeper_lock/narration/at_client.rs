@@ -20,8 +20,8 @@ impl Event<'_> {
             ToClient::Connected { timeout, .. } if library.session().is_some() => {
                 let timeout = format_timeout(*timeout);
                 say!(
-                    "{here} reconnects with its session intact, and the {timeout} timeout restarts",
-                    "{here:#}重连成功，会话仍有效，{timeout} 的超时重新计时"
+                    "{here} reconnects with its session intact, and the {timeout} session timeout is reset",
+                    "{here:#}重连成功，会话仍有效，会话超时（{timeout}）重新计时"
                 )
             }
             ToClient::Connected { timeout, .. } => {
@@ -81,7 +81,7 @@ impl Event<'_> {
                 ),
                 None => say!(
                     "{here} is first in the queue and believes it holds the lock",
-                    "{here:#}序号最小，认为自己持有锁"
+                    "{here:#}的节点序号最小，于是认为自己持有锁"
                 ),
             },
             (Ok(Response::Children(_)), ..) if self.moment.sends("get-data") => {
@@ -97,7 +97,7 @@ impl Event<'_> {
             ),
             (Ok(Response::Children(_)), ..) if self.moment.sends("create") => say!(
                 "No znode has {here}'s GUID: the create failed and is safe to retry",
-                "没有哪个节点带有{here:#}的 GUID：create 未成功，可以安全重试"
+                "未找到带有{here:#}的 GUID 的节点，说明 create 未成功，可以安全重试"
             ),
             (Ok(Response::Children(_)), ..) => {
                 say!("{here} assumes that the first znode is its own", "{here:#}把序号最小的节点当成了自己的")
@@ -110,7 +110,7 @@ impl Event<'_> {
                     .map_or(Text::same("?"), |owner| self.moment.display_name(owner.client));
                 say!(
                     "The watch is set: {here} will be notified when {owner}'s znode is deleted",
-                    "监听成功：{owner:#}的节点一删除，{here:#}就会收到通知"
+                    "监听已注册：{owner:#}的节点被删除时，{here:#}会收到通知"
                 )
             }
             (Err(Error::NoNode), Stage::Asking, _) => say!(
@@ -125,7 +125,7 @@ impl Event<'_> {
             }
             (Ok(Response::Stat(_)), ..) => say!(
                 "{here} retrieves its znode's czxid, because the create response was lost",
-                "{here:#}重新取得自己节点的 czxid"
+                "{here:#}重新获取所建节点的 czxid"
             ),
             (Ok(Response::Done), Stage::Done, _) => {
                 say!("{here} has closed its session", "{here:#}已关闭会话")

@@ -13,15 +13,14 @@ impl Event<'_> {
         let (here, client) = (self.name(), self.moment.display_name(from));
         Some(match said {
             FromClient::Connect { .. } if self.moment.sends("closed") => say!(
-                "{here} closes the connection: it either has no leader or lags behind {client}'s last zxid",
-                "{here:#}当前没有 Leader，或数据落后于{client:#}见过的 zxid，于是断开连接"
+                "{here} closes the connection: it either has no leader or is behind the last zxid that {client} has seen",
+                "{here:#}当前没有 Leader，或 zxid 落后于{client:#}，于是断开连接"
             ),
             FromClient::Connect { session: None, timeout, .. } => {
                 let timeout = format_timeout(*timeout);
                 say!(
-                    "{client} requests a session timeout of {timeout}; the server clamps it to between 2 and 20 \
-                     ticks",
-                    "{client:#}请求将会话超时设为 {timeout}；服务器会将其限制在 2 到 20 个 tick 之间"
+                    "{client} requests a session timeout of {timeout}; the server clamps it to the range 2–20 ticks",
+                    "{client:#}申请的会话超时为 {timeout}；服务器会将其限制在 2 到 20 个 tick 之间"
                 )
             }
             FromClient::Connect { .. } => say!(
@@ -76,7 +75,7 @@ impl Event<'_> {
                 };
                 let (count, owner, number) = (entries.len(), self.owner(first), number(first));
                 say!(
-                    "{client} lists the children: there are {count}, and {owner}'s znode {number} is first",
+                    "{client} lists the child znodes ({count} in total); {owner}'s znode {number} has the lowest sequence number",
                     "{client:#}查询子节点：共 {count} 个，{owner:#}的 {number} 号节点序号最小"
                 )
             }
@@ -90,12 +89,11 @@ impl Event<'_> {
                 let watching = super::server(self.moment.after, self.node)?.watchers(&node).count();
                 match watching {
                     0 | 1 => say!(
-                        "{here} sets a one-shot watch on znode {number} for {client}, its only watcher",
+                        "{here} sets a one-time watch on znode {number} for {client}; no other client is watching it",
                         "{here:#}为{client:#}在 {number} 号节点上注册一次性 watch，没有其他客户端监听该节点"
                     ),
                     _ => say!(
-                        "Znode {number} now has {watching} watchers, and deleting it wakes them all: the herd \
-                         effect",
+                        "Znode {number} now has {watching} watchers, so deleting it will wake them all (the herd effect)",
                         "已有 {watching} 个客户端监听 {number} 号节点：节点删除时会全部被唤醒（羊群效应）"
                     ),
                 }
@@ -125,7 +123,7 @@ impl Event<'_> {
             Timer::Elected if self.moment.sends("follow") => {
                 say!(
                     "A quorum agrees on a leader and no better candidate appears, so {here} becomes a follower",
-                    "多数派达成一致，也没有更优的选票：{here:#}成为 Follower"
+                    "多数派已选出 Leader，且未收到更优的选票，{here:#}成为 Follower"
                 )
             }
             Timer::Elected => say!(
@@ -133,7 +131,7 @@ impl Event<'_> {
                 "{here:#}当选，但要先确立新 epoch 并与多数派同步，才能提供服务"
             ),
             Timer::Join => say!(
-                "{here} retries connecting to the leader, which may not yet know that it was elected",
+                "{here} retries connecting to the new leader, which may not yet know that it has won the election",
                 "{here:#}重试连接 Leader：对方可能还不知道自己已当选"
             ),
             Timer::HalfTick if self.moment.sends("vote") => say!(

@@ -78,7 +78,7 @@ impl Event<'_> {
             }
             PeerMessage::Touched { .. } => say!(
                 "{sender} reports its active sessions, which resets their timeouts",
-                "{sender:#}上报活跃会话，这些会话的超时重新计时"
+                "{sender:#}上报活跃会话，这些会话的超时计时随之重置"
             ),
         })
     }

@@ -111,7 +111,7 @@ impl Event<'_> {
         Some(match (was_first, after.first().map(|entry| self.owner(entry))) {
             (true, Some(next)) => say!(
                 "{owner}'s znode {number} is deleted: on {here}, the lock passes to {next}",
-                "{owner:#}的 {number} 号节点已删除：在{here:#}上，锁转给{next:#}"
+                "{owner:#}的 {number} 号节点已删除，{here:#}上的锁持有者变为{next:#}"
             ),
             (true, None) => say!(
                 "{owner}'s znode {number} is deleted and the queue is empty: the lock is free",

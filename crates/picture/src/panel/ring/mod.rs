@@ -134,7 +134,7 @@ impl Frame {
         }
         notes.push(match (all > KEYS_MAX, self.circle) {
             (false, _) => Text::new("○ client’s key   ● remapped key", "○ 客户端的 key   ● 迁移的 key"),
-            (true, Some(_)) => Text::new("Long ticks: remapped keys", "长刻度是迁移的 key"),
+            (true, Some(_)) => Text::new("Long ticks: remapped keys", "长刻度表示迁移的 key"),
             (true, None) => Text::new("Solid: remapped keys", "实心部分是迁移的 key"),
         });
         let mut y = self.legend.y + if self.circle.is_some() { self.owners(canvas, placed) } else { 0.0 };

@@ -152,7 +152,7 @@ impl Role for Server {
             versions if versions.is_tombstone() => NodeStatus::new("Tombstone", "墓碑", StatusKind::Idle),
             versions => {
                 let values = versions.told();
-                NodeStatus { word: say!("Has {values}", "存有 {}", values.zh), mood: StatusKind::Idle }
+                NodeStatus { word: say!("Stores {values}", "存有 {}", values.zh), mood: StatusKind::Idle }
             }
         }
     }

@@ -76,7 +76,7 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
         let list = listed(application.list()?);
         Some(match application.misses() {
             Some(_) => say!(
-                "The search returns {list}: the saved change is missing",
+                "The search returns {list}, without the change that was just saved",
                 "列表显示：{}。刚保存的内容不在其中",
                 list.zh
             ),
@@ -110,7 +110,7 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
         },
         Message::Reply { reply: Reply::Hits(_), .. } if moment.sends("scan") => Some(Text::new(
             "The application scans the database rows to compare them with the indexed documents",
-            "应用接着扫描数据库记录，准备与文档比对",
+            "应用接着扫描数据库记录，以便与索引中的文档比对",
         )),
         Message::Reply { reply: Reply::Hits(_), .. } if moment.sends("read-rows") => Some(Text::new(
             "The application takes only the IDs from the search results and reads the rows from the database",
@@ -220,7 +220,7 @@ fn at_follower(moment: &Moment, follower: &Follower) -> Option<Text> {
                 "The indexer has no idle worker, so the change is queued",
                 "同步程序没有空闲线程，这条变更排队等待",
             ),
-            changes => say!("One binlog event changes {changes} documents", "一条 binlog 事件涉及 {changes} 个文档"),
+            changes => say!("One binlog event affects {changes} documents", "一条 binlog 事件涉及 {changes} 个文档"),
         }),
         Message::Reply { number, reply: Reply::Conflict } if follower.awaits(*number) => {
             Some(Text::new("The indexer treats the version conflict as a failure", "同步程序把版本冲突当成了失败"))
@@ -241,7 +241,7 @@ fn at_master(moment: &Moment) -> Option<Text> {
     Some(match moment.writes("cluster-state") {
         true => Text::new("The master removes the replica from the in-sync set", "主节点把副本移出同步副本集合"),
         false => Text::new(
-            "The master rejects the request: its primary term is stale",
+            "The master node rejects the request: the sender's primary term is stale",
             "主节点拒绝请求：该主分片的任期已过期",
         ),
     })

@@ -44,7 +44,7 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
         Some(Timer::Replica) if moment.sends("fail-replica") => {
             return Some(say!(
                 "Replication times out. {here} can't acknowledge until the master marks the replica out of sync",
-                "复制超时。主节点把副本移出同步集合之后，{here:#}才能确认写入"
+                "复制超时。必须等主节点把该副本移出同步集合，{here:#}才能确认写入"
             ));
         }
         Some(Timer::Replica) => {
@@ -87,7 +87,7 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
         }
         Message::Request { request: Request::Search, .. } if !index.shard().shows(index.shard().sequence()) => {
             Some(say!(
-                "{here} searches only the data as of its last refresh, so later writes are not visible",
+                "{here} serves the search from its last refresh, so later writes are not visible",
                 "{here:#}返回上一次刷新时的数据，不含之后的写入"
             ))
         }
@@ -118,9 +118,9 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
                 }
                 (true, true) => say!(
                     "The replica has left the in-sync set, so {here} can acknowledge without it",
-                    "副本已移出同步集合，{here:#}无需等待它即可确认写入"
+                    "副本已被移出同步副本集合，{here:#}无需等待该副本即可确认写入"
                 ),
-                _ => say!("{here} learns that another node is the primary", "{here:#}发现主分片在另一个节点上"),
+                _ => say!("{here} learns that another node is the primary", "{here:#}得知主分片已切换到其他节点"),
             })
         }
         _ => None,
@@ -167,7 +167,7 @@ fn accepted(operation: &Operation, last: Option<&Operation>, body: Body, conditi
         }
         Some((Content::Document(Document { product, .. }), _)) if product.version > of_row => say!(
             "{here} overwrites product {id} with a stale row: the price reverts to {price}",
-            "{here:#}用更旧的记录覆盖了商品 {id}，价格又变回 {price}"
+            "{here:#}用旧数据覆盖了商品 {id}，价格回退为 {price}"
         ),
         Some((Content::Document(old), _)) if old.category != category => {
             say!("{here} stores product {id} with a different category name", "{here:#}写入商品 {id}，分类名称变了")

@@ -41,7 +41,7 @@ impl Event<'_> {
                     )
                 }
                 Command::Del { .. } => say!(
-                    "{here} finds {session} in its local cache and deletes it from Redis",
+                    "{here} finds {session} in its local cache, then deletes the session from Redis",
                     "{here:#}命中本地缓存，接着从 Redis 删除{session:#}"
                 ),
                 _ => return None,
@@ -76,7 +76,7 @@ impl Event<'_> {
                 None => say!("{here} rejects the unsigned token", "令牌没有签名，{here:#}拒绝接受"),
                 Some(key) => say!(
                     "{here} rejects the token: it has expired, or key {key} is not accepted",
-                    "{here:#}拒绝这个令牌：令牌已过期，或者不接受密钥 {key} 的签名"
+                    "{here:#}拒绝该令牌：令牌已过期，或签名密钥 {key} 不受信任"
                 ),
             },
             (Page::PleaseLogIn, None) => {
@@ -238,12 +238,12 @@ impl Event<'_> {
             }
             (_, Some(_), _) => say!("The session is saved, and {here} responds", "会话已保存，{here:#}返回响应"),
             (_, None, Some(Command::Hset { .. })) if self.mutated_in_place(number) => say!(
-                "Without a setAttribute call, {here} writes only the last access time",
+                "Because setAttribute was not called, {here} saves only the last access time",
                 "没有调用 setAttribute，{here:#}只写入最后访问时间"
             ),
             (_, None, Some(Command::Hset { .. })) => say!(
                 "The session still exists, so {here} writes the changed attributes",
-                "会话还在，{here:#}只写入修改过的属性"
+                "会话仍然存在，{here:#}只写入修改过的属性"
             ),
             (_, None, Some(Command::Pexpire { .. })) => {
                 say!("The write completes, and {here} renews the session's TTL", "写入完成，{here:#}接着给会话续期")
@@ -277,7 +277,7 @@ impl Event<'_> {
             }
             (Command::Exists { .. }, _) => say!("Redis confirms that {key} exists", "Redis 确认{key:#}存在"),
             (Command::Set { .. }, _) => {
-                say!("Redis sets {key} to the value from {sender}", "Redis 用{sender:#}发来的值写入{key:#}")
+                say!("Redis sets {key} to the value from {sender}", "Redis 把{sender:#}发来的值写入{key:#}")
             }
             (Command::Hset { fields, .. }, _) => {
                 let fields = counted(fields.len(), "field", "字段");

@@ -35,7 +35,7 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
         }
         StepKind::Durable(record) => {
             let (keys, here) = (moment.trace.local(record).payload.get::<Keys>(), event.here);
-            keys.map(|_| say!("{here}'s keys are durable", "{here:#}的密钥已落盘"))
+            keys.map(|_| say!("{here} has persisted its signing keys", "{here:#}的密钥已落盘"))
         }
         StepKind::Disconnected(peer) => event.disconnected(peer),
         StepKind::Strike(_) => event.fault(),
@@ -106,7 +106,7 @@ impl Event<'_> {
         }
         if let Some(store) = role::<Store>(self.moment.after, self.node) {
             return Some(match store.keys().all().count() {
-                0 => Text::new("Redis restarts with no data", "Redis 重启，数据为空"),
+                0 => Text::new("Redis restarts with no data", "Redis 重启，内存中没有数据"),
                 count => {
                     let keys = counted(count, "key", "键");
                     say!("Redis restarts and loads {keys} from its AOF", "Redis 重启，从 AOF 恢复{keys:#}")
@@ -134,7 +134,7 @@ impl Event<'_> {
                 "每台服务器都有全部会话的副本，每次修改都会同步",
             ),
             Storage::Backup => Text::new(
-                "Each session has a primary and a backup, and the other servers know its location",
+                "Each session has a primary and a backup, and the other servers know where to find it",
                 "每个会话保存一主一备两份，其他服务器只记录它的位置",
             ),
             Storage::Container => Text::new(
@@ -158,8 +158,10 @@ impl Event<'_> {
             Message::Ask(ask) if self.server().is_some() => self.request_at_server(ask),
             Message::Ask(ask) => Some(self.routed(ask)),
             Message::Answer(answer) if self.settings.place(from).is_some() => Some(match answer.page {
-                Page::Error => say!("{here} forwards {sender}'s error page", "{here:#}转发{sender:#}返回的错误页"),
-                _ => say!("{here} forwards {sender}'s response", "{here:#}转发{sender:#}的响应"),
+                Page::Error => {
+                    say!("{here} forwards the error page from {sender}", "{here:#}转发{sender:#}返回的错误页")
+                }
+                _ => say!("{here} forwards the response from {sender}", "{here:#}转发{sender:#}的响应"),
             }),
             Message::Answer(answer) => self.response_at_browser(answer),
             Message::Join => Some(say!("{here} adds {sender} to the pool", "{here:#}开始向{sender:#}转发请求")),
@@ -184,7 +186,7 @@ impl Event<'_> {
             ),
             _ => say!(
                 "{here} adds an item to the cart, sending the session cookie",
-                "{here:#}往购物车里加一件商品，凭 Cookie 表明身份"
+                "{here:#}携带会话 Cookie，向购物车添加一件商品"
             ),
         })
     }
@@ -227,7 +229,7 @@ impl Event<'_> {
             }
             Page::PleaseLogIn if is_logging_out => say!(
                 "{here} has just logged out, so a tab that was still loading gets the login form",
-                "{here:#}刚刚登出，仍在加载的标签页收到登录页"
+                "{here:#}刚刚登出，仍在加载的标签页显示登录页"
             ),
             Page::PleaseLogIn => say!("{here} is asked to log in again", "{here:#}被要求重新登录"),
             Page::Goodbye { .. } => {

@@ -46,7 +46,7 @@ impl Event<'_> {
             },
             Peer::Whereabouts { id, located } => {
                 let (primary, session) = (self.moment.display_name(located.primary), session_name(*id));
-                say!("{here} records that {primary} has {session}", "{here:#}记录：{session:#}在{primary:#}上")
+                say!("{here} records that {session} is stored on {primary}", "{here:#}记录：{session:#}在{primary:#}上")
             }
             Peer::Gone { id, .. } => {
                 let session = session_name(*id);

@@ -29,8 +29,8 @@ impl Narrator<'_> {
                 "订单 {transaction:#} 的响应在超时后才到达，{here:#}已把这次通知记为失败",
             ),
             (Status::Confirmed, false) => say!(
-                "{here} treats any response as success and stops notifying {from} of order {transaction:#}, although the response was not {confirmation_en}",
-                "{here:#}把任何响应都当作成功，停止发送订单 {transaction:#} 的通知，但收到的并不是{confirmation_zh}",
+                "{here} treats any response as success, so it stops notifying {from} about order {transaction:#} even though it did not receive {confirmation_en}",
+                "{here:#}收到的并不是{confirmation_zh}，却把任何响应都当作成功，停止发送订单 {transaction:#} 的通知",
             ),
             (Status::GivenUp, false) => say!(
                 "The last attempt fails, so {here} records order {transaction:#} as abandoned",
@@ -58,12 +58,12 @@ impl Narrator<'_> {
                 ),
                 None => say!(
                     "Attempt {attempts} is the last one for order {transaction:#}",
-                    "订单 {transaction:#} 的第 {attempts} 次通知，也是最后一次",
+                    "订单 {transaction:#} 的最后一次通知（第 {attempts} 次）",
                 ),
             },
             Status::Confirmed => say!(
                 "Order {transaction:#} is confirmed on attempt {attempts}, so {here} stops retrying",
-                "订单 {transaction:#} 在第 {attempts} 次通知时得到确认：{here:#}的任务完成",
+                "订单 {transaction:#} 的第 {attempts} 次通知得到确认，{here:#}停止重试",
             ),
             Status::GivenUp => say!(
                 "{here} gives up on order {transaction:#} after all {attempts} scheduled attempts; Payments can still query the order",
@@ -81,7 +81,7 @@ impl Narrator<'_> {
             ),
             NotifierTimer::NoAnswer(transaction) => say!(
                 "The notification for order {transaction:#} times out: Payments may be down or slow, or may already have processed it. {here} will retry",
-                "订单 {transaction:#} 的通知超时：支付服务可能宕机、太慢，也可能已处理完。{here:#}将重试",
+                "订单 {transaction:#} 的通知超时：支付服务可能已宕机或响应过慢，也可能已处理完成。{here:#}将重试",
             ),
             NotifierTimer::Attempt(transaction) => say!(
                 "The backoff ends, and {here} notifies Payments of order {transaction:#} again",

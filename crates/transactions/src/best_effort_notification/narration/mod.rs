@@ -58,7 +58,7 @@ impl Narrator<'_> {
                 Text::new(
                     "Payments runs on another company's server, so Stock commits first and notifies it afterwards, \
                      on a best-effort basis",
-                    "支付服务在另一家公司的服务器上，所以库存服务先提交，再尽最大努力通知",
+                    "支付服务部署在第三方，因此库存服务先提交事务，再以最大努力通知的方式告知支付服务",
                 )
             });
         }
@@ -76,12 +76,12 @@ impl Narrator<'_> {
         if self.moment.runs::<Sender>().is_some() {
             return Some(say!(
                 "{here} restarts and republishes every message that the broker hasn't acknowledged",
-                "{here:#}重启，把尚未得到消息队列确认的消息重新发出",
+                "{here:#}重启，重发消息队列尚未确认的消息",
             ));
         }
         if self.moment.runs::<Receiver>().is_some() {
             return Some(say!(
-                "{here} restarts; it can find missed orders only through a retried notification or a query",
+                "{here} restarts; it can learn of missed orders only from a retried notification or by querying",
                 "{here:#}重启；宕机期间漏掉的通知，只能靠对方重发或主动查询来补齐",
             ));
         }
@@ -115,7 +115,7 @@ impl Narrator<'_> {
                 let here = self.here;
                 Some(say!(
                     "The broker has stored order {transaction:#}, so the notifier takes over delivery from {here}",
-                    "消息队列已保存订单 {transaction:#}：{here:#}的任务完成，之后由通知服务负责",
+                    "消息队列已保存订单 {transaction:#} 的消息，后续投递由通知服务负责，{here:#}无需再处理",
                 ))
             }
             Message::Broker(message) => shared::at_broker::<Message>(self.moment, from, message),
@@ -132,11 +132,11 @@ impl Narrator<'_> {
                 Some(match (self.moment.writes("local-commit"), self.moment.writes("order-rejected")) {
                     (true, _) => say!(
                         "{here} deducts stock for order {transaction:#} ({en}) without consulting Payments, which is notified afterwards",
-                        "{here:#}为订单 {transaction:#} 扣库存（{zh}），无需支付服务同意，事后才通知它",
+                        "{here:#}直接为订单 {transaction:#} 扣库存（{zh}），事后再通知支付服务",
                     ),
                     (_, true) => say!(
                         "{here} rejects order {transaction:#} as out of stock, so no notification is sent",
-                        "{here:#}库存不足，拒绝订单 {transaction:#}：没有提交，也就无需通知",
+                        "{here:#}因库存不足拒绝订单 {transaction:#}：事务未提交，不发送通知",
                     ),
                     _ => say!(
                         "{here} recognises order {transaction:#} by its ID and returns the stored result",
@@ -214,7 +214,7 @@ impl Narrator<'_> {
                 let transaction = posting.transaction;
                 say!(
                     "Order {transaction:#} commits at {here}, whether or not Payments is up",
-                    "订单 {transaction:#} 在{here:#}已提交；支付服务是否在线，对此没有影响",
+                    "订单 {transaction:#} 已在{here:#}提交，不依赖支付服务是否在线",
                 )
             }
             Record::Row(Row::Rejected { transaction }) => {
@@ -222,7 +222,7 @@ impl Narrator<'_> {
             }
             Record::Row(Row::HandedOver { transaction }) => say!(
                 "{here} records that the broker has stored order {transaction:#}",
-                "{here:#}把订单 {transaction:#} 的消息标记为已存入消息队列"
+                "{here:#}把订单 {transaction:#} 的消息标记为“已写入消息队列”"
             ),
             Record::Row(_) => return None,
         })
@@ -233,7 +233,7 @@ impl Narrator<'_> {
         match timer {
             ReceiverTimer::Work(transaction) => say!(
                 "{here} finishes processing order {transaction:#} and responds, but the notifier may already have timed out",
-                "{here:#}处理完订单 {transaction:#}，现在才返回响应；通知服务可能早已超时",
+                "{here:#}处理完订单 {transaction:#} 并返回响应，但通知服务可能已经超时",
             ),
             ReceiverTimer::Reconcile => say!(
                 "{here} starts reconciliation by querying Stock for all committed orders",

@@ -17,7 +17,7 @@ impl Event<'_> {
             Message::Order { order, .. } if wrote == Some("opened") => {
                 let what = Business::describe(*order);
                 say!(
-                    "{here} starts a saga for order {transaction:#} ({what}) and logs it",
+                    "{here} starts a saga for order {transaction:#} ({what}) and records it in the saga log",
                     "{here:#}为订单 {transaction:#}（{what:#}）开启 Saga，并写入日志"
                 )
             }
@@ -47,7 +47,7 @@ impl Event<'_> {
                 ),
                 _ => say!(
                     "The rejection from {from} is stale: order {transaction:#} has moved past that step",
-                    "{from:#}的失败响应已过期：订单 {transaction:#} 不再等待这一步的结果"
+                    "{from:#}的失败响应来得太晚：订单 {transaction:#} 已不再等待这一步的结果"
                 ),
             },
             Message::Busy { .. } => say!(
@@ -106,7 +106,7 @@ impl Event<'_> {
                 "订单 {transaction:#} 的回滚记录已落盘，{here:#}向客户端返回结果"
             ),
             Record::StepDone { step, .. } => say!(
-                "{here} has logged step {step} of order {transaction:#} and will not call it again after a crash",
+                "{here} has logged step {step} of order {transaction:#} as complete and will not repeat it after a crash",
                 "订单 {transaction:#} 第 {step} 步的完成记录已落盘，{here:#}重启后不会再调用这一步"
             ),
             Record::StepUndone { step, .. } => say!(
@@ -126,7 +126,7 @@ impl Event<'_> {
                 "订单 {transaction:#} 的第 {step} 步没有返回成功，{here:#}重试"
             ),
             SagaState::Back { .. } => say!(
-                "{here} retries a compensation of order {transaction:#}",
+                "{here} retries a compensating transaction for order {transaction:#}",
                 "{here:#}重试订单 {transaction:#} 的补偿"
             ),
             SagaState::Over(_) => say!(

@@ -18,8 +18,7 @@ impl Event<'_> {
         Some(match message {
             Message::Action { .. } | Message::Order { .. } | Message::Happened { .. } => match wrote {
                 Some("step") => say!(
-                    "{here} commits its step of order {transaction:#} at once, so the change is visible before the \
-                     saga ends",
+                    "{here} commits its step for order {transaction:#} immediately, so the change is visible before the saga ends",
                     "{here:#}执行订单 {transaction:#} 的步骤并立即提交：Saga 还没结束，改动就已可见"
                 ),
                 Some("refusal") => say!(
@@ -31,7 +30,7 @@ impl Event<'_> {
                     "{here:#}发现该行被未结束的 Saga 加了语义锁，暂不执行"
                 ),
                 _ if self.moment.sends("refused") => say!(
-                    "{here} rejects its step of order {transaction:#}: {why}",
+                    "{here} rejects its step for order {transaction:#}: {why}",
                     "{here:#}执行订单 {transaction:#} 的步骤失败：{why:#}"
                 ),
                 _ if self.moment.sends("done") || self.moment.sends("noted") => say!(
@@ -40,7 +39,7 @@ impl Event<'_> {
                 ),
                 _ => say!(
                     "{here} rejects its step of order {transaction:#}, but only forward recovery is possible: the event is redelivered until the step succeeds",
-                    "{here:#}执行订单 {transaction:#} 的步骤失败，但只能向前恢复：事件会一直重投，直到执行成功"
+                    "{here:#}处理订单 {transaction:#} 失败，但此时只能向前恢复：事件会不断重投，直到这一步成功"
                 ),
             },
             Message::Compensate { .. } | Message::Unwound { .. } => match wrote {
@@ -49,7 +48,7 @@ impl Event<'_> {
                     "{here:#}用新的本地事务补偿订单 {transaction:#} 的步骤"
                 ),
                 Some(_) => say!(
-                    "{here} never ran its step of order {transaction:#}, so it records a null compensation to prevent the step from running if its request arrives late",
+                    "{here} never ran its step for order {transaction:#}, so it records a null compensation, which blocks the step if the request arrives late",
                     "{here:#}没有执行过订单 {transaction:#} 的步骤：执行空补偿，并写入记录防止悬挂"
                 ),
                 None if before.failing().contains(&transaction) => say!(
@@ -59,7 +58,7 @@ impl Event<'_> {
                 ),
                 None if self.lacks(message) => say!(
                     "{here} cannot compensate order {transaction:#}: the credited amount has already been spent",
-                    "{here:#}无法补偿订单 {transaction:#}：入账的钱已被花掉"
+                    "{here:#}无法补偿订单 {transaction:#}：已入账的资金已被使用"
                 ),
                 None => say!(
                     "{here} has already compensated order {transaction:#} and just returns success",
@@ -91,7 +90,7 @@ impl Event<'_> {
         let Some(transaction) = record.transaction() else { return self.spent(record) };
         Some(match record {
             Record::Local { posting: Some(Posting { written: None, .. }), .. } => say!(
-                "{here} commits the null compensation: a late action for order {transaction:#} will be skipped",
+                "{here} commits a null compensation: if the forward action for order {transaction:#} arrives late, it will be skipped",
                 "{here:#}已提交空补偿：订单 {transaction:#} 迟到的正向操作会被跳过"
             ),
             Record::Local { posting: Some(Posting { operation, written: Some(written), .. }), .. } => {
@@ -101,15 +100,14 @@ impl Event<'_> {
                 match (operation.undoes(), lost != 0) {
                     (true, true) => say!(
                         "{here} restores the value saved before order {transaction:#} ran ({now} in row {row}), overwriting other orders’ updates",
-                        "{here:#}写回订单 {transaction:#} 执行前的旧值（第 {row} 行的值为 {now}），覆盖了其他订单的更新"
+                        "{here:#}把数据恢复为订单 {transaction:#} 执行前的旧值（第 {row} 行恢复为 {now}），覆盖了其他订单的更新"
                     ),
                     (true, _) => say!(
                         "{here} has compensated order {transaction:#}: row {row} is now {now}",
                         "{here:#}已补偿订单 {transaction:#}：第 {row} 行的值为 {now}"
                     ),
                     (false, _) => say!(
-                        "{here} has committed its step of order {transaction:#}: row {row} is now {now}, and only a \
-                         compensation can undo that",
+                        "{here} has committed its step for order {transaction:#}: the value in row {row} is now {now}, and only a compensation can undo that",
                         "{here:#}已提交订单 {transaction:#} 的步骤：第 {row} 行的值为 {now}，只能靠补偿撤销"
                     ),
                 }
@@ -126,8 +124,8 @@ impl Event<'_> {
         let Record::Spent { row, amount } = record else { return None };
         let (here, row) = (&self.here, row + 1);
         Some(say!(
-            "The {amount} credited to row {row} at {here} has been spent, so a compensation cannot reverse the credit",
-            "记入{here:#}第 {row} 行的 {amount} 已被花掉，补偿时无法退回"
+            "The {amount} credited to row {row} at {here} has already been spent, so the credit cannot be compensated",
+            "{here:#}第 {row} 行入账的 {amount} 已被花掉，补偿时无法扣回"
         ))
     }
 }

@@ -82,7 +82,7 @@ impl Event<'_> {
                 Some(transaction) => say!(
                     "{here} restarts and resumes order {transaction:#} at the first unlogged step, which may already \
                      have run",
-                    "{here:#}重启，从第一个未记入日志的步骤继续执行订单 {transaction:#}：该步骤可能已执行过"
+                    "{here:#}重启，从日志中尚无记录的第一步起继续处理订单 {transaction:#}，但这一步可能已执行过"
                 ),
                 None => say!("{here} restarts with no saga to resume", "{here:#}重启，没有需要恢复的 Saga"),
             });
@@ -146,7 +146,7 @@ impl Event<'_> {
             let (transaction, _) = before.log().all_open().next()?;
             return Some(say!(
                 "{here} crashes while processing order {transaction:#}: the committed steps stay visible while it is down",
-                "{here:#}在处理订单 {transaction:#} 时宕机：已提交的步骤在此期间一直可见"
+                "{here:#}在处理订单 {transaction:#} 时宕机：宕机期间，已提交步骤的结果一直对外可见"
             ));
         }
         if self.writes() == Some("spent") {
@@ -158,13 +158,13 @@ impl Event<'_> {
         let ((before, _), (after, _)) = (self.moment.ran::<Service>()?, self.moment.runs::<Service>()?);
         if let Some(broken) = after.failing().difference(before.failing()).next() {
             return Some(say!(
-                "{here} starts throwing an exception on every compensation of order {broken:#}",
+                "{here} now throws an exception on every attempt to compensate order {broken:#}",
                 "{here:#}对订单 {broken:#} 的补偿开始抛异常"
             ));
         }
         let fixed = before.failing().difference(after.failing()).next()?;
         Some(say!(
-            "{here} is fixed and can compensate order {fixed:#} again",
+            "{here} has been repaired and can now compensate order {fixed:#}",
             "{here:#}已修复，可以补偿订单 {fixed:#} 了"
         ))
     }

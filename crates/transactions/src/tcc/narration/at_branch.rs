@@ -24,7 +24,7 @@ impl Event<'_> {
             ),
             Message::Try { .. } if self.writes() && !before.allows_try(message) => say!(
                 "{here} makes a reservation outside its local transaction and then throws an exception: the fence row rolls back, but the side effect remains",
-                "{here:#}在本地事务之外预留了资源，随后抛出异常：控制记录回滚了，副作用还在"
+                "{here:#}在本地事务之外预留资源后抛出异常：事务控制表的记录已回滚，但副作用未被撤销"
             ),
             Message::Try { .. } if self.writes() && self.was_cancelled(transaction) => say!(
                 "This Try is late: {here} has no record of cancelling order {transaction:#}, so it reserves resources for a finished order",
@@ -54,15 +54,15 @@ impl Event<'_> {
             Message::Confirm { .. } if self.moment.sends("failed") && before.is_failing(transaction) => say!(
                 "{here} fails to confirm order {transaction:#}: its local transaction rolls back, and the Confirm \
                  will be retried",
-                "{here:#}确认订单 {transaction:#} 失败：本地事务回滚，等待重试"
+                "{here:#}对订单 {transaction:#} 执行 Confirm 失败：本地事务回滚，等待重试"
             ),
             Message::Confirm { .. } if self.moment.sends("failed") => say!(
                 "{here} has no reservation to confirm for order {transaction:#} and returns an error",
                 "{here:#}找不到订单 {transaction:#} 的预留记录，Confirm 返回失败"
             ),
             Message::Confirm { .. } if self.writes() && !had_reserved => say!(
-                "Without a guard, {here} consumes a reservation that order {transaction:#} doesn’t hold",
-                "由于没有防护，{here:#}在没有为订单 {transaction:#} 预留资源的情况下执行了 Confirm"
+                "With no guard in place, {here} runs Confirm although nothing was reserved for order {transaction:#}",
+                "订单 {transaction:#} 并未预留资源，但{here:#}没有防护，仍执行了 Confirm"
             ),
             Message::Confirm { .. } if self.writes() => say!(
                 "{here} consumes the reservation for order {transaction:#}",
@@ -150,19 +150,19 @@ impl Event<'_> {
                         "{here:#}已预留资源，不持有锁：第 {row} 行可用 {available}，冻结 {frozen}，待入账 {pending}"
                     ),
                     (Operation::Confirm, _) => say!(
-                        "{here} has confirmed order {transaction:#}: row {row} has {available} available",
+                        "{here} has confirmed order {transaction:#}: the available amount in row {row} is now {available}",
                         "{here:#}已确认订单 {transaction:#}：第 {row} 行可用 {available}"
                     ),
                     _ => say!(
-                        "{here} has cancelled order {transaction:#}: row {row} has {available} available",
-                        "{here:#}已取消订单 {transaction:#}：第 {row} 行可用 {available}"
+                        "{here} has cancelled order {transaction:#}: the available amount in row {row} is now {available}",
+                        "{here:#}已取消订单 {transaction:#}：第 {row} 行的可用量为 {available}"
                     ),
                 }
             }
             Record::Fence { .. } => say!(
                 "{here} commits the fence row for order {transaction:#} before the business data: a crash now leaves \
                  them inconsistent",
-                "{here:#}已提交订单 {transaction:#} 的控制记录，业务数据还没写：此刻宕机，两者就不一致"
+                "{here:#}已提交订单 {transaction:#} 的事务控制记录，但尚未写入业务数据：如果此时宕机，两者将不一致"
             ),
             Record::Cleaned { .. } => {
                 say!(

@@ -52,7 +52,7 @@ impl Event<'_> {
                     ),
                     _ => say!(
                         "{here} already has a record of order {transaction:#}, so the duplicate has no effect",
-                        "{here:#}已有订单 {transaction:#} 的记录，重复请求没有影响"
+                        "{here:#}已有订单 {transaction:#} 的记录，忽略重复请求"
                     ),
                 }
             }
@@ -70,7 +70,7 @@ impl Event<'_> {
                         Outcome::Commit => {
                             say!(
                                 "Every branch has confirmed order {transaction:#}",
-                                "所有分支都已确认订单 {transaction:#}"
+                                "订单 {transaction:#} 的所有分支均已完成 Confirm"
                             )
                         }
                         Outcome::Abort => {
@@ -87,7 +87,7 @@ impl Event<'_> {
             }
             Message::Failed { .. } if self.writes() => say!(
                 "The Confirm at {from} fails, and {here} switches to Cancel, but confirmed branches cannot roll back",
-                "{from:#}确认失败，{here:#}改发 Cancel，但已确认的分支无法回滚"
+                "{from:#}的 Confirm 失败，{here:#}改发 Cancel，但已执行 Confirm 的分支无法回滚"
             ),
             Message::Failed { .. } => say!(
                 "The second phase of order {transaction:#} fails at {from}. The decision is final, so {here} keeps retrying",
@@ -95,7 +95,7 @@ impl Event<'_> {
             ),
             Message::Replicate { record } => match (record, after.log().outcome(transaction)) {
                 (Record::Decided { outcome, .. }, Some(ours)) if ours != *outcome => say!(
-                    "{here} has already taken over order {transaction:#} and made the opposite decision, which takes precedence",
+                    "{here} has already taken over order {transaction:#} and decided the opposite; its decision takes precedence",
                     "{here:#}已接管订单 {transaction:#} 并作出相反的决定，以该决定为准"
                 ),
                 (Record::Decided { .. }, _) => say!(
@@ -122,7 +122,7 @@ impl Event<'_> {
                     ),
                     _ => say!(
                         "Both coordinators have the record, so order {transaction:#} can finish even if one of them fails",
-                        "两个协调者都有这条记录，其中任何一个发生故障，都不会丢失订单 {transaction:#}"
+                        "两个协调者都已保存这条记录，即使其中一个发生故障，订单 {transaction:#} 也不会丢失"
                     ),
                 },
             },
@@ -194,7 +194,7 @@ impl Event<'_> {
             }
             None => Some(say!(
                 "The standby has not acknowledged the record for order {transaction:#}. {here} cannot continue without it and resends the record",
-                "备用协调者没有确认，{here:#}不能单独继续处理订单 {transaction:#}，于是重发记录"
+                "{here:#}未收到备用协调者的确认，无法继续处理订单 {transaction:#}，于是重发记录"
             )),
         }
     }
@@ -204,14 +204,12 @@ impl Event<'_> {
         let (after, _) = self.moment.runs::<Coordinator>()?;
         Some(match after.announcing(transaction) {
             Some(_) => say!(
-                "{here} times out and takes over order {transaction:#}: it is already decided, so only the second \
-                 phase remains",
+                "{here} times out and takes over order {transaction:#}: the outcome is already decided, so only phase two remains",
                 "{here:#}等待超时，接管订单 {transaction:#}：已有决定，只需执行二阶段"
             ),
             None => say!(
-                "{here} times out and takes over order {transaction:#}: it is undecided, so {here} rolls it back, and \
-                 that decision is final",
-                "{here:#}等待超时，接管订单 {transaction:#}：该订单尚无决定，于是决定回滚，主协调者不能再更改"
+                "{here} times out and takes over order {transaction:#}: no decision has been made, so {here} decides to roll back, and that decision is final",
+                "{here:#}等待超时，接管订单 {transaction:#}。该订单尚无决定，因此将其回滚，主协调者无法再更改这一结果"
             ),
         })
     }

@@ -60,7 +60,7 @@ impl Event<'_> {
             return (self.node == INITIATOR).then(|| {
                 Text::new(
                     "An order spans several services. Instead of holding locks, each service first reserves its resources",
-                    "一个订单涉及多个服务；各服务不持锁，而是先预留资源",
+                    "一个订单涉及多个服务；各服务先预留资源，无需一直持有锁",
                 )
             });
         }
@@ -112,7 +112,7 @@ impl Event<'_> {
         Some(match message {
             Message::Begun { .. } => say!(
                 "Order {transaction:#} has a global transaction ID; each branch must be registered before its Try",
-                "订单 {transaction:#} 有了全局事务 ID；调用 Try 之前先注册分支"
+                "订单 {transaction:#} 获得全局事务 ID；各分支需先注册，再调用 Try"
             ),
             Message::Registered { branch, .. } => {
                 let branch = self.moment.display_name(*branch);
@@ -135,7 +135,7 @@ impl Event<'_> {
                 ),
                 None => say!(
                     "{from} responds too late: the initiator has already finished order {transaction:#}",
-                    "{from:#}的响应迟到了：发起方已结束订单 {transaction:#}"
+                    "{from:#}的响应到达太晚：发起方已处理完订单 {transaction:#}"
                 ),
                 Some(Stage::Ending { wants: Outcome::Commit }) => {
                     say!(
@@ -144,7 +144,7 @@ impl Event<'_> {
                     )
                 }
                 _ => say!(
-                    "{from} responds too late: order {transaction:#} is rolling back, and {from} gets a Cancel too",
+                    "{from} responds too late: order {transaction:#} is already being rolled back, so {from} also gets a Cancel",
                     "{from:#}的响应迟到了：订单 {transaction:#} 正在回滚，该分支也会收到 Cancel"
                 ),
             },
@@ -157,7 +157,7 @@ impl Event<'_> {
             }
             Message::Result { outcome: Outcome::Commit, .. } if before.stage(transaction).is_some() => say!(
                 "The initiator learns that order {transaction:#} is committed, although some branches may not have confirmed yet",
-                "发起方得知订单 {transaction:#} 已提交，但各分支可能还没确认完"
+                "发起方得知订单 {transaction:#} 已提交，但各分支可能还没执行完 Confirm"
             ),
             Message::Result { outcome: Outcome::Abort, .. } if before.stage(transaction).is_some() => say!(
                 "The initiator learns that order {transaction:#} is rolled back",
@@ -204,12 +204,12 @@ impl Event<'_> {
                 Some(_) => say!(
                     "{here} crashes after deciding order {transaction:#}: the reservations remain until recovery, but \
                      block no other order",
-                    "{here:#}在对订单 {transaction:#} 作出决定之后宕机：预留的资源在恢复之前不会释放，但不阻塞其他订单"
+                    "{here:#}对订单 {transaction:#} 作出决定后宕机：恢复之前，预留的资源不会释放，但其他订单不会被阻塞"
                 ),
                 None => say!(
                     "{here} crashes before deciding order {transaction:#}: the reservations remain until a restart or \
                      takeover",
-                    "{here:#}在对订单 {transaction:#} 作出决定之前宕机：在重启或被接管之前，预留的资源不会释放"
+                    "{here:#}尚未决定订单 {transaction:#} 是提交还是回滚就宕机了：重启或切换之前，预留的资源不会释放"
                 ),
             });
         }
@@ -228,6 +228,9 @@ impl Event<'_> {
             ));
         }
         let fixed = before.failing().difference(after.failing()).next()?;
-        Some(say!("{here} is fixed and can confirm order {fixed:#} again", "{here:#}已修复，可以确认订单 {fixed:#} 了"))
+        Some(say!(
+            "{here} has been fixed and can now confirm order {fixed:#}",
+            "{here:#}已修复，可以对订单 {fixed:#} 执行 Confirm"
+        ))
     }
 }

@@ -14,7 +14,7 @@ impl Event<'_> {
             ) => say!(
                 "The client asks about order {transaction:#} before it is decided, and the coordinator wrongly \
                  treats the missing decision as an abort",
-                "客户端查询尚未决定的订单 {transaction:#}，协调者误将“尚无决定”当作回滚"
+                "客户端查询订单 {transaction:#} 时，协调者尚未作出决定，却误判为已回滚"
             ),
             (Body::Order { order, .. }, ..) => {
                 let what = Business::describe(order);
@@ -42,7 +42,7 @@ impl Event<'_> {
             ),
             (Body::No, Some(Phase::Voting { .. }), _) => say!(
                 "{from} votes no, but the coordinator wrongly keeps waiting for a majority",
-                "{from:#}投了反对票，协调者却继续等待，想凑够多数赞成票"
+                "{from:#}投了反对票，协调者却仍在等待多数赞成票"
             ),
             (Body::Yes | Body::No, ..) => say!(
                 "The vote from {from} arrives too late to affect order {transaction:#}",
@@ -81,13 +81,12 @@ impl Event<'_> {
                 Some(Phase::PreCommitting { .. } | Phase::Voting { .. }),
                 Some(Phase::Decided { outcome: Outcome::Abort, .. }),
             ) => say!(
-                "{from} cannot commit, so the coordinator aborts order {transaction:#}; the abort must reach \
-                 participants in PRECOMMIT before they time out and commit",
-                "{from:#}无法提交，协调者回滚订单 {transaction:#}；abort 必须赶在 PRECOMMIT 状态的参与者超时提交之前送达"
+                "{from} cannot commit, so the coordinator aborts order {transaction:#}. The abort must reach any participants in PRECOMMIT before they time out and commit",
+                "{from:#}无法提交，协调者回滚订单 {transaction:#}；处于 PRECOMMIT 的参与者超时后会自行提交，abort 必须在此之前送达"
             ),
             (_, Some(Phase::Ending { .. }), Some(Phase::Ending { .. })) => say!(
                 "{from} responds; the coordinator can abort only when no participant is left in PRECOMMIT",
-                "{from:#}已响应；没有参与者处于 PRECOMMIT 时，协调者才能回滚"
+                "{from:#}已响应；只有所有参与者都不处于 PRECOMMIT，协调者才能回滚"
             ),
             (
                 _,
@@ -102,8 +101,7 @@ impl Event<'_> {
                 Some(Phase::Ending { .. } | Phase::Unsure { .. }),
                 Some(Phase::Decided { outcome: Outcome::Commit, .. }),
             ) => say!(
-                "The participants' states require a commit, so the coordinator commits order {transaction:#} and \
-                 notifies the rest",
+                "Based on the participants' states, the coordinator commits order {transaction:#} and notifies the remaining participants",
                 "根据各参与者的状态，订单 {transaction:#} 必须提交，协调者提交后通知其余参与者"
             ),
             (Body::StateRequest { .. }, ..) => say!(
@@ -117,11 +115,11 @@ impl Event<'_> {
             (Body::Inquire, ..) => say!(
                 "The client asks about order {transaction:#}, which is undecided; the coordinator will respond once \
                  it decides",
-                "客户端查询订单 {transaction:#}，协调者尚未作出决定，决定后再响应"
+                "客户端查询订单 {transaction:#}；协调者尚未作出决定，暂不响应"
             ),
             (_, Some(Phase::Decided { .. }) | None, _) => say!(
                 "The message from {from} has no effect: order {transaction:#} is already decided",
-                "{from:#}的消息不再起作用：订单 {transaction:#} 已有决定"
+                "订单 {transaction:#} 已有决定，{from:#}的消息被忽略"
             ),
             _ => say!(
                 "{from} reports its state for order {transaction:#}; the coordinator can no longer decide alone",
@@ -154,9 +152,8 @@ impl Event<'_> {
                 )
             }
             CoordinatorRecord::Decided { transaction, outcome: Outcome::Abort } => say!(
-                "The decision to abort order {transaction:#} is durable; it must reach participants in PRECOMMIT \
-                 before they time out",
-                "订单 {transaction:#} 的回滚决定已落盘，必须赶在 PRECOMMIT 状态的参与者超时之前送达"
+                "The decision to abort order {transaction:#} is durable; it must reach any participants in PRECOMMIT before they time out",
+                "订单 {transaction:#} 的回滚决定已落盘；该决定必须在处于 PRECOMMIT 的参与者超时前送达"
             ),
             CoordinatorRecord::Started { .. } | CoordinatorRecord::Ended { .. } => return None,
         })
@@ -181,13 +178,11 @@ impl Event<'_> {
                 "协调者重启并回滚订单 {transaction:#}：日志中没有阶段 2 的记录，不可能有参与者处于 PRECOMMIT"
             ),
             (None, true, Some(Phase::PreCommitting { .. })) => say!(
-                "The coordinator restarts and reruns phase 2 of order {transaction:#}, which is too late if a \
-                 participant has already timed out",
+                "The coordinator restarts and reruns phase 2 for order {transaction:#}, but it is too late if any participant has already timed out",
                 "协调者重启，重做订单 {transaction:#} 的阶段 2；若已有参与者超时，就来不及了"
             ),
             _ => say!(
-                "The coordinator restarts and queries the participants, which may have decided order {transaction:#} \
-                 without it",
+                "The coordinator restarts and queries the participants, since they may have decided order {transaction:#} on their own",
                 "协调者重启；参与者可能已自行对订单 {transaction:#} 作出决定，所以协调者先询问它们的状态"
             ),
         })

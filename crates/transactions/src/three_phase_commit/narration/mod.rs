@@ -190,17 +190,17 @@ impl Event<'_> {
         Some(match (ahead.is_empty(), behind.is_empty()) {
             (false, false) if self.terminates() => say!(
                 "The coordinator crashes between two preCommits, leaving {precommitted} in PRECOMMIT and {ready} in READY. They must reach the same state before deciding",
-                "协调者的 preCommit 发到一半就宕机了：{precommitted:#}将处于 PRECOMMIT，{ready:#}处于 READY。必须先统一状态，才能作出决定"
+                "协调者只发出部分 preCommit 就宕机了：{precommitted:#}将处于 PRECOMMIT，{ready:#}处于 READY。必须先统一状态，才能作出决定"
             ),
             (false, false) => say!(
                 "The coordinator crashes between two preCommits, leaving {precommitted} in PRECOMMIT and {ready} in \
                  READY. Their timeouts will lead to opposite decisions",
-                "协调者的 preCommit 发到一半就宕机了：{precommitted:#}将处于 PRECOMMIT，{ready:#}处于 READY，超时后双方会作出相反的决定"
+                "协调者只发出部分 preCommit 就宕机了：{precommitted:#}将进入 PRECOMMIT，{ready:#}仍处于 READY，超时后双方会做出相反的决定"
             ),
             (false, true) => say!(
                 "The coordinator crashes after sending preCommit to {precommitted}. No participant is left in READY, \
                  so none has to block",
-                "协调者宕机，但 preCommit 已发给{precommitted:#}，没有参与者停在 READY，不会阻塞"
+                "协调者向{precommitted:#}发出 preCommit 后宕机。没有参与者停留在 READY 状态，因此不会阻塞"
             ),
             (true, false) => say!(
                 "The coordinator crashes before any participant reaches PRECOMMIT, leaving {ready} in READY with no locks held",

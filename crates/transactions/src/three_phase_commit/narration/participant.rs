@@ -10,7 +10,7 @@ impl Event<'_> {
         Some(match (before, after, self.outcome_before(transaction)) {
             (_, _, Some(_)) => say!(
                 "{here} has already decided order {transaction:#}, so the late canCommit changes nothing",
-                "{here:#}已对订单 {transaction:#} 作出决定，迟到的 canCommit 没有影响"
+                "{here:#}已对订单 {transaction:#} 作出决定，迟到的 canCommit 不会改变结果"
             ),
             (Some(_), ..) => say!(
                 "{here} receives a duplicate canCommit for order {transaction:#}, and its vote is unchanged",
@@ -42,7 +42,7 @@ impl Event<'_> {
                 say!(
                     "{here} cannot acknowledge preCommit for order {transaction:#} yet: phase 1 reserved nothing, \
                      and the row is locked by {holder}",
-                    "{here:#}还不能确认订单 {transaction:#} 的 preCommit：阶段 1 没有预留资源，该行被{holder:#}锁住"
+                    "{here:#}暂时无法确认订单 {transaction:#} 的 preCommit：第一阶段没有预留资源，行锁已被{holder:#}持有"
                 )
             }
             (Some(LocalState::Ready), Some((LocalState::PreCommitted, _)), _) if from != COORDINATOR => say!(
@@ -58,16 +58,15 @@ impl Event<'_> {
                 say!("{here} is already in PRECOMMIT and acknowledges again", "{here:#}已处于 PRECOMMIT，再次返回 ack")
             }
             (Some(_), Some((LocalState::Ready, true)), _) => say!(
-                "{here} voted yes but cannot execute the order. Others may be in PRECOMMIT, so it reports this \
-                 instead of aborting",
-                "{here:#}投过赞成票，执行却失败了。可能有参与者处于 PRECOMMIT，所以它只上报，不自行回滚"
+                "{here} voted yes but cannot execute the order. Other participants may be in PRECOMMIT, so it reports the failure instead of aborting",
+                "{here:#}投赞成票后执行失败。由于其他参与者可能已进入 PRECOMMIT，它只上报失败，不自行回滚"
             ),
             (Some(_), Some((LocalState::Decided(Outcome::Abort), _)), _) => say!(
                 "{here} voted yes but cannot execute the order, so it rolls back and rejects preCommit",
                 "{here:#}已投赞成票，但执行失败，于是回滚并拒绝 preCommit"
             ),
             (Some(LocalState::PreAborted), Some((LocalState::PreCommitted, _)), _) if self.has_quorums() => say!(
-                "{here} wrongly moves from PREABORT to PRECOMMIT, although an abort quorum may have counted it",
+                "{here} wrongly moves from PREABORT to PRECOMMIT, although it may already have been counted towards an abort quorum",
                 "{here:#}可能已被计入回滚 Quorum，却错误地从 PREABORT 进入 PRECOMMIT"
             ),
             (Some(LocalState::PreAborted), Some((LocalState::PreCommitted, _)), _) => say!(
@@ -83,7 +82,7 @@ impl Event<'_> {
                 "{here:#}已对订单 {transaction:#} 作出决定，返回该决定"
             ),
             _ => say!(
-                "{here} ignores this preCommit: it has restarted, or has seen a higher attempt number",
+                "{here} ignores this preCommit because it has restarted or has already seen a higher attempt number",
                 "{here:#}忽略这条 preCommit：本节点重启过，或已收到更大的尝试编号"
             ),
         })
@@ -124,8 +123,8 @@ impl Event<'_> {
         let obeys = self.moment.written().next().is_some();
         Some(match (outcome, site.map(|site| site.state), self.outcome_before(transaction)) {
             (_, _, Some(known)) if known != outcome && obeys => say!(
-                "{here} reverses its decision on order {transaction:#} as instructed by {from}, although others may have relied on it",
-                "{here:#}按{from:#}的要求推翻了对订单 {transaction:#} 的决定，而其他节点可能已依赖原结果"
+                "{here} reverses its decision on order {transaction:#} as instructed by {from}, although other nodes may have acted on the original decision",
+                "{here:#}按{from:#}的要求推翻了对订单 {transaction:#} 的决定，而其他节点可能已按原决定执行"
             ),
             (_, _, Some(known)) if known != outcome => match outcome {
                 Outcome::Commit => say!(
@@ -147,7 +146,7 @@ impl Event<'_> {
             }
             (_, Some(LocalState::Decided(_)), _) => say!(
                 "{here} is already logging its decision on order {transaction:#}, so this message has no effect",
-                "{here:#}正在记录订单 {transaction:#} 的决定，这条消息没有影响"
+                "{here:#}正在记录订单 {transaction:#} 的决定，因此忽略这条消息"
             ),
             (Outcome::Commit, Some(LocalState::PreCommitted), _) => say!(
                 "{here} receives doCommit for order {transaction:#}, and will release its lock once the commit is \
@@ -155,13 +154,13 @@ impl Event<'_> {
                 "{here:#}收到订单 {transaction:#} 的 doCommit，落盘后释放行锁"
             ),
             (Outcome::Commit, Some(_), _) if !matches!(after, Some(LocalState::Decided(_))) => say!(
-                "{here} must commit order {transaction:#} but has not executed it yet, and waits for the row lock",
+                "{here} must commit order {transaction:#} but has not executed it yet, so it waits for the row lock",
                 "{here:#}必须提交订单 {transaction:#}，但还没有执行，正在等待行锁"
             ),
             (Outcome::Commit, Some(_), _) => say!(
                 "{here} receives doCommit before executing order {transaction:#}. Its yes vote is binding, so it \
                  executes and commits now",
-                "{here:#}还没执行订单 {transaction:#} 就收到 doCommit。赞成票不能反悔，它立即执行并提交"
+                "{here:#}尚未执行订单 {transaction:#} 就收到了 doCommit。赞成票不可撤回，因此立即执行并提交"
             ),
             (Outcome::Abort, Some(LocalState::PreCommitted | LocalState::PreAborted), _) => say!(
                 "{here} receives abort and rolls back order {transaction:#}",
@@ -174,7 +173,7 @@ impl Event<'_> {
             (Outcome::Abort, None, None) => say!(
                 "{here} has not voted on order {transaction:#}, but records the abort so that a late canCommit is \
                  rejected",
-                "{here:#}没有为订单 {transaction:#} 投过票，但记下这次回滚，以便拒绝迟到的 canCommit"
+                "{here:#}尚未对订单 {transaction:#} 投票，但仍记录回滚，以便拒绝迟到的 canCommit"
             ),
             (Outcome::Commit, None, None) => say!(
                 "{here} receives doCommit for order {transaction:#} but has no record of the order, so it cannot commit",

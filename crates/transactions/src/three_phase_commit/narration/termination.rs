@@ -36,11 +36,11 @@ impl Event<'_> {
             say!(
                 "{from} takes over with a higher attempt number, so {here} abandons its own attempt and reports \
                  {state}",
-                "{from:#}的尝试编号更大，成为新协调者；{here:#}放弃自己的尝试，报告 {state}"
+                "{from:#}以更大的尝试编号接任协调者；{here:#}放弃本轮尝试，上报状态 {state}"
             )
         } else {
             say!(
-                "{here} reports {state} to {from}, and will ignore lower attempt numbers from now on",
+                "{here} reports {state} to {from} and will ignore lower-numbered attempts from now on",
                 "{here:#}向{from:#}报告 {state}，此后忽略编号更小的尝试"
             )
         }
@@ -75,7 +75,7 @@ impl Event<'_> {
                 (None, Outcome::Abort) => say!(
                     "{here} concludes that no participant can have committed order {transaction:#}, and decides to \
                      abort",
-                    "{here:#}确认不可能有参与者已提交订单 {transaction:#}，决定回滚"
+                    "{here:#}确定没有任何参与者提交过订单 {transaction:#}，决定回滚"
                 ),
             });
         }
@@ -100,7 +100,7 @@ impl Event<'_> {
         let moves = self.moment.sends("pre-commit") || self.moment.sends("pre-abort");
         Some(match (body, moves) {
             (_, true) => say!(
-                "{from} reports {state}. {here} has all responses, and brings the participants to the same state before deciding",
+                "{from} reports {state}. With all responses in, {here} moves the participants to the same state before deciding",
                 "{from:#}报告 {state}。{here:#}已收到全部响应，先统一参与者的状态，再作决定"
             ),
             (Body::Refuse { .. }, false) => say!(
@@ -138,12 +138,12 @@ impl Event<'_> {
                 if self.terminates() {
                     say!(
                         "{here} has persisted PRECOMMIT ({count} of {all}), so a backup coordinator can tell that all participants voted yes on order {transaction:#}",
-                        "{here:#}的 PRECOMMIT 已落盘（{count}/{all}），新协调者可据此得知订单 {transaction:#} 全票赞成"
+                        "{here:#}的 PRECOMMIT 已落盘（{count}/{all}），新协调者可据此判断所有参与者都对订单 {transaction:#} 投了赞成票"
                     )
                 } else {
                     say!(
                         "{here} has persisted PRECOMMIT ({count} of {all}), and will now commit on a timeout",
-                        "{here:#}的 PRECOMMIT 已落盘（{count}/{all}），此后超时就提交"
+                        "{here:#}的 PRECOMMIT 已落盘（{count}/{all}），此后一旦超时就会自行提交"
                     )
                 }
             }

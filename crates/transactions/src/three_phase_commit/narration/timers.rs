@@ -22,7 +22,7 @@ impl Event<'_> {
                 _ => say!(
                     "The ack timeout expires, so the coordinator aborts order {transaction:#}; the abort must reach \
                      participants in PRECOMMIT before they time out",
-                    "等待 ack 超时，协调者回滚订单 {transaction:#}；abort 必须赶在 PRECOMMIT 状态的参与者超时之前送达"
+                    "等待 ack 超时，协调者回滚订单 {transaction:#}；有参与者处于 PRECOMMIT 状态，abort 必须在其超时前送达"
                 ),
             },
             TimerKind::Retry => {
@@ -57,11 +57,11 @@ impl Event<'_> {
                 ),
                 Some(Phase::Ending { .. }) => say!(
                     "The coordinator times out, and first brings the responding participants to the same state",
-                    "协调者等待超时，先统一已响应参与者的状态"
+                    "协调者等待超时，先让已响应的参与者进入同一状态"
                 ),
                 _ => say!(
                     "The coordinator has too few responses to decide order {transaction:#}, and will retry",
-                    "响应不足，协调者无法决定订单 {transaction:#} 的结果，稍后重试"
+                    "收到的响应数不足，协调者还无法对订单 {transaction:#} 作出决定，稍后重试"
                 ),
             },
             TimerKind::Answers => {
@@ -75,8 +75,8 @@ impl Event<'_> {
                         "{here:#}等待超时，根据已有响应回滚订单 {transaction:#}"
                     ),
                     (Some(_), true) => say!(
-                        "{here} times out, and brings the responding participants to the same state before deciding",
-                        "{here:#}等待超时，先统一已响应参与者的状态，再作决定"
+                        "{here} times out and moves the participants that responded to the same state before deciding",
+                        "{here:#}等待超时，先将已响应的参与者同步到相同状态，再作决定"
                     ),
                     (Some(_), false) => say!(
                         "{here} has too few responses to commit or abort order {transaction:#}, so it blocks and \

@@ -28,9 +28,8 @@ impl Narrator<'_> {
                         "订单 {transaction:#} 的本地事务正在{here:#}执行，{from:#}等待它的结果"
                     ),
                     (false, false) => say!(
-                        "{here} begins the local transaction for order {transaction:#}, invisible to other \
-                         connections until it commits",
-                        "{here:#}开始执行订单 {transaction:#} 的本地事务；提交之前，其他连接看不到它",
+                        "{here} begins the local transaction for order {transaction:#}; its changes are invisible to other connections until it commits",
+                        "{here:#}开始执行订单 {transaction:#} 的本地事务；提交之前，修改对其他连接不可见",
                     ),
                 }
             }
@@ -47,22 +46,21 @@ impl Narrator<'_> {
                     "订单 {transaction:#} 已提交：{here:#}向消息队列单向发送 commit，并响应客户端",
                 ),
                 false => say!(
-                    "Order {transaction:#} has committed, but {here} has no half message to commit, so the broker \
-                     never learns of it",
-                    "订单 {transaction:#} 已提交，但{here:#}没有对应的半消息可提交，消息队列无法得知结果",
+                    "Order {transaction:#} has committed, but {here} has no half message to commit, so the broker never learns of the order",
+                    "订单 {transaction:#} 已提交，但{here:#}没有可提交的半消息，消息队列因此无法得知事务结果",
                 ),
             },
             Database::Executed { transaction, .. } => say!(
                 "The local transaction for order {transaction:#} didn't commit: {here} responds to the client and \
                  rolls back any half message",
-                "订单 {transaction:#} 的本地事务没有提交：{here:#}响应客户端，并回滚已存下的半消息",
+                "订单 {transaction:#} 的本地事务没有提交：{here:#}响应客户端，并回滚已写入的半消息",
             ),
             Database::Query { transaction, .. } => {
                 let (before, open) = (store()?.desk().tables(), store()?.has_open(transaction));
                 if before.has(transaction) {
                     say!(
                         "{here} finds the row for order {transaction:#}: the order has committed, regardless of which producer ran it",
-                        "{here:#}查到了订单 {transaction:#} 的记录：无论由哪个生产者执行，该订单都已提交",
+                        "{here:#}查到订单 {transaction:#} 的记录，说明事务已提交，与由哪个生产者执行无关",
                     )
                 } else if before.table.rules_out(transaction) {
                     say!(
@@ -72,18 +70,18 @@ impl Narrator<'_> {
                 } else if self.moment.writes("tombstone") {
                     say!(
                         "Order {transaction:#} has no row, so a tombstone is inserted under its unique key to prevent the order from committing",
-                        "查不到订单 {transaction:#} 的记录，于是写入墓碑记录占用唯一键，使该订单无法再提交",
+                        "查不到订单 {transaction:#} 的记录，于是插入一条唯一键相同的墓碑记录，防止该订单之后再提交",
                     )
                 } else if open && !self.moment.sends("standing") {
                     say!(
                         "The transaction for order {transaction:#} is uncommitted and holds the lock on its unique key, so {from} waits",
-                        "订单 {transaction:#} 尚未提交，仍占用唯一键，{from:#}需等待它结束",
+                        "订单 {transaction:#} 的事务尚未提交，仍持有唯一键上的锁，{from:#}只能等待",
                     )
                 } else if open {
                     say!(
                         "{from} finds no row for order {transaction:#}: an open transaction looks the same as one \
                          that never began",
-                        "{from:#}查不到订单 {transaction:#} 的记录：未提交的事务与从未开始的事务无法区分",
+                        "{from:#}查不到订单 {transaction:#} 的记录，无法区分事务是尚未提交还是从未开始",
                     )
                 } else {
                     say!(
@@ -102,7 +100,7 @@ impl Narrator<'_> {
                     "数据库显示订单 {transaction:#} 不会提交，{here:#}返回 rollback",
                 ),
                 (None, true) => say!(
-                    "{here} finds no row and answers UNKNOWN, so the broker will check back again",
+                    "{here} finds no row and returns UNKNOWN, so the broker will check back again",
                     "查不到记录，{here:#}返回 UNKNOWN，等待下次回查",
                 ),
                 (None, false) => say!(
@@ -124,7 +122,7 @@ impl Narrator<'_> {
                 )
             }
             Record::Row(Row::Rejected { transaction }) => say!(
-                "{here} rejects order {transaction:#} as out of stock, and records that for check-backs",
+                "{here} rejects order {transaction:#} as out of stock, and records the rejection for later check-backs",
                 "{here:#}库存不足，拒绝订单 {transaction:#}，并留下记录供回查",
             ),
             Record::Row(Row::Tombstone { transaction }) => say!(

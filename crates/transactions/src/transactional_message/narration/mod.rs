@@ -61,8 +61,8 @@ impl Narrator<'_> {
             }
             return (node == CLIENT).then(|| {
                 Text::new(
-                    "An order deducts stock in one database and records a payment in another. The broker stores the message before the deduction commits, and delivers it only afterwards",
-                    "一笔订单要在两个数据库分别扣库存和收款。消息队列先存储消息，扣库存的事务提交后才投递",
+                    "An order deducts stock in one database and records a payment in another. The broker stores the message before the deduction commits, but delivers it only after the commit",
+                    "一笔订单要在两个数据库分别扣库存和记录收款。消息队列先存储消息，等扣库存的事务提交后再投递",
                 )
             });
         }
@@ -98,7 +98,7 @@ impl Narrator<'_> {
                 let here = self.here;
                 Some(say!(
                     "{here} registers {from} and can send it check-backs for any transaction of the group",
-                    "{here:#}完成{from:#}的注册，此后可以向它回查生产者组内的任何事务",
+                    "{from:#}已注册到{here:#}，此后可接收同一生产者组内任意事务的回查请求",
                 ))
             }
             Message::Broker(message) => shared::at_broker::<Message>(self.moment, from, message),
@@ -175,34 +175,32 @@ impl Narrator<'_> {
             (Some(_), _) if is_rejected => say!(
                 "The immunity time for order {transaction:#} has expired, so {here} rejects the outcome from {from} \
                  and waits for a check-back",
-                "订单 {transaction:#} 已超过消息自带的首次回查时间：{here:#}拒绝{from:#}的二次确认，等待回查",
+                "订单 {transaction:#} 的消息已过回查免疫时间：{here:#}拒绝{from:#}的二次确认，等待回查",
             ),
             (None, _) => say!(
                 "{from} reports UNKNOWN for order {transaction:#}, so the half message stays pending",
                 "{from:#}对订单 {transaction:#} 返回 UNKNOWN，半消息保持不变",
             ),
             (Some(Outcome::Commit), before) if before.is_none() || resolves_copy => say!(
-                "{here} copies order {transaction:#} to the real topic, visible to consumers, then records the \
-                 commit in the op topic",
-                "{here:#}把订单 {transaction:#} 复制到目标主题，消费者可见；随后在 Op 主题里记下这条半消息已提交",
+                "{here} copies order {transaction:#} to the real topic, making it visible to consumers, then records the commit in the op topic",
+                "{here:#}把订单 {transaction:#} 的消息复制到目标主题，使其对消费者可见，随后在 Op 主题中记录半消息已提交",
             ),
             (Some(Outcome::Commit), Some(End::Resolved(Outcome::Abort))) => say!(
-                "Order {transaction:#} was already rolled back, but {from} now sends commit: {here} doesn't check for an earlier outcome, and delivers the message",
+                "Order {transaction:#} was already rolled back, but {from} now sends a commit. {here} doesn't check for an earlier outcome, so it delivers the message",
                 "订单 {transaction:#} 的消息已回滚，{from:#}却又发来 commit：{here:#}不检查已有记录，仍然投递",
             ),
             (Some(Outcome::Commit), Some(End::Reappended)) => say!(
-                "{from} commits an older copy of the half message for order {transaction:#}: {here} delivers it, and \
-                 will still check back on the re-appended copy",
-                "{from:#}提交的是订单 {transaction:#} 的旧半消息：{here:#}仍然投递，之后还会回查重新追加的那一条",
+                "{from} commits an older copy of the half message for order {transaction:#}. The message is delivered, but {here} will still send a check-back for the re-appended copy",
+                "{from:#}提交的是订单 {transaction:#} 半消息的旧副本：{here:#}照常投递，之后仍会回查重新写入的半消息",
             ),
             (Some(Outcome::Commit), _) => say!(
                 "This half message for order {transaction:#} is already resolved, but {here} doesn't check its status and delivers it again",
-                "订单 {transaction:#} 的这条半消息已处理过：{here:#}不检查已有记录，再次投递",
+                "订单 {transaction:#} 的这条半消息已处理过，但{here:#}没有检查状态，又投递了一次",
             ),
             (Some(Outcome::Abort), _) => say!(
                 "Order {transaction:#} is rolled back: the half message stays in the log, and the op topic marks it \
                  as resolved",
-                "订单 {transaction:#} 已回滚：半消息仍留在日志里，只在 Op 主题记下已回滚",
+                "订单 {transaction:#} 已回滚：半消息仍保留在日志中，仅在 Op 主题中标记为已处理",
             ),
         })
     }
@@ -212,12 +210,11 @@ impl Narrator<'_> {
         if self.moment.sends("query") {
             say!(
                 "{here} receives a check-back for order {transaction:#} and queries the group's shared database",
-                "{here:#}收到订单 {transaction:#} 的回查，查询生产者组共用的数据库",
+                "{here:#}收到订单 {transaction:#} 的回查请求，随即查询生产者组共用的数据库",
             )
         } else if self.moment.sends("end-rollback") {
             say!(
-                "{here} has no record of order {transaction:#} in memory and answers rollback without querying the \
-                 database",
+                "{here} has no record of order {transaction:#} in memory, so it returns “rollback” without querying the database",
                 "{here:#}的内存里没有订单 {transaction:#}，未查数据库就返回 rollback",
             )
         } else {
@@ -236,7 +233,7 @@ impl Narrator<'_> {
                 say!(
                     "{here} persists the half message for order {transaction:#} and will check back until it is \
                      resolved",
-                    "订单 {transaction:#} 的半消息已在{here:#}落盘，事务状态确定之前会一直回查",
+                    "{here:#}已将订单 {transaction:#} 的半消息落盘，将持续回查，直到事务状态确定",
                 )
             }
             broker::Record::AppendHalf { half, .. } => {
@@ -251,7 +248,7 @@ impl Narrator<'_> {
                 let transaction = Transaction(subject.0);
                 say!(
                     "Order {transaction:#} is parked: {here} stops checking back and won't deliver it without manual intervention",
-                    "订单 {transaction:#} 已搁置：{here:#}不再回查，也不再投递，需要人工处理",
+                    "订单 {transaction:#} 转人工处理：{here:#}不再回查，也不再投递该消息",
                 )
             }
             _ => return shared::narrate::<Message>(self.moment),
@@ -261,9 +258,8 @@ impl Narrator<'_> {
     fn work_finished(&self, transaction: Transaction) -> Text {
         let here = self.here;
         say!(
-            "The local transaction for order {transaction:#} finishes at {here}; until now it was invisible to other \
-             connections",
-            "订单 {transaction:#} 的本地事务在{here:#}执行完毕；在此之前，其他连接看不到它",
+            "The local transaction for order {transaction:#} finishes at {here}; until now, its writes were invisible to other connections",
+            "订单 {transaction:#} 的本地事务在{here:#}执行完毕；此前该事务的修改对其他连接不可见",
         )
     }
 
@@ -275,17 +271,16 @@ impl Narrator<'_> {
                 "订单 {transaction:#} 的半消息没有得到确认，{here:#}无法确定是否写入成功，于是重发",
             ),
             ProducerTimer::SendTimeout(transaction) if self.moment.sends("execute") => say!(
-                "{here} never got an acknowledgement for the half message of order {transaction:#}, but runs the \
-                 local transaction anyway",
+                "{here} never received an ack for order {transaction:#}'s half message, but runs the local transaction anyway",
                 "订单 {transaction:#} 的半消息始终没有得到确认，{here:#}却照样执行本地事务",
             ),
             ProducerTimer::SendTimeout(transaction) => say!(
                 "The half message for order {transaction:#} was never acknowledged, so {here} gives up without \
                  changing anything",
-                "订单 {transaction:#} 的半消息一直没有得到确认：{here:#}放弃，没有改动任何数据",
+                "{here:#}始终未收到订单 {transaction:#} 半消息的确认，放弃该订单，未修改任何数据",
             ),
             ProducerTimer::Heartbeat => say!(
-                "{here} re-registers with the broker, which couldn't send it check-backs while disconnected",
+                "{here} re-registers with the broker; no check-backs could be delivered while the connection was down",
                 "{here:#}重新注册；断开期间，消息队列无法向它回查",
             ),
         }
@@ -304,8 +299,8 @@ impl Narrator<'_> {
                 }
                 Some(match (parks, self.moment.sends("check-back"), self.moment.writes("append-half")) {
                     (true, ..) => say!(
-                        "{here} reaches the check-back limit for an unresolved half message and parks it",
-                        "{here:#}对一条半消息的回查次数已达上限，仍没有结果，于是将其搁置",
+                        "{here} reaches the check-back limit for an unresolved half message and parks the message",
+                        "一条半消息达到回查次数上限后仍无结果，{here:#}停止回查，不再投递",
                     ),
                     (_, true, _) => say!(
                         "{here} finds an unresolved half message and checks back with a producer in the group",
@@ -313,21 +308,20 @@ impl Narrator<'_> {
                     ),
                     (_, false, true) if self.moment.ran::<Broker>()?.0.has_message_immunity() => say!(
                         "{here} sends no check-back in this scan, but the scan still counts towards the message's check-back limit",
-                        "{here:#}这次扫描没有向生产者发起回查，但仍计入这条消息的回查次数",
+                        "{here:#}本轮扫描没有向生产者发起回查，但这条消息的回查次数仍然加一",
                     ),
                     (_, false, true) => say!(
                         "{here} finds no live producer for the check-back, but the attempt still counts towards the limit",
                         "{here:#}发起回查时，生产者组没有在线实例，但仍计入回查次数",
                     ),
                     _ => say!(
-                        "{here} scans its half messages: all are still within their immunity time",
+                        "{here} scans its half messages: none is old enough for a check-back yet",
                         "{here:#}扫描半消息：均未到首次回查时间",
                     ),
                 })
             }
             BrokerTimer::Flush => Some(say!(
-                "{here} flushes its log; until now, a power failure would have lost everything acknowledged since \
-                 the last flush",
+                "{here} flushes its log; a power failure before this point would have lost everything acknowledged since the previous flush",
                 "{here:#}刷盘；若在此之前断电，上次刷盘后确认的消息都会丢失",
             )),
             _ => shared::narrate::<Message>(self.moment),

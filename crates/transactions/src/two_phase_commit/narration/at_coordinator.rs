@@ -59,7 +59,7 @@ impl Event<'_> {
             Message::No { .. } => match (was, is) {
                 (Some(Stage::Collecting { .. }), Some(Stage::Collecting { .. })) => say!(
                     "{from} votes no, but the coordinator wrongly keeps waiting for a majority",
-                    "{from:#}投了反对票，协调者却继续等待，想凑够多数赞成票"
+                    "{from:#}投了反对票，协调者却仍在等待多数赞成票"
                 ),
                 (Some(Stage::Collecting { .. }), _) => say!(
                     "{from} votes no, and a single no vote is enough: the coordinator aborts order {transaction:#}",
@@ -67,22 +67,21 @@ impl Event<'_> {
                 ),
                 _ => say!(
                     "The no vote from {from} has no effect: order {transaction:#} is already decided",
-                    "{from:#}的反对票不再起作用：订单 {transaction:#} 已有决定"
+                    "订单 {transaction:#} 已有决定，{from:#}的反对票被忽略"
                 ),
             },
             Message::Ack { .. } | Message::Heuristic { .. } => {
                 let heuristic = matches!(message, Message::Heuristic { .. });
                 match (was, is) {
                     _ if heuristic => say!(
-                        "{from} reports that it made the opposite decision on order {transaction:#}, which the \
-                         coordinator cannot undo",
+                        "{from} reports that it made the opposite decision on order {transaction:#}; the coordinator cannot undo that decision",
                         "{from:#}报告已对订单 {transaction:#} 作出相反的决定，协调者无法撤销"
                     ),
                     (Some(Stage::Announcing { .. }), Some(Stage::Announcing { unacknowledged, .. })) => {
                         shared::ack_received(from, &self.moment.names(unacknowledged))
                     }
                     (Some(Stage::Announcing { .. }), None) => shared::last_ack_received(transaction),
-                    _ => say!("The ack from {from} is no longer needed", "{from:#}已确认，协调者已不需要这个 ack"),
+                    _ => say!("The ack from {from} is no longer needed", "协调者收到{from:#}的 ack，但已无需处理"),
                 }
             }
             Message::Inquire { .. } => match (is, disk.decision(transaction)) {
@@ -97,14 +96,14 @@ impl Event<'_> {
                 (Some(_), None) => say!(
                     "{from} asks about order {transaction:#}, which is undecided; the coordinator will respond once \
                      it decides",
-                    "{from:#}询问订单 {transaction:#} 的结果，协调者尚未作出决定，决定后再响应"
+                    "{from:#}查询订单 {transaction:#} 的结果；协调者尚未作出决定，暂不响应"
                 ),
                 (None, None) if disk.is_committed_everywhere(transaction) => say!(
                     "{from} asks about order {transaction:#}, which is already committed everywhere",
                     "{from:#}询问订单 {transaction:#} 的结果，该订单已在所有数据库提交"
                 ),
                 (None, None) => say!(
-                    "The coordinator has no record of order {transaction:#}, so it responds with abort",
+                    "The coordinator has no record of order {transaction:#}, so it responds with “abort”",
                     "协调者没有订单 {transaction:#} 的记录，按回滚处理"
                 ),
             },

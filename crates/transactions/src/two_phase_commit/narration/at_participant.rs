@@ -18,7 +18,7 @@ impl Event<'_> {
         Some(match (after.database().standing(transaction), decided) {
             (Some(TransactionState::Prepared), Some(_)) => say!(
                 "{here} reopens order {transaction:#}, which it had already decided, and so reverses its decision",
-                "{here:#}已对订单 {transaction:#} 作出决定，却重新执行该订单：决定被推翻"
+                "{here:#}重新执行订单 {transaction:#}，推翻了此前已作出的决定"
             ),
             (Some(_), _) if was.is_some() => say!(
                 "{here} receives a duplicate prepare for order {transaction:#} and does not execute it again",
@@ -102,7 +102,7 @@ impl Event<'_> {
             ),
             (Outcome::Abort, None, None) => say!(
                 "{here} has not seen order {transaction:#}, but records the abort so that a late prepare is rejected",
-                "{here:#}从未执行订单 {transaction:#}，但记下这次回滚，以便拒绝迟到的 prepare"
+                "{here:#}尚未处理过订单 {transaction:#}，但仍记录回滚，以便拒绝迟到的 prepare"
             ),
             _ => return None,
         })

@@ -96,7 +96,7 @@ impl Event<'_> {
                 ),
                 (None, Some(lost)) => say!(
                     "{here} restarts with no record of its yes vote on order {lost:#}, so its writes are lost",
-                    "{here:#}重启后找不到订单 {lost:#} 的赞成票记录，这笔写入丢失"
+                    "{here:#}重启后找不到订单 {lost:#} 的赞成票记录，该事务的写入丢失"
                 ),
                 (None, None) => say!(
                     "{here} restarts with no in-doubt transactions; unprepared writes are rolled back",
@@ -130,8 +130,7 @@ impl Event<'_> {
             Message::Order { transaction, order, .. } => {
                 let (here, what) = (&self.here, Business::describe(order));
                 Some(say!(
-                    "{here} executes order {transaction:#} ({what}) first, and calls the coordinator once it is \
-                     prepared",
+                    "{here} executes order {transaction:#} ({what}) first, then contacts the coordinator after preparing",
                     "{here:#}先执行订单 {transaction:#}（{what:#}），准备完成后再通知协调者"
                 ))
             }
@@ -150,7 +149,7 @@ impl Event<'_> {
             Timer::Votes(_) => say!(
                 "The vote timeout expires: a missing vote counts as no, so the coordinator aborts order \
                  {transaction:#}",
-                "投票超时：未收到的票视为反对，协调者回滚订单 {transaction:#}"
+                "投票超时：未投票的视为反对，协调者回滚订单 {transaction:#}"
             ),
             Timer::Retry(_) => match self.moment.runs::<Coordinator>()?.0.stage(transaction) {
                 Some(Stage::Announcing { outcome: Outcome::Abort, unacknowledged })
@@ -159,7 +158,7 @@ impl Event<'_> {
                     let left = self.moment.names(unacknowledged);
                     say!(
                         "The coordinator has no ack from {left} and wrongly switches to abort after the commit point",
-                        "协调者没有收到{left:#}的 ack，已过提交点却改发 abort"
+                        "协调者没有收到{left:#}的 ack，在提交点之后错误地改发 abort"
                     )
                 }
                 Some(Stage::Announcing { unacknowledged, .. }) => {
@@ -171,8 +170,7 @@ impl Event<'_> {
                 let (after, _) = self.moment.runs::<Participant>()?;
                 match after.database().standing(transaction) {
                     Some(TransactionState::Prepared) => say!(
-                        "{here} is still in doubt about order {transaction:#}: it asks the coordinator and keeps its \
-                         locks",
+                        "{here} is still in doubt about order {transaction:#}: it asks the coordinator for the decision and keeps its locks",
                         "{here:#}仍不知道订单 {transaction:#} 的结果：询问协调者，继续持锁"
                     ),
                     Some(TransactionState::Deciding(Outcome::Abort)) => say!(
@@ -181,7 +179,7 @@ impl Event<'_> {
                     ),
                     Some(TransactionState::Deciding(Outcome::Commit)) => say!(
                         "{here} times out and commits order {transaction:#} without knowing the decision",
-                        "{here:#}等待超时，还不知道协调者的决定就自行提交订单 {transaction:#}"
+                        "{here:#}等待超时，未收到协调者的决定就单方面提交了订单 {transaction:#}"
                     ),
                     _ => return None,
                 }
@@ -234,7 +232,7 @@ impl Event<'_> {
                 Some(_) => say!(
                     "The coordinator crashes after deciding order {transaction:#}: {who} must keep the row locked \
                      until the decision arrives",
-                    "协调者作出决定后宕机：{who:#}还不知道订单 {transaction:#} 的结果，只能持锁等待"
+                    "协调者作出决定后宕机：{who:#}尚未收到订单 {transaction:#} 的结果，只能持锁等待"
                 ),
                 None => say!(
                     "The coordinator crashes before logging a decision: {who} can neither commit nor abort order \
