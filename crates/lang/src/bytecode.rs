@@ -1,0 +1,314 @@
+//! A compiled program: instructions for a stack machine, and the tables that they refer to.
+
+use crate::error::{Error, Location, Result};
+use crate::library::Component;
+use crate::runtime::exception::ExceptionKind;
+use crate::runtime::value::{Kind, Store, Value};
+use faultline_text::{Text, say};
+
+/// What every node has, unless a field of the same name hides it.
+pub const NODE_ATTRIBUTES: [&str; 3] = ["name", "number", "peers"];
+
+/// An interned name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Symbol(pub u16);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unary {
+    Not,
+    Minus,
+    Plus,
+    Invert,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Binary {
+    Add,
+    Subtract,
+    Multiply,
+    Divide,
+    Modulo,
+    Power,
+    And,
+    Or,
+    Xor,
+    ShiftLeft,
+    ShiftRight,
+}
+
+impl Binary {
+    const WORDS: [(&str, Binary); 11] = {
+        use Binary::*;
+        [("+", Add), ("-", Subtract), ("*", Multiply), ("//", Divide), ("%", Modulo), ("**", Power), ("&", And), ("|", Or), ("^", Xor), ("<<", ShiftLeft), (">>", ShiftRight)]
+    };
+
+    pub fn of(word: &str) -> Option<Binary> {
+        Binary::WORDS.iter().find(|(own, _)| *own == word).map(|(_, operator)| *operator)
+    }
+
+    pub fn word(self) -> &'static str {
+        Binary::WORDS[self as usize].0
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Comparison {
+    Equal,
+    NotEqual,
+    Less,
+    LessOrEqual,
+    Greater,
+    GreaterOrEqual,
+    In,
+    NotIn,
+    Is,
+    IsNot,
+}
+
+/// A label while its function is being compiled, and then the index of an instruction.
+pub type Target = u16;
+
+/// An index into [`Module::sites`].
+pub type Site = u16;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Op {
+    /// Records that a statement on this line starts.
+    Line(u16),
+    Constant(u16),
+    Load(u8),
+    Store(u8),
+    LoadGlobal(u16),
+    StoreGlobal(u16),
+    Pop,
+    /// Pushes the value that is this far below the top.
+    Copy(u8),
+    /// Moves the top value this far down.
+    Bury(u8),
+    Field(Symbol),
+    /// Like every instruction that the host executes, it leaves a result.
+    SetField(Symbol),
+    Index,
+    SetIndex,
+    DeleteIndex,
+    Slice,
+    Unary(Unary),
+    Binary(Binary),
+    /// As `Binary`, but a list, set or dict changes in place.
+    Augmented(Binary),
+    Compare(Comparison),
+    Jump(Target),
+    /// Pops a value, and jumps if its truth equals the flag.
+    JumpIf(bool, Target),
+    New(Kind),
+    /// These three pop an element, a key and a value, or an iterable, and add them to the collection below.
+    Add,
+    Insert,
+    Spread,
+    Unpack(u16),
+    /// Appends the popped value's `repr` (if the flag is set) or `str` to the string below.
+    Format(bool),
+    /// Starts a loop. Three locals from this one on hold the iterable, the index and the initial size.
+    Iterate(u8),
+    /// Pushes the loop's next element, or jumps.
+    Next(u8, Target),
+    Call(u16, Site),
+    Builtin(Symbol, Site),
+    Method(Symbol, Site),
+    Return,
+    /// Turns a message into an exception.
+    Exception(ExceptionKind),
+    Raise,
+    /// Pops an exception, and pushes whether it is of this kind.
+    Matches(ExceptionKind),
+    /// Creates a node of this class or, if the flag is set, a group of them.
+    Construct(u8, bool, Site),
+    Parameter(u8, Site),
+    /// Turns a database into a transaction handle. The number distinguishes nested transactions.
+    Transaction(u8),
+    /// `wait_until`: pops the timeout; suspends after a false condition and pushes whether it timed out; ends.
+    BeginWait,
+    Park,
+    EndWait,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct Instruction {
+    pub op: Op,
+    pub at: Location,
+    /// Where execution continues if this instruction raises.
+    pub handler: Option<Target>,
+}
+
+/// The shape of a call's arguments. The values of the keywords follow the positional ones on the stack.
+#[derive(Debug, PartialEq, Eq)]
+pub struct CallSite {
+    pub positional: usize,
+    pub keywords: Vec<Symbol>,
+}
+
+#[derive(Debug)]
+pub struct Function {
+    pub name: Symbol,
+    /// Each with the hidden global that holds its default value. A method's first parameter is `self`.
+    pub parameters: Vec<(Symbol, Option<u16>)>,
+    pub is_method: bool,
+    pub locals: usize,
+    pub code: Vec<Instruction>,
+    /// For each instruction, the set of locals that may be read after it.
+    pub live: Vec<u128>,
+}
+
+#[derive(Debug)]
+pub struct Class {
+    pub name: Symbol,
+    pub component: Option<Component>,
+    pub fields: Vec<FieldDeclaration>,
+    /// Each with its index in [`Module::functions`].
+    pub methods: Vec<(Symbol, u16)>,
+    pub actions: Vec<Symbol>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct FieldDeclaration {
+    pub name: Symbol,
+    pub is_durable: bool,
+    /// The hidden global that holds its initial value.
+    pub initial: u16,
+}
+
+impl Function {
+    /// A function that has no code yet.
+    pub fn new(name: Symbol, parameters: Vec<(Symbol, Option<u16>)>, is_method: bool) -> Function {
+        Function { name, parameters, is_method, locals: 0, code: Vec::new(), live: Vec::new() }
+    }
+}
+
+impl Class {
+    pub fn field(&self, name: Symbol) -> Option<usize> {
+        self.fields.iter().position(|field| field.name == name)
+    }
+
+    pub fn find_method(&self, module: &Module, method: Symbol, at: Location) -> Result<u16> {
+        self.method(method).ok_or_else(|| {
+            let known: Vec<&str> = self.methods.iter().map(|(own, _)| module.name(*own)).filter(|own| !own.starts_with('_')).collect();
+            let (class, name, list) = (module.name(self.name), module.name(method), known.join(", "));
+            let fix = match self.component {
+                Some(_) => say!("Its methods are {list}", "可用的方法有 {list}"),
+                None => Text::new("Define it in that class", "请在该类中定义"),
+            };
+            Error::unknown(at, name, &known, say!("{class} has no method “{name}”", "{class} 没有方法“{name}”"), fix)
+        })
+    }
+
+    /// `fields` are those of the node, which for a database include its tables.
+    pub fn unknown_field(&self, module: &Module, fields: &mut dyn Iterator<Item = Symbol>, name: &str, at: Location) -> Box<Error> {
+        let known: Vec<&str> = fields.map(|field| module.name(field)).filter(|own| !own.starts_with('_')).collect();
+        let (class, list) = (module.name(self.name), known.join(", "));
+        let fix = match self.component {
+            Some(Component::Database) => say!("Declare the table: Database({name}={{}})", "请声明这张表：Database({name}={{}})"),
+            Some(_) => say!("Its fields are {list}", "可用的字段有 {list}"),
+            None => say!("Declare it in the class, as in “{name} = None”", "请在类中声明，如“{name} = None”"),
+        };
+        Error::unknown(at, name, &known, say!("{class} has no “{name}”", "{class} 没有“{name}”"), fix)
+    }
+
+    pub fn method(&self, name: Symbol) -> Option<u16> {
+        self.methods.iter().find(|(own, _)| *own == name).map(|(_, function)| *function)
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PropertyKind {
+    Always,
+    Eventually,
+    Sometimes,
+}
+
+#[derive(Debug)]
+pub struct Property {
+    pub name: String,
+    pub kind: PropertyKind,
+    pub docstring: Option<String>,
+    pub at: Location,
+    pub(crate) function: u16,
+}
+
+/// A use of `variable.name` where the variable is a global. It is checked once the nodes exist.
+#[derive(Debug)]
+pub struct Reference {
+    pub global: u16,
+    pub name: Symbol,
+    /// None if a field is accessed.
+    pub site: Option<Site>,
+    /// The class whose method contains it.
+    pub class: Option<usize>,
+    pub at: Location,
+}
+
+/// A compiled program.
+#[derive(Debug, Default)]
+pub struct Module {
+    /// With [normalised](crate::normalize) line endings.
+    pub source: String,
+    pub docstring: Option<String>,
+    pub properties: Vec<Property>,
+    /// Each `@action` with its docstring.
+    pub actions: Vec<(Symbol, Option<String>)>,
+    /// The longest duration that is written as a literal, in microseconds.
+    pub longest_literal: i64,
+    /// Whether it calls `now()`, directly or in a component.
+    pub reads_clock: bool,
+    /// Each parameter's name, location and comment.
+    pub(crate) parameters: Vec<(Symbol, Location, String)>,
+    pub(crate) symbols: Vec<String>,
+    pub(crate) constants: Vec<Value>,
+    /// The text of the string constants.
+    pub(crate) strings: Store,
+    /// Hidden globals have no name.
+    pub(crate) globals: Vec<Option<(Symbol, Location)>>,
+    pub(crate) sites: Vec<CallSite>,
+    /// The last one is the top level.
+    pub(crate) functions: Vec<Function>,
+    pub(crate) classes: Vec<Class>,
+    pub(crate) references: Vec<Reference>,
+    /// The lines that start a statement of a method, a helper or a property. A line may occur more than once.
+    pub(crate) statement_lines: Vec<u16>,
+}
+
+impl Module {
+    pub fn name(&self, symbol: Symbol) -> &str {
+        &self.symbols[usize::from(symbol.0)]
+    }
+
+    pub fn symbol(&self, name: &str) -> Option<Symbol> {
+        self.symbols.iter().position(|own| own == name).map(|index| Symbol(index as u16))
+    }
+
+    /// The names of all methods, each once.
+    pub fn methods(&self) -> Vec<Symbol> {
+        let is_method = |symbol: &Symbol| self.classes.iter().any(|class| class.method(*symbol).is_some());
+        (0..self.symbols.len() as u16).map(Symbol).filter(is_method).collect()
+    }
+
+    /// The built-in components that the program names.
+    pub fn components(&self) -> impl Iterator<Item = Component> {
+        self.classes.iter().filter_map(|class| class.component)
+    }
+
+    /// A line of the source, counted from 1, without its indentation.
+    pub fn line(&self, line: u16) -> &str {
+        self.source.lines().nth(usize::from(line).wrapping_sub(1)).unwrap_or_default().trim()
+    }
+
+    /// The source text at a location.
+    pub(crate) fn snippet(&self, at: Location) -> String {
+        let line = self.source.lines().nth(usize::from(at.line).wrapping_sub(1)).unwrap_or_default();
+        line.chars().skip(usize::from(at.column).saturating_sub(1)).take(at.length.into()).collect()
+    }
+
+    /// Whether a global variable has this name.
+    pub fn is_variable(&self, name: Symbol) -> bool {
+        self.globals.iter().flatten().any(|(own, _)| *own == name)
+    }
+}

@@ -1,0 +1,279 @@
+//! Calls, and the built-ins that are compiled in place: those that take a lambda or stop early.
+
+use super::Compiler;
+use super::scope::Definition;
+use crate::bytecode::{Op, Site};
+use crate::error::{Error, Location, Result};
+use crate::limits;
+use crate::runtime::arguments::Arguments;
+use crate::runtime::builtins::unit_micros;
+use crate::runtime::exception::Exception;
+use crate::runtime::methods;
+use crate::runtime::value::{Kind, Value};
+use crate::syntax::ast::{Argument, Clause, Expression, Form, Item};
+use faultline_text::{Text, say};
+
+/// These return an iterator, which can be consumed only once. It is allowed only where that happens at once.
+const ITERATORS: [&str; 3] = ["enumerate", "reversed", "zip"];
+/// The functions and methods that consume their first argument.
+const CONSUMERS: &str = "dict enumerate list max min set sorted sum tuple zip extend join update";
+/// The name of the element that a `key=` function is applied to. No program can write it.
+const ELEMENT: &str = "$";
+
+fn keyword<'e>(arguments: &'e [Argument], wanted: &str) -> Option<&'e Expression> {
+    arguments.iter().find(|argument| argument.keyword.as_ref().is_some_and(|name| name.text == wanted)).map(|it| &it.value)
+}
+
+fn usage(at: Location, example: &str) -> Box<Error> {
+    Error::new(at, say!("These arguments are not supported. Example: {example}", "不支持这样的参数。示例：{example}"))
+}
+
+impl Compiler<'_> {
+    /// An expression whose elements are consumed at once.
+    pub(super) fn iterable(&mut self, source: &Expression) -> Result<()> {
+        match &source.form {
+            Form::Comprehension(None, item, clauses) => self.comprehension(Kind::List, item, clauses),
+            Form::Call(callee, arguments) => match &callee.form {
+                Form::Name(name) if self.lookup(name) == Some(Definition::Builtin) => self.builtin(name, arguments, callee.at),
+                _ => self.expression(source),
+            },
+            _ => self.expression(source),
+        }
+    }
+
+    pub(super) fn arguments(&mut self, arguments: &[Argument], are_consumed: bool) -> Result<Site> {
+        for Argument { keyword, value } in arguments {
+            if are_consumed && keyword.is_none() { self.iterable(value)? } else { self.expression(value)? }
+        }
+        let keywords: Vec<&str> = arguments.iter().filter_map(|argument| Some(&*argument.keyword.as_ref()?.text)).collect();
+        Ok(self.site(arguments.len() - keywords.len(), &keywords))
+    }
+
+    pub(super) fn call(&mut self, callee: &Expression, arguments: &[Argument]) -> Result<()> {
+        let at = callee.at;
+        let name = match &callee.form {
+            Form::Name(name) => name,
+            Form::Attribute(receiver, name) => return self.method_call(receiver, name, arguments, at),
+            _ => fail!(at, "Only functions and methods can be called. Check for a missing comma or operator.", "只能调用函数或方法。请检查是否漏了逗号或运算符。"),
+        };
+        let op = match (self.resolve(name, at)?, arguments) {
+            (Definition::Builtin, _) if ITERATORS.contains(&&**name) => {
+                fail!(at, "Loop over {name}(…) directly, or write list({name}(…)).", "请直接遍历 {name}(…)，或写成 list({name}(…))。")
+            }
+            (Definition::Builtin, _) => return self.builtin(name, arguments, at),
+            (Definition::Class(class), _) => return self.construct(class, false, arguments, at),
+            (Definition::Function(function), _) => {
+                let site = self.arguments(arguments, false)?;
+                self.module.check_call(function, site, at)?;
+                Op::Call(function, site)
+            }
+            (Definition::Exception(kind), []) => (self.constant(Value::Unset), Op::Exception(kind)).1,
+            (Definition::Exception(kind), [Argument { keyword: None, value }]) => self.expression(value).map(|()| Op::Exception(kind))?,
+            (Definition::Exception(_), _) => return Err(usage(at, "Failed(\"reason\")")),
+            _ => fail!(at, "“{name}” is a variable, not a function. Call one of its methods, or rename it.", "“{name}”是变量，不是函数。请调用它的方法，或换一个变量名。"),
+        };
+        self.emit_at(at, &[op]);
+        Ok(())
+    }
+
+    fn construct(&mut self, class: u8, is_group: bool, arguments: &[Argument], at: Location) -> Result<()> {
+        if self.body.class.is_some() {
+            fail!(at, "Nodes cannot be created during a run. Create this one at the top level.", "运行期间不能创建节点。请在顶层创建。");
+        }
+        let site = self.arguments(arguments, false)?;
+        self.emit_at(at, &[Op::Construct(class, is_group, site)]);
+        Ok(())
+    }
+
+    fn method_call(&mut self, receiver: &Expression, name: &str, arguments: &[Argument], at: Location) -> Result<()> {
+        let (method, own_class) = (self.intern(name), self.own_class(receiver));
+        self.expression(receiver)?;
+        let site = match keyword(arguments, "key").filter(|_| name == "sort") {
+            Some(key) => self.keyed(key, arguments, 0)?,
+            None => self.arguments(arguments, own_class.is_none() && CONSUMERS.split(' ').any(|own| own == name))?,
+        };
+        self.refer(receiver, method, Some(site), at);
+        self.emit_at(at, &[Op::Method(method, site)]);
+        let module = &self.module;
+        if let Some(class) = own_class.map(|class| &module.classes[class]) {
+            return module.check_call(class.find_method(module, method, at)?, site, at);
+        }
+        let classes = || module.classes.iter().filter(|class| class.method(method).is_some());
+        let is_implicit = matches!(name, "transaction" | "begin" | "commit" | "rollback");
+        if is_implicit && classes().all(|class| class.component.is_some()) {
+            fail!(at, "Write “with db.transaction() as tx:”. Leaving the block commits, and an exception rolls back.", "请写成“with db.transaction() as tx:”：离开 with 块即提交，抛出异常则回滚。");
+        }
+        if self.is_library || classes().next().is_some() || methods::names(None).any(|own| own == name) {
+            return Ok(());
+        }
+        let mut known: Vec<&str> = module.methods().into_iter().map(|method| module.name(method)).collect();
+        methods::names(None).for_each(|own| known.push(own));
+        let what = say!("No node or value has a method “{name}”", "没有任何节点或值有方法“{name}”");
+        Err(Error::unknown(at, name, &known, what, Text::new("Define it in the node's class", "请在节点的类中定义")))
+    }
+
+    fn builtin(&mut self, name: &str, arguments: &[Argument], at: Location) -> Result<()> {
+        let positional = arguments.iter().take_while(|argument| argument.keyword.is_none()).count();
+        let first = arguments.first().filter(|_| positional > 0).map(|argument| &argument.value.form);
+        let site = match (name, first) {
+            ("durable", _) => fail!(at, "durable(…) declares a field in a class, as in “count = durable(0)”.", "durable(…) 只用于在类中声明字段，如 count = durable(0)。"),
+            ("param", _) => fail!(at, "param(…) needs a top-level line of its own, as in “RETRIES = param(3)”.", "param(…) 需在顶层单独写一行，如 RETRIES = param(3)。"),
+            ("many", first) => match first.and_then(|form| if let Form::Name(class) = form { self.lookup(class) } else { None }) {
+                Some(Definition::Class(class)) => return self.construct(class, true, &arguments[1..], at),
+                _ => return Err(usage(at, "many(Worker, 3)")),
+            },
+            ("wait_until", Some(Form::Lambda(parameters, condition)))
+                if parameters.is_empty() && arguments.len() == 1 + usize::from(keyword(arguments, "timeout").is_some()) =>
+            {
+                return self.wait_until(condition, keyword(arguments, "timeout"), at);
+            }
+            ("wait_until", _) => return Err(usage(at, "wait_until(lambda: self.ready, timeout=seconds(5))")),
+            ("any" | "all", Some(_)) if arguments.len() == 1 => return self.quantifier(name == "any", &arguments[0].value),
+            ("any" | "all", _) => return Err(usage(at, "all(x > 0 for x in items)")),
+            ("next", Some(Form::Comprehension(None, item, clauses))) if (positional, arguments.len()) == (2, 2) => {
+                return self.first_of(item, clauses, &arguments[1].value);
+            }
+            ("next", _) => return Err(usage(at, "next((x for x in items if x > 0), None)")),
+            ("isinstance", _) => self.type_test(arguments, at)?,
+            ("min" | "max" | "sorted", Some(_)) => self.ordered(name, arguments, positional)?,
+            _ => self.arguments(arguments, CONSUMERS.split(' ').any(|own| own == name))?,
+        };
+        if let ("seconds" | "ms", Some(Form::Int(count))) = (name, first) {
+            let micros = count.saturating_mul(unit_micros(name)).min(limits::DURATION_MICROS);
+            self.module.longest_literal = self.module.longest_literal.max(micros);
+        }
+        self.module.reads_clock |= name == "now";
+        let name = self.intern(name);
+        self.emit_at(at, &[Op::Builtin(name, site)]);
+        Ok(())
+    }
+
+    fn type_test(&mut self, arguments: &[Argument], at: Location) -> Result<Site> {
+        let [Argument { value, .. }, Argument { keyword: None, value: Expression { form: Form::Name(class), .. } , .. }] = arguments else {
+            return Err(usage(at, "isinstance(row, dict)"));
+        };
+        if !matches!(&**class, "bool" | "int" | "str" | "list" | "tuple" | "set" | "dict" | "Node") {
+            return Err(usage(at, "isinstance(row, dict)"));
+        }
+        self.expression(value)?;
+        self.string(class);
+        Ok(self.site(2, &[]))
+    }
+
+    /// The arguments of `min`, `max` or `sorted`, with the items as one list.
+    fn ordered(&mut self, name: &str, arguments: &[Argument], positional: usize) -> Result<Site> {
+        let (items, options) = arguments.split_at(positional);
+        self.emit(&[Op::New(Kind::List)]);
+        match items {
+            [only] => self.iterable(&only.value).map(|()| self.emit(&[Op::Spread]))?,
+            _ if name == "sorted" => return Err(usage(items[0].value.at, "sorted(items, key=len, reverse=True)")),
+            _ => items.iter().try_for_each(|item| self.operation(std::slice::from_ref(&item.value), item.value.at, Op::Add))?,
+        }
+        if let Some(key) = keyword(options, "key") {
+            return self.keyed(key, options, 1);
+        }
+        let site = self.arguments(options, false)?;
+        self.module.sites[usize::from(site)].positional = 1;
+        Ok(site)
+    }
+
+    /// Pushes the keys of the list on the stack as `key=`, and then the other options.
+    fn keyed(&mut self, key: &Expression, options: &[Argument], positional: usize) -> Result<Site> {
+        let locals = self.body.locals.len();
+        self.emit(&[Op::New(Kind::List), Op::Copy(1)]);
+        let (next, end) = self.begin_loop(key.at)?;
+        let (variable, body) = match &key.form {
+            Form::Lambda(parameters, body) if parameters.len() == 1 => (&*parameters[0].text, Some(body)),
+            Form::Name(_) | Form::Attribute(..) => (ELEMENT, None),
+            _ => return Err(usage(key.at, "key=lambda item: item[0]")),
+        };
+        let local = self.local(variable)?;
+        self.emit(&[Op::Store(local)]);
+        match body {
+            Some(body) => self.expression(body)?,
+            None => self.call(key, &[Argument { keyword: None, value: Expression { form: Form::Name(ELEMENT.to_owned()), at: key.at, depth: 1 } }])?,
+        }
+        self.emit(&[Op::Add, Op::Jump(next)]);
+        self.place(end);
+        self.body.locals.truncate(locals);
+        let mut keywords = vec!["key"];
+        for option in options {
+            let name = option.keyword.as_ref().ok_or_else(|| usage(option.value.at, "items.sort(key=len)"))?;
+            if name.text != "key" {
+                self.expression(&option.value)?;
+                keywords.push(&name.text);
+            }
+        }
+        Ok(self.site(positional, &keywords))
+    }
+
+    /// `any` or `all`, which stop at the first element that decides.
+    fn quantifier(&mut self, is_any: bool, source: &Expression) -> Result<()> {
+        let (decided, end, locals) = (self.label(), self.label(), self.body.locals.len());
+        if let Form::Comprehension(None, item, clauses) = &source.form
+            && let Item::Value(value) = &**item
+        {
+            self.clauses(clauses, &mut |this| this.operation(std::slice::from_ref(value), value.at, Op::JumpIf(is_any, decided)))?;
+        } else {
+            self.iterable(source)?;
+            let (next, exhausted) = self.begin_loop(source.at)?;
+            self.emit(&[Op::JumpIf(is_any, decided), Op::Jump(next)]);
+            self.place(exhausted);
+            self.body.locals.truncate(locals);
+        }
+        self.constant(Value::Bool(!is_any));
+        self.emit(&[Op::Jump(end)]);
+        self.place(decided);
+        self.constant(Value::Bool(is_any));
+        self.place(end);
+        Ok(())
+    }
+
+    /// `next(generator, default)`.
+    fn first_of(&mut self, item: &Item, clauses: &[Clause], default: &Expression) -> Result<()> {
+        let (Item::Value(value) | Item::Spread(value) | Item::Pair(value, _)) = item;
+        let end = self.label();
+        self.expression(default)?;
+        self.clauses(clauses, &mut |this| this.expression(value).map(|()| this.emit(&[Op::Bury(1), Op::Pop, Op::Jump(end)])))?;
+        self.place(end);
+        Ok(())
+    }
+
+    /// Leaves whether the condition came true before the timeout.
+    fn wait_until(&mut self, condition: &Expression, timeout: Option<&Expression>, at: Location) -> Result<()> {
+        let [again, met, raised, done] = [(); 4].map(|()| self.label());
+        match timeout {
+            Some(timeout) => self.expression(timeout)?,
+            None => self.constant(Value::None),
+        }
+        self.emit_at(at, &[Op::BeginWait, Op::Pop]);
+        let outer = self.body.handler.replace(raised);
+        self.place(again);
+        self.expression(condition)?;
+        self.body.handler = outer;
+        self.emit_at(at, &[Op::JumpIf(true, met), Op::Park, Op::JumpIf(false, again)]);
+        self.constant(Value::Bool(false));
+        self.emit(&[Op::Jump(done)]);
+        self.place(raised);
+        self.emit(&[Op::EndWait, Op::Pop, Op::Raise]);
+        self.place(met);
+        self.constant(Value::Bool(true));
+        self.place(done);
+        self.emit(&[Op::EndWait, Op::Pop]);
+        Ok(())
+    }
+}
+
+impl crate::Module {
+    /// Checks a call's arguments against the function's parameters.
+    pub(crate) fn check_call(&self, function: u16, site: Site, at: Location) -> Result<()> {
+        let (function, mut arguments) = (&self.functions[usize::from(function)], Arguments::shaped(&self.sites[usize::from(site)]));
+        if function.is_method {
+            arguments.take_options(self);
+        }
+        match arguments.bind(self, function) {
+            Err(Exception::Fatal(message)) => Err(Error::new(at, *message)),
+            _ => Ok(()),
+        }
+    }
+}

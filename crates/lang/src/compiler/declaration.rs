@@ -1,0 +1,235 @@
+//! The top level: classes, functions, properties and parameters.
+
+use super::Compiler;
+use super::emit::Body;
+use super::scope::{Definition, assigned};
+use crate::bytecode::{Class, FieldDeclaration, Function, Op, Property, PropertyKind};
+use crate::error::{Location, Result};
+use crate::library::Component;
+use crate::limits;
+use crate::runtime::arguments::CALL_OPTIONS;
+use crate::runtime::value::Value;
+use crate::syntax::ast::{self, Argument, Block, Expression, Form, Statement, StatementKind, docstring};
+
+/// Whether the program has a class or a function of this name.
+pub fn defines(program: &[Statement], wanted: &str) -> bool {
+    program.iter().any(|statement| match &statement.kind {
+        StatementKind::Class(ast::Class { name, .. }) | StatementKind::Function(ast::Function { name, .. }) => name.text == wanted,
+        _ => false,
+    })
+}
+
+/// The variable, its location and the value of `name = value`.
+fn simple_assignment(statement: &Statement) -> Option<(&str, Location, &Expression)> {
+    let StatementKind::Assign { targets, value } = &statement.kind else { return None };
+    let [Expression { form: Form::Name(name), at, .. }] = &targets[..] else { return None };
+    Some((name, *at, value))
+}
+
+/// The arguments of a call to this name.
+fn call_of<'e>(expression: &'e Expression, wanted: &str) -> Option<&'e [Argument]> {
+    let Form::Call(callee, arguments) = &expression.form else { return None };
+    matches!(&callee.form, Form::Name(name) if name == wanted).then_some(arguments)
+}
+
+fn check_count(count: usize, most: usize, what: &str, at: Location) -> Result<()> {
+    if count >= most {
+        fail!(at, "Too many uses of {what}: the limit is {most}. Remove some.", "{what} 最多使用 {most} 次。请删除一些。");
+    }
+    Ok(())
+}
+
+impl<'a> Compiler<'a> {
+    pub(super) fn program(&mut self, library: &'a [(Component, Block)], program: &'a [Statement]) -> Result<()> {
+        let components = library.iter().flat_map(|(component, block)| block.iter().map(|statement| (Some(*component), statement)));
+        let statements: Vec<_> = components.chain(program.iter().map(|statement| (None, statement))).collect();
+        for (component, statement) in &statements {
+            self.is_library = component.is_some();
+            self.declare(statement, *component)?;
+        }
+        self.declare_variables(program)?;
+        // Functions and classes are defined in the order in which they were declared.
+        let (mut functions, mut classes) = (0.., 0..);
+        for (component, statement) in statements {
+            self.is_library = component.is_some();
+            match &statement.kind {
+                StatementKind::Function(function) => self.define(function, &mut functions, None)?,
+                StatementKind::Class(class) => self.define_class(class, classes.next().unwrap_or(0), &mut functions)?,
+                _ => self.top_level_statement(statement)?,
+            }
+        }
+        self.constant(Value::None);
+        self.emit(&[Op::Return]);
+        let mut top_level = Function::new(self.intern(""), Vec::new(), false);
+        std::mem::take(&mut self.body).finish(&mut top_level);
+        self.module.functions.push(top_level);
+        Ok(())
+    }
+
+    fn declare(&mut self, statement: &'a Statement, component: Option<Component>) -> Result<()> {
+        let (name, definition) = match &statement.kind {
+            StatementKind::Function(function) => (&function.name, Definition::Function(self.declare_function(function, false)?)),
+            StatementKind::Class(class) => (&class.name, Definition::Class(self.declare_class(class, component)?)),
+            _ => return Ok(()),
+        };
+        if self.definitions.iter().any(|(own, _)| *own == name.text) {
+            return Err(duplicate(&name.text, name.at));
+        }
+        self.definitions.push((&name.text, definition));
+        Ok(())
+    }
+
+    fn declare_variables(&mut self, program: &'a [Statement]) -> Result<()> {
+        let mut variables = Vec::new();
+        assigned(program, &mut variables);
+        for (name, at) in variables {
+            match self.definitions.iter().find(|(own, _)| *own == name) {
+                Some((_, Definition::Global(_))) => {}
+                Some(_) => return Err(duplicate(name, at)),
+                None => {
+                    let (symbol, global) = (self.intern(name), self.hidden_global());
+                    self.module.globals[usize::from(global)] = Some((symbol, at));
+                    self.definitions.push((name, Definition::Global(global)));
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn hidden_global(&mut self) -> u16 {
+        self.module.globals.push(None);
+        (self.module.globals.len() - 1) as u16
+    }
+
+    fn declare_function(&mut self, function: &ast::Function, is_method: bool) -> Result<u16> {
+        let (name, at) = (&*function.name.text, function.name.at);
+        let (index, symbol) = (self.module.functions.len() as u16, self.intern(name));
+        if is_method && function.parameters.first().is_none_or(|(first, _)| first.text != "self") {
+            fail!(at, "A method's first parameter must be “self”.", "方法的第一个参数必须是 self。");
+        }
+        if name == "__init__" {
+            fail!(at, "Nodes have no constructor. Declare fields in the class, as in “count = 0”, and start work in main(self).", "节点没有构造函数。请在类中直接声明字段（如 count = 0），启动逻辑写在 main(self) 中。");
+        }
+        let mut parameters = Vec::new();
+        for (parameter, default) in &function.parameters {
+            let text = &*parameter.text;
+            if is_method && CALL_OPTIONS.contains(&text) {
+                fail!(parameter.at, "“{text}” is an option of every call between nodes. Rename this parameter.", "“{text}”是节点间调用的选项。请换一个参数名。");
+            }
+            parameters.push((self.intern(text), default.as_ref().map(|_| self.hidden_global())));
+        }
+        let is_automatic = function.decorator.is_some() || (is_method && name == "main");
+        if is_automatic && function.parameters.iter().skip(usize::from(is_method)).any(|(_, default)| default.is_none()) {
+            fail!(at, "{name}() is called without arguments. Remove its parameters.", "{name}() 被调用时不带参数。请删除它的参数。");
+        }
+        self.module.functions.push(Function::new(symbol, parameters, is_method));
+        let Some(decorator) = &function.decorator else { return Ok(index) };
+        let kind = match (&*decorator.text, is_method) {
+            ("always", false) => PropertyKind::Always,
+            ("eventually", false) => PropertyKind::Eventually,
+            ("sometimes", false) => PropertyKind::Sometimes,
+            ("action", true) => return Ok(index),
+            _ => fail!(decorator.at, "Use @always, @eventually or @sometimes on a top-level function, and @action on a method.", "顶层函数可用 @always、@eventually 或 @sometimes，方法可用 @action。"),
+        };
+        check_count(self.module.properties.len(), limits::PROPERTIES, "@always, @eventually, @sometimes", at)?;
+        self.module.properties.push(Property { name: name.to_owned(), kind, docstring: docstring(&function.body), at, function: index });
+        Ok(index)
+    }
+
+    fn declare_class(&mut self, declared: &ast::Class, component: Option<Component>) -> Result<u8> {
+        check_count(self.module.classes.len(), 2 * limits::NODES, "class", declared.name.at)?;
+        let name = self.intern(&declared.name.text);
+        let mut class = Class { name, component, fields: Vec::new(), methods: Vec::new(), actions: Vec::new() };
+        for statement in &declared.body {
+            let (text, at) = match (&statement.kind, simple_assignment(statement)) {
+                (StatementKind::Pass | StatementKind::Expression(Expression { form: Form::Str(_), .. }), _) => continue,
+                (StatementKind::Function(function), _) => (&*function.name.text, function.name.at),
+                (_, Some((text, at, _))) => (text, at),
+                _ => fail!(statement.at, "A class holds only fields, one per line as in “count = 0”, and methods.", "类中只能有方法和字段，字段每行一个，如 count = 0。"),
+            };
+            let name = self.intern(text);
+            if class.method(name).is_some() || class.field(name).is_some() {
+                return Err(duplicate(text, at));
+            }
+            let StatementKind::Function(function) = &statement.kind else {
+                let is_durable = simple_assignment(statement).is_some_and(|(.., value)| call_of(value, "durable").is_some());
+                class.fields.push(FieldDeclaration { name, is_durable, initial: self.hidden_global() });
+                continue;
+            };
+            class.methods.push((name, self.declare_function(function, true)?));
+            if function.decorator.is_some() {
+                class.actions.push(name);
+                if self.module.actions.iter().all(|(own, _)| *own != name) {
+                    check_count(self.module.actions.len(), limits::ACTIONS, "@action", at)?;
+                    self.module.actions.push((name, docstring(&function.body)));
+                }
+            }
+        }
+        self.module.classes.push(class);
+        Ok((self.module.classes.len() - 1) as u8)
+    }
+
+    fn define_class(&mut self, class: &'a ast::Class, index: usize, functions: &mut std::ops::RangeFrom<usize>) -> Result<()> {
+        for (field, (_, at, value)) in class.body.iter().filter_map(simple_assignment).enumerate() {
+            match call_of(value, "durable") {
+                None => self.expression(value)?,
+                Some([Argument { keyword: None, value }]) => self.expression(value)?,
+                Some(_) => fail!(value.at, "Give the initial value, as in durable(0).", "请给出初始值，如 durable(0)。"),
+            }
+            self.emit_at(at, &[Op::StoreGlobal(self.module.classes[index].fields[field].initial)]);
+        }
+        class.body.iter().try_for_each(|statement| match &statement.kind {
+            StatementKind::Function(function) => self.define(function, functions, Some(index)),
+            _ => Ok(()),
+        })
+    }
+
+    /// Evaluates the defaults at the top level, and compiles the body.
+    fn define(&mut self, function: &'a ast::Function, functions: &mut std::ops::RangeFrom<usize>, class: Option<usize>) -> Result<()> {
+        let index = functions.next().unwrap_or(0);
+        for (number, (_, default)) in function.parameters.iter().enumerate() {
+            if let Some((default, global)) = default.as_ref().zip(self.module.functions[index].parameters[number].1) {
+                self.expression(default)?;
+                self.emit(&[Op::StoreGlobal(global)]);
+            }
+        }
+        let top_level = std::mem::take(&mut self.body);
+        (self.body.is_function, self.body.class, self.body.at) = (true, class, function.name.at);
+        let mut names: Vec<_> = function.parameters.iter().map(|(name, _)| (&*name.text, name.at)).collect();
+        assigned(&function.body, &mut names);
+        for (name, _) in names {
+            if !matches!(self.lookup(name), Some(Definition::Local(_))) {
+                self.local(name)?;
+            }
+        }
+        self.block(&function.body)?;
+        let Body { has_assert, has_result, .. } = self.body;
+        let is_property = class.is_none() && function.decorator.is_some();
+        if is_property && !has_assert && !has_result {
+            fail!(function.name.at, "A property must return whether it holds, or use assert.", "性质必须返回是否成立，或使用 assert。");
+        }
+        self.body.at = function.name.at;
+        self.constant(if is_property && has_assert { Value::Bool(true) } else { Value::None });
+        self.emit(&[Op::Return]);
+        std::mem::replace(&mut self.body, top_level).finish(&mut self.module.functions[index]);
+        Ok(())
+    }
+
+    fn top_level_statement(&mut self, statement: &'a Statement) -> Result<()> {
+        let parameter = simple_assignment(statement).and_then(|(name, at, value)| Some((name, at, value.at, call_of(value, "param")?)));
+        let Some((name, at, call_at, arguments)) = parameter.filter(|_| self.lookup("param") == Some(Definition::Builtin)) else {
+            return self.block(std::slice::from_ref(statement));
+        };
+        let (index, symbol) = (self.module.parameters.len(), self.intern(name));
+        check_count(index, limits::PARAMETERS, "param", at)?;
+        let comment = self.comments.iter().find(|(line, _)| *line == at.line).map(|(_, comment)| comment.clone());
+        self.module.parameters.push((symbol, at, comment.unwrap_or_default()));
+        let site = self.arguments(arguments, false)?;
+        self.emit_at(call_at, &[Op::Parameter(index as u8, site)]);
+        self.store(name, at)
+    }
+}
+
+fn duplicate(name: &str, at: Location) -> Box<crate::Error> {
+    crate::Error::new(at, faultline_text::say!("“{name}” is already defined. Rename one of the two.", "“{name}”已有定义。请重命名其中一个。"))
+}

@@ -1,0 +1,165 @@
+//! Expressions other than calls.
+
+use super::Compiler;
+use super::scope::{Definition, targets};
+use crate::bytecode::{Comparison, NODE_ATTRIBUTES, Op, Reference, Site, Symbol};
+use crate::error::{Error, Location, Result};
+use crate::runtime::value::{Kind, Value};
+use crate::syntax::ast::{Clause, Expression, Form, Item};
+use faultline_text::say;
+
+impl Compiler<'_> {
+    pub(super) fn expression(&mut self, Expression { form, at, .. }: &Expression) -> Result<()> {
+        let at = *at;
+        self.check_size(at)?;
+        self.body.at = at;
+        match form {
+            Form::None => self.constant(Value::None),
+            Form::Bool(flag) => self.constant(Value::Bool(*flag)),
+            Form::Int(number) => self.constant(Value::Int(*number)),
+            Form::Str(text) => self.string(text),
+            Form::Format(parts) => {
+                self.string("");
+                for (part, is_repr) in parts {
+                    self.operation(std::slice::from_ref(part), part.at, Op::Format(*is_repr))?;
+                }
+            }
+            Form::Name(name) => match self.resolve(name, at)? {
+                Definition::Local(local) => self.emit(&[Op::Load(local)]),
+                Definition::Global(global) => self.emit(&[Op::LoadGlobal(global)]),
+                Definition::Class(_) => {
+                    let variable = name.to_ascii_lowercase();
+                    fail!(at, "{name} is a class. Create a node at the top level with “{variable} = {name}()”, and use that.", "{name} 是类。请在顶层用“{variable} = {name}()”创建节点，再使用该节点。")
+                }
+                _ => fail!(at, "Functions are not values. Call it: {name}(…).", "函数不能当作值使用。请调用它：{name}(…)。"),
+            },
+            Form::Attribute(owner, name) => self.field(owner, name, at).map(|field| self.emit_at(at, &[Op::Field(field)]))?,
+            Form::Index(parts) => self.operation(&**parts, at, Op::Index)?,
+            Form::Slice(parts) => self.operation(&**parts, at, Op::Slice)?,
+            Form::Call(callee, arguments) => self.call(callee, arguments)?,
+            Form::Unary(operator, operand) => self.operation(std::slice::from_ref(operand), at, Op::Unary(*operator))?,
+            Form::Binary(operator, operands) => self.operation(&**operands, at, Op::Binary(*operator))?,
+            Form::Logical(is_or, operands) => {
+                let end = self.label();
+                self.expression(&operands[0])?;
+                self.emit(&[Op::Copy(0), Op::JumpIf(*is_or, end), Op::Pop]);
+                self.expression(&operands[1])?;
+                self.place(end);
+            }
+            Form::Compare(first, rest) => self.comparisons(first, rest, at)?,
+            Form::Conditional(parts) => {
+                let (otherwise, end) = (self.branch(&parts[0], false)?, self.label());
+                self.operation(&parts[1..2], at, Op::Jump(end))?;
+                self.place(otherwise);
+                self.expression(&parts[2])?;
+                self.place(end);
+            }
+            Form::Collection(kind, items) => {
+                self.emit(&[Op::New(*kind)]);
+                items.iter().try_for_each(|item| self.item(item))?;
+            }
+            Form::Comprehension(Some(kind), item, clauses) => self.comprehension(*kind, item, clauses)?,
+            Form::Comprehension(None, ..) => fail!(at, "A generator cannot be stored or passed on. Use square brackets.", "生成器不能保存或传递。请改用方括号。"),
+            Form::Lambda(..) => fail!(at, "A lambda is allowed only in wait_until(…) and as key=. Use “def”.", "lambda 只能用于 wait_until(…) 和 key=。请改用 def。"),
+        }
+        Ok(())
+    }
+
+    /// Evaluates operands from left to right, and emits an instruction.
+    pub(super) fn operation(&mut self, operands: &[Expression], at: Location, op: Op) -> Result<()> {
+        operands.iter().try_for_each(|operand| self.expression(operand))?;
+        self.emit_at(at, &[op]);
+        Ok(())
+    }
+
+    fn comparisons(&mut self, first: &Expression, rest: &[(Comparison, Expression)], at: Location) -> Result<()> {
+        let (failed, end) = (self.label(), self.label());
+        self.expression(first)?;
+        for (index, (comparison, operand)) in rest.iter().enumerate() {
+            self.expression(operand)?;
+            match index + 1 == rest.len() {
+                true => self.emit_at(at, &[Op::Compare(*comparison)]),
+                false => self.emit_at(at, &[Op::Copy(0), Op::Bury(2), Op::Compare(*comparison), Op::JumpIf(false, failed)]),
+            }
+        }
+        if rest.len() > 1 {
+            self.emit(&[Op::Jump(end)]);
+            self.place(failed);
+            self.emit(&[Op::Pop]);
+            self.constant(Value::Bool(false));
+            self.place(end);
+        }
+        Ok(())
+    }
+
+    /// Adds an item to the collection on the stack.
+    fn item(&mut self, item: &Item) -> Result<()> {
+        let (at, op) = match item {
+            Item::Value(value) => self.expression(value).map(|()| (value.at, Op::Add))?,
+            Item::Pair(key, value) => self.expression(key).and_then(|()| self.expression(value)).map(|()| (key.at, Op::Insert))?,
+            Item::Spread(values) => self.iterable(values).map(|()| (values.at, Op::Spread))?,
+        };
+        self.emit_at(at, &[op]);
+        Ok(())
+    }
+
+    pub(super) fn comprehension(&mut self, kind: Kind, item: &Item, clauses: &[Clause]) -> Result<()> {
+        self.emit(&[Op::New(kind)]);
+        self.clauses(clauses, &mut |this| this.item(item))
+    }
+
+    /// Compiles `innermost` inside a comprehension's loops and conditions. Their variables are its own.
+    pub(super) fn clauses(&mut self, clauses: &[Clause], innermost: &mut dyn FnMut(&mut Self) -> Result<()>) -> Result<()> {
+        let Some((clause, rest)) = clauses.split_first() else { return innermost(self) };
+        let locals = self.body.locals.len();
+        let end = match clause {
+            Clause::If(condition) => {
+                let end = self.branch(condition, false)?;
+                self.clauses(rest, innermost)?;
+                end
+            }
+            Clause::For { target, source } => {
+                self.iterable(source)?;
+                let ((next, end), mut names) = (self.begin_loop(source.at)?, Vec::new());
+                targets(target, &mut names);
+                names.into_iter().try_for_each(|(name, _)| self.local(name).map(drop))?;
+                self.assign(target)?;
+                self.clauses(rest, innermost)?;
+                self.emit(&[Op::Jump(next)]);
+                end
+            }
+        };
+        self.place(end);
+        self.body.locals.truncate(locals);
+        Ok(())
+    }
+
+    /// The enclosing class, if the expression is its `self`.
+    pub(super) fn own_class(&self, owner: &Expression) -> Option<usize> {
+        self.body.class.filter(|_| matches!(&owner.form, Form::Name(name) if self.lookup(name) == Some(Definition::Local(0))))
+    }
+
+    /// Evaluates the owner of a field, and checks the name as far as the owner is known.
+    pub(super) fn field(&mut self, owner: &Expression, name: &str, at: Location) -> Result<Symbol> {
+        self.expression(owner)?;
+        let symbol = self.intern(name);
+        self.refer(owner, symbol, None, at);
+        let Some(class) = self.own_class(owner).map(|class| &self.module.classes[class]) else { return Ok(symbol) };
+        if class.field(symbol).is_some() || NODE_ATTRIBUTES.contains(&name) {
+            return Ok(symbol);
+        }
+        if class.method(symbol).is_some() {
+            return Err(Error::new(at, say!("Functions are not values. Call it: {name}(…).", "函数不能当作值使用。请调用它：{name}(…)。")));
+        }
+        Err(class.unknown_field(&self.module, &mut class.fields.iter().map(|field| field.name), name, at))
+    }
+
+    /// Notes a member of a global variable, to be checked once the nodes exist.
+    pub(super) fn refer(&mut self, owner: &Expression, name: Symbol, site: Option<Site>, at: Location) {
+        if let Form::Name(variable) = &owner.form
+            && let Some(Definition::Global(global)) = self.lookup(variable)
+        {
+            self.module.references.push(Reference { global, name, site, class: self.body.class, at });
+        }
+    }
+}

@@ -1,0 +1,34 @@
+//! Liveness analysis of local variables.
+
+use crate::bytecode::{Instruction, Op};
+
+/// For each instruction, the locals that may be read after it, whether it completes or raises.
+pub fn live_after(code: &[Instruction]) -> Vec<u128> {
+    /// A loop's three locals.
+    const LOOP: u128 = 0b111;
+    let (mut before, mut after) = (vec![0u128; code.len() + 1], vec![0; code.len()]);
+    let mut is_changing = true;
+    while std::mem::take(&mut is_changing) {
+        for (index, instruction) in code.iter().enumerate().rev() {
+            let (next, at) = (before[index + 1], |target: u16| before[usize::from(target)]);
+            let onward = match instruction.op {
+                Op::Return | Op::Raise => 0,
+                Op::Jump(target) => at(target),
+                Op::JumpIf(_, target) | Op::Next(_, target) => next | at(target),
+                _ => next,
+            };
+            let handled = instruction.handler.map_or(0, at);
+            let live = handled
+                | match instruction.op {
+                    Op::Load(local) => onward | 1 << local,
+                    Op::Store(local) => onward & !(1 << local),
+                    Op::Next(local, _) => onward | LOOP << local,
+                    Op::Iterate(local) => onward & !(LOOP << local),
+                    _ => onward,
+                };
+            after[index] = onward | handled;
+            is_changing |= std::mem::replace(&mut before[index], live) != live;
+        }
+    }
+    after
+}

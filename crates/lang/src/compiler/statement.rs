@@ -1,0 +1,347 @@
+//! Statements.
+
+use super::Compiler;
+use super::emit::Exit;
+use super::scope::Definition;
+use crate::bytecode::{Binary, Op, Target};
+use crate::error::{Location, Result};
+use crate::runtime::exception::ExceptionKind;
+use crate::runtime::value::{Kind, Value};
+use crate::syntax::ast::{Block, Expression, Form, Handler, Item, Name, Statement, StatementKind};
+
+impl<'a> Compiler<'a> {
+    pub(super) fn block(&mut self, block: &'a [Statement]) -> Result<()> {
+        for statement in block {
+            if matches!(statement.kind, StatementKind::Expression(Expression { form: Form::Str(_), .. })) {
+                continue;
+            }
+            let locals = self.body.locals.len();
+            self.check_size(statement.at)?;
+            self.line(statement.at);
+            self.statement(statement)?;
+            self.body.locals.truncate(locals);
+        }
+        Ok(())
+    }
+
+    fn line(&mut self, at: Location) {
+        self.body.at = at;
+        if self.body.is_function && !self.is_library {
+            self.module.statement_lines.push(at.line);
+            self.emit(&[Op::Line(at.line)]);
+        }
+    }
+
+    fn statement(&mut self, Statement { kind, at }: &'a Statement) -> Result<()> {
+        match kind {
+            StatementKind::Pass => {}
+            StatementKind::Expression(value) => self.expression(value).map(|()| self.emit(&[Op::Pop]))?,
+            StatementKind::Assign { targets, value } => {
+                self.expression(value)?;
+                for (index, target) in targets.iter().enumerate() {
+                    if index + 1 < targets.len() {
+                        self.emit(&[Op::Copy(0)]);
+                    }
+                    self.assign(target)?;
+                }
+            }
+            StatementKind::Augmented { target, operator, value } => self.augmented(target, *operator, value)?,
+            StatementKind::Delete(Expression { form: Form::Index(parts), at, .. }) => self.operation(&**parts, *at, Op::DeleteIndex)?,
+            StatementKind::Delete(other) => fail!(other.at, "“del” removes one item, as in “del rows[key]”.", "del 只能删除单个元素，如 del rows[key]。"),
+            StatementKind::Return(value) => self.return_statement(value.as_ref(), *at)?,
+            StatementKind::Break | StatementKind::Continue => self.leave_loop(matches!(kind, StatementKind::Break), *at)?,
+            StatementKind::Raise(value) => self.raise(value.as_ref(), *at)?,
+            StatementKind::Assert { condition, message } => {
+                let end = self.branch(condition, true)?;
+                match message {
+                    Some(message) => self.expression(message)?,
+                    None => self.constant(Value::Unset),
+                }
+                self.emit_at(*at, &[Op::Exception(ExceptionKind::AssertionError), Op::Raise]);
+                self.place(end);
+                self.body.has_assert = true;
+            }
+            StatementKind::If { branches, otherwise } => {
+                let end = self.label();
+                for (index, (condition, body)) in branches.iter().enumerate() {
+                    if index > 0 {
+                        self.line(condition.at);
+                    }
+                    let next = self.branch(condition, false)?;
+                    self.block(body)?;
+                    self.emit(&[Op::Jump(end)]);
+                    self.place(next);
+                }
+                self.block(otherwise)?;
+                self.place(end);
+            }
+            StatementKind::While { condition, body, otherwise } => {
+                let next = self.label();
+                self.place(next);
+                self.line(*at);
+                let exhausted = self.branch(condition, false)?;
+                self.loop_body(next, exhausted, body, otherwise)?;
+            }
+            StatementKind::For { target, source, body, otherwise } => {
+                self.iterable(source)?;
+                let (next, exhausted) = self.begin_loop(source.at)?;
+                self.assign(target)?;
+                self.loop_body(next, exhausted, body, otherwise)?;
+            }
+            StatementKind::Try { body, handlers, otherwise, finally } => {
+                let exit = Exit::Finally { block: finally, handler: self.body.handler };
+                match finally.is_empty() {
+                    true => self.try_except(body, handlers, otherwise)?,
+                    false => self.protected(exit, &mut |this| this.try_except(body, handlers, otherwise))?,
+                }
+            }
+            StatementKind::With { resource, name, body } => self.transaction(resource, name, body)?,
+            StatementKind::Function(_) | StatementKind::Class(_) => {
+                fail!(*at, "Definitions cannot be nested. Move this to the top level, or make it a method.", "不支持嵌套定义。请移到顶层，或改为方法。")
+            }
+        }
+        Ok(())
+    }
+
+    /// Evaluates a condition, and returns the label to which it jumps if its truth equals `when`.
+    pub(super) fn branch(&mut self, condition: &Expression, when: bool) -> Result<Target> {
+        let label = self.label();
+        self.expression(condition)?;
+        self.emit(&[Op::JumpIf(when, label)]);
+        Ok(label)
+    }
+
+    /// Pops an iterable and pushes its next element. Returns the labels of that step and of the end.
+    pub(super) fn begin_loop(&mut self, at: Location) -> Result<(Target, Target)> {
+        let (local, ..) = (self.local("")?, self.local("")?, self.local("")?);
+        let (next, exhausted) = (self.label(), self.label());
+        self.emit_at(at, &[Op::Iterate(local)]);
+        self.place(next);
+        self.emit(&[Op::Next(local, exhausted)]);
+        Ok((next, exhausted))
+    }
+
+    fn loop_body(&mut self, next: Target, exhausted: Target, body: &'a Block, otherwise: &'a Block) -> Result<()> {
+        let end = self.label();
+        self.body.exits.push(Exit::Loop { next, end });
+        self.block(body)?;
+        self.body.exits.pop();
+        self.emit(&[Op::Jump(next)]);
+        self.place(exhausted);
+        self.block(otherwise)?;
+        self.place(end);
+        Ok(())
+    }
+
+    /// Pops a value into a target.
+    pub(super) fn assign(&mut self, target: &Expression) -> Result<()> {
+        match &target.form {
+            Form::Name(name) => self.store(name, target.at),
+            Form::Index(parts) => self.operation(&**parts, target.at, Op::SetIndex),
+            Form::Attribute(owner, name) => {
+                let field = self.field(owner, name, target.at)?;
+                self.emit_at(target.at, &[Op::SetField(field), Op::Pop]);
+                Ok(())
+            }
+            Form::Collection(Kind::Tuple | Kind::List, items) => {
+                self.emit_at(target.at, &[Op::Unpack(items.len() as u16)]);
+                items.iter().try_for_each(|item| match item {
+                    Item::Value(inner) => self.assign(inner),
+                    _ => fail!(target.at, "“*” is not supported in a target. Use a slice.", "赋值目标中不支持“*”。请改用切片。"),
+                })
+            }
+            _ => Err(not_assignable(target.at)),
+        }
+    }
+
+    pub(super) fn store(&mut self, name: &str, at: Location) -> Result<()> {
+        let op = match self.resolve(name, at)? {
+            Definition::Local(local) => Op::Store(local),
+            Definition::Global(global) => Op::StoreGlobal(global),
+            _ => return Err(not_assignable(at)),
+        };
+        self.emit_at(at, &[op]);
+        Ok(())
+    }
+
+    fn augmented(&mut self, target: &Expression, operator: Binary, value: &Expression) -> Result<()> {
+        let (read, write) = match &target.form {
+            Form::Name(name) => {
+                self.expression(target)?;
+                self.operation(std::slice::from_ref(value), target.at, Op::Augmented(operator))?;
+                return self.store(name, target.at);
+            }
+            Form::Attribute(owner, name) => {
+                let field = self.field(owner, name, target.at)?;
+                (vec![Op::Copy(0), Op::Field(field)], vec![Op::Bury(1), Op::SetField(field), Op::Pop])
+            }
+            Form::Index(parts) => {
+                self.operation(&**parts, target.at, Op::Copy(1))?;
+                (vec![Op::Copy(1), Op::Index], vec![Op::Bury(2), Op::SetIndex])
+            }
+            _ => return Err(not_assignable(target.at)),
+        };
+        self.emit_at(target.at, &read);
+        self.operation(std::slice::from_ref(value), target.at, Op::Augmented(operator))?;
+        self.emit(&write);
+        Ok(())
+    }
+
+    fn return_statement(&mut self, value: Option<&Expression>, at: Location) -> Result<()> {
+        if !self.body.is_function {
+            fail!(at, "“return” belongs inside a function. Check the indentation.", "return 只能用在函数内。请检查缩进。");
+        }
+        match value {
+            Some(value) => self.expression(value)?,
+            None => self.constant(Value::None),
+        }
+        self.body.has_result |= value.is_some();
+        let result = self.temporary()?;
+        self.leave(0, &[Op::Load(result), Op::Return])
+    }
+
+    fn leave_loop(&mut self, is_break: bool, at: Location) -> Result<()> {
+        let target = |(index, exit): (usize, &Exit)| match exit {
+            Exit::Loop { next, end } => Some((index, if is_break { *end } else { *next })),
+            _ => None,
+        };
+        let Some((index, target)) = self.body.exits.iter().enumerate().rev().find_map(target) else {
+            fail!(at, "This belongs inside a loop. Check the indentation.", "只能用在循环内。请检查缩进。");
+        };
+        self.leave(index + 1, &[Op::Jump(target)])
+    }
+
+    /// Runs the cleanups of all but the outermost `kept` exits, and then `jump`.
+    fn leave(&mut self, kept: usize, jump: &[Op]) -> Result<()> {
+        let (exits, handler) = (self.body.exits.clone(), self.body.handler);
+        while self.body.exits.len() > kept
+            && let Some(exit) = self.body.exits.pop()
+        {
+            self.clean_up(exit, false)?;
+        }
+        self.emit(jump);
+        (self.body.exits, self.body.handler) = (exits, handler);
+        Ok(())
+    }
+
+    fn clean_up(&mut self, exit: Exit<'a>, has_raised: bool) -> Result<()> {
+        match exit {
+            Exit::Loop { .. } => {}
+            Exit::Finally { block, handler } => {
+                self.body.handler = handler;
+                self.block(block)?;
+            }
+            Exit::Commit { transaction, at, handler } => {
+                (self.body.handler, self.body.at) = (handler, at);
+                self.transaction_control(transaction, if has_raised { "rollback" } else { "commit" });
+            }
+        }
+        Ok(())
+    }
+
+    /// Compiles code whose every way out runs a cleanup.
+    fn protected(&mut self, exit: Exit<'a>, inside: &mut dyn FnMut(&mut Self) -> Result<()>) -> Result<()> {
+        let (raised, end) = (self.label(), self.label());
+        self.body.handler = Some(raised);
+        self.body.exits.push(exit);
+        inside(self)?;
+        self.body.exits.pop();
+        self.clean_up(exit, false)?;
+        self.emit(&[Op::Jump(end)]);
+        self.place(raised);
+        let exception = self.temporary()?;
+        self.clean_up(exit, true)?;
+        self.emit(&[Op::Load(exception), Op::Raise]);
+        self.place(end);
+        Ok(())
+    }
+
+    fn transaction(&mut self, resource: &Expression, name: &Name, body: &'a Block) -> Result<()> {
+        let database = match &resource.form {
+            Form::Call(callee, arguments) if arguments.is_empty() => match &callee.form {
+                Form::Attribute(database, method) if method == "transaction" => Some(database),
+                _ => None,
+            },
+            _ => None,
+        };
+        let Some(database) = database else {
+            fail!(resource.at, "“with” only opens transactions. Write “with db.transaction() as tx:”.", "with 只用于事务。请写成“with db.transaction() as tx:”。");
+        };
+        self.expression(database)?;
+        self.emit_at(resource.at, &[Op::Transaction(self.body.exits.len() as u8), Op::Copy(0)]);
+        let transaction = self.temporary()?;
+        self.store(&name.text, name.at)?;
+        self.transaction_control(transaction, "begin");
+        self.protected(Exit::Commit { transaction, at: resource.at, handler: self.body.handler }, &mut |this| this.block(body))
+    }
+
+    /// Only `commit` waits for its response. The connection keeps the others in order.
+    fn transaction_control(&mut self, transaction: u8, command: &str) {
+        let (method, site) = (self.intern(command), self.site(0, &["wait"]));
+        self.emit(&[Op::Load(transaction)]);
+        self.constant(Value::Bool(command == "commit"));
+        self.emit(&[Op::Method(method, site), Op::Pop]);
+    }
+
+    fn try_except(&mut self, body: &'a Block, handlers: &'a [Handler], otherwise: &'a Block) -> Result<()> {
+        let (raised, end) = (self.label(), self.label());
+        let outer = self.body.handler.replace(raised);
+        self.block(body)?;
+        self.body.handler = outer;
+        self.block(otherwise)?;
+        self.emit(&[Op::Jump(end)]);
+        self.place(raised);
+        let exception = self.temporary()?;
+        let caught = self.body.caught.replace(exception);
+        for Handler { classes, name, body } in handlers {
+            let (matched, next) = (self.label(), self.label());
+            for class in classes.as_ref().map_or(Ok(vec![ExceptionKind::Exception]), |classes| self.exception_classes(classes))? {
+                self.emit(&[Op::Load(exception), Op::Matches(class), Op::JumpIf(true, matched)]);
+            }
+            self.emit(&[Op::Jump(next)]);
+            self.place(matched);
+            if let Some(name) = name {
+                self.emit(&[Op::Load(exception)]);
+                self.store(&name.text, name.at)?;
+            }
+            self.block(body)?;
+            self.emit(&[Op::Jump(end)]);
+            self.place(next);
+        }
+        self.body.caught = caught;
+        self.emit(&[Op::Load(exception), Op::Raise]);
+        self.place(end);
+        Ok(())
+    }
+
+    fn exception_classes(&self, classes: &Expression) -> Result<Vec<ExceptionKind>> {
+        let class = |class: &Expression| {
+            if let Form::Name(name) = &class.form
+                && let Ok(Definition::Exception(kind)) = self.resolve(name, class.at)
+            {
+                return Ok(kind);
+            }
+            let names = ExceptionKind::NAMES.replace(' ', ", ");
+            fail!(class.at, "Expected an exception class: {names}.", "此处应为异常类：{names}。")
+        };
+        let Form::Collection(Kind::Tuple, items) = &classes.form else { return Ok(vec![class(classes)?]) };
+        items.iter().map(|item| class(if let Item::Value(value) = item { value } else { classes })).collect()
+    }
+
+    fn raise(&mut self, value: Option<&Expression>, at: Location) -> Result<()> {
+        match (value, self.body.caught) {
+            (Some(class @ Expression { form: Form::Name(name), .. }), _) if matches!(self.lookup(name), Some(Definition::Exception(_))) => {
+                self.call(class, &[])?;
+            }
+            (Some(value), _) => self.expression(value)?,
+            (None, Some(caught)) => self.emit(&[Op::Load(caught)]),
+            (None, None) => fail!(at, "Say what to raise, as in raise Failed(\"reason\").", "请指明要抛出的异常，如 raise Failed(\"原因\")。"),
+        }
+        self.emit_at(at, &[Op::Raise]);
+        Ok(())
+    }
+}
+
+fn not_assignable(at: Location) -> Box<crate::Error> {
+    crate::Error::new(at, faultline_text::say!("Assign to a variable, a field or an item. To compare, use “==”.", "只能给变量、字段或元素赋值。比较请使用“==”。"))
+}

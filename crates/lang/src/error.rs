@@ -1,0 +1,61 @@
+//! Errors that point at the source.
+
+use faultline_text::{Text, say};
+
+/// A range within one line. Lines and columns count from 1, in characters. Line 0 is a built-in component's source.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Location {
+    pub line: u16,
+    pub column: u16,
+    pub length: u16,
+}
+
+impl Location {
+    pub(crate) const START: Location = Location { line: 1, column: 1, length: 0 };
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Error {
+    pub at: Location,
+    /// What is wrong, and how to fix it.
+    pub message: Text,
+    /// Text that fixes the error when it replaces the range.
+    pub replacement: Option<String>,
+}
+
+pub(crate) type Result<T> = std::result::Result<T, Box<Error>>;
+
+impl Error {
+    pub(crate) fn new(at: Location, message: Text) -> Box<Error> {
+        Box::new(Error { at, message, replacement: None })
+    }
+
+    pub(crate) fn replacing(mut self: Box<Error>, replacement: &str) -> Box<Error> {
+        self.replacement = Some(replacement.to_owned());
+        self
+    }
+
+    /// An error about an unknown name. It suggests a similar known name if there is one, and otherwise gives `fix`.
+    pub(crate) fn unknown(at: Location, name: &str, known: &[&str], what: Text, fix: Text) -> Box<Error> {
+        let distance = |other: &&&str| strsim::osa_distance(&name.to_ascii_lowercase(), &other.to_ascii_lowercase());
+        match known.iter().min_by_key(distance).filter(|other| distance(other) <= name.len() / 3) {
+            Some(other) => Error::new(at, say!("{what}. Did you mean “{other}”?", "{what:#}。是否想输入“{other}”？"))
+                .replacing(other),
+            None => Error::new(at, say!("{what}. {fix}.", "{what:#}。{fix:#}。")),
+        }
+    }
+}
+
+/// Returns an [`Error`] with a message in both languages.
+macro_rules! fail {
+    ($at:expr, $en:literal, $zh:literal $(,)?) => {
+        return Err($crate::error::Error::new($at, faultline_text::say!($en, $zh)))
+    };
+}
+
+/// Returns a run-time error that a program cannot catch.
+macro_rules! fatal {
+    ($en:literal, $zh:literal $(,)?) => {
+        return Err($crate::runtime::exception::Exception::fatal(faultline_text::say!($en, $zh)))
+    };
+}

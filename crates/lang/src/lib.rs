@@ -1,0 +1,32 @@
+//! A Python subset for writing protocols (`docs/language.md`).
+//!
+//! [`Module::compile`] turns source text into bytecode. [`System::new`] runs the top level, which creates the nodes.
+//! A [`Process`] is one node's state, and handles one event at a time. Nothing here does I/O or knows the simulator.
+
+#[macro_use]
+mod error;
+
+mod bytecode;
+mod compiler;
+mod library;
+pub mod limits;
+mod process;
+mod property;
+mod runtime;
+mod syntax;
+mod system;
+#[cfg(test)]
+mod tests;
+
+pub use bytecode::{Module, Property, PropertyKind, Symbol};
+pub use error::{Error, Location};
+pub use library::Component;
+pub use process::{Body, Call, Event, Identity, Memory, Message, Process, Report, Task, Timer, TimerKind, Wait};
+pub use property::Failure;
+pub use runtime::format::excerpt;
+pub use runtime::pack::Packed;
+pub use syntax::lexer::normalize;
+pub use system::{Argument, Field, NodeSpec, Parameter, ParameterKind, Snapshot, System};
+
+/// The version of the language. It changes only if a released program would behave differently.
+pub const VERSION: u16 = 1;

@@ -1,0 +1,44 @@
+//! The built-in components. They are written in the language, and compiled into the programs that name them.
+
+/// A built-in class of nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Component {
+    Database,
+    Redis,
+    Queue,
+}
+
+impl Component {
+    pub const ALL: [Component; 3] = [Component::Database, Component::Redis, Component::Queue];
+
+    pub fn name(self) -> &'static str {
+        match self {
+            Component::Database => "Database",
+            Component::Redis => "Redis",
+            Component::Queue => "Queue",
+        }
+    }
+
+    pub(crate) fn source(self) -> &'static str {
+        match self {
+            Component::Database => include_str!("database.py"),
+            Component::Redis => include_str!("redis.py"),
+            Component::Queue => include_str!("queue.py"),
+        }
+    }
+
+    /// The fields that its constructor accepts. A database accepts any name as a table.
+    pub(crate) fn options(self) -> &'static [&'static str] {
+        match self {
+            Component::Database => &[],
+            Component::Redis => &["data", "persist", "replica_of"],
+            Component::Queue => &["to", "redeliver"],
+        }
+    }
+}
+
+/// How long a call to this kind of node waits by default, in microseconds. A statement may wait for a lock, and a deadlock
+/// takes a second to detect.
+pub fn default_timeout(callee: Option<Component>) -> u64 {
+    if callee == Some(Component::Database) { 5_000_000 } else { 1_000_000 }
+}

@@ -1,0 +1,165 @@
+//! Calls between nodes: requests, responses and quorums.
+
+use super::turn::{Turn, between_tasks};
+use super::{Body, Message, Quorum, TimerKind, Wait};
+use crate::bytecode::Symbol;
+use crate::error::{Location, Result};
+use crate::library::{Component, default_timeout};
+use crate::limits;
+use crate::runtime::arguments::{Arguments, Values};
+use crate::runtime::exception::{Exception, ExceptionKind, Outcome};
+use crate::runtime::heap::Heap;
+use crate::runtime::machine::Machine;
+use crate::runtime::pack::{Destination, Packed};
+use crate::runtime::value::{Kind, Value};
+
+/// The nodes in a set of bits, in ascending order.
+fn members(nodes: u16) -> impl Iterator<Item = u8> {
+    (0..limits::NODES as u8).filter(move |node| nodes >> node & 1 == 1)
+}
+
+fn only(heap: &mut Heap, packed: &Packed) -> Value {
+    heap.unpack(packed).first().copied().unwrap_or(Value::None)
+}
+
+impl Turn<'_> {
+    pub(super) fn send(&mut self, heap: &Heap, to: u8, message: Message) -> Outcome<()> {
+        heap.spend(limits::MESSAGE_STEPS)?;
+        if to == self.process.me { self.loopback.push_back(message) } else { self.report.sends.push((to, message)) }
+        Ok(())
+    }
+
+    pub(super) fn call(&mut self, heap: &mut Heap, receiver: Value, method: Symbol, mut arguments: Arguments) -> Outcome<Option<Value>> {
+        let (module, me) = (&*self.system.module, self.process.me);
+        let [wait, timeout, need] = arguments.take_options(module);
+        let waits = heap.truth(wait.or(Value::Bool(true)));
+        let (callees, is_group) = self.callees(heap, receiver, need)?;
+        if let (Value::Transaction { number, .. }, Some(parameter)) = (receiver, module.symbol("_tx")) {
+            arguments.keywords.push((parameter, Value::Int(number.into())));
+        }
+        if receiver == Value::Node(me) {
+            let (arguments, sender) = (self.bind(me, method, &arguments)?, self.process.tasks[self.current].sender);
+            return self.spawn(method, arguments.to_vec(), sender, None).map(|()| Some(Value::None));
+        }
+        let call = (waits && callees != 0).then(|| self.process.next_call());
+        for callee in members(callees) {
+            let arguments = heap.pack(&self.bind(callee, method, &arguments)?, Destination::Message)?;
+            self.send(heap, callee, Message { method, body: Body::Request { call, arguments } })?;
+        }
+        let need = heap.int(need.or(Value::Int(callees.count_ones().into())))?.clamp(0, limits::NODES as i64) as usize;
+        self.process.calls += u32::from(call.is_some());
+        let Some(call) = call.filter(|_| need > 0) else {
+            return Ok(Some(if waits { heap.object(Kind::Dict, Vec::new())? } else { Value::None }));
+        };
+        let default = || members(callees).map(|callee| default_timeout(self.system.component(callee))).max().unwrap_or(0);
+        let timeout = if timeout == Value::Unset { default() } else { heap.delay(timeout)? };
+        let quorum = is_group.then_some(Quorum { need, responses: Vec::new() });
+        self.suspend(Wait::Response { number: call.number, method, from: callees, quorum }, Some((TimerKind::Timeout, timeout)))
+    }
+
+    /// The nodes that a call goes to, and whether its result is a dict.
+    fn callees(&self, heap: &Heap, receiver: Value, need: Value) -> Outcome<(u16, bool)> {
+        let bit = |node: u8| 1 << self.process.routes.iter().find(|(old, _)| *old == node).map_or(node, |(_, new)| *new);
+        match receiver {
+            Value::Node(_) | Value::Transaction { .. } if need != Value::Unset => fatal!("“need” applies only to a call to a group. Remove it.", "need 只适用于对节点组的调用。请删除。"),
+            Value::Node(node) | Value::Transaction { database: node, .. } => Ok((bit(node), false)),
+            _ => {
+                heap.spend(heap.contents(receiver).len())?;
+                Ok((heap.contents(receiver).iter().fold(0, |all, item| if let Value::Node(node) = item { all | bit(*node) } else { all }), true))
+            }
+        }
+    }
+
+    /// Binds at the caller, so that a mistake is reported on its line.
+    fn bind(&self, callee: u8, method: Symbol, arguments: &Arguments) -> Outcome<Values> {
+        let module = &*self.system.module;
+        let function = self.system.class(callee).find_method(module, method, Location::START).map_err(|error| Exception::fatal(error.message))?;
+        Arguments { positional: arguments.positional.clone(), keywords: arguments.keywords.clone() }.bind(module, &module.functions[usize::from(function)])
+    }
+
+    pub(super) fn transaction(&self, database: u8, number: u32) -> Outcome<Value> {
+        if self.system.component(database) != Some(Component::Database) {
+            fatal!("Only a Database has transactions.", "只有 Database 支持事务。");
+        }
+        Ok(Value::Transaction { database, number: number << 8 | u32::from(self.process.tasks[self.current].slot) })
+    }
+
+    /// Tells every node of the program to use this Redis instead of the old primary.
+    pub(super) fn announce_failover(&mut self, heap: &Heap, old: u8) -> Outcome<()> {
+        let (system, method) = (self.system, self.process.tasks[self.current].method);
+        let mut clients = (0..system.nodes.len() as u8).filter(|node| system.component(*node).is_none());
+        clients.try_for_each(|client| self.send(heap, client, Message { method, body: Body::SwitchMaster { old } }))
+    }
+
+    pub(super) fn receive(&mut self, machine: &mut Machine, from: u8, message: &Message) -> Result<()> {
+        let call = match &message.body {
+            Body::Request { call, arguments } => {
+                self.unpack(&mut machine.heap);
+                let arguments = machine.heap.unpack(arguments);
+                return self.spawn(message.method, arguments, Some(from), *call).map_err(between_tasks(machine));
+            }
+            Body::SwitchMaster { old } => {
+                self.process.routes.retain(|(other, _)| other != old);
+                self.process.routes.push((*old, from));
+                return Ok(());
+            }
+            Body::Response { call, .. } | Body::Failure { call, .. } | Body::Misuse { call, .. } => *call,
+        };
+        let is_waiting = |wait: &Wait| matches!(wait, Wait::Response { number, from: nodes, .. } if *number == call.number && nodes >> from & 1 == 1);
+        let Some(index) = self.process.tasks.iter().position(|task| is_waiting(&task.wait)) else {
+            self.report.is_ignored |= from != self.process.me;
+            return Ok(());
+        };
+        let mut is_group = false;
+        if let Wait::Response { from: outstanding, quorum: Some(Quorum { need, responses }), .. } = &mut self.process.tasks[index].wait
+            && !matches!(message.body, Body::Misuse { .. })
+        {
+            (is_group, *outstanding) = (true, *outstanding & !(1 << from));
+            if let Body::Response { value, .. } = &message.body {
+                responses.insert(responses.partition_point(|(node, _)| *node < from), (from, value.clone()));
+            }
+            if responses.len() < *need && *outstanding != 0 {
+                return Ok(());
+            }
+        }
+        let heap = &mut machine.heap;
+        self.unpack(heap);
+        let input = match &message.body {
+            _ if is_group => self.give_up(heap, index),
+            Body::Response { value, .. } => Ok(only(heap, value)),
+            Body::Failure { kind, message, .. } => {
+                let message = only(heap, message);
+                Err(heap.raise(*kind, message))
+            }
+            Body::Misuse { message, .. } => Err(Exception::fatal(message.clone())),
+            Body::Request { .. } | Body::SwitchMaster { .. } => Ok(Value::None),
+        };
+        self.run(machine, index, Some(input))
+    }
+
+    /// The outcome of a call that stops waiting: the responses so far for a group, and otherwise `Timeout`.
+    pub(super) fn give_up(&self, heap: &mut Heap, task: usize) -> Outcome<Value> {
+        match &self.process.tasks[task].wait {
+            Wait::Response { quorum: Some(quorum), .. } => {
+                let entries = quorum.responses.iter().flat_map(|(node, value)| [Value::Node(*node), only(heap, value)]).collect();
+                heap.object(Kind::Dict, entries)
+            }
+            wait => Err(heap.raise_text(ExceptionKind::Timeout, &self.system.awaited(wait))),
+        }
+    }
+}
+
+impl crate::System {
+    /// The call that a task waits for: `bank.charge`, or only `prepare` for a group.
+    pub fn awaited(&self, wait: &Wait) -> String {
+        match wait {
+            Wait::Response { method, quorum: Some(_), .. } => self.module.name(*method).to_owned(),
+            Wait::Response { method, from, .. } => {
+                let callee = self.names.get(from.trailing_zeros() as usize).map_or("", String::as_str);
+                format!("{callee}.{}", self.module.name(*method))
+            }
+            Wait::Sleep => "sleep".to_owned(),
+            Wait::Ready | Wait::Condition => "wait_until".to_owned(),
+        }
+    }
+}

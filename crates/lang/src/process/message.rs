@@ -1,0 +1,76 @@
+//! Messages between nodes, and their labels.
+
+use super::Identity;
+use crate::bytecode::Symbol;
+use crate::runtime::exception::ExceptionKind;
+use crate::runtime::pack::Packed;
+use crate::runtime::value::Value;
+use crate::system::System;
+use faultline_text::Text;
+
+/// A call that waits for responses. A node never reuses a number, even after a crash.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Call {
+    pub caller: u8,
+    pub number: u32,
+}
+
+#[derive(Clone, Debug)]
+pub struct Message {
+    pub method: Symbol,
+    pub body: Body,
+}
+
+#[derive(Clone, Debug)]
+pub enum Body {
+    /// One-way if there is no call. An omitted argument is packed as unset.
+    Request { call: Option<Call>, arguments: Packed },
+    Response { call: Call, value: Packed },
+    /// The handler raised `Failed` or did not catch a `Timeout`.
+    Failure { call: Call, kind: ExceptionKind, message: Packed },
+    /// The caller misused a component. That is an error on the caller's line.
+    Misuse { call: Call, message: Text },
+    /// The sender has replaced this Redis primary.
+    SwitchMaster { old: u8 },
+}
+
+impl Message {
+    pub fn identify(&self, identity: &mut dyn Identity) {
+        let (tag, call, packed) = match &self.body {
+            Body::Request { call, arguments } => (u8::from(call.is_some()), *call, Some(arguments)),
+            Body::Response { call, value } => (2, Some(*call), Some(value)),
+            Body::Misuse { call, .. } => (3, Some(*call), None),
+            Body::SwitchMaster { old } => (0x40 + old, None, None),
+            Body::Failure { call, kind, message } => (0x80 + *kind as u8, Some(*call), Some(message)),
+        };
+        identity.number(u64::from(self.method.0) << 8 | u64::from(tag));
+        call.into_iter().for_each(|call| identity.call(call));
+        packed.into_iter().for_each(|packed| packed.identify(identity));
+    }
+}
+
+impl System {
+    /// What a message carries: a request's arguments, a response's value, or a failure. Parameters that start with `_` are left
+    /// out.
+    pub fn content(&self, message: &Message, to: u8) -> String {
+        let (module, mut heap) = (&self.module, self.heap(0));
+        let mut only = |packed| heap.unpack(packed).first().map_or_else(String::new, |value| heap.shown(*value));
+        match &message.body {
+            Body::Response { value, .. } => only(value),
+            Body::Failure { kind, message, .. } => [kind.name(), ": ", &only(message)].concat().trim_end_matches([':', ' ']).to_owned(),
+            Body::Misuse { .. } => "Error".to_owned(),
+            Body::SwitchMaster { old } => self.names[usize::from(*old)].clone(),
+            Body::Request { arguments, .. } => {
+                let function = self.class(to).method(message.method).map(|function| &module.functions[usize::from(function)]);
+                let parameters = function.into_iter().flat_map(|function| &function.parameters[1..]);
+                let values = heap.unpack(arguments);
+                let shown = |((name, default), value): (&(Symbol, Option<u16>), Value)| match (module.name(*name), default) {
+                    (name, _) if value == Value::Unset || name.starts_with('_') => None,
+                    (name, Some(_)) => Some(format!("{name}={}", heap.shown(value))),
+                    (_, None) => Some(heap.shown(value)),
+                };
+                parameters.zip(values).filter_map(shown).collect::<Vec<_>>().join(", ")
+            }
+        }
+    }
+}

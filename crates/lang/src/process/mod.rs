@@ -1,0 +1,228 @@
+//! A node's volatile state: its fields and its waiting tasks.
+//!
+//! At rest it is packed into bytes. An event unpacks it into a scratch heap, runs, and packs it again, so a copy shares a
+//! pointer and equal states have equal bytes.
+
+mod calls;
+mod message;
+mod turn;
+
+pub use message::{Body, Call, Message};
+
+use crate::bytecode::Symbol;
+use crate::error::Error;
+use crate::limits;
+use crate::runtime::pack::Packed;
+use crate::system::System;
+use std::sync::Arc;
+
+#[derive(Clone, Debug)]
+pub struct Process {
+    me: u8,
+    /// None while it is down.
+    memory: Option<Memory>,
+    /// Oldest first.
+    tasks: Vec<Task>,
+    /// A process that meets an error stops.
+    error: Option<Arc<Error>>,
+    /// These outlast a crash.
+    calls: u32,
+    unique_ids: u32,
+    has_started: bool,
+    /// Pairs of a Redis primary and the replica that has replaced it.
+    routes: Vec<(u8, u8)>,
+    /// Its share of the run's budget. It is no part of the state's identity.
+    steps_left: u32,
+}
+
+/// The packed fields, followed by the tasks' threads.
+#[derive(Clone, Debug)]
+pub struct Memory {
+    pub(crate) packed: Packed,
+    /// How many of the bytes and of the times belong to the fields.
+    fields_end: (usize, usize),
+}
+
+/// One execution of `main`, a handler, an action or a background call.
+#[derive(Clone, Debug)]
+pub struct Task {
+    pub method: Symbol,
+    pub wait: Wait,
+    /// The line that it waits at. It is no part of the state's identity.
+    pub line: u16,
+    /// The lowest number that was free when it started. It names the task's timer.
+    slot: u8,
+    timer: Option<TimerKind>,
+    sender: Option<u8>,
+    /// The call that it responds to.
+    call: Option<Call>,
+}
+
+#[derive(Clone, Debug)]
+pub enum Wait {
+    /// It runs, or is about to. No task is left like this after an event.
+    Ready,
+    Sleep,
+    Condition,
+    /// `from` has one bit for each node that has not responded yet.
+    Response { number: u32, method: Symbol, from: u16, quorum: Option<Quorum> },
+}
+
+/// The progress of a call to a group.
+#[derive(Clone, Debug)]
+pub struct Quorum {
+    need: usize,
+    /// By ascending node.
+    responses: Vec<(u8, Packed)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TimerKind {
+    Timeout,
+    Sleep,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Timer {
+    pub kind: TimerKind,
+    pub slot: u8,
+}
+
+#[derive(Clone, Copy)]
+pub enum Event<'a> {
+    Start { disk: &'a Packed },
+    Message { from: u8, message: &'a Message },
+    Timer(Timer),
+    Disconnected(u8),
+    Action(Symbol),
+}
+
+/// What an event did.
+#[derive(Clone, Debug, Default)]
+pub struct Report {
+    pub sends: Vec<(u8, Message)>,
+    /// Each with its duration in microseconds, or `None` if it is cancelled.
+    pub timers: Vec<(Timer, Option<u64>)>,
+    /// The durable fields, if the node has any and code has run.
+    pub disk: Option<Packed>,
+    /// The lines that ran, each once, the latest last.
+    pub lines: Vec<u16>,
+    /// A task that ended with an uncaught `Timeout` or `Failed`, and that exception's name.
+    pub uncaught: Option<(Symbol, &'static str)>,
+    /// Whether no task was waiting for this event.
+    pub is_ignored: bool,
+}
+
+/// A sink for the parts of a state that determine its future.
+pub trait Identity {
+    fn bytes(&mut self, bytes: &[u8]);
+    fn number(&mut self, number: u64);
+    /// A wall-clock reading, in microseconds.
+    fn time(&mut self, micros: i64);
+    fn call(&mut self, call: Call);
+}
+
+impl Packed {
+    pub fn identify(&self, identity: &mut dyn Identity) {
+        identity.bytes(&self.bytes);
+        self.times.iter().for_each(|time| identity.time(*time));
+    }
+}
+
+impl Memory {
+    fn fields(&self) -> (&[u8], &[i64]) {
+        (&self.packed.bytes[..self.fields_end.0], &self.packed.times[..self.fields_end.1])
+    }
+
+    pub fn has_same_fields(&self, other: &Memory) -> bool {
+        self.fields() == other.fields()
+    }
+
+    pub fn identify_fields(&self, identity: &mut dyn Identity) {
+        let (bytes, times) = self.fields();
+        identity.bytes(bytes);
+        times.iter().for_each(|time| identity.time(*time));
+    }
+}
+
+impl Process {
+    /// A process that has not started.
+    pub fn new(system: &System, me: u8) -> Process {
+        let (memory, tasks, error, routes) = Default::default();
+        let steps_left = limits::RUN_STEPS / system.nodes.len() as u32;
+        Process { me, memory, tasks, error, calls: 0, unique_ids: 0, has_started: false, routes, steps_left }
+    }
+
+    /// Runs until every task waits. `now` is the node's wall clock, in microseconds.
+    pub fn handle(&mut self, system: &System, event: Event, now: i64) -> Report {
+        if self.error.is_some() || (self.memory.is_none() && !matches!(event, Event::Start { .. })) {
+            return Report { is_ignored: true, ..Report::default() };
+        }
+        turn::take(system, self, event, now)
+    }
+
+    pub fn crash(&mut self) {
+        (self.memory, self.tasks, self.error) = Default::default();
+    }
+
+    pub fn memory(&self) -> Option<&Memory> {
+        self.memory.as_ref()
+    }
+
+    pub fn tasks(&self) -> &[Task] {
+        &self.tasks
+    }
+
+    pub fn error(&self) -> Option<&Error> {
+        self.error.as_deref()
+    }
+
+    /// The task that a timer belongs to.
+    pub fn task_of(&self, timer: Timer) -> Option<&Task> {
+        self.tasks.iter().find(|task| task.has(timer))
+    }
+
+    /// The calls whose responses still matter, in the order of the tasks.
+    pub fn awaited_calls(&self) -> impl Iterator<Item = Call> {
+        self.tasks.iter().filter_map(|task| match task.wait {
+            Wait::Response { number, .. } => Some(Call { caller: self.me, number }),
+            _ => None,
+        })
+    }
+
+    /// The number of its next call.
+    pub fn next_call(&self) -> Call {
+        Call { caller: self.me, number: self.calls }
+    }
+
+    pub fn identify(&self, identity: &mut dyn Identity) {
+        let flags = [self.memory.is_some(), self.error.is_some(), self.has_started].map(u8::from);
+        let [tasks, routes] = [self.tasks.len(), self.routes.len()].map(|count| count as u8);
+        identity.number(u64::from(self.unique_ids) << 32 | u64::from(u32::from_le_bytes([flags[0] | flags[1] << 1, flags[2], tasks, routes])));
+        identity.call(self.next_call());
+        self.routes.iter().for_each(|(old, new)| identity.bytes(&[*old, *new]));
+        self.memory.iter().for_each(|memory| memory.packed.identify(identity));
+        for task in &self.tasks {
+            let (timer, sender) = (task.timer.map_or(0, |kind| 1 + kind as u8), task.sender.unwrap_or(u8::MAX));
+            let (wait, from) = match &task.wait {
+                Wait::Response { from, quorum, .. } => (3 + quorum.as_ref().map_or(0, |quorum| 1 + quorum.need as u8), *from),
+                other => (u8::from(matches!(other, Wait::Sleep)), 0),
+            };
+            let [low, high] = from.to_le_bytes();
+            identity.number(u64::from_le_bytes([task.slot, timer, sender, u8::from(task.call.is_some()), wait, low, high, 0]));
+            task.call.into_iter().for_each(|call| identity.call(call));
+            let Wait::Response { number, quorum, .. } = &task.wait else { continue };
+            identity.call(Call { caller: self.me, number: *number });
+            for (node, response) in quorum.iter().flat_map(|quorum| &quorum.responses) {
+                identity.number((*node).into());
+                response.identify(identity);
+            }
+        }
+    }
+}
+
+impl Task {
+    fn has(&self, timer: Timer) -> bool {
+        (self.slot, self.timer) == (timer.slot, Some(timer.kind))
+    }
+}

@@ -1,0 +1,318 @@
+//! One event at one node: unpacking its state, scheduling its tasks, and packing it again.
+
+use super::{Body, Call, Event, Memory, Message, Process, Report, Task, Timer, TimerKind, Wait};
+use crate::bytecode::{Class, Symbol};
+use crate::error::{Location, Result};
+use crate::limits;
+use crate::runtime::exception::{Exception, ExceptionKind, Outcome};
+use crate::runtime::heap::Heap;
+use crate::runtime::machine::{Host, Machine, Stop, Thread, Trap};
+use crate::runtime::pack::{Destination, Packer, Unpacker};
+use crate::runtime::value::Value;
+use crate::system::{Snapshot, System};
+use std::collections::VecDeque;
+
+/// The most lines that a report lists.
+const LINES_MAX: usize = 40;
+
+pub(super) struct Turn<'a> {
+    pub system: &'a System,
+    pub process: &'a mut Process,
+    pub report: Report,
+    /// One for each task. A task that has not started has its arguments instead.
+    threads: Vec<(Thread, Option<Vec<Value>>)>,
+    fields: Vec<Value>,
+    is_unpacked: bool,
+    /// The messages that the node sends to itself. They take no time and are never lost.
+    pub loopback: VecDeque<Message>,
+    /// The index of the running task.
+    pub current: usize,
+    /// The `wait_until` that the running task is in.
+    condition: Option<Condition>,
+    has_left_condition: bool,
+    now: i64,
+}
+
+struct Condition {
+    /// The timeout, until its timer is set.
+    timeout: Option<u64>,
+}
+
+pub(super) fn take(system: &System, process: &mut Process, event: Event, now: i64) -> Report {
+    let mut machine = system.machine(process.steps_left);
+    let (report, threads, fields, loopback) = Default::default();
+    let mut turn = Turn { system, process, report, threads, fields, loopback, is_unpacked: matches!(event, Event::Start { .. }), current: 0, condition: None, has_left_condition: false, now };
+    let result = turn.handle(&mut machine, event);
+    let Turn { mut report, process, .. } = turn;
+    process.steps_left -= machine.heap.steps_spent();
+    if let Err(mut error) = result {
+        // A component has no lines, and neither has an error between tasks.
+        if error.at.line == 0 {
+            error.at = report.lines.last().map_or(system.nodes[usize::from(process.me)].at, |line| Location { line: *line, column: 1, length: 0 });
+        }
+        report = Report { lines: report.lines, ..Report::default() };
+        (process.error, process.tasks) = (Some(error.into()), Vec::new());
+    }
+    report
+}
+
+impl Turn<'_> {
+    fn handle(&mut self, machine: &mut Machine, event: Event) -> Result<()> {
+        let (module, me, system) = (machine.module, self.process.me, self.system);
+        let method = |name| module.symbol(name).filter(|name| system.class(me).method(*name).is_some());
+        match event {
+            Event::Start { disk } => {
+                self.fields = self.system.unpack_fields(&mut machine.heap, me, Snapshot::Down { disk });
+                // A node counts as up even if `main` meets an error.
+                self.pack(machine)?;
+                method("main").map_or(Ok(()), |main| self.spawn(main, Vec::new(), None, None)).map_err(between_tasks(machine))?;
+            }
+            Event::Disconnected(peer) => match method("_disconnected").filter(|_| self.system.component(me).is_some()) {
+                Some(handler) => self.start(machine, handler, Some(peer))?,
+                None => self.report.is_ignored = true,
+            },
+            Event::Action(action) => self.start(machine, action, None)?,
+            Event::Timer(timer) => self.fire(machine, timer)?,
+            Event::Message { from, message } => self.receive(machine, from, message)?,
+        }
+        // Nothing is unpacked for a late response, or for one that does not complete a quorum.
+        if !self.is_unpacked {
+            return Ok(());
+        }
+        self.schedule(machine)?;
+        self.process.has_started = true;
+        self.pack(machine)
+    }
+
+    fn start(&mut self, machine: &mut Machine, method: Symbol, sender: Option<u8>) -> Result<()> {
+        self.unpack(&mut machine.heap);
+        self.spawn(method, Vec::new(), sender, None).map_err(between_tasks(machine))
+    }
+
+    pub fn unpack(&mut self, heap: &mut Heap) {
+        let Some(memory) = self.process.memory.as_ref().filter(|_| !self.is_unpacked) else { return };
+        self.is_unpacked = true;
+        let mut unpacker = Unpacker::new(&memory.packed);
+        self.fields = unpacker.values(heap);
+        self.threads = self.process.tasks.iter().map(|_| (Thread::unpack(&mut unpacker, heap), None)).collect();
+    }
+
+    fn pack(&mut self, machine: &Machine) -> Result<()> {
+        let spec = &self.system.nodes[usize::from(self.process.me)];
+        let mut packer = Packer::new(&machine.heap, Destination::Memory);
+        packer.values(&self.fields).map_err(between_tasks(machine))?;
+        let fields_end = (packer.bytes.len(), packer.times.len());
+        self.threads.iter_mut().try_for_each(|(thread, _)| thread.pack(machine.module, &mut packer)).map_err(between_tasks(machine))?;
+        self.report.disk = spec.has_disk().then(|| spec.pack_durable(&machine.heap, &self.fields)).transpose().map_err(between_tasks(machine))?;
+        self.process.memory = Some(Memory { packed: packer.finish(), fields_end });
+        Ok(())
+    }
+
+    /// Adds a task, which starts once the running one waits.
+    pub fn spawn(&mut self, method: Symbol, arguments: Vec<Value>, sender: Option<u8>, call: Option<Call>) -> Outcome<()> {
+        let (tasks, most) = (&mut self.process.tasks, limits::TASKS);
+        let Some(slot) = (0..most as u8).find(|slot| tasks.iter().all(|task| task.slot != *slot)) else {
+            let name = self.system.module.name(method);
+            fatal!("{name}() cannot start: this node has {most} unfinished tasks. Send fewer requests, or let them end.", "{name}() 无法启动：该节点已有 {most} 个未结束的任务。请减少请求，或让任务及时结束。");
+        };
+        tasks.push(Task { method, wait: Wait::Ready, line: 0, slot, timer: None, sender, call });
+        self.threads.push((Thread::default(), Some(arguments)));
+        Ok(())
+    }
+
+    /// Starts new tasks and tries conditions, oldest first, until nothing can go on.
+    fn schedule(&mut self, machine: &mut Machine) -> Result<()> {
+        let mut untried = 0;
+        loop {
+            let tasks = &self.process.tasks;
+            if let Some(message) = self.loopback.pop_front() {
+                self.receive(machine, self.process.me, &message)?;
+            } else if let Some(index) = tasks.iter().position(|task| matches!(task.wait, Wait::Ready)) {
+                self.run(machine, index, None)?;
+            } else if let Some(index) = (untried..tasks.len()).find(|index| matches!(tasks[*index].wait, Wait::Condition)) {
+                self.has_left_condition = false;
+                self.run(machine, index, Some(Ok(Value::Bool(false))))?;
+                if !self.has_left_condition {
+                    untried = index + 1;
+                    continue;
+                }
+            } else {
+                return Ok(());
+            }
+            untried = 0;
+        }
+    }
+
+    fn fire(&mut self, machine: &mut Machine, timer: Timer) -> Result<()> {
+        let Some(index) = self.process.tasks.iter().position(|task| task.has(timer)) else {
+            self.report.is_ignored = true;
+            return Ok(());
+        };
+        self.unpack(&mut machine.heap);
+        self.process.tasks[index].timer = None;
+        let input = match self.process.tasks[index].wait {
+            Wait::Condition => Ok(Value::Bool(true)),
+            Wait::Response { .. } => self.give_up(&mut machine.heap, index),
+            Wait::Ready | Wait::Sleep => Ok(Value::None),
+        };
+        self.run(machine, index, Some(input))
+    }
+
+    /// Runs a task until it waits or ends.
+    pub fn run(&mut self, machine: &mut Machine, index: usize, mut input: Option<Outcome<Value>>) -> Result<()> {
+        let (me, task) = (self.process.me, &mut self.process.tasks[index]);
+        let is_parked = matches!(std::mem::replace(&mut task.wait, Wait::Ready), Wait::Condition);
+        let (method, line) = (task.method, task.line);
+        (self.current, self.condition) = (index, is_parked.then_some(Condition { timeout: None }));
+        let (mut thread, arguments) = std::mem::take(&mut self.threads[index]);
+        if let Some((arguments, function)) = arguments.zip(self.system.class(me).method(method)) {
+            input = machine.enter(&mut thread, function, Some(me), &arguments).err().map(Err);
+        } else if !is_parked {
+            self.cancel_timer();
+            self.note(line);
+        }
+        let result = match machine.run(&mut thread, self, input) {
+            Stop::Suspended => {
+                self.process.tasks[index].line = thread.location(machine.module).line;
+                self.threads[index].0 = thread;
+                return Ok(());
+            }
+            Stop::Returned(value) => Ok(value),
+            Stop::Uncaught(exception, at) => Err((exception, at)),
+        };
+        self.threads.remove(index);
+        let task = self.process.tasks.remove(index);
+        self.finish(machine, &task, result)
+    }
+
+    /// Responds to the call of a task that has ended.
+    fn finish(&mut self, machine: &mut Machine, task: &Task, result: std::result::Result<Value, (Exception, Location)>) -> Result<()> {
+        let heap = &mut machine.heap;
+        let raised = if let Err((Exception::Raised(value), _)) = result { heap.raised(value).map(|raised| (value, raised)) } else { None };
+        let body = match (result, raised, task.call) {
+            (Ok(value), _, call) => call.map(|call| heap.pack(&[value], Destination::Message).map(|value| Body::Response { call, value })),
+            (_, Some((value, (kind, message))), call) if kind == ExceptionKind::Timeout || kind.is(ExceptionKind::Failed) => {
+                self.report.uncaught = Some((task.method, kind.name()));
+                // The caller has not timed out itself.
+                let (kind, message) = if kind == ExceptionKind::Timeout { (ExceptionKind::Failed, heap.string(&heap.described(value))) } else { (kind, Ok(message)) };
+                call.map(|call| heap.pack(&[message?], Destination::Message).map(|message| Body::Failure { call, kind, message }))
+            }
+            (Err((exception, at)), _, Some(call)) if at.line == 0 => Some(Ok(Body::Misuse { call, message: heap.uncaught(exception, at).message })),
+            (Err((exception, at)), ..) => return Err(heap.uncaught(exception, at)),
+        };
+        let Some((body, call)) = body.zip(task.call) else { return Ok(()) };
+        body.and_then(|body| self.send(heap, call.caller, Message { method: task.method, body })).map_err(between_tasks(machine))
+    }
+
+    /// Suspends the running task.
+    pub fn suspend(&mut self, wait: Wait, timer: Option<(TimerKind, u64)>) -> Outcome<Option<Value>> {
+        if self.condition.is_some() && !matches!(wait, Wait::Condition) {
+            fatal!("The condition of wait_until cannot wait or call another node. Poll in a loop with sleep(…).", "wait_until 的条件中不能等待，也不能调用其他节点。请用循环加 sleep(…) 轮询。");
+        }
+        let task = &mut self.process.tasks[self.current];
+        task.wait = wait;
+        if let Some((kind, micros)) = timer {
+            task.timer = Some(kind);
+            self.change_timer(kind, Some(micros));
+        }
+        Ok(None)
+    }
+
+    fn cancel_timer(&mut self) {
+        if let Some(kind) = self.process.tasks[self.current].timer.take() {
+            self.change_timer(kind, None);
+        }
+    }
+
+    fn change_timer(&mut self, kind: TimerKind, duration: Option<u64>) {
+        let timer = Timer { kind, slot: self.process.tasks[self.current].slot };
+        self.report.timers.retain(|(other, _)| *other != timer);
+        self.report.timers.push((timer, duration));
+    }
+
+    fn note(&mut self, line: u16) {
+        let lines = &mut self.report.lines;
+        if line > 0 {
+            lines.retain(|other| *other != line);
+            lines.drain(..lines.len().saturating_sub(LINES_MAX));
+            lines.push(line);
+        }
+    }
+
+    fn builtin(&mut self, heap: &mut Heap, name: &str, argument: Value) -> Outcome<Option<Value>> {
+        let (system, me) = (self.system, usize::from(self.process.me));
+        Ok(Some(match (name, argument) {
+            ("sleep", _) => return self.suspend(Wait::Sleep, Some((TimerKind::Sleep, heap.delay(argument)?))),
+            ("now", _) => Value::Time(self.now),
+            ("sender", _) => self.process.tasks[self.current].sender.map_or(Value::None, Value::Node),
+            ("restarted", _) => Value::Bool(self.process.has_started),
+            ("unique", _) => {
+                self.process.unique_ids += 1;
+                heap.string(&format!("{}-{}", system.names[me], self.process.unique_ids))?
+            }
+            ("switch_master", Value::Node(old)) => self.announce_failover(heap, old).map(|()| Value::None)?,
+            _ => {
+                let (spec, table) = (&system.nodes[me], heap.owned(argument)?);
+                let index = spec.fields.iter().position(|field| field.is_shown && system.module.name(field.name) == table);
+                self.fields[index.ok_or_else(|| spec.unknown_field(&system.module, &heap.shown(argument)))?]
+            }
+        }))
+    }
+
+    /// The index of one of the node's own fields.
+    fn own_field(&self, node: u8, index: usize, name: Symbol) -> Outcome<usize> {
+        if node == self.process.me { Ok(index) } else { Err(self.system.foreign_field(node, name)) }
+    }
+}
+
+/// The error for a limit that is reached outside any instruction.
+pub(super) fn between_tasks<'m>(machine: &'m Machine) -> impl Fn(Exception) -> Box<crate::Error> + 'm {
+    |exception| machine.heap.uncaught(exception, Location::default())
+}
+
+impl Host for Turn<'_> {
+    fn local_class(&self, node: u8) -> Option<&Class> {
+        (node == self.process.me).then(|| self.system.class(node))
+    }
+
+    fn field(&mut self, heap: &mut Heap, node: u8, name: Symbol) -> Outcome<Value> {
+        match self.system.member(heap, node, name)? {
+            Ok(index) => Ok(self.fields[self.own_field(node, index, name)?]),
+            Err(attribute) => Ok(attribute),
+        }
+    }
+
+    fn line(&mut self, line: u16) {
+        self.system.reach(line);
+        if self.condition.is_none() {
+            self.note(line);
+        }
+    }
+
+    fn trap(&mut self, heap: &mut Heap, trap: Trap) -> Outcome<Option<Value>> {
+        match trap {
+            Trap::Call { receiver, method, arguments } => return self.call(heap, receiver, method, arguments),
+            Trap::Builtin(name, arguments) => {
+                let count = usize::from(matches!(name, "sleep" | "rows" | "switch_master"));
+                return self.builtin(heap, name, arguments.between(&self.system.module, name, count, count)?[0]);
+            }
+            Trap::SetField(node, name, value) => {
+                let index = self.own_field(node, self.system.field_index(node, name)?, name)?;
+                self.fields[index] = value;
+            }
+            Trap::Transaction(database, number) => return self.transaction(database, number).map(Some),
+            Trap::BeginWait(_) if self.condition.is_some() => fatal!("The condition of wait_until cannot wait. Combine the conditions with “and”.", "wait_until 的条件中不能再等待。请用 and 合并条件。"),
+            Trap::BeginWait(timeout) => self.condition = Some(Condition { timeout: (timeout != Value::None).then(|| heap.delay(timeout)).transpose()? }),
+            Trap::Park => {
+                let timeout = self.condition.take().and_then(|condition| condition.timeout);
+                return self.suspend(Wait::Condition, timeout.map(|micros| (TimerKind::Timeout, micros)));
+            }
+            Trap::EndWait => {
+                (self.condition, self.has_left_condition) = (None, true);
+                self.cancel_timer();
+            }
+            Trap::Construct { .. } | Trap::Parameter(..) => fatal!("Nodes cannot be created during a run. Create this one at the top level.", "运行期间不能创建节点。请在顶层创建。"),
+        }
+        Ok(Some(Value::None))
+    }
+}

@@ -1,0 +1,102 @@
+//! Evaluation of properties, which read every node's fields and change nothing.
+
+use crate::bytecode::{Class, PropertyKind, Symbol};
+use crate::runtime::exception::{Exception, ExceptionKind, Outcome};
+use crate::runtime::heap::Heap;
+use crate::runtime::machine::{Host, Stop, Thread, Trap};
+use crate::runtime::value::Value;
+use crate::system::{Snapshot, System};
+use faultline_text::{Text, say};
+
+/// An explanation lists this many of the fields that were read last.
+const FIELDS_LISTED: usize = 4;
+
+/// Why a property is not true now.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Failure {
+    pub line: u16,
+    pub why: Text,
+}
+
+struct Observer<'a, 's> {
+    system: &'a System,
+    snapshot: &'a dyn Fn(u8) -> Snapshot<'s>,
+    /// The fields of the nodes that have been read.
+    nodes: Vec<(u8, Vec<Value>)>,
+    read: Vec<(u8, Symbol, Value)>,
+    line: u16,
+}
+
+impl System {
+    /// Evaluates a property, and takes its cost from `run_steps`. One that raises is not true.
+    pub fn evaluate<'s>(&self, index: usize, snapshot: &dyn Fn(u8) -> Snapshot<'s>, run_steps: &mut u32) -> Result<(), Failure> {
+        let property = &self.module.properties[index];
+        let mut observer = Observer { system: self, snapshot, nodes: Vec::new(), read: Vec::new(), line: property.at.line };
+        let (mut machine, mut thread) = (self.machine(*run_steps), Thread::default());
+        let entered = machine.enter(&mut thread, property.function, None, &[]);
+        let stop = machine.run(&mut thread, &mut observer, entered.err().map(Err));
+        let heap = &machine.heap;
+        *run_steps -= heap.steps_spent();
+        let message = match stop {
+            Stop::Returned(value) if heap.truth(value) => return Ok(()),
+            // Nothing shows why a state has not been reached yet.
+            Stop::Returned(_) if property.kind == PropertyKind::Sometimes => return Err(Failure { line: observer.line, why: Text::NONE }),
+            Stop::Returned(_) | Stop::Suspended => String::new(),
+            Stop::Uncaught(Exception::Raised(raised), _) if matches!(heap.raised(raised), Some((ExceptionKind::AssertionError, _))) => heap.shown(raised),
+            Stop::Uncaught(exception, at) => {
+                let (name, line, error) = (&property.name, at.line, heap.uncaught(exception, at).message);
+                let why = say!("{name}() raises an error on line {line}: {error}", "{name}() 在第 {line} 行出错：{error:#}");
+                return Err(Failure { line, why });
+            }
+        };
+        let field = |(node, name, value): &(u8, Symbol, Value)| {
+            format!("{}.{} = {}", self.names[usize::from(*node)], self.module.name(*name), heap.shown(*value))
+        };
+        let fields: Vec<String> = observer.read[observer.read.len().saturating_sub(FIELDS_LISTED)..].iter().map(field).collect();
+        let (line, details) = (observer.line, if message.is_empty() { fields.join(", ") } else { message });
+        let why = match details.is_empty() {
+            true => say!("line {line} is false", "第 {line} 行不成立"),
+            false => say!("line {line} is false: {details}", "第 {line} 行不成立：{details}"),
+        };
+        Err(Failure { line, why })
+    }
+}
+
+impl Host for Observer<'_, '_> {
+    fn local_class(&self, node: u8) -> Option<&Class> {
+        Some(self.system.class(node)).filter(|class| class.component.is_none())
+    }
+
+    fn field(&mut self, heap: &mut Heap, node: u8, name: Symbol) -> Outcome<Value> {
+        let index = match self.system.member(heap, node, name)? {
+            Ok(index) => index,
+            Err(attribute) => return Ok(attribute),
+        };
+        let known = self.nodes.iter().position(|(own, _)| *own == node).unwrap_or(self.nodes.len());
+        if known == self.nodes.len() {
+            let (objects, text) = (heap.own.objects.len(), heap.own.text.len());
+            self.nodes.push((node, self.system.unpack_fields(heap, node, (self.snapshot)(node))));
+            let unpacked = &mut heap.own.objects[objects..];
+            unpacked.iter_mut().for_each(|object| object.is_frozen = true);
+            let items: usize = unpacked.iter().map(|object| object.items.len()).sum();
+            heap.spend_on_text(items + heap.own.text.len() - text)?;
+        }
+        let value = self.nodes[known].1[index];
+        self.read.retain(|(owner, field, _)| (*owner, *field) != (node, name));
+        self.read.drain(..self.read.len().saturating_sub(FIELDS_LISTED));
+        self.read.push((node, name, value));
+        Ok(value)
+    }
+
+    fn line(&mut self, line: u16) {
+        self.line = line;
+        self.system.reach(line);
+    }
+
+    fn trap(&mut self, _heap: &mut Heap, _trap: Trap) -> Outcome<Option<Value>> {
+        fatal!(
+            "A property can only read fields, such as db.orders or redis.data. It cannot send, wait, read a clock or assign a field.",
+            "性质只能读取字段，如 db.orders 或 redis.data，不能发送消息、等待、读取时钟或给字段赋值。"
+        )
+    }
+}

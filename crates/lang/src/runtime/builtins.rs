@@ -1,0 +1,148 @@
+//! The built-in functions that only compute.
+
+use super::arguments::Arguments;
+use super::exception::{ExceptionKind, Outcome};
+use super::heap::Heap;
+use super::operators::overflow;
+use super::value::{Kind, Value};
+use crate::bytecode::{Binary, Module, Unary};
+
+impl Heap<'_> {
+    /// `None` if the function needs its host. The compiler has turned a `key=` function into the list of its results.
+    pub fn builtin(&mut self, module: &Module, name: &str, arguments: &mut Arguments) -> Outcome<Option<Value>> {
+        let mut keyword = |keyword: &str, of: &[&str]| if of.contains(&name) { arguments.take(module, keyword) } else { Value::Unset };
+        let keys = keyword("key", &["min", "max", "sorted"]);
+        let option = keyword("default", &["min", "max"]).or(keyword("reverse", &["sorted"])).or(keyword("start", &["enumerate"]));
+        let (least, most) = match name {
+            "len" | "abs" | "repr" | "sorted" | "reversed" | "seconds" | "ms" | "min" | "max" => (1, 1),
+            "str" | "int" | "bool" | "list" | "tuple" | "set" => (0, 1),
+            "sum" | "enumerate" => (1, 2),
+            "isinstance" => (2, 2),
+            "range" => (1, 3),
+            "zip" => (0, arguments.positional.len()),
+            "dict" => return self.dict(module, arguments).map(Some),
+            _ => return Ok(None),
+        };
+        let [first, second, third] = arguments.between(module, name, least, most)?;
+        let collection = |heap: &mut Heap, kind| if first == Value::Unset { heap.object(kind, Vec::new()) } else { heap.converted(kind, first) };
+        Ok(Some(match name {
+            "len" => self.length(first)?,
+            "abs" if matches!(first, Value::Int(..0) | Value::Duration(..0)) => self.unary(Unary::Minus, first)?,
+            "abs" if matches!(first, Value::Duration(_)) => first,
+            "abs" => Value::Int(self.int(first)?),
+            "str" | "repr" => self.formatted(first, name == "repr")?,
+            "int" => self.parsed(first.or(Value::Int(0)))?,
+            "bool" => Value::Bool(self.truth(first)),
+            "list" => collection(self, Kind::List)?,
+            "tuple" => collection(self, Kind::Tuple)?,
+            "set" => collection(self, Kind::Set)?,
+            "seconds" | "ms" => self.binary(Binary::Multiply, Value::Int(self.int(first)?), Value::Duration(unit_micros(name)))?,
+            "isinstance" => {
+                let (class, actual) = (self.owned(second)?, self.type_name(first));
+                Value::Bool(class == actual || (class == "int" && actual == "bool"))
+            }
+            "sum" => self.collect(first)?.into_iter().try_fold(second.or(Value::Int(0)), |sum, item| self.binary(Binary::Add, sum, item))?,
+            "range" => self.range(if second == Value::Unset { [Value::Int(0), first, third] } else { [first, second, third] })?,
+            "enumerate" => {
+                let items = vec![self.iterable(first)?, Value::Int(self.int(option.or(second).or(Value::Int(0)))?)];
+                self.object(Kind::Enumerate, items)?
+            }
+            "zip" => {
+                let inners = arguments.positional.iter().map(|inner| self.iterable(*inner)).collect::<Outcome<_>>()?;
+                self.object(Kind::Zip, inners)?
+            }
+            "reversed" => {
+                let inner = self.iterable(first)?;
+                let items = vec![inner, self.length(inner)?];
+                self.object(Kind::Reversed, items)?
+            }
+            "sorted" => {
+                let list = self.converted(Kind::List, first)?;
+                self.sort(list, keys, option)?;
+                list
+            }
+            _ => self.extreme(name, first, keys, option)?,
+        }))
+    }
+
+    fn length(&self, value: Value) -> Outcome<Value> {
+        let length = match value {
+            Value::Str(_) => self.owned(value)?.chars().count() as u64,
+            _ => self.count(value).ok_or_else(|| self.expected("list, tuple, set, dict, str", value))?,
+        };
+        length.try_into().map(Value::Int).map_err(|_| overflow())
+    }
+
+    fn parsed(&mut self, value: Value) -> Outcome<Value> {
+        let Value::Str(_) = value else { return self.int(value).map(Value::Int) };
+        let text = self.owned(value)?;
+        let (sign, digits) = text.trim().split_at(usize::from(text.trim().starts_with(['+', '-'])));
+        if !digits.split('_').all(|group| !group.is_empty() && group.bytes().all(|byte| byte.is_ascii_digit())) {
+            return Err(self.raise_text(ExceptionKind::ValueError, &format!("invalid literal for int() with base 10: '{text}'")));
+        }
+        [sign, &digits.replace('_', "")].concat().parse().map(Value::Int).map_err(|_| overflow())
+    }
+
+    fn range(&mut self, [start, stop, step]: [Value; 3]) -> Outcome<Value> {
+        let bounds = [self.int(start)?, self.int(stop)?, self.int(step.or(Value::Int(1)))?];
+        if bounds[2] == 0 {
+            return Err(self.raise_text(ExceptionKind::ValueError, "range() arg 3 must not be zero"));
+        }
+        self.object(Kind::Range, bounds.map(Value::Int).to_vec())
+    }
+
+    fn dict(&mut self, module: &Module, arguments: &mut Arguments) -> Outcome<Value> {
+        let dict = self.object(Kind::Dict, Vec::new())?;
+        self.update(module, dict, arguments)?;
+        Ok(dict)
+    }
+
+    /// `dict.update`, which also takes keywords.
+    pub(super) fn update(&mut self, module: &Module, dict: Value, arguments: &mut Arguments) -> Outcome<()> {
+        let keywords = std::mem::take(&mut arguments.keywords);
+        if let [source, ..] = arguments.between(module, "dict", 0, 1)? && source != Value::Unset {
+            self.extend(dict, source)?;
+        }
+        for (keyword, value) in keywords {
+            let key = self.string(module.name(keyword))?;
+            self.set_index(dict, key, value)?;
+        }
+        Ok(())
+    }
+
+    /// The keys of these items: those given, or the items themselves.
+    fn keys<'k>(&'k self, items: &'k [Value], keys: Value) -> Outcome<&'k [Value]> {
+        let keys = if keys == Value::Unset { items } else { self.contents(keys) };
+        if keys.len() != items.len() {
+            fatal!("The list changed while its keys were computed. Use a copy.", "计算排序键时列表被修改了。请先复制一份。");
+        }
+        Ok(keys)
+    }
+
+    pub(super) fn sort(&mut self, list: Value, keys: Value, reverse: Value) -> Outcome<()> {
+        let items = self.contents(list);
+        *self.items_mut(list)? = self.sorted(items, self.keys(items, keys)?, self.truth(reverse))?;
+        Ok(())
+    }
+
+    /// `min` or `max`: the first of the extreme items.
+    fn extreme(&mut self, name: &str, iterable: Value, keys: Value, default: Value) -> Outcome<Value> {
+        let items = self.collect(iterable)?;
+        let (keys, mut best) = (self.keys(&items, keys)?, 0);
+        for index in 1..items.len() {
+            let order = self.order(keys[index], keys[best], 0)?;
+            if if name == "min" { order.is_lt() } else { order.is_gt() } {
+                best = index;
+            }
+        }
+        match items.get(best).copied().unwrap_or(default) {
+            Value::Unset => Err(self.raise_text(ExceptionKind::ValueError, &format!("{name}() iterable argument is empty"))),
+            found => Ok(found),
+        }
+    }
+}
+
+/// The length of `seconds(1)` or `ms(1)`.
+pub fn unit_micros(function: &str) -> i64 {
+    if function == "ms" { 1_000 } else { 1_000_000 }
+}

@@ -1,0 +1,120 @@
+//! Exceptions that a program can catch, and errors that it cannot.
+
+use super::heap::Heap;
+use super::value::{Kind, Value};
+use crate::error::{Error, Location};
+use faultline_text::{Text, say};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ExceptionKind {
+    Exception,
+    Timeout,
+    Failed,
+    DuplicateKey,
+    Deadlock,
+    KeyError,
+    IndexError,
+    ValueError,
+    ZeroDivisionError,
+    AssertionError,
+}
+
+impl ExceptionKind {
+    pub(crate) const ALL: [ExceptionKind; 10] = {
+        use ExceptionKind::*;
+        [Exception, Timeout, Failed, DuplicateKey, Deadlock, KeyError, IndexError, ValueError, ZeroDivisionError, AssertionError]
+    };
+    pub(crate) const NAMES: &str =
+        "Exception Timeout Failed DuplicateKey Deadlock KeyError IndexError ValueError ZeroDivisionError AssertionError";
+
+    pub(crate) fn named(name: &str) -> Option<ExceptionKind> {
+        ExceptionKind::ALL.into_iter().find(|kind| kind.name() == name)
+    }
+
+    pub fn name(self) -> &'static str {
+        ExceptionKind::NAMES.split(' ').nth(self as usize).unwrap_or_default()
+    }
+
+    /// Whether `except class` catches it.
+    pub(crate) fn is(self, class: ExceptionKind) -> bool {
+        use ExceptionKind::*;
+        self == class || class == Exception || (class == Failed && matches!(self, DuplicateKey | Deadlock))
+    }
+}
+
+#[derive(Debug)]
+pub enum Exception {
+    /// An object of [`Kind::Exception`].
+    Raised(Value),
+    /// A type error or a limit. The language leaves out whatever Python would do next.
+    Fatal(Box<Text>),
+}
+
+pub type Outcome<T> = Result<T, Exception>;
+
+impl Exception {
+    pub fn fatal(message: Text) -> Exception {
+        Exception::Fatal(Box::new(message))
+    }
+}
+
+impl Heap<'_> {
+    pub fn exception(&mut self, kind: ExceptionKind, message: Value) -> Outcome<Value> {
+        self.object(Kind::Exception(kind), vec![message, Value::None])
+    }
+
+    pub fn raise(&mut self, kind: ExceptionKind, message: Value) -> Exception {
+        self.exception(kind, message).map_or_else(|limit| limit, Exception::Raised)
+    }
+
+    pub fn raise_text(&mut self, kind: ExceptionKind, message: &str) -> Exception {
+        self.string(message).map_or_else(|limit| limit, |message| self.raise(kind, message))
+    }
+
+    /// The kind and the message of an exception.
+    pub fn raised(&self, value: Value) -> Option<(ExceptionKind, Value)> {
+        match self.items(value)? {
+            (Kind::Exception(kind), [message, _]) => Some((kind, *message)),
+            _ => None,
+        }
+    }
+
+    /// Records where an exception is raised, unless it has been raised before. Returns that first location.
+    pub(super) fn locate(&mut self, exception: Value, at: Location) -> Location {
+        match self.items_mut(exception).map(|items| &mut items[..]) {
+            Ok([_, Value::Int(bits)]) => {
+                Location { line: (*bits >> 32) as u16, column: (*bits >> 16) as u16, length: *bits as u16 }
+            }
+            Ok([_, first]) => {
+                *first = Value::Int(i64::from(at.line) << 32 | i64::from(at.column) << 16 | i64::from(at.length));
+                at
+            }
+            _ => at,
+        }
+    }
+
+    /// The error for an exception that nothing has caught.
+    pub fn uncaught(&self, exception: Exception, at: Location) -> Box<Error> {
+        let value = match exception {
+            Exception::Fatal(message) => return Error::new(at, *message),
+            Exception::Raised(value) => value,
+        };
+        let what = self.described(value);
+        let message = match self.raised(value).map(|(kind, _)| kind) {
+            Some(ExceptionKind::KeyError) => {
+                say!("{what}. Check with “in” first, or use get().", "{what}。请先用 in 判断，或改用 get()。")
+            }
+            Some(ExceptionKind::Exception) => {
+                say!("Uncaught {what}. To reject a request, raise Failed(…).", "未捕获的 {what}。要拒绝请求，请抛出 Failed(…)。")
+            }
+            _ => say!("{what}.", "{what}。"),
+        };
+        Error::new(at, message)
+    }
+
+    /// An exception as the last line of a traceback shows it.
+    pub fn described(&self, exception: Value) -> String {
+        let (name, message) = (self.type_name(exception), self.shown(exception));
+        if message.is_empty() { name.to_owned() } else { format!("{name}: {message}") }
+    }
+}

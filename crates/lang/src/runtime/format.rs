@@ -1,0 +1,145 @@
+//! `str`, `repr`, and the short form of a value that pictures show.
+
+use super::exception::{ExceptionKind, Outcome};
+use super::heap::{Heap, check_depth};
+use super::value::{Kind, Value};
+use crate::limits;
+use std::fmt::Write;
+
+/// The most characters of a value that are shown.
+const SHOWN_MAX: usize = 80;
+
+#[derive(Clone, Copy, PartialEq)]
+enum Style {
+    Str,
+    Repr,
+    /// Strings have no quotes, even inside containers.
+    Shown,
+}
+
+struct Formatter<'a> {
+    heap: &'a Heap<'a>,
+    text: String,
+    /// Formatting stops at about this many bytes.
+    limit: usize,
+}
+
+/// Shortens a program's text for display, and replaces characters that are invisible or reorder their neighbours.
+pub fn excerpt(text: &str, length_max: usize) -> String {
+    let visible = |letter: char| match letter {
+        '\n' | '\t' => ' ',
+        _ if is_unprintable(letter) => char::REPLACEMENT_CHARACTER,
+        _ => letter,
+    };
+    let mut letters = text.chars().map(visible);
+    let mut shown: String = letters.by_ref().take(length_max).collect();
+    shown.extend(letters.next().map(|_| '…'));
+    shown
+}
+
+fn is_unprintable(letter: char) -> bool {
+    matches!(letter, ..' ' | '\x7f'..='\u{a0}' | '\u{ad}' | '\u{2000}'..='\u{200f}' | '\u{2028}'..='\u{202f}' | '\u{205f}'..='\u{206f}' | '\u{feff}' | '\u{fffe}' | '\u{ffff}')
+}
+
+impl Heap<'_> {
+    /// Python's `repr` or `str`.
+    pub fn formatted(&mut self, value: Value, is_repr: bool) -> Outcome<Value> {
+        let mut formatter = Formatter { heap: self, text: String::new(), limit: 8 * limits::STEPS as usize };
+        formatter.value(value, if is_repr { Style::Repr } else { Style::Str }, 0)?;
+        // Text that has reached the limit exhausts the step budget here.
+        let text = formatter.text;
+        self.string(&text)
+    }
+
+    /// A value for pictures and messages. It costs no steps.
+    pub fn shown(&self, value: Value) -> String {
+        let mut formatter = Formatter { heap: self, text: String::new(), limit: 4 * SHOWN_MAX };
+        if formatter.value(value, Style::Shown, 0).is_err() {
+            formatter.text.push('…');
+        }
+        excerpt(&formatter.text, SHOWN_MAX)
+    }
+}
+
+impl Formatter<'_> {
+    fn value(&mut self, value: Value, style: Style, depth: usize) -> Outcome<()> {
+        let heap = self.heap;
+        match value {
+            Value::Unset => {}
+            Value::None => self.text += "None",
+            Value::Bool(flag) => self.text += if flag { "True" } else { "False" },
+            Value::Int(number) => self.text += &number.to_string(),
+            Value::Duration(micros) | Value::Time(micros) => self.text += &duration(micros),
+            Value::Str(slice) if style == Style::Repr || (style == Style::Shown && slice.length == 0) => self.quoted(heap.text(slice)),
+            Value::Str(slice) => self.text.extend(heap.text(slice).chars().take(self.limit)),
+            Value::Node(node) => match heap.names.get(usize::from(node)) {
+                Some(name) => self.text += name,
+                None => fatal!("Nodes have no names until the top level has run. Use self.name in a method.", "顶层代码执行完之后节点才有名称。请在方法中使用 self.name。"),
+            },
+            Value::Transaction { .. } => self.text += "transaction",
+            Value::Object(_) => self.object(value, style, depth)?,
+        }
+        Ok(())
+    }
+
+    fn object(&mut self, value: Value, style: Style, depth: usize) -> Outcome<()> {
+        check_depth(depth)?;
+        let Some((kind, items)) = self.heap.items(value) else { return Ok(()) };
+        let (open, items, close) = match (kind, items) {
+            (Kind::Exception(_), [message, _]) if style == Style::Repr => ("(", std::slice::from_ref(message), ")"),
+            (Kind::Exception(ExceptionKind::KeyError), [key, _]) => return self.value(*key, Style::Repr, depth + 1),
+            (Kind::Exception(_), [message, _]) => return self.value(*message, style, depth + 1),
+            (Kind::List | Kind::Group, _) => ("[", items, "]"),
+            (Kind::Tuple, [_]) => ("(", items, ",)"),
+            (Kind::Set, []) => ("set(", items, ")"),
+            (Kind::Set | Kind::Dict, _) => ("{", items, "}"),
+            (Kind::Range, [.., Value::Int(1)]) => ("range(", &items[..2], ")"),
+            (Kind::Range, _) => ("range(", items, ")"),
+            (Kind::Tuple, _) => ("(", items, ")"),
+            _ => fatal!("Convert this with list(…) before formatting it.", "请先用 list(…) 转换，再格式化。"),
+        };
+        if let Kind::Exception(kind) = kind {
+            self.text += kind.name();
+        }
+        self.text += open;
+        for (index, item) in items.iter().enumerate() {
+            if self.text.len() >= self.limit {
+                break;
+            }
+            self.text += match index {
+                0 => "",
+                _ if kind == Kind::Dict && index % 2 == 1 => ": ",
+                _ => ", ",
+            };
+            self.value(*item, if style == Style::Shown { style } else { Style::Repr }, depth + 1)?;
+        }
+        self.text += close;
+        Ok(())
+    }
+
+    fn quoted(&mut self, text: &str) {
+        let quote = if text.contains('\'') && !text.contains('"') { '"' } else { '\'' };
+        self.text.push(quote);
+        for letter in text.chars().take(self.limit) {
+            let code = u32::from(letter);
+            let _ = match letter {
+                '\n' => self.text.write_str("\\n"),
+                '\r' => self.text.write_str("\\r"),
+                '\t' => self.text.write_str("\\t"),
+                _ if letter == quote || letter == '\\' => write!(self.text, "\\{letter}"),
+                ..='\u{ff}' if is_unprintable(letter) => write!(self.text, "\\x{code:02x}"),
+                _ if is_unprintable(letter) || letter == '\u{3000}' => write!(self.text, "\\u{code:04x}"),
+                _ => self.text.write_char(letter),
+            };
+        }
+        self.text.push(quote);
+    }
+}
+
+/// `250ms`, `1.5s`
+fn duration(micros: i64) -> String {
+    let (sign, micros) = (if micros < 0 { "-" } else { "" }, micros.unsigned_abs());
+    let (unit, size, digits) = if micros < 1_000_000 { ("ms", 1_000, 3) } else { ("s", 1_000_000, 6) };
+    let number = format!("{}.{:0digits$}", micros / size, micros % size);
+    format!("{sign}{}{unit}", number.trim_end_matches('0').trim_end_matches('.'))
+}

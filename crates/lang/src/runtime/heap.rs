@@ -1,0 +1,164 @@
+//! The memory of one event or one evaluation, and the step budget that bounds it.
+
+use super::exception::{Exception, Outcome};
+use super::value::{Kind, Object, Slice, Store, Value};
+use crate::limits;
+use faultline_text::say;
+use std::cell::Cell;
+
+/// Copying or comparing this much text is one step.
+const BYTES_PER_STEP: usize = 4;
+
+/// Its own strings and objects are numbered after the constants.
+pub struct Heap<'a> {
+    pub constants: &'a Store,
+    pub own: Store,
+    /// The nodes' names. Empty while the top level runs.
+    pub names: &'a [String],
+    steps_left: Cell<u32>,
+    steps_granted: u32,
+}
+
+impl<'a> Heap<'a> {
+    /// `run_steps` is what remains of the run's budget.
+    pub fn new(constants: &'a Store, names: &'a [String], run_steps: u32) -> Heap<'a> {
+        let steps_granted = run_steps.min(limits::STEPS);
+        Heap { constants, own: Store::default(), names, steps_left: steps_granted.into(), steps_granted }
+    }
+
+    pub fn steps_spent(&self) -> u32 {
+        self.steps_granted - self.steps_left.get()
+    }
+
+    #[inline]
+    pub fn spend(&self, steps: usize) -> Outcome<()> {
+        let left = u32::try_from(steps).ok().and_then(|steps| self.steps_left.get().checked_sub(steps));
+        self.steps_left.set(left.unwrap_or(0));
+        left.map(drop).ok_or_else(|| self.exhausted())
+    }
+
+    pub fn spend_on_text(&self, bytes: usize) -> Outcome<()> {
+        self.spend(1 + bytes / BYTES_PER_STEP)
+    }
+
+    #[cold]
+    fn exhausted(&self) -> Exception {
+        Exception::fatal(match self.steps_granted {
+            limits::STEPS => say!(
+                "This ran 100,000 steps without waiting. Use less data, or wait with sleep(…) or wait_until(…).",
+                "连续执行了 100,000 步而没有等待。请减少数据量，或用 sleep(…)、wait_until(…) 等待。"
+            ),
+            _ => say!("The run has used up its step budget. Use less data or fewer events.", "本次运行的步数已达上限。请减少数据量或事件数。"),
+        })
+    }
+
+    pub fn text(&self, Slice { start, length }: Slice) -> &str {
+        let (text, start) = match (start as usize).checked_sub(self.constants.text.len()) {
+            Some(own) => (&self.own.text, own),
+            None => (&self.constants.text, start as usize),
+        };
+        &text[start..start + length as usize]
+    }
+
+    pub fn string(&mut self, text: &str) -> Outcome<Value> {
+        self.spend_on_text(text.len())?;
+        let start = (self.constants.text.len() + self.own.text.len()) as u32;
+        self.own.text.push_str(text);
+        Ok(Value::Str(Slice { start, length: text.len() as u32 }))
+    }
+
+    pub fn object(&mut self, kind: Kind, items: Vec<Value>) -> Outcome<Value> {
+        self.spend(1 + items.len())?;
+        self.own.objects.push(Object { kind, is_frozen: false, items });
+        Ok(Value::Object((self.constants.objects.len() + self.own.objects.len() - 1) as u32))
+    }
+
+    pub fn items(&self, value: Value) -> Option<(Kind, &[Value])> {
+        let Value::Object(index) = value else { return None };
+        let object = match (index as usize).checked_sub(self.constants.objects.len()) {
+            Some(own) => &self.own.objects[own],
+            None => &self.constants.objects[index as usize],
+        };
+        Some((object.kind, &object.items))
+    }
+
+    pub fn kind(&self, value: Value) -> Option<Kind> {
+        self.items(value).map(|(kind, _)| kind)
+    }
+
+    /// An object's items; none for any other value.
+    pub fn contents(&self, value: Value) -> &[Value] {
+        self.items(value).map_or(&[], |(_, items)| items)
+    }
+
+    pub fn items_mut(&mut self, value: Value) -> Outcome<&mut Vec<Value>> {
+        let own = if let Value::Object(index) = value { (index as usize).checked_sub(self.constants.objects.len()) } else { None };
+        match own.map(|own| &mut self.own.objects[own]) {
+            Some(Object { is_frozen: false, items, .. }) => Ok(items),
+            Some(_) => fatal!("A property cannot change a field. Work on a copy.", "性质不能修改字段。请先复制一份。"),
+            None => fatal!(
+                "Top-level values and default arguments are constant. Keep this in a field, or change a copy.",
+                "顶层的值和默认参数是常量。请把它保存在字段里，或先复制一份。"
+            ),
+        }
+    }
+
+    pub fn truth(&self, value: Value) -> bool {
+        match value {
+            Value::Unset | Value::None => false,
+            Value::Bool(flag) => flag,
+            Value::Int(number) | Value::Duration(number) => number != 0,
+            Value::Str(slice) => slice.length > 0,
+            _ => self.count(value) != Some(0),
+        }
+    }
+
+    pub fn type_name(&self, value: Value) -> &'static str {
+        match value {
+            Value::Unset | Value::None => "None",
+            Value::Bool(_) => "bool",
+            Value::Int(_) => "int",
+            Value::Duration(_) => "duration",
+            Value::Time(_) => "time",
+            Value::Str(_) => "str",
+            Value::Node(_) => "Node",
+            Value::Transaction { .. } => "transaction",
+            Value::Object(_) => self.kind(value).map_or("", Kind::name),
+        }
+    }
+
+    /// The error for a value of the wrong type.
+    pub fn expected(&self, wanted: &str, value: Value) -> Exception {
+        let actual = self.type_name(value);
+        Exception::fatal(say!("Expected {wanted} here, but got {actual}.", "此处应为 {wanted}，实际是 {actual}。"))
+    }
+
+    pub fn int(&self, value: Value) -> Outcome<i64> {
+        value.int().ok_or_else(|| self.expected("int", value))
+    }
+
+    /// A copy of a string's text.
+    pub fn owned(&self, value: Value) -> Outcome<String> {
+        let Value::Str(slice) = value else { return Err(self.expected("str", value)) };
+        self.spend_on_text(slice.length as usize)?;
+        Ok(self.text(slice).to_owned())
+    }
+
+    /// A duration to wait for, in microseconds.
+    pub fn delay(&self, value: Value) -> Outcome<u64> {
+        match value {
+            Value::Duration(micros @ 0..=limits::DURATION_MICROS) => Ok(micros as u64),
+            Value::Duration(_) => fatal!("A wait must last from 0 to 365 days.", "等待时长必须在 0 到 365 天之间。"),
+            Value::Int(number) => fatal!("A duration needs a unit. Write seconds({number}) or ms({number}).", "时长需要单位。请写成 seconds({number}) 或 ms({number})。"),
+            _ => Err(self.expected("seconds(…)", value)),
+        }
+    }
+}
+
+pub fn check_depth(depth: usize) -> Outcome<()> {
+    let most = limits::DEPTH;
+    if depth > most {
+        fatal!("Values and calls can be nested at most {most} deep. Use a flat structure or a loop.", "值和调用最多嵌套 {most} 层。请改用扁平结构或循环。");
+    }
+    Ok(())
+}

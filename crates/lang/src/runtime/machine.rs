@@ -1,0 +1,351 @@
+//! The interpreter. Whatever concerns nodes, time or the network goes to a [`Host`].
+
+use super::arguments::{Arguments, Values};
+use super::exception::{Exception, Outcome};
+use super::heap::{Heap, check_depth};
+use super::methods;
+use super::pack::{Packer, Unpacker};
+use super::value::{Kind, Value};
+use crate::bytecode::{Class, Instruction, Module, Op, Symbol};
+use crate::error::Location;
+use std::borrow::Cow;
+
+/// A call stack. Each frame's locals lie on `stack` from its base, with its operands above them.
+#[derive(Default)]
+pub struct Thread {
+    stack: Vec<Value>,
+    frames: Vec<Frame>,
+}
+
+#[derive(Clone, Copy)]
+struct Frame {
+    function: u16,
+    /// The next instruction.
+    next: u16,
+    base: usize,
+}
+
+/// What the interpreter asks of its host.
+pub enum Trap<'a> {
+    Builtin(&'a str, Arguments),
+    SetField(u8, Symbol, Value),
+    /// A call that does not simply run on this thread. The receiver is a node, a transaction or a collection of nodes.
+    Call { receiver: Value, method: Symbol, arguments: Arguments },
+    /// `initial` has the values of the class's fields.
+    Construct { class: u8, is_group: bool, arguments: Arguments, initial: Vec<Value>, at: Location },
+    Parameter(u8, Arguments),
+    /// The number distinguishes the transactions that one thread has open.
+    Transaction(u8, u32),
+    BeginWait(Value),
+    Park,
+    EndWait,
+}
+
+pub trait Host {
+    /// The class of a node whose methods can run on this thread.
+    fn local_class(&self, node: u8) -> Option<&Class>;
+    fn field(&mut self, heap: &mut Heap, node: u8, name: Symbol) -> Outcome<Value>;
+    /// A statement on this line starts.
+    fn line(&mut self, line: u16);
+    /// Returns the result, or `None` to suspend the thread.
+    fn trap(&mut self, heap: &mut Heap, trap: Trap) -> Outcome<Option<Value>>;
+}
+
+pub enum Stop {
+    Returned(Value),
+    Suspended,
+    Uncaught(Exception, Location),
+}
+
+pub struct Machine<'a> {
+    pub module: &'a Module,
+    pub heap: Heap<'a>,
+    /// Only the top level assigns them.
+    pub globals: Cow<'a, [Value]>,
+}
+
+impl Thread {
+    fn pop(&mut self) -> Value {
+        self.stack.pop().unwrap_or(Value::None)
+    }
+
+    fn top(&self) -> Value {
+        self.stack.last().copied().unwrap_or(Value::None)
+    }
+
+    fn jump(&mut self, target: u16) {
+        if let Some(frame) = self.frames.last_mut() {
+            frame.next = target;
+        }
+    }
+
+    /// The location of the instruction that ran last.
+    pub fn location(&self, module: &Module) -> Location {
+        self.frames.last().map_or(Location::START, |frame| frame.last(module).at)
+    }
+
+    /// Clears dead variables first, so that they do not tell states apart.
+    pub fn pack(&mut self, module: &Module, packer: &mut Packer) -> Outcome<()> {
+        packer.number(self.frames.len() as u64);
+        for frame in &self.frames {
+            let function = &module.functions[usize::from(frame.function)];
+            let live = function.live[usize::from(frame.next).saturating_sub(1)];
+            for local in (0..function.locals).filter(|local| live >> local & 1 == 0) {
+                self.stack[frame.base + local] = Value::Unset;
+            }
+            [frame.function.into(), frame.next.into(), frame.base as u64].into_iter().for_each(|number| packer.number(number));
+        }
+        packer.values(&self.stack)
+    }
+
+    pub fn unpack(unpacker: &mut Unpacker, heap: &mut Heap) -> Thread {
+        let count = unpacker.number();
+        let frame = |_| Frame { function: unpacker.number() as u16, next: unpacker.number() as u16, base: unpacker.number() as usize };
+        Thread { frames: (0..count).map(frame).collect(), stack: unpacker.values(heap) }
+    }
+}
+
+impl Frame {
+    fn last(self, module: &Module) -> &Instruction {
+        &module.functions[usize::from(self.function)].code[usize::from(self.next).saturating_sub(1)]
+    }
+}
+
+impl Machine<'_> {
+    /// Pushes a frame. `arguments` are bound, and do not include `receiver`.
+    pub fn enter(&mut self, thread: &mut Thread, index: u16, receiver: Option<u8>, arguments: &[Value]) -> Outcome<()> {
+        let (function, base) = (&self.module.functions[usize::from(index)], thread.stack.len());
+        check_depth(thread.frames.len())?;
+        self.heap.spend(function.locals / 8)?;
+        thread.stack.extend(receiver.map(Value::Node));
+        thread.stack.extend_from_slice(arguments);
+        thread.stack.resize(base + function.locals, Value::Unset);
+        for (local, (_, default)) in thread.stack[base..].iter_mut().zip(&function.parameters) {
+            *local = local.or(default.map_or(Value::Unset, |global| self.globals[usize::from(global)]));
+        }
+        thread.frames.push(Frame { function: index, next: 0, base });
+        Ok(())
+    }
+
+    /// Runs until the thread ends or waits. `input` is the outcome of the instruction that it waited at, if it did.
+    pub fn run(&mut self, thread: &mut Thread, host: &mut dyn Host, input: Option<Outcome<Value>>) -> Stop {
+        let mut raised = input.and_then(|input| input.map(|value| thread.stack.push(value)).err());
+        loop {
+            if let Some(exception) = raised.take()
+                && let Some(stop) = self.unwind(thread, exception)
+            {
+                return stop;
+            }
+            let Some(frame) = thread.frames.last_mut() else { return Stop::Returned(thread.pop()) };
+            let instruction = &self.module.functions[usize::from(frame.function)].code[usize::from(frame.next)];
+            frame.next += 1;
+            let base = frame.base;
+            match self.execute(instruction, base, thread, host) {
+                Ok(true) => {}
+                Ok(false) => return Stop::Suspended,
+                Err(exception) => raised = Some(exception),
+            }
+        }
+    }
+
+    /// Continues at the innermost handler, or ends the thread.
+    fn unwind(&mut self, thread: &mut Thread, exception: Exception) -> Option<Stop> {
+        let at = thread.location(self.module);
+        let Exception::Raised(value) = exception else { return Some(Stop::Uncaught(exception, at)) };
+        let at = self.heap.locate(value, at);
+        while let Some(&frame) = thread.frames.last() {
+            if let Some(handler) = frame.last(self.module).handler {
+                thread.stack.truncate(frame.base + self.module.functions[usize::from(frame.function)].locals);
+                thread.stack.push(value);
+                thread.jump(handler);
+                return None;
+            }
+            thread.frames.pop();
+        }
+        Some(Stop::Uncaught(exception, at))
+    }
+
+    /// Returns false if the thread must wait.
+    #[inline]
+    fn execute(&mut self, instruction: &Instruction, base: usize, thread: &mut Thread, host: &mut dyn Host) -> Outcome<bool> {
+        let (module, heap) = (self.module, &mut self.heap);
+        heap.spend(1)?;
+        let result = match instruction.op {
+            Op::Constant(index) => module.constants[usize::from(index)],
+            Op::Load(local) => assigned(module, instruction.at, thread.stack[base + usize::from(local)])?,
+            Op::LoadGlobal(global) => assigned(module, instruction.at, self.globals[usize::from(global)])?,
+            Op::Copy(depth) => thread.stack[thread.stack.len() - 1 - usize::from(depth)],
+            Op::New(kind) => heap.object(kind, Vec::new())?,
+            Op::Unary(operator) => heap.unary(operator, thread.pop())?,
+            Op::Exception(kind) => heap.exception(kind, thread.pop())?,
+            Op::Matches(class) => Value::Bool(heap.raised(thread.pop()).is_some_and(|(kind, _)| kind.is(class))),
+            Op::Field(name) => host.field(heap, node(heap, thread.pop())?, name)?,
+            Op::Slice => {
+                let [step, stop, start, sequence] = [(); 4].map(|()| thread.pop());
+                heap.slice(sequence, [start, stop, step])?
+            }
+            op @ (Op::Index | Op::Binary(_) | Op::Augmented(_) | Op::Compare(_) | Op::Format(_)) => {
+                let (right, left) = (thread.pop(), thread.pop());
+                match op {
+                    Op::Binary(operator) => heap.binary(operator, left, right)?,
+                    Op::Augmented(operator) => heap.augmented(operator, left, right)?,
+                    Op::Compare(comparison) => Value::Bool(heap.compare(comparison, left, right)?),
+                    Op::Format(is_repr) => heap.formatted(right, is_repr).and_then(|text| heap.joined("", &[left, text]))?,
+                    _ => heap.index(left, right)?,
+                }
+            }
+            op => match self.control(op, base, thread, host)? {
+                None => return Ok(true),
+                Some(trap) => match host.trap(&mut self.heap, trap)? {
+                    Some(result) => result,
+                    None => return Ok(false),
+                },
+            },
+        };
+        thread.stack.push(result);
+        Ok(true)
+    }
+}
+
+impl<'a> Machine<'a> {
+    /// The instructions that store, jump or call. Returns what is left for the host to do.
+    #[inline]
+    fn control(&mut self, op: Op, base: usize, thread: &mut Thread, host: &mut dyn Host) -> Outcome<Option<Trap<'a>>> {
+        let (module, heap) = (self.module, &mut self.heap);
+        let arguments = |thread: &mut Thread, site: u16| Arguments::pop(&module.sites[usize::from(site)], &mut thread.stack);
+        match op {
+            Op::Line(line) => host.line(line),
+            Op::Pop => drop(thread.pop()),
+            Op::Store(local) => thread.stack[base + usize::from(local)] = thread.pop(),
+            Op::StoreGlobal(global) => self.globals.to_mut()[usize::from(global)] = thread.pop(),
+            Op::Bury(depth) => {
+                let from = thread.stack.len() - 1 - usize::from(depth);
+                thread.stack[from..].rotate_right(1);
+            }
+            Op::Jump(target) => thread.jump(target),
+            Op::JumpIf(truth, target) if heap.truth(thread.top()) == truth => drop((thread.pop(), thread.jump(target))),
+            Op::JumpIf(..) => drop(thread.pop()),
+            Op::Add | Op::Spread | Op::DeleteIndex => {
+                let value = thread.pop();
+                match op {
+                    Op::Add => heap.add(thread.top(), value)?,
+                    Op::Spread => heap.extend(thread.top(), value)?,
+                    _ => drop(heap.remove_index(thread.pop(), value)?),
+                }
+            }
+            Op::Insert => {
+                let (value, key) = (thread.pop(), thread.pop());
+                heap.set_index(thread.top(), key, value)?;
+            }
+            Op::SetIndex => {
+                let [index, container, value] = [(); 3].map(|()| thread.pop());
+                heap.set_index(container, index, value)?;
+            }
+            Op::Unpack(count) => {
+                let items = heap.unpacked(thread.pop(), count.into())?;
+                thread.stack.extend(items.into_iter().rev());
+            }
+            Op::Iterate(local) => {
+                let iterable = heap.iterable(thread.pop())?;
+                let state = [iterable, Value::Int(0), Value::Int(heap.guarded_size(iterable))];
+                thread.stack[base + usize::from(local)..][..3].copy_from_slice(&state);
+            }
+            Op::Next(local, end) => match next(heap, &mut thread.stack[base + usize::from(local)..])? {
+                Some(element) => thread.stack.push(element),
+                None => thread.jump(end),
+            },
+            Op::Raise if heap.raised(thread.top()).is_some() => return Err(Exception::Raised(thread.pop())),
+            Op::Raise => return Err(heap.expected("Failed(…)", thread.pop())),
+            Op::Return => {
+                let value = thread.pop();
+                thread.frames.pop();
+                thread.stack.truncate(base);
+                thread.stack.push(value);
+            }
+            Op::Call(function, site) => {
+                let values = arguments(thread, site).bind(module, &module.functions[usize::from(function)])?;
+                self.enter(thread, function, None, &values)?;
+            }
+            Op::Builtin(name, site) => {
+                let (name, mut arguments) = (module.name(name), arguments(thread, site));
+                match heap.builtin(module, name, &mut arguments)? {
+                    Some(result) => thread.stack.push(result),
+                    None => return Ok(Some(Trap::Builtin(name, arguments))),
+                }
+            }
+            Op::Method(method, site) => {
+                let arguments = arguments(thread, site);
+                return self.method(thread, host, method, arguments);
+            }
+            _ => {
+                return Ok(Some(match op {
+                    Op::SetField(name) => Trap::SetField(node(heap, thread.pop())?, name, thread.pop()),
+                    Op::Construct(class, is_group, site) => {
+                        let initial = module.classes[usize::from(class)].fields.iter().map(|field| self.globals[usize::from(field.initial)]).collect();
+                        Trap::Construct { class, is_group, arguments: arguments(thread, site), initial, at: thread.location(module) }
+                    }
+                    Op::Parameter(index, site) => Trap::Parameter(index, arguments(thread, site)),
+                    Op::Transaction(nesting) => Trap::Transaction(node(heap, thread.pop())?, (thread.frames.len() as u32) << 8 | u32::from(nesting)),
+                    Op::BeginWait => Trap::BeginWait(thread.pop()),
+                    Op::Park => Trap::Park,
+                    _ => Trap::EndWait,
+                }));
+            }
+        }
+        Ok(None)
+    }
+
+    fn method(&mut self, thread: &mut Thread, host: &dyn Host, method: Symbol, mut arguments: Arguments) -> Outcome<Option<Trap<'a>>> {
+        let (module, heap, receiver) = (self.module, &mut self.heap, thread.pop());
+        let name = module.name(method);
+        if let Value::Node(node) = receiver
+            && let Some(function) = host.local_class(node).and_then(|class| class.method(method))
+            && arguments.keywords.iter().all(|(keyword, wait)| module.name(*keyword) != "wait" || heap.truth(*wait))
+        {
+            arguments.take_options(module);
+            let values: Values = arguments.bind(module, &module.functions[usize::from(function)])?;
+            return self.enter(thread, function, Some(node), &values).map(|()| None);
+        }
+        let is_of_node = || module.classes.iter().any(|class| class.method(method).is_some());
+        let is_own = || methods::names(Some(heap.type_name(receiver))).any(|own| own == name);
+        let is_remote = match (receiver, heap.kind(receiver)) {
+            (Value::Node(_) | Value::Transaction { .. }, _) => true,
+            (_, Some(Kind::Group)) => is_of_node() || !is_own(),
+            (_, Some(Kind::List | Kind::Tuple | Kind::Set)) => {
+                !is_own() && is_of_node() && heap.contents(receiver).iter().all(|item| matches!(item, Value::Node(_)))
+            }
+            _ => false,
+        };
+        if is_remote {
+            return Ok(Some(Trap::Call { receiver, method, arguments }));
+        }
+        thread.stack.push(heap.method(module, receiver, name, arguments)?);
+        Ok(None)
+    }
+}
+
+fn assigned(module: &Module, at: Location, value: Value) -> Outcome<Value> {
+    if value == Value::Unset {
+        let name = module.snippet(at);
+        fatal!("“{name}” has no value yet. Assign it before this line runs.", "“{name}”还没有值。请在执行到这一行之前赋值。");
+    }
+    Ok(value)
+}
+
+fn node(heap: &Heap, value: Value) -> Outcome<u8> {
+    match (value, heap.kind(value)) {
+        (Value::Node(node), _) => Ok(node),
+        (_, Some(Kind::Dict)) => fatal!("A dict has no fields. Write row[\"name\"] instead of row.name.", "字典没有字段。请写成 row[\"name\"]，而不是 row.name。"),
+        _ => Err(heap.expected("Node", value)),
+    }
+}
+
+/// Advances the loop whose three locals start this slice.
+fn next(heap: &mut Heap, locals: &mut [Value]) -> Outcome<Option<Value>> {
+    let [iterable, Value::Int(index), Value::Int(size), ..] = locals else { return Ok(None) };
+    if heap.guarded_size(*iterable) != *size {
+        fatal!("The dict or set changed size during the loop. Loop over a copy: list(…).", "循环期间字典或集合的大小变了。请遍历它的副本：list(…)。");
+    }
+    *index += 1;
+    heap.element(*iterable, *index as u64 - 1)
+}

@@ -1,0 +1,14 @@
+//! The virtual machine: values, their operations, and the interpreter loop.
+
+pub mod arguments;
+pub mod builtins;
+mod compare;
+pub mod exception;
+pub mod format;
+pub mod heap;
+pub mod machine;
+pub mod methods;
+mod operators;
+pub mod pack;
+mod sequences;
+pub mod value;

@@ -1,0 +1,117 @@
+//! Values. They are `Copy`; strings and containers live in a [`Store`].
+
+use super::exception::ExceptionKind;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Value {
+    /// An unassigned variable or an omitted argument. Programs never see it.
+    Unset,
+    None,
+    Bool(bool),
+    Int(i64),
+    /// In microseconds.
+    Duration(i64),
+    /// A reading of a wall clock, in microseconds.
+    Time(i64),
+    Str(Slice),
+    Node(u8),
+    Transaction { database: u8, number: u32 },
+    Object(u32),
+}
+
+/// A range of a store's text, in bytes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Slice {
+    pub start: u32,
+    pub length: u32,
+}
+
+/// The type of an [`Object`], which determines what its items are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    List,
+    Tuple,
+    /// Sorted.
+    Set,
+    /// Keys and values alternate, in insertion order.
+    Dict,
+    /// The nodes of `many(…)`.
+    Group,
+    /// The start, the stop and the step.
+    Range,
+    /// These three views hold their dict.
+    Keys,
+    Values,
+    Items,
+    /// The iterable and the first number.
+    Enumerate,
+    /// The iterables.
+    Zip,
+    /// The sequence and its length at the time.
+    Reversed,
+    /// The message, and the location at which it was first raised.
+    Exception(ExceptionKind),
+}
+
+#[derive(Clone, Debug)]
+pub struct Object {
+    pub kind: Kind,
+    /// A constant of the top level, or a field that a property reads.
+    pub is_frozen: bool,
+    pub items: Vec<Value>,
+}
+
+/// An arena. Nothing is freed: packing a node's state leaves the garbage behind.
+#[derive(Clone, Debug, Default)]
+pub struct Store {
+    pub text: String,
+    pub objects: Vec<Object>,
+}
+
+impl Value {
+    /// Booleans are integers, as in Python.
+    pub fn int(self) -> Option<i64> {
+        match self {
+            Value::Int(number) => Some(number),
+            Value::Bool(flag) => Some(flag.into()),
+            _ => None,
+        }
+    }
+
+    /// Replaces an omitted argument.
+    pub fn or(self, default: Value) -> Value {
+        if self == Value::Unset { default } else { self }
+    }
+}
+
+impl Kind {
+    pub fn is_mutable(self) -> bool {
+        matches!(self, Kind::List | Kind::Set | Kind::Dict)
+    }
+
+    pub fn is_sequence(self) -> bool {
+        matches!(self, Kind::List | Kind::Tuple | Kind::Group)
+    }
+
+    pub fn is_view(self) -> bool {
+        matches!(self, Kind::Keys | Kind::Values | Kind::Items)
+    }
+
+    pub fn name(self) -> &'static str {
+        match self {
+            Kind::List => "list",
+            Kind::Tuple => "tuple",
+            Kind::Set => "set",
+            Kind::Dict => "dict",
+            Kind::Group => "group",
+            Kind::Range => "range",
+            Kind::Keys => "dict_keys",
+            Kind::Values => "dict_values",
+            Kind::Items => "dict_items",
+            Kind::Enumerate => "enumerate",
+            Kind::Zip => "zip",
+            Kind::Reversed => "reversed",
+            Kind::Exception(kind) => kind.name(),
+        }
+    }
+}

@@ -1,0 +1,303 @@
+//! The recursive-descent parser: its token cursor, and statements.
+
+use super::ast::{Block, Class, Expression, Function, Handler, Name, Statement, StatementKind};
+use super::lexer::{Kind, Token};
+use crate::bytecode::Binary;
+use crate::error::{Error, Location, Result};
+use crate::limits;
+use faultline_text::{Text, say};
+
+pub struct Parser<'a> {
+    /// They end with [`Kind::End`].
+    tokens: &'a [Token],
+    next: usize,
+    pub(super) depth: usize,
+}
+
+pub fn parse(tokens: &[Token]) -> Result<Block> {
+    let mut parser = Parser::new(tokens, 0);
+    let mut block = Vec::new();
+    while parser.peek().kind != Kind::End {
+        parser.statement(&mut block)?;
+    }
+    Ok(block)
+}
+
+pub(super) fn too_deep(at: Location) -> Box<Error> {
+    let most = limits::SYNTAX_DEPTH;
+    let message = say!(
+        "This is nested more than {most} levels deep. Move part of it into a variable or a function.",
+        "嵌套超过 {most} 层。请把一部分提取为变量或函数。"
+    );
+    Error::new(at, message)
+}
+
+/// Why a piece of Python is not supported, and what to write instead.
+fn refusal(word: &str) -> Option<Text> {
+    Some(match word {
+        "import" | "from" => Text::new(
+            "Imports are not supported. Remove this line: Node, Database, sleep and the rest are built in.",
+            "不支持 import。请删除这一行：Node、Database、sleep 等都是内置的。",
+        ),
+        "async" | "await" => say!(
+            "Remove “{word}”: a call to another node already waits for its response.",
+            "请去掉“{word}”：调用其他节点时会自动等待响应。"
+        ),
+        "global" | "nonlocal" => Text::new(
+            "Nodes share no memory. Keep the value in a field of a node.",
+            "节点之间不共享内存。请把这个值保存在节点的字段里。",
+        ),
+        "yield" => Text::new("Generator functions are not supported. Return a list.", "不支持生成器函数。请返回列表。"),
+        "/" | "/=" => Text::new("Floats are not supported. Use // for integer division.", "不支持浮点数。整除请使用 //。"),
+        ":=" => Text::new("“:=” is not supported. Assign on a line of its own.", "不支持“:=”。请单独写一行赋值。"),
+        "*" | "**" => say!(
+            "“{word}” is not supported here. List the values one by one, or pass a list or a dict.",
+            "这里不支持“{word}”。请逐个列出，或改为传入列表或字典。"
+        ),
+        _ => return None,
+    })
+}
+
+impl<'a> Parser<'a> {
+    pub(super) fn new(tokens: &'a [Token], depth: usize) -> Parser<'a> {
+        Parser { tokens, next: 0, depth }
+    }
+
+    pub(super) fn peek(&self) -> &'a Token {
+        self.ahead(0)
+    }
+
+    pub(super) fn ahead(&self, count: usize) -> &'a Token {
+        &self.tokens[(self.next + count).min(self.tokens.len() - 1)]
+    }
+
+    pub(super) fn advance(&mut self) -> &'a Token {
+        let token = self.peek();
+        self.next += 1;
+        token
+    }
+
+    /// The next token if it is an operator or a keyword, otherwise the empty string.
+    pub(super) fn word(&self) -> &'static str {
+        if let Kind::Word(word) = self.peek().kind { word } else { "" }
+    }
+
+    pub(super) fn accept(&mut self, word: &str) -> bool {
+        let is_next = self.word() == word;
+        self.next += usize::from(is_next);
+        is_next
+    }
+
+    pub(super) fn expect(&mut self, word: &str) -> Result<()> {
+        if self.accept(word) { Ok(()) } else { Err(self.expected(say!("“{word}”", "“{word}”"))) }
+    }
+
+    pub(super) fn expected(&self, what: Text) -> Box<Error> {
+        let message = refusal(self.word()).unwrap_or_else(|| match self.peek().kind {
+            Kind::Indent => say!("Unexpected indentation. Align this line with the one above.", "多余的缩进。请与上一行对齐。"),
+            Kind::Word("=") => say!("Expected {what} here. To compare values, use “==”.", "此处应为{what:#}。比较请使用“==”。"),
+            _ => say!("Expected {what} here.", "此处应为{what:#}。"),
+        });
+        Error::new(self.peek().at, message)
+    }
+
+    pub(super) fn name(&mut self) -> Result<Name> {
+        let Kind::Name(text) = &self.peek().kind else { return Err(self.expected(Text::new("a name", "名称"))) };
+        Ok(Name { text: text.clone(), at: self.advance().at })
+    }
+
+    pub(super) fn nested<T>(&mut self, parse: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
+        if self.depth == limits::SYNTAX_DEPTH {
+            return Err(too_deep(self.peek().at));
+        }
+        self.depth += 1;
+        let result = parse(self);
+        self.depth -= 1;
+        result
+    }
+
+    fn block(&mut self) -> Result<Block> {
+        self.expect(":")?;
+        let mut block = Vec::new();
+        if self.peek().kind != Kind::Newline {
+            self.simple_statements(&mut block)?;
+            return Ok(block);
+        }
+        self.advance();
+        if self.peek().kind != Kind::Indent {
+            return Err(self.expected(Text::new("an indented block", "缩进的代码块")));
+        }
+        self.advance();
+        while !matches!(self.peek().kind, Kind::Dedent | Kind::End) {
+            self.nested(|parser| parser.statement(&mut block))?;
+        }
+        self.advance();
+        Ok(block)
+    }
+
+    fn optional_block(&mut self, word: &str) -> Result<Block> {
+        if self.accept(word) { self.block() } else { Ok(Vec::new()) }
+    }
+
+    fn statement(&mut self, block: &mut Block) -> Result<()> {
+        let at = self.peek().at;
+        let parse = match self.word() {
+            "if" => Self::conditional,
+            "while" => Self::while_loop,
+            "for" => Self::for_loop,
+            "try" => Self::try_statement,
+            "with" => Self::with,
+            "class" => Self::class,
+            "@" => Self::decorated,
+            "def" => |parser: &mut Self| parser.function(None),
+            _ => return self.simple_statements(block),
+        };
+        self.advance();
+        block.push(Statement { kind: parse(self)?, at });
+        Ok(())
+    }
+
+    fn conditional(&mut self) -> Result<StatementKind> {
+        let mut branches = vec![(self.expression()?, self.block()?)];
+        while self.accept("elif") {
+            branches.push((self.expression()?, self.block()?));
+        }
+        Ok(StatementKind::If { branches, otherwise: self.optional_block("else")? })
+    }
+
+    fn while_loop(&mut self) -> Result<StatementKind> {
+        Ok(StatementKind::While { condition: self.expression()?, body: self.block()?, otherwise: self.optional_block("else")? })
+    }
+
+    fn for_loop(&mut self) -> Result<StatementKind> {
+        let target = self.loop_target()?;
+        Ok(StatementKind::For { target, source: self.expressions()?, body: self.block()?, otherwise: self.optional_block("else")? })
+    }
+
+    fn try_statement(&mut self) -> Result<StatementKind> {
+        let (body, mut handlers) = (self.block()?, Vec::new());
+        while self.accept("except") {
+            let classes = if self.word() == ":" { None } else { Some(self.expression()?) };
+            let name = if self.accept("as") { Some(self.name()?) } else { None };
+            handlers.push(Handler { classes, name, body: self.block()? });
+        }
+        if handlers.is_empty() && self.word() != "finally" {
+            self.expect("except")?;
+        }
+        let otherwise = self.optional_block("else")?;
+        Ok(StatementKind::Try { body, handlers, otherwise, finally: self.optional_block("finally")? })
+    }
+
+    fn with(&mut self) -> Result<StatementKind> {
+        let resource = self.expression()?;
+        if !self.accept("as") {
+            return Err(self.expected(Text::new("“as tx”, as in “with db.transaction() as tx:”", "“as tx”，例如“with db.transaction() as tx:”")));
+        }
+        Ok(StatementKind::With { resource, name: self.name()?, body: self.block()? })
+    }
+
+    fn class(&mut self) -> Result<StatementKind> {
+        let name = self.name()?;
+        if !(self.accept("(") && self.name().is_ok_and(|base| base.text == "Node") && self.accept(")")) {
+            let class = &name.text;
+            fail!(
+                name.at,
+                "Write “class {class}(Node):”. Every class is a kind of node: use a dict for data and Failed(…) for errors.",
+                "请写成“class {class}(Node):”。类只用来定义节点：数据请用字典，异常请用 Failed(…)。"
+            );
+        }
+        Ok(StatementKind::Class(Class { name, body: self.block()? }))
+    }
+
+    fn decorated(&mut self) -> Result<StatementKind> {
+        let decorator = self.name()?;
+        self.end_of_line()?;
+        self.expect("def")?;
+        self.function(Some(decorator))
+    }
+
+    fn function(&mut self, decorator: Option<Name>) -> Result<StatementKind> {
+        let (name, mut parameters) = (self.name()?, Vec::<(Name, Option<Expression>)>::new());
+        self.expect("(")?;
+        while !self.accept(")") {
+            let parameter = self.name()?;
+            self.annotation(":")?;
+            let default = if self.accept("=") { Some(self.expression()?) } else { None };
+            if parameters.iter().any(|(other, _)| other.text == parameter.text) {
+                fail!(parameter.at, "Duplicate parameter. Rename it.", "参数重名。请换一个名称。");
+            }
+            if default.is_none() && parameters.iter().any(|(_, default)| default.is_some()) {
+                fail!(parameter.at, "Put parameters with default values last.", "有默认值的参数请放在最后。");
+            }
+            parameters.push((parameter, default));
+            if self.word() != ")" {
+                self.expect(",")?;
+            }
+        }
+        self.annotation("->")?;
+        Ok(StatementKind::Function(Function { name, decorator, parameters, body: self.block()? }))
+    }
+
+    /// Skips a type annotation, and returns whether there was one.
+    fn annotation(&mut self, introducer: &str) -> Result<bool> {
+        if self.accept(introducer) { self.expression().map(|_| true) } else { Ok(false) }
+    }
+
+    fn end_of_line(&mut self) -> Result<()> {
+        if self.peek().kind != Kind::Newline {
+            return Err(self.expected(Text::new("the end of the line", "行尾")));
+        }
+        self.advance();
+        Ok(())
+    }
+
+    fn simple_statements(&mut self, block: &mut Block) -> Result<()> {
+        loop {
+            let at = self.peek().at;
+            block.push(Statement { kind: self.simple_statement()?, at });
+            if !self.accept(";") || self.peek().kind == Kind::Newline {
+                return self.end_of_line();
+            }
+        }
+    }
+
+    fn operand(&mut self) -> Result<Option<Expression>> {
+        if self.peek().kind == Kind::Newline || self.word() == ";" { Ok(None) } else { self.expressions().map(Some) }
+    }
+
+    fn simple_statement(&mut self) -> Result<StatementKind> {
+        let word = self.word();
+        if !matches!(word, "pass" | "..." | "break" | "continue" | "return" | "raise" | "del" | "assert") {
+            return self.assignment();
+        }
+        self.advance();
+        Ok(match word {
+            "break" => StatementKind::Break,
+            "continue" => StatementKind::Continue,
+            "return" => StatementKind::Return(self.operand()?),
+            "raise" => StatementKind::Raise(self.operand()?),
+            "del" => StatementKind::Delete(self.expressions()?),
+            "assert" => {
+                let condition = self.expression()?;
+                StatementKind::Assert { condition, message: if self.accept(",") { Some(self.expression()?) } else { None } }
+            }
+            _ => StatementKind::Pass,
+        })
+    }
+
+    fn assignment(&mut self) -> Result<StatementKind> {
+        let mut value = self.expressions()?;
+        if let Some(operator) = self.word().strip_suffix('=').and_then(Binary::of) {
+            self.advance();
+            return Ok(StatementKind::Augmented { target: value, operator, value: self.expressions()? });
+        }
+        if self.annotation(":")? && self.word() != "=" {
+            return Err(self.expected(Text::new("“=” and an initial value", "“=”和初始值")));
+        }
+        let mut targets = Vec::new();
+        while self.accept("=") {
+            targets.push(std::mem::replace(&mut value, self.expressions()?));
+        }
+        Ok(if targets.is_empty() { StatementKind::Expression(value) } else { StatementKind::Assign { targets, value } })
+    }
+}

@@ -1,0 +1,73 @@
+//! The options of `Redis` and `Queue`, which take effect once all nodes exist.
+
+use super::NodeSpec;
+use crate::bytecode::Module;
+use crate::error::Result;
+use crate::library::Component;
+use crate::runtime::heap::Heap;
+use crate::runtime::value::{Kind, Slice, Value};
+
+/// The positions of the fields in `redis.py` and `queue.py`.
+const DATA: usize = 0;
+const ROLE: usize = 1;
+const PERSIST: usize = 2;
+const REPLICA_OF: usize = 3;
+const PEER: usize = 4;
+const EXPIRES: usize = 5;
+const TO: usize = 1;
+const REDELIVER: usize = 2;
+
+pub fn connect(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &mut [Vec<Value>]) -> Result<()> {
+    for node in 0..nodes.len() {
+        match nodes[node].component {
+            Some(Component::Redis) => redis(module, heap, nodes, values, node)?,
+            Some(Component::Queue) => queue(module, heap, nodes, &values[node], node)?,
+            _ => {}
+        }
+    }
+    Ok(())
+}
+
+fn redis(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &mut [Vec<Value>], node: usize) -> Result<()> {
+    let spec = &mut nodes[node];
+    let at = spec.at;
+    if heap.kind(values[node][DATA]) != Some(Kind::Dict) {
+        fail!(at, "“data” must be a dict from keys to values.", "data 必须是从键到值的字典。");
+    }
+    [DATA, EXPIRES].into_iter().for_each(|field| spec.fields[field].is_durable = heap.truth(values[node][PERSIST]));
+    [ROLE, PERSIST, REPLICA_OF].into_iter().for_each(|field| spec.fields[field].is_shown = false);
+    let is_free = |primary: usize| nodes[primary].component == Some(Component::Redis) && [REPLICA_OF, PEER].map(|field| values[primary][field]) == [Value::None; 2];
+    let primary = match values[node][REPLICA_OF] {
+        Value::None => {
+            nodes[node].actions.clear();
+            return Ok(());
+        }
+        Value::Node(primary) if usize::from(primary) < node && is_free(primary.into()) => usize::from(primary),
+        _ => fail!(at, "“replica_of” must be an earlier Redis that has no other replica.", "replica_of 必须是之前创建的、还没有从库的 Redis。"),
+    };
+    let start = module.strings.text.find("replica").unwrap_or(0) as u32;
+    values[node][ROLE] = Value::Str(Slice { start, length: "replica".len() as u32 });
+    values[node][DATA] = values[primary][DATA];
+    for (one, other) in [(node, primary), (primary, node)] {
+        values[one][PEER] = Value::Node(other as u8);
+        // Sentinel rewrites the configuration file, so a role outlasts a restart.
+        (nodes[one].fields[ROLE].is_durable, nodes[one].fields[ROLE].is_shown) = (true, true);
+    }
+    Ok(())
+}
+
+fn queue(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &[Value], node: usize) -> Result<()> {
+    let can_consume = |consumer: &Value| {
+        let Value::Node(consumer) = consumer else { return false };
+        let method = module.symbol("consume").and_then(|name| module.classes[nodes[usize::from(*consumer)].class].method(name));
+        method.is_some_and(|method| module.functions[usize::from(method)].parameters.len() == 2)
+    };
+    let consumers = heap.items(values[TO]).filter(|(kind, _)| kind.is_sequence()).map_or(&values[TO..=TO], |(_, items)| items);
+    let at = nodes[node].at;
+    if consumers.is_empty() || !consumers.iter().all(can_consume) {
+        fail!(at, "Write Queue(to=workers), with a node or a group that has a method consume(self, message).", "请写成 Queue(to=workers)，其中的节点要有方法 consume(self, message)。");
+    }
+    heap.delay(values[REDELIVER]).map_err(|exception| heap.uncaught(exception, at))?;
+    [TO, REDELIVER].into_iter().for_each(|field| nodes[node].fields[field].is_shown = false);
+    Ok(())
+}

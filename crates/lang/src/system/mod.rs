@@ -1,0 +1,216 @@
+//! A program after its top level has run: the nodes, their initial fields and the constants.
+
+mod components;
+mod naming;
+mod parameter;
+mod top_level;
+
+pub use parameter::{Argument, Parameter, ParameterKind};
+
+use crate::bytecode::{Class, Module, NODE_ATTRIBUTES, Reference, Symbol};
+use crate::error::{Error, Location, Result};
+use crate::library::{Component, default_timeout};
+use crate::limits;
+use crate::process::Memory;
+use crate::runtime::exception::{Exception, Outcome};
+use crate::runtime::heap::Heap;
+use crate::runtime::machine::{Machine, Stop, Thread};
+use crate::runtime::pack::{Destination, Packed};
+use crate::runtime::value::{Kind, Store, Value};
+use std::borrow::Cow;
+use std::ops::Range;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use top_level::TopLevel;
+
+#[derive(Debug)]
+pub struct System {
+    pub module: Arc<Module>,
+    pub nodes: Vec<NodeSpec>,
+    pub names: Vec<String>,
+    pub parameters: Vec<Parameter>,
+    /// The longest timeout or sleep that is known before a run, in microseconds.
+    pub longest_wait: u64,
+    constants: Store,
+    globals: Vec<Value>,
+    /// For each line, whether any run of this system has reached it, on any thread.
+    reached: Vec<AtomicBool>,
+}
+
+#[derive(Debug)]
+pub struct NodeSpec {
+    pub component: Option<Component>,
+    pub fields: Vec<Field>,
+    pub actions: Vec<Symbol>,
+    /// The durable fields before the first write.
+    pub initial_disk: Packed,
+    /// Where it is created.
+    pub(crate) at: Location,
+    class: usize,
+    group: Range<u8>,
+    initial: Packed,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct Field {
+    pub name: Symbol,
+    pub is_durable: bool,
+    pub is_shown: bool,
+}
+
+/// A node's fields as an observer sees them. While it is down, only the durable ones differ from their initial values.
+#[derive(Clone, Copy)]
+pub enum Snapshot<'a> {
+    Up(&'a Memory),
+    Down { disk: &'a Packed },
+}
+
+impl System {
+    /// Runs the top level. A parameter without an argument has its default.
+    pub fn new(module: Arc<Module>, arguments: &[Argument]) -> std::result::Result<System, Box<Error>> {
+        let heap = Heap::new(&module.strings, &[], limits::STEPS);
+        let mut machine = Machine { module: &module, heap, globals: vec![Value::Unset; module.globals.len()].into() };
+        let (mut thread, mut top_level) = (Thread::default(), TopLevel::new(&module, arguments));
+        let entered = machine.enter(&mut thread, module.functions.len() as u16 - 1, None, &[]);
+        if let Stop::Uncaught(exception, at) = machine.run(&mut thread, &mut top_level, entered.err().map(Err)) {
+            return Err(machine.heap.uncaught(exception, at));
+        }
+        let Machine { heap, globals, .. } = machine;
+        let TopLevel { mut nodes, mut values, parameters, lines, .. } = top_level;
+        if nodes.is_empty() {
+            fail!(Location::START, "There are no nodes. Define “class Client(Node):” and create one with “client = Client()”.", "还没有节点。请定义“class Client(Node):”，再用“client = Client()”创建。");
+        }
+        components::connect(&module, &heap, &mut nodes, &mut values)?;
+        for (node, values) in nodes.iter_mut().zip(&values) {
+            let packed = heap.pack(values, Destination::Storage).and_then(|all| Ok((all, node.pack_durable(&heap, values)?)));
+            (node.initial, node.initial_disk) = packed.map_err(|exception| heap.uncaught(exception, node.at))?;
+        }
+        let names = naming::names(&module, &heap, &globals, &nodes)?;
+        let durations = globals.iter().chain(values.iter().flatten()).filter_map(|value| heap.delay(*value).ok());
+        let defaults = nodes.iter().map(|node| default_timeout(node.component));
+        let longest_wait = durations.chain(defaults).fold(module.longest_literal as u64, u64::max);
+        let constants = Store { text: [&*module.strings.text, &heap.own.text].concat(), objects: heap.own.objects };
+        let reached = (0..=module.source.lines().count() as u16).map(|line| lines.contains(&line).into()).collect();
+        let globals = globals.into_owned();
+        let system = System { module, nodes, names, parameters, longest_wait, constants, globals, reached };
+        system.module.references.iter().try_for_each(|reference| system.check(reference))?;
+        Ok(system)
+    }
+
+    /// Checks `variable.name`, if the variable holds a node or a group.
+    fn check(&self, &Reference { global, name, site, class, at }: &Reference) -> Result<()> {
+        let (module, heap, value) = (&*self.module, self.heap(limits::STEPS), self.globals[usize::from(global)]);
+        let node = match (value, heap.items(value)) {
+            (Value::Node(node), _) => node,
+            (_, Some((Kind::Group, [Value::Node(node), ..]))) if site.is_some() && !matches!(module.name(name), "index" | "count") => *node,
+            _ => return Ok(()),
+        };
+        let is_foreign = class.is_some_and(|class| class != self.nodes[usize::from(node)].class);
+        let problem = match (site, self.field_index(node, name)) {
+            (Some(site), _) => return module.check_call(self.class(node).find_method(module, name, at)?, site, at),
+            (None, Ok(_)) if is_foreign => self.foreign_field(node, name),
+            (None, Err(unknown)) if !NODE_ATTRIBUTES.contains(&module.name(name)) => unknown,
+            (None, _) => return Ok(()),
+        };
+        Err(heap.uncaught(problem, at))
+    }
+
+    pub(crate) fn heap(&self, run_steps: u32) -> Heap<'_> {
+        Heap::new(&self.constants, &self.names, run_steps)
+    }
+
+    pub(crate) fn machine(&self, run_steps: u32) -> Machine<'_> {
+        Machine { module: &self.module, heap: self.heap(run_steps), globals: Cow::Borrowed(&self.globals) }
+    }
+
+    pub(crate) fn class(&self, node: u8) -> &Class {
+        &self.module.classes[self.nodes[usize::from(node)].class]
+    }
+
+    pub fn class_name(&self, node: u8) -> &str {
+        self.module.name(self.class(node).name)
+    }
+
+    pub fn component(&self, node: u8) -> Option<Component> {
+        self.nodes[usize::from(node)].component
+    }
+
+    pub(crate) fn field_index(&self, node: u8, name: Symbol) -> Outcome<usize> {
+        self.nodes[usize::from(node)].field_index(&self.module, name)
+    }
+
+    /// A field's index, or else the value of one of [`NODE_ATTRIBUTES`].
+    pub(crate) fn member(&self, heap: &mut Heap, node: u8, name: Symbol) -> Outcome<std::result::Result<usize, Value>> {
+        let spec = &self.nodes[usize::from(node)];
+        if let Some(index) = spec.fields.iter().position(|field| field.name == name) {
+            return Ok(Ok(index));
+        }
+        Ok(Err(match self.module.name(name) {
+            "name" => heap.string(&self.names[usize::from(node)])?,
+            "number" => Value::Int(i64::from(node - spec.group.start) + 1),
+            "peers" => heap.object(Kind::Group, spec.group.clone().filter(|peer| *peer != node).map(Value::Node).collect())?,
+            _ => return self.field_index(node, name).map(Ok),
+        }))
+    }
+
+    pub(crate) fn foreign_field(&self, node: u8, name: Symbol) -> Exception {
+        let (owner, name) = (&self.names[usize::from(node)], self.module.name(name));
+        Exception::fatal(faultline_text::say!(
+            "{owner}.{name} is in another node's memory, which only properties can read. Call a method of {owner}.",
+            "{owner}.{name} 在另一个节点的内存中，只有性质可以直接读取。请调用 {owner} 的方法。"
+        ))
+    }
+
+    pub(crate) fn unpack_fields(&self, heap: &mut Heap, node: u8, snapshot: Snapshot) -> Vec<Value> {
+        let spec = &self.nodes[usize::from(node)];
+        match snapshot {
+            Snapshot::Up(memory) => heap.unpack(&memory.packed),
+            Snapshot::Down { disk } => {
+                let mut values = heap.unpack(&spec.initial);
+                let durable = values.iter_mut().zip(&spec.fields).filter(|(_, field)| field.is_durable);
+                durable.zip(heap.unpack(disk)).for_each(|((value, _), stored)| *value = stored);
+                values
+            }
+        }
+    }
+
+    /// The fields that pictures show, each with its value.
+    pub fn shown_fields(&self, node: u8, snapshot: Snapshot) -> Vec<(&str, String)> {
+        let mut heap = self.heap(0);
+        let fields = self.nodes[usize::from(node)].fields.iter().zip(self.unpack_fields(&mut heap, node, snapshot));
+        fields.filter(|(field, _)| field.is_shown).map(|(field, value)| (self.module.name(field.name), heap.shown(value))).collect()
+    }
+
+    pub(crate) fn reach(&self, line: u16) {
+        // Reading first keeps the cache line shared between the threads of a search.
+        if let Some(is_reached) = self.reached.get(usize::from(line)).filter(|it| !it.load(Ordering::Relaxed)) {
+            is_reached.store(true, Ordering::Relaxed);
+        }
+    }
+
+    /// The lines with a statement that no run of this system has executed so far.
+    pub fn unreached_lines(&self) -> Vec<u16> {
+        let is_unreached = |line: &u16| !self.reached[usize::from(*line)].load(Ordering::Relaxed) && self.module.statement_lines.contains(line);
+        (0..self.reached.len() as u16).filter(is_unreached).collect()
+    }
+}
+
+impl NodeSpec {
+    pub fn has_disk(&self) -> bool {
+        self.fields.iter().any(|field| field.is_durable)
+    }
+
+    pub(crate) fn pack_durable(&self, heap: &Heap, values: &[Value]) -> Outcome<Packed> {
+        let durable = values.iter().zip(&self.fields).filter(|(_, field)| field.is_durable).map(|(value, _)| *value);
+        heap.pack(&durable.collect::<crate::runtime::arguments::Values>(), Destination::Storage)
+    }
+
+    fn field_index(&self, module: &Module, name: Symbol) -> Outcome<usize> {
+        self.fields.iter().position(|field| field.name == name).ok_or_else(|| self.unknown_field(module, module.name(name)))
+    }
+
+    pub(crate) fn unknown_field(&self, module: &Module, name: &str) -> Exception {
+        let known = &mut self.fields.iter().map(|field| field.name);
+        Exception::fatal(module.classes[self.class].unknown_field(module, known, name, self.at).message)
+    }
+}
