@@ -39,7 +39,19 @@ pub enum Binary {
 impl Binary {
     const WORDS: [(&str, Binary); 11] = {
         use Binary::*;
-        [("+", Add), ("-", Subtract), ("*", Multiply), ("//", Divide), ("%", Modulo), ("**", Power), ("&", And), ("|", Or), ("^", Xor), ("<<", ShiftLeft), (">>", ShiftRight)]
+        [
+            ("+", Add),
+            ("-", Subtract),
+            ("*", Multiply),
+            ("//", Divide),
+            ("%", Modulo),
+            ("**", Power),
+            ("&", And),
+            ("|", Or),
+            ("^", Xor),
+            ("<<", ShiftLeft),
+            (">>", ShiftRight),
+        ]
     };
 
     pub fn of(word: &str) -> Option<Binary> {
@@ -191,7 +203,8 @@ impl Class {
 
     pub fn find_method(&self, module: &Module, method: Symbol, at: Location) -> Result<u16> {
         self.method(method).ok_or_else(|| {
-            let known: Vec<&str> = self.methods.iter().map(|(own, _)| module.name(*own)).filter(|own| !own.starts_with('_')).collect();
+            let known: Vec<&str> =
+                self.methods.iter().map(|(own, _)| module.name(*own)).filter(|own| !own.starts_with('_')).collect();
             let (class, name, list) = (module.name(self.name), module.name(method), known.join(", "));
             let fix = match self.component {
                 Some(_) => say!("Its methods are {list}", "可用的方法有 {list}"),
@@ -202,11 +215,19 @@ impl Class {
     }
 
     /// `fields` are those of the node, which for a database include its tables.
-    pub fn unknown_field(&self, module: &Module, fields: &mut dyn Iterator<Item = Symbol>, name: &str, at: Location) -> Box<Error> {
+    pub fn unknown_field(
+        &self,
+        module: &Module,
+        fields: &mut dyn Iterator<Item = Symbol>,
+        name: &str,
+        at: Location,
+    ) -> Box<Error> {
         let known: Vec<&str> = fields.map(|field| module.name(field)).filter(|own| !own.starts_with('_')).collect();
         let (class, list) = (module.name(self.name), known.join(", "));
         let fix = match self.component {
-            Some(Component::Database) => say!("Declare the table: Database({name}={{}})", "请声明这张表：Database({name}={{}})"),
+            Some(Component::Database) => {
+                say!("Declare the table: Database({name}={{}})", "请声明这张表：Database({name}={{}})")
+            }
             Some(_) => say!("Its fields are {list}", "可用的字段有 {list}"),
             None => say!("Declare it in the class, as in “{name} = None”", "请在类中声明，如“{name} = None”"),
         };

@@ -29,9 +29,15 @@ struct Observer<'a, 's> {
 
 impl System {
     /// Evaluates a property, and takes its cost from `run_steps`. One that raises is not true.
-    pub fn evaluate<'s>(&self, index: usize, snapshot: &dyn Fn(u8) -> Snapshot<'s>, run_steps: &mut u32) -> Result<(), Failure> {
+    pub fn evaluate<'s>(
+        &self,
+        index: usize,
+        snapshot: &dyn Fn(u8) -> Snapshot<'s>,
+        run_steps: &mut u32,
+    ) -> Result<(), Failure> {
         let property = &self.module.properties[index];
-        let mut observer = Observer { system: self, snapshot, nodes: Vec::new(), read: Vec::new(), line: property.at.line };
+        let mut observer =
+            Observer { system: self, snapshot, nodes: Vec::new(), read: Vec::new(), line: property.at.line };
         let (mut machine, mut thread) = (self.machine(*run_steps), Thread::default());
         let entered = machine.enter(&mut thread, property.function, None, &[]);
         let stop = machine.run(&mut thread, &mut observer, entered.err().map(Err));
@@ -40,19 +46,27 @@ impl System {
         let message = match stop {
             Stop::Returned(value) if heap.truth(value) => return Ok(()),
             // Nothing shows why a state has not been reached yet.
-            Stop::Returned(_) if property.kind == PropertyKind::Sometimes => return Err(Failure { line: observer.line, why: Text::NONE }),
+            Stop::Returned(_) if property.kind == PropertyKind::Sometimes => {
+                return Err(Failure { line: observer.line, why: Text::NONE });
+            }
             Stop::Returned(_) | Stop::Suspended => String::new(),
-            Stop::Uncaught(Exception::Raised(raised), _) if matches!(heap.raised(raised), Some((ExceptionKind::AssertionError, _))) => heap.shown(raised),
+            Stop::Uncaught(Exception::Raised(raised), _)
+                if matches!(heap.raised(raised), Some((ExceptionKind::AssertionError, _))) =>
+            {
+                heap.shown(raised)
+            }
             Stop::Uncaught(exception, at) => {
                 let (name, line, error) = (&property.name, at.line, heap.uncaught(exception, at).message);
-                let why = say!("{name}() raises an error on line {line}: {error}", "{name}() 在第 {line} 行出错：{error:#}");
+                let why =
+                    say!("{name}() raises an error on line {line}: {error}", "{name}() 在第 {line} 行出错：{error:#}");
                 return Err(Failure { line, why });
             }
         };
         let field = |(node, name, value): &(u8, Symbol, Value)| {
             format!("{}.{} = {}", self.names[usize::from(*node)], self.module.name(*name), heap.shown(*value))
         };
-        let fields: Vec<String> = observer.read[observer.read.len().saturating_sub(FIELDS_LISTED)..].iter().map(field).collect();
+        let fields: Vec<String> =
+            observer.read[observer.read.len().saturating_sub(FIELDS_LISTED)..].iter().map(field).collect();
         let (line, details) = (observer.line, if message.is_empty() { fields.join(", ") } else { message });
         let why = match details.is_empty() {
             true => say!("line {line} is false", "第 {line} 行不成立"),

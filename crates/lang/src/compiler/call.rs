@@ -21,7 +21,10 @@ const CONSUMERS: &str = "dict enumerate list max min set sorted sum tuple zip ex
 const ELEMENT: &str = "$";
 
 fn keyword<'e>(arguments: &'e [Argument], wanted: &str) -> Option<&'e Expression> {
-    arguments.iter().find(|argument| argument.keyword.as_ref().is_some_and(|name| name.text == wanted)).map(|it| &it.value)
+    arguments
+        .iter()
+        .find(|argument| argument.keyword.as_ref().is_some_and(|name| name.text == wanted))
+        .map(|it| &it.value)
 }
 
 fn usage(at: Location, example: &str) -> Box<Error> {
@@ -34,7 +37,9 @@ impl Compiler<'_> {
         match &source.form {
             Form::Comprehension(None, item, clauses) => self.comprehension(Kind::List, item, clauses),
             Form::Call(callee, arguments) => match &callee.form {
-                Form::Name(name) if self.lookup(name) == Some(Definition::Builtin) => self.builtin(name, arguments, callee.at),
+                Form::Name(name) if self.lookup(name) == Some(Definition::Builtin) => {
+                    self.builtin(name, arguments, callee.at)
+                }
                 _ => self.expression(source),
             },
             _ => self.expression(source),
@@ -45,7 +50,8 @@ impl Compiler<'_> {
         for Argument { keyword, value } in arguments {
             if are_consumed && keyword.is_none() { self.iterable(value)? } else { self.expression(value)? }
         }
-        let keywords: Vec<&str> = arguments.iter().filter_map(|argument| Some(&*argument.keyword.as_ref()?.text)).collect();
+        let keywords: Vec<&str> =
+            arguments.iter().filter_map(|argument| Some(&*argument.keyword.as_ref()?.text)).collect();
         Ok(self.site(arguments.len() - keywords.len(), &keywords))
     }
 
@@ -54,11 +60,19 @@ impl Compiler<'_> {
         let name = match &callee.form {
             Form::Name(name) => name,
             Form::Attribute(receiver, name) => return self.method_call(receiver, name, arguments, at),
-            _ => fail!(at, "Only functions and methods can be called. Check for a missing comma or operator.", "只能调用函数或方法。请检查是否漏了逗号或运算符。"),
+            _ => fail!(
+                at,
+                "Only functions and methods can be called. Check for a missing comma or operator.",
+                "只能调用函数或方法。请检查是否漏了逗号或运算符。"
+            ),
         };
         let op = match (self.resolve(name, at)?, arguments) {
             (Definition::Builtin, _) if ITERATORS.contains(&&**name) => {
-                fail!(at, "Loop over {name}(…) directly, or write list({name}(…)).", "请直接遍历 {name}(…)，或写成 list({name}(…))。")
+                fail!(
+                    at,
+                    "Loop over {name}(…) directly, or write list({name}(…)).",
+                    "请直接遍历 {name}(…)，或写成 list({name}(…))。"
+                )
             }
             (Definition::Builtin, _) => return self.builtin(name, arguments, at),
             (Definition::Class(class), _) => return self.construct(class, false, arguments, at),
@@ -68,9 +82,15 @@ impl Compiler<'_> {
                 Op::Call(function, site)
             }
             (Definition::Exception(kind), []) => (self.constant(Value::Unset), Op::Exception(kind)).1,
-            (Definition::Exception(kind), [Argument { keyword: None, value }]) => self.expression(value).map(|()| Op::Exception(kind))?,
+            (Definition::Exception(kind), [Argument { keyword: None, value }]) => {
+                self.expression(value).map(|()| Op::Exception(kind))?
+            }
             (Definition::Exception(_), _) => return Err(usage(at, "Failed(\"reason\")")),
-            _ => fail!(at, "“{name}” is a variable, not a function. Call one of its methods, or rename it.", "“{name}”是变量，不是函数。请调用它的方法，或换一个变量名。"),
+            _ => fail!(
+                at,
+                "“{name}” is a variable, not a function. Call one of its methods, or rename it.",
+                "“{name}”是变量，不是函数。请调用它的方法，或换一个变量名。"
+            ),
         };
         self.emit_at(at, &[op]);
         Ok(())
@@ -78,7 +98,11 @@ impl Compiler<'_> {
 
     fn construct(&mut self, class: u8, is_group: bool, arguments: &[Argument], at: Location) -> Result<()> {
         if self.body.class.is_some() {
-            fail!(at, "Nodes cannot be created during a run. Create this one at the top level.", "运行期间不能创建节点。请在顶层创建。");
+            fail!(
+                at,
+                "Nodes cannot be created during a run. Create this one at the top level.",
+                "运行期间不能创建节点。请在顶层创建。"
+            );
         }
         let site = self.arguments(arguments, false)?;
         self.emit_at(at, &[Op::Construct(class, is_group, site)]);
@@ -101,7 +125,11 @@ impl Compiler<'_> {
         let classes = || module.classes.iter().filter(|class| class.method(method).is_some());
         let is_implicit = matches!(name, "transaction" | "begin" | "commit" | "rollback");
         if is_implicit && classes().all(|class| class.component.is_some()) {
-            fail!(at, "Write “with db.transaction() as tx:”. Leaving the block commits, and an exception rolls back.", "请写成“with db.transaction() as tx:”：离开 with 块即提交，抛出异常则回滚。");
+            fail!(
+                at,
+                "Write “with db.transaction() as tx:”. Leaving the block commits, and an exception rolls back.",
+                "请写成“with db.transaction() as tx:”：离开 with 块即提交，抛出异常则回滚。"
+            );
         }
         if self.is_library || classes().next().is_some() || methods::names(None).any(|own| own == name) {
             return Ok(());
@@ -116,19 +144,32 @@ impl Compiler<'_> {
         let positional = arguments.iter().take_while(|argument| argument.keyword.is_none()).count();
         let first = arguments.first().filter(|_| positional > 0).map(|argument| &argument.value.form);
         let site = match (name, first) {
-            ("durable", _) => fail!(at, "durable(…) declares a field in a class, as in “count = durable(0)”.", "durable(…) 只用于在类中声明字段，如 count = durable(0)。"),
-            ("param", _) => fail!(at, "param(…) needs a top-level line of its own, as in “RETRIES = param(3)”.", "param(…) 需在顶层单独写一行，如 RETRIES = param(3)。"),
-            ("many", first) => match first.and_then(|form| if let Form::Name(class) = form { self.lookup(class) } else { None }) {
-                Some(Definition::Class(class)) => return self.construct(class, true, &arguments[1..], at),
-                _ => return Err(usage(at, "many(Worker, 3)")),
-            },
+            ("durable", _) => fail!(
+                at,
+                "durable(…) declares a field in a class, as in “count = durable(0)”.",
+                "durable(…) 只用于在类中声明字段，如 count = durable(0)。"
+            ),
+            ("param", _) => fail!(
+                at,
+                "param(…) needs a top-level line of its own, as in “RETRIES = param(3)”.",
+                "param(…) 需在顶层单独写一行，如 RETRIES = param(3)。"
+            ),
+            ("many", first) => {
+                match first.and_then(|form| if let Form::Name(class) = form { self.lookup(class) } else { None }) {
+                    Some(Definition::Class(class)) => return self.construct(class, true, &arguments[1..], at),
+                    _ => return Err(usage(at, "many(Worker, 3)")),
+                }
+            }
             ("wait_until", Some(Form::Lambda(parameters, condition)))
-                if parameters.is_empty() && arguments.len() == 1 + usize::from(keyword(arguments, "timeout").is_some()) =>
+                if parameters.is_empty()
+                    && arguments.len() == 1 + usize::from(keyword(arguments, "timeout").is_some()) =>
             {
                 return self.wait_until(condition, keyword(arguments, "timeout"), at);
             }
             ("wait_until", _) => return Err(usage(at, "wait_until(lambda: self.ready, timeout=seconds(5))")),
-            ("any" | "all", Some(_)) if arguments.len() == 1 => return self.quantifier(name == "any", &arguments[0].value),
+            ("any" | "all", Some(_)) if arguments.len() == 1 => {
+                return self.quantifier(name == "any", &arguments[0].value);
+            }
             ("any" | "all", _) => return Err(usage(at, "all(x > 0 for x in items)")),
             ("next", Some(Form::Comprehension(None, item, clauses))) if (positional, arguments.len()) == (2, 2) => {
                 return self.first_of(item, clauses, &arguments[1].value);
@@ -149,7 +190,9 @@ impl Compiler<'_> {
     }
 
     fn type_test(&mut self, arguments: &[Argument], at: Location) -> Result<Site> {
-        let [Argument { value, .. }, Argument { keyword: None, value: Expression { form: Form::Name(class), .. } , .. }] = arguments else {
+        let [Argument { value, .. }, Argument { keyword: None, value: Expression { form: Form::Name(class), .. }, .. }] =
+            arguments
+        else {
             return Err(usage(at, "isinstance(row, dict)"));
         };
         if !matches!(&**class, "bool" | "int" | "str" | "list" | "tuple" | "set" | "dict" | "Node") {
@@ -167,7 +210,9 @@ impl Compiler<'_> {
         match items {
             [only] => self.iterable(&only.value).map(|()| self.emit(&[Op::Spread]))?,
             _ if name == "sorted" => return Err(usage(items[0].value.at, "sorted(items, key=len, reverse=True)")),
-            _ => items.iter().try_for_each(|item| self.operation(std::slice::from_ref(&item.value), item.value.at, Op::Add))?,
+            _ => items
+                .iter()
+                .try_for_each(|item| self.operation(std::slice::from_ref(&item.value), item.value.at, Op::Add))?,
         }
         if let Some(key) = keyword(options, "key") {
             return self.keyed(key, options, 1);
@@ -191,7 +236,13 @@ impl Compiler<'_> {
         self.emit(&[Op::Store(local)]);
         match body {
             Some(body) => self.expression(body)?,
-            None => self.call(key, &[Argument { keyword: None, value: Expression { form: Form::Name(ELEMENT.to_owned()), at: key.at, depth: 1 } }])?,
+            None => self.call(
+                key,
+                &[Argument {
+                    keyword: None,
+                    value: Expression { form: Form::Name(ELEMENT.to_owned()), at: key.at, depth: 1 },
+                }],
+            )?,
         }
         self.emit(&[Op::Add, Op::Jump(next)]);
         self.place(end);
@@ -213,7 +264,9 @@ impl Compiler<'_> {
         if let Form::Comprehension(None, item, clauses) = &source.form
             && let Item::Value(value) = &**item
         {
-            self.clauses(clauses, &mut |this| this.operation(std::slice::from_ref(value), value.at, Op::JumpIf(is_any, decided)))?;
+            self.clauses(clauses, &mut |this| {
+                this.operation(std::slice::from_ref(value), value.at, Op::JumpIf(is_any, decided))
+            })?;
         } else {
             self.iterable(source)?;
             let (next, exhausted) = self.begin_loop(source.at)?;
@@ -234,7 +287,9 @@ impl Compiler<'_> {
         let (Item::Value(value) | Item::Spread(value) | Item::Pair(value, _)) = item;
         let end = self.label();
         self.expression(default)?;
-        self.clauses(clauses, &mut |this| this.expression(value).map(|()| this.emit(&[Op::Bury(1), Op::Pop, Op::Jump(end)])))?;
+        self.clauses(clauses, &mut |this| {
+            this.expression(value).map(|()| this.emit(&[Op::Bury(1), Op::Pop, Op::Jump(end)]))
+        })?;
         self.place(end);
         Ok(())
     }
@@ -267,7 +322,8 @@ impl Compiler<'_> {
 impl crate::Module {
     /// Checks a call's arguments against the function's parameters.
     pub(crate) fn check_call(&self, function: u16, site: Site, at: Location) -> Result<()> {
-        let (function, mut arguments) = (&self.functions[usize::from(function)], Arguments::shaped(&self.sites[usize::from(site)]));
+        let (function, mut arguments) =
+            (&self.functions[usize::from(function)], Arguments::shaped(&self.sites[usize::from(site)]));
         if function.is_method {
             arguments.take_options(self);
         }

@@ -14,7 +14,9 @@ use crate::syntax::ast::{self, Argument, Block, Expression, Form, Statement, Sta
 /// Whether the program has a class or a function of this name.
 pub fn defines(program: &[Statement], wanted: &str) -> bool {
     program.iter().any(|statement| match &statement.kind {
-        StatementKind::Class(ast::Class { name, .. }) | StatementKind::Function(ast::Function { name, .. }) => name.text == wanted,
+        StatementKind::Class(ast::Class { name, .. }) | StatementKind::Function(ast::Function { name, .. }) => {
+            name.text == wanted
+        }
         _ => false,
     })
 }
@@ -34,14 +36,19 @@ fn call_of<'e>(expression: &'e Expression, wanted: &str) -> Option<&'e [Argument
 
 fn check_count(count: usize, most: usize, what: &str, at: Location) -> Result<()> {
     if count >= most {
-        fail!(at, "Too many uses of {what}: the limit is {most}. Remove some.", "{what} 最多使用 {most} 次。请删除一些。");
+        fail!(
+            at,
+            "Too many uses of {what}: the limit is {most}. Remove some.",
+            "{what} 最多使用 {most} 次。请删除一些。"
+        );
     }
     Ok(())
 }
 
 impl<'a> Compiler<'a> {
     pub(super) fn program(&mut self, library: &'a [(Component, Block)], program: &'a [Statement]) -> Result<()> {
-        let components = library.iter().flat_map(|(component, block)| block.iter().map(|statement| (Some(*component), statement)));
+        let components =
+            library.iter().flat_map(|(component, block)| block.iter().map(|statement| (Some(*component), statement)));
         let statements: Vec<_> = components.chain(program.iter().map(|statement| (None, statement))).collect();
         for (component, statement) in &statements {
             self.is_library = component.is_some();
@@ -68,7 +75,9 @@ impl<'a> Compiler<'a> {
 
     fn declare(&mut self, statement: &'a Statement, component: Option<Component>) -> Result<()> {
         let (name, definition) = match &statement.kind {
-            StatementKind::Function(function) => (&function.name, Definition::Function(self.declare_function(function, false)?)),
+            StatementKind::Function(function) => {
+                (&function.name, Definition::Function(self.declare_function(function, false)?))
+            }
             StatementKind::Class(class) => (&class.name, Definition::Class(self.declare_class(class, component)?)),
             _ => return Ok(()),
         };
@@ -108,19 +117,32 @@ impl<'a> Compiler<'a> {
             fail!(at, "A method's first parameter must be “self”.", "方法的第一个参数必须是 self。");
         }
         if name == "__init__" {
-            fail!(at, "Nodes have no constructor. Declare fields in the class, as in “count = 0”, and start work in main(self).", "节点没有构造函数。请在类中直接声明字段（如 count = 0），启动逻辑写在 main(self) 中。");
+            fail!(
+                at,
+                "Nodes have no constructor. Declare fields in the class, as in “count = 0”, and start work in main(self).",
+                "节点没有构造函数。请在类中直接声明字段（如 count = 0），启动逻辑写在 main(self) 中。"
+            );
         }
         let mut parameters = Vec::new();
         for (parameter, default) in &function.parameters {
             let text = &*parameter.text;
             if is_method && CALL_OPTIONS.contains(&text) {
-                fail!(parameter.at, "“{text}” is an option of every call between nodes. Rename this parameter.", "“{text}”是节点间调用的选项。请换一个参数名。");
+                fail!(
+                    parameter.at,
+                    "“{text}” is an option of every call between nodes. Rename this parameter.",
+                    "“{text}”是节点间调用的选项。请换一个参数名。"
+                );
             }
             parameters.push((self.intern(text), default.as_ref().map(|_| self.hidden_global())));
         }
         let is_automatic = function.decorator.is_some() || (is_method && name == "main");
-        if is_automatic && function.parameters.iter().skip(usize::from(is_method)).any(|(_, default)| default.is_none()) {
-            fail!(at, "{name}() is called without arguments. Remove its parameters.", "{name}() 被调用时不带参数。请删除它的参数。");
+        if is_automatic && function.parameters.iter().skip(usize::from(is_method)).any(|(_, default)| default.is_none())
+        {
+            fail!(
+                at,
+                "{name}() is called without arguments. Remove its parameters.",
+                "{name}() 被调用时不带参数。请删除它的参数。"
+            );
         }
         self.module.functions.push(Function::new(symbol, parameters, is_method));
         let Some(decorator) = &function.decorator else { return Ok(index) };
@@ -129,10 +151,20 @@ impl<'a> Compiler<'a> {
             ("eventually", false) => PropertyKind::Eventually,
             ("sometimes", false) => PropertyKind::Sometimes,
             ("action", true) => return Ok(index),
-            _ => fail!(decorator.at, "Use @always, @eventually or @sometimes on a top-level function, and @action on a method.", "顶层函数可用 @always、@eventually 或 @sometimes，方法可用 @action。"),
+            _ => fail!(
+                decorator.at,
+                "Use @always, @eventually or @sometimes on a top-level function, and @action on a method.",
+                "顶层函数可用 @always、@eventually 或 @sometimes，方法可用 @action。"
+            ),
         };
         check_count(self.module.properties.len(), limits::PROPERTIES, "@always, @eventually, @sometimes", at)?;
-        self.module.properties.push(Property { name: name.to_owned(), kind, docstring: docstring(&function.body), at, function: index });
+        self.module.properties.push(Property {
+            name: name.to_owned(),
+            kind,
+            docstring: docstring(&function.body),
+            at,
+            function: index,
+        });
         Ok(index)
     }
 
@@ -145,14 +177,19 @@ impl<'a> Compiler<'a> {
                 (StatementKind::Pass | StatementKind::Expression(Expression { form: Form::Str(_), .. }), _) => continue,
                 (StatementKind::Function(function), _) => (&*function.name.text, function.name.at),
                 (_, Some((text, at, _))) => (text, at),
-                _ => fail!(statement.at, "A class holds only fields, one per line as in “count = 0”, and methods.", "类中只能有方法和字段，字段每行一个，如 count = 0。"),
+                _ => fail!(
+                    statement.at,
+                    "A class holds only fields, one per line as in “count = 0”, and methods.",
+                    "类中只能有方法和字段，字段每行一个，如 count = 0。"
+                ),
             };
             let name = self.intern(text);
             if class.method(name).is_some() || class.field(name).is_some() {
                 return Err(duplicate(text, at));
             }
             let StatementKind::Function(function) = &statement.kind else {
-                let is_durable = simple_assignment(statement).is_some_and(|(.., value)| call_of(value, "durable").is_some());
+                let is_durable =
+                    simple_assignment(statement).is_some_and(|(.., value)| call_of(value, "durable").is_some());
                 class.fields.push(FieldDeclaration { name, is_durable, initial: self.hidden_global() });
                 continue;
             };
@@ -169,12 +206,19 @@ impl<'a> Compiler<'a> {
         Ok((self.module.classes.len() - 1) as u8)
     }
 
-    fn define_class(&mut self, class: &'a ast::Class, index: usize, functions: &mut std::ops::RangeFrom<usize>) -> Result<()> {
+    fn define_class(
+        &mut self,
+        class: &'a ast::Class,
+        index: usize,
+        functions: &mut std::ops::RangeFrom<usize>,
+    ) -> Result<()> {
         for (field, (_, at, value)) in class.body.iter().filter_map(simple_assignment).enumerate() {
             match call_of(value, "durable") {
                 None => self.expression(value)?,
                 Some([Argument { keyword: None, value }]) => self.expression(value)?,
-                Some(_) => fail!(value.at, "Give the initial value, as in durable(0).", "请给出初始值，如 durable(0)。"),
+                Some(_) => {
+                    fail!(value.at, "Give the initial value, as in durable(0).", "请给出初始值，如 durable(0)。")
+                }
             }
             self.emit_at(at, &[Op::StoreGlobal(self.module.classes[index].fields[field].initial)]);
         }
@@ -185,7 +229,12 @@ impl<'a> Compiler<'a> {
     }
 
     /// Evaluates the defaults at the top level, and compiles the body.
-    fn define(&mut self, function: &'a ast::Function, functions: &mut std::ops::RangeFrom<usize>, class: Option<usize>) -> Result<()> {
+    fn define(
+        &mut self,
+        function: &'a ast::Function,
+        functions: &mut std::ops::RangeFrom<usize>,
+        class: Option<usize>,
+    ) -> Result<()> {
         let index = functions.next().unwrap_or(0);
         for (number, (_, default)) in function.parameters.iter().enumerate() {
             if let Some((default, global)) = default.as_ref().zip(self.module.functions[index].parameters[number].1) {
@@ -206,7 +255,11 @@ impl<'a> Compiler<'a> {
         let Body { has_assert, has_result, .. } = self.body;
         let is_property = class.is_none() && function.decorator.is_some();
         if is_property && !has_assert && !has_result {
-            fail!(function.name.at, "A property must return whether it holds, or use assert.", "性质必须返回是否成立，或使用 assert。");
+            fail!(
+                function.name.at,
+                "A property must return whether it holds, or use assert.",
+                "性质必须返回是否成立，或使用 assert。"
+            );
         }
         self.body.at = function.name.at;
         self.constant(if is_property && has_assert { Value::Bool(true) } else { Value::None });
@@ -216,8 +269,11 @@ impl<'a> Compiler<'a> {
     }
 
     fn top_level_statement(&mut self, statement: &'a Statement) -> Result<()> {
-        let parameter = simple_assignment(statement).and_then(|(name, at, value)| Some((name, at, value.at, call_of(value, "param")?)));
-        let Some((name, at, call_at, arguments)) = parameter.filter(|_| self.lookup("param") == Some(Definition::Builtin)) else {
+        let parameter = simple_assignment(statement)
+            .and_then(|(name, at, value)| Some((name, at, value.at, call_of(value, "param")?)));
+        let Some((name, at, call_at, arguments)) =
+            parameter.filter(|_| self.lookup("param") == Some(Definition::Builtin))
+        else {
             return self.block(std::slice::from_ref(statement));
         };
         let (index, symbol) = (self.module.parameters.len(), self.intern(name));
@@ -231,5 +287,11 @@ impl<'a> Compiler<'a> {
 }
 
 fn duplicate(name: &str, at: Location) -> Box<crate::Error> {
-    crate::Error::new(at, faultline_text::say!("“{name}” is already defined. Rename one of the two.", "“{name}”已有定义。请重命名其中一个。"))
+    crate::Error::new(
+        at,
+        faultline_text::say!(
+            "“{name}” is already defined. Rename one of the two.",
+            "“{name}”已有定义。请重命名其中一个。"
+        ),
+    )
 }

@@ -51,7 +51,11 @@ impl Compiler<'_> {
 
     pub(super) fn check_size(&self, at: Location) -> Result<()> {
         if self.instructions.max(self.body.labels.len()) > limits::INSTRUCTIONS {
-            fail!(at, "The compiled program is too large. Simplify it, especially nested “finally” blocks.", "编译后的程序过大。请精简，尤其是嵌套的 finally 块。");
+            fail!(
+                at,
+                "The compiled program is too large. Simplify it, especially nested “finally” blocks.",
+                "编译后的程序过大。请精简，尤其是嵌套的 finally 块。"
+            );
         }
         Ok(())
     }

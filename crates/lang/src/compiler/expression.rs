@@ -29,15 +29,27 @@ impl Compiler<'_> {
                 Definition::Global(global) => self.emit(&[Op::LoadGlobal(global)]),
                 Definition::Class(_) => {
                     let variable = name.to_ascii_lowercase();
-                    fail!(at, "{name} is a class. Create a node at the top level with “{variable} = {name}()”, and use that.", "{name} 是类。请在顶层用“{variable} = {name}()”创建节点，再使用该节点。")
+                    fail!(
+                        at,
+                        "{name} is a class. Create a node at the top level with “{variable} = {name}()”, and use that.",
+                        "{name} 是类。请在顶层用“{variable} = {name}()”创建节点，再使用该节点。"
+                    )
                 }
-                _ => fail!(at, "Functions are not values. Call it: {name}(…).", "函数不能当作值使用。请调用它：{name}(…)。"),
+                _ => fail!(
+                    at,
+                    "Functions are not values. Call it: {name}(…).",
+                    "函数不能当作值使用。请调用它：{name}(…)。"
+                ),
             },
-            Form::Attribute(owner, name) => self.field(owner, name, at).map(|field| self.emit_at(at, &[Op::Field(field)]))?,
+            Form::Attribute(owner, name) => {
+                self.field(owner, name, at).map(|field| self.emit_at(at, &[Op::Field(field)]))?
+            }
             Form::Index(parts) => self.operation(&**parts, at, Op::Index)?,
             Form::Slice(parts) => self.operation(&**parts, at, Op::Slice)?,
             Form::Call(callee, arguments) => self.call(callee, arguments)?,
-            Form::Unary(operator, operand) => self.operation(std::slice::from_ref(operand), at, Op::Unary(*operator))?,
+            Form::Unary(operator, operand) => {
+                self.operation(std::slice::from_ref(operand), at, Op::Unary(*operator))?
+            }
             Form::Binary(operator, operands) => self.operation(&**operands, at, Op::Binary(*operator))?,
             Form::Logical(is_or, operands) => {
                 let end = self.label();
@@ -59,8 +71,16 @@ impl Compiler<'_> {
                 items.iter().try_for_each(|item| self.item(item))?;
             }
             Form::Comprehension(Some(kind), item, clauses) => self.comprehension(*kind, item, clauses)?,
-            Form::Comprehension(None, ..) => fail!(at, "A generator cannot be stored or passed on. Use square brackets.", "生成器不能保存或传递。请改用方括号。"),
-            Form::Lambda(..) => fail!(at, "A lambda is allowed only in wait_until(…) and as key=. Use “def”.", "lambda 只能用于 wait_until(…) 和 key=。请改用 def。"),
+            Form::Comprehension(None, ..) => fail!(
+                at,
+                "A generator cannot be stored or passed on. Use square brackets.",
+                "生成器不能保存或传递。请改用方括号。"
+            ),
+            Form::Lambda(..) => fail!(
+                at,
+                "A lambda is allowed only in wait_until(…) and as key=. Use “def”.",
+                "lambda 只能用于 wait_until(…) 和 key=。请改用 def。"
+            ),
         }
         Ok(())
     }
@@ -79,7 +99,9 @@ impl Compiler<'_> {
             self.expression(operand)?;
             match index + 1 == rest.len() {
                 true => self.emit_at(at, &[Op::Compare(*comparison)]),
-                false => self.emit_at(at, &[Op::Copy(0), Op::Bury(2), Op::Compare(*comparison), Op::JumpIf(false, failed)]),
+                false => {
+                    self.emit_at(at, &[Op::Copy(0), Op::Bury(2), Op::Compare(*comparison), Op::JumpIf(false, failed)])
+                }
             }
         }
         if rest.len() > 1 {
@@ -96,7 +118,9 @@ impl Compiler<'_> {
     fn item(&mut self, item: &Item) -> Result<()> {
         let (at, op) = match item {
             Item::Value(value) => self.expression(value).map(|()| (value.at, Op::Add))?,
-            Item::Pair(key, value) => self.expression(key).and_then(|()| self.expression(value)).map(|()| (key.at, Op::Insert))?,
+            Item::Pair(key, value) => {
+                self.expression(key).and_then(|()| self.expression(value)).map(|()| (key.at, Op::Insert))?
+            }
             Item::Spread(values) => self.iterable(values).map(|()| (values.at, Op::Spread))?,
         };
         self.emit_at(at, &[op]);
@@ -109,7 +133,11 @@ impl Compiler<'_> {
     }
 
     /// Compiles `innermost` inside a comprehension's loops and conditions. Their variables are its own.
-    pub(super) fn clauses(&mut self, clauses: &[Clause], innermost: &mut dyn FnMut(&mut Self) -> Result<()>) -> Result<()> {
+    pub(super) fn clauses(
+        &mut self,
+        clauses: &[Clause],
+        innermost: &mut dyn FnMut(&mut Self) -> Result<()>,
+    ) -> Result<()> {
         let Some((clause, rest)) = clauses.split_first() else { return innermost(self) };
         let locals = self.body.locals.len();
         let end = match clause {
@@ -136,7 +164,9 @@ impl Compiler<'_> {
 
     /// The enclosing class, if the expression is its `self`.
     pub(super) fn own_class(&self, owner: &Expression) -> Option<usize> {
-        self.body.class.filter(|_| matches!(&owner.form, Form::Name(name) if self.lookup(name) == Some(Definition::Local(0))))
+        self.body
+            .class
+            .filter(|_| matches!(&owner.form, Form::Name(name) if self.lookup(name) == Some(Definition::Local(0))))
     }
 
     /// Evaluates the owner of a field, and checks the name as far as the owner is known.
@@ -149,7 +179,10 @@ impl Compiler<'_> {
             return Ok(symbol);
         }
         if class.method(symbol).is_some() {
-            return Err(Error::new(at, say!("Functions are not values. Call it: {name}(…).", "函数不能当作值使用。请调用它：{name}(…)。")));
+            return Err(Error::new(
+                at,
+                say!("Functions are not values. Call it: {name}(…).", "函数不能当作值使用。请调用它：{name}(…)。"),
+            ));
         }
         Err(class.unknown_field(&self.module, &mut class.fields.iter().map(|field| field.name), name, at))
     }

@@ -35,14 +35,19 @@ impl Module {
     pub fn compile(source: &str) -> std::result::Result<Module, Box<crate::Error>> {
         let source = normalize(source);
         if source.len() > limits::SOURCE_BYTES {
-            fail!(Location::START, "A program can have at most 16 KB of source. Shorten it.", "程序源码最多 16 KB。请精简。");
+            fail!(
+                Location::START,
+                "A program can have at most 16 KB of source. Shorten it.",
+                "程序源码最多 16 KB。请精简。"
+            );
         }
         let letters: Vec<char> = source.chars().collect();
         let lexer = Lexer::file(&letters, 1)?;
         let program = parse(&lexer.tokens)?;
         let mut library = Vec::new();
         for component in Component::ALL {
-            let is_named = lexer.tokens.iter().any(|token| matches!(&token.kind, Kind::Name(name) if name == component.name()));
+            let is_named =
+                lexer.tokens.iter().any(|token| matches!(&token.kind, Kind::Name(name) if name == component.name()));
             if is_named && !declaration::defines(&program, component.name()) {
                 library.push((component, parse_component(component)?));
             }

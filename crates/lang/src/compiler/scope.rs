@@ -26,7 +26,8 @@ impl Compiler<'_> {
     pub(super) fn lookup(&self, name: &str) -> Option<Definition> {
         let local = self.body.locals.iter().rposition(|own| own == name).map(|local| Definition::Local(local as u8));
         let global = || self.definitions.iter().find(|(own, _)| *own == name && !self.is_library).map(|(_, it)| *it);
-        let is_builtin = || BUILTINS.split(' ').any(|own| own == name) || (self.is_library && LIBRARY_BUILTINS.contains(&name));
+        let is_builtin =
+            || BUILTINS.split(' ').any(|own| own == name) || (self.is_library && LIBRARY_BUILTINS.contains(&name));
         let exception = || ExceptionKind::named(name).map(Definition::Exception);
         local.or_else(global).or_else(exception).or_else(|| is_builtin().then_some(Definition::Builtin))
     }
@@ -38,22 +39,33 @@ impl Compiler<'_> {
                 return Error::unknown(at, name, &[], what, fix);
             }
             let own = self.body.locals.iter().map(String::as_str).chain(self.definitions.iter().map(|(own, _)| *own));
-            let built_in = BUILTINS.split(' ').chain(ExceptionKind::NAMES.split(' ')).chain(Component::ALL.map(Component::name));
+            let built_in =
+                BUILTINS.split(' ').chain(ExceptionKind::NAMES.split(' ')).chain(Component::ALL.map(Component::name));
             let known: Vec<&str> = own.chain(built_in).chain(["True", "False", "None"]).collect();
-            Error::unknown(at, name, &known, what, Text::new("Assign it, or create the node at the top level", "请先赋值，或在顶层创建这个节点"))
+            Error::unknown(
+                at,
+                name,
+                &known,
+                what,
+                Text::new("Assign it, or create the node at the top level", "请先赋值，或在顶层创建这个节点"),
+            )
         })
     }
 
     /// What to write instead of a name that people expect to exist.
     fn advice(&self, name: &str) -> Option<Text> {
         let class = self.body.class.map(|class| &self.module.classes[class]);
-        let is_member = |symbol| class.is_some_and(|class| class.method(symbol).is_some() || class.field(symbol).is_some());
+        let is_member =
+            |symbol| class.is_some_and(|class| class.method(symbol).is_some() || class.field(symbol).is_some());
         Some(match name {
             _ if self.module.symbol(name).is_some_and(is_member) => say!("Write self.{name}", "请写成 self.{name}"),
-            "print" => Text::new("Remove it: the picture shows every field and message", "请删除：图中会显示所有字段和消息"),
-            "random" | "choice" | "choose" | "randint" => {
-                Text::new("There is no randomness. Use @action for something that may happen", "不支持随机数。可能发生的事件请用 @action")
+            "print" => {
+                Text::new("Remove it: the picture shows every field and message", "请删除：图中会显示所有字段和消息")
             }
+            "random" | "choice" | "choose" | "randint" => Text::new(
+                "There is no randomness. Use @action for something that may happen",
+                "不支持随机数。可能发生的事件请用 @action",
+            ),
             "time" | "datetime" => Text::new("Use now() and sleep(seconds(1))", "请使用 now() 和 sleep(seconds(1))"),
             "uuid" | "uuid4" => Text::new("Use unique()", "请使用 unique()"),
             "minutes" | "hours" | "days" => Text::new("Use seconds(…) or ms(…)", "请使用 seconds(…) 或 ms(…)"),
@@ -91,14 +103,18 @@ pub fn assigned<'a>(block: &'a [Statement], names: &mut Vec<(&'a str, Location)>
                 targets(target, names);
                 continue;
             }
-            StatementKind::If { branches, otherwise } => branches.iter().map(|(_, body)| body).chain([otherwise]).collect(),
+            StatementKind::If { branches, otherwise } => {
+                branches.iter().map(|(_, body)| body).chain([otherwise]).collect()
+            }
             StatementKind::While { body, otherwise, .. } => vec![body, otherwise],
             StatementKind::For { target, body, otherwise, .. } => {
                 targets(target, names);
                 vec![body, otherwise]
             }
             StatementKind::Try { body, handlers, otherwise, finally } => {
-                names.extend(handlers.iter().filter_map(|handler| handler.name.as_ref()).map(|name| (&*name.text, name.at)));
+                names.extend(
+                    handlers.iter().filter_map(|handler| handler.name.as_ref()).map(|name| (&*name.text, name.at)),
+                );
                 handlers.iter().map(|handler| &handler.body).chain([body, otherwise, finally]).collect()
             }
             StatementKind::With { name, body, .. } => {

@@ -46,10 +46,18 @@ impl<'a> Compiler<'a> {
                 }
             }
             StatementKind::Augmented { target, operator, value } => self.augmented(target, *operator, value)?,
-            StatementKind::Delete(Expression { form: Form::Index(parts), at, .. }) => self.operation(&**parts, *at, Op::DeleteIndex)?,
-            StatementKind::Delete(other) => fail!(other.at, "“del” removes one item, as in “del rows[key]”.", "del 只能删除单个元素，如 del rows[key]。"),
+            StatementKind::Delete(Expression { form: Form::Index(parts), at, .. }) => {
+                self.operation(&**parts, *at, Op::DeleteIndex)?
+            }
+            StatementKind::Delete(other) => fail!(
+                other.at,
+                "“del” removes one item, as in “del rows[key]”.",
+                "del 只能删除单个元素，如 del rows[key]。"
+            ),
             StatementKind::Return(value) => self.return_statement(value.as_ref(), *at)?,
-            StatementKind::Break | StatementKind::Continue => self.leave_loop(matches!(kind, StatementKind::Break), *at)?,
+            StatementKind::Break | StatementKind::Continue => {
+                self.leave_loop(matches!(kind, StatementKind::Break), *at)?
+            }
             StatementKind::Raise(value) => self.raise(value.as_ref(), *at)?,
             StatementKind::Assert { condition, message } => {
                 let end = self.branch(condition, true)?;
@@ -97,7 +105,11 @@ impl<'a> Compiler<'a> {
             }
             StatementKind::With { resource, name, body } => self.transaction(resource, name, body)?,
             StatementKind::Function(_) | StatementKind::Class(_) => {
-                fail!(*at, "Definitions cannot be nested. Move this to the top level, or make it a method.", "不支持嵌套定义。请移到顶层，或改为方法。")
+                fail!(
+                    *at,
+                    "Definitions cannot be nested. Move this to the top level, or make it a method.",
+                    "不支持嵌套定义。请移到顶层，或改为方法。"
+                )
             }
         }
         Ok(())
@@ -147,7 +159,11 @@ impl<'a> Compiler<'a> {
                 self.emit_at(target.at, &[Op::Unpack(items.len() as u16)]);
                 items.iter().try_for_each(|item| match item {
                     Item::Value(inner) => self.assign(inner),
-                    _ => fail!(target.at, "“*” is not supported in a target. Use a slice.", "赋值目标中不支持“*”。请改用切片。"),
+                    _ => fail!(
+                        target.at,
+                        "“*” is not supported in a target. Use a slice.",
+                        "赋值目标中不支持“*”。请改用切片。"
+                    ),
                 })
             }
             _ => Err(not_assignable(target.at)),
@@ -189,7 +205,11 @@ impl<'a> Compiler<'a> {
 
     fn return_statement(&mut self, value: Option<&Expression>, at: Location) -> Result<()> {
         if !self.body.is_function {
-            fail!(at, "“return” belongs inside a function. Check the indentation.", "return 只能用在函数内。请检查缩进。");
+            fail!(
+                at,
+                "“return” belongs inside a function. Check the indentation.",
+                "return 只能用在函数内。请检查缩进。"
+            );
         }
         match value {
             Some(value) => self.expression(value)?,
@@ -265,14 +285,20 @@ impl<'a> Compiler<'a> {
             _ => None,
         };
         let Some(database) = database else {
-            fail!(resource.at, "“with” only opens transactions. Write “with db.transaction() as tx:”.", "with 只用于事务。请写成“with db.transaction() as tx:”。");
+            fail!(
+                resource.at,
+                "“with” only opens transactions. Write “with db.transaction() as tx:”.",
+                "with 只用于事务。请写成“with db.transaction() as tx:”。"
+            );
         };
         self.expression(database)?;
         self.emit_at(resource.at, &[Op::Transaction(self.body.exits.len() as u8), Op::Copy(0)]);
         let transaction = self.temporary()?;
         self.store(&name.text, name.at)?;
         self.transaction_control(transaction, "begin");
-        self.protected(Exit::Commit { transaction, at: resource.at, handler: self.body.handler }, &mut |this| this.block(body))
+        self.protected(Exit::Commit { transaction, at: resource.at, handler: self.body.handler }, &mut |this| {
+            this.block(body)
+        })
     }
 
     /// Only `commit` waits for its response. The connection keeps the others in order.
@@ -295,7 +321,10 @@ impl<'a> Compiler<'a> {
         let caught = self.body.caught.replace(exception);
         for Handler { classes, name, body } in handlers {
             let (matched, next) = (self.label(), self.label());
-            for class in classes.as_ref().map_or(Ok(vec![ExceptionKind::Exception]), |classes| self.exception_classes(classes))? {
+            for class in classes
+                .as_ref()
+                .map_or(Ok(vec![ExceptionKind::Exception]), |classes| self.exception_classes(classes))?
+            {
                 self.emit(&[Op::Load(exception), Op::Matches(class), Op::JumpIf(true, matched)]);
             }
             self.emit(&[Op::Jump(next)]);
@@ -330,12 +359,18 @@ impl<'a> Compiler<'a> {
 
     fn raise(&mut self, value: Option<&Expression>, at: Location) -> Result<()> {
         match (value, self.body.caught) {
-            (Some(class @ Expression { form: Form::Name(name), .. }), _) if matches!(self.lookup(name), Some(Definition::Exception(_))) => {
+            (Some(class @ Expression { form: Form::Name(name), .. }), _)
+                if matches!(self.lookup(name), Some(Definition::Exception(_))) =>
+            {
                 self.call(class, &[])?;
             }
             (Some(value), _) => self.expression(value)?,
             (None, Some(caught)) => self.emit(&[Op::Load(caught)]),
-            (None, None) => fail!(at, "Say what to raise, as in raise Failed(\"reason\").", "请指明要抛出的异常，如 raise Failed(\"原因\")。"),
+            (None, None) => fail!(
+                at,
+                "Say what to raise, as in raise Failed(\"reason\").",
+                "请指明要抛出的异常，如 raise Failed(\"原因\")。"
+            ),
         }
         self.emit_at(at, &[Op::Raise]);
         Ok(())
@@ -343,5 +378,11 @@ impl<'a> Compiler<'a> {
 }
 
 fn not_assignable(at: Location) -> Box<crate::Error> {
-    crate::Error::new(at, faultline_text::say!("Assign to a variable, a field or an item. To compare, use “==”.", "只能给变量、字段或元素赋值。比较请使用“==”。"))
+    crate::Error::new(
+        at,
+        faultline_text::say!(
+            "Assign to a variable, a field or an item. To compare, use “==”.",
+            "只能给变量、字段或元素赋值。比较请使用“==”。"
+        ),
+    )
 }

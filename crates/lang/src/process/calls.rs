@@ -25,11 +25,21 @@ fn only(heap: &mut Heap, packed: &Packed) -> Value {
 impl Turn<'_> {
     pub(super) fn send(&mut self, heap: &Heap, to: u8, message: Message) -> Outcome<()> {
         heap.spend(limits::MESSAGE_STEPS)?;
-        if to == self.process.me { self.loopback.push_back(message) } else { self.report.sends.push((to, message)) }
+        if to == self.process.me {
+            self.loopback.push_back(message)
+        } else {
+            self.report.sends.push((to, message))
+        }
         Ok(())
     }
 
-    pub(super) fn call(&mut self, heap: &mut Heap, receiver: Value, method: Symbol, mut arguments: Arguments) -> Outcome<Option<Value>> {
+    pub(super) fn call(
+        &mut self,
+        heap: &mut Heap,
+        receiver: Value,
+        method: Symbol,
+        mut arguments: Arguments,
+    ) -> Outcome<Option<Value>> {
         let (module, me) = (&*self.system.module, self.process.me);
         let [wait, timeout, need] = arguments.take_options(module);
         let waits = heap.truth(wait.or(Value::Bool(true)));
@@ -51,21 +61,33 @@ impl Turn<'_> {
         let Some(call) = call.filter(|_| need > 0) else {
             return Ok(Some(if waits { heap.object(Kind::Dict, Vec::new())? } else { Value::None }));
         };
-        let default = || members(callees).map(|callee| default_timeout(self.system.component(callee))).max().unwrap_or(0);
+        let default =
+            || members(callees).map(|callee| default_timeout(self.system.component(callee))).max().unwrap_or(0);
         let timeout = if timeout == Value::Unset { default() } else { heap.delay(timeout)? };
         let quorum = is_group.then_some(Quorum { need, responses: Vec::new() });
-        self.suspend(Wait::Response { number: call.number, method, from: callees, quorum }, Some((TimerKind::Timeout, timeout)))
+        self.suspend(
+            Wait::Response { number: call.number, method, from: callees, quorum },
+            Some((TimerKind::Timeout, timeout)),
+        )
     }
 
     /// The nodes that a call goes to, and whether its result is a dict.
     fn callees(&self, heap: &Heap, receiver: Value, need: Value) -> Outcome<(u16, bool)> {
-        let bit = |node: u8| 1 << self.process.routes.iter().find(|(old, _)| *old == node).map_or(node, |(_, new)| *new);
+        let bit =
+            |node: u8| 1 << self.process.routes.iter().find(|(old, _)| *old == node).map_or(node, |(_, new)| *new);
         match receiver {
-            Value::Node(_) | Value::Transaction { .. } if need != Value::Unset => fatal!("“need” applies only to a call to a group. Remove it.", "need 只适用于对节点组的调用。请删除。"),
+            Value::Node(_) | Value::Transaction { .. } if need != Value::Unset => {
+                fatal!("“need” applies only to a call to a group. Remove it.", "need 只适用于对节点组的调用。请删除。")
+            }
             Value::Node(node) | Value::Transaction { database: node, .. } => Ok((bit(node), false)),
             _ => {
                 heap.spend(heap.contents(receiver).len())?;
-                Ok((heap.contents(receiver).iter().fold(0, |all, item| if let Value::Node(node) = item { all | bit(*node) } else { all }), true))
+                Ok((
+                    heap.contents(receiver)
+                        .iter()
+                        .fold(0, |all, item| if let Value::Node(node) = item { all | bit(*node) } else { all }),
+                    true,
+                ))
             }
         }
     }
@@ -73,8 +95,13 @@ impl Turn<'_> {
     /// Binds at the caller, so that a mistake is reported on its line.
     fn bind(&self, callee: u8, method: Symbol, arguments: &Arguments) -> Outcome<Values> {
         let module = &*self.system.module;
-        let function = self.system.class(callee).find_method(module, method, Location::START).map_err(|error| Exception::fatal(error.message))?;
-        Arguments { positional: arguments.positional.clone(), keywords: arguments.keywords.clone() }.bind(module, &module.functions[usize::from(function)])
+        let function = self
+            .system
+            .class(callee)
+            .find_method(module, method, Location::START)
+            .map_err(|error| Exception::fatal(error.message))?;
+        Arguments { positional: arguments.positional.clone(), keywords: arguments.keywords.clone() }
+            .bind(module, &module.functions[usize::from(function)])
     }
 
     pub(super) fn transaction(&self, database: u8, number: u32) -> Outcome<Value> {
@@ -111,7 +138,8 @@ impl Turn<'_> {
             return Ok(());
         };
         let mut is_group = false;
-        if let Wait::Response { from: outstanding, quorum: Some(Quorum { need, responses }), .. } = &mut self.process.tasks[index].wait
+        if let Wait::Response { from: outstanding, quorum: Some(Quorum { need, responses }), .. } =
+            &mut self.process.tasks[index].wait
             && !matches!(message.body, Body::Misuse { .. })
         {
             (is_group, *outstanding) = (true, *outstanding & !(1 << from));
@@ -141,7 +169,8 @@ impl Turn<'_> {
     pub(super) fn give_up(&self, heap: &mut Heap, task: usize) -> Outcome<Value> {
         match &self.process.tasks[task].wait {
             Wait::Response { quorum: Some(quorum), .. } => {
-                let entries = quorum.responses.iter().flat_map(|(node, value)| [Value::Node(*node), only(heap, value)]).collect();
+                let entries =
+                    quorum.responses.iter().flat_map(|(node, value)| [Value::Node(*node), only(heap, value)]).collect();
                 heap.object(Kind::Dict, entries)
             }
             wait => Err(heap.raise_text(ExceptionKind::Timeout, &self.system.awaited(wait))),

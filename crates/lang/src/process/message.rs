@@ -24,14 +24,29 @@ pub struct Message {
 #[derive(Clone, Debug)]
 pub enum Body {
     /// One-way if there is no call. An omitted argument is packed as unset.
-    Request { call: Option<Call>, arguments: Packed },
-    Response { call: Call, value: Packed },
+    Request {
+        call: Option<Call>,
+        arguments: Packed,
+    },
+    Response {
+        call: Call,
+        value: Packed,
+    },
     /// The handler raised `Failed` or did not catch a `Timeout`.
-    Failure { call: Call, kind: ExceptionKind, message: Packed },
+    Failure {
+        call: Call,
+        kind: ExceptionKind,
+        message: Packed,
+    },
     /// The caller misused a component. That is an error on the caller's line.
-    Misuse { call: Call, message: Text },
+    Misuse {
+        call: Call,
+        message: Text,
+    },
     /// The sender has replaced this Redis primary.
-    SwitchMaster { old: u8 },
+    SwitchMaster {
+        old: u8,
+    },
 }
 
 impl Message {
@@ -57,18 +72,22 @@ impl System {
         let mut only = |packed| heap.unpack(packed).first().map_or_else(String::new, |value| heap.shown(*value));
         match &message.body {
             Body::Response { value, .. } => only(value),
-            Body::Failure { kind, message, .. } => [kind.name(), ": ", &only(message)].concat().trim_end_matches([':', ' ']).to_owned(),
+            Body::Failure { kind, message, .. } => {
+                [kind.name(), ": ", &only(message)].concat().trim_end_matches([':', ' ']).to_owned()
+            }
             Body::Misuse { .. } => "Error".to_owned(),
             Body::SwitchMaster { old } => self.names[usize::from(*old)].clone(),
             Body::Request { arguments, .. } => {
-                let function = self.class(to).method(message.method).map(|function| &module.functions[usize::from(function)]);
+                let function =
+                    self.class(to).method(message.method).map(|function| &module.functions[usize::from(function)]);
                 let parameters = function.into_iter().flat_map(|function| &function.parameters[1..]);
                 let values = heap.unpack(arguments);
-                let shown = |((name, default), value): (&(Symbol, Option<u16>), Value)| match (module.name(*name), default) {
-                    (name, _) if value == Value::Unset || name.starts_with('_') => None,
-                    (name, Some(_)) => Some(format!("{name}={}", heap.shown(value))),
-                    (_, None) => Some(heap.shown(value)),
-                };
+                let shown =
+                    |((name, default), value): (&(Symbol, Option<u16>), Value)| match (module.name(*name), default) {
+                        (name, _) if value == Value::Unset || name.starts_with('_') => None,
+                        (name, Some(_)) => Some(format!("{name}={}", heap.shown(value))),
+                        (_, None) => Some(heap.shown(value)),
+                    };
                 parameters.zip(values).filter_map(shown).collect::<Vec<_>>().join(", ")
             }
         }

@@ -65,7 +65,12 @@ pub enum Wait {
     Sleep,
     Condition,
     /// `from` has one bit for each node that has not responded yet.
-    Response { number: u32, method: Symbol, from: u16, quorum: Option<Quorum> },
+    Response {
+        number: u32,
+        method: Symbol,
+        from: u16,
+        quorum: Option<Quorum>,
+    },
 }
 
 /// The progress of a call to a group.
@@ -198,18 +203,32 @@ impl Process {
     pub fn identify(&self, identity: &mut dyn Identity) {
         let flags = [self.memory.is_some(), self.error.is_some(), self.has_started].map(u8::from);
         let [tasks, routes] = [self.tasks.len(), self.routes.len()].map(|count| count as u8);
-        identity.number(u64::from(self.unique_ids) << 32 | u64::from(u32::from_le_bytes([flags[0] | flags[1] << 1, flags[2], tasks, routes])));
+        identity.number(
+            u64::from(self.unique_ids) << 32
+                | u64::from(u32::from_le_bytes([flags[0] | flags[1] << 1, flags[2], tasks, routes])),
+        );
         identity.call(self.next_call());
         self.routes.iter().for_each(|(old, new)| identity.bytes(&[*old, *new]));
         self.memory.iter().for_each(|memory| memory.packed.identify(identity));
         for task in &self.tasks {
             let (timer, sender) = (task.timer.map_or(0, |kind| 1 + kind as u8), task.sender.unwrap_or(u8::MAX));
             let (wait, from) = match &task.wait {
-                Wait::Response { from, quorum, .. } => (3 + quorum.as_ref().map_or(0, |quorum| 1 + quorum.need as u8), *from),
+                Wait::Response { from, quorum, .. } => {
+                    (3 + quorum.as_ref().map_or(0, |quorum| 1 + quorum.need as u8), *from)
+                }
                 other => (u8::from(matches!(other, Wait::Sleep)), 0),
             };
             let [low, high] = from.to_le_bytes();
-            identity.number(u64::from_le_bytes([task.slot, timer, sender, u8::from(task.call.is_some()), wait, low, high, 0]));
+            identity.number(u64::from_le_bytes([
+                task.slot,
+                timer,
+                sender,
+                u8::from(task.call.is_some()),
+                wait,
+                low,
+                high,
+                0,
+            ]));
             task.call.into_iter().for_each(|call| identity.call(call));
             let Wait::Response { number, quorum, .. } = &task.wait else { continue };
             identity.call(Call { caller: self.me, number: *number });

@@ -41,14 +41,30 @@ struct Condition {
 pub(super) fn take(system: &System, process: &mut Process, event: Event, now: i64) -> Report {
     let mut machine = system.machine(process.steps_left);
     let (report, threads, fields, loopback) = Default::default();
-    let mut turn = Turn { system, process, report, threads, fields, loopback, is_unpacked: matches!(event, Event::Start { .. }), current: 0, condition: None, has_left_condition: false, now };
+    let mut turn = Turn {
+        system,
+        process,
+        report,
+        threads,
+        fields,
+        loopback,
+        is_unpacked: matches!(event, Event::Start { .. }),
+        current: 0,
+        condition: None,
+        has_left_condition: false,
+        now,
+    };
     let result = turn.handle(&mut machine, event);
     let Turn { mut report, process, .. } = turn;
     process.steps_left -= machine.heap.steps_spent();
     if let Err(mut error) = result {
         // A component has no lines, and neither has an error between tasks.
         if error.at.line == 0 {
-            error.at = report.lines.last().map_or(system.nodes[usize::from(process.me)].at, |line| Location { line: *line, column: 1, length: 0 });
+            error.at = report.lines.last().map_or(system.nodes[usize::from(process.me)].at, |line| Location {
+                line: *line,
+                column: 1,
+                length: 0,
+            });
         }
         report = Report { lines: report.lines, ..Report::default() };
         (process.error, process.tasks) = (Some(error.into()), Vec::new());
@@ -65,12 +81,16 @@ impl Turn<'_> {
                 self.fields = self.system.unpack_fields(&mut machine.heap, me, Snapshot::Down { disk });
                 // A node counts as up even if `main` meets an error.
                 self.pack(machine)?;
-                method("main").map_or(Ok(()), |main| self.spawn(main, Vec::new(), None, None)).map_err(between_tasks(machine))?;
+                method("main")
+                    .map_or(Ok(()), |main| self.spawn(main, Vec::new(), None, None))
+                    .map_err(between_tasks(machine))?;
             }
-            Event::Disconnected(peer) => match method("_disconnected").filter(|_| self.system.component(me).is_some()) {
-                Some(handler) => self.start(machine, handler, Some(peer))?,
-                None => self.report.is_ignored = true,
-            },
+            Event::Disconnected(peer) => {
+                match method("_disconnected").filter(|_| self.system.component(me).is_some()) {
+                    Some(handler) => self.start(machine, handler, Some(peer))?,
+                    None => self.report.is_ignored = true,
+                }
+            }
             Event::Action(action) => self.start(machine, action, None)?,
             Event::Timer(timer) => self.fire(machine, timer)?,
             Event::Message { from, message } => self.receive(machine, from, message)?,
@@ -102,18 +122,34 @@ impl Turn<'_> {
         let mut packer = Packer::new(&machine.heap, Destination::Memory);
         packer.values(&self.fields).map_err(between_tasks(machine))?;
         let fields_end = (packer.bytes.len(), packer.times.len());
-        self.threads.iter_mut().try_for_each(|(thread, _)| thread.pack(machine.module, &mut packer)).map_err(between_tasks(machine))?;
-        self.report.disk = spec.has_disk().then(|| spec.pack_durable(&machine.heap, &self.fields)).transpose().map_err(between_tasks(machine))?;
+        self.threads
+            .iter_mut()
+            .try_for_each(|(thread, _)| thread.pack(machine.module, &mut packer))
+            .map_err(between_tasks(machine))?;
+        self.report.disk = spec
+            .has_disk()
+            .then(|| spec.pack_durable(&machine.heap, &self.fields))
+            .transpose()
+            .map_err(between_tasks(machine))?;
         self.process.memory = Some(Memory { packed: packer.finish(), fields_end });
         Ok(())
     }
 
     /// Adds a task, which starts once the running one waits.
-    pub fn spawn(&mut self, method: Symbol, arguments: Vec<Value>, sender: Option<u8>, call: Option<Call>) -> Outcome<()> {
+    pub fn spawn(
+        &mut self,
+        method: Symbol,
+        arguments: Vec<Value>,
+        sender: Option<u8>,
+        call: Option<Call>,
+    ) -> Outcome<()> {
         let (tasks, most) = (&mut self.process.tasks, limits::TASKS);
         let Some(slot) = (0..most as u8).find(|slot| tasks.iter().all(|task| task.slot != *slot)) else {
             let name = self.system.module.name(method);
-            fatal!("{name}() cannot start: this node has {most} unfinished tasks. Send fewer requests, or let them end.", "{name}() 无法启动：该节点已有 {most} 个未结束的任务。请减少请求，或让任务及时结束。");
+            fatal!(
+                "{name}() cannot start: this node has {most} unfinished tasks. Send fewer requests, or let them end.",
+                "{name}() 无法启动：该节点已有 {most} 个未结束的任务。请减少请求，或让任务及时结束。"
+            );
         };
         tasks.push(Task { method, wait: Wait::Ready, line: 0, slot, timer: None, sender, call });
         self.threads.push((Thread::default(), Some(arguments)));
@@ -129,7 +165,9 @@ impl Turn<'_> {
                 self.receive(machine, self.process.me, &message)?;
             } else if let Some(index) = tasks.iter().position(|task| matches!(task.wait, Wait::Ready)) {
                 self.run(machine, index, None)?;
-            } else if let Some(index) = (untried..tasks.len()).find(|index| matches!(tasks[*index].wait, Wait::Condition)) {
+            } else if let Some(index) =
+                (untried..tasks.len()).find(|index| matches!(tasks[*index].wait, Wait::Condition))
+            {
                 self.has_left_condition = false;
                 self.run(machine, index, Some(Ok(Value::Bool(false))))?;
                 if !self.has_left_condition {
@@ -186,28 +224,53 @@ impl Turn<'_> {
     }
 
     /// Responds to the call of a task that has ended.
-    fn finish(&mut self, machine: &mut Machine, task: &Task, result: std::result::Result<Value, (Exception, Location)>) -> Result<()> {
+    fn finish(
+        &mut self,
+        machine: &mut Machine,
+        task: &Task,
+        result: std::result::Result<Value, (Exception, Location)>,
+    ) -> Result<()> {
         let heap = &mut machine.heap;
-        let raised = if let Err((Exception::Raised(value), _)) = result { heap.raised(value).map(|raised| (value, raised)) } else { None };
+        let raised = if let Err((Exception::Raised(value), _)) = result {
+            heap.raised(value).map(|raised| (value, raised))
+        } else {
+            None
+        };
         let body = match (result, raised, task.call) {
-            (Ok(value), _, call) => call.map(|call| heap.pack(&[value], Destination::Message).map(|value| Body::Response { call, value })),
-            (_, Some((value, (kind, message))), call) if kind == ExceptionKind::Timeout || kind.is(ExceptionKind::Failed) => {
+            (Ok(value), _, call) => {
+                call.map(|call| heap.pack(&[value], Destination::Message).map(|value| Body::Response { call, value }))
+            }
+            (_, Some((value, (kind, message))), call)
+                if kind == ExceptionKind::Timeout || kind.is(ExceptionKind::Failed) =>
+            {
                 self.report.uncaught = Some((task.method, kind.name()));
                 // The caller has not timed out itself.
-                let (kind, message) = if kind == ExceptionKind::Timeout { (ExceptionKind::Failed, heap.string(&heap.described(value))) } else { (kind, Ok(message)) };
-                call.map(|call| heap.pack(&[message?], Destination::Message).map(|message| Body::Failure { call, kind, message }))
+                let (kind, message) = if kind == ExceptionKind::Timeout {
+                    (ExceptionKind::Failed, heap.string(&heap.described(value)))
+                } else {
+                    (kind, Ok(message))
+                };
+                call.map(|call| {
+                    heap.pack(&[message?], Destination::Message).map(|message| Body::Failure { call, kind, message })
+                })
             }
-            (Err((exception, at)), _, Some(call)) if at.line == 0 => Some(Ok(Body::Misuse { call, message: heap.uncaught(exception, at).message })),
+            (Err((exception, at)), _, Some(call)) if at.line == 0 => {
+                Some(Ok(Body::Misuse { call, message: heap.uncaught(exception, at).message }))
+            }
             (Err((exception, at)), ..) => return Err(heap.uncaught(exception, at)),
         };
         let Some((body, call)) = body.zip(task.call) else { return Ok(()) };
-        body.and_then(|body| self.send(heap, call.caller, Message { method: task.method, body })).map_err(between_tasks(machine))
+        body.and_then(|body| self.send(heap, call.caller, Message { method: task.method, body }))
+            .map_err(between_tasks(machine))
     }
 
     /// Suspends the running task.
     pub fn suspend(&mut self, wait: Wait, timer: Option<(TimerKind, u64)>) -> Outcome<Option<Value>> {
         if self.condition.is_some() && !matches!(wait, Wait::Condition) {
-            fatal!("The condition of wait_until cannot wait or call another node. Poll in a loop with sleep(…).", "wait_until 的条件中不能等待，也不能调用其他节点。请用循环加 sleep(…) 轮询。");
+            fatal!(
+                "The condition of wait_until cannot wait or call another node. Poll in a loop with sleep(…).",
+                "wait_until 的条件中不能等待，也不能调用其他节点。请用循环加 sleep(…) 轮询。"
+            );
         }
         let task = &mut self.process.tasks[self.current];
         task.wait = wait;
@@ -253,7 +316,8 @@ impl Turn<'_> {
             ("switch_master", Value::Node(old)) => self.announce_failover(heap, old).map(|()| Value::None)?,
             _ => {
                 let (spec, table) = (&system.nodes[me], heap.owned(argument)?);
-                let index = spec.fields.iter().position(|field| field.is_shown && system.module.name(field.name) == table);
+                let index =
+                    spec.fields.iter().position(|field| field.is_shown && system.module.name(field.name) == table);
                 self.fields[index.ok_or_else(|| spec.unknown_field(&system.module, &heap.shown(argument)))?]
             }
         }))
@@ -301,8 +365,14 @@ impl Host for Turn<'_> {
                 self.fields[index] = value;
             }
             Trap::Transaction(database, number) => return self.transaction(database, number).map(Some),
-            Trap::BeginWait(_) if self.condition.is_some() => fatal!("The condition of wait_until cannot wait. Combine the conditions with “and”.", "wait_until 的条件中不能再等待。请用 and 合并条件。"),
-            Trap::BeginWait(timeout) => self.condition = Some(Condition { timeout: (timeout != Value::None).then(|| heap.delay(timeout)).transpose()? }),
+            Trap::BeginWait(_) if self.condition.is_some() => fatal!(
+                "The condition of wait_until cannot wait. Combine the conditions with “and”.",
+                "wait_until 的条件中不能再等待。请用 and 合并条件。"
+            ),
+            Trap::BeginWait(timeout) => {
+                self.condition =
+                    Some(Condition { timeout: (timeout != Value::None).then(|| heap.delay(timeout)).transpose()? })
+            }
             Trap::Park => {
                 let timeout = self.condition.take().and_then(|condition| condition.timeout);
                 return self.suspend(Wait::Condition, timeout.map(|micros| (TimerKind::Timeout, micros)));
@@ -311,7 +381,10 @@ impl Host for Turn<'_> {
                 (self.condition, self.has_left_condition) = (None, true);
                 self.cancel_timer();
             }
-            Trap::Construct { .. } | Trap::Parameter(..) => fatal!("Nodes cannot be created during a run. Create this one at the top level.", "运行期间不能创建节点。请在顶层创建。"),
+            Trap::Construct { .. } | Trap::Parameter(..) => fatal!(
+                "Nodes cannot be created during a run. Create this one at the top level.",
+                "运行期间不能创建节点。请在顶层创建。"
+            ),
         }
         Ok(Some(Value::None))
     }

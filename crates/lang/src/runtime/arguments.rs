@@ -41,12 +41,18 @@ impl Arguments {
     pub fn between(&self, module: &Module, name: &str, least: usize, most: usize) -> Outcome<[Value; 3]> {
         if let Some((keyword, _)) = self.keywords.first() {
             let keyword = module.name(*keyword);
-            fatal!("{name}() has no keyword argument “{keyword}”. Remove it.", "{name}() 没有关键字参数“{keyword}”。请删除。");
+            fatal!(
+                "{name}() has no keyword argument “{keyword}”. Remove it.",
+                "{name}() 没有关键字参数“{keyword}”。请删除。"
+            );
         }
         let given = self.positional.len();
         if !(least..=most).contains(&given) {
             let count = if least == most { most.to_string() } else { format!("{least}–{most}") };
-            fatal!("Wrong number of arguments for {name}(): expected {count}, got {given}.", "{name}() 的参数个数不对：应为 {count} 个，实际为 {given} 个。");
+            fatal!(
+                "Wrong number of arguments for {name}(): expected {count}, got {given}.",
+                "{name}() 的参数个数不对：应为 {count} 个，实际为 {given} 个。"
+            );
         }
         Ok([0, 1, 2].map(|index| self.positional.get(index).copied().unwrap_or(Value::Unset)))
     }
@@ -57,7 +63,10 @@ impl Arguments {
         let mismatch = |what: Text| {
             let names: Vec<&str> = parameters.iter().map(|(name, _)| module.name(*name)).collect();
             let (name, names) = (module.name(function.name), names.join(", "));
-            Exception::fatal(say!("{what}. The signature is {name}({names}).", "{what:#}。函数签名是 {name}({names})。"))
+            Exception::fatal(say!(
+                "{what}. The signature is {name}({names}).",
+                "{what:#}。函数签名是 {name}({names})。"
+            ))
         };
         let mut values = self.positional;
         if values.len() > parameters.len() {
@@ -65,11 +74,13 @@ impl Arguments {
         }
         values.resize(parameters.len(), Value::Unset);
         for (keyword, value) in self.keywords {
-            let index = parameters.iter().position(|(name, _)| *name == keyword).filter(|index| values[*index] == Value::Unset);
+            let index =
+                parameters.iter().position(|(name, _)| *name == keyword).filter(|index| values[*index] == Value::Unset);
             let name = module.name(keyword);
             values[index.ok_or_else(|| mismatch(say!("Unexpected argument “{name}”", "多余的参数“{name}”")))?] = value;
         }
-        match parameters.iter().zip(&values).find(|((_, default), value)| default.is_none() && **value == Value::Unset) {
+        match parameters.iter().zip(&values).find(|((_, default), value)| default.is_none() && **value == Value::Unset)
+        {
             Some(((name, _), _)) => {
                 let name = module.name(*name);
                 Err(mismatch(say!("Missing argument “{name}”", "缺少参数“{name}”")))

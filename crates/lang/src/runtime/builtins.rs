@@ -10,9 +10,13 @@ use crate::bytecode::{Binary, Module, Unary};
 impl Heap<'_> {
     /// `None` if the function needs its host. The compiler has turned a `key=` function into the list of its results.
     pub fn builtin(&mut self, module: &Module, name: &str, arguments: &mut Arguments) -> Outcome<Option<Value>> {
-        let mut keyword = |keyword: &str, of: &[&str]| if of.contains(&name) { arguments.take(module, keyword) } else { Value::Unset };
+        let mut keyword = |keyword: &str, of: &[&str]| {
+            if of.contains(&name) { arguments.take(module, keyword) } else { Value::Unset }
+        };
         let keys = keyword("key", &["min", "max", "sorted"]);
-        let option = keyword("default", &["min", "max"]).or(keyword("reverse", &["sorted"])).or(keyword("start", &["enumerate"]));
+        let option = keyword("default", &["min", "max"])
+            .or(keyword("reverse", &["sorted"]))
+            .or(keyword("start", &["enumerate"]));
         let (least, most) = match name {
             "len" | "abs" | "repr" | "sorted" | "reversed" | "seconds" | "ms" | "min" | "max" => (1, 1),
             "str" | "int" | "bool" | "list" | "tuple" | "set" => (0, 1),
@@ -24,7 +28,9 @@ impl Heap<'_> {
             _ => return Ok(None),
         };
         let [first, second, third] = arguments.between(module, name, least, most)?;
-        let collection = |heap: &mut Heap, kind| if first == Value::Unset { heap.object(kind, Vec::new()) } else { heap.converted(kind, first) };
+        let collection = |heap: &mut Heap, kind| {
+            if first == Value::Unset { heap.object(kind, Vec::new()) } else { heap.converted(kind, first) }
+        };
         Ok(Some(match name {
             "len" => self.length(first)?,
             "abs" if matches!(first, Value::Int(..0) | Value::Duration(..0)) => self.unary(Unary::Minus, first)?,
@@ -36,13 +42,20 @@ impl Heap<'_> {
             "list" => collection(self, Kind::List)?,
             "tuple" => collection(self, Kind::Tuple)?,
             "set" => collection(self, Kind::Set)?,
-            "seconds" | "ms" => self.binary(Binary::Multiply, Value::Int(self.int(first)?), Value::Duration(unit_micros(name)))?,
+            "seconds" | "ms" => {
+                self.binary(Binary::Multiply, Value::Int(self.int(first)?), Value::Duration(unit_micros(name)))?
+            }
             "isinstance" => {
                 let (class, actual) = (self.owned(second)?, self.type_name(first));
                 Value::Bool(class == actual || (class == "int" && actual == "bool"))
             }
-            "sum" => self.collect(first)?.into_iter().try_fold(second.or(Value::Int(0)), |sum, item| self.binary(Binary::Add, sum, item))?,
-            "range" => self.range(if second == Value::Unset { [Value::Int(0), first, third] } else { [first, second, third] })?,
+            "sum" => self
+                .collect(first)?
+                .into_iter()
+                .try_fold(second.or(Value::Int(0)), |sum, item| self.binary(Binary::Add, sum, item))?,
+            "range" => {
+                self.range(if second == Value::Unset { [Value::Int(0), first, third] } else { [first, second, third] })?
+            }
             "enumerate" => {
                 let items = vec![self.iterable(first)?, Value::Int(self.int(option.or(second).or(Value::Int(0)))?)];
                 self.object(Kind::Enumerate, items)?
@@ -78,7 +91,8 @@ impl Heap<'_> {
         let text = self.owned(value)?;
         let (sign, digits) = text.trim().split_at(usize::from(text.trim().starts_with(['+', '-'])));
         if !digits.split('_').all(|group| !group.is_empty() && group.bytes().all(|byte| byte.is_ascii_digit())) {
-            return Err(self.raise_text(ExceptionKind::ValueError, &format!("invalid literal for int() with base 10: '{text}'")));
+            return Err(self
+                .raise_text(ExceptionKind::ValueError, &format!("invalid literal for int() with base 10: '{text}'")));
         }
         [sign, &digits.replace('_', "")].concat().parse().map(Value::Int).map_err(|_| overflow())
     }
@@ -100,7 +114,9 @@ impl Heap<'_> {
     /// `dict.update`, which also takes keywords.
     pub(super) fn update(&mut self, module: &Module, dict: Value, arguments: &mut Arguments) -> Outcome<()> {
         let keywords = std::mem::take(&mut arguments.keywords);
-        if let [source, ..] = arguments.between(module, "dict", 0, 1)? && source != Value::Unset {
+        if let [source, ..] = arguments.between(module, "dict", 0, 1)?
+            && source != Value::Unset
+        {
             self.extend(dict, source)?;
         }
         for (keyword, value) in keywords {
@@ -114,7 +130,10 @@ impl Heap<'_> {
     fn keys<'k>(&'k self, items: &'k [Value], keys: Value) -> Outcome<&'k [Value]> {
         let keys = if keys == Value::Unset { items } else { self.contents(keys) };
         if keys.len() != items.len() {
-            fatal!("The list changed while its keys were computed. Use a copy.", "计算排序键时列表被修改了。请先复制一份。");
+            fatal!(
+                "The list changed while its keys were computed. Use a copy.",
+                "计算排序键时列表被修改了。请先复制一份。"
+            );
         }
         Ok(keys)
     }
@@ -136,7 +155,9 @@ impl Heap<'_> {
             }
         }
         match items.get(best).copied().unwrap_or(default) {
-            Value::Unset => Err(self.raise_text(ExceptionKind::ValueError, &format!("{name}() iterable argument is empty"))),
+            Value::Unset => {
+                Err(self.raise_text(ExceptionKind::ValueError, &format!("{name}() iterable argument is empty")))
+            }
             found => Ok(found),
         }
     }

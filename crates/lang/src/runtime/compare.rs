@@ -16,14 +16,19 @@ impl Heap<'_> {
             Is | IsNot => self.is_identical(left, right)? == (comparison == Is),
             Greater => self.compare(Less, right, left)?,
             GreaterOrEqual => self.compare(LessOrEqual, right, left)?,
-            _ if are_sets => self.is_subset(left, right)? && (comparison == LessOrEqual || self.count(left) != self.count(right)),
+            _ if are_sets => {
+                self.is_subset(left, right)? && (comparison == LessOrEqual || self.count(left) != self.count(right))
+            }
             Less => self.order(left, right, 0)?.is_lt(),
             LessOrEqual => self.order(left, right, 0)?.is_le(),
         })
     }
 
     fn is_identical(&self, left: Value, right: Value) -> Outcome<bool> {
-        let has_identity = |value| matches!(value, Value::None | Value::Bool(_) | Value::Node(_)) || self.kind(value).is_some_and(Kind::is_mutable);
+        let has_identity = |value| {
+            matches!(value, Value::None | Value::Bool(_) | Value::Node(_))
+                || self.kind(value).is_some_and(Kind::is_mutable)
+        };
         if !has_identity(left) && !has_identity(right) {
             fatal!("Compare these values with == instead of “is”.", "这类值请用 == 比较，不要用 is。");
         }
@@ -44,7 +49,10 @@ impl Heap<'_> {
         };
         check_depth(depth)?;
         if kind.is_view() || other_kind.is_view() || (kind, other_kind) == (Kind::Range, Kind::Range) {
-            fatal!("Convert this with list(…) or set(…) before comparing it.", "请先用 list(…) 或 set(…) 转换，再比较。");
+            fatal!(
+                "Convert this with list(…) or set(…) before comparing it.",
+                "请先用 list(…) 或 set(…) 转换，再比较。"
+            );
         }
         if kind != other_kind || ours.len() != theirs.len() || matches!(kind, Kind::Exception(_)) {
             return Ok(false);
@@ -108,7 +116,10 @@ impl Heap<'_> {
             None if !matches!(value, Value::Transaction { .. }) => Ok(()),
             _ => {
                 let name = self.type_name(value);
-                fatal!("A {name} cannot be a key or an element of a set. Use a tuple.", "{name} 不能作为键或集合元素。请改用元组。")
+                fatal!(
+                    "A {name} cannot be a key or an element of a set. Use a tuple.",
+                    "{name} 不能作为键或集合元素。请改用元组。"
+                )
             }
         }
     }

@@ -22,10 +22,20 @@ pub enum ExceptionKind {
 impl ExceptionKind {
     pub(crate) const ALL: [ExceptionKind; 10] = {
         use ExceptionKind::*;
-        [Exception, Timeout, Failed, DuplicateKey, Deadlock, KeyError, IndexError, ValueError, ZeroDivisionError, AssertionError]
+        [
+            Exception,
+            Timeout,
+            Failed,
+            DuplicateKey,
+            Deadlock,
+            KeyError,
+            IndexError,
+            ValueError,
+            ZeroDivisionError,
+            AssertionError,
+        ]
     };
-    pub(crate) const NAMES: &str =
-        "Exception Timeout Failed DuplicateKey Deadlock KeyError IndexError ValueError ZeroDivisionError AssertionError";
+    pub(crate) const NAMES: &str = "Exception Timeout Failed DuplicateKey Deadlock KeyError IndexError ValueError ZeroDivisionError AssertionError";
 
     pub(crate) fn named(name: &str) -> Option<ExceptionKind> {
         ExceptionKind::ALL.into_iter().find(|kind| kind.name() == name)
@@ -105,7 +115,10 @@ impl Heap<'_> {
                 say!("{what}. Check with “in” first, or use get().", "{what}。请先用 in 判断，或改用 get()。")
             }
             Some(ExceptionKind::Exception) => {
-                say!("Uncaught {what}. To reject a request, raise Failed(…).", "未捕获的 {what}。要拒绝请求，请抛出 Failed(…)。")
+                say!(
+                    "Uncaught {what}. To reject a request, raise Failed(…).",
+                    "未捕获的 {what}。要拒绝请求，请抛出 Failed(…)。"
+                )
             }
             _ => say!("{what}.", "{what}。"),
         };

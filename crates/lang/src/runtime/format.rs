@@ -70,11 +70,16 @@ impl Formatter<'_> {
             Value::Bool(flag) => self.text += if flag { "True" } else { "False" },
             Value::Int(number) => self.text += &number.to_string(),
             Value::Duration(micros) | Value::Time(micros) => self.text += &duration(micros),
-            Value::Str(slice) if style == Style::Repr || (style == Style::Shown && slice.length == 0) => self.quoted(heap.text(slice)),
+            Value::Str(slice) if style == Style::Repr || (style == Style::Shown && slice.length == 0) => {
+                self.quoted(heap.text(slice))
+            }
             Value::Str(slice) => self.text.extend(heap.text(slice).chars().take(self.limit)),
             Value::Node(node) => match heap.names.get(usize::from(node)) {
                 Some(name) => self.text += name,
-                None => fatal!("Nodes have no names until the top level has run. Use self.name in a method.", "顶层代码执行完之后节点才有名称。请在方法中使用 self.name。"),
+                None => fatal!(
+                    "Nodes have no names until the top level has run. Use self.name in a method.",
+                    "顶层代码执行完之后节点才有名称。请在方法中使用 self.name。"
+                ),
             },
             Value::Transaction { .. } => self.text += "transaction",
             Value::Object(_) => self.object(value, style, depth)?,

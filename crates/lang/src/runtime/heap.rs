@@ -48,7 +48,10 @@ impl<'a> Heap<'a> {
                 "This ran 100,000 steps without waiting. Use less data, or wait with sleep(…) or wait_until(…).",
                 "连续执行了 100,000 步而没有等待。请减少数据量，或用 sleep(…)、wait_until(…) 等待。"
             ),
-            _ => say!("The run has used up its step budget. Use less data or fewer events.", "本次运行的步数已达上限。请减少数据量或事件数。"),
+            _ => say!(
+                "The run has used up its step budget. Use less data or fewer events.",
+                "本次运行的步数已达上限。请减少数据量或事件数。"
+            ),
         })
     }
 
@@ -92,7 +95,11 @@ impl<'a> Heap<'a> {
     }
 
     pub fn items_mut(&mut self, value: Value) -> Outcome<&mut Vec<Value>> {
-        let own = if let Value::Object(index) = value { (index as usize).checked_sub(self.constants.objects.len()) } else { None };
+        let own = if let Value::Object(index) = value {
+            (index as usize).checked_sub(self.constants.objects.len())
+        } else {
+            None
+        };
         match own.map(|own| &mut self.own.objects[own]) {
             Some(Object { is_frozen: false, items, .. }) => Ok(items),
             Some(_) => fatal!("A property cannot change a field. Work on a copy.", "性质不能修改字段。请先复制一份。"),
@@ -149,7 +156,10 @@ impl<'a> Heap<'a> {
         match value {
             Value::Duration(micros @ 0..=limits::DURATION_MICROS) => Ok(micros as u64),
             Value::Duration(_) => fatal!("A wait must last from 0 to 365 days.", "等待时长必须在 0 到 365 天之间。"),
-            Value::Int(number) => fatal!("A duration needs a unit. Write seconds({number}) or ms({number}).", "时长需要单位。请写成 seconds({number}) 或 ms({number})。"),
+            Value::Int(number) => fatal!(
+                "A duration needs a unit. Write seconds({number}) or ms({number}).",
+                "时长需要单位。请写成 seconds({number}) 或 ms({number})。"
+            ),
             _ => Err(self.expected("seconds(…)", value)),
         }
     }
@@ -158,7 +168,10 @@ impl<'a> Heap<'a> {
 pub fn check_depth(depth: usize) -> Outcome<()> {
     let most = limits::DEPTH;
     if depth > most {
-        fatal!("Values and calls can be nested at most {most} deep. Use a flat structure or a loop.", "值和调用最多嵌套 {most} 层。请改用扁平结构或循环。");
+        fatal!(
+            "Values and calls can be nested at most {most} deep. Use a flat structure or a loop.",
+            "值和调用最多嵌套 {most} 层。请改用扁平结构或循环。"
+        );
     }
     Ok(())
 }

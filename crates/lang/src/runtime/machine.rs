@@ -30,9 +30,19 @@ pub enum Trap<'a> {
     Builtin(&'a str, Arguments),
     SetField(u8, Symbol, Value),
     /// A call that does not simply run on this thread. The receiver is a node, a transaction or a collection of nodes.
-    Call { receiver: Value, method: Symbol, arguments: Arguments },
+    Call {
+        receiver: Value,
+        method: Symbol,
+        arguments: Arguments,
+    },
     /// `initial` has the values of the class's fields.
-    Construct { class: u8, is_group: bool, arguments: Arguments, initial: Vec<Value>, at: Location },
+    Construct {
+        class: u8,
+        is_group: bool,
+        arguments: Arguments,
+        initial: Vec<Value>,
+        at: Location,
+    },
     Parameter(u8, Arguments),
     /// The number distinguishes the transactions that one thread has open.
     Transaction(u8, u32),
@@ -93,14 +103,20 @@ impl Thread {
             for local in (0..function.locals).filter(|local| live >> local & 1 == 0) {
                 self.stack[frame.base + local] = Value::Unset;
             }
-            [frame.function.into(), frame.next.into(), frame.base as u64].into_iter().for_each(|number| packer.number(number));
+            [frame.function.into(), frame.next.into(), frame.base as u64]
+                .into_iter()
+                .for_each(|number| packer.number(number));
         }
         packer.values(&self.stack)
     }
 
     pub fn unpack(unpacker: &mut Unpacker, heap: &mut Heap) -> Thread {
         let count = unpacker.number();
-        let frame = |_| Frame { function: unpacker.number() as u16, next: unpacker.number() as u16, base: unpacker.number() as usize };
+        let frame = |_| Frame {
+            function: unpacker.number() as u16,
+            next: unpacker.number() as u16,
+            base: unpacker.number() as usize,
+        };
         Thread { frames: (0..count).map(frame).collect(), stack: unpacker.values(heap) }
     }
 }
@@ -167,7 +183,13 @@ impl Machine<'_> {
 
     /// Returns false if the thread must wait.
     #[inline]
-    fn execute(&mut self, instruction: &Instruction, base: usize, thread: &mut Thread, host: &mut dyn Host) -> Outcome<bool> {
+    fn execute(
+        &mut self,
+        instruction: &Instruction,
+        base: usize,
+        thread: &mut Thread,
+        host: &mut dyn Host,
+    ) -> Outcome<bool> {
         let (module, heap) = (self.module, &mut self.heap);
         heap.spend(1)?;
         let result = match instruction.op {
@@ -190,7 +212,9 @@ impl Machine<'_> {
                     Op::Binary(operator) => heap.binary(operator, left, right)?,
                     Op::Augmented(operator) => heap.augmented(operator, left, right)?,
                     Op::Compare(comparison) => Value::Bool(heap.compare(comparison, left, right)?),
-                    Op::Format(is_repr) => heap.formatted(right, is_repr).and_then(|text| heap.joined("", &[left, text]))?,
+                    Op::Format(is_repr) => {
+                        heap.formatted(right, is_repr).and_then(|text| heap.joined("", &[left, text]))?
+                    }
                     _ => heap.index(left, right)?,
                 }
             }
@@ -212,7 +236,8 @@ impl<'a> Machine<'a> {
     #[inline]
     fn control(&mut self, op: Op, base: usize, thread: &mut Thread, host: &mut dyn Host) -> Outcome<Option<Trap<'a>>> {
         let (module, heap) = (self.module, &mut self.heap);
-        let arguments = |thread: &mut Thread, site: u16| Arguments::pop(&module.sites[usize::from(site)], &mut thread.stack);
+        let arguments =
+            |thread: &mut Thread, site: u16| Arguments::pop(&module.sites[usize::from(site)], &mut thread.stack);
         match op {
             Op::Line(line) => host.line(line),
             Op::Pop => drop(thread.pop()),
@@ -281,11 +306,24 @@ impl<'a> Machine<'a> {
                 return Ok(Some(match op {
                     Op::SetField(name) => Trap::SetField(node(heap, thread.pop())?, name, thread.pop()),
                     Op::Construct(class, is_group, site) => {
-                        let initial = module.classes[usize::from(class)].fields.iter().map(|field| self.globals[usize::from(field.initial)]).collect();
-                        Trap::Construct { class, is_group, arguments: arguments(thread, site), initial, at: thread.location(module) }
+                        let initial = module.classes[usize::from(class)]
+                            .fields
+                            .iter()
+                            .map(|field| self.globals[usize::from(field.initial)])
+                            .collect();
+                        Trap::Construct {
+                            class,
+                            is_group,
+                            arguments: arguments(thread, site),
+                            initial,
+                            at: thread.location(module),
+                        }
                     }
                     Op::Parameter(index, site) => Trap::Parameter(index, arguments(thread, site)),
-                    Op::Transaction(nesting) => Trap::Transaction(node(heap, thread.pop())?, (thread.frames.len() as u32) << 8 | u32::from(nesting)),
+                    Op::Transaction(nesting) => Trap::Transaction(
+                        node(heap, thread.pop())?,
+                        (thread.frames.len() as u32) << 8 | u32::from(nesting),
+                    ),
                     Op::BeginWait => Trap::BeginWait(thread.pop()),
                     Op::Park => Trap::Park,
                     _ => Trap::EndWait,
@@ -295,7 +333,13 @@ impl<'a> Machine<'a> {
         Ok(None)
     }
 
-    fn method(&mut self, thread: &mut Thread, host: &dyn Host, method: Symbol, mut arguments: Arguments) -> Outcome<Option<Trap<'a>>> {
+    fn method(
+        &mut self,
+        thread: &mut Thread,
+        host: &dyn Host,
+        method: Symbol,
+        mut arguments: Arguments,
+    ) -> Outcome<Option<Trap<'a>>> {
         let (module, heap, receiver) = (self.module, &mut self.heap, thread.pop());
         let name = module.name(method);
         if let Value::Node(node) = receiver
@@ -327,7 +371,10 @@ impl<'a> Machine<'a> {
 fn assigned(module: &Module, at: Location, value: Value) -> Outcome<Value> {
     if value == Value::Unset {
         let name = module.snippet(at);
-        fatal!("“{name}” has no value yet. Assign it before this line runs.", "“{name}”还没有值。请在执行到这一行之前赋值。");
+        fatal!(
+            "“{name}” has no value yet. Assign it before this line runs.",
+            "“{name}”还没有值。请在执行到这一行之前赋值。"
+        );
     }
     Ok(value)
 }
@@ -335,7 +382,10 @@ fn assigned(module: &Module, at: Location, value: Value) -> Outcome<Value> {
 fn node(heap: &Heap, value: Value) -> Outcome<u8> {
     match (value, heap.kind(value)) {
         (Value::Node(node), _) => Ok(node),
-        (_, Some(Kind::Dict)) => fatal!("A dict has no fields. Write row[\"name\"] instead of row.name.", "字典没有字段。请写成 row[\"name\"]，而不是 row.name。"),
+        (_, Some(Kind::Dict)) => fatal!(
+            "A dict has no fields. Write row[\"name\"] instead of row.name.",
+            "字典没有字段。请写成 row[\"name\"]，而不是 row.name。"
+        ),
         _ => Err(heap.expected("Node", value)),
     }
 }
@@ -344,7 +394,10 @@ fn node(heap: &Heap, value: Value) -> Outcome<u8> {
 fn next(heap: &mut Heap, locals: &mut [Value]) -> Outcome<Option<Value>> {
     let [iterable, Value::Int(index), Value::Int(size), ..] = locals else { return Ok(None) };
     if heap.guarded_size(*iterable) != *size {
-        fatal!("The dict or set changed size during the loop. Loop over a copy: list(…).", "循环期间字典或集合的大小变了。请遍历它的副本：list(…)。");
+        fatal!(
+            "The dict or set changed size during the loop. Loop over a copy: list(…).",
+            "循环期间字典或集合的大小变了。请遍历它的副本：list(…)。"
+        );
     }
     *index += 1;
     heap.element(*iterable, *index as u64 - 1)

@@ -14,7 +14,10 @@ const METHODS: [(&str, &str); 6] = [
     ("tuple", "index11 count11"),
     ("group", "index11 count11"),
     ("dict", "get12 setdefault12 pop12 keys00 values00 items00 update01 clear00 copy00"),
-    ("set", "add11 discard11 remove11 pop00 clear00 copy00 update11 union11 intersection11 difference11 issubset11 issuperset11 isdisjoint11"),
+    (
+        "set",
+        "add11 discard11 remove11 pop00 clear00 copy00 update11 union11 intersection11 difference11 issubset11 issuperset11 isdisjoint11",
+    ),
     ("str", "join11 split01 replace22 startswith11 endswith11 strip00 upper00 lower00"),
 ];
 
@@ -65,14 +68,22 @@ impl Heap<'_> {
         self.spend_on_shift(items.len())?;
         match name {
             "pop" => return self.remove_index(list, first.or(Value::Int(-1))),
-            "count" => return items.iter().try_fold(0, |count, item| Ok(count + i64::from(self.equal(*item, first, 0)?))).map(Value::Int),
+            "count" => {
+                return items
+                    .iter()
+                    .try_fold(0, |count, item| Ok(count + i64::from(self.equal(*item, first, 0)?)))
+                    .map(Value::Int);
+            }
             "reverse" => self.items_mut(list)?.reverse(),
             "insert" => {
                 let (index, length) = (self.int(first)?, items.len() as i64);
-                self.items_mut(list)?.insert(if index < 0 { index + length } else { index }.clamp(0, length) as usize, second);
+                self.items_mut(list)?
+                    .insert(if index < 0 { index + length } else { index }.clamp(0, length) as usize, second);
             }
             _ => match self.position(items, 1, first)? {
-                None => return Err(self.raise_text(ExceptionKind::ValueError, &format!("list.{name}(x): x not in list"))),
+                None => {
+                    return Err(self.raise_text(ExceptionKind::ValueError, &format!("list.{name}(x): x not in list")));
+                }
                 Some(index) if name == "index" => return Ok(Value::Int(index as i64)),
                 Some(index) => drop(self.items_mut(list)?.remove(index)),
             },
@@ -81,14 +92,18 @@ impl Heap<'_> {
     }
 
     fn dict_method(&mut self, dict: Value, name: &str, key: Value, default: Value) -> Outcome<Value> {
-        let view = [("keys", Kind::Keys), ("values", Kind::Values), ("items", Kind::Items)].into_iter().find(|(own, _)| *own == name);
+        let view = [("keys", Kind::Keys), ("values", Kind::Values), ("items", Kind::Items)]
+            .into_iter()
+            .find(|(own, _)| *own == name);
         if let Some((_, kind)) = view {
             return self.object(kind, vec![dict]);
         }
         match (name, self.find_key(dict, key)?) {
             ("pop", found) if found.is_some() || default == Value::Unset => self.remove_index(dict, key),
             (_, Some(index)) => Ok(self.contents(dict)[index + 1]),
-            ("setdefault", None) => self.set_index(dict, key, default.or(Value::None)).map(|()| default.or(Value::None)),
+            ("setdefault", None) => {
+                self.set_index(dict, key, default.or(Value::None)).map(|()| default.or(Value::None))
+            }
             _ => Ok(default.or(Value::None)),
         }
     }
@@ -96,7 +111,8 @@ impl Heap<'_> {
     fn set_method(&mut self, set: Value, name: &str, argument: Value) -> Outcome<Value> {
         self.spend_on_shift(self.contents(set).len())?;
         if matches!(name, "pop" | "remove" | "discard") {
-            let (index, is_present) = if name == "pop" { (0, self.truth(set)) } else { self.find_element(set, argument)? };
+            let (index, is_present) =
+                if name == "pop" { (0, self.truth(set)) } else { self.find_element(set, argument)? };
             if !is_present && name != "discard" {
                 return Err(self.raise(ExceptionKind::KeyError, argument));
             }
@@ -121,14 +137,18 @@ impl Heap<'_> {
             "startswith" => Ok(Value::Bool(text.starts_with(&self.owned(first)?))),
             "endswith" => Ok(Value::Bool(text.ends_with(&self.owned(first)?))),
             "strip" => self.string(text.trim()),
-            "upper" | "lower" if !text.is_ascii() => fatal!("{name}() supports only ASCII text.", "{name}() 只支持 ASCII 文本。"),
+            "upper" | "lower" if !text.is_ascii() => {
+                fatal!("{name}() supports only ASCII text.", "{name}() 只支持 ASCII 文本。")
+            }
             "upper" => self.string(&text.to_ascii_uppercase()),
             "lower" => self.string(&text.to_ascii_lowercase()),
             _ => {
                 let parts: Vec<&str> = match first.or(Value::None) {
                     Value::None if name == "split" => text.split_whitespace().collect(),
                     _ => match self.owned(first)? {
-                        empty if empty.is_empty() && name == "split" => return Err(self.raise_text(ExceptionKind::ValueError, "empty separator")),
+                        empty if empty.is_empty() && name == "split" => {
+                            return Err(self.raise_text(ExceptionKind::ValueError, "empty separator"));
+                        }
                         separator => text.split(separator.as_str()).collect(),
                     },
                 };

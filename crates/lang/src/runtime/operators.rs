@@ -7,7 +7,10 @@ use crate::bytecode::{Binary, Unary};
 use faultline_text::{Text, say};
 
 pub fn overflow() -> Exception {
-    Exception::fatal(say!("The result does not fit in 64 bits. Use smaller numbers.", "结果超出 64 位整数的范围。请使用更小的数。"))
+    Exception::fatal(say!(
+        "The result does not fit in 64 bits. Use smaller numbers.",
+        "结果超出 64 位整数的范围。请使用更小的数。"
+    ))
 }
 
 impl Heap<'_> {
@@ -31,7 +34,9 @@ impl Heap<'_> {
             | (Multiply | Divide, Duration(one), Int(other), ..)
             | (Multiply, Int(one), Duration(other), ..)
             | (Subtract, Time(one), Time(other), ..) => (Duration, one, other),
-            (Add | Subtract, Time(one), Duration(other), ..) | (Add, Duration(one), Time(other), ..) => (Time, one, other),
+            (Add | Subtract, Time(one), Duration(other), ..) | (Add, Duration(one), Time(other), ..) => {
+                (Time, one, other)
+            }
             (Add, Str(_), Str(_), ..) => return self.joined("", &[left, right]),
             (Multiply, .., None, Some(times)) => return self.repeated(left, times),
             (Multiply, .., Some(times), None) => return self.repeated(right, times),
@@ -63,7 +68,9 @@ impl Heap<'_> {
             Binary::ShiftLeft | Binary::ShiftRight if other < 0 => {
                 return Err(self.raise_text(ExceptionKind::ValueError, "negative shift count"));
             }
-            Binary::Power if other < 0 => fatal!("Floats are not supported. Use an exponent of at least 0.", "不支持浮点数。指数不能小于 0。"),
+            Binary::Power if other < 0 => {
+                fatal!("Floats are not supported. Use an exponent of at least 0.", "不支持浮点数。指数不能小于 0。")
+            }
             Binary::Add => one.checked_add(other),
             Binary::Subtract => one.checked_sub(other),
             Binary::Multiply => one.checked_mul(other),
@@ -97,10 +104,14 @@ impl Heap<'_> {
     /// An operator on two containers.
     fn combined(&mut self, operator: Binary, left: Value, right: Value) -> Outcome<Value> {
         let kind = match (operator, self.kind(left), self.kind(right)) {
-            (Binary::Add, Some(Kind::Group), Some(Kind::List)) | (Binary::Add, Some(Kind::List), Some(Kind::Group)) => Kind::List,
+            (Binary::Add, Some(Kind::Group), Some(Kind::List)) | (Binary::Add, Some(Kind::List), Some(Kind::Group)) => {
+                Kind::List
+            }
             (Binary::Add, Some(kind), other) if kind.is_sequence() && Some(kind) == other => kind,
             (Binary::Or, Some(kind @ (Kind::Set | Kind::Dict)), other) if Some(kind) == other => kind,
-            (Binary::And | Binary::Subtract, Some(Kind::Set), Some(Kind::Set)) => return self.filtered(left, right, operator == Binary::And),
+            (Binary::And | Binary::Subtract, Some(Kind::Set), Some(Kind::Set)) => {
+                return self.filtered(left, right, operator == Binary::And);
+            }
             (Binary::Xor, Some(Kind::Set), Some(Kind::Set)) => {
                 let (ours, theirs) = (self.filtered(left, right, false)?, self.filtered(right, left, false)?);
                 return self.combined(Binary::Or, ours, theirs);
@@ -131,10 +142,15 @@ impl Heap<'_> {
                 "Write durations as seconds(…) or ms(…), and use None for a time that is not set",
                 "时长请写成 seconds(…) 或 ms(…)，尚未设置的时刻请用 None",
             ),
-            () if types.contains(&"str") => Text::new("Use an f-string, str(…) or int(…)", "请使用 f-string、str(…) 或 int(…)"),
+            () if types.contains(&"str") => {
+                Text::new("Use an f-string, str(…) or int(…)", "请使用 f-string、str(…) 或 int(…)")
+            }
             () => Text::new("Convert one of them", "请先转换类型"),
         };
         let [left, right] = types;
-        Exception::fatal(say!("“{operator}” does not apply to {left} and {right}. {fix}.", "“{operator}”不能用于 {left} 和 {right}。{fix:#}。"))
+        Exception::fatal(say!(
+            "“{operator}” does not apply to {left} and {right}. {fix}.",
+            "“{operator}”不能用于 {left} 和 {right}。{fix:#}。"
+        ))
     }
 }

@@ -105,9 +105,14 @@ impl<'a> Packer<'a> {
                 self.bytes.extend_from_slice(self.heap.text(slice).as_bytes());
             }
             Value::Transaction { .. } if self.destination != Destination::Memory => {
-                fatal!("A transaction cannot leave its node or be stored. Use it inside its “with” block.", "事务不能传给其他节点，也不能持久化。请在 with 块内使用。")
+                fatal!(
+                    "A transaction cannot leave its node or be stored. Use it inside its “with” block.",
+                    "事务不能传给其他节点，也不能持久化。请在 with 块内使用。"
+                )
             }
-            Value::Transaction { database, number } => self.tagged(tag::TRANSACTION, u64::from(number) << 8 | u64::from(database)),
+            Value::Transaction { database, number } => {
+                self.tagged(tag::TRANSACTION, u64::from(number) << 8 | u64::from(database))
+            }
             Value::Object(index) => self.object(index, depth)?,
         }
         self.check_size()
@@ -140,8 +145,13 @@ impl<'a> Packer<'a> {
     fn check_size(&self) -> Outcome<()> {
         let size = self.bytes.len() + size_of_val(&self.times[..]);
         match self.destination {
-            Destination::Message if size > crate::limits::MESSAGE_BYTES => fatal!("A message can hold at most 4 KB. Send less.", "一条消息最多 4 KB。请减少发送的数据。"),
-            _ if size > crate::limits::NODE_BYTES => fatal!("A node can hold at most 16 KB. Keep less data, or end the run sooner.", "一个节点最多保存 16 KB。请减少数据，或缩短运行时间。"),
+            Destination::Message if size > crate::limits::MESSAGE_BYTES => {
+                fatal!("A message can hold at most 4 KB. Send less.", "一条消息最多 4 KB。请减少发送的数据。")
+            }
+            _ if size > crate::limits::NODE_BYTES => fatal!(
+                "A node can hold at most 16 KB. Keep less data, or end the run sooner.",
+                "一个节点最多保存 16 KB。请减少数据，或缩短运行时间。"
+            ),
             _ => Ok(()),
         }
     }

@@ -14,7 +14,9 @@ impl Heap<'_> {
             (Kind::List | Kind::Tuple | Kind::Set | Kind::Group, items) => items.len() as u64,
             (Kind::Dict, items) => items.len() as u64 / 2,
             (Kind::Keys | Kind::Values | Kind::Items, [dict]) => self.count(*dict)?,
-            (Kind::Range, [Value::Int(start), Value::Int(stop), Value::Int(step)]) if stop.cmp(start) == step.cmp(&0) => {
+            (Kind::Range, [Value::Int(start), Value::Int(stop), Value::Int(step)])
+                if stop.cmp(start) == step.cmp(&0) =>
+            {
                 stop.abs_diff(*start).div_ceil(step.unsigned_abs())
             }
             (Kind::Range, _) => 0,
@@ -31,7 +33,8 @@ impl Heap<'_> {
         match (value, self.kind(value)) {
             (Value::Str(_), _) => {
                 let text = self.owned(value)?;
-                let letters = text.chars().map(|letter| self.string(letter.encode_utf8(&mut [0; 4]))).collect::<Outcome<_>>()?;
+                let letters =
+                    text.chars().map(|letter| self.string(letter.encode_utf8(&mut [0; 4]))).collect::<Outcome<_>>()?;
                 self.object(Kind::List, letters)
             }
             (_, None | Some(Kind::Exception(_))) => Err(self.expected("list, tuple, set, dict, str", value)),
@@ -97,7 +100,11 @@ impl Heap<'_> {
     /// Appends to a list or a tuple under construction, or adds to a set.
     pub fn add(&mut self, collection: Value, item: Value) -> Outcome<()> {
         let length = self.contents(collection).len();
-        let (index, is_present) = if self.kind(collection) == Some(Kind::Set) { self.find_element(collection, item)? } else { (length, false) };
+        let (index, is_present) = if self.kind(collection) == Some(Kind::Set) {
+            self.find_element(collection, item)?
+        } else {
+            (length, false)
+        };
         self.spend_on_shift(length - index)?;
         let items = self.items_mut(collection)?;
         if !is_present {
@@ -111,7 +118,8 @@ impl Heap<'_> {
         if self.kind(collection) != Some(Kind::Dict) {
             return self.collect(source)?.into_iter().try_for_each(|item| self.add(collection, item));
         }
-        let pairs = if self.kind(source) == Some(Kind::Dict) { self.object(Kind::Items, vec![source])? } else { source };
+        let pairs =
+            if self.kind(source) == Some(Kind::Dict) { self.object(Kind::Items, vec![source])? } else { source };
         for pair in self.collect(pairs)? {
             let pair = self.unpacked(pair, 2)?;
             self.set_index(collection, pair[0], pair[1])?;
@@ -133,7 +141,9 @@ impl Heap<'_> {
     pub fn offset(&mut self, sequence: Value, index: Value) -> Outcome<u64> {
         let (index, length) = (self.int(index)?, self.count(sequence).unwrap_or(0));
         let offset = if index < 0 { length.checked_add_signed(index) } else { Some(index as u64) };
-        offset.filter(|offset| *offset < length).ok_or_else(|| self.raise_text(ExceptionKind::IndexError, "index out of range"))
+        offset
+            .filter(|offset| *offset < length)
+            .ok_or_else(|| self.raise_text(ExceptionKind::IndexError, "index out of range"))
     }
 
     fn key_index(&mut self, dict: Value, key: Value) -> Outcome<usize> {
@@ -194,7 +204,11 @@ impl Heap<'_> {
             Value::None => Ok(default),
             _ => self.int(bound).map(|bound| if bound < 0 { bound + length } else { bound }.clamp(lowest, highest)),
         };
-        let (mut index, stop) = if step > 0 { (bound(start, lowest)?, bound(stop, highest)?) } else { (bound(start, highest)?, bound(stop, lowest)?) };
+        let (mut index, stop) = if step > 0 {
+            (bound(start, lowest)?, bound(stop, highest)?)
+        } else {
+            (bound(start, highest)?, bound(stop, lowest)?)
+        };
         let mut selected = Vec::new();
         while stop.cmp(&index) == step.cmp(&0) {
             selected.push(items[index as usize]);

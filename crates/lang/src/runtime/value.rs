@@ -15,7 +15,10 @@ pub enum Value {
     Time(i64),
     Str(Slice),
     Node(u8),
-    Transaction { database: u8, number: u32 },
+    Transaction {
+        database: u8,
+        number: u32,
+    },
     Object(u32),
 }
 

@@ -189,9 +189,13 @@ impl Parser<'_> {
             let keyword = if self.ahead(1).kind == Token::Word("=") { Some(self.name()?) } else { None };
             let mut given = arguments.iter().filter_map(|argument| argument.keyword.as_ref());
             match &keyword {
-                Some(name) if given.any(|other| other.text == name.text) => fail!(at, "Duplicate argument. Remove one.", "参数重复。请删除一个。"),
+                Some(name) if given.any(|other| other.text == name.text) => {
+                    fail!(at, "Duplicate argument. Remove one.", "参数重复。请删除一个。")
+                }
                 Some(_) => drop(self.advance()),
-                None if given.next().is_some() => fail!(at, "Put positional arguments before keyword arguments.", "位置参数请放在关键字参数之前。"),
+                None if given.next().is_some() => {
+                    fail!(at, "Put positional arguments before keyword arguments.", "位置参数请放在关键字参数之前。")
+                }
                 None => {}
             }
             let mut value = self.expression()?;

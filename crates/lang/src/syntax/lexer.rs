@@ -147,7 +147,11 @@ impl<'a> Lexer<'a> {
             match (self.peek(0), self.brackets.last()) {
                 (None | Some('\n'), None) => return Ok(()),
                 (None, Some((bracket, at))) => {
-                    fail!(*at, "This “{bracket}” is never closed. Add its closing bracket.", "“{bracket}”没有闭合。请补上右括号。")
+                    fail!(
+                        *at,
+                        "This “{bracket}” is never closed. Add its closing bracket.",
+                        "“{bracket}”没有闭合。请补上右括号。"
+                    )
                 }
                 (Some(' ' | '\t' | '\n' | '\x0c'), _) => drop(self.advance()),
                 (Some('\\'), _) if self.peek(1) == Some('\n') => drop((self.advance(), self.advance())),
@@ -214,7 +218,11 @@ impl<'a> Lexer<'a> {
             '(' | '[' | '{' => self.brackets.push((letter, at)),
             ')' | ']' | '}' => match (self.brackets.pop(), letter) {
                 (Some(('(', _)), ')') | (Some(('[', _)), ']') | (Some(('{', _)), '}') => {}
-                _ => fail!(at, "This “{letter}” has no matching bracket. Check the brackets before it.", "“{letter}”没有匹配的左括号。请检查前面的括号。"),
+                _ => fail!(
+                    at,
+                    "This “{letter}” has no matching bracket. Check the brackets before it.",
+                    "“{letter}”没有匹配的左括号。请检查前面的括号。"
+                ),
             },
             _ => {}
         }

@@ -48,7 +48,9 @@ fn refusal(word: &str) -> Option<Text> {
             "节点之间不共享内存。请把这个值保存在节点的字段里。",
         ),
         "yield" => Text::new("Generator functions are not supported. Return a list.", "不支持生成器函数。请返回列表。"),
-        "/" | "/=" => Text::new("Floats are not supported. Use // for integer division.", "不支持浮点数。整除请使用 //。"),
+        "/" | "/=" => {
+            Text::new("Floats are not supported. Use // for integer division.", "不支持浮点数。整除请使用 //。")
+        }
         ":=" => Text::new("“:=” is not supported. Assign on a line of its own.", "不支持“:=”。请单独写一行赋值。"),
         "*" | "**" => say!(
             "“{word}” is not supported here. List the values one by one, or pass a list or a dict.",
@@ -94,8 +96,12 @@ impl<'a> Parser<'a> {
 
     pub(super) fn expected(&self, what: Text) -> Box<Error> {
         let message = refusal(self.word()).unwrap_or_else(|| match self.peek().kind {
-            Kind::Indent => say!("Unexpected indentation. Align this line with the one above.", "多余的缩进。请与上一行对齐。"),
-            Kind::Word("=") => say!("Expected {what} here. To compare values, use “==”.", "此处应为{what:#}。比较请使用“==”。"),
+            Kind::Indent => {
+                say!("Unexpected indentation. Align this line with the one above.", "多余的缩进。请与上一行对齐。")
+            }
+            Kind::Word("=") => {
+                say!("Expected {what} here. To compare values, use “==”.", "此处应为{what:#}。比较请使用“==”。")
+            }
             _ => say!("Expected {what} here.", "此处应为{what:#}。"),
         });
         Error::new(self.peek().at, message)
@@ -166,12 +172,21 @@ impl<'a> Parser<'a> {
     }
 
     fn while_loop(&mut self) -> Result<StatementKind> {
-        Ok(StatementKind::While { condition: self.expression()?, body: self.block()?, otherwise: self.optional_block("else")? })
+        Ok(StatementKind::While {
+            condition: self.expression()?,
+            body: self.block()?,
+            otherwise: self.optional_block("else")?,
+        })
     }
 
     fn for_loop(&mut self) -> Result<StatementKind> {
         let target = self.loop_target()?;
-        Ok(StatementKind::For { target, source: self.expressions()?, body: self.block()?, otherwise: self.optional_block("else")? })
+        Ok(StatementKind::For {
+            target,
+            source: self.expressions()?,
+            body: self.block()?,
+            otherwise: self.optional_block("else")?,
+        })
     }
 
     fn try_statement(&mut self) -> Result<StatementKind> {
@@ -191,7 +206,10 @@ impl<'a> Parser<'a> {
     fn with(&mut self) -> Result<StatementKind> {
         let resource = self.expression()?;
         if !self.accept("as") {
-            return Err(self.expected(Text::new("“as tx”, as in “with db.transaction() as tx:”", "“as tx”，例如“with db.transaction() as tx:”")));
+            return Err(self.expected(Text::new(
+                "“as tx”, as in “with db.transaction() as tx:”",
+                "“as tx”，例如“with db.transaction() as tx:”",
+            )));
         }
         Ok(StatementKind::With { resource, name: self.name()?, body: self.block()? })
     }
@@ -279,7 +297,10 @@ impl<'a> Parser<'a> {
             "del" => StatementKind::Delete(self.expressions()?),
             "assert" => {
                 let condition = self.expression()?;
-                StatementKind::Assert { condition, message: if self.accept(",") { Some(self.expression()?) } else { None } }
+                StatementKind::Assert {
+                    condition,
+                    message: if self.accept(",") { Some(self.expression()?) } else { None },
+                }
             }
             _ => StatementKind::Pass,
         })

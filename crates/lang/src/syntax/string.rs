@@ -9,7 +9,11 @@ impl Lexer<'_> {
     pub(super) fn string(&mut self, start: usize, prefix: &str) -> Result<()> {
         let at = Location { length: prefix.len() as u16 + 1, ..self.since(start) };
         if !matches!(prefix, "" | "f" | "F") {
-            fail!(at, "The prefix “{prefix}” is not supported. Use a plain string or an f-string.", "不支持前缀“{prefix}”。请使用普通字符串或 f-string。");
+            fail!(
+                at,
+                "The prefix “{prefix}” is not supported. Use a plain string or an f-string.",
+                "不支持前缀“{prefix}”。请使用普通字符串或 f-string。"
+            );
         }
         let is_triple = self.peek(1) == self.peek(0) && self.peek(2) == self.peek(0);
         let quotes = if is_triple { 3 } else { 1 };
@@ -26,7 +30,11 @@ impl Lexer<'_> {
                 '{' | '}' if prefix.is_empty() => text.push(letter),
                 '{' | '}' if self.peek(0) == Some(letter) => text.extend(self.advance()),
                 '{' => segments.extend([Segment::Text(take(&mut text)), self.code(end)?]),
-                '}' => fail!(self.since(self.next - 1), "Write “}}}}” for a brace in an f-string.", "f-string 中的右花括号请写成“}}}}”。"),
+                '}' => fail!(
+                    self.since(self.next - 1),
+                    "Write “}}}}” for a brace in an f-string.",
+                    "f-string 中的右花括号请写成“}}}}”。"
+                ),
                 _ => text.push(letter),
             }
         }
@@ -60,14 +68,19 @@ impl Lexer<'_> {
             Some(letter @ ('x' | 'u')) => {
                 let count = if letter == 'x' { 2 } else { 4 };
                 let digits = self.chars[..end].get(self.next..self.next + count);
-                let code = digits.and_then(|digits| digits.iter().try_fold(0, |code, digit| Some(code * 16 + digit.to_digit(16)?)));
+                let code = digits
+                    .and_then(|digits| digits.iter().try_fold(0, |code, digit| Some(code * 16 + digit.to_digit(16)?)));
                 self.next += code.map_or(0, |_| count);
                 code.and_then(char::from_u32)
             }
             _ => None,
         };
         let Some(escaped) = escaped else {
-            fail!(self.since(start), "Unsupported escape sequence. Write “\\\\” for a backslash.", "不支持该转义序列。反斜杠请写成“\\\\”。");
+            fail!(
+                self.since(start),
+                "Unsupported escape sequence. Write “\\\\” for a backslash.",
+                "不支持该转义序列。反斜杠请写成“\\\\”。"
+            );
         };
         text.push(escaped);
         Ok(())
@@ -91,7 +104,11 @@ impl Lexer<'_> {
                 (['(' | '[' | '{', ..], _) => depth += 1,
                 ([')' | ']' | '}', ..], _) => depth -= 1,
                 ([':', ..], _) if depth == 0 => {
-                    fail!(at, "Format specifications are not supported. Remove the part after “:”.", "不支持格式说明符。请删除“:”及其后的内容。")
+                    fail!(
+                        at,
+                        "Format specifications are not supported. Remove the part after “:”.",
+                        "不支持格式说明符。请删除“:”及其后的内容。"
+                    )
                 }
                 _ => {}
             }

@@ -36,14 +36,21 @@ fn redis(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &mut [Vec
     }
     [DATA, EXPIRES].into_iter().for_each(|field| spec.fields[field].is_durable = heap.truth(values[node][PERSIST]));
     [ROLE, PERSIST, REPLICA_OF].into_iter().for_each(|field| spec.fields[field].is_shown = false);
-    let is_free = |primary: usize| nodes[primary].component == Some(Component::Redis) && [REPLICA_OF, PEER].map(|field| values[primary][field]) == [Value::None; 2];
+    let is_free = |primary: usize| {
+        nodes[primary].component == Some(Component::Redis)
+            && [REPLICA_OF, PEER].map(|field| values[primary][field]) == [Value::None; 2]
+    };
     let primary = match values[node][REPLICA_OF] {
         Value::None => {
             nodes[node].actions.clear();
             return Ok(());
         }
         Value::Node(primary) if usize::from(primary) < node && is_free(primary.into()) => usize::from(primary),
-        _ => fail!(at, "“replica_of” must be an earlier Redis that has no other replica.", "replica_of 必须是之前创建的、还没有从库的 Redis。"),
+        _ => fail!(
+            at,
+            "“replica_of” must be an earlier Redis that has no other replica.",
+            "replica_of 必须是之前创建的、还没有从库的 Redis。"
+        ),
     };
     let start = module.strings.text.find("replica").unwrap_or(0) as u32;
     values[node][ROLE] = Value::Str(Slice { start, length: "replica".len() as u32 });
@@ -59,13 +66,19 @@ fn redis(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &mut [Vec
 fn queue(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &[Value], node: usize) -> Result<()> {
     let can_consume = |consumer: &Value| {
         let Value::Node(consumer) = consumer else { return false };
-        let method = module.symbol("consume").and_then(|name| module.classes[nodes[usize::from(*consumer)].class].method(name));
+        let method =
+            module.symbol("consume").and_then(|name| module.classes[nodes[usize::from(*consumer)].class].method(name));
         method.is_some_and(|method| module.functions[usize::from(method)].parameters.len() == 2)
     };
-    let consumers = heap.items(values[TO]).filter(|(kind, _)| kind.is_sequence()).map_or(&values[TO..=TO], |(_, items)| items);
+    let consumers =
+        heap.items(values[TO]).filter(|(kind, _)| kind.is_sequence()).map_or(&values[TO..=TO], |(_, items)| items);
     let at = nodes[node].at;
     if consumers.is_empty() || !consumers.iter().all(can_consume) {
-        fail!(at, "Write Queue(to=workers), with a node or a group that has a method consume(self, message).", "请写成 Queue(to=workers)，其中的节点要有方法 consume(self, message)。");
+        fail!(
+            at,
+            "Write Queue(to=workers), with a node or a group that has a method consume(self, message).",
+            "请写成 Queue(to=workers)，其中的节点要有方法 consume(self, message)。"
+        );
     }
     heap.delay(values[REDELIVER]).map_err(|exception| heap.uncaught(exception, at))?;
     [TO, REDELIVER].into_iter().for_each(|field| nodes[node].fields[field].is_shown = false);

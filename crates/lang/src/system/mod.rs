@@ -78,11 +78,16 @@ impl System {
         let Machine { heap, globals, .. } = machine;
         let TopLevel { mut nodes, mut values, parameters, lines, .. } = top_level;
         if nodes.is_empty() {
-            fail!(Location::START, "There are no nodes. Define “class Client(Node):” and create one with “client = Client()”.", "还没有节点。请定义“class Client(Node):”，再用“client = Client()”创建。");
+            fail!(
+                Location::START,
+                "There are no nodes. Define “class Client(Node):” and create one with “client = Client()”.",
+                "还没有节点。请定义“class Client(Node):”，再用“client = Client()”创建。"
+            );
         }
         components::connect(&module, &heap, &mut nodes, &mut values)?;
         for (node, values) in nodes.iter_mut().zip(&values) {
-            let packed = heap.pack(values, Destination::Storage).and_then(|all| Ok((all, node.pack_durable(&heap, values)?)));
+            let packed =
+                heap.pack(values, Destination::Storage).and_then(|all| Ok((all, node.pack_durable(&heap, values)?)));
             (node.initial, node.initial_disk) = packed.map_err(|exception| heap.uncaught(exception, node.at))?;
         }
         let names = naming::names(&module, &heap, &globals, &nodes)?;
@@ -102,7 +107,11 @@ impl System {
         let (module, heap, value) = (&*self.module, self.heap(limits::STEPS), self.globals[usize::from(global)]);
         let node = match (value, heap.items(value)) {
             (Value::Node(node), _) => node,
-            (_, Some((Kind::Group, [Value::Node(node), ..]))) if site.is_some() && !matches!(module.name(name), "index" | "count") => *node,
+            (_, Some((Kind::Group, [Value::Node(node), ..])))
+                if site.is_some() && !matches!(module.name(name), "index" | "count") =>
+            {
+                *node
+            }
             _ => return Ok(()),
         };
         let is_foreign = class.is_some_and(|class| class != self.nodes[usize::from(node)].class);
@@ -148,7 +157,9 @@ impl System {
         Ok(Err(match self.module.name(name) {
             "name" => heap.string(&self.names[usize::from(node)])?,
             "number" => Value::Int(i64::from(node - spec.group.start) + 1),
-            "peers" => heap.object(Kind::Group, spec.group.clone().filter(|peer| *peer != node).map(Value::Node).collect())?,
+            "peers" => {
+                heap.object(Kind::Group, spec.group.clone().filter(|peer| *peer != node).map(Value::Node).collect())?
+            }
             _ => return self.field_index(node, name).map(Ok),
         }))
     }
@@ -178,7 +189,10 @@ impl System {
     pub fn shown_fields(&self, node: u8, snapshot: Snapshot) -> Vec<(&str, String)> {
         let mut heap = self.heap(0);
         let fields = self.nodes[usize::from(node)].fields.iter().zip(self.unpack_fields(&mut heap, node, snapshot));
-        fields.filter(|(field, _)| field.is_shown).map(|(field, value)| (self.module.name(field.name), heap.shown(value))).collect()
+        fields
+            .filter(|(field, _)| field.is_shown)
+            .map(|(field, value)| (self.module.name(field.name), heap.shown(value)))
+            .collect()
     }
 
     pub(crate) fn reach(&self, line: u16) {
@@ -190,7 +204,9 @@ impl System {
 
     /// The lines with a statement that no run of this system has executed so far.
     pub fn unreached_lines(&self) -> Vec<u16> {
-        let is_unreached = |line: &u16| !self.reached[usize::from(*line)].load(Ordering::Relaxed) && self.module.statement_lines.contains(line);
+        let is_unreached = |line: &u16| {
+            !self.reached[usize::from(*line)].load(Ordering::Relaxed) && self.module.statement_lines.contains(line)
+        };
         (0..self.reached.len() as u16).filter(is_unreached).collect()
     }
 }
@@ -206,7 +222,10 @@ impl NodeSpec {
     }
 
     fn field_index(&self, module: &Module, name: Symbol) -> Outcome<usize> {
-        self.fields.iter().position(|field| field.name == name).ok_or_else(|| self.unknown_field(module, module.name(name)))
+        self.fields
+            .iter()
+            .position(|field| field.name == name)
+            .ok_or_else(|| self.unknown_field(module, module.name(name)))
     }
 
     pub(crate) fn unknown_field(&self, module: &Module, name: &str) -> Exception {

@@ -16,7 +16,8 @@ pub fn names(module: &Module, heap: &Heap, globals: &[Value], nodes: &[NodeSpec]
     let mut offer = |node: u8, name: String| {
         if names[usize::from(node)].is_empty() {
             let numbered = (2..).map(|number| format!("{name}_{number}"));
-            names[usize::from(node)] = std::iter::once(name.clone()).chain(numbered).find(|name| !names.contains(name)).unwrap_or_default();
+            names[usize::from(node)] =
+                std::iter::once(name.clone()).chain(numbered).find(|name| !names.contains(name)).unwrap_or_default();
         }
     };
     for (global, value) in module.globals.iter().zip(globals) {
@@ -24,19 +25,37 @@ pub fn names(module: &Module, heap: &Heap, globals: &[Value], nodes: &[NodeSpec]
         if let Value::Node(node) = value {
             offer(*node, variable.to_owned());
         }
-        let members = heap.contents(*value).iter().filter_map(|item| if let Value::Node(node) = item { Some(*node) } else { None });
+        let members = heap
+            .contents(*value)
+            .iter()
+            .filter_map(|item| if let Value::Node(node) = item { Some(*node) } else { None });
         for (node, number) in members.zip(1..=nodes.len()) {
             let class = class(node);
-            let stem = if variable.starts_with(&class) { &class } else { variable.strip_suffix('s').filter(|stem| !stem.is_empty()).unwrap_or(variable) };
+            let stem = if variable.starts_with(&class) {
+                &class
+            } else {
+                variable.strip_suffix('s').filter(|stem| !stem.is_empty()).unwrap_or(variable)
+            };
             offer(node, format!("{stem}{number}"));
         }
     }
     for (node, spec) in (0..).zip(nodes) {
-        offer(node, if spec.group.len() > 1 { format!("{}{}", class(node), node - spec.group.start + 1) } else { class(node) });
+        offer(
+            node,
+            if spec.group.len() > 1 { format!("{}{}", class(node), node - spec.group.start + 1) } else { class(node) },
+        );
     }
-    let is_method = |name: &str| module.symbol(name).is_some_and(|name| !module.is_variable(name) && module.methods().contains(&name));
-    if let Some((name, node)) = names.iter().zip(nodes).find(|(name, _)| RESERVED.contains(&name.as_str()) || is_method(name)) {
-        fail!(node.at, "A node cannot be named “{name}”. Assign it to a variable with another name.", "节点不能命名为“{name}”。请把它赋给其他名称的变量。");
+    let is_method = |name: &str| {
+        module.symbol(name).is_some_and(|name| !module.is_variable(name) && module.methods().contains(&name))
+    };
+    if let Some((name, node)) =
+        names.iter().zip(nodes).find(|(name, _)| RESERVED.contains(&name.as_str()) || is_method(name))
+    {
+        fail!(
+            node.at,
+            "A node cannot be named “{name}”. Assign it to a variable with another name.",
+            "节点不能命名为“{name}”。请把它赋给其他名称的变量。"
+        );
     }
     Ok(names)
 }

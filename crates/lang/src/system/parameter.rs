@@ -44,13 +44,17 @@ pub fn kind(heap: &Heap, arguments: &Arguments) -> Outcome<ParameterKind> {
         let is_valid = 0 <= least && (least..=most).contains(&default) && most <= NUMBER_MAX;
         is_valid.then_some(ParameterKind::Number(default as u32, least as u32..=most as u32))
     };
-    let is_word = |word: &String| (1..=24).contains(&word.len()) && word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
+    let is_word = |word: &String| {
+        (1..=24).contains(&word.len()) && word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
+    };
     let kind = match arguments.positional[..] {
         _ if !arguments.keywords.is_empty() => None,
         [Value::Bool(default)] => Some(ParameterKind::Switch(default)),
         [Value::Int(default)] => number(default, 0, default.saturating_mul(10).clamp(10, NUMBER_MAX)),
         [Value::Int(default), range] => match heap.items(range) {
-            Some((Kind::Range, [Value::Int(start), Value::Int(stop), Value::Int(1)])) => number(default, *start, stop.saturating_sub(1)),
+            Some((Kind::Range, [Value::Int(start), Value::Int(stop), Value::Int(1)])) => {
+                number(default, *start, stop.saturating_sub(1))
+            }
             _ => None,
         },
         [duration @ Value::Duration(_)] => Some(ParameterKind::Duration(heap.delay(duration)?)),
@@ -73,8 +77,12 @@ impl ParameterKind {
     pub(super) fn value(&self, heap: &mut Heap, argument: Option<&Argument>) -> Outcome<Value> {
         Ok(match (argument, self) {
             (Some(Argument::Switch(flag)), _) | (None, ParameterKind::Switch(flag)) => Value::Bool(*flag),
-            (Some(Argument::Number(number)), _) | (None, ParameterKind::Number(number, _)) => Value::Int((*number).into()),
-            (Some(Argument::Duration(micros)), _) | (None, ParameterKind::Duration(micros)) => Value::Duration(*micros as i64),
+            (Some(Argument::Number(number)), _) | (None, ParameterKind::Number(number, _)) => {
+                Value::Int((*number).into())
+            }
+            (Some(Argument::Duration(micros)), _) | (None, ParameterKind::Duration(micros)) => {
+                Value::Duration(*micros as i64)
+            }
             (Some(Argument::Choice(word)), _) => heap.string(word)?,
             (None, ParameterKind::Choice(words)) => heap.string(&words[0])?,
         })

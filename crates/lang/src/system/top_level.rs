@@ -29,15 +29,29 @@ impl<'a> TopLevel<'a> {
     }
 
     /// Creates `count` nodes of one group.
-    fn construct(&mut self, heap: &Heap, class: usize, count: i64, keywords: &[(Symbol, Value)], mut values: Vec<Value>, at: Location) -> Outcome<Vec<Value>> {
+    fn construct(
+        &mut self,
+        heap: &Heap,
+        class: usize,
+        count: i64,
+        keywords: &[(Symbol, Value)],
+        mut values: Vec<Value>,
+        at: Location,
+    ) -> Outcome<Vec<Value>> {
         let (module, first, most) = (self.module, self.nodes.len(), limits::NODES);
         let Class { name, component, fields, actions, .. } = &module.classes[class];
         if !(0..=(most - first) as i64).contains(&count) {
-            fatal!("A program can have at most {most} nodes. Create fewer.", "一个程序最多有 {most} 个节点。请减少节点。");
+            fatal!(
+                "A program can have at most {most} nodes. Create fewer.",
+                "一个程序最多有 {most} 个节点。请减少节点。"
+            );
         }
         if values.contains(&Value::Unset) {
             let name = module.name(*name);
-            fatal!("{name} is defined further down. Move this line below the class.", "{name} 在后面才定义。请把这一行移到类定义之后。");
+            fatal!(
+                "{name} is defined further down. Move this line below the class.",
+                "{name} 在后面才定义。请把这一行移到类定义之后。"
+            );
         }
         let options = component.map_or(&[][..], Component::options);
         let field = |name, is_durable| Field { name, is_durable, is_shown: !module.name(name).starts_with('_') };
@@ -49,11 +63,17 @@ impl<'a> TopLevel<'a> {
                     fields.push(field(*keyword, true));
                     values.push(*value);
                 }
-                (Some(Component::Database), _) => fatal!("A table is a dict from keys to rows. Write {text}={{}}.", "表是从主键到行的字典。请写成 {text}={{}}。"),
+                (Some(Component::Database), _) => fatal!(
+                    "A table is a dict from keys to rows. Write {text}={{}}.",
+                    "表是从主键到行的字典。请写成 {text}={{}}。"
+                ),
                 (_, Some(index)) if component.is_none() || options.contains(&text) => values[index] = *value,
                 (Some(_), _) => {
                     let options = options.join(", ");
-                    fatal!("Unknown option “{text}”. Expected one of: {options}.", "没有选项“{text}”。可用的选项有：{options}。")
+                    fatal!(
+                        "Unknown option “{text}”. Expected one of: {options}.",
+                        "没有选项“{text}”。可用的选项有：{options}。"
+                    )
                 }
                 (None, _) => {
                     let known = &mut fields.iter().map(|field| field.name);
@@ -64,8 +84,18 @@ impl<'a> TopLevel<'a> {
         }
         let group = first as u8..first as u8 + count as u8;
         for _ in group.clone() {
-            let (fields, actions, group, [initial, initial_disk]) = (fields.clone(), actions.clone(), group.clone(), Default::default());
-            self.nodes.push(NodeSpec { component: *component, fields, actions, initial_disk, at, class, group, initial });
+            let (fields, actions, group, [initial, initial_disk]) =
+                (fields.clone(), actions.clone(), group.clone(), Default::default());
+            self.nodes.push(NodeSpec {
+                component: *component,
+                fields,
+                actions,
+                initial_disk,
+                at,
+                class,
+                group,
+                initial,
+            });
             self.values.push(values.clone());
         }
         Ok(group.map(Value::Node).collect())
@@ -99,7 +129,10 @@ impl Host for TopLevel<'_> {
                 let count = match (is_group, &positional[..]) {
                     (false, []) => 1,
                     (true, [count]) => heap.int(*count)?,
-                    _ => fatal!("Set fields by name, as in Bank(limit=3) or many(Worker, 2, limit=3).", "请用关键字参数设置字段，如 Bank(limit=3) 或 many(Worker, 2, limit=3)。"),
+                    _ => fatal!(
+                        "Set fields by name, as in Bank(limit=3) or many(Worker, 2, limit=3).",
+                        "请用关键字参数设置字段，如 Bank(limit=3) 或 many(Worker, 2, limit=3)。"
+                    ),
                 };
                 let nodes = self.construct(heap, class.into(), count, &keywords, initial, at)?;
                 if is_group { heap.object(Kind::Group, nodes)? } else { nodes[0] }
@@ -111,7 +144,10 @@ impl Host for TopLevel<'_> {
                 self.parameters.push(Parameter { name: self.module.name(name).to_owned(), help, at, kind });
                 value
             }
-            _ => fatal!("The top level only creates nodes and constants. Do this in a node's main(self).", "顶层只用来创建节点和常量。请把这一步放到节点的 main(self) 中。"),
+            _ => fatal!(
+                "The top level only creates nodes and constants. Do this in a node's main(self).",
+                "顶层只用来创建节点和常量。请把这一步放到节点的 main(self) 中。"
+            ),
         }))
     }
 }
