@@ -24,7 +24,14 @@ function typeErrors(files, environment) {
   const { config, error } = ts.readConfigFile(join(here, "tsconfig.json"), ts.sys.readFile);
   if (error) return [error];
   const { options, errors } = ts.convertCompilerOptionsFromJson({ ...config.compilerOptions, ...environment }, here);
-  const program = ts.createProgram(files, options);
+  const host = ts.createCompilerHost(options);
+  // The minified bundle has no types. Its entry module has the same exports, with the packages' types.
+  host.resolveModuleNameLiterals = (names, importer) =>
+    names.map(({ text }) => {
+      const name = text.endsWith("/vendor/codemirror.js") ? join(here, "codemirror.js") : text;
+      return ts.resolveModuleName(name, importer, options, host);
+    });
+  const program = ts.createProgram(files, options, host);
   const found = files.flatMap((file) => ts.getPreEmitDiagnostics(program, program.getSourceFile(file)));
   return [...errors, ...found];
 }

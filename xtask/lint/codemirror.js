@@ -1,0 +1,27 @@
+// The entry module of static/vendor/codemirror.js: the parts of CodeMirror that static/editor.js uses.
+
+export {
+  defaultKeymap,
+  history,
+  historyKeymap,
+  indentLess,
+  indentMore,
+  indentWithTab,
+  isolateHistory,
+  temporarilySetTabFocusMode,
+  undo,
+} from "@codemirror/commands";
+export { pythonLanguage } from "@codemirror/lang-python";
+export { bracketMatching, indentOnInput, indentUnit, syntaxHighlighting } from "@codemirror/language";
+export { Compartment, RangeSet, StateEffect, StateField } from "@codemirror/state";
+export {
+  Decoration,
+  EditorView,
+  GutterMarker,
+  WidgetType,
+  gutterLineClass,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+} from "@codemirror/view";
+export { tagHighlighter, tags } from "@lezer/highlight";
