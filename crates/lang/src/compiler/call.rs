@@ -8,6 +8,7 @@ use crate::limits;
 use crate::runtime::arguments::Arguments;
 use crate::runtime::builtins::unit_micros;
 use crate::runtime::exception::Exception;
+use crate::runtime::heap::missing_unit;
 use crate::runtime::methods;
 use crate::runtime::value::{Kind, Value};
 use crate::syntax::ast::{Argument, Clause, Expression, Form, Item};
@@ -16,7 +17,7 @@ use faultline_text::{Text, say};
 /// These return an iterator, which can be consumed only once. It is allowed only where that happens at once.
 const ITERATORS: [&str; 3] = ["enumerate", "reversed", "zip"];
 /// The functions and methods that consume their first argument.
-const CONSUMERS: &str = "dict enumerate list max min set sorted sum tuple zip extend join update";
+const CONSUMERS: &str = "dict list set sum tuple extend join update";
 /// The name of the element that a `key=` function is applied to. No program can write it.
 const ELEMENT: &str = "$";
 
@@ -31,24 +32,51 @@ fn usage(at: Location, example: &str) -> Box<Error> {
     Error::new(at, say!("These arguments are not supported. Example: {example}", "不支持这样的参数。示例：{example}"))
 }
 
+/// Refuses a bare number as a duration, without waiting for a run to reach it.
+fn check_unit(duration: Option<&Expression>) -> Result<()> {
+    let Some(&Expression { form: Form::Int(number), at, .. }) = duration else { return Ok(()) };
+    Err(Error::new(at, missing_unit(number)).replacing(&format!("seconds({number})")))
+}
+
 impl Compiler<'_> {
-    /// An expression whose elements are consumed at once.
+    /// The source of a loop, which may be an iterator.
     pub(super) fn iterable(&mut self, source: &Expression) -> Result<()> {
+        match self.iterator(source) {
+            Some((name, arguments)) => self.builtin(name, arguments, source.at),
+            None => self.expression(source),
+        }
+    }
+
+    fn iterator<'e>(&self, source: &'e Expression) -> Option<(&'e str, &'e [Argument])> {
+        let Form::Call(callee, arguments) = &source.form else { return None };
+        let Form::Name(name) = &callee.form else { return None };
+        (ITERATORS.contains(&&**name) && self.lookup(name) == Some(Definition::Builtin)).then_some((name, arguments))
+    }
+
+    /// An expression whose elements are all consumed at once. A generator or an iterator becomes a list.
+    pub(super) fn consumed(&mut self, source: &Expression) -> Result<()> {
         match &source.form {
             Form::Comprehension(None, item, clauses) => self.comprehension(Kind::List, item, clauses),
-            Form::Call(callee, arguments) => match &callee.form {
-                Form::Name(name) if self.lookup(name) == Some(Definition::Builtin) => {
-                    self.builtin(name, arguments, callee.at)
-                }
-                _ => self.expression(source),
-            },
+            _ if self.iterator(source).is_some() => {
+                self.emit(&[Op::New(Kind::List)]);
+                self.iterable(source).map(|()| self.emit(&[Op::Spread]))
+            }
             _ => self.expression(source),
         }
     }
 
-    pub(super) fn arguments(&mut self, arguments: &[Argument], are_consumed: bool) -> Result<Site> {
-        for Argument { keyword, value } in arguments {
-            if are_consumed && keyword.is_none() { self.iterable(value)? } else { self.expression(value)? }
+    /// `callee` is the name of a built-in function or method, or else empty.
+    pub(super) fn arguments(&mut self, arguments: &[Argument], callee: &str) -> Result<Site> {
+        for (index, Argument { keyword, value }) in arguments.iter().enumerate() {
+            let compile = match (callee, &value.form) {
+                _ if keyword.is_some() => Self::expression,
+                ("enumerate" | "zip", _) => Self::iterable,
+                // Refused: in Python, the generator would see the elements that it has already added.
+                ("extend" | "update", Form::Comprehension(..)) => Self::expression,
+                _ if index == 0 && CONSUMERS.split(' ').any(|own| own == callee) => Self::consumed,
+                _ => Self::expression,
+            };
+            compile(self, value)?;
         }
         let keywords: Vec<&str> =
             arguments.iter().filter_map(|argument| Some(&*argument.keyword.as_ref()?.text)).collect();
@@ -77,7 +105,7 @@ impl Compiler<'_> {
             (Definition::Builtin, _) => return self.builtin(name, arguments, at),
             (Definition::Class(class), _) => return self.construct(class, false, arguments, at),
             (Definition::Function(function), _) => {
-                let site = self.arguments(arguments, false)?;
+                let site = self.arguments(arguments, "")?;
                 self.module.check_call(function, site, at)?;
                 Op::Call(function, site)
             }
@@ -104,17 +132,21 @@ impl Compiler<'_> {
                 "运行期间不能创建节点。请在顶层创建。"
             );
         }
-        let site = self.arguments(arguments, false)?;
+        let site = self.arguments(arguments, "")?;
         self.emit_at(at, &[Op::Construct(class, is_group, site)]);
         Ok(())
     }
 
     fn method_call(&mut self, receiver: &Expression, name: &str, arguments: &[Argument], at: Location) -> Result<()> {
         let (method, own_class) = (self.intern(name), self.own_class(receiver));
+        check_unit(keyword(arguments, "timeout"))?;
         self.expression(receiver)?;
         let site = match keyword(arguments, "key").filter(|_| name == "sort") {
             Some(key) => self.keyed(key, arguments, 0)?,
-            None => self.arguments(arguments, own_class.is_none() && CONSUMERS.split(' ').any(|own| own == name))?,
+            None => self.arguments(
+                arguments,
+                methods::names(None).find(|own| *own == name && own_class.is_none()).unwrap_or(""),
+            )?,
         };
         self.refer(receiver, method, Some(site), at);
         self.emit_at(at, &[Op::Method(method, site)]);
@@ -143,6 +175,9 @@ impl Compiler<'_> {
     fn builtin(&mut self, name: &str, arguments: &[Argument], at: Location) -> Result<()> {
         let positional = arguments.iter().take_while(|argument| argument.keyword.is_none()).count();
         let first = arguments.first().filter(|_| positional > 0).map(|argument| &argument.value.form);
+        if name == "sleep" {
+            check_unit(arguments.first().map(|argument| &argument.value))?;
+        }
         let site = match (name, first) {
             ("durable", _) => fail!(
                 at,
@@ -177,7 +212,7 @@ impl Compiler<'_> {
             ("next", _) => return Err(usage(at, "next((x for x in items if x > 0), None)")),
             ("isinstance", _) => self.type_test(arguments, at)?,
             ("min" | "max" | "sorted", Some(_)) => self.ordered(name, arguments, positional)?,
-            _ => self.arguments(arguments, CONSUMERS.split(' ').any(|own| own == name))?,
+            _ => self.arguments(arguments, name)?,
         };
         if let ("seconds" | "ms", Some(Form::Int(count))) = (name, first) {
             let micros = count.saturating_mul(unit_micros(name)).min(limits::DURATION_MICROS);
@@ -208,7 +243,7 @@ impl Compiler<'_> {
         let (items, options) = arguments.split_at(positional);
         self.emit(&[Op::New(Kind::List)]);
         match items {
-            [only] => self.iterable(&only.value).map(|()| self.emit(&[Op::Spread]))?,
+            [only] => self.consumed(&only.value).map(|()| self.emit(&[Op::Spread]))?,
             _ if name == "sorted" => return Err(usage(items[0].value.at, "sorted(items, key=len, reverse=True)")),
             _ => items
                 .iter()
@@ -217,7 +252,7 @@ impl Compiler<'_> {
         if let Some(key) = keyword(options, "key") {
             return self.keyed(key, options, 1);
         }
-        let site = self.arguments(options, false)?;
+        let site = self.arguments(options, "")?;
         self.module.sites[usize::from(site)].positional = 1;
         Ok(site)
     }
@@ -297,6 +332,7 @@ impl Compiler<'_> {
     /// Leaves whether the condition came true before the timeout.
     fn wait_until(&mut self, condition: &Expression, timeout: Option<&Expression>, at: Location) -> Result<()> {
         let [again, met, raised, done] = [(); 4].map(|()| self.label());
+        check_unit(timeout)?;
         match timeout {
             Some(timeout) => self.expression(timeout)?,
             None => self.constant(Value::None),

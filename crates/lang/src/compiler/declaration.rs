@@ -212,7 +212,8 @@ impl<'a> Compiler<'a> {
         index: usize,
         functions: &mut std::ops::RangeFrom<usize>,
     ) -> Result<()> {
-        for (field, (_, at, value)) in class.body.iter().filter_map(simple_assignment).enumerate() {
+        let outside = self.definitions.len();
+        for (field, (name, at, value)) in class.body.iter().filter_map(simple_assignment).enumerate() {
             match call_of(value, "durable") {
                 None => self.expression(value)?,
                 Some([Argument { keyword: None, value }]) => self.expression(value)?,
@@ -220,8 +221,12 @@ impl<'a> Compiler<'a> {
                     fail!(value.at, "Give the initial value, as in durable(0).", "请给出初始值，如 durable(0)。")
                 }
             }
-            self.emit_at(at, &[Op::StoreGlobal(self.module.classes[index].fields[field].initial)]);
+            let initial = self.module.classes[index].fields[field].initial;
+            self.emit_at(at, &[Op::StoreGlobal(initial)]);
+            // As in Python, the later fields see this one, and the methods do not.
+            self.definitions.push((name, Definition::Global(initial)));
         }
+        self.definitions.truncate(outside);
         class.body.iter().try_for_each(|statement| match &statement.kind {
             StatementKind::Function(function) => self.define(function, functions, Some(index)),
             _ => Ok(()),
@@ -280,7 +285,7 @@ impl<'a> Compiler<'a> {
         check_count(index, limits::PARAMETERS, "param", at)?;
         let comment = self.comments.iter().find(|(line, _)| *line == at.line).map(|(_, comment)| comment.clone());
         self.module.parameters.push((symbol, at, comment.unwrap_or_default()));
-        let site = self.arguments(arguments, false)?;
+        let site = self.arguments(arguments, "")?;
         self.emit_at(call_at, &[Op::Parameter(index as u8, site)]);
         self.store(name, at)
     }

@@ -33,7 +33,7 @@ pub struct Body<'a> {
 #[derive(Clone, Copy)]
 pub enum Exit<'a> {
     Loop { next: Target, end: Target },
-    Finally { block: &'a [Statement], handler: Option<Target> },
+    Finally { block: &'a [Statement], handler: Option<Target>, caught: Option<u8> },
     Commit { transaction: u8, at: Location, handler: Option<Target> },
 }
 

@@ -73,8 +73,8 @@ impl Compiler<'_> {
             Form::Comprehension(Some(kind), item, clauses) => self.comprehension(*kind, item, clauses)?,
             Form::Comprehension(None, ..) => fail!(
                 at,
-                "A generator cannot be stored or passed on. Use square brackets.",
-                "生成器不能保存或传递。请改用方括号。"
+                "A generator expression is not supported here. Use square brackets.",
+                "这里不支持生成器表达式。请改用方括号。"
             ),
             Form::Lambda(..) => fail!(
                 at,
@@ -121,7 +121,7 @@ impl Compiler<'_> {
             Item::Pair(key, value) => {
                 self.expression(key).and_then(|()| self.expression(value)).map(|()| (key.at, Op::Insert))?
             }
-            Item::Spread(values) => self.iterable(values).map(|()| (values.at, Op::Spread))?,
+            Item::Spread(values) => self.consumed(values).map(|()| (values.at, Op::Spread))?,
         };
         self.emit_at(at, &[op]);
         Ok(())

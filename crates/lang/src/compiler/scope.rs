@@ -25,7 +25,7 @@ pub enum Definition {
 impl Compiler<'_> {
     pub(super) fn lookup(&self, name: &str) -> Option<Definition> {
         let local = self.body.locals.iter().rposition(|own| own == name).map(|local| Definition::Local(local as u8));
-        let global = || self.definitions.iter().find(|(own, _)| *own == name && !self.is_library).map(|(_, it)| *it);
+        let global = || self.definitions.iter().rfind(|(own, _)| *own == name && !self.is_library).map(|(_, it)| *it);
         let is_builtin =
             || BUILTINS.split(' ').any(|own| own == name) || (self.is_library && LIBRARY_BUILTINS.contains(&name));
         let exception = || ExceptionKind::named(name).map(Definition::Exception);

@@ -97,7 +97,7 @@ impl<'a> Compiler<'a> {
                 self.loop_body(next, exhausted, body, otherwise)?;
             }
             StatementKind::Try { body, handlers, otherwise, finally } => {
-                let exit = Exit::Finally { block: finally, handler: self.body.handler };
+                let exit = Exit::Finally { block: finally, handler: self.body.handler, caught: self.body.caught };
                 match finally.is_empty() {
                     true => self.try_except(body, handlers, otherwise)?,
                     false => self.protected(exit, &mut |this| this.try_except(body, handlers, otherwise))?,
@@ -237,23 +237,26 @@ impl<'a> Compiler<'a> {
         while self.body.exits.len() > kept
             && let Some(exit) = self.body.exits.pop()
         {
-            self.clean_up(exit, false)?;
+            self.clean_up(exit, None)?;
         }
         self.emit(jump);
         (self.body.exits, self.body.handler) = (exits, handler);
         Ok(())
     }
 
-    fn clean_up(&mut self, exit: Exit<'a>, has_raised: bool) -> Result<()> {
+    /// `raised` is the local with the exception that is on its way out.
+    fn clean_up(&mut self, exit: Exit<'a>, raised: Option<u8>) -> Result<()> {
         match exit {
             Exit::Loop { .. } => {}
-            Exit::Finally { block, handler } => {
+            Exit::Finally { block, handler, caught } => {
                 self.body.handler = handler;
+                let inner = std::mem::replace(&mut self.body.caught, raised.or(caught));
                 self.block(block)?;
+                self.body.caught = inner;
             }
             Exit::Commit { transaction, at, handler } => {
                 (self.body.handler, self.body.at) = (handler, at);
-                self.transaction_control(transaction, if has_raised { "rollback" } else { "commit" });
+                self.transaction_control(transaction, if raised.is_some() { "rollback" } else { "commit" });
             }
         }
         Ok(())
@@ -266,11 +269,11 @@ impl<'a> Compiler<'a> {
         self.body.exits.push(exit);
         inside(self)?;
         self.body.exits.pop();
-        self.clean_up(exit, false)?;
+        self.clean_up(exit, None)?;
         self.emit(&[Op::Jump(end)]);
         self.place(raised);
         let exception = self.temporary()?;
-        self.clean_up(exit, true)?;
+        self.clean_up(exit, Some(exception))?;
         self.emit(&[Op::Load(exception), Op::Raise]);
         self.place(end);
         Ok(())

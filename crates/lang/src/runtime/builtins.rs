@@ -64,6 +64,9 @@ impl Heap<'_> {
                 let inners = arguments.positional.iter().map(|inner| self.iterable(*inner)).collect::<Outcome<_>>()?;
                 self.object(Kind::Zip, inners)?
             }
+            "reversed" if self.kind(first) == Some(Kind::Set) => {
+                return Err(self.expected("list, tuple, dict, str", first));
+            }
             "reversed" => {
                 let inner = self.iterable(first)?;
                 let items = vec![inner, self.length(inner)?];

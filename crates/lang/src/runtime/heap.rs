@@ -3,7 +3,7 @@
 use super::exception::{Exception, Outcome};
 use super::value::{Kind, Object, Slice, Store, Value};
 use crate::limits;
-use faultline_text::say;
+use faultline_text::{Text, say};
 use std::cell::Cell;
 
 /// Copying or comparing this much text is one step.
@@ -156,13 +156,17 @@ impl<'a> Heap<'a> {
         match value {
             Value::Duration(micros @ 0..=limits::DURATION_MICROS) => Ok(micros as u64),
             Value::Duration(_) => fatal!("A wait must last from 0 to 365 days.", "等待时长必须在 0 到 365 天之间。"),
-            Value::Int(number) => fatal!(
-                "A duration needs a unit. Write seconds({number}) or ms({number}).",
-                "时长需要单位。请写成 seconds({number}) 或 ms({number})。"
-            ),
+            Value::Int(number) => Err(Exception::fatal(missing_unit(number))),
             _ => Err(self.expected("seconds(…)", value)),
         }
     }
+}
+
+pub fn missing_unit(number: i64) -> Text {
+    say!(
+        "A duration needs a unit. Write seconds({number}) or ms({number}).",
+        "时长需要单位。请写成 seconds({number}) 或 ms({number})。"
+    )
 }
 
 pub fn check_depth(depth: usize) -> Outcome<()> {

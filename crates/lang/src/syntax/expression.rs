@@ -66,7 +66,7 @@ impl Parser<'_> {
             let mut parameters = Vec::new();
             while !self.accept(":") {
                 parameters.push(self.name()?);
-                self.accept(",");
+                self.separator(":")?;
             }
             return node(Form::Lambda(parameters, Box::new(self.nested(Self::expression)?)), at);
         }
@@ -173,8 +173,8 @@ impl Parser<'_> {
         let start = if self.word() == ":" { bound(self)? } else { self.expressions()? };
         let form = if self.accept(":") {
             let stop = bound(self)?;
-            self.accept(":");
-            Form::Slice(Box::new([sequence, start, stop, bound(self)?]))
+            let step = if self.accept(":") { bound(self)? } else { node(Form::None, stop.at)? };
+            Form::Slice(Box::new([sequence, start, stop, step]))
         } else {
             Form::Index(Box::new([sequence, start]))
         };

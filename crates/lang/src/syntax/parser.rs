@@ -104,7 +104,15 @@ impl<'a> Parser<'a> {
             }
             _ => say!("Expected {what} here.", "此处应为{what:#}。"),
         });
-        Error::new(self.peek().at, message)
+        let at = self.peek().at;
+        match self.word() {
+            // The space after it goes too, or the line would be indented.
+            "async" | "await" if self.ahead(1).at.line == at.line => {
+                Error::new(Location { length: self.ahead(1).at.column.saturating_sub(at.column), ..at }, message)
+                    .replacing("")
+            }
+            _ => Error::new(at, message),
+        }
     }
 
     pub(super) fn name(&mut self) -> Result<Name> {

@@ -1,0 +1,241 @@
+//! Mistakes and limits: where each error points, and what it says.
+
+use super::network::Network;
+use super::{LOCK, PAY, build, with_main};
+use crate::{Error, limits};
+
+const BANK: &str =
+    "class Bank(Node):\n    total = 0\n    def charge(self, amount):\n        return amount\nbank = Bank()";
+
+/// The first error of compiling, building or running.
+fn error(source: &str) -> Option<Error> {
+    let mut network = match build(source) {
+        Ok(system) => Network::new(system),
+        Err(error) => return Some(*error),
+    };
+    while network.error().is_none() && network.step(u64::MAX) {}
+    network.error().cloned()
+}
+
+/// Each source must have an error that starts as given: `line:column message`.
+fn assert_errors<'a>(table: impl IntoIterator<Item = (String, &'a str)>) {
+    let mut wrong = Vec::new();
+    for (source, expected) in table {
+        let actual =
+            error(&source).map(|Error { at, message, .. }| format!("{}:{} {}", at.line, at.column, message.en));
+        if !actual.as_ref().is_some_and(|actual| actual.starts_with(expected)) {
+            wrong.push(format!("expected {expected}, got {actual:?}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+fn assert_errors_in_main(table: &[(&str, &str)]) {
+    assert_errors(table.iter().map(|(body, expected)| (with_main(body, BANK), *expected)));
+}
+
+#[test]
+fn mistakes_in_the_examples() {
+    assert_errors([
+        (
+            PAY.replace("bank.charge(", "bank.chrage("),
+            "18:14 No node or value has a method “chrage”. Did you mean “charge”?",
+        ),
+        (PAY.replace("db.get(\"payments\", order)", "bank.charges"), "16:17 bank.charges is in another node's memory"),
+        (LOCK.replace("seconds(4)", "4"), "10:19 A duration needs a unit. Write seconds(4) or ms(4)."),
+        (PAY.replace("seconds(5)", "5"), "9:48 A duration needs a unit. Write seconds(5) or ms(5)."),
+        (PAY.replace("api.pay", "await api.pay"), "9:17 Remove “await”"),
+        (
+            PAY.replace("tx.insert(\"outbox", "tx.insert(\"outbx"),
+            "21:16 Database has no “outbx”. Did you mean “outbox”?",
+        ),
+        (PAY.replace("db.payments", "db.payment"), "40:48 Database has no “payment”. Did you mean “payments”?"),
+        (PAY.replace("db.get", "db.charge"), "16:15 Database has no method “charge”. Its methods are get, scan"),
+        (
+            LOCK.replace("px=LEASE", "ex=LEASE"),
+            "9:25 Unexpected argument “ex”. The signature is set(key, value, nx, px).",
+        ),
+        (LOCK.replace("px=LEASE", "px=10"), "9:25 “+” does not apply to time and int. Write durations as seconds"),
+    ]);
+}
+
+#[test]
+fn mistakes_in_syntax() {
+    assert_errors_in_main(&[
+        ("if True\n    pass", "4:16 Expected “:” here."),
+        ("if self.out = 1:\n    pass", "4:21 Expected “:” here. To compare values, use “==”."),
+        ("if True:\npass", "5:9 Expected an indented block here."),
+        ("x = 1\n  y = 2", "5:1 Unexpected indentation."),
+        ("if True:\n    x = 1\n  y = 2", "6:1 This indentation matches no enclosing block."),
+        ("x = [1, 2", "4:13 This “[” is never closed."),
+        ("x = (1]", "4:15 This “]” has no matching bracket."),
+        ("x = 'a", "4:13 This string is never closed."),
+        ("x = [1][0:1 1]", "4:21 Expected “]” here."),
+        ("x = max([], key=lambda a b: a)", "4:34 Expected “,” here."),
+        ("x = f'{1:3}'", "4:15 Format specifications are not supported."),
+        ("x = 0.5", "4:13 Floats are not supported."),
+        ("x = 1 / 2", "4:15 Floats are not supported. Use //"),
+        ("sleep(5s)", "4:15 Write a decimal integer"),
+        ("import time", "4:9 Imports are not supported."),
+        ("global x", "4:9 Nodes share no memory."),
+        ("a, *b = [1]", "4:12 “*” is not supported here."),
+        ("名字 = 1", "4:9 “名” (U+540D) is allowed only in strings and comments."),
+    ]);
+}
+
+#[test]
+fn mistakes_in_names_and_calls() {
+    assert_errors_in_main(&[
+        ("print(1)", "4:9 “print” is not defined. Remove it"),
+        ("time.sleep(1)", "4:9 “time” is not defined. Use now()"),
+        ("x = true", "4:13 “true” is not defined. Did you mean “True”?"),
+        ("x = out", "4:13 “out” is not defined. Write self.out."),
+        ("self.count = 1", "4:14 A has no “count”. Declare it in the class"),
+        ("Bank.charge(1)", "4:9 Bank is a class."),
+        ("x = Bank()", "4:13 Nodes cannot be created during a run."),
+        ("bank.charge()", "4:14 Missing argument “amount”. The signature is charge(amount)."),
+        ("bank.total = 1", "4:14 bank.total is in another node's memory"),
+        ("wait_until(self.out)", "4:9 These arguments are not supported. Example: wait_until(lambda"),
+        ("f = lambda: 1", "4:13 A lambda is allowed only"),
+        ("x = zip([], [])", "4:13 Loop over zip(…) directly"),
+        ("x = sum([], zip([], []))", "4:21 Loop over zip(…) directly"),
+        ("for x in (y for y in []):\n    pass", "4:18 A generator"),
+        ("[].extend(y for y in [])", "4:19 A generator expression is not supported here."),
+        ("def f():\n    pass", "4:9 Definitions cannot be nested."),
+        ("break", "4:9 This belongs inside a loop."),
+        ("try:\n    pass\nexcept TypeError:\n    pass", "6:16 Expected an exception class"),
+    ]);
+}
+
+#[test]
+fn mistakes_in_declarations() {
+    let table = [
+        ("", "1:1 There are no nodes."),
+        ("class A:\n  pass", "1:7 Write “class A(Node):”."),
+        ("class A(Node):\n  def f():\n    pass", "2:7 A method's first parameter must be “self”."),
+        ("class A(Node):\n  def __init__(self):\n    pass", "2:7 Nodes have no constructor."),
+        ("class A(Node):\n  def f(self, timeout):\n    pass", "2:15 “timeout” is an option"),
+        ("a = A()\nclass A(Node):\n  x = 1", "1:5 A is defined further down."),
+        ("class A(Node):\n  limit = 1\na = A(limt=2)", "3:5 A has no “limt”. Did you mean “limit”?"),
+        ("@always\ndef p():\n  1 == 1", "2:5 A property must return"),
+        ("r = Redis()\nr.get(1)", "2:3 The top level only creates nodes and constants."),
+        ("q = Queue()", "1:5 Write Queue(to=workers)"),
+        ("N = param([1])", "1:5 Write param(False)"),
+    ];
+    assert_errors(table.map(|(source, expected)| (source.to_owned(), expected)));
+}
+
+#[test]
+fn mistakes_that_show_in_a_run() {
+    assert_errors_in_main(&[
+        ("x = {}['k']", "4:15 KeyError: 'k'. Check with “in” first"),
+        ("assert 1 > 2, 'why'", "4:9 AssertionError: why."),
+        ("try:\n    x = [][0]\nfinally:\n    pass", "5:19 IndexError"),
+        ("try:\n    x = 1 + 'a'\nexcept Exception:\n    pass", "5:19 “+” does not apply to int and str."),
+        ("x = self.out + 1", "4:22 “+” does not apply to None and int. Check for None first."),
+        ("x = 2 ** 63", "4:15 The result does not fit in 64 bits."),
+        ("x += 1", "4:9 “x” has no value yet."),
+        ("x = {'n': 1}.n", "4:22 A dict has no fields."),
+        ("x = {[1]: 2}", "4:14 A list cannot be a key"),
+        ("x = 'a' is 'a'", "4:17 Compare these values with =="),
+        ("x = list(reversed({1}))", "4:18 Expected list, tuple, dict, str here, but got set."),
+        ("x = {1}\nfor y in x:\n    x.add(2)", "5:18 The dict or set changed size"),
+        ("wait_until(lambda: bank.charge(1))", "4:33 The condition of wait_until cannot wait"),
+    ]);
+}
+
+#[test]
+fn a_property_cannot_change_or_call_anything() {
+    for (body, why) in [("a.out.append(1)", "cannot change a field"), ("bank.charge(1, wait=False)", "can only read")] {
+        let rest = format!("{BANK}\n@always\ndef p():\n    return {body}");
+        let failure = Network::of(&with_main("self.out = []", &rest)).evaluate(0).unwrap_err();
+        assert!(failure.why.en.contains(why), "{failure:?}");
+    }
+}
+
+#[test]
+fn a_replacement_repairs_the_program() {
+    for body in ["x = “a”", "x = max(1，2)", "x = None if true else 1", "sleep(4)", "await bank.charge(1)"] {
+        let source = with_main(body, BANK);
+        let Error { at, replacement, .. } = error(&source).unwrap();
+        let (mut letters, start) = (body.chars().collect::<Vec<_>>(), usize::from(at.column) - 9);
+        letters.splice(start..start + usize::from(at.length), replacement.unwrap().chars());
+        assert_eq!(error(&with_main(&String::from_iter(letters), BANK)), None);
+    }
+}
+
+#[test]
+fn line_endings_tabs_and_chinese_text_are_accepted() {
+    let chinese = PAY.replace("The cure", "修复：“幂等键”").replace("class Api", "  # 接口（支付）\nclass Api");
+    let variants = [PAY.replace('\n', "\r\n"), format!("\u{FEFF}{PAY}"), PAY.replace("    ", "\t"), chinese];
+    for source in variants.iter().map(String::as_str).chain([PAY.trim_end()]) {
+        assert_eq!(Network::of(source).finished().field("bank.charges"), "{'api-1': 30}");
+    }
+    assert_errors([(with_main("x = '中文' + y", "").replace('\n', "\r\n"), "4:20 “y” is not defined")]);
+}
+
+#[test]
+fn the_limits_of_a_source_are_enforced() {
+    let many = |line: &str, count: usize| (0..count).map(|n| line.replace('$', &n.to_string())).collect::<String>();
+    let blocks = |head: &str, count: usize| {
+        (0..count).map(|depth| head.replace('>', &" ".repeat(depth))).collect::<String>() + &" ".repeat(count) + "pass"
+    };
+    let table = [
+        ("#".repeat(limits::SOURCE_BYTES + 1), "at most 16 KB of source"),
+        (format!("x = {}1{}", "(".repeat(5_000), ")".repeat(5_000)), "more than 64 levels"),
+        (format!("x = 1{}", "+1".repeat(5_000)), "more than 64 levels"),
+        (format!("x = {}1", "-".repeat(9_000)), "more than 64 levels"),
+        (format!("x = y{}", ".z".repeat(5_000)), "more than 64 levels"),
+        (format!("x = [1 for y in z{}]", " if 1".repeat(3_000)), "more than 64 levels"),
+        (blocks(">if 1:\n", 100), "more than 64 levels"),
+        (blocks(">try: pass\n>finally:\n", 50), "The compiled program is too large"),
+        (with_main(&many("x$ = 1\n", limits::LOCALS), ""), "too many variables"),
+        ("x".repeat(limits::NAME_BYTES + 1), "Shorten this name"),
+        (format!("rs = many(Redis, {})", limits::NODES + 1), "at most 16 nodes"),
+        (many("@always\ndef p$(): return 1\n", limits::PROPERTIES + 1), "the limit is 31"),
+        (many("P$ = param(1)\n", limits::PARAMETERS + 1), "the limit is 32"),
+        ("class A(Node):\n".to_owned() + &many(" @action\n def f$(self): pass\n", limits::ACTIONS + 1), "limit is 16"),
+        ("while True: pass".to_owned(), "100,000 steps"),
+    ];
+    for (source, expected) in table {
+        let message = build(&source).unwrap_err().message.en;
+        assert!(message.contains(expected), "{expected}: {message}");
+    }
+}
+
+#[test]
+fn the_limits_of_a_run_are_enforced() {
+    let doubled = |rest: &str| format!("x = y = ()\nfor _ in range(30):\n    x, y = (x, x), (y, y)\n{rest}");
+    let table = [
+        ("try:\n    while True: pass\nexcept Exception:\n    pass", "100,000 steps"),
+        ("x = [0] * 10 ** 18", "100,000 steps"),
+        ("x = 'ab' * 10 ** 18", "100,000 steps"),
+        ("x = sorted(range(10 ** 18))", "100,000 steps"),
+        ("x = 'a'\nwhile True: x += x", "100,000 steps"),
+        ("while True: bank.charge(1, wait=False)", "100,000 steps"),
+        (&doubled("x == y"), "100,000 steps"),
+        (&doubled("{x}"), "100,000 steps"),
+        (&doubled("str(x)"), "100,000 steps"),
+        (&doubled("self.out = x"), "at most 16 KB"),
+        ("while True:\n    x = [0] * 40_000\n    sleep(ms(0))", "used up its step budget"),
+        ("self.main()", "at most 32 deep"),
+        ("for _ in range(5_000): self.out = [self.out]", "at most 32 deep"),
+        ("x = []\nx.append(x)\nstr(x)", "at most 32 deep"),
+        ("self.out = 'a' * 17_000", "at most 16 KB"),
+        ("self.main(wait=False)\nsleep(ms(1))", "32 unfinished tasks"),
+        ("bank.charge('a' * 5_000)", "at most 4 KB"),
+        ("sleep(seconds(366 * 24 * 3_600))", "from 0 to 365 days"),
+    ];
+    for (body, expected) in table {
+        let message = error(&with_main(body, BANK)).unwrap().message.en;
+        assert!(message.contains(expected), "{body}: {message}");
+    }
+}
+
+/// A chain of lazy iterators would be traversed recursively, and without a limit.
+#[test]
+fn an_iterator_cannot_escape_through_a_method() {
+    let rest = "    def extend(self, items):\n        return items";
+    let body = "me = self\nself.out = isinstance(me.extend(zip([1], [2])), list)";
+    assert_eq!(Network::of(&with_main(body, rest)).field("a.out"), "True");
+}

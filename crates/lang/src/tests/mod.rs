@@ -1,0 +1,27 @@
+//! Tests of the language, without the simulator.
+
+mod components;
+mod errors;
+mod identity;
+mod mutations;
+mod network;
+mod python;
+mod tasks;
+
+use crate::{Error, Module, System};
+use std::sync::Arc;
+
+const PAY: &str = include_str!("programs/pay.py");
+const LOCK: &str = include_str!("programs/lock.py");
+const COMMIT: &str = include_str!("programs/commit.py");
+const PAXOS: &str = include_str!("programs/paxos.py");
+
+fn build(source: &str) -> Result<System, Box<Error>> {
+    System::new(Arc::new(Module::compile(source)?), &[])
+}
+
+/// A program whose node `a` runs these statements in `main`, from line 4 and column 9. `rest` follows the class.
+fn with_main(body: &str, rest: &str) -> String {
+    let body = body.trim_start_matches('\n').replace('\n', "\n        ");
+    format!("class A(Node):\n    out = None\n    def main(self):\n        {body}\n{rest}\na = A()\n")
+}
