@@ -147,7 +147,7 @@
    * comparison runs all protocols: all of them. */
   function wanted(address) {
     const said = front.test(address) ? "" : address.replace(/^#/, "");
-    if (isKept || (!plain.test(said) && said) || /^1\/(compare|history|shop)/.test(said)) return parts;
+    if (isKept || (!plain.test(said) && said) || /^1\/(compare|history|own|shop)/.test(said)) return parts;
     if (!said) return [];
     const isNamed = ({ name }) => name === "linked" || new RegExp(`[/=,]${name}`).test(address);
     return parts.filter(isNamed).flatMap(whole);

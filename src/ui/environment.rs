@@ -141,7 +141,7 @@ pub fn stored(key: &str) -> Option<String> {
     storage()?.get_item(key).ok().flatten()
 }
 
-fn storage() -> Option<Storage> {
+pub fn storage() -> Option<Storage> {
     if is_framed() { None } else { window().local_storage().ok().flatten() }
 }
 
@@ -217,5 +217,7 @@ pub fn is_typing(target: Option<web_sys::EventTarget>) -> bool {
     let Some(element) = target.and_then(|target| target.dyn_into::<Element>().ok()) else { return false };
     let tag = element.tag_name();
     let kind = element.get_attribute("type").unwrap_or_default();
-    tag == "TEXTAREA" || tag == "SELECT" || (tag == "INPUT" && kind != "range" && kind != "checkbox" && kind != "radio")
+    // Events from the editor's shadow root have the editor as their target.
+    matches!(tag.as_str(), "TEXTAREA" | "SELECT" | "FAULTLINE-EDITOR")
+        || (tag == "INPUT" && kind != "range" && kind != "checkbox" && kind != "radio")
 }

@@ -19,6 +19,7 @@ pub mod icon;
 pub mod jobs;
 pub mod page;
 pub mod player;
+pub mod playground;
 pub mod playhead;
 pub mod presenting;
 pub mod scheduler;

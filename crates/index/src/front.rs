@@ -51,6 +51,8 @@ pub const HISTORY_INVITATION: Text = Text::new(
     "Drop a Jepsen, Knossos or Maelstrom history here. It is checked in your browser and never uploaded.",
     "把 Jepsen、Knossos 或 Maelstrom 的历史文件拖到这里。检查在浏览器里完成，不会上传。",
 );
+pub const PLAYGROUND: Text = Text::new("Playground", "编写协议");
+pub const PLAYGROUND_INVITATION: Text = Text::new("Write your own protocol in Python.", "用 Python 编写自己的协议。");
 pub const CHOOSE_FILE: Text = Text::new("Choose a file", "选择文件");
 
 /// The placeholder of the search box.

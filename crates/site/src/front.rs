@@ -6,6 +6,7 @@ use crate::files::{CHAPTERS_FOLDER, SCENARIOS};
 use crate::first_frame::{Sizes, caption, flow};
 use faultline_index::front::{self as texts, VARIANTS};
 use faultline_index::subjects::{SUBJECTS, Subject, numbered};
+use faultline_scenario::program;
 use faultline_scenario::run::Run;
 use faultline_state::address::HISTORY;
 use faultline_state::words;
@@ -50,6 +51,7 @@ fn bar(edition: Edition) -> Markup {
                 a href={ "#" (topics) } data-jump=(topics) { (edition.words(&texts::TOPICS)) }
                 a href={ "#" (topics) } data-jump="scenarios" { (edition.words(&texts::SCENARIOS)) }
                 a href={ "#" (HISTORY) } { (edition.words(&texts::CHECK_HISTORY)) }
+                a.write href={ "#" (program::PATH) } { (edition.words(&texts::PLAYGROUND)) }
             }
         }
     }
@@ -98,6 +100,7 @@ fn tiles(edition: Edition) -> Markup {
                 (label(&texts::BROWSE, &texts::scenario_count()))
             }
             a.check href={ "#" (HISTORY) } { (label(&texts::CHECK_HISTORY, &texts::HISTORY_QUESTION)) }
+            a.write href={ "#" (program::PATH) } { (label(&texts::PLAYGROUND, &texts::PLAYGROUND_INVITATION)) }
         }
     }
 }

@@ -4,7 +4,7 @@ use super::embedding::Order;
 use super::exploring::command::Command;
 use super::selection::{Anchor, Selection, Sweep, Target};
 use super::shared::Shared;
-use super::{Section, Speed, Theme, Unfolded, choosing, presenting};
+use super::{PlayerState, Section, Speed, Theme, Unfolded, choosing, presenting};
 use faultline_picture::axis::Scale;
 use faultline_protocol::{Protocol, Value};
 use faultline_scenario::run::{Run, Scene};
@@ -59,6 +59,8 @@ pub enum Action {
     Explore(Command),
     /// Lists the possible next events, or picks one.
     Choose(choosing::Command),
+    /// Shows the run of an edited program, from [`crate::program::rerun`], and drops the searches of the old one.
+    Rerun(Shared<PlayerState>),
     /// Opens an earlier run again.
     Reopen(Shared<Run>),
     /// Compares the run with the same seed and faults under another protocol; `None` ends the comparison.

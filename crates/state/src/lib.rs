@@ -16,6 +16,7 @@ pub mod headline;
 pub mod history;
 pub mod moving;
 pub mod presenting;
+pub mod program;
 mod reduce;
 pub mod selection;
 pub mod sentence;

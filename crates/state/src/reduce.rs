@@ -53,6 +53,7 @@ impl State {
             | Action::Inject(_)
             | Action::Try(..)
             | Action::Choose(_)
+            | Action::Rerun(_)
             | Action::Undo
             | Action::Redo => self.frame.read_only,
             Action::Explore(command) => command::changes_nothing(self, command),
@@ -142,6 +143,7 @@ impl State {
             Action::Choose(command) => choosing::act(self, command),
             Action::Undo => self.undo_or_redo(false),
             Action::Redo => self.undo_or_redo(true),
+            Action::Rerun(rerun) => (*bench, self.inquiry, self.strip) = ((*rerun).clone(), None, None),
             Action::Reopen(run) => {
                 self.visits += 1;
                 let past = self.past(Text::new("Open an earlier run", "打开之前的运行"));

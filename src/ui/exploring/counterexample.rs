@@ -31,8 +31,12 @@ fn Header(AppProps { app }: &AppProps) -> Html {
     let Some(beside) = &app.state.bench.beside else { return Html::default() };
     use_effect_with(beside.clone(), |_| {
         environment::focus(HEAD_ID);
-        // The focused element is about to be removed.
-        || environment::focus(FLOW_ID)
+        // The focused element is about to be removed, unless typing in a program closes the counterexample.
+        || {
+            if !environment::is_typing(gloo::utils::document().active_element().map(Into::into)) {
+                environment::focus(FLOW_ID);
+            }
+        }
     });
     let keep = app.dispatcher.on(|_: MouseEvent| Action::Explore(Command::Keep));
     let back = app.dispatcher.on(|_: MouseEvent| Action::Explore(Command::Return));

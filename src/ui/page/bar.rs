@@ -3,7 +3,8 @@
 use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::icon::{self, icon};
-use faultline::scenario::front::{CHECK_HISTORY, SCENARIOS, TOPICS};
+use faultline::scenario::front::{CHECK_HISTORY, PLAYGROUND, SCENARIOS, TOPICS};
+use faultline::scenario::program;
 use faultline::state::{Action, Place, Theme, address, words};
 use faultline::text::Language;
 use yew::prelude::*;
@@ -52,7 +53,7 @@ pub fn bar(app: &AppContext) -> Html {
     }
 }
 
-/// Links to the front page's sections, to which `static/boot.js` scrolls, and to the history page.
+/// Links to the front page's sections, to which `static/boot.js` scrolls, to the history page and to the playground.
 fn sections(app: &AppContext) -> Html {
     let front = format!("#{}", address::FRONT);
     let is_history = matches!(app.state.place, Place::History(_));
@@ -63,6 +64,7 @@ fn sections(app: &AppContext) -> Html {
             <a href={format!("#{}", address::HISTORY)} aria-current={is_history.then_some("page")}>
                 { app.text(&CHECK_HISTORY) }
             </a>
+            <a class="write" href={format!("#{}", program::PATH)}>{ app.text(&PLAYGROUND) }</a>
         </nav>
     }
 }

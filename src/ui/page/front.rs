@@ -1,4 +1,4 @@
-//! The front page: a headline beside a finished run, three entry points, and the topics. `crates/site/src/front.rs` writes
+//! The front page: a headline beside a finished run, the entry points, and the topics. `crates/site/src/front.rs` writes
 //! the same layout as static HTML.
 
 use super::contents::Contents;
@@ -15,6 +15,7 @@ use crate::ui::views::flow::Flow;
 use faultline::protocols::subjects::numbered;
 use faultline::say;
 use faultline::scenario::front::{self as texts, VARIANTS, Variant};
+use faultline::scenario::program;
 use faultline::state::{Action, address, words};
 use faultline::text::{Language, Text};
 use yew::prelude::*;
@@ -115,6 +116,7 @@ fn tiles(app: &AppContext) -> Html {
                 { label(&texts::BROWSE, &texts::scenario_count()) }
             </a>
             <a class="check" href={format!("#{}", address::HISTORY)}>{ label(&texts::CHECK_HISTORY, &texts::HISTORY_QUESTION) }</a>
+            <a class="write" href={format!("#{}", program::PATH)}>{ label(&texts::PLAYGROUND, &texts::PLAYGROUND_INVITATION) }</a>
         </div>
     }
 }

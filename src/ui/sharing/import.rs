@@ -1,9 +1,10 @@
-//! File import by drop or paste. An exported file reopens its run; a history opens on the history page.
+//! File import by drop or paste. An exported file reopens its run; a history opens on the history page, and a
+//! program in the playground.
 
 use super::exporter::{Reply, submit};
 use crate::ui::context::Dispatcher;
 use crate::ui::environment::window;
-use crate::ui::history;
+use crate::ui::{history, playground};
 use faultline::export::wire::{Work, looked_at};
 use faultline::state::Action;
 use faultline::text::Text;
@@ -53,6 +54,9 @@ pub fn install(dispatcher: &Dispatcher) {
 
 /// Opens the run embedded in a file, or shows the error.
 fn open(dispatcher: &Dispatcher, file: File) {
+    if file.name().to_ascii_lowercase().ends_with(".py") {
+        return playground::file::open(dispatcher, file);
+    }
     let dispatcher = dispatcher.clone();
     spawn_local(async move {
         let Some(head_and_tail) = head_and_tail(&file).await else {

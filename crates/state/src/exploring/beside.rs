@@ -111,7 +111,8 @@ pub fn open(state: &mut State, opening: Opening) {
     bench.entry = opening.entry;
     bench.history = History::default();
     bench.close_drawer();
-    bench.section = Some(Section::Faults);
+    // A program takes the room that the list would need.
+    bench.section = run.scenario.protocol.source().is_none().then_some(Section::Faults);
     bench.replace_run(run);
     bench.seek(event);
     state.say(said);

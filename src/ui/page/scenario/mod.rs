@@ -18,6 +18,7 @@ use crate::ui::player::caption::caption;
 use crate::ui::player::keys;
 use crate::ui::player::step_bar::step_bar;
 use crate::ui::player::transport::{Timeline, embed_tools, transport};
+use crate::ui::playground::Playground;
 use crate::ui::views::companion::Companion;
 use crate::ui::views::flow::Flow;
 use actions::actions;
@@ -32,22 +33,25 @@ use yew::prelude::*;
 pub fn ScenarioPage(AppProps { app }: &AppProps) -> Html {
     html! {
         <main class="page">
-            if app.state.frame.embedded {
+            if app.state.bench.run.scenario.protocol.source().is_some() {
+                <Playground app={app.clone()} />
+            } else if app.state.frame.embedded {
                 { embed(app) }
             } else {
-                { screen(app) }
-                <Deferred content={Content::Full(app.clone(), sections)} />
+                { screen(app, Classes::new(), Html::default()) }
             }
+            if !app.state.frame.embedded { <Deferred content={Content::Full(app.clone(), sections)} /> }
             if app.state.bench.popover.is_some() { <Popover app={app.clone()} /> }
         </main>
     }
 }
 
-/// The part of the page above the fold.
-fn screen(app: &AppContext) -> Html {
+/// The part of the page above the fold. The playground adds its own classes and `panes` to the grid.
+pub fn screen(app: &AppContext, class: Classes, panes: Html) -> Html {
     let drawer = Drawer::open(app);
     html! {
-        <div class={classes!("screen", drawer.map(|_| "with-drawer"))}>
+        <div class={classes!("screen", drawer.map(|_| "with-drawer"), class)}>
+            { panes }
             <Deferred content={Content::Full(app.clone(), header)} />
             { stage(app) }
             <Deferred content={Content::Static(app.clone(), actions)} />
@@ -57,7 +61,7 @@ fn screen(app: &AppContext) -> Html {
 }
 
 /// The question, the verdict and the stage, or only the picture.
-fn embed(app: &AppContext) -> Html {
+pub fn embed(app: &AppContext) -> Html {
     let is_bare = app.state.frame.only.is_some();
     html! {
         <div class={classes!("screen", is_bare.then_some("bare"))}>

@@ -1,0 +1,151 @@
+//! Editing a program in the playground: reruns, the editor's marks, and one-press fixes.
+
+use crate::shared::Shared;
+use crate::{Action, PlayerState, Section, State};
+use faultline_scenario::Scenario;
+use faultline_scenario::program::{Error, Location};
+use faultline_sim::show::{Panel, ProgramMarks};
+use faultline_text::{Language, Text, say};
+use faultline_worker::work::TaskResult;
+
+/// The action that replaces the run and rests on its decisive event. Only the way it is viewed survives: a
+/// counterexample, a comparison, earlier runs and the undo history all belong to the old text.
+///
+/// The work is done here rather than in the reducer, which is part of the initial load.
+pub fn rerun(old: &PlayerState, scenario: Scenario) -> Action {
+    let mut bench = PlayerState::open(scenario, None);
+    (bench.speed, bench.sheet, bench.legend) = (old.speed, old.sheet, old.legend);
+    bench.section = Section::of(&bench.run).find(|it| old.section == Some(*it) && *it != Section::Compare);
+    bench.rescale(old.axis.scale());
+    bench.rest();
+    Action::Rerun(Shared::new(bench))
+}
+
+/// The text of a scenario's program; empty for a built-in protocol.
+pub fn text_of(scenario: &Scenario) -> &'static str {
+    scenario.protocol.source().map_or("", |source| source.text())
+}
+
+fn at_playhead(bench: &PlayerState) -> Option<&ProgramMarks> {
+    bench.scene.panels.iter().find_map(|panel| if let Panel::Program(marks) = panel { Some(marks) } else { None })
+}
+
+/// The number and text of the line that ran last in the event at the playhead.
+pub fn latest_line(bench: &PlayerState) -> Option<(u16, &'static str)> {
+    let line = *at_playhead(bench)?.ran.last()?;
+    Some((line, text_of(&bench.run.scenario).lines().nth(usize::from(line).checked_sub(1)?)?.trim()))
+}
+
+/// The lines that the latest default search of this program did not reach.
+fn unreached(state: &State) -> &[(u16, String)] {
+    let text = text_of(&state.bench.run.scenario);
+    let finished = state.inquiry.as_ref().filter(|it| !it.is_under_way() && text_of(&it.asked.scenario) == text);
+    match finished.and_then(|inquiry| inquiry.answer.as_ref()) {
+        Some(TaskResult::Searched(report)) => &report.coverage.unreached,
+        _ => &[],
+    }
+}
+
+/// One line of the editor's `data-marks` (`static/editor.js`).
+fn mark(kind: &str, Location { line, column, length }: Location, label: &str) -> String {
+    format!("{kind} {line} {column} {length} {}\n", label.replace(['\n', '\r'], " "))
+}
+
+/// The editor's marks for the run's own text.
+pub fn marks(state: &State) -> String {
+    let mut all = String::new();
+    let mut add = |kind, line, label: &Text| {
+        all += &mark(kind, Location { line, column: 0, length: 0 }, label.in_language(state.language));
+    };
+    for (line, _) in unreached(state) {
+        add("unreached", *line, &Text::new("never ran", "从未执行"));
+    }
+    if let Some(ProgramMarks { ran, waiting, failed }) = at_playhead(&state.bench) {
+        if let Some((latest, earlier)) = ran.split_last() {
+            earlier.iter().filter(|line| *line != latest).for_each(|line| add("ran", *line, &Text::NONE));
+            add("latest", *latest, &Text::new("just ran", "刚刚执行"));
+        }
+        for (index, task) in waiting.iter().enumerate() {
+            if !waiting[..index].contains(task) {
+                let name = state.bench.run.topology.name(task.0);
+                add("waiting", task.1, &say!("{name} waits", "{name} 等待中"));
+            }
+        }
+        failed.iter().for_each(|(line, why)| add("failed", *line, why));
+    }
+    all
+}
+
+/// The editor's mark for a compile error. The message is too long for a badge.
+pub fn error_mark(error: &Error) -> String {
+    mark("error", error.at, "")
+}
+
+/// A compile error as the status area shows it.
+pub fn error_line(error: &Error, language: Language) -> String {
+    format!("{}:{} {}", error.at.line, error.at.column, error.message.in_language(language))
+}
+
+/// The text with the error's replacement applied, if it has one.
+pub fn fixed(text: &str, error: &Error) -> Option<String> {
+    let (replacement, Location { line, column, length }) = (error.replacement.as_ref()?, error.at);
+    let lines_before = text.split_inclusive('\n').take(usize::from(line).checked_sub(1)?);
+    let advance = |from: usize, characters: u16| {
+        from + text[from..].chars().take(characters.into()).map(char::len_utf8).sum::<usize>()
+    };
+    let start = advance(lines_before.map(str::len).sum(), column.checked_sub(1)?);
+    Some([&text[..start], replacement, &text[advance(start, length)..]].concat())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::exploring::command::Command;
+    use crate::exploring::inquiry::SubmittedTask;
+    use crate::{Browser, Change, Theme, address};
+    use faultline_scenario::program::{EXAMPLES, PATH, carried, compile};
+
+    fn page(link: &str) -> State {
+        address::first(link, Browser { language: Language::English, theme: Theme::Auto, still: false, framed: false })
+    }
+
+    fn append_comment(state: &State) -> Action {
+        let protocol = compile(&format!("{}# edited\n", EXAMPLES[0].source)).unwrap();
+        rerun(&state.bench, carried(&state.bench.run.scenario, protocol))
+    }
+
+    #[test]
+    fn a_rerun_rests_on_the_decisive_event_without_the_old_search_and_history() {
+        let state = page(PATH).after(Action::Change(Change::Seed(7))).unwrap().after(Action::Go(0)).unwrap();
+        let search = Box::new(SubmittedTask::default_search(&state.bench, None));
+        let state = state.after(Action::Explore(Command::Ask(search))).unwrap();
+        let State { bench, inquiry, .. } = state.after(append_comment(&state)).unwrap();
+        assert!(text_of(&bench.run.scenario).ends_with("# edited\n"));
+        assert_eq!((bench.run.scenario.seed, bench.cursor), (7, bench.run.story().decisive));
+        assert!(inquiry.is_none() && !bench.history.is_edited());
+    }
+
+    #[test]
+    fn a_read_only_link_is_not_rerun() {
+        let mut state = page(PATH);
+        state.frame.read_only = true;
+        assert!(state.after(append_comment(&state)).is_none());
+    }
+
+    #[test]
+    fn a_label_cannot_add_a_mark() {
+        let at = Location { line: 3, column: 0, length: 0 };
+        assert_eq!(mark("failed", at, "a\nerror 1 1 1"), "failed 3 0 0 a error 1 1 1\n");
+    }
+
+    #[test]
+    fn a_fix_counts_characters_and_stays_within_the_text() {
+        let error = |line, column, length| Error {
+            at: Location { line, column, length },
+            message: Text::NONE,
+            replacement: Some(":".to_owned()),
+        };
+        assert_eq!(fixed("# 锁\nif 锁：\n", &error(2, 5, 1)).as_deref(), Some("# 锁\nif 锁:\n"));
+        assert_eq!(fixed("if a", &error(9, 9, 9)).as_deref(), Some("if a:"));
+    }
+}

@@ -1,0 +1,52 @@
+//! The page's side of `static/editor.js`. The text area holds the text, and is the editor if the script does not load.
+
+use crate::ui::environment;
+use gloo::events::EventListener;
+use wasm_bindgen::JsCast;
+use web_sys::{EventInit, HtmlTextAreaElement};
+use yew::prelude::*;
+
+pub const EDITOR_ID: &str = "program-editor";
+pub const TEXT_ID: &str = "program-text";
+const SCRIPT_ID: &str = "editor-script";
+
+/// Adds the editor's script once. The single-file build, which inlines the style sheet, cannot load it.
+pub fn load() {
+    if environment::element(SCRIPT_ID).is_some() || environment::element("playground").is_some() {
+        return;
+    }
+    let Ok(script) = gloo::utils::document().create_element("script") else { return };
+    for (name, value) in [("id", SCRIPT_ID), ("type", "module"), ("src", &environment::file("editor.js"))] {
+        drop(script.set_attribute(name, value));
+    }
+    drop(gloo::utils::head().append_child(&script));
+}
+
+/// Reports the text after each input, and whether an IME is still composing it.
+pub fn listen(area: &HtmlTextAreaElement, typed: &Callback<(String, bool)>) -> [EventListener; 2] {
+    ["input", "compositionend"].map(|name| {
+        let (source, typed) = (area.clone(), typed.clone());
+        EventListener::new(area, name, move |event| {
+            typed.emit((source.value(), event.dyn_ref().is_some_and(InputEvent::is_composing)));
+        })
+    })
+}
+
+/// Replaces the text and tells the editor.
+pub fn write(area: &HtmlTextAreaElement, text: &str) {
+    if area.value() == text {
+        return;
+    }
+    area.set_value(text);
+    let options = EventInit::new();
+    options.set_bubbles(true);
+    if let Ok(event) = Event::new_with_event_init_dict("change", &options) {
+        drop(area.dispatch_event(&event));
+    }
+}
+
+/// Focuses the editor, for a button that disappears when pressed. Only one of the two elements can take the focus.
+pub fn focus() {
+    environment::focus(TEXT_ID);
+    environment::focus(EDITOR_ID);
+}

@@ -1,0 +1,79 @@
+//! Opening and saving `.py` files.
+
+use crate::ui::context::Dispatcher;
+use crate::ui::environment;
+use crate::ui::sharing::export::object_url;
+use crate::ui::sharing::import::UNREADABLE;
+use faultline::export::encoding::decoded;
+use faultline::say;
+use faultline::scenario::program::PATH;
+use faultline::state::Action;
+use faultline::text::Text;
+use gloo::timers::callback::Timeout;
+use js_sys::Uint8Array;
+use std::cell::RefCell;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{File, HtmlElement, Url};
+use yew::Callback;
+
+const KILOBYTES_MAX: u32 = 64;
+/// How long the browser gets to start a download.
+const DOWNLOAD_MS: u32 = 60_000;
+
+pub struct Opened {
+    pub name: String,
+    pub text: String,
+}
+
+thread_local! {
+    static RECEIVER: RefCell<Option<Callback<Opened>>> = const { RefCell::new(None) };
+    /// A file that was dropped on another page, until the playground is shown.
+    static WAITING: RefCell<Option<Opened>> = const { RefCell::new(None) };
+}
+
+/// Sets or clears the receiver of opened files, and returns the file that was waiting for one.
+pub(super) fn receive(receiver: Option<Callback<Opened>>) -> Option<Opened> {
+    RECEIVER.set(receiver);
+    WAITING.take()
+}
+
+/// Opens a program in the playground, from any page, or says why it cannot.
+pub fn open(dispatcher: &Dispatcher, file: File) {
+    let dispatcher = dispatcher.clone();
+    spawn_local(async move {
+        match (read(&file).await, RECEIVER.with_borrow(Clone::clone)) {
+            (Err(why), _) => dispatcher.emit(Action::Say(why)),
+            (Ok(opened), Some(receiver)) => receiver.emit(opened),
+            (Ok(opened), None) => {
+                WAITING.set(Some(opened));
+                drop(environment::window().location().set_hash(PATH));
+            }
+        }
+    });
+}
+
+async fn read(file: &File) -> Result<Opened, Text> {
+    let name = file.name();
+    if file.size() > f64::from(KILOBYTES_MAX * 1024) {
+        return Err(say!(
+            "{name} is too large: a program can have at most {KILOBYTES_MAX} KB",
+            "{name} 太大：程序不能超过 {KILOBYTES_MAX} KB"
+        ));
+    }
+    let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| UNREADABLE)?;
+    let text = decoded(Uint8Array::new(&buffer).to_vec()).map_err(|why| say!("{name}{why}", "{name}{why:#}"))?;
+    // A text area has only LF line endings.
+    Ok(Opened { name, text: text.replace("\r\n", "\n").replace('\r', "\n") })
+}
+
+/// Downloads a text.
+pub(super) fn save(name: &str, text: &str) {
+    let Some(address) = object_url(&Uint8Array::from(text.as_bytes()), "text/x-python") else { return };
+    if let Ok(link) = gloo::utils::document().create_element("a") {
+        drop(link.set_attribute("href", &address));
+        drop(link.set_attribute("download", name));
+        link.unchecked_into::<HtmlElement>().click();
+    }
+    Timeout::new(DOWNLOAD_MS, move || drop(Url::revoke_object_url(&address))).forget();
+}

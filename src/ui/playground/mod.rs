@@ -1,0 +1,66 @@
+//! The playground: the page of a scenario whose protocol is a user's program.
+//!
+//! Program text may come from anyone, so it is only ever rendered as text.
+
+mod drafts;
+mod editor;
+pub mod file;
+mod pane;
+mod workspace;
+
+use super::context::{AppContext, AppProps};
+use super::page::scenario::{embed, screen};
+use super::style_sheet::style_sheet;
+use faultline::scenario::program::{EXAMPLES, Example};
+use faultline::state::program::text_of;
+use faultline::text::Text;
+use workspace::Workspace;
+use yew::prelude::*;
+
+const PROGRAM: Text = Text::new("Program", "程序");
+const FOREIGN: Text = Text::new(
+    "This program and its text were written by whoever made the link.",
+    "此程序及其中的文字由链接的创建者编写。",
+);
+
+/// The only entry from the scenario's page, so that the rest stays out of the initial load.
+#[component]
+pub fn Playground(AppProps { app }: &AppProps) -> Html {
+    html! {
+        <>
+            { style_sheet("playground") }
+            if app.state.frame.embedded {
+                { embed(app) }
+                { listing(app) }
+            } else if app.state.frame.read_only {
+                { listing(app) }
+                { screen(app, Classes::new(), Html::default()) }
+            } else {
+                <Workspace app={app.clone()} />
+            }
+        </>
+    }
+}
+
+fn example_of(text: &str) -> Option<&'static Example> {
+    EXAMPLES.iter().find(|example| example.source == text)
+}
+
+/// The program without an editor and without access to the user's drafts.
+fn listing(app: &AppContext) -> Html {
+    let scenario = &app.state.bench.run.scenario;
+    let text = text_of(scenario);
+    let warning = scenario.protocol.source().and_then(|source| source.warning());
+    html! {
+        <details class="program-listing">
+            <summary>
+                { app.text(&PROGRAM) }
+                if example_of(text).is_none() { <span class="program-note">{ app.text(&FOREIGN) }</span> }
+            </summary>
+            <div>
+                if let Some(warning) = warning { <p class="warning">{ app.text(&warning) }</p> }
+                <pre tabindex="0"><code>{ text }</code></pre>
+            </div>
+        </details>
+    }
+}

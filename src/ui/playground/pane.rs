@@ -1,0 +1,175 @@
+//! What the playground adds to a scenario's screen: the program's pane, and the tabs and current line of narrow screens.
+
+use super::editor::{EDITOR_ID, TEXT_ID};
+use super::workspace::{Message, Workspace};
+use super::{FOREIGN, PROGRAM, file};
+use crate::ui::context::AppContext;
+use crate::ui::page::scenario::screen;
+use faultline::protocols::{Parameter, ParameterKind, Value};
+use faultline::scenario::program::EXAMPLES;
+use faultline::state::program::{error_line, error_mark, latest_line, marks};
+use faultline::state::{Action, Change, words};
+use faultline::text::Text;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::html::Scope;
+use yew::prelude::*;
+
+const STALE: Text =
+    Text::new("The program has an error. This is its last good run.", "程序有错误，当前显示的是上一次成功的运行。");
+const UNSAVED: Text = Text::new(
+    "The browser could not store this draft. Save it as a file.",
+    "浏览器无法保存这份草稿，请将它保存为文件。",
+);
+
+pub fn view(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> Html {
+    let error = workspace.error.as_ref();
+    let marks = match error {
+        Some(error) if workspace.shows_error => error_mark(error),
+        _ if workspace.is_current => marks(&app.state),
+        _ => String::new(),
+    };
+    let label = app.text(&PROGRAM);
+    let panes = html! {
+        <>
+            <p class="program-note" hidden={!workspace.document.choice().is_empty()}>{ app.text(&FOREIGN) }</p>
+            { tabs(workspace, app, link) }
+            <section class="program-pane" aria-label={label.clone()}>
+                <div class="program-tools">
+                    { programs(workspace, app, link) }
+                    { file_buttons(app, link) }
+                    { switches(app) }
+                </div>
+                <faultline-editor id={EDITOR_ID} data-marks={marks} data-label={label.clone()}>
+                    <textarea id={TEXT_ID} ref={&workspace.area} aria-label={label} wrap="off" spellcheck="false"
+                        autocapitalize="off" autocomplete="off" />
+                </faultline-editor>
+                { status(workspace, app, link) }
+            </section>
+            <p class="program-line">
+                if error.is_some() {
+                    { app.text(&STALE) }
+                } else if let Some((number, text)) = latest_line(&app.state.bench) {
+                    <code><b>{ number }</b>{ " " }{ text }</code>
+                }
+            </p>
+        </>
+    };
+    let class = classes!("playground", error.map(|_| "is-stale"), workspace.shows_program.then_some("shows-program"));
+    screen(app, class, panes)
+}
+
+fn tabs(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> Html {
+    let tab = |id: &'static str, name: &Text, shows_program: bool| {
+        let is_pressed = workspace.shows_program == shows_program;
+        let onclick = link.callback(move |_| Message::ShowProgram(shows_program));
+        html! { <button {id} aria-pressed={is_pressed.to_string()} {onclick}>{ app.text(name) }</button> }
+    };
+    html! {
+        <div class="program-tabs">
+            { tab("show-run", &Text::new("Run", "运行"), false) }
+            { tab("show-program", &PROGRAM, true) }
+        </div>
+    }
+}
+
+/// The list of examples and drafts.
+fn programs(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> Html {
+    let onchange =
+        link.callback(|event: Event| Message::Choose(event.target_unchecked_into::<HtmlSelectElement>().value()));
+    let option = |value: String, label: String| html! { <option {value}>{ label }</option> };
+    // A text that is in neither group: a link's, or a draft that is empty or could not be stored.
+    let unlisted = match &workspace.document.draft {
+        Some(own) if workspace.drafts.iter().any(|draft| draft.created == own.created) => None,
+        Some(_) => Some(Text::new("Unsaved draft", "未保存的草稿")),
+        None => workspace.document.choice().is_empty().then_some(Text::new("From the link", "来自链接")),
+    };
+    html! {
+        <select class="field" id="programs" ref={&workspace.list} {onchange}
+            aria-label={app.text(&Text::new("Examples and drafts", "示例和草稿"))}>
+            if let Some(label) = unlisted { { option(workspace.document.choice(), app.text(&label)) } }
+            <optgroup label={app.text(&Text::new("Examples", "示例"))}>
+                { for EXAMPLES.iter().map(|example| option(example.file.to_owned(), example.file.to_owned())) }
+            </optgroup>
+            if !workspace.drafts.is_empty() {
+                <optgroup label={app.text(&Text::new("Your drafts", "我的草稿"))}>
+                    { for workspace.drafts.iter().map(|draft| option(draft.created.to_string(), draft.label())) }
+                </optgroup>
+            }
+        </select>
+    }
+}
+
+fn file_buttons(app: &AppContext, link: &Scope<Workspace>) -> Html {
+    let dispatcher = app.dispatcher.clone();
+    let onchange = move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        if let Some(chosen) = field.files().and_then(|files| files.get(0)) {
+            file::open(&dispatcher, chosen);
+        }
+        // So that the same file can be chosen again once it has changed.
+        field.set_value("");
+    };
+    html! {
+        <>
+            <label class="button">
+                <input class="unseen" id="open-program" type="file" accept=".py" {onchange} />
+                { app.text(&Text::new("Open", "打开")) }
+            </label>
+            <button class="button" id="save-program" onclick={link.callback(|_| Message::Save)}>
+                { app.text(&Text::new("Save", "保存")) }
+            </button>
+        </>
+    }
+}
+
+/// A checkbox for each on/off parameter. Settings has the others.
+fn switches(app: &AppContext) -> Html {
+    let scenario = &app.state.bench.run.scenario;
+    let is_switch = |parameter: &&Parameter| match parameter.kind {
+        ParameterKind::Choice([one, other]) => matches!((one.key, other.key), ("on", "off") | ("off", "on")),
+        _ => false,
+    };
+    let switch = |parameter: &Parameter| {
+        let key = parameter.key;
+        let checked = scenario.values.get(key) == Some(Value::Choice("on"));
+        let value = Value::Choice(if checked { "off" } else { "on" });
+        let onchange = app.dispatcher.on(move |_: Event| Action::Change(Change::Set(key, value)));
+        html! {
+            <label class="program-switch" title={app.text(&parameter.help)}>
+                <input type="checkbox" {checked} {onchange} /><code>{ app.text(&parameter.name) }</code>
+            </label>
+        }
+    };
+    html! { for parameter in scenario.protocol.parameters().iter().filter(is_switch) { { switch(parameter) } } }
+}
+
+fn status(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> Html {
+    let error = workspace.error.as_ref().filter(|_| workspace.shows_error);
+    let source = app.state.bench.run.scenario.protocol.source().filter(|_| workspace.error.is_none());
+    html! {
+        <div class="program-status" role="status">
+            if let Some(error) = error {
+                <p class="program-error">
+                    <span>{ error_line(error, app.language()) }</span>
+                    if error.replacement.is_some() {
+                        <button class="button" id="fix-program" onclick={link.callback(|_| Message::Fix)}>
+                            { app.text(&Text::new("Fix", "修复")) }
+                        </button>
+                    }
+                </p>
+            }
+            if let Some(warning) = source.and_then(|source| source.warning()) {
+                <p class="program-warning">{ app.text(&warning) }</p>
+            }
+            if workspace.is_unsaved { <p class="program-warning">{ app.text(&UNSAVED) }</p> }
+            if workspace.replaced.is_some() {
+                <p>
+                    <span>{ app.text(&Text::new("Opened another program.", "已打开另一个程序。")) }</span>
+                    <button class="button" id="undo-program" onclick={link.callback(|_| Message::Undo)}>
+                        { app.text(&words::UNDO) }
+                    </button>
+                </p>
+            }
+        </div>
+    }
+}

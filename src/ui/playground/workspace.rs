@@ -1,0 +1,303 @@
+//! The text being edited, and how it is kept in step with the run and with the user's drafts.
+
+use super::drafts::{self, Draft};
+use super::file::{self, Opened};
+use super::{editor, example_of, pane};
+use crate::ui::context::{AppContext, AppProps};
+use crate::ui::environment;
+use faultline::scenario::Scenario;
+use faultline::scenario::program::{EXAMPLES, Error, PATH, carried, compile};
+use faultline::scenario::window::long_enough;
+use faultline::state::program::{fixed, rerun, text_of};
+use gloo::events::EventListener;
+use gloo::timers::callback::Timeout;
+use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+/// The pause in typing after which the text is compiled.
+const COMPILE_DELAY_MS: u32 = 50;
+/// The pause after which an error is shown. Most errors only mean that a line is not finished yet.
+const ERROR_DELAY_MS: u32 = 500;
+
+/// A text and where it came from.
+#[derive(Clone)]
+pub struct Document {
+    pub text: String,
+    /// Its stored version. An example or a link has none until it is edited.
+    pub draft: Option<Draft>,
+    /// The name of the file or example.
+    name: Option<String>,
+}
+
+impl Document {
+    fn of_text(text: &str) -> Document {
+        Document { text: text.to_owned(), draft: None, name: example_of(text).map(|example| example.file.to_owned()) }
+    }
+
+    fn of_draft(draft: Draft) -> Document {
+        Document { text: draft.text.clone(), draft: Some(draft), name: None }
+    }
+
+    /// The draft that a link was made from, or else the link's own text.
+    fn of_link(scenario: &Scenario) -> Document {
+        drafts::of(scenario).map_or_else(|| Document::of_text(text_of(scenario)), Document::of_draft)
+    }
+
+    /// Its value in the list of programs; empty for a link's text.
+    pub fn choice(&self) -> String {
+        match &self.draft {
+            Some(draft) => draft.created.to_string(),
+            None => example_of(&self.text).map_or("", |example| example.file).to_owned(),
+        }
+    }
+}
+
+pub enum Message {
+    Typed {
+        text: String,
+        is_composing: bool,
+    },
+    Compile,
+    ShowError,
+    Fix,
+    /// An example's file name, or a draft's creation time.
+    Choose(String),
+    Open(Opened),
+    Save,
+    Undo,
+    /// Switches between the tabs of a narrow screen.
+    ShowProgram(bool),
+}
+
+pub struct Workspace {
+    pub document: Document,
+    /// The document and scenario before the last replacement, until the next edit.
+    pub replaced: Option<(Document, Scenario)>,
+    pub drafts: Vec<Draft>,
+    /// Whether storage refused the latest version.
+    pub is_unsaved: bool,
+    /// Whether the run is that of the text as it is now.
+    pub is_current: bool,
+    /// From the latest compilation, so possibly older than the text.
+    pub error: Option<Box<Error>>,
+    /// Set only while the error is that of the text as it is now.
+    pub shows_error: bool,
+    pub shows_program: bool,
+    pub area: NodeRef,
+    pub list: NodeRef,
+    /// The scenario on screen, or the one just dispatched.
+    running: Scenario,
+    /// The last scenario that typing did not produce. Faults are carried from it, so that an intermediate text, such as
+    /// one with a half-renamed node, loses none.
+    base: Scenario,
+    timer: Option<Timeout>,
+    listeners: Option<[EventListener; 2]>,
+}
+
+/// Whether the address names the playground, but no program and no run.
+fn is_bare_address() -> bool {
+    let fragment = environment::fragment();
+    let (path, query) = fragment.split_once('?').unwrap_or((&fragment, ""));
+    let is_appearance = |part: &str| part.is_empty() || part.starts_with("lang=") || part.starts_with("theme=");
+    path == PATH && query.split('&').all(is_appearance)
+}
+
+impl Workspace {
+    fn run(&mut self, app: &AppContext, scenario: Scenario) {
+        if scenario != self.running {
+            self.running = scenario.clone();
+            app.dispatcher.emit(rerun(&app.dispatcher.state().bench, scenario));
+        }
+    }
+
+    /// Compiles the text, and reruns it if it has changed.
+    fn compile(&mut self, app: &AppContext) {
+        let compiled = compile(&self.document.text);
+        self.is_current = compiled.is_ok();
+        if let Ok(protocol) = compiled
+            && protocol.source().is_some_and(|source| source.text() != text_of(&self.running))
+        {
+            self.run(app, carried(&self.base, protocol));
+        }
+        self.error = compiled.err();
+    }
+
+    fn store(&mut self) {
+        let Document { text, draft, .. } = &mut self.document;
+        let written = Draft::write(draft.as_ref(), drafts::encoded(&self.running), text);
+        self.is_unsaved = written.is_lost();
+        *draft = Some(written);
+        self.drafts = drafts::all();
+    }
+
+    fn write_to_editor(&self) {
+        if let Some(area) = self.area.cast::<HtmlTextAreaElement>() {
+            editor::write(&area, &self.document.text);
+        }
+    }
+
+    /// Shows a document with a scenario: its own, or its last good one if the text has an error.
+    fn show(&mut self, app: &AppContext, document: Document, scenario: Scenario) {
+        (self.document, self.timer) = (document, None);
+        self.base = scenario.clone();
+        self.run(app, scenario);
+        self.compile(app);
+        self.shows_error = true;
+        self.is_unsaved = self.document.draft.as_ref().is_some_and(Draft::is_lost);
+        self.drafts = drafts::all();
+        self.write_to_editor();
+    }
+
+    /// Shows another document with its default scenario, and offers to undo that.
+    fn replace(&mut self, app: &AppContext, document: Document) {
+        let own = compile(&document.text).ok().map(|protocol| long_enough(Scenario::of(protocol)));
+        let scenario = own.or_else(|| document.draft.as_ref()?.last_good()).unwrap_or_else(|| self.running.clone());
+        self.replaced = Some((self.document.clone(), self.running.clone()));
+        self.show(app, document, scenario);
+    }
+
+    /// A file becomes a draft, unless it already is one or is an example.
+    fn open(&mut self, app: &AppContext, Opened { name, text }: Opened) {
+        let draft = drafts::all().into_iter().find(|draft| draft.text == text);
+        let is_new = draft.is_none() && example_of(&text).is_none();
+        self.replace(app, Document { text, draft, name: Some(name) });
+        if is_new {
+            self.store();
+        }
+    }
+
+    fn undo(&mut self, app: &AppContext) {
+        if let Some((document, scenario)) = self.replaced.take() {
+            self.show(app, document, scenario);
+        }
+    }
+
+    fn edit(&mut self, context: &Context<Workspace>, text: String, is_composing: bool) {
+        // The editor's own undo of a replacement must not write the old text over the new draft.
+        if self.replaced.as_ref().is_some_and(|(document, _)| document.text == text) {
+            return self.undo(&context.props().app);
+        }
+        self.document.text = text;
+        (self.replaced, self.is_current, self.shows_error, self.timer) = (None, false, false, None);
+        self.store();
+        if !is_composing {
+            self.send_later(context, COMPILE_DELAY_MS, Message::Compile);
+        }
+    }
+
+    fn send_later(&mut self, context: &Context<Workspace>, delay_ms: u32, message: Message) {
+        let link = context.link().clone();
+        self.timer = Some(Timeout::new(delay_ms, move || link.send_message(message)));
+    }
+}
+
+impl Component for Workspace {
+    type Message = Message;
+    type Properties = AppProps;
+
+    fn create(context: &Context<Workspace>) -> Workspace {
+        let app = &context.props().app;
+        let scenario = &app.state.bench.run.scenario;
+        let mut workspace = Workspace {
+            document: Document::of_text(text_of(scenario)),
+            replaced: None,
+            drafts: drafts::all(),
+            is_unsaved: false,
+            is_current: true,
+            error: None,
+            shows_error: false,
+            shows_program: false,
+            area: NodeRef::default(),
+            list: NodeRef::default(),
+            running: scenario.clone(),
+            base: scenario.clone(),
+            timer: None,
+            listeners: None,
+        };
+        match (file::receive(Some(context.link().callback(Message::Open))), workspace.drafts.first()) {
+            (Some(opened), _) => workspace.open(app, opened),
+            (None, Some(newest)) if is_bare_address() => workspace.replace(app, Document::of_draft(newest.clone())),
+            (None, _) => workspace.show(app, Document::of_link(scenario), scenario.clone()),
+        }
+        // The user has not seen the text that this replaced.
+        workspace.replaced = None;
+        workspace
+    }
+
+    /// Follows a run that the rest of the page has changed: by a fault, a setting, a counterexample or a link.
+    fn changed(&mut self, context: &Context<Workspace>, before: &AppProps) -> bool {
+        let app = &context.props().app;
+        let run = &app.state.bench.run;
+        if *run != before.app.state.bench.run && run.scenario != self.running {
+            let previous = std::mem::replace(&mut self.running, run.scenario.clone());
+            self.base = run.scenario.clone();
+            if text_of(&previous) != text_of(&run.scenario) {
+                self.replaced = Some((self.document.clone(), previous));
+                self.show(app, Document::of_link(&run.scenario), run.scenario.clone());
+            }
+        }
+        true
+    }
+
+    fn update(&mut self, context: &Context<Workspace>, message: Message) -> bool {
+        let app = &context.props().app;
+        match message {
+            Message::Typed { text, is_composing } => self.edit(context, text, is_composing),
+            Message::Compile => {
+                self.compile(app);
+                match self.error {
+                    Some(_) => self.send_later(context, ERROR_DELAY_MS - COMPILE_DELAY_MS, Message::ShowError),
+                    None => self.store(),
+                }
+            }
+            Message::ShowError => self.shows_error = true,
+            Message::Fix => {
+                let error = self.error.as_ref().filter(|_| self.shows_error);
+                if let Some(text) = error.and_then(|error| fixed(&self.document.text, error)) {
+                    self.edit(context, text, false);
+                    self.write_to_editor();
+                    editor::focus();
+                }
+            }
+            Message::Choose(choice) => {
+                let draft = choice.parse().ok().and_then(Draft::read).map(Document::of_draft);
+                let example = EXAMPLES.iter().find(|example| example.file == choice);
+                if let Some(document) = draft.or(example.map(|example| Document::of_text(example.source))) {
+                    self.replace(app, document);
+                }
+            }
+            Message::Open(opened) => self.open(app, opened),
+            Message::Save => file::save(self.document.name.as_deref().unwrap_or("program.py"), &self.document.text),
+            Message::Undo => {
+                self.undo(app);
+                editor::focus();
+            }
+            Message::ShowProgram(shows) => self.shows_program = shows,
+        }
+        true
+    }
+
+    fn view(&self, context: &Context<Workspace>) -> Html {
+        pane::view(self, &context.props().app, context.link())
+    }
+
+    fn rendered(&mut self, context: &Context<Workspace>, _: bool) {
+        if self.listeners.is_none()
+            && let Some(area) = self.area.cast::<HtmlTextAreaElement>()
+        {
+            let typed = context.link().callback(|(text, is_composing)| Message::Typed { text, is_composing });
+            self.listeners = Some(editor::listen(&area, &typed));
+            self.write_to_editor();
+            editor::load();
+        }
+        // The `selected` attribute has no effect once the user has chosen an option.
+        let choice = self.document.choice();
+        if let Some(list) = self.list.cast::<HtmlSelectElement>().filter(|list| list.value() != choice) {
+            list.set_value(&choice);
+        }
+    }
+
+    fn destroy(&mut self, _: &Context<Workspace>) {
+        file::receive(None);
+    }
+}

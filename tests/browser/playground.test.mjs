@@ -1,0 +1,164 @@
+// The playground: editing a program, its drafts and files, and programs from other people's links.
+
+import { test } from "node:test";
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import AxeBuilder from "@axe-core/playwright";
+import { started } from "./lib/browser.mjs";
+import { address, follow, question } from "./lib/laboratory.mjs";
+import { found, visiting } from "./lib/search.mjs";
+
+const desk = { viewport: { width: 1440, height: 900 } };
+const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
+
+const editor = (page) => page.locator("faultline-editor .cm-content");
+const text = (page) => page.locator("#program-text").inputValue();
+const titled = (page, hasText) => question(page).filter({ hasText }).waitFor();
+const drafts = (page) => page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith("faultline.draft.")));
+const fits = (page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth);
+const upload = (page, name, buffer) => page.locator("#open-program").setInputFiles({ name, mimeType: "text/x-python", buffer });
+
+/** Edits the text as one input, as the editor reports it. */
+async function edit(page, change) {
+  await editor(page).waitFor();
+  await page.locator("#program-text").evaluate((area, value) => {
+    area.value = value;
+    for (const type of ["change", "input"]) area.dispatchEvent(new Event(type, { bubbles: true }));
+  }, change(await text(page)));
+}
+
+/** Replaces the docstring, and waits for the run and its address. */
+async function retitle(page, title) {
+  const before = await address(page, /code=/);
+  await edit(page, (source) => source.replace(/""".*"""/, `"""${title}"""`));
+  await titled(page, title);
+  await page.waitForFunction((old) => decodeURIComponent(location.hash) !== old, before);
+}
+
+test("the bar leads to the first example, with the program beside its run", async () => {
+  await visiting("", async (page) => {
+    await page.locator(".sections a", { hasText: "Playground" }).click();
+    await editor(page).waitFor();
+    assert.equal(await page.locator("#programs").inputValue(), "pay.py");
+    const [pane, stage] = await Promise.all([".program-pane", ".stage"].map((it) => page.locator(it).boundingBox()));
+    assert.ok(pane.x + pane.width <= stage.x);
+    assert.ok(await fits(page));
+    assert.ok(await page.locator(".program-note").isHidden());
+    assert.deepEqual(await drafts(page), []);
+    const { violations } = await new AxeBuilder({ page }).include(".program-pane").analyze();
+    assert.deepEqual(violations.map(({ id }) => id), []);
+  }, desk);
+});
+
+test("a counterexample marks the failed line, and typing keeps its fault and the focus", async () => {
+  await visiting("1/own", async (page) => {
+    await page.locator("#default-search").click();
+    await found(page);
+    assert.match(await page.locator("faultline-editor").getAttribute("data-marks"), /^failed \d+ /m);
+    await editor(page).click();
+    await page.keyboard.press("ControlOrMeta+End");
+    await page.keyboard.type("# why");
+    await page.locator(".trial").waitFor({ state: "detached" });
+    await page.keyboard.type("?");
+    assert.match(await text(page), /# why\?$/);
+    assert.equal(await page.locator("dialog[open]").count(), 0);
+    assert.equal(await page.locator(".fault-chip").count(), 1);
+    await page.getByRole("checkbox", { name: "SEND_KEY" }).check();
+    await page.locator(".opening .glyph.violated").waitFor({ state: "detached" });
+  }, desk);
+});
+
+test("an intermediate text loses no fault", async () => {
+  await visiting("1/own", async (page) => {
+    await page.locator("#default-search").click();
+    await found(page);
+    const source = await text(page);
+    await edit(page, () => source.replace(/\b(client|api|bank|db)\b/g, "$1x"));
+    await page.locator(".fault-chip").waitFor({ state: "detached" });
+    await edit(page, () => source);
+    await page.locator(".fault-chip").waitFor();
+    assert.equal(await page.locator(".fault-chip").count(), 1);
+  }, desk);
+});
+
+test("an error keeps the last good run, survives a reload, and is fixed with one press", async () => {
+  await visiting("1/own", async (page) => {
+    await retitle(page, "Mine");
+    const good = await text(page);
+    await edit(page, (source) => source.replace("bank.charge(", "bank.chrage("));
+    assert.match(await page.locator(".program-error span").innerText(), /^\d+:\d+ /);
+    assert.match(await page.locator("faultline-editor").getAttribute("data-marks"), /^error [\d ]+\n$/);
+    await page.reload();
+    await started(page);
+    await page.locator(".is-stale h1", { hasText: "Mine" }).waitFor();
+    await page.locator("#fix-program").click();
+    await page.locator(".is-stale").waitFor({ state: "detached" });
+    assert.equal(await text(page), good);
+    assert.equal((await drafts(page)).length, 1);
+  }, desk);
+});
+
+test("an example replaces a draft with an undo, and the bare address continues the newest draft", async () => {
+  await visiting("1/own", async (page) => {
+    await retitle(page, "First");
+    await page.locator("#programs").selectOption("lock.py");
+    await page.locator("#undo-program").click();
+    await titled(page, "First");
+    await page.locator("#programs").selectOption("lock.py");
+    await retitle(page, "Second");
+    assert.equal((await drafts(page)).length, 2);
+    await follow(page, "1/");
+    await page.locator(".sections a", { hasText: "Playground" }).click();
+    await titled(page, "Second");
+    await edit(page, () => "");
+    await page.locator("#programs option", { hasText: "Second" }).waitFor({ state: "detached" });
+    assert.equal((await drafts(page)).length, 1);
+  }, desk);
+});
+
+test("a saved file opens again from UTF-16 with CRLF, and a large file is refused", async () => {
+  await visiting("1/own", async (page) => {
+    const [download] = await Promise.all([page.waitForEvent("download"), page.locator("#save-program").click()]);
+    assert.equal(download.suggestedFilename(), "pay.py");
+    const saved = await readFile(await download.path(), "utf8");
+    assert.equal(saved, await text(page));
+    const changed = saved.replace(/""".*"""/, '"""重复扣款"""');
+    await upload(page, "mine.py", Buffer.from(`\uFEFF${changed.replaceAll("\n", "\r\n")}`, "utf16le"));
+    await titled(page, "重复扣款");
+    await upload(page, "large.py", Buffer.alloc(64 * 1024 + 1, "#"));
+    await page.locator(".notice", { hasText: "64 KB" }).waitFor();
+    assert.equal(await text(page), changed);
+  }, desk);
+});
+
+test("someone else's program is labelled and shown as text, and only an editable link has an editor", async () => {
+  const markup = "<img src=x> Sign in";
+  let link;
+  await visiting("1/own", async (page) => {
+    await retitle(page, markup);
+    link = (await address(page, /code=/)).slice(1);
+  }, desk);
+  for (const [option, editors] of [["", 1], ["embed=1&", 0], ["readonly=1&", 0]]) {
+    await visiting(link.replace("?", `?${option}`), async (page) => {
+      await titled(page, markup);
+      await page.locator(".program-note", { hasText: "whoever made the link" }).waitFor();
+      assert.equal(await page.locator("faultline-editor").count(), editors);
+      assert.equal(await page.locator(".program-listing", { hasText: markup }).count(), 1 - editors);
+      assert.equal(await page.locator("img[src=x]").count(), 0);
+      assert.deepEqual(await drafts(page), []);
+    }, desk);
+  }
+});
+
+test("a phone reaches the playground from the front page, and has tabs", async () => {
+  await visiting("", async (page) => {
+    await page.locator(".tiles .write").click();
+    await page.locator(".program-pane").waitFor({ state: "attached" });
+    await page.locator(".program-pane").waitFor({ state: "hidden" });
+    assert.ok(await page.locator(".program-line").isVisible());
+    await page.locator("#show-program").click();
+    await editor(page).waitFor();
+    assert.ok(await page.locator("#flow").isHidden());
+    assert.ok(await fits(page));
+  }, phone);
+});
