@@ -174,8 +174,13 @@ impl<'a> View<'a> {
 
     /// The node's volatile state (none while it is down) and its durable disk, if it runs that role.
     pub fn node<R: Role>(&self, node: NodeId) -> Option<(Option<&'a R>, &'a R::Durable)> {
+        look(self.process(node))
+    }
+
+    /// A node that need not run a role.
+    pub fn process(&self, node: NodeId) -> &'a dyn Node {
         self.looked_at.set(self.looked_at.get() | 1 << node.0);
-        look(&*self.nodes[node.index()])
+        &*self.nodes[node.index()]
     }
 
     /// The nodes that run that role, each with its volatile state (none while it is down).

@@ -2,7 +2,7 @@
 
 use super::options::{self, Parsed};
 use super::search_report::{Bounds, Replay, SearchResult, exit_code};
-use super::{Failure, checked_property, help};
+use super::{Failure, checked_property, help, program};
 use clap::{ArgMatches, Command};
 use faultline_check::search::Search;
 use faultline_check::worlds::{self, TimerRule};
@@ -106,6 +106,7 @@ pub(super) fn check(scenario: Scenario, arguments: &ArgMatches, out: &mut dyn Wr
             writeln!(out, "ignored     the scenario's own faults: only those of --faults are injected")?;
         }
         result.write(out)?;
+        program::write_caveats(&scenario, &scenario.protocol.topology(&scenario.values), out)?;
     }
     Ok(exit_code(&result.report, &bounds))
 }

@@ -1,8 +1,8 @@
 //! `faultline explore` without a choice of faults: the default search.
 
-use super::Failure;
 use super::explore::{Options, per_second, property};
 use super::memory::Memory;
+use super::{Failure, program};
 use faultline_export::json;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::default_search::{
@@ -35,16 +35,23 @@ pub(super) fn explore(options: &Options, catalogue: Catalogue, out: &mut dyn Wri
         object["peak_memory_bytes"] = memory.peak_bytes().into();
         writeln!(out, "{object}")?;
     } else {
-        write_report(&report, out)?;
+        write_report(&report, catalogue, out)?;
+        link.scenario
+            .protocol
+            .source()
+            .and_then(|source| source.warning())
+            .iter()
+            .try_for_each(|warning| writeln!(out, "\n{warning}"))?;
     }
     Ok(options.exit_code(report.has_violation(), report.is_complete()))
 }
 
-fn write_report(report: &Report, out: &mut dyn Write) -> Result<(), Failure> {
+fn write_report(report: &Report, catalogue: Catalogue, out: &mut dyn Write) -> Result<(), Failure> {
     writeln!(out, "{}", report.summary)?;
     for Counterexample { violation, run, .. } in report.counterexamples() {
         writeln!(out, "\nviolated      {}\n    {violation}: {}", run.property, run.why)?;
         run.added.iter().try_for_each(|fault| writeln!(out, "    + {fault}"))?;
+        program::write_counterexample(&run.link, run.at, catalogue, out)?;
         writeln!(out, "    {}", run.link)?;
     }
     for (heading, rows) in report.coverage.table() {
@@ -52,7 +59,7 @@ fn write_report(report: &Report, out: &mut dyn Write) -> Result<(), Failure> {
         let width = rows.iter().map(|(label, _)| label.en.chars().count()).max().unwrap_or(0);
         rows.iter().try_for_each(|(label, value)| writeln!(out, "    {:<width$}  {value}", label.en))?;
     }
-    Ok(())
+    program::write_unreached(&report.coverage.unreached, out)
 }
 
 /// Includes the keys of the exhaustive search, for scripts that read them. This search merges no states.
@@ -85,6 +92,7 @@ fn to_json(report: &Report) -> Value {
         "untriggered": report.untriggered.as_ref().map(json::text),
         "covered_at_most": u8::from(coverage.kinds.iter().all(|kind| kind.left == 0)),
         "coverage": coverage.kinds.iter().chain([&coverage.pairs]).map(kind).collect::<Vec<_>>(),
+        "unreached_lines": coverage.unreached.iter().map(|(line, _)| line).collect::<Vec<_>>(),
         "runs": report.runs,
         "merged": 0,
         "repeating": 0,

@@ -25,7 +25,7 @@ pub(super) fn command() -> Command {
             Arg::new("protocol")
                 .value_name("PROTOCOL")
                 .required(true)
-                .help("A protocol ID, or the ID of one of its scenarios"),
+                .help("A protocol ID, the ID of one of its scenarios, or a .py file"),
         )
         .arg(options::json())
         .after_help(help::notes(
@@ -36,6 +36,8 @@ pub(super) fn command() -> Command {
 
 pub(super) fn describe(catalogue: Catalogue, id: &str, as_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
     let protocol = catalogue.protocol(id).or_else(|| catalogue.entry(id).map(|listed| listed.protocol));
+    let is_program = protocol.is_none() && id.contains(['.', '/']);
+    let protocol = if is_program { Some(super::open(catalogue, id)?.scenario.protocol) } else { protocol };
     let protocol = protocol.ok_or_else(|| {
         let known: Vec<&str> = catalogue.protocols().map(Protocol::id).collect();
         Failure::Input(format!("unknown protocol “{id}”; expected one of: {}", known.join(", ")))

@@ -2,6 +2,7 @@
 
 use super::memory::Memory;
 use super::options::{self, Parsed};
+use super::program;
 use super::{Failure, checked_property, default_search, exchanges, help, open, search_exit_code};
 use clap::{ArgMatches, Command};
 use faultline_check::{Property, PropertyKind};
@@ -196,6 +197,9 @@ fn exhaustively(options: &Options, catalogue: Catalogue, out: &mut dyn Write) ->
         writeln!(out, "{}", to_json(&ask, &progress, &found, &cost))?;
     } else {
         write_report(&ask, &progress, &found, &cost, out)?;
+        if found.is_empty() {
+            program::write_caveats(&ask.scenario, &ask.scenario.protocol.topology(&ask.scenario.values), out)?;
+        }
     }
     Ok(options.exit_code(!found.is_empty(), progress.standing == SearchStatus::Covered))
 }

@@ -22,6 +22,7 @@ mod next;
 mod options;
 mod pages;
 mod pick;
+mod program;
 mod providers;
 #[cfg(test)]
 mod reference;
@@ -73,10 +74,11 @@ fn program() -> Command {
         .subcommands([
             list::command(), describe::command(), run::command(), next::command(), compare::command(), sample::command(),
             explore::command(), sweep::command(), check::command(), model::command(), linearizable::command(), shop::command(),
-            pick::command(), export::command(), pages::command(), bench::command(), completions::command(), help::command(),
+            pick::command(), program::link_command(), program::source_command(), export::command(), pages::command(), bench::command(), completions::command(), help::command(),
         ])
         .after_help(help::notes(
             "A link is the web page's URL, or the part after its `#`, such as `1/2pc?seed=7&crash=c@12ms`. Quote it in a shell.\n\
+             A program's file can take its place: `pay.py`, or `pay.py?crash=api@3ms`.\n\
              \n\
              Exit codes:\n\
              - 0: success\n\
@@ -183,6 +185,8 @@ fn execute(
         "linearizable" => linearizable::linearizable(arguments, out),
         "shop" => shop::shop(arguments.text("design").unwrap_or_default(), json(), out),
         "pick" => pick::pick(arguments, out),
+        "link" => program::link(&link()?, out),
+        "source" => program::source(&link()?, out),
         "export" => export::export(&link()?, arguments, out),
         "pages" => pages::pages(catalogue, arguments, out),
         "bench" if arguments.contains_id("scenario") => bench::bench(link()?.scenario, None, json(), out),
@@ -201,8 +205,13 @@ fn checked_property(scenario: &Scenario, id: &str) -> Result<&'static Property, 
     })
 }
 
-/// Resolves a scenario ID, a protocol ID or a link.
+/// Resolves a scenario ID, a protocol ID, a link or a program's file.
 fn open(catalogue: Catalogue, text: &str) -> Result<Link, Failure> {
+    if let Some(link) = program::link_of_file(text)? {
+        // A position in the generated link would mean nothing to the user.
+        return Link::read(&link, catalogue)
+            .map_err(|error| Failure::Input(format!("“{}”: {}. {}", error.part, error.what, error.mend)));
+    }
     let read = Link::read(text, catalogue);
     if let Some(message) = read.as_ref().err().and_then(|error| unknown_parameter::message(catalogue, error)) {
         return Err(Failure::Input(message));

@@ -46,7 +46,10 @@ pub(super) fn require_complete() -> Arg {
 }
 
 pub(super) fn scenario() -> Arg {
-    Arg::new("scenario").value_name("SCENARIO").required(true).help("A scenario ID, a protocol ID or a link")
+    Arg::new("scenario")
+        .value_name("SCENARIO")
+        .required(true)
+        .help("A scenario ID, a protocol ID, a link or a .py file")
 }
 
 pub(super) fn set(help: &'static str) -> Arg {

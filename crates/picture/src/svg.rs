@@ -307,7 +307,7 @@ pub fn words(text: &mut String, class: &str, x: f64, y: f64, words: &str) {
     text.push_str(&format!("<text class=\"{class}\" x=\"{}\" y=\"{}\">{words}</text>", written(x), written(y)));
 }
 
-/// Escapes XML text content.
+/// Escapes XML text content, in which `]]>` is not allowed either.
 pub fn escaped(words: &str) -> String {
-    words.replace('&', "&amp;").replace('<', "&lt;")
+    words.replace('&', "&amp;").replace('<', "&lt;").replace("]]>", "]]&gt;")
 }

@@ -14,10 +14,12 @@ pub mod placement;
 pub mod prelude;
 pub mod protocol;
 pub mod setting;
+mod source;
 
 pub use entry::{Entry, Expectation, Expectations, Expected};
 pub use parameter::{Parameter, ParameterKind, Value, Values};
 pub use protocol::{Argument, ArgumentKind, Family, Intervention, Moment, Protocol, Reading, ShownBy, Term};
+pub use source::Source;
 
 /// The items that derived code names, as `::faultline::derived::…`. The `faultline` library re-exports this module;
 /// crates below it declare `extern crate faultline_protocol as faultline`.

@@ -4,6 +4,7 @@ use super::card::{Card, MessageLabel};
 use super::entry::Entry;
 use super::parameter::{Parameter, Values};
 use super::placement::Hashing;
+use super::source::Source;
 use faultline_check::chart::Charting;
 use faultline_check::measure::{Measure, measures};
 use faultline_check::{Property, View};
@@ -33,6 +34,8 @@ pub enum Family {
     Caching,
     Scaling,
     Consensus,
+    /// Programs that users write.
+    Own,
 }
 
 impl Family {
@@ -48,6 +51,7 @@ impl Family {
             Family::Caching => "caching",
             Family::Scaling => "scaling",
             Family::Consensus => "consensus",
+            Family::Own => "own",
         }
     }
 
@@ -63,6 +67,7 @@ impl Family {
             Family::Caching => Text::new("Caching", "缓存"),
             Family::Scaling => Text::new("High concurrency", "高并发"),
             Family::Consensus => Text::new("Consensus", "共识"),
+            Family::Own => Text::new("Playground", "编写协议"),
         }
     }
 }
@@ -293,6 +298,10 @@ pub trait Protocol: Sync {
     fn name(&self) -> Text;
     /// One paragraph: the problem and the idea.
     fn summary(&self) -> Text;
+    /// The program that defines it, unless it is built in.
+    fn source(&self) -> Option<&dyn Source> {
+        None
+    }
     /// What is modelled, and what is not: one sentence each.
     fn modelled(&self) -> &'static [Text];
     fn not_modelled(&self) -> &'static [Text];

@@ -21,6 +21,7 @@ pub mod node_map;
 pub mod notation;
 pub mod order_search;
 pub mod parsing;
+pub mod program;
 pub mod replay;
 pub mod run;
 pub mod searched_table;
@@ -135,10 +136,12 @@ impl Scenario {
     }
 }
 
-/// Protocols are compared by ID.
+/// Protocols are compared by ID, and programs by source.
 impl PartialEq for Scenario {
     fn eq(&self, other: &Scenario) -> bool {
+        let source = |scenario: &Scenario| scenario.protocol.source().map(|source| source.text());
         self.protocol.id() == other.protocol.id()
+            && source(self) == source(other)
             && self.version == other.version
             && self.values == other.values
             && self.seed == other.seed

@@ -133,11 +133,12 @@ pub fn long_enough(scenario: Scenario) -> Scenario {
     Scenario { until: plain(needed.since(Instant::START)), ..scenario }
 }
 
-/// The longest duration among the parameters.
+/// The longest duration among the parameters, and in a program's source.
 fn longest_timeout(scenario: &Scenario) -> Span {
     let parameters = scenario.protocol.parameters().iter().filter_map(|parameter| scenario.values.get(parameter.key));
     let waits = parameters.filter_map(|value| if let Value::Time(wait) = value { Some(wait) } else { None });
-    waits.max().unwrap_or(Span::ZERO)
+    let written = scenario.protocol.source().map(|source| source.longest_wait(&scenario.values));
+    waits.chain(written).max().unwrap_or(Span::ZERO)
 }
 
 /// A duration that exceeds every timeout and lease of the scenario.

@@ -1,5 +1,6 @@
 //! State identity: a hash of everything that affects a world's future, without bookkeeping.
 
+use super::calls::relative_to_awaited;
 use super::clock::relative_to;
 use super::fingerprint::Hasher;
 use super::node::Node;
@@ -18,6 +19,10 @@ impl World {
     /// Hashes node states, in-flight datagrams as a multiset, connections in order, timers and fsyncs relative to now,
     /// and partitions. Ordinals, random values, the current time and the trace are excluded.
     pub fn hash_into(&self, hasher: &mut Hasher) {
+        relative_to_awaited(&self.nodes, || self.hash_untimed(hasher));
+    }
+
+    fn hash_untimed(&self, hasher: &mut Hasher) {
         self.hash_nodes(hasher);
         self.hash_connections(hasher);
         self.network.hash_into(hasher);

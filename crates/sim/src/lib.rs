@@ -6,6 +6,7 @@
 //! [`fault::Fault`]s, and a [`recorder::Recording`] writes the [`trace::Trace`]. The same topology, seed and faults
 //! always give the same run. The model checker uses the same state through [`untimed`].
 
+pub mod calls;
 pub mod clock;
 mod counts;
 pub mod cuts;

@@ -1,5 +1,6 @@
 //! Type-erased nodes, so that the driver is compiled once for all protocols.
 
+use super::calls::CallId;
 use super::clock::LocalTime;
 use super::fingerprint::{Hasher, hash_into};
 use super::payload::Payload;
@@ -28,6 +29,8 @@ pub trait Node: Send + Sync {
     fn crash(&mut self, kept: usize);
     /// Feeds the node's identity (volatile and durable state) to `hasher`.
     fn hash_into(&self, hasher: &mut Hasher);
+    /// Appends the calls whose responses it waits for, if it numbers its calls.
+    fn awaited_calls(&self, _calls: &mut Vec<CallId>) {}
     /// The status label, or `None` while the node is down.
     fn face(&self) -> Option<NodeStatus>;
     fn conditions(&self, now: LocalTime) -> Vec<Condition>;

@@ -79,6 +79,18 @@ pub enum Panel {
     Logs(Logs),
     History(History),
     Shards(Shards),
+    Program(ProgramMarks),
+}
+
+/// The lines of a program's source that matter at one event.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ProgramMarks {
+    /// The lines that the event ran, the latest last.
+    pub ran: Vec<u16>,
+    /// Where each task waits.
+    pub waiting: Vec<(NodeId, u16)>,
+    /// Run-time errors and violated invariants.
+    pub failed: Vec<(u16, Text)>,
 }
 
 /// Databases with their rows, and a sum over them that must be conserved.

@@ -24,7 +24,7 @@ pub enum Position {
 /// The specification of a node.
 #[derive(Clone)]
 pub struct NodeSpec {
-    /// The node's ID in links: unique, lower case and at most three characters.
+    /// The node's ID in links: unique. A built-in protocol uses at most three lower-case characters.
     pub name: &'static str,
     pub title: Text,
     pub position: Position,

@@ -23,6 +23,8 @@ pub struct Coverage {
     pub to: Instant,
     /// The longest pause or delay.
     pub longest: Span,
+    /// The lines of a program that no run reached, each with its text. Empty if the search stopped at a counterexample.
+    pub unreached: Vec<(u16, String)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -75,6 +77,7 @@ impl Search {
         });
         let pairs = || self.planner.pairs.queues().iter().map(|(_, queue)| queue);
         let scope = self.planner.scope;
+        let source = self.setup.scenario.protocol.source().filter(|_| self.status != Status::Found);
         Coverage {
             properties: self.setup.properties.iter().zip(&self.findings.0).map(property).collect(),
             kinds: kinds.filter(|kind| kind.tried + kind.left > 0).collect(),
@@ -88,6 +91,7 @@ impl Search {
             from: scope.from,
             to: scope.to,
             longest: scope.longest,
+            unreached: source.map_or_else(Vec::new, |source| source.unreached_lines(&self.setup.topology)),
         }
     }
 }
@@ -123,6 +127,14 @@ impl KindCoverage {
 
 impl Coverage {
     pub const TITLE: Text = Text::new("Search coverage", "搜索覆盖范围");
+
+    pub const UNREACHED: Text =
+        Text::new("No run reached these lines, so they were not checked:", "以下代码行从未执行，因此没有得到检查：");
+
+    /// The heading of the unreached lines, if there are any.
+    pub fn unreached_note(&self) -> Option<Text> {
+        (!self.unreached.is_empty()).then_some(Coverage::UNREACHED)
+    }
 
     /// The coverage as a table: sections with a heading, and rows of a label and a value.
     pub fn table(&self) -> [(Text, Vec<(Text, Text)>); 3] {

@@ -32,7 +32,12 @@ impl FaultKind {
         use FaultKind::*;
         let own = (0..protocol.interventions().len()).map(Intervention);
         let rare = [PowerLoss, OneWayPartition, Restart, SlowLink, DiskStall, ClockJump, ClockRate];
-        [Crash, Drop, Delay, Pause, Partition, Duplicate].into_iter().chain(own).chain(rare).collect()
+        // A program's crash tends to need a restart too, so one fault on a message is the shorter counterexample.
+        let common = match protocol.source() {
+            Some(_) => [Drop, Delay, Pause, Crash, Partition, Duplicate],
+            None => [Crash, Drop, Delay, Pause, Partition, Duplicate],
+        };
+        common.into_iter().chain(own).chain(rare).collect()
     }
 
     /// Its key in links and in `--faults`, and its name.

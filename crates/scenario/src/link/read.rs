@@ -7,7 +7,7 @@ use super::{
 use crate::catalogue::Catalogue;
 use crate::notation::{FAULTS, Notation, is_fault_key};
 use crate::parsing::{ParseError, Piece, Read, is_near, listed, nearest};
-use crate::{About, Scenario, alias};
+use crate::{About, Scenario, alias, program};
 use faultline_protocol::{Parameter, Protocol};
 use faultline_sim::fault::FAULTS_MAX;
 use faultline_sim::time::Instant;
@@ -62,6 +62,7 @@ fn read_link(whole: Piece, catalogue: Catalogue) -> Read<Link> {
     let mut link = match (catalogue.entry(id.text()), catalogue.protocol(id.text())) {
         (Some(listed), _) => Link::of_entry(listed),
         (None, Some(protocol)) => Link::of(Scenario::of(protocol)),
+        (None, None) if id.text() == program::ID => Link::of(Scenario::of(program::read(id, query)?)),
         (None, None) => {
             let nearest = near(id.text());
             let suggestion = nearest.unwrap_or("…");
@@ -150,6 +151,7 @@ fn read_query(link: &mut Link, query: Piece, catalogue: Catalogue) -> Read<()> {
                 one_of(value, &[("none", ())])?;
                 no_faults = true;
             }
+            None if name == program::CODE && protocol.source().is_some() => {}
             None if name == "order" => order = Some(value),
             None => read_option(link, part, (key, value), catalogue)?,
         }
@@ -221,7 +223,7 @@ fn known_keys(protocol: &'static dyn Protocol) -> impl Iterator<Item = &'static 
 }
 
 fn unknown_key(protocol: &'static dyn Protocol, part: Piece, key: Piece) -> Box<ParseError> {
-    let name = protocol.name();
+    let name = crate::words::referred_to(protocol);
     let what = say!("not a fault, a link option or a parameter of {name}", "不是故障、链接选项或{name:#}的参数");
     match nearest(key.text(), known_keys(protocol)).filter(|suggestion| is_near(key.text(), suggestion)) {
         Some(suggestion) => {

@@ -3,6 +3,7 @@
 use super::{Link, Picture, Theme, VERSION, beside, faults_of};
 use crate::catalogue::{Listed, entries_of};
 use crate::notation::Notation;
+use crate::program::CODE;
 use crate::{About, SEED_DEFAULT, UNTIL_DEFAULT};
 use faultline_protocol::Values;
 use faultline_text::Language;
@@ -78,12 +79,15 @@ impl Link {
             Some(Picture::Panel) => parts.push("only=panel".to_owned()),
             None => {}
         }
-        if self.digest.is_some() || self.scenario.version != self.scenario.protocol.version() {
+        let protocol = self.scenario.protocol;
+        if self.digest.is_some() || self.scenario.version != protocol.version() || protocol.source().is_some() {
             parts.push(format!("model={}", self.scenario.version));
         }
         if let Some(digest) = self.digest {
             parts.push(format!("digest={digest:08x}"));
         }
+        // Last, so that the rest stays readable.
+        parts.extend(self.scenario.protocol.source().map(|source| format!("{CODE}={}", source.encoded())));
         parts
     }
 

@@ -177,7 +177,7 @@ impl Notation<'_> {
 
     fn unknown<'c>(&self, piece: Piece, known: impl Iterator<Item = &'c str> + Clone) -> Box<ParseError> {
         let suggestion = nearest(piece.text(), known.clone());
-        let name = self.protocol.name();
+        let name = crate::words::referred_to(self.protocol);
         let what = say!("not defined in {name}", "{name:#}中没有这个名称");
         let known = listed(known);
         let fix = match suggestion {

@@ -1,6 +1,7 @@
 //! State hashing for timed runs: the world, its event queue and the pending faults.
 
 use super::{Driver, Phase};
+use crate::calls::relative_to_awaited;
 use crate::fault::{Fault, Place};
 use crate::fingerprint::{Hasher, hash_into, mix};
 use crate::name::{CounterKey, Moment, Purpose};
@@ -15,7 +16,7 @@ impl Driver {
     /// them.
     pub fn shape(&self) -> u64 {
         let mut hasher = Hasher::keyed(3);
-        self.world.hash_timing(&mut hasher);
+        relative_to_awaited(&self.world.nodes, || self.world.hash_timing(&mut hasher));
         let now = self.world.now.as_micros();
         for (at, index, phase) in &self.plan.timed {
             if *at > self.until {

@@ -1,0 +1,46 @@
+//! What is modelled for a program, and what is not.
+
+use faultline_lang::{Component, Module};
+use faultline_text::Text;
+
+pub const SUMMARY: Text = Text::new(
+    "A user-written program. Its title, names and comments come from whoever wrote it.",
+    "用户编写的程序。标题、名称和注释均由作者提供。",
+);
+
+pub const NO_PROPERTIES: Text = Text::new(
+    "This program has no @always or @eventually property, so a search can find only run-time errors.",
+    "该程序没有 @always 或 @eventually 性质，搜索只能发现运行时错误。",
+);
+
+pub const MODELLED: &[Text] = &[
+    Text::new("A task runs without interruption until it waits.", "任务在等待之前不会被打断。"),
+    Text::new(
+        "Calls between the program's nodes can be dropped, duplicated or reordered. Calls to a component use an ordered connection.",
+        "程序节点之间的调用可能丢失、重复或乱序；对内置组件的调用走有序连接。",
+    ),
+    Text::new(
+        "Durable fields are synced to disk before the node sends anything more.",
+        "持久化字段刷盘之后，节点才会继续发送消息。",
+    ),
+];
+
+pub fn not_modelled(module: &Module) -> Vec<Text> {
+    let component = |component| match component {
+        Component::Database => Text::new(
+            "Database: isolation levels other than READ COMMITTED, secondary indexes, range locks and replicas.",
+            "Database：READ COMMITTED 以外的隔离级别、二级索引、范围锁和从库。",
+        ),
+        Component::Redis => Text::new(
+            "Redis: eviction, RDB snapshots, Sentinel's own election, and clients that look the primary up again.",
+            "Redis：内存淘汰、RDB 快照、Sentinel 自身的选举，以及客户端重新查询主库地址。",
+        ),
+        Component::Queue => Text::new(
+            "Queue: ordering, partitions, retry limits and dead-letter queues.",
+            "Queue：顺序、分区、重试次数上限和死信队列。",
+        ),
+    };
+    let general =
+        Text::new("Processing time, random latency and disk corruption.", "处理耗时、随机延迟和磁盘数据损坏。");
+    module.components().map(component).chain([general]).collect()
+}

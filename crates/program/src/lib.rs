@@ -1,0 +1,16 @@
+//! A program in the playground's language, as an ordinary [`Protocol`](faultline_protocol::Protocol).
+
+mod about;
+pub mod encoding;
+pub mod examples;
+mod names;
+mod narration;
+mod node;
+mod parameters;
+mod payload;
+mod picture;
+mod program;
+mod properties;
+
+pub use faultline_lang::{Error, Location};
+pub use program::{ID, compile};

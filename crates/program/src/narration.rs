@@ -1,0 +1,118 @@
+//! One sentence for each event of a program: what arrived, and what the node did about it.
+
+use crate::node::ProgramNode;
+use crate::payload::Item;
+use crate::picture;
+use crate::properties::stopped;
+use faultline_lang::{Body, Wait};
+use faultline_protocol::Moment;
+use faultline_sim::trace::StepKind;
+use faultline_text::{Text, say};
+use std::sync::Arc;
+
+/// The most consequences that a sentence lists.
+const LISTED_MAX: usize = 3;
+
+fn nodes<'a>(moment: &Moment<'a>) -> Option<(&'a ProgramNode, &'a ProgramNode)> {
+    let index = moment.step().node.index();
+    ProgramNode::of(&*moment.before[index]).zip(ProgramNode::of(&*moment.after[index]))
+}
+
+/// Whether the event reached the node's process.
+pub fn has_run(moment: &Moment) -> bool {
+    nodes(moment).is_some_and(|(before, after)| match (&before.report, &after.report) {
+        (Some(old), Some(new)) => !Arc::ptr_eq(old, new),
+        (_, new) => new.is_some(),
+    })
+}
+
+/// None for a fault or a lost message, which every protocol narrates alike.
+pub fn narrate(moment: &Moment) -> Option<Text> {
+    let (before, node) = nodes(moment)?;
+    let (system, name) = (node.system(), moment.name(moment.step().node));
+    if let Some(error) = node.process.error().filter(|_| before.process.error().is_none()) {
+        return Some(stopped(name, error));
+    }
+    let is_ignored = node.report.as_ref().is_some_and(|report| report.is_ignored);
+    let event = match moment.step().kind {
+        StepKind::Start => say!("starts", "启动"),
+        StepKind::Durable(_) => say!("syncs to disk", "完成刷盘"),
+        StepKind::Deliver(index) => {
+            let message = moment.trace.message(index);
+            let Item::Message(_, sent) = Item::of(&*message.payload)? else { return None };
+            let (from, method, (what, _)) =
+                (moment.name(message.name.from), system.module.name(sent.method), picture::message(system, message)?);
+            match sent.body {
+                _ if before.process.error().is_some() => {
+                    say!("has stopped and ignores {from}", "已出错停止，忽略 {from} 的消息")
+                }
+                Body::Request { .. } => say!("runs {what} for {from}", "为 {from} 执行 {what}"),
+                Body::SwitchMaster { .. } => say!("switches to the new primary, {from}", "切换到新主库 {from}"),
+                _ if is_ignored => {
+                    say!("ignores a late response from {from}.{method}", "忽略 {from}.{method} 迟到的响应")
+                }
+                _ => say!("gets {what} from {from}.{method}", "收到 {from}.{method} 的响应 {what}"),
+            }
+        }
+        StepKind::Fire(index) => {
+            let Item::Timer(timer) = Item::of(&*moment.trace.local(index).payload)? else { return None };
+            match &before.process.task_of(*timer)?.wait {
+                Wait::Sleep => say!("wakes up", "结束休眠"),
+                Wait::Condition if system.component(node.me) == Some(faultline_lang::Component::Redis) => {
+                    say!("checks for expired keys", "检查过期的键")
+                }
+                Wait::Condition if system.component(node.me).is_some() => say!("checks for a deadlock", "检测死锁"),
+                wait => {
+                    let call = system.awaited(wait);
+                    say!("times out in {call}", "等待 {call} 超时")
+                }
+            }
+        }
+        _ => return None,
+    };
+    let actions: Vec<Text> =
+        [event].into_iter().chain(consequences(moment, before, node).into_iter().take(LISTED_MAX)).collect();
+    let zh = actions.iter().map(|action| &*action.zh).collect::<Vec<_>>().join("，");
+    let en = Text::list(actions);
+    Some(say!("{name} {en}", "{name} {zh}"))
+}
+
+fn consequences(moment: &Moment, before: &ProgramNode, node: &ProgramNode) -> Vec<Text> {
+    let (system, mut all) = (node.system(), Vec::new());
+    let report = node.report.as_ref().filter(|_| has_run(moment));
+    if let Some((method, exception)) = report.and_then(|report| report.uncaught) {
+        let method = system.module.name(method);
+        all.push(say!("ends {method}() with {exception}", "{method}() 因 {exception} 而结束"));
+    }
+    let changed = node.shown().iter().zip(before.shown()).filter(|(new, old)| new != old);
+    all.extend(
+        changed.take(LISTED_MAX - 1).map(|((field, value), _)| say!("sets {field} to {value}", "{field} 变为 {value}")),
+    );
+    // Each distinct message with its receivers.
+    let mut sends: Vec<(String, bool, Vec<&str>)> = Vec::new();
+    for effect in moment.effects() {
+        match effect.kind {
+            StepKind::Write(_) => all.push(say!("writes its changes to disk", "把修改写入磁盘")),
+            StepKind::Send(index) if sends.len() <= LISTED_MAX => {
+                let message = moment.trace.message(index);
+                let (what, to) =
+                    (picture::message(system, message).unwrap_or_default().0, moment.name(message.name.to));
+                match sends.last_mut().filter(|(last, _, receivers)| *last == what && !receivers.contains(&to)) {
+                    Some((.., receivers)) => receivers.push(to),
+                    None => {
+                        sends.push((what, message.payload.tone() == faultline_sim::payload::Tone::Request, vec![to]))
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+    all.extend(sends.into_iter().map(|(what, is_request, receivers)| {
+        match (is_request, &receivers[..], receivers.len()) {
+            (true, [to], _) => say!("calls {to}.{what}", "调用 {to}.{what}"),
+            (false, [to], _) => say!("returns {what} to {to}", "向 {to} 返回 {what}"),
+            (.., count) => say!("sends {what} to {count} nodes", "向 {count} 个节点发送 {what}"),
+        }
+    }));
+    all
+}

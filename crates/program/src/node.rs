@@ -1,0 +1,238 @@
+//! A program's process as a node of the simulator, with its disk.
+//!
+//! Changed durable fields are written and synced before anything more leaves the node. Observers see a handler's changes
+//! from that moment, so a handler is atomic to them.
+
+use crate::names::Kinds;
+use crate::payload::{Hashing, Item, call_id};
+use faultline_lang::{Event, Memory, Packed, Process, Report, Snapshot, Symbol, System, Wait};
+use faultline_sim::calls::CallId;
+use faultline_sim::clock::LocalTime;
+use faultline_sim::fingerprint::Hasher;
+use faultline_sim::node::Node;
+use faultline_sim::payload::Payload;
+use faultline_sim::role::{Effect, Now};
+use faultline_sim::show::{Condition, NodeStatus, StatusKind};
+use faultline_sim::time::Span;
+use faultline_sim::trace::NodeId;
+use std::any::Any;
+use std::sync::{Arc, OnceLock};
+
+/// A program with one set of parameter values.
+pub struct Instance {
+    pub system: System,
+    pub kinds: Kinds,
+    /// Each action with its key in links.
+    pub actions: Vec<(Symbol, &'static str)>,
+}
+
+#[derive(Clone)]
+pub struct ProgramNode {
+    pub instance: Arc<Instance>,
+    pub me: u8,
+    pub process: Process,
+    disk: Packed,
+    unsynced: Vec<Packed>,
+    /// The latest durable fields that a handler has produced.
+    written: Packed,
+    /// What observers see. None while the node is down.
+    visible: Option<Memory>,
+    /// For each fsync in progress, what they will see once it completes.
+    syncing: Vec<Memory>,
+    /// The rest describes the latest event, and is no part of the node's identity.
+    pub has_changed: bool,
+    pub report: Option<Arc<Report>>,
+    shown: OnceLock<Arc<[(String, String)]>>,
+}
+
+impl ProgramNode {
+    pub fn new(instance: Arc<Instance>, me: u8) -> ProgramNode {
+        let (process, disk) =
+            (Process::new(&instance.system, me), instance.system.nodes[usize::from(me)].initial_disk.clone());
+        let (unsynced, visible, syncing, report, shown) = Default::default();
+        ProgramNode {
+            instance,
+            me,
+            process,
+            written: disk.clone(),
+            disk,
+            unsynced,
+            visible,
+            syncing,
+            has_changed: true,
+            report,
+            shown,
+        }
+    }
+
+    pub fn of(node: &dyn Node) -> Option<&ProgramNode> {
+        node.as_any().downcast_ref()
+    }
+
+    pub fn system(&self) -> &System {
+        &self.instance.system
+    }
+
+    pub fn snapshot(&self) -> Snapshot<'_> {
+        self.visible.as_ref().map_or(Snapshot::Down { disk: &self.disk }, Snapshot::Up)
+    }
+
+    /// The visible fields as text. Every event asks for them, and few change them.
+    pub fn shown(&self) -> &[(String, String)] {
+        let fields = || self.system().shown_fields(self.me, self.snapshot()).into_iter();
+        self.shown.get_or_init(|| fields().map(|(name, value)| (name.to_owned(), value)).collect())
+    }
+
+    fn reveal(&mut self, memory: Option<Memory>) {
+        self.has_changed =
+            !self.visible.as_ref().zip(memory.as_ref()).is_some_and(|(old, new)| old.has_same_fields(new));
+        self.visible = memory;
+        if self.has_changed {
+            self.shown.take();
+        }
+    }
+
+    fn handle(&mut self, now: Now, event: Event, effects: &mut Vec<Effect>) {
+        let mut report = self.process.handle(&self.instance.system, event, now.wall.as_micros());
+        let Instance { system, kinds, .. } = &*self.instance;
+        let is_component = |node| system.component(node).is_some();
+        let sends = report.sends.drain(..).map(|(to, message)| {
+            // A client holds a connection to a component; a component's own calls to a program's nodes are datagrams.
+            let is_request = matches!(message.body, faultline_lang::Body::Request { .. });
+            let connected = is_component(if is_request { to } else { self.me });
+            Effect::Send { to: NodeId(to), payload: Arc::new(Item::Message(kinds.get(&message), message)), connected }
+        });
+        let timers = report.timers.iter().map(|(timer, duration)| match (Arc::new(Item::Timer(*timer)), duration) {
+            (timer, Some(micros)) => Effect::Set { timer, after: Span::micros(*micros) },
+            (timer, None) => Effect::Cancel { timer },
+        });
+        let record = report.disk.take().filter(|fields| *fields != self.written);
+        let must_sync = record.is_some() || (!self.syncing.is_empty() && sends.len() > 0);
+        if must_sync {
+            // A timer that is cancelled late could fire in the meantime.
+            effects.extend(timers);
+            effects.extend(record.clone().map(|fields| Effect::Write { record: Arc::new(Item::Record(fields)) }));
+            effects.extend([Effect::Fsync].into_iter().chain(sends));
+        } else {
+            effects.extend(sends.chain(timers));
+        }
+        self.has_changed = false;
+        if let Some(record) = record {
+            self.written = record;
+        }
+        self.report = Some(Arc::new(report));
+        let memory = self.process.memory().cloned();
+        match (must_sync, self.syncing.last_mut().zip(memory.clone())) {
+            (true, _) => self.syncing.extend(memory),
+            (false, Some((last, memory))) => *last = memory,
+            (false, None) => self.reveal(memory),
+        }
+    }
+}
+
+impl Node for ProgramNode {
+    fn start(&mut self, now: Now, effects: &mut Vec<Effect>) {
+        self.handle(now, Event::Start { disk: &self.disk.clone() }, effects);
+        self.has_changed = true;
+    }
+
+    fn receive(&mut self, now: Now, from: NodeId, message: &dyn Payload, effects: &mut Vec<Effect>) {
+        if let Some(Item::Message(_, message)) = Item::of(message) {
+            self.handle(now, Event::Message { from: from.0, message }, effects);
+        }
+    }
+
+    fn fire(&mut self, now: Now, timer: &dyn Payload, effects: &mut Vec<Effect>) {
+        if let Some(Item::Timer(timer)) = Item::of(timer) {
+            self.handle(now, Event::Timer(*timer), effects);
+        }
+    }
+
+    fn disconnected(&mut self, now: Now, peer: NodeId, effects: &mut Vec<Effect>) {
+        self.handle(now, Event::Disconnected(peer.0), effects);
+    }
+
+    fn intervene(&mut self, now: Now, key: &str, _arguments: &[u32], effects: &mut Vec<Effect>) -> bool {
+        let own = &self.system().nodes[usize::from(self.me)].actions;
+        let action = self.instance.actions.iter().find(|(action, name)| *name == key && own.contains(action));
+        let Some(&(action, _)) = action.filter(|_| self.process.memory().is_some()) else { return false };
+        self.handle(now, Event::Action(action), effects);
+        true
+    }
+
+    fn write(&mut self, record: &dyn Payload) {
+        if let Some(Item::Record(fields)) = Item::of(record) {
+            self.unsynced.push(fields.clone());
+        }
+    }
+
+    fn synced(&mut self, _now: Now, count: usize, _effects: &mut Vec<Effect>) {
+        if let Some(fields) = self.unsynced.drain(..count.min(self.unsynced.len())).next_back() {
+            self.disk = fields;
+        }
+        if !self.syncing.is_empty() {
+            let memory = self.syncing.remove(0);
+            self.reveal(Some(memory));
+        }
+    }
+
+    fn unsynced(&self) -> usize {
+        self.unsynced.len()
+    }
+
+    fn has_disk(&self) -> bool {
+        self.system().nodes[usize::from(self.me)].has_disk()
+    }
+
+    fn crash(&mut self, kept: usize) {
+        if let Some(fields) = self.unsynced.drain(..).take(kept).next_back() {
+            self.disk = fields;
+        }
+        (self.written, self.report) = (self.disk.clone(), None);
+        self.process.crash();
+        self.syncing.clear();
+        self.reveal(None);
+    }
+
+    fn hash_into(&self, hasher: &mut Hasher) {
+        hasher.bytes(&[self.unsynced.len(), self.syncing.len(), self.visible.iter().len()].map(|count| count as u8));
+        let identity = &mut Hashing(hasher);
+        self.process.identify(identity);
+        // Otherwise the disk and the visible fields follow from the memory.
+        if self.visible.is_none() || !self.syncing.is_empty() {
+            [&self.disk].into_iter().chain(&self.unsynced).for_each(|fields| fields.identify(identity));
+            self.visible.iter().chain(&self.syncing).for_each(|memory| memory.identify_fields(identity));
+        }
+    }
+
+    fn awaited_calls(&self, calls: &mut Vec<CallId>) {
+        calls.extend(self.process.awaited_calls().map(call_id));
+    }
+
+    fn face(&self) -> Option<NodeStatus> {
+        self.process.memory()?;
+        let waits = |wanted: fn(&Wait) -> bool| self.process.tasks().iter().any(|task| wanted(&task.wait));
+        Some(match () {
+            () if self.process.error().is_some() => NodeStatus::new("Error", "出错", StatusKind::Busy),
+            () if !self.syncing.is_empty() => NodeStatus::new("Syncing", "刷盘中", StatusKind::Busy),
+            () if self.system().component(self.me).is_some() => NodeStatus::new("Up", "运行中", StatusKind::Idle),
+            () if waits(|wait| !matches!(wait, Wait::Sleep)) => {
+                NodeStatus::new("Waiting", "等待中", StatusKind::Waiting)
+            }
+            () if waits(|_| true) => NodeStatus::new("Sleeping", "休眠中", StatusKind::Idle),
+            () => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
+        })
+    }
+
+    fn conditions(&self, _now: LocalTime) -> Vec<Condition> {
+        Vec::new()
+    }
+
+    fn as_any(&self) -> &dyn Any {
+        self
+    }
+
+    fn cloned(&self) -> Arc<dyn Node> {
+        Arc::new(self.clone())
+    }
+}

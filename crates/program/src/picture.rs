@@ -1,0 +1,94 @@
+//! Cards, arrow labels and line marks, derived from a program's fields and calls.
+
+use crate::node::ProgramNode;
+use crate::payload::Item;
+use faultline_lang::{Body, Component, PropertyKind, System, Wait, excerpt, limits};
+use faultline_protocol::Moment;
+use faultline_protocol::card::{Band, BandKind, Card, Icon, MessageLabel, literal};
+use faultline_sim::show::ProgramMarks;
+use faultline_sim::trace::{Message, NodeId, StepKind};
+use faultline_text::Text;
+
+/// The most characters of a label, and of its short form.
+const LABEL_MAX: usize = 40;
+const SHORT_MAX: usize = 16;
+
+fn icon(node: &ProgramNode) -> Icon {
+    let class = node.system().class_name(node.me);
+    match node.system().component(node.me) {
+        Some(Component::Database) => Icon::Database,
+        Some(Component::Redis) => Icon::Cache,
+        Some(Component::Queue) => Icon::Queue,
+        None if class.ends_with("Client") || class.ends_with("User") => Icon::Client,
+        None if class.ends_with("Coordinator") => Icon::Coordinator,
+        None => Icon::Server,
+    }
+}
+
+fn is_empty(value: &str) -> bool {
+    matches!(value, "None" | "{}" | "[]" | "set()")
+}
+
+/// The call that the node waits for, or else its first field.
+fn band(node: &ProgramNode) -> Option<Band> {
+    let band = |kind, label: &str, short: &str| {
+        Band::new(kind, literal(excerpt(label, LABEL_MAX)), literal(excerpt(short, SHORT_MAX)))
+    };
+    if let Some(task) = node.process.tasks().iter().rfind(|task| matches!(task.wait, Wait::Response { .. })) {
+        let call = node.system().awaited(&task.wait);
+        return Some(band(BandKind::Waiting, &call, call.rsplit('.').next().unwrap_or_default()));
+    }
+    let (name, value) = node.shown().first().filter(|(_, value)| !is_empty(value))?;
+    Some(band(BandKind::Value, &format!("{name} = {value}"), value))
+}
+
+pub fn card(node: &ProgramNode) -> Card {
+    let field = |card: Card, (name, value): &(String, String)| {
+        card.optional(literal(name), (!is_empty(value)).then(|| literal(value)))
+    };
+    let alert = node.process.error().map(|_| Text::new("Error", "出错"));
+    node.shown()
+        .iter()
+        .fold(Card::new(icon(node)), field)
+        .band(node.process.memory().and_then(|_| band(node)))
+        .alert(alert)
+}
+
+/// A message in full and in short: `charge(order-1, 30)` and `charge`.
+pub fn message(system: &System, message: &Message) -> Option<(String, String)> {
+    let Item::Message(_, sent) = Item::of(&*message.payload)? else { return None };
+    let (method, content) = (system.module.name(sent.method), system.content(sent, message.name.to.0));
+    Some(match sent.body {
+        Body::Request { .. } => (format!("{method}({content})"), method.to_owned()),
+        Body::Response { .. } if content == "None" && !matches!(method, "get" | "read") => {
+            ("OK".to_owned(), "OK".to_owned())
+        }
+        Body::Response { .. } => (content.clone(), content),
+        Body::Failure { .. } | Body::Misuse { .. } => {
+            (content.clone(), content.split(':').next().unwrap_or_default().to_owned())
+        }
+        Body::SwitchMaster { .. } => ("+switch-master".to_owned(), "switch".to_owned()),
+    })
+}
+
+pub fn label(system: &System, sent: &Message) -> Option<MessageLabel> {
+    let (long, short) = message(system, sent)?;
+    Some(MessageLabel::new(literal(excerpt(&long, LABEL_MAX)), literal(excerpt(&short, SHORT_MAX))))
+}
+
+pub fn marks(moment: &Moment, nodes: &[&ProgramNode]) -> ProgramMarks {
+    let (step, acting) = (moment.step(), nodes[moment.step().node.index()]);
+    // An fsync completes the handler before it.
+    let has_run = matches!(step.kind, StepKind::Durable(_)) || crate::narration::has_run(moment);
+    let ran = acting.report.iter().filter(|_| has_run).flat_map(|report| report.lines.clone()).collect();
+    let waiting = nodes.iter().flat_map(|node| node.process.tasks().iter().map(|task| (NodeId(node.me), task.line)));
+    let errors =
+        nodes.iter().filter_map(|node| node.process.error()).map(|error| (error.at.line, error.message.clone()));
+    let (system, mut steps) = (acting.system(), limits::RUN_STEPS);
+    let invariants =
+        system.module.properties.iter().enumerate().filter(|(_, property)| property.kind == PropertyKind::Always);
+    let violated = invariants
+        .filter_map(|(index, _)| system.evaluate(index, &|node| nodes[usize::from(node)].snapshot(), &mut steps).err());
+    let failed = errors.chain(violated.map(|failure| (failure.line, Text::new("violated", "被违反")))).collect();
+    ProgramMarks { ran, waiting: waiting.filter(|(_, line)| *line > 0).collect(), failed }
+}

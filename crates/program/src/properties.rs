@@ -1,0 +1,167 @@
+//! A program's properties and actions.
+//!
+//! The engine takes plain function pointers for both, so there is one instantiation for each possible index.
+
+use crate::names;
+use crate::node::ProgramNode;
+use faultline_check::{Monitor, MonitorOutput, Property, PropertyKind, VerdictTexts, View, always};
+use faultline_lang::{Component, Error, Module, excerpt, limits};
+use faultline_protocol::Intervention;
+use faultline_protocol::card::literal;
+use faultline_sim::fingerprint::Hasher;
+use faultline_sim::topology::Topology;
+use faultline_sim::trace::NodeId;
+use faultline_text::{Text, say};
+
+pub const NO_ERRORS: &str = "no-errors";
+/// The most characters of a docstring that a verdict or a button shows.
+const TITLE_MAX: usize = 80;
+
+macro_rules! instantiations {
+    ($function:ident: $($index:literal)*) => { [$($function::<$index>),*] };
+}
+
+const MONITORS: [fn() -> Box<dyn Monitor>; limits::PROPERTIES] =
+    instantiations!(monitor: 0 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20 21 22 23 24 25 26 27 28 29 30);
+const APPLIES: [fn(NodeId, &Topology) -> bool; limits::ACTIONS] =
+    instantiations!(applies: 0 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15);
+
+fn title(name: &str, docstring: Option<&String>) -> Text {
+    literal(excerpt(docstring.map_or(name, |text| text.trim_end_matches(['.', '。'])), TITLE_MAX))
+}
+
+pub fn properties(module: &Module) -> Vec<Property> {
+    let property = |(declared, monitor): (&faultline_lang::Property, _)| {
+        let title = title(&declared.name, declared.docstring.as_ref());
+        let (kind, so_far, broken) = match declared.kind {
+            faultline_lang::PropertyKind::Always => {
+                (PropertyKind::Always, title.clone(), say!("Violated: {title}", "违反：{title:#}"))
+            }
+            faultline_lang::PropertyKind::Eventually => (
+                PropertyKind::Eventually,
+                say!("Pending: {title}", "尚未达成：{title:#}"),
+                say!("Not met: {title}", "未达成：{title:#}"),
+            ),
+            faultline_lang::PropertyKind::Sometimes => (
+                PropertyKind::Sometimes,
+                say!("Not seen yet: {title}", "尚未出现：{title:#}"),
+                say!("Not seen: {title}", "未出现：{title:#}"),
+            ),
+        };
+        let says = VerdictTexts { so_far, broken, held: title.clone() };
+        Property { id: names::key(&declared.name), kind, title, says, source: "", monitor }
+    };
+    let no_errors = always(NO_ERRORS, "No run-time error occurs", "没有运行时错误")
+        .broken("The program stopped with an error", "程序运行出错");
+    module.properties.iter().zip(MONITORS).map(property).chain([no_errors.watched(|| Box::new(NoErrors))]).collect()
+}
+
+fn monitor<const INDEX: usize>() -> Box<dyn Monitor> {
+    Box::new(Declared { index: INDEX, is_settled: false, steps_left: limits::RUN_STEPS })
+}
+
+/// Evaluates a property whenever a node's visible fields change.
+#[derive(Clone)]
+struct Declared {
+    index: usize,
+    /// A `sometimes` property that has been seen.
+    is_settled: bool,
+    steps_left: u32,
+}
+
+impl Monitor for Declared {
+    fn observe(&mut self, view: &View) -> MonitorOutput {
+        let node = |node: u8| ProgramNode::of(view.process(NodeId(node)));
+        let is_due = view.step.kind.is_event() && !self.is_settled;
+        let Some(acting) = is_due.then(|| node(view.step.node.0)).flatten().filter(|node| node.has_changed) else {
+            return MonitorOutput::Unchanged;
+        };
+        let properties = &acting.system().module.properties;
+        // The properties share one budget.
+        self.steps_left = self.steps_left.min(limits::RUN_STEPS / properties.len() as u32);
+        let result = acting.system().evaluate(
+            self.index,
+            &|other| node(other).unwrap_or(acting).snapshot(),
+            &mut self.steps_left,
+        );
+        match (properties[self.index].kind, result) {
+            (faultline_lang::PropertyKind::Always, Ok(())) | (faultline_lang::PropertyKind::Sometimes, Err(_)) => {
+                MonitorOutput::Unchanged
+            }
+            (faultline_lang::PropertyKind::Always, Err(failure)) => MonitorOutput::Broken(failure.why),
+            (faultline_lang::PropertyKind::Eventually, Err(failure)) => MonitorOutput::Pending(failure.why),
+            (kind, Ok(())) => {
+                self.is_settled = kind == faultline_lang::PropertyKind::Sometimes;
+                MonitorOutput::Met
+            }
+        }
+    }
+
+    fn hash_into(&self, hasher: &mut Hasher) {
+        hasher.bytes(&[self.is_settled.into()]);
+    }
+
+    fn cloned(&self) -> Box<dyn Monitor> {
+        Box::new(self.clone())
+    }
+}
+
+struct NoErrors;
+
+impl Monitor for NoErrors {
+    fn observe(&mut self, view: &View) -> MonitorOutput {
+        let node = view.step.kind.is_event().then(|| ProgramNode::of(view.process(view.step.node))).flatten();
+        match node.and_then(|node| Some((&node.system().names[usize::from(node.me)], node.process.error()?))) {
+            Some((name, error)) => MonitorOutput::Broken(stopped(name, error)),
+            None => MonitorOutput::Unchanged,
+        }
+    }
+
+    fn hash_into(&self, _hasher: &mut Hasher) {}
+
+    fn cloned(&self) -> Box<dyn Monitor> {
+        Box::new(NoErrors)
+    }
+}
+
+pub fn stopped(name: &str, error: &Error) -> Text {
+    let error = on_line(error);
+    say!("{name} stops on {error}", "{name} 出错，{error:#}")
+}
+
+/// An error with its line, and without a full stop.
+pub fn on_line(error: &Error) -> Text {
+    let (line, en, zh) =
+        (error.at.line, error.message.en.trim_end_matches('.'), error.message.zh.trim_end_matches('。'));
+    say!("line {line}: {en}", "第 {line} 行：{zh}")
+}
+
+pub fn interventions(module: &Module) -> Vec<Intervention> {
+    let intervention = |((action, docstring), applies): (&(_, Option<String>), _)| {
+        let name = module.name(*action);
+        let (title, help) =
+            match name == "failover" && module.components().any(|component| component == Component::Redis) {
+                true => (
+                    Text::new("Failover", "故障转移"),
+                    Text::new("Promotes this replica and redirects the clients.", "把该从库提升为主库，并通知客户端。"),
+                ),
+                false => (title(name, docstring.as_ref()), say!("Runs the action {name}().", "执行动作 {name}()。")),
+            };
+        Intervention { key: names::key(name), name: title, help, applies, arguments: &[] }
+    };
+    module.actions.iter().zip(APPLIES).map(intervention).collect()
+}
+
+fn applies<const INDEX: usize>(node: NodeId, topology: &Topology) -> bool {
+    has_action(node, topology, INDEX)
+}
+
+fn has_action(node: NodeId, topology: &Topology, index: usize) -> bool {
+    let Some(node) = topology.nodes.get(node.index()).and_then(|spec| ProgramNode::of(&*spec.node)) else {
+        return false;
+    };
+    node.instance
+        .actions
+        .get(index)
+        .is_some_and(|(action, _)| node.system().nodes[usize::from(node.me)].actions.contains(action))
+}

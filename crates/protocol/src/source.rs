@@ -1,0 +1,19 @@
+//! The source of a protocol that a user wrote.
+
+use crate::Values;
+use faultline_sim::time::Span;
+use faultline_sim::topology::Topology;
+use faultline_text::Text;
+
+pub trait Source {
+    /// With LF line endings.
+    fn text(&self) -> &str;
+    /// As a link carries it.
+    fn encoded(&self) -> &str;
+    /// Why a search of it proves little, if it does.
+    fn warning(&self) -> Option<Text>;
+    /// The longest timeout or sleep that is known before a run.
+    fn longest_wait(&self, values: &Values) -> Span;
+    /// The lines that no run with this topology's parameters has reached so far, each with its text.
+    fn unreached_lines(&self, topology: &Topology) -> Vec<(u16, String)>;
+}

@@ -1,0 +1,61 @@
+//! Scenarios of programs that users write (`docs/language.md`).
+
+use crate::Scenario;
+use crate::link::is_reserved;
+use crate::notation::Notation;
+use crate::parsing::{Piece, Read};
+use crate::window::long_enough;
+pub use faultline_program::examples::{EXAMPLES, Example};
+pub use faultline_program::{Error, ID, Location};
+use faultline_protocol::Protocol;
+use faultline_text::{Text, say};
+
+/// The path of every program's link. Without `code`, it opens the first example.
+pub const PATH: &str = "1/own";
+/// The key of the source in a link.
+pub const CODE: &str = "code";
+
+pub fn compile(source: &str) -> Result<&'static dyn Protocol, Box<Error>> {
+    faultline_program::compile(source, |key| key == CODE || is_reserved(key))
+}
+
+/// The program in a link's query.
+pub(crate) fn read(path: Piece, query: Option<Piece>) -> Read<&'static dyn Protocol> {
+    let mut pairs = query.into_iter().flat_map(|query| query.pieces('&')).filter_map(|part| part.split('='));
+    let code = pairs.find(|(key, _)| key.text() == CODE).map(|(_, code)| code);
+    let decoded = |code: Piece| {
+        faultline_program::encoding::decode(code.text()).ok_or_else(|| {
+            code.bad(
+                Text::new("the program is truncated or corrupted", "程序不完整或已损坏"),
+                Text::new("Ask for the full link or the .py file", "请向分享者索取完整链接或 .py 文件"),
+            )
+        })
+    };
+    compile(&code.map_or_else(|| Ok(EXAMPLES[0].source.to_owned()), decoded)?).map_err(|error| {
+        let (Location { line, column, .. }, Text { en, zh }) = (error.at, error.message);
+        let (en, zh) = (en.trim_end_matches('.'), zh.trim_end_matches('。'));
+        let what =
+            say!("the program has an error on line {line}, column {column}", "程序第 {line} 行第 {column} 列有错误");
+        code.unwrap_or(path).bad(what, say!("{en}", "{zh}"))
+    })
+}
+
+/// A scenario of an edited program, with the seed, the changed parameters and the faults that still apply.
+pub fn carried(from: &Scenario, to: &'static dyn Protocol) -> Scenario {
+    let mut scenario = Scenario { seed: from.seed, until: from.until, ..Scenario::of(to) };
+    for old in from.protocol.parameters() {
+        let changed = from.values.get(old.key).filter(|value| *value != old.default());
+        if let Some((value, new)) = changed.zip(to.parameters().iter().find(|new| new.key == old.key))
+            && let Ok(value) = new.parse(&value.to_string())
+        {
+            scenario.values.set(new.key, value);
+        }
+    }
+    if to.conflict(&scenario.values).is_some() {
+        scenario.values = Scenario::of(to).values;
+    }
+    let (before, after) = (from.protocol.topology(&from.values), to.topology(&scenario.values));
+    let (old, new) = (Notation::new(from.protocol, &before), Notation::new(to, &after));
+    scenario.faults = from.faults.iter().filter_map(|fault| new.fault(&old.write(fault)).ok()).collect();
+    long_enough(scenario)
+}

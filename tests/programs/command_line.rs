@@ -1,0 +1,79 @@
+//! Program files on the command line.
+
+use super::*;
+use faultline::command;
+use std::fs;
+
+/// Saves a file, and runs a command in which `FILE` stands for it. Returns the exit code and all output.
+fn run(name: &str, content: &[u8], command: &str) -> (i32, String) {
+    let file = format!("{}/{name}", env!("CARGO_TARGET_TMPDIR"));
+    fs::write(&file, content).expect("a temporary file");
+    let arguments: Vec<String> = command.split(' ').map(|word| word.replace("FILE", &file)).collect();
+    let (mut out, mut err) = (Vec::new(), Vec::new());
+    let code = command::main(KNOWN, &arguments, &mut out, &mut err);
+    (code, String::from_utf8([out, err].concat()).expect("text"))
+}
+
+#[test]
+fn a_file_survives_the_way_to_a_link_and_back() {
+    let saved = format!("\u{feff}{}", source_of("pay.py").replace('\n', "\r\n"));
+    let (_, link) = run("windows.py", saved.as_bytes(), "link FILE");
+    assert_eq!(run("unused.py", b"", &format!("source {}", link.trim())), (0, source_of("pay.py").to_owned()));
+}
+
+#[test]
+fn an_error_names_its_file_line_and_column() {
+    let source = "class A(Node):\n    def main(self):\n        self.chrage()\n    def charge(self): pass\na = A()\n";
+    let (code, output) = run("typo.py", source.as_bytes(), "run FILE");
+    assert_eq!(code, 2);
+    assert!(output.contains("typo.py:3:14: A has no method “chrage”. Did you mean “charge”?"), "{output}");
+}
+
+#[test]
+fn a_counterexample_shows_the_programs_lines() {
+    let (code, output) = run("explore.py", source_of("pay.py").as_bytes(), "explore FILE");
+    assert_eq!(code, 1);
+    assert!(output.contains("| self.charges.setdefault(key, amount)"), "{output}");
+}
+
+/// The shards retry forever, each time with a new call number.
+#[test]
+fn model_checking_ends_although_a_program_retries_forever() {
+    let check = |options: &str| {
+        let command =
+            format!("check FILE?shards=2 --faults crash=1 --property agreement --require-complete --json{options}");
+        let (code, output) = run("commit.py", source_of("commit.py").as_bytes(), &command);
+        assert_eq!(code, 0, "{output}");
+        serde_json::from_str::<serde_json::Value>(&output).expect("JSON")["distinct"].as_u64().expect("a count")
+    };
+    assert_eq!(check(""), check(" --partial-order"));
+}
+
+#[test]
+fn a_programs_text_stays_text_in_exports() {
+    let source = r#""""<b>question</b>"""
+class A(Node):
+    value = "<b>field</b>\x01"
+    def main(self):
+        b.echo("]]><b>argument</b>")
+class B(Node):
+    def echo(self, text):
+        raise Failed("\"><b>failure</b>")
+a, b = A(), B()
+@always
+def holds():
+    """<b>property</b>"""
+    return not a.value
+"#;
+    for format in ["svg", "small-svg", "animated-svg", "mermaid"] {
+        let (code, output) = run("markup.py", source.as_bytes(), &format!("export FILE --as {format}"));
+        assert_eq!(code, 0, "{output}");
+        assert!(
+            output.contains("argument")
+                && !output.contains("<b>")
+                && !output.contains("]]>")
+                && !output.contains('\x01'),
+            "{format}: {output}"
+        );
+    }
+}
