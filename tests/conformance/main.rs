@@ -5,8 +5,12 @@
 //! server on a free loopback port, and is reported as skipped if the server is not installed; `cargo xtask test --full`
 //! installs them where it can. Time-dependent replies are compared only at least 100 ms from a key's expiry (1.1 s for
 //! memcached, whose clock ticks once a second). No ZooKeeper session expires during a test.
+//!
+//! The language's `Database` is compared with PostgreSQL, which listens on a Unix socket in a temporary folder.
 
 mod full {
+    #[cfg(unix)]
+    mod database;
     mod jute;
     mod memcached;
     mod process;
