@@ -21,7 +21,7 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
-      - run: sudo apt-get update --quiet=2 && sudo apt-get install --yes --quiet=2 --no-install-recommends redis-server memcached zookeeper
+      - run: sudo apt-get update --quiet=2 && sudo apt-get install --yes --quiet=2 --no-install-recommends redis-server memcached zookeeper postgresql
       # Two tests read Jepsen histories that are not part of this repository. With CI set, skipping them would be a failure.
       - run: env --unset=CI bash .ci/run
 
