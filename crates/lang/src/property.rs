@@ -3,7 +3,8 @@
 use crate::bytecode::{Class, PropertyKind, Symbol};
 use crate::runtime::exception::{Exception, ExceptionKind, Outcome};
 use crate::runtime::heap::Heap;
-use crate::runtime::machine::{Host, Stop, Thread, Trap};
+use crate::runtime::machine::{Host, Stop, Trap};
+use crate::runtime::thread::Thread;
 use crate::runtime::value::Value;
 use crate::system::{Snapshot, System};
 use faultline_text::{Text, say};

@@ -4,26 +4,11 @@ use super::arguments::{Arguments, Values};
 use super::exception::{Exception, Outcome};
 use super::heap::{Heap, check_depth};
 use super::methods;
-use super::pack::{Packer, Unpacker};
+use super::thread::{Frame, Thread};
 use super::value::{Kind, Value};
 use crate::bytecode::{Class, Instruction, Module, Op, Symbol};
 use crate::error::Location;
 use std::borrow::Cow;
-
-/// A call stack. Each frame's locals lie on `stack` from its base, with its operands above them.
-#[derive(Default)]
-pub struct Thread {
-    stack: Vec<Value>,
-    frames: Vec<Frame>,
-}
-
-#[derive(Clone, Copy)]
-struct Frame {
-    function: u16,
-    /// The next instruction.
-    next: u16,
-    base: usize,
-}
 
 /// What the interpreter asks of its host.
 pub enum Trap<'a> {
@@ -72,59 +57,6 @@ pub struct Machine<'a> {
     pub heap: Heap<'a>,
     /// Only the top level assigns them.
     pub globals: Cow<'a, [Value]>,
-}
-
-impl Thread {
-    fn pop(&mut self) -> Value {
-        self.stack.pop().unwrap_or(Value::None)
-    }
-
-    fn top(&self) -> Value {
-        self.stack.last().copied().unwrap_or(Value::None)
-    }
-
-    fn jump(&mut self, target: u16) {
-        if let Some(frame) = self.frames.last_mut() {
-            frame.next = target;
-        }
-    }
-
-    /// The location of the instruction that ran last.
-    pub fn location(&self, module: &Module) -> Location {
-        self.frames.last().map_or(Location::START, |frame| frame.last(module).at)
-    }
-
-    /// Clears dead variables first, so that they do not tell states apart.
-    pub fn pack(&mut self, module: &Module, packer: &mut Packer) -> Outcome<()> {
-        packer.number(self.frames.len() as u64);
-        for frame in &self.frames {
-            let function = &module.functions[usize::from(frame.function)];
-            let live = function.live[usize::from(frame.next).saturating_sub(1)];
-            for local in (0..function.locals).filter(|local| live >> local & 1 == 0) {
-                self.stack[frame.base + local] = Value::Unset;
-            }
-            [frame.function.into(), frame.next.into(), frame.base as u64]
-                .into_iter()
-                .for_each(|number| packer.number(number));
-        }
-        packer.values(&self.stack)
-    }
-
-    pub fn unpack(unpacker: &mut Unpacker, heap: &mut Heap) -> Thread {
-        let count = unpacker.number();
-        let frame = |_| Frame {
-            function: unpacker.number() as u16,
-            next: unpacker.number() as u16,
-            base: unpacker.number() as usize,
-        };
-        Thread { frames: (0..count).map(frame).collect(), stack: unpacker.values(heap) }
-    }
-}
-
-impl Frame {
-    fn last(self, module: &Module) -> &Instruction {
-        &module.functions[usize::from(self.function)].code[usize::from(self.next).saturating_sub(1)]
-    }
 }
 
 impl Machine<'_> {
@@ -356,7 +288,7 @@ impl<'a> Machine<'a> {
             (Value::Node(_) | Value::Transaction { .. }, _) => true,
             (_, Some(Kind::Group)) => is_of_node() || !is_own(),
             (_, Some(Kind::List | Kind::Tuple | Kind::Set)) => {
-                !is_own() && is_of_node() && heap.contents(receiver).iter().all(|item| matches!(item, Value::Node(_)))
+                is_of_node() && !is_own() && heap.contents(receiver).iter().all(|item| matches!(item, Value::Node(_)))
             }
             _ => false,
         };

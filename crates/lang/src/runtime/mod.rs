@@ -11,4 +11,5 @@ pub mod methods;
 mod operators;
 pub mod pack;
 mod sequences;
+pub mod thread;
 pub mod value;

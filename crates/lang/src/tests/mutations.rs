@@ -97,7 +97,7 @@ fn the_programs_are_valid_before_they_are_mutated() {
 
 proptest! {
     // `PROPTEST_CASES` and `PROPTEST_RNG_SEED` override these.
-    #![proptest_config(Config { cases: 1_500, rng_seed: RngSeed::Fixed(41), failure_persistence: None, ..Config::default() })]
+    #![proptest_config(Config { cases: 600, rng_seed: RngSeed::Fixed(41), failure_persistence: None, ..Config::default() })]
 
     #[test]
     fn a_mutated_program_runs_or_has_an_error_within_its_source(

@@ -1,0 +1,76 @@
+//! A task's call stack, and its packed form.
+
+use super::exception::Outcome;
+use super::heap::Heap;
+use super::pack::{Packer, Unpacker};
+use super::value::Value;
+use crate::bytecode::{Instruction, Module};
+use crate::error::Location;
+
+/// A call stack. Each frame's locals lie on `stack` from its base, with its operands above them.
+#[derive(Default)]
+pub struct Thread {
+    pub(super) stack: Vec<Value>,
+    pub(super) frames: Vec<Frame>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Frame {
+    pub(super) function: u16,
+    /// The next instruction.
+    pub(super) next: u16,
+    pub(super) base: usize,
+}
+
+impl Thread {
+    pub(super) fn pop(&mut self) -> Value {
+        self.stack.pop().unwrap_or(Value::None)
+    }
+
+    pub(super) fn top(&self) -> Value {
+        self.stack.last().copied().unwrap_or(Value::None)
+    }
+
+    pub(super) fn jump(&mut self, target: u16) {
+        if let Some(frame) = self.frames.last_mut() {
+            frame.next = target;
+        }
+    }
+
+    /// The location of the instruction that ran last.
+    pub fn location(&self, module: &Module) -> Location {
+        self.frames.last().map_or(Location::START, |frame| frame.last(module).at)
+    }
+
+    /// Clears dead variables first, so that they do not tell states apart.
+    pub fn pack(&mut self, module: &Module, packer: &mut Packer) -> Outcome<()> {
+        packer.number(self.frames.len() as u64);
+        for frame in &self.frames {
+            let function = &module.functions[usize::from(frame.function)];
+            let live = function.live[usize::from(frame.next).saturating_sub(1)];
+            for local in (0..function.locals).filter(|local| live >> local & 1 == 0) {
+                self.stack[frame.base + local] = Value::Unset;
+            }
+            [frame.function.into(), frame.next.into(), frame.base as u64]
+                .into_iter()
+                .for_each(|number| packer.number(number));
+        }
+        packer.values(&self.stack)
+    }
+
+    pub fn unpack(unpacker: &mut Unpacker, heap: &mut Heap) -> Thread {
+        let count = unpacker.number();
+        let frame = |_| Frame {
+            function: unpacker.number() as u16,
+            next: unpacker.number() as u16,
+            base: unpacker.number() as usize,
+        };
+        Thread { frames: (0..count).map(frame).collect(), stack: unpacker.values(heap) }
+    }
+}
+
+impl Frame {
+    pub(super) fn last(self, module: &Module) -> &Instruction {
+        &module.functions[usize::from(self.function)].code[usize::from(self.next).saturating_sub(1)]
+    }
+}
