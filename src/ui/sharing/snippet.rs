@@ -8,7 +8,9 @@ use std::fmt::Write;
 
 /// A linked image of the run.
 pub fn markdown(request: &ExportRequest, language: Language) -> String {
-    let text = request.title_in(language).replace('[', "\\[").replace(']', "\\]");
+    let text = ['\\', '[', ']', '<', '`']
+        .iter()
+        .fold(request.title_in(language).to_owned(), |text, mark| text.replace(*mark, &format!("\\{mark}")));
     // An image that is not hosted is expected next to the document, under its download name.
     let picture = request.hosted_image().unwrap_or_else(|| format!("{}.svg", request.name));
     format!("[![{text}]({picture})]({})\n", request.share_url())
