@@ -2,6 +2,7 @@
 
 use super::*;
 use faultline::scenario::default_search::{Report, Request, Search};
+use faultline::scenario::untriggered::untriggered;
 
 fn searched(source: &str) -> Report {
     let request = Request { steps_max: 20_000, ..Request::of(&link_of(source, "")) };
@@ -34,4 +35,27 @@ client, server = Client(), Server()
 ";
     assert_eq!(searched(source).coverage.unreached, [(11, "return 'two'".to_owned())]);
     assert!(link_of(source, "").scenario.protocol.source().and_then(|source| source.warning()).is_some());
+}
+
+#[test]
+fn the_restart_of_a_liveness_counterexample_takes_effect() {
+    let source = "
+class Client(Node):
+    confirmed = durable(False)
+    def main(self):
+        api.place()
+        self.confirmed = True
+class Api(Node):
+    def place(self):
+        self.save(wait=False)
+    def save(self):
+        db.put('orders', 1, 'book')
+client, api, db = Client(), Api(), Database(orders={})
+@eventually
+def saved():
+    return not client.confirmed or 1 in db.orders
+";
+    let link = searched(source).answer.expect("a counterexample").run.link;
+    let run = Run::of(Link::read(&link, KNOWN).expect("a link").scenario);
+    assert!(link.contains("restart=api") && untriggered(&run).next().is_none(), "{link}");
 }

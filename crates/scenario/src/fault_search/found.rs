@@ -14,7 +14,7 @@ use faultline_sim::fault::{Fault, Place};
 use faultline_sim::name::Moment;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::topology::Topology;
-use faultline_sim::trace::{Ending, EventIndex, NodeId, Trace};
+use faultline_sim::trace::{Ending, EventIndex, FaultIndex, NodeId, Trace};
 use faultline_text::Text;
 
 /// A minimal counterexample.
@@ -178,11 +178,24 @@ impl Trial {
             return false;
         }
         let before = std::mem::replace(&mut best[place], fault);
-        let fits = self.violates(best, property);
+        let fits =
+            self.violates(best, property) && (property.kind != PropertyKind::Eventually || self.restarts_apply(best));
         if !fits {
             best[place] = before;
         }
         fits
+    }
+
+    /// Whether every added restart finds its node down. Rounding can move one before its crash, and a liveness violation
+    /// would then seem to outlast the restart.
+    fn restarts_apply(&self, added: &[Fault]) -> bool {
+        let indexed = (self.scenario.faults.len() as FaultIndex..).zip(added);
+        let mut restarts = indexed.filter(|(_, fault)| matches!(fault, Fault::Restart { .. })).peekable();
+        restarts.peek().is_none() || {
+            let faults = [&self.scenario.faults[..], added].concat();
+            let trace = Run::of(Scenario { faults, ..self.scenario.clone() }).trace;
+            restarts.all(|(index, _)| trace.applied(index))
+        }
     }
 
     /// Replaces an instant with a named event ("after it sends commit"), for a fault on a running node.
