@@ -207,6 +207,10 @@ impl Class {
                 self.methods.iter().map(|(own, _)| module.name(*own)).filter(|own| !own.starts_with('_')).collect();
             let (class, name, list) = (module.name(self.name), module.name(method), known.join(", "));
             let fix = match self.component {
+                Some(Component::Queue) => Text::new(
+                    "Call publish(message); the queue then calls consume(message) on a node in “to”",
+                    "请调用 publish(message)，队列随后会调用 to 中某个节点的 consume(message)",
+                ),
                 Some(_) => say!("Its methods are {list}", "可用的方法有 {list}"),
                 None => Text::new("Define it in that class", "请在该类中定义"),
             };
@@ -227,6 +231,12 @@ impl Class {
         let fix = match self.component {
             Some(Component::Database) => {
                 say!("Declare the table: Database({name}={{}})", "请声明这张表：Database({name}={{}})")
+            }
+            _ if module.symbol(name).is_some_and(|name| self.method(name).is_some()) => {
+                return Error::new(
+                    at,
+                    say!("Functions are not values. Call it: {name}(…).", "函数不能当作值使用。请调用它：{name}(…)。"),
+                );
             }
             Some(_) => say!("Its fields are {list}", "可用的字段有 {list}"),
             None => say!("Declare it in the class, as in “{name} = None”", "请在类中声明，如“{name} = None”"),

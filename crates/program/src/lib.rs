@@ -14,3 +14,4 @@ mod properties;
 
 pub use faultline_lang::{Error, Location};
 pub use program::{ID, compile};
+pub use properties::NO_ERRORS;

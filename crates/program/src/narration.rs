@@ -114,5 +114,6 @@ fn consequences(moment: &Moment, before: &ProgramNode, node: &ProgramNode) -> Ve
             (.., count) => say!("sends {what} to {count} nodes", "向 {count} 个节点发送 {what}"),
         }
     }));
+    all.dedup();
     all
 }

@@ -163,10 +163,18 @@ impl Compiler<'_> {
                 "请写成“with db.transaction() as tx:”：离开 with 块即提交，抛出异常则回滚。"
             );
         }
-        if self.is_library || classes().next().is_some() || methods::names(None).any(|own| own == name) {
+        // A variable's class is known once the nodes exist, and gives a better message.
+        let is_variable =
+            matches!(&receiver.form, Form::Name(name) if matches!(self.lookup(name), Some(Definition::Global(_))));
+        if self.is_library || is_variable || classes().next().is_some() || methods::names(None).any(|own| own == name) {
             return Ok(());
         }
-        let mut known: Vec<&str> = module.methods().into_iter().map(|method| module.name(method)).collect();
+        let mut known: Vec<&str> = module
+            .methods()
+            .into_iter()
+            .map(|method| module.name(method))
+            .filter(|own| !own.starts_with('_'))
+            .collect();
         methods::names(None).for_each(|own| known.push(own));
         let what = say!("No node or value has a method “{name}”", "没有任何节点或值有方法“{name}”");
         Err(Error::unknown(at, name, &known, what, Text::new("Define it in the node's class", "请在节点的类中定义")))

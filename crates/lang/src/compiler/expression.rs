@@ -3,10 +3,9 @@
 use super::Compiler;
 use super::scope::{Definition, targets};
 use crate::bytecode::{Comparison, NODE_ATTRIBUTES, Op, Reference, Site, Symbol};
-use crate::error::{Error, Location, Result};
+use crate::error::{Location, Result};
 use crate::runtime::value::{Kind, Value};
 use crate::syntax::ast::{Clause, Expression, Form, Item};
-use faultline_text::say;
 
 impl Compiler<'_> {
     pub(super) fn expression(&mut self, Expression { form, at, .. }: &Expression) -> Result<()> {
@@ -177,12 +176,6 @@ impl Compiler<'_> {
         let Some(class) = self.own_class(owner).map(|class| &self.module.classes[class]) else { return Ok(symbol) };
         if class.field(symbol).is_some() || NODE_ATTRIBUTES.contains(&name) {
             return Ok(symbol);
-        }
-        if class.method(symbol).is_some() {
-            return Err(Error::new(
-                at,
-                say!("Functions are not values. Call it: {name}(…).", "函数不能当作值使用。请调用它：{name}(…)。"),
-            ));
         }
         Err(class.unknown_field(&self.module, &mut class.fields.iter().map(|field| field.name), name, at))
     }

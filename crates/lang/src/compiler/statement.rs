@@ -290,8 +290,8 @@ impl<'a> Compiler<'a> {
         let Some(database) = database else {
             fail!(
                 resource.at,
-                "“with” only opens transactions. Write “with db.transaction() as tx:”.",
-                "with 只用于事务。请写成“with db.transaction() as tx:”。"
+                "“with” only opens a Database transaction, which is always READ COMMITTED. Write “with db.transaction() as tx:”.",
+                "with 只用于 Database 的事务，隔离级别固定为 READ COMMITTED。请写成“with db.transaction() as tx:”。"
             );
         };
         self.expression(database)?;

@@ -4,7 +4,7 @@ class Redis(Node):
     persist = False
     replica_of = None
     _peer = None
-    _expires = {}
+    expires = {}
     _is_watching = False
 
     def main(self):
@@ -23,16 +23,18 @@ class Redis(Node):
         if nx and key in self.data:
             return False
         self.data[key] = value
-        self._expires.pop(key, None)
+        self.expires.pop(key, None)
         if px is not None:
-            self._expires[key] = now() + px
+            self.expires[key] = now() + px
         return self._changed(True)
 
-    def incr(self, key, by=1):
+    def incr(self, key, by=1, px=None):
         self._check_writable()
         value = self.data.get(key, 0)
         if not isinstance(value, int):
             raise Failed("ERR value is not an integer")
+        if px is not None and key not in self.data:
+            self.expires[key] = now() + px
         self.data[key] = value + by
         return self._changed(value + by)
 
@@ -47,8 +49,12 @@ class Redis(Node):
         self._check_writable()
         if key not in self.data:
             return False
-        self._expires[key] = now() + px
+        self.expires[key] = now() + px
         return self._changed(True)
+
+    def pttl(self, key):
+        self._expire()
+        return self.expires[key] - now() if key in self.expires else None
 
     def delete_if(self, key, value):
         return self.get(key) == value and self.delete(key)
@@ -72,7 +78,7 @@ class Redis(Node):
 
     def replicate(self, data, _expires):
         if self.role == "replica":
-            self.data, self._expires = data, _expires
+            self.data, self.expires = data, _expires
             self._changed(None)
         elif self.replica_of:
             # The old primary has missed the failover.
@@ -85,24 +91,24 @@ class Redis(Node):
 
     def _remove(self, key):
         del self.data[key]
-        self._expires.pop(key, None)
+        self.expires.pop(key, None)
 
     def _expire(self):
-        for key in [key for key, at in self._expires.items() if at <= now()]:
+        for key in [key for key, at in self.expires.items() if at <= now()]:
             self._remove(key)
 
     def _changed(self, result):
         if self._peer and self.role == "primary":
-            self._peer.replicate(self.data, self._expires, wait=False)
-        if self._expires and not self._is_watching:
+            self._peer.replicate(self.data, self.expires, wait=False)
+        if self.expires and not self._is_watching:
             self._is_watching = True
             self._watch(wait=False)
         return result
 
     def _watch(self):
         self._expire()
-        while self._expires:
-            first = min(self._expires.values())
-            wait_until(lambda: min(self._expires.values(), default=None) != first, timeout=first - now())
+        while self.expires:
+            first = min(self.expires.values())
+            wait_until(lambda: min(self.expires.values(), default=None) != first, timeout=first - now())
             self._expire()
         self._is_watching = False

@@ -85,7 +85,7 @@ impl Heap<'_> {
         }
         match (rank(left), rank(right)) {
             ((class @ NUMBER..OBJECT, _), (other_class, _)) if class == other_class => self.key_order(left, right),
-            _ => Err(self.mismatch("<", left, right)),
+            _ => Err(self.mismatch(None, left, right)),
         }
     }
 

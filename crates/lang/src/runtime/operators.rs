@@ -97,7 +97,7 @@ impl Heap<'_> {
                 self.spend(items.len().saturating_mul(times))?;
                 self.object(kind, items.repeat(times))
             }
-            _ => Err(self.mismatch("*", sequence, Value::Int(0))),
+            _ => Err(self.mismatch(Some("*"), sequence, Value::Int(0))),
         }
     }
 
@@ -116,7 +116,7 @@ impl Heap<'_> {
                 let (ours, theirs) = (self.filtered(left, right, false)?, self.filtered(right, left, false)?);
                 return self.combined(Binary::Or, ours, theirs);
             }
-            _ => return Err(self.mismatch(operator.word(), left, right)),
+            _ => return Err(self.mismatch(Some(operator.word()), left, right)),
         };
         let result = self.object(kind, self.contents(left).to_vec())?;
         self.extend(result, right)?;
@@ -134,7 +134,8 @@ impl Heap<'_> {
         self.object(Kind::Set, kept)
     }
 
-    pub(super) fn mismatch(&self, operator: &str, left: Value, right: Value) -> Exception {
+    /// The error for an operator, or else for an ordering, of two values whose types do not go together.
+    pub(super) fn mismatch(&self, operator: Option<&str>, left: Value, right: Value) -> Exception {
         let types = [self.type_name(left), self.type_name(right)];
         let fix = match () {
             () if types.contains(&"None") => Text::new("Check for None first", "请先判断是否为 None"),
@@ -148,6 +149,12 @@ impl Heap<'_> {
             () => Text::new("Convert one of them", "请先转换类型"),
         };
         let [left, right] = types;
+        let Some(operator) = operator else {
+            return Exception::fatal(say!(
+                "Cannot compare {left} with {right}. {fix}.",
+                "无法比较 {left} 和 {right} 的大小。{fix:#}。"
+            ));
+        };
         Exception::fatal(say!(
             "“{operator}” does not apply to {left} and {right}. {fix}.",
             "“{operator}”不能用于 {left} 和 {right}。{fix:#}。"

@@ -35,7 +35,7 @@ fn redis(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &mut [Vec
         fail!(at, "“data” must be a dict from keys to values.", "data 必须是从键到值的字典。");
     }
     [DATA, EXPIRES].into_iter().for_each(|field| spec.fields[field].is_durable = heap.truth(values[node][PERSIST]));
-    [ROLE, PERSIST, REPLICA_OF].into_iter().for_each(|field| spec.fields[field].is_shown = false);
+    [ROLE, PERSIST, REPLICA_OF, EXPIRES].into_iter().for_each(|field| spec.fields[field].is_shown = false);
     let is_free = |primary: usize| {
         nodes[primary].component == Some(Component::Redis)
             && [REPLICA_OF, PEER].map(|field| values[primary][field]) == [Value::None; 2]

@@ -37,10 +37,7 @@ fn assert_errors_in_main(table: &[(&str, &str)]) {
 #[test]
 fn mistakes_in_the_examples() {
     assert_errors([
-        (
-            PAY.replace("bank.charge(", "bank.chrage("),
-            "18:14 No node or value has a method “chrage”. Did you mean “charge”?",
-        ),
+        (PAY.replace("bank.charge(", "bank.chrage("), "18:14 Bank has no method “chrage”. Did you mean “charge”?"),
         (PAY.replace("db.get(\"payments\", order)", "bank.charges"), "16:17 bank.charges is in another node's memory"),
         (LOCK.replace("seconds(4)", "4"), "10:19 A duration needs a unit. Write seconds(4) or ms(4)."),
         (PAY.replace("seconds(5)", "5"), "9:48 A duration needs a unit. Write seconds(5) or ms(5)."),

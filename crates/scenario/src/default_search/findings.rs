@@ -7,7 +7,8 @@ use super::request::Outage;
 use crate::Scenario;
 use crate::fault_search::{Found, SearchParameters, Trial};
 use crate::window::plain;
-use faultline_check::PropertyKind;
+use faultline_check::{Property, PropertyKind};
+use faultline_program::NO_ERRORS;
 use faultline_sim::fault::Fault;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::Ending;
@@ -38,6 +39,12 @@ impl Findings {
     pub fn are_enough(&self, setup: &Setup) -> bool {
         let all = || setup.properties.iter().zip(&self.0).filter(|(_, it)| !matches!(it, Finding::Already(_)));
         let has_data = all().any(|(property, _)| setup.is_about_data(property));
+        // A program that stops with an error in its own run is not worth searching.
+        let is_error =
+            |(property, finding): (&&Property, _)| property.id == NO_ERRORS && matches!(finding, &Finding::Already(_));
+        if setup.properties.iter().zip(&self.0).any(is_error) {
+            return true;
+        }
         match self.0[0] {
             Finding::Already(_) if all().next().is_some() => all().any(|(property, finding)| {
                 matches!(finding, Finding::Violated(_)) && (setup.is_about_data(property) || !has_data)
