@@ -44,7 +44,7 @@ fn a_crash_after_a_send_says_whether_the_message_survives() {
         (
             "1/idempotent-request?way=row-first&crash=s1@after:insert.1:db",
             "Its connection to Database breaks, so “insert” is lost in flight",
-            "它与数据库的连接随之断开",
+            "该节点与数据库的连接随之断开",
         ),
         (
             "1/leader-follower?crash=s1@after:done.1:c1",

@@ -164,7 +164,7 @@ mod full {
                 for (_, property) in table.columns {
                     let Outcome { broken, headline, .. } = outcome(table.search(row, property));
                     assert_eq!(broken, row.breaks.contains(property), "{}: {property}", row.run);
-                    assert!(!headline.en.starts_with("Undecided"), "{}: {property}", row.run);
+                    assert!(!headline.en.starts_with("Inconclusive"), "{}: {property}", row.run);
                 }
             }
         }

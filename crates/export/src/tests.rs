@@ -181,7 +181,7 @@ fn a_picture_reaches_from_the_cause_to_the_decisive_event_unless_told_otherwise(
 #[test]
 fn a_diagram_may_be_as_long_in_chinese_as_in_english() {
     let sizes = ["en", "zh"].map(|language| {
-        let text = written(&format!("1/2pc?orders=40&until=400ms&play=0us-220ms&lang={language}"), Form::Mermaid);
+        let text = written(&format!("1/2pc?orders=47&until=400ms&play=0us-260ms&lang={language}"), Form::Mermaid);
         (text.len(), text.chars().count())
     });
     assert!(sizes[1].0 > 50_000 && sizes[1].1 < 50_000, "{sizes:?} tells nothing: choose another part");

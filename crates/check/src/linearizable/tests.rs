@@ -226,11 +226,11 @@ fn a_violation_names_clients_in_both_languages() {
     };
     let [named, plain] = sentences(2);
     assert_eq!(named.en, "Client 2 read nil after Client 1 had written 1, and nobody wrote nil in between.");
-    assert_eq!(named.zh, "客户端 1 已经写入 1，客户端 2 之后却读到 nil，而其间并未写入过 nil。");
-    assert_eq!(plain.zh, "p1 已经写入 1，p2 之后却读到 nil，而其间并未写入过 nil。");
+    assert_eq!(named.zh, "客户端 1 已经写入 1，此后客户端 2 却读到 nil，而其间并未写入过 nil。");
+    assert_eq!(plain.zh, "p1 已经写入 1，此后 p2 却读到 nil，而其间并未写入过 nil。");
     let same_client = Text::new(
         "Client 1 read nil after it had written 1, and nobody wrote nil in between.",
-        "客户端 1 已经写入 1，之后却读到 nil，而其间并未写入过 nil。",
+        "客户端 1 已经写入 1，此后却读到 nil，而其间并未写入过 nil。",
     );
     assert_eq!(sentences(1)[0], same_client);
 }

@@ -119,7 +119,7 @@ fn a_value_is_chosen_before_any_node_learns_it() {
     });
     let quorums = logs.expect("logs").quorums;
     let says: Vec<&str> = quorums.iter().map(|quorum| &*quorum.says.en).collect();
-    assert_eq!(says, ["1.1 promised by 3 of 3", "X chosen by 2 of 3"]);
+    assert_eq!(says, ["1.1 promised by 3 of 3", "X chosen: accepted by 2 of 3"]);
 }
 
 fn history(run: &Run, event: u32) -> History {

@@ -217,9 +217,9 @@ fn the_description_is_in_both_languages() {
         told.en,
         "s1 is the leader in term 4. Votes: elected by 3 of 5 (s1, s2, s3). \
          Up to entry 1: committed: on 5 of 5 (s1, s2, s3, s4, s5). Up to entry 2: on 3 of 5, older term (s1, s2, s3). \
-         s1: last index 3, last term 4, 1 applied. s2: last index 2, last term 2, 1 applied. \
-         s3: last index 2, last term 2, 1 applied. s4: last index 1, last term 1, 1 applied. \
-         s5: last index 2, last term 3, 1 applied, down."
+         s1: last index 3, last entry in term 4, 1 applied. s2: last index 2, last entry in term 2, 1 applied. \
+         s3: last index 2, last entry in term 2, 1 applied. s4: last index 1, last entry in term 1, 1 applied. \
+         s5: last index 2, last entry in term 3, 1 applied, down."
     );
     assert!(told.zh.starts_with("s1 是任期 4 的 Leader。投票：3/5 票当选（s1、s2、s3）。"), "{}", told.zh);
 }

@@ -83,7 +83,7 @@ pub fn draw(findings: &Findings, room: Room, top: f64) -> Group {
             "Response times in a 10 s window: one bar per sampled request",
             "10 秒内的响应时间，每根竖线是一个抽样请求",
         ),
-        false => Text::new("Response times, 10 s window", "10 秒内各请求的响应时间"),
+        false => Text::new("Response times over 10 s", "10 秒内各请求的响应时间"),
     };
     strip.label("muted", 0.0, top + 13.0, &caption);
     strip.label("muted end", width, top + 13.0, &say!("max: {seconds} s (timeout)", "上限：{seconds} 秒（超时）"));
@@ -105,7 +105,7 @@ pub fn draw(findings: &Findings, room: Room, top: f64) -> Group {
             path.stroke((from, base + DROP + 3.5), (to, base + DROP + 3.5));
         });
         let buyers = grouped(BUYERS.into());
-        strip.label("cased end", from - 6.0, base - 8.0, &say!("{buyers}", "1 万人抢购"));
+        strip.label("cased end", from - 6.0, base - 8.0, &say!("{buyers}", "万人抢购"));
     }
     if let Some(at) = first_timeout {
         strip.vertical_line("torn", marker_x);

@@ -31,7 +31,7 @@ pub mod claim {
     )
     .so_far("No split brain so far", "目前只有一个主库接受写入")
     .broken("Split brain: two primaries took writes", "脑裂：两个主库都接受了写入")
-    .held("Only one primary accepted writes at a time", "始终只有一个主库接受写入")
+    .held("Only one primary took writes at a time", "始终只有一个主库接受写入")
     .source("two divergent logs cannot both be kept");
     pub const COPIES_EQUAL: PropertySpec =
         eventually("copies-equal", "Convergence: live servers eventually agree", "最终一致性：存活的各库最终收敛")

@@ -145,7 +145,7 @@ fn narration_qualifies_a_server_whose_role_has_changed() {
         run.scene(43).narration,
         Text::new(
             "Primary (demoted) truncates the writes that Replica (promoted) doesn't have: 1, 3",
-            "主库（已降级）截断从库（已升主）没有的写入：1、3"
+            "主库（已降级）截断日志，丢弃从库（已升主）上没有的写入：1、3"
         )
     );
 }

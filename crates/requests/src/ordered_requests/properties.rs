@@ -30,7 +30,7 @@ pub mod claim {
             .source("a client does not retry an accepted request");
     pub const ENDS_RIGHT: PropertySpec =
         eventually("ends-right", "Each order reaches its final state", "每笔订单都会到达最终状态")
-            .so_far("An order has not reached its final state yet", "有订单尚未到达最终状态")
+            .so_far("An order is not in its final state yet", "有订单尚未到达最终状态")
             .broken("An order was left in a stale state", "有订单停在了旧状态")
             .held("Every order is up to date", "订单都是最新状态")
             .source("each step sets the full state, so the last one decides");

@@ -138,7 +138,7 @@ pub enum Order {
     /// Serve the incoming slots, but only after ASKING.
     #[request("importing", "标记为导入中", "对于正在迁入的槽，收到 ASKING 后才处理请求。")]
     Importing,
-    /// Return ASK for missing keys in the outgoing slots.
+    /// Return an ASK redirect for keys not found in a migrating slot.
     #[request("migrating", "标记为迁出中", "对于正在迁出的槽，键不在本地时返回 ASK。")]
     Migrating,
     /// These keys have reached the target node: delete them.

@@ -39,7 +39,7 @@ pub mod claim {
         always("saver-finds", "Read-your-writes: searches reflect saved changes", "读己之写：保存后能搜到")
             .so_far("Searches reflect all saves so far", "目前已保存的内容都能搜到")
             .broken("A search missed a saved change", "保存成功，却搜不到")
-            .held("No search missed a saved change", "搜索没有漏掉已保存的内容")
+            .held("No search missed a committed write", "搜索没有漏掉已保存的内容")
             .source("Elasticsearch refresh parameter: guaranteed only with wait_for or true");
     pub const COMMITTED: PropertySpec =
         always("only-committed", "Searches return only committed data", "查询只返回已提交的数据")

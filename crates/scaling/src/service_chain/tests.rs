@@ -91,8 +91,8 @@ fn a_recovery_by_the_worker_limit_is_explained() {
         assert!(run.scenario.protocol.answering(&run.scenario.values).contains(&"work-in-flight"), "{rest}");
         let said = last_sentence(&run);
         assert!(
-            said.contains(&format!("The {workers} workers acted as a concurrency limit"))
-                && said.contains("total 200 ms"),
+            said.contains(&format!("The pool of {workers} workers acted as a concurrency limit"))
+                && said.contains("needs only 200 ms"),
             "{said}"
         );
     }

@@ -202,7 +202,7 @@ fn a_sale_fails_if_the_steady_load_exceeds_the_limit() {
 #[test]
 fn a_cold_cache_never_raises_the_limit() {
     let findings = Study::new(&design("on=cache&cache=80")).finish();
-    assert!(findings.breaks(Technique::Cache).en.ends_with("is then 100 requests/s"));
+    assert!(findings.breaks(Technique::Cache).en.ends_with("is then limited to 100 requests/s"));
 }
 
 #[test]

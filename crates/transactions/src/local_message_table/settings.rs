@@ -64,7 +64,7 @@ settings! {
             .help("How often a relay polls the outbox.", "中继每隔多久查询一次消息表。")
             .source(
                 "no standard default: such jobs usually run every 1 to 5 s",
-                "没有统一的默认值：这类定时任务通常 1 到 5 s 一次",
+                "没有统一的默认值：这类定时任务通常每 1～5 秒执行一次",
             ),
         batch: u32 = number("batch", 1..=10_000, 100)
             .named("Batch size", "每批行数")

@@ -188,7 +188,7 @@ impl Narrator<'_> {
             ),
             (false, true, _) => say!(
                 "The notification is authentic and not a duplicate, so {here} charges for order {transaction:#} ({en})",
-                "通知验签通过且不是重复通知，{here:#}为订单 {transaction:#} 收款（{zh}）",
+                "验签通过且不是重复通知，{here:#}将订单 {transaction:#} 的款项入账（{zh}）",
             ),
             (_, _, true) => say!(
                 "{here} declines the payment because the account is over its limit, but Stock has already committed order {transaction:#}",

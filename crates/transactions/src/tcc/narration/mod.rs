@@ -209,7 +209,7 @@ impl Event<'_> {
                 None => say!(
                     "{here} crashes before deciding order {transaction:#}: the reservations remain until a restart or \
                      takeover",
-                    "{here:#}尚未决定订单 {transaction:#} 是提交还是回滚就宕机了：重启或切换之前，预留的资源不会释放"
+                    "{here:#}宕机，此时尚未决定订单 {transaction:#} 是提交还是回滚：重启或切换之前，预留的资源不会释放"
                 ),
             });
         }
