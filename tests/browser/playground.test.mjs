@@ -2,9 +2,11 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
+import { readFile, readdir } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
 import AxeBuilder from "@axe-core/playwright";
 import { started } from "./lib/browser.mjs";
+import { faultline } from "./lib/command.mjs";
 import { address, follow, question } from "./lib/laboratory.mjs";
 import { found, visiting } from "./lib/search.mjs";
 
@@ -161,4 +163,27 @@ test("a phone reaches the playground from the front page, and has tabs", async (
     assert.ok(await page.locator("#flow").isHidden());
     assert.ok(await fits(page));
   }, phone);
+});
+
+test("every example has its native digest in the browser", async () => {
+  const folder = new URL("../../crates/program/src/examples/", import.meta.url);
+  await visiting("1/own", async (page) => {
+    for (const name of await readdir(folder)) {
+      const file = fileURLToPath(new URL(name, folder));
+      const [link, run] = await Promise.all([faultline("link", file), faultline("run", file, "--json")]);
+      const digest = JSON.parse(run.output.trim().split("\n").at(-1)).digest.slice(0, 8);
+      await follow(page, link.output.trim().replace("?", `?digest=${digest}&`));
+      await titled(page, /"""(.*)"""/.exec(await readFile(file, "utf8"))[1]);
+      assert.equal(await page.locator(".opening .warning").count(), 0, name);
+    }
+  }, desk);
+});
+
+test("markup in a field, a message and a property stays text in the picture", async () => {
+  const markup = "<image href=x>";
+  await visiting("1/own", async (page) => {
+    await edit(page, (source) => source.replaceAll("30", `"${markup}"`).replace(/"""The card.*"""/, `"""${markup}"""`));
+    await page.locator("#flow text", { hasText: "<image" }).first().waitFor();
+    assert.equal(await page.locator("image").count(), 0);
+  }, desk);
 });

@@ -115,6 +115,12 @@ test("a scenario's own page hands over to the app", () =>
     assert.match(await question(page).innerText(), /third round/);
   }));
 
+test("the playground opens on a running example, with its editor", () =>
+  visiting("#1/own", async (page) => {
+    await page.locator("faultline-editor .cm-content").waitFor();
+    assert.match(await question(page).innerText(), /charge the card twice/);
+  }));
+
 test("an unknown chapter is not found", async () => {
   const response = await fetch(`${site}learn/no-such-chapter/`);
   assert.equal(response.status, 404);

@@ -105,7 +105,7 @@ impl CardPainter<'_> {
         let room = width - 36.0 - if is_stacked { 0.0 } else { pill_px + 6.0 };
         Style::NAME.write(text, (area.x + 30.0, area.y + 18.5), name, room);
         // Links and the command line call the node by its ID.
-        if name_px + Style::ID.width(id) + 5.0 <= room {
+        if id != name && name_px + Style::ID.width(id) + 5.0 <= room {
             Style::ID.write(text, (area.x + 35.0 + name_px, area.y + 18.5), id, room);
         }
         let (x, y) = match is_stacked {
