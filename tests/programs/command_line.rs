@@ -69,7 +69,7 @@ def holds():
         let (code, output) = run("markup.py", source.as_bytes(), &format!("export FILE --as {format}"));
         assert_eq!(code, 0, "{output}");
         assert!(
-            output.contains("argument")
+            output.contains("question")
                 && !output.contains("<b>")
                 && !output.contains("]]>")
                 && !output.contains('\x01'),

@@ -8,17 +8,17 @@ use faultline::scenario::program::EXAMPLES;
 type Bug = (&'static str, &'static str, Option<&'static str>);
 
 const SHALLOW_STEPS: u64 = 20_000;
-const SHALLOW: [Bug; 7] = [
+const SHALLOW: [Bug; 6] = [
     ("pay.py", "charged-once", Some("send-key")),
     ("cache.py", "never-stale", Some("set-nx")),
     ("oversell.py", "not-oversold", Some("for-update")),
     ("outbox.py", "no-lost-event", Some("outbox")),
     ("consumer.py", "credited-once", Some("inbox")),
     ("quorum.py", "no-stale-read", Some("overlap")),
-    ("commit.py", "nobody-in-doubt", None),
 ];
 /// These take a larger budget to find.
-const DEEP: [Bug; 3] = [
+const DEEP: [Bug; 4] = [
+    ("commit.py", "nobody-in-doubt", None),
     ("lock.py", "no-lost-update", Some("fencing")),
     ("failover.py", "mutual-exclusion", Some("confirm")),
     ("paxos.py", "one-value", Some("majority")),
