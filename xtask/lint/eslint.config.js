@@ -10,7 +10,7 @@ const exempt = readFileSync(new URL("exempt.txt", import.meta.url), "utf8")
   .filter((line) => line !== "" && !line.startsWith("#"));
 
 export default defineConfig(
-  globalIgnores(["target/", "dist/", ".tools/", "static/vendor/", "**/node_modules/", ...exempt]),
+  globalIgnores(["target/", "dist/", "dist.staging/", ".tools/", "static/vendor/", "**/node_modules/", ...exempt]),
   js.configs.recommended,
   { linterOptions: { reportUnusedDisableDirectives: "error" } },
   // Tools run in Node and everything else in the browser. Browser tests run in Node and send functions to the page.
