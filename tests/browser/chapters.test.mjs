@@ -95,7 +95,7 @@ test("steps lead the run, the run decides the guess, and the cure mends the tear
 for (const [stage, english, chinese] of [
   ["guess", ["Redis lock", "redis lock expires", /overwrites Client 2's data/], ["Redis 锁", "锁过期", /覆盖了客户端 2 的数据/]],
   ["guess", ["3PC", "3pc", /The databases are inconsistent/], ["3PC", "三阶段提交", /数据不一致/]],
-  ["guess", ["TCC", "empty rollback", /empty rollback.*hangs/], ["TCC", "空回滚", /空回滚.*悬挂/]],
+  ["guess", ["TCC", "empty rollback", /empty rollback.*hanging Try/], ["TCC", "空回滚", /空回滚.*悬挂/]],
   ["calm", ["Consistent hashing", "consistent hashing", /a quarter of the keys/], ["一致性哈希", "一致性哈希", /四分之一/]],
   ["answer", ["Raft", "raft two leaders", /nothing that it writes is committed/], ["Raft", "raft 脑裂", /不会提交/]],
 ]) {

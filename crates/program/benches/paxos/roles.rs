@@ -187,7 +187,9 @@ pub static ONE_VALUE: Property = always("one-value", "At most one value is chose
     watching((), |(), view: &View| {
         let chosen = [0, 1].map(|node| view.node::<Proposer>(NodeId(node)).map_or(0, |(_, disk)| disk.proposal.1));
         match chosen {
-            [one @ 1.., other @ 1..] if one != other => MonitorOutput::Broken(Text::new("two values", "两个值")),
+            [one, other] if one != 0 && other != 0 && one != other => {
+                MonitorOutput::Broken(Text::new("two values", "两个值"))
+            }
             _ => MonitorOutput::Unchanged,
         }
     })
