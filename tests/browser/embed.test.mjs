@@ -77,7 +77,8 @@ test("a frame says its first sentence before its run is there, and the run takes
     const inside = page.frameLocator("iframe");
     const sentence = async () => {
       const seen = inside.locator(".narration >> visible=true");
-      return { text: await seen.innerText(), place: await seen.boundingBox() };
+      const found = { text: await seen.innerText(), place: await seen.boundingBox() };
+      return found.place ? found : sentence();
     };
     await inside.locator(".first-frame.embedded .narration").waitFor();
     const before = await sentence();

@@ -107,7 +107,7 @@ test("a hard history shows its progress, can be stopped, and ends undecided", as
   await page.waitForFunction(() => document.querySelector("progress")?.value > 0 && !document.querySelector("progress + button").click());
   await says(page, "Stopped before a verdict.");
   await button(page, "Check again").click();
-  await says(page, "Undecided.");
+  await says(page, "Inconclusive.");
   await button(page, "Try an example").click();
   await says(page, "Not linearizable.");
   visit.assertQuiet();
