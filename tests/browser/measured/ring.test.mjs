@@ -36,7 +36,10 @@ for (const slowdown of varied([1, 4])) {
       await page.locator("#play").click();
     });
     assert.equal(await keys(page), 10_000);
-    assert.ok((await points(page)).every((count) => count === 0 || count === 160));
+    // Dubbo hashes the address followed by a number, so once p11 has joined, it takes the points of p1's numbers 10 to 19.
+    const [first, ...others] = await points(page);
+    assert.equal(first, others.at(-1) ? 120 : 160);
+    assert.ok(others.every((count) => count === 0 || count === 160));
 
     await page.locator("#virtual-nodes").scrollIntoViewIfNeeded();
     await page.waitForFunction(() => document.querySelector(".ring .plot polyline")?.points.length === Number(document.querySelector("#virtual-nodes").max) + 1);
