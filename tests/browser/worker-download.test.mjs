@@ -23,19 +23,35 @@ async function onOwnSite(link, story, options = {}) {
   }
 }
 
-/** Runs the default search, and returns its result. */
-async function search(page) {
-  await page.locator("#default-search").click();
+/** Runs the default search, or one of this kind with a single fault, and returns its result. */
+async function search(page, kind = "default") {
+  if (kind === "default") {
+    await page.locator("#default-search").click();
+  } else {
+    await page.locator("#explore-number").selectOption({ label: "1 fault" });
+    await page.locator(`input[value=${kind}]`).check();
+    await page.locator("#explore-start").click();
+  }
   await page.locator("#leave-found, #explore-stop:disabled").first().waitFor({ timeout: 120_000 });
   if (await page.locator("#leave-found").isVisible()) await page.locator("#leave-found").click();
   return answered(page);
 }
 
-// The front page's protocol, the one with the largest download, and a link that names no scenario.
-for (const link of ["1/redis-lock-calm", "1/3pc-all-yes", "1/raft"]) {
-  test(`the first search in ${link} downloads at most 600 KB for the worker`, (context) =>
+// The front page's protocol, the largest one in Rust, a link that names no scenario, the largest program and a user's own.
+const SEARCHES = [
+  ["1/redis-lock-calm", "default"],
+  ["1/3pc-all-yes", "default"],
+  ["1/raft", "default"],
+  ["1/seata-at-dirty-write", "default"],
+  ["1/own", "default"],
+  ["1/seata-at?t=0ms&view=explore", "faults"],
+  ["1/seata-at?mistake=no-global-lock&t=0ms&view=explore", "orders"],
+];
+
+for (const [link, kind] of SEARCHES) {
+  test(`the first search (${kind}) in ${link} downloads at most 600 KB for the worker`, (context) =>
     onOwnSite(link, async (visit, site) => {
-      assert.doesNotMatch(await search(visit.page), /without a result/);
+      assert.doesNotMatch(await search(visit.page, kind), /without a result/);
       visit.assertQuiet();
       const paths = site.requests.map(({ path }) => path);
       assert.ok(paths.some(isChunk), "the search ran in the worker");

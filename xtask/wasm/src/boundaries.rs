@@ -5,18 +5,22 @@
 
 use crate::graph::Graph;
 use crate::names;
+use std::collections::BTreeMap;
 
 /// The file's sections: the protocols that the front page shows, the modules that only a deep link's initial load
 /// calls, and the modules that no initial load calls.
 const FRONT: &str = "[front]";
 const LINKED: &str = "[linked]";
 const LATER: &str = "[later]";
+/// Starts a section like `[feature language]`: later modules that get a chunk of that name, with all that they call.
+const FEATURE: &str = "[feature ";
 
 #[derive(Default)]
 pub struct Boundaries {
     front: Vec<String>,
     linked: Vec<String>,
     later: Vec<String>,
+    features: BTreeMap<String, Vec<String>>,
 }
 
 impl Boundaries {
@@ -24,6 +28,10 @@ impl Boundaries {
         let mut boundaries = Boundaries::default();
         let mut section = None;
         for line in text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#')) {
+            if let Some(feature) = line.strip_prefix(FEATURE).and_then(|rest| rest.strip_suffix(']')) {
+                section = Some(boundaries.features.entry(feature.to_owned()).or_default());
+                continue;
+            }
             match (line, &mut section) {
                 (FRONT, _) => section = Some(&mut boundaries.front),
                 (LINKED, _) => section = Some(&mut boundaries.linked),
@@ -32,6 +40,7 @@ impl Boundaries {
                 _ => return Err(format!("modules.txt: `{line}` comes before the first section.")),
             }
         }
+        boundaries.later.extend(boundaries.features.values().flatten().cloned());
         Ok(boundaries)
     }
 
@@ -46,6 +55,12 @@ impl Boundaries {
     /// Whether no initial load needs this function.
     pub fn is_later(&self, name: &str) -> bool {
         longest(&self.later, name) > longest(&self.linked, name)
+    }
+
+    /// The feature whose modules contain this function.
+    pub fn feature(&self, name: &str) -> Option<&str> {
+        let best = Some(longest(&self.later, name)).filter(|length| *length > 0)?;
+        self.features.iter().find(|(_, paths)| longest(paths, name) == best).map(|(feature, _)| feature.as_str())
     }
 
     /// Whether the function belongs to a protocol that the front page does not show.
@@ -91,5 +106,14 @@ mod tests {
         };
         assert!(boundaries.has(&of("fencing")) && !boundaries.has(&of("lease")));
         assert!(Boundaries::read("a\n[later]\n").is_err());
+    }
+
+    #[test]
+    fn the_longest_path_decides_a_functions_feature() {
+        let text = "[feature one]\na\n[feature two]\na::b\n[later]\na::c\n";
+        let boundaries = Boundaries::read(text).expect("a valid list");
+        let names = ["a::go", "a::b::go", "a::c::go", "d::go"];
+        assert_eq!(names.map(|name| boundaries.feature(name)), [Some("one"), Some("two"), None, None]);
+        assert_eq!(names.map(|name| boundaries.is_later(name)), [true, true, true, false]);
     }
 }

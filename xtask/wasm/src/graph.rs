@@ -190,7 +190,16 @@ impl Graph {
 
     /// The symbols reachable from these without crossing a boundary.
     pub fn reach(&self, from: impl IntoIterator<Item = Symbol>, is_boundary: impl Fn(&str) -> bool) -> HashSet<Symbol> {
-        let mut reached = HashSet::new();
+        self.reach_beyond(HashSet::new(), from, is_boundary)
+    }
+
+    /// Like [`Graph::reach`], added to symbols whose own references are not followed.
+    pub fn reach_beyond(
+        &self,
+        mut reached: HashSet<Symbol>,
+        from: impl IntoIterator<Item = Symbol>,
+        is_boundary: impl Fn(&str) -> bool,
+    ) -> HashSet<Symbol> {
         let mut stack: Vec<Symbol> = from.into_iter().collect();
         while let Some(symbol) = stack.pop() {
             if !self.stops_at(symbol, &is_boundary) && reached.insert(symbol) {

@@ -5,6 +5,9 @@
 //! chunk for their family or shared component. Other code that a deep link's initial load calls goes into `linked`,
 //! which all other chunks depend on. Code that only programs reach goes into `language`, and the remainder into
 //! `later`. Constant data goes with its users, and is duplicated if they have no chunk in common.
+//!
+//! A listed feature runs without `later` and without the chunks of protocols: what it shares with `later` goes into its own
+//! chunk, and what it shares with a protocol or another feature into `linked`.
 
 use crate::boundaries::Boundaries;
 use crate::graph::{Graph, Symbol};
@@ -49,7 +52,7 @@ impl Plan {
         let users = Users::of(module, graph, boundaries);
         let home = |id: FunctionId| (id, users.home(Symbol::Function(id), graph.name(id)));
         let mut functions: BTreeMap<FunctionId, String> = leaving.map(home).collect();
-        merge_small_shared(module, &mut functions);
+        merge_small_shared(module, graph, &mut functions);
         let pieces = pieces(graph, &main_module, &functions);
         let mut plan = Plan {
             chunks: ALWAYS.map(str::to_owned).to_vec(),
@@ -162,6 +165,8 @@ struct Users {
     all: HashSet<Symbol>,
     /// Needed for each protocol, by folder.
     each: BTreeMap<String, HashSet<Symbol>>,
+    /// Needed for each feature.
+    features: BTreeMap<String, HashSet<Symbol>>,
     /// Needed at any time, even if no program is ever compiled.
     without_programs: HashSet<Symbol>,
 }
@@ -175,8 +180,21 @@ impl Users {
             }
         }
         let needs = |entry_points: Vec<Symbol>| graph.reach(entry_points, |name| boundaries.is_later(name));
+        let all = graph.main_module(|name| boundaries.is_later(name) || names::protocol(name).is_some());
+        let mut features: BTreeMap<&str, Vec<Symbol>> = BTreeMap::new();
+        for (id, _) in module.funcs.iter_local() {
+            if let Some(feature) = boundaries.feature(graph.name(id)) {
+                features.entry(feature).or_default().push(Symbol::Function(id));
+            }
+        }
+        let feature_needs = |(feature, functions): (&str, Vec<Symbol>)| {
+            let is_foreign = |name: &str| boundaries.is_later(name) && boundaries.feature(name) != Some(feature);
+            // Following the catalogue would lead to every protocol.
+            (feature.to_owned(), graph.reach_beyond(all.clone(), functions, is_foreign))
+        };
         Users {
-            all: graph.main_module(|name| boundaries.is_later(name) || names::protocol(name).is_some()),
+            features: features.into_iter().map(feature_needs).collect(),
+            all,
             each: entry_points.into_iter().map(|(folder, entry_points)| (folder, needs(entry_points))).collect(),
             without_programs: graph.main_module(|name| names::is_in(name, PROGRAMS)),
         }
@@ -191,7 +209,15 @@ impl Users {
         // What a catalogue program calls may also be called by the language, which must not depend on that program's chunk.
         let may_hold =
             |user: &&str| !user.starts_with(names::PROGRAMS) || names::protocol(name).as_deref() == Some(user);
-        let users: Folders = users.filter(may_hold).collect();
+        let (users, programs): (Folders, Folders) = users.partition(may_hold);
+        let mut features = self
+            .features
+            .iter()
+            .filter(|(feature, needs)| needs.contains(&symbol) || *feature == ALWAYS[LANGUAGE] && !programs.is_empty());
+        if let Some((feature, _)) = features.next() {
+            let is_only_user = users.is_empty() && features.next().is_none();
+            return if is_only_user { feature.clone() } else { ALWAYS[LINKED].to_owned() };
+        }
         match users.len() {
             0 if self.without_programs.contains(&symbol) => ALWAYS[LATER].to_owned(),
             0 => ALWAYS[LANGUAGE].to_owned(),
@@ -200,14 +226,24 @@ impl Users {
     }
 }
 
-/// Moves the functions of small shared chunks to `linked`.
-fn merge_small_shared(module: &Module, functions: &mut BTreeMap<FunctionId, String>) {
+/// Moves the functions of small shared chunks to `linked`, and those that `linked` calls in larger ones, which every
+/// protocol would otherwise have to load whole.
+fn merge_small_shared(module: &Module, graph: &Graph, functions: &mut BTreeMap<FunctionId, String>) {
     let mut sizes: HashMap<String, u64> = HashMap::new();
     for (id, chunk) in functions.iter() {
         *sizes.entry(chunk.clone()).or_default() += module.funcs.get(*id).kind.unwrap_local().size();
     }
     for chunk in functions.values_mut().filter(|chunk| is_shared(chunk) && sizes[*chunk] < SHARED_INSTRUCTIONS_MIN) {
         *chunk = ALWAYS[LINKED].to_owned();
+    }
+    let mut callers: Vec<FunctionId> = functions.keys().copied().filter(|id| functions[id] == ALWAYS[LINKED]).collect();
+    while let Some(caller) = callers.pop() {
+        for id in graph.used_by(Symbol::Function(caller)).filter_map(|used| used.function()) {
+            if let Some(chunk) = functions.get_mut(&id).filter(|chunk| is_shared(chunk)) {
+                *chunk = ALWAYS[LINKED].to_owned();
+                callers.push(id);
+            }
+        }
     }
 }
 
