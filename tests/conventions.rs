@@ -99,7 +99,8 @@ fn deterministic_code_has_no_floats_and_no_unordered_collections() {
         if !deterministic || is_test(&path) {
             continue;
         }
-        let code = code(&text);
+        // A serde serializer must declare these methods.
+        let code = code(&text).replace("serialize_f32(value: f32)", "").replace("serialize_f64(value: f64)", "");
         let words = words(&code);
         for word in ["f32", "f64", "HashMap", "HashSet", "SystemTime", "thread_rng"] {
             assert!(!words.contains(word), "{path} uses {word}");

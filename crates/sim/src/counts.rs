@@ -28,7 +28,7 @@ const MERGE_FACTOR: usize = 3;
 /// Ordinals by name: sorted frozen layers that snapshots share, and one mutable layer.
 #[derive(Clone, Default)]
 pub(super) struct Counts {
-    kinds: Vec<&'static str>,
+    kinds: Arc<Vec<&'static str>>,
     /// The oldest and largest first.
     frozen: Vec<Arc<[(Key, u32)]>>,
     open: BTreeMap<Key, u32>,
@@ -136,7 +136,7 @@ impl Counts {
 
     fn kind_or_new(&mut self, name: &CounterKey) -> usize {
         self.kind(name).unwrap_or_else(|| {
-            self.kinds.push(name.kind);
+            Arc::make_mut(&mut self.kinds).push(name.kind);
             self.kinds.len() - 1
         })
     }

@@ -250,17 +250,17 @@ fn dispatch(
 
 fn perform(world: &mut World, plan: &mut PendingFaults, node: NodeId, recorder: &mut dyn Recorder) {
     let wanted = !plan.anchored.is_empty() || plan.messages.keys().any(|name| name.from == node);
-    let moments = if wanted { world.moments(Action::Perform(node)) } else { Vec::new() };
-    if plan.trigger(&moments, Place::Before) {
+    let moment = if wanted { world.moment(Action::Perform(node)) } else { None };
+    if plan.trigger(moment.as_slice(), Place::Before) {
         return;
     }
     let none = MessageFaults::default();
-    let message_faults = match moments.first() {
+    let message_faults = match &moment {
         Some(Moment::Sends(name)) => plan.messages.get(name).unwrap_or(&none),
         _ => &none,
     };
     world.perform(node, message_faults, recorder);
-    plan.trigger(&moments, Place::After);
+    plan.trigger(moment.as_slice(), Place::After);
 }
 
 fn inject(

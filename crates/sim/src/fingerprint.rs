@@ -1,9 +1,10 @@
 //! Platform-independent hashing: SipHash over postcard's specified encoding, never a derived `Hash`.
 
-use postcard::ser_flavors::Flavor;
+mod encoder;
+
+use encoder::Encoder;
 use serde::Serialize;
 use siphasher::sip::SipHasher13;
-use std::cell::RefCell;
 use std::hash::Hasher as _;
 
 /// A 64-bit hasher that gives the same result on every platform. Inside [`encoded`] it captures the bytes instead.
@@ -14,16 +15,11 @@ pub struct Hasher(Mode);
 enum Mode {
     Keyed(SipHasher13),
     Fast(u64),
-    Capturing,
+    Capturing(Vec<u8>),
 }
 
 /// An initial capacity that fits most encodings.
 const ENCODED_BYTES: usize = 768;
-
-thread_local! {
-    /// The bytes captured for [`encoded`].
-    static CAPTURED: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
-}
 
 /// Returns the bytes that `feed` writes, for exact comparison where a hash is not enough.
 pub fn encoded(feed: impl FnOnce(&mut Hasher)) -> Vec<u8> {
@@ -34,14 +30,11 @@ pub fn encoded(feed: impl FnOnce(&mut Hasher)) -> Vec<u8> {
 
 /// Like [`encoded`], into an existing buffer.
 pub fn append_encoding(bytes: &mut Vec<u8>, feed: impl FnOnce(&mut Hasher)) {
-    let outer = CAPTURED.replace(std::mem::take(bytes));
-    feed(&mut Hasher(Mode::Capturing));
-    *bytes = CAPTURED.replace(outer);
-}
-
-#[cold]
-fn capture(bytes: &[u8]) {
-    CAPTURED.with_borrow_mut(|kept| kept.extend_from_slice(bytes));
+    let mut hasher = Hasher(Mode::Capturing(std::mem::take(bytes)));
+    feed(&mut hasher);
+    if let Mode::Capturing(captured) = hasher.0 {
+        *bytes = captured;
+    }
 }
 
 impl Hasher {
@@ -64,14 +57,17 @@ impl Hasher {
                 let last = rest.iter().fold(1, |word, byte| word << 8 | u64::from(*byte));
                 *hash = mix(words.iter().fold(*hash, |hash, word| mix(hash ^ u64::from_le_bytes(*word))) ^ last);
             }
-            Mode::Capturing => capture(bytes),
+            Mode::Capturing(captured) => captured.extend_from_slice(bytes),
         }
         self
     }
 
     pub fn number(&mut self, number: u64) -> &mut Hasher {
-        let Mode::Fast(hash) = &mut self.0 else { return self.bytes(&number.to_le_bytes()) };
-        *hash = mix(*hash ^ number);
+        match &mut self.0 {
+            Mode::Keyed(hash) => hash.write(&number.to_le_bytes()),
+            Mode::Fast(hash) => *hash = mix(*hash ^ number),
+            Mode::Capturing(captured) => captured.extend_from_slice(&number.to_le_bytes()),
+        }
         self
     }
 
@@ -88,14 +84,15 @@ impl Hasher {
         items: impl Iterator<Item = T>,
         feed: impl Fn(T, &mut Hasher),
     ) -> &mut Hasher {
-        if matches!(self.0, Mode::Capturing) {
+        if matches!(self.0, Mode::Capturing(_)) {
             let mut all: Vec<Vec<u8>> = items.map(|item| encoded(|hasher| feed(item, hasher))).collect();
             all.sort_unstable();
             self.number(all.len() as u64);
             return all.iter().fold(self, |hasher, one| hasher.number(one.len() as u64).bytes(one));
         }
+        let is_fast = matches!(self.0, Mode::Fast(_));
         let hashed = items.map(|item| {
-            let mut hasher = Hasher::keyed(key);
+            let mut hasher = if is_fast { Hasher(Mode::Fast(key)) } else { Hasher::keyed(key) };
             feed(item, &mut hasher);
             mix(hasher.finish())
         });
@@ -106,56 +103,8 @@ impl Hasher {
         match &self.0 {
             Mode::Keyed(hash) => hash.finish(),
             Mode::Fast(hash) => *hash,
-            Mode::Capturing => 0,
+            Mode::Capturing(_) => 0,
         }
-    }
-}
-
-/// Postcard writes a byte or two at a time, which costs as much to hash as eight, so writes are buffered.
-const BUFFER_BYTES: usize = 64;
-
-struct Feed<'a> {
-    hasher: &'a mut Hasher,
-    buffer: [u8; BUFFER_BYTES],
-    count: usize,
-}
-
-impl Feed<'_> {
-    fn flush(&mut self) {
-        self.hasher.bytes(&self.buffer[..self.count]);
-        self.count = 0;
-    }
-}
-
-impl Flavor for Feed<'_> {
-    type Output = ();
-    fn try_push(&mut self, byte: u8) -> postcard::Result<()> {
-        if self.count == BUFFER_BYTES {
-            self.flush();
-        }
-        self.buffer[self.count] = byte;
-        self.count += 1;
-        Ok(())
-    }
-    fn try_extend(&mut self, bytes: &[u8]) -> postcard::Result<()> {
-        // Most integers are one byte, which does not repay a call to `memcpy`.
-        if let [byte] = bytes {
-            return self.try_push(*byte);
-        }
-        if self.count + bytes.len() > BUFFER_BYTES {
-            self.flush();
-        }
-        if bytes.len() > BUFFER_BYTES {
-            self.hasher.bytes(bytes);
-        } else {
-            self.buffer[self.count..self.count + bytes.len()].copy_from_slice(bytes);
-            self.count += bytes.len();
-        }
-        Ok(())
-    }
-    fn finalize(mut self) -> postcard::Result<()> {
-        self.flush();
-        Ok(())
     }
 }
 
@@ -164,8 +113,9 @@ impl Flavor for Feed<'_> {
 /// # Panics
 /// If the value cannot be encoded, such as a map of unknown length. That is a bug in the protocol.
 pub fn hash_into<T: Serialize + ?Sized>(value: &T, hasher: &mut Hasher) {
-    let feed = Feed { hasher, buffer: [0; BUFFER_BYTES], count: 0 };
-    postcard::serialize_with_flavor(value, feed).expect("states and messages are plain data");
+    let mut encoder = Encoder::new(hasher);
+    let Ok(()) = value.serialize(&mut encoder);
+    encoder.flush();
 }
 
 /// A bijective mixing function on integers of `bits` bits, at most 64.
@@ -187,6 +137,7 @@ pub const fn mix_within(bits: u32, number: u64) -> u64 {
 const FACTORS: [u64; 3] = [0xbf58_476d_1ce4_e5b9, 0x94d0_49bb_1331_11eb, 0xff51_afd7_ed55_8ccd];
 
 /// The SplitMix64 finaliser. Sums of mixed hashes make a good multiset fingerprint; XOR would cancel equal members.
+#[inline]
 pub const fn mix(hash: u64) -> u64 {
     let mut x = hash.wrapping_add(0x9e37_79b9_7f4a_7c15);
     x = (x ^ (x >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);

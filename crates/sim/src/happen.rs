@@ -37,13 +37,15 @@ impl World {
         event: impl FnOnce(&mut dyn super::node::Node, Now, &mut Vec<Effect>),
     ) {
         let now = self.context(node);
-        let mut effects = Vec::new();
+        // Neither conversion allocates.
+        let mut effects = Vec::from(std::mem::take(&mut self.runtimes[node.index()].pending));
         event(self.node_mut(node), now, &mut effects);
-        self.runtimes[node.index()].pending.extend(effects);
+        self.runtimes[node.index()].pending = effects.into();
     }
 
     /// Copy-on-write access to a node that a snapshot may share.
     pub(super) fn node_mut(&mut self, node: NodeId) -> &mut dyn super::node::Node {
+        self.runtimes[node.index()].forget_hash();
         let shared = &mut self.nodes[node.index()];
         if Arc::get_mut(shared).is_none() {
             *shared = shared.cloned();
@@ -127,12 +129,18 @@ impl World {
 
     fn begin_fsync(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
         let now = self.now;
-        let runtime = &mut self.runtimes[node.index()];
+        let runtime = &mut *self.runtimes[node.index()];
         // Nothing was ever written, so the fsync is a no-op.
         let Some(last) = runtime.last_record else { return };
-        let mut hasher = Hasher::keyed(self.seed);
-        hasher.text("fsync").text(last.1.kind).number(u64::from(last.1.subject.0) << 32 | u64::from(last.1.ordinal));
-        let draw = hasher.number(u64::from(node.0)).finish();
+        let draw = || {
+            let mut hasher = Hasher::keyed(self.seed);
+            hasher
+                .text("fsync")
+                .text(last.1.kind)
+                .number(u64::from(last.1.subject.0) << 32 | u64::from(last.1.ordinal));
+            hasher.number(u64::from(node.0)).finish()
+        };
+        let draw = if runtime.fsync.is_fixed() { 0 } else { draw() };
         let earliest = runtime.syncs.back().map_or(now, |sync| sync.due.at + Span::micros(1));
         let due = Due::sync((now + runtime.fsync.sample(draw)).max(earliest), &last.1);
         let rest = runtime.pending.drain(..).collect();
@@ -191,8 +199,7 @@ impl World {
             loss = Some(Loss::Partitioned);
         }
         let duplicate = if connected { None } else { message_faults.duplicated };
-        let message =
-            Message { name, payload: payload.clone(), connected, sent: 0, due: plain, ends: Vec::with_capacity(1) };
+        let message = Message { name, payload: payload.clone(), connected, sent: 0, due: plain, ends: Vec::new() };
         recorder.message(index, message);
         let copies = 1 + u8::from(duplicate.is_some());
         self.flights.insert(index, Flight { name, payload, connected, loss, copies, arrived: 0 });

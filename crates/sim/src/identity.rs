@@ -10,6 +10,13 @@ use super::time::Instant;
 use super::trace::NodeId;
 use super::world::{Action, Flight, NodeRuntime, World};
 
+/// Whether a node's hash covers when its timers are due.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Deadlines {
+    Included,
+    Omitted,
+}
+
 impl World {
     /// The state hash, for detecting visited states.
     pub fn fingerprint(&self) -> u64 {
@@ -25,7 +32,9 @@ impl World {
     }
 
     fn hash_untimed(&self, hasher: &mut Hasher) {
-        self.hash_nodes(hasher);
+        for (runtime, node) in self.runtimes.iter().zip(&self.nodes) {
+            hash_node(runtime, &**node, self.now, Deadlines::Included, hasher);
+        }
         self.hash_connections(hasher);
         self.network.hash_into(hasher);
         let datagrams = self.flights.values().filter(|flight| !flight.connected && flight.loss.is_none());
@@ -34,12 +43,6 @@ impl World {
             self.hash_message(flight, hasher);
             hasher.number(u64::from(in_inbox));
         });
-    }
-
-    pub(super) fn hash_nodes(&self, hasher: &mut Hasher) {
-        for (runtime, node) in self.runtimes.iter().zip(&self.nodes) {
-            hash_node(runtime, &**node, self.now, hasher);
-        }
     }
 
     /// Hashes the datagram that an action delivers, if any, with its copies and pending loss.
@@ -81,7 +84,13 @@ impl World {
 }
 
 /// Hashes a node with its disk, timers and pending effects. Times are relative to the node's own clocks.
-pub(super) fn hash_node(runtime: &NodeRuntime, node: &dyn Node, now: Instant, hasher: &mut Hasher) {
+pub(super) fn hash_node(
+    runtime: &NodeRuntime,
+    node: &dyn Node,
+    now: Instant,
+    deadlines: Deadlines,
+    hasher: &mut Hasher,
+) {
     let monotonic = runtime.clock.monotonic(now);
     relative_to(monotonic, runtime.clock.wall(now), || {
         node.hash_into(hasher);
@@ -97,8 +106,11 @@ pub(super) fn hash_node(runtime: &NodeRuntime, node: &dyn Node, now: Instant, ha
         }
         hasher.number(runtime.timers.len() as u64);
         for timer in runtime.timers.values() {
-            let (due, left) = (timer.local_due.as_micros(), timer.local_due.since(monotonic).as_micros());
-            hasher.text(timer.name.kind).number(Relative::Deadline(due).encoded_as(left));
+            hasher.text(timer.name.kind);
+            if deadlines == Deadlines::Included {
+                let (due, left) = (timer.local_due.as_micros(), timer.local_due.since(monotonic).as_micros());
+                hasher.number(Relative::Deadline(due).encoded_as(left));
+            }
             timer.payload.hash_into(hasher);
         }
     });

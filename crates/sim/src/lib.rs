@@ -19,6 +19,7 @@ mod enabled;
 pub mod fault;
 pub mod fingerprint;
 mod happen;
+mod hashed;
 mod identity;
 pub mod name;
 pub mod network;

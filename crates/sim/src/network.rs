@@ -6,7 +6,7 @@ use super::random::Distribution;
 use super::time::{Instant, Span};
 use super::topology::Topology;
 use super::trace::{FaultIndex, MessageIndex, NodeId};
-use crate::sorted::{SortedMap, map_of};
+use crate::sorted::{SortedMap, SortedSet, map_of};
 use serde::Serialize;
 use std::collections::VecDeque;
 
@@ -168,14 +168,12 @@ impl Network {
 
     /// The nodes that have an open connection with this one.
     pub(super) fn peers(&self, node: NodeId) -> Vec<NodeId> {
-        let mut peers: Vec<NodeId> = self
+        let peers: SortedSet<NodeId> = self
             .channels
             .keys()
             .filter_map(|(from, to)| if *from == node { Some(*to) } else { (*to == node).then_some(*from) })
             .collect();
-        peers.sort_unstable();
-        peers.dedup();
-        peers
+        peers.into_iter().collect()
     }
 
     /// Closes a connection and returns its in-flight messages in both directions.

@@ -131,8 +131,7 @@ impl<R: Role> Node for Process<R> {
     }
 
     fn hash_into(&self, hasher: &mut Hasher) {
-        hash_into(&(&self.role, &self.durable), hasher);
-        hash_into(&self.unsynced, hasher);
+        hash_into(&(&self.role, &self.durable, &self.unsynced), hasher);
     }
 
     fn face(&self) -> Option<NodeStatus> {

@@ -13,6 +13,7 @@ pub use outline::Outline;
 
 use super::calls::CallId;
 use super::counts::Listed;
+use super::hashed::Hashed;
 use super::network::{Channel, Network};
 use super::node::Node;
 use super::renaming::Renaming;
@@ -132,22 +133,17 @@ impl World {
     /// # Panics
     /// If the row does not come from [`World::take_apart`] on such a world.
     pub fn put_together<'a>(&self, row: &[u32], part: impl Fn(u32) -> &'a Part) -> (World, Trace) {
-        let mut world = self.clone();
-        let trace = world.restore(Scope::All, row, &part);
+        let (mut world, mut trace) = (self.clone(), Trace::default());
+        world.restore(Scope::All, row, &part, &mut trace);
         (world, trace)
     }
 
     /// Like [`World::put_together`], in place. The row may lack messages. Nodes outside the scope stay as they are.
-    pub fn restore<'a>(&mut self, scope: Scope, row: &[u32], part: &dyn Fn(u32) -> &'a Part) -> Trace {
+    pub fn restore<'a>(&mut self, scope: Scope, row: &[u32], part: &dyn Fn(u32) -> &'a Part, trace: &mut Trace) {
         let (nodes, rest) = row[TIME_WORDS..].split_at(self.nodes.len());
         let (NetworkPart { network, events }, messages) = (part(rest[0]).network(), &rest[1..]);
-        // Most steps add no more than this.
-        let (messages_max, locals_max) = (messages.len() + 2, 4);
-        let mut trace = Trace {
-            messages: Vec::with_capacity(messages_max),
-            locals: Vec::with_capacity(locals_max),
-            ..Trace::default()
-        };
+        trace.messages.clear();
+        trace.locals.clear();
         // Unlike `clear`, this keeps the trees' root nodes, which are too large for an allocator's fast path.
         while self.event_queue.pop_last().is_some() {}
         while self.flights.pop_last().is_some() {}
@@ -164,13 +160,12 @@ impl World {
             for (to, channel) in &part.channels {
                 self.network.channels.insert((node, *to), channel.clone());
             }
-            (self.nodes[node.index()], self.runtimes[node.index()]) = (part.node.clone(), runtime);
+            (self.nodes[node.index()], self.runtimes[node.index()]) = (part.node.clone(), Hashed::new(runtime));
         }
         for (index, id) in (0..).zip(messages) {
-            self.restore_message(index, part(*id).message(), &mut trace);
+            self.restore_message(index, part(*id).message(), trace);
         }
         (self.next_message, self.next_local) = (messages.len() as u32, trace.locals.len() as u32);
-        trace
     }
 
     fn restore_message(&mut self, index: MessageIndex, message: &MessagePart, trace: &mut Trace) {

@@ -16,6 +16,7 @@ pub(super) enum Relative {
 
 thread_local! {
     static IS_COLLECTING: Cell<bool> = const { Cell::new(false) };
+    static WAS_USED: Cell<bool> = const { Cell::new(false) };
     static COLLECTED: RefCell<Vec<Relative>> = const { RefCell::new(Vec::new()) };
 }
 
@@ -25,6 +26,13 @@ pub(super) fn collected(encode: impl FnOnce()) -> Vec<Relative> {
     encode();
     IS_COLLECTING.set(false);
     COLLECTED.take()
+}
+
+/// Runs `encode`, and returns whether it encoded any relative value.
+pub(super) fn is_relative(encode: impl FnOnce()) -> bool {
+    WAS_USED.set(false);
+    encode();
+    WAS_USED.get()
 }
 
 /// Suspends [`collected`] for `encode`.
@@ -38,6 +46,7 @@ impl Relative {
     /// What to encode for this value: zero inside [`collected`], and otherwise its resolved form.
     pub fn encoded_as(self, resolved: u64) -> u64 {
         if !IS_COLLECTING.get() {
+            WAS_USED.set(true);
             return resolved;
         }
         COLLECTED.with_borrow_mut(|values| values.push(self));

@@ -124,6 +124,9 @@ impl<T: Serialize> Serialize for SortedSet<T> {
 /// A stable sort like [`slice::sort_by`]. It sorts indices, so the algorithm is compiled once rather than per item
 /// type.
 pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
+    if items.len() < 2 {
+        return;
+    }
     let mut from = order(items.len(), &|one, other| compare(&items[one], &items[other]));
     for first in 0..items.len() {
         // Apply one cycle of the permutation, marking each visited index as a fixed point.

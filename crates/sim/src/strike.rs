@@ -25,7 +25,7 @@ impl World {
             Fault::Pause { node, .. } => {
                 let up = self.status(*node) != Status::Down;
                 if up {
-                    let runtime = &mut self.runtimes[node.index()];
+                    let runtime = &mut *self.runtimes[node.index()];
                     runtime.status = Status::Paused;
                     runtime.pauses.push(index);
                     self.step(*node, StepKind::Strike(index), recorder);
@@ -100,7 +100,7 @@ impl World {
     /// Ends one pause. After the last one the node resumes and handles what became due, messages before timers.
     fn wake(&mut self, index: FaultIndex, node: NodeId, recorder: &mut dyn Recorder) -> bool {
         let now = self.now;
-        let runtime = &mut self.runtimes[node.index()];
+        let runtime = &mut *self.runtimes[node.index()];
         let before = runtime.pauses.len();
         runtime.pauses.retain(|pause| *pause != index);
         if runtime.pauses.len() == before {
@@ -144,7 +144,7 @@ impl World {
         }
         let unsynced = self.nodes[node.index()].unsynced();
         self.with_node(node, |process| process.crash(kept.unwrap_or(unsynced)));
-        let runtime = &mut self.runtimes[node.index()];
+        let runtime = &mut *self.runtimes[node.index()];
         runtime.status = Status::Down;
         runtime.pending.clear();
         runtime.pauses.clear();
@@ -167,7 +167,7 @@ impl World {
 
     /// Timers follow the monotonic clock, so a change of rate moves their due times.
     fn reschedule_timers(&mut self, node: NodeId) {
-        let runtime = &mut self.runtimes[node.index()];
+        let runtime = &mut *self.runtimes[node.index()];
         for ((kind, subject), timer) in &mut runtime.timers {
             if self.event_queue.remove(&timer.due).is_some() {
                 timer.due = Due::timer(runtime.clock.instant_of(timer.local_due).max(self.now), &timer.name);

@@ -39,14 +39,17 @@ pub(super) fn choose_among(enabled: impl Iterator<Item = (Instant, Action)> + Cl
     if let Some((_, start)) = enabled.clone().find(|(_, action)| matches!(action, Action::Start(_))) {
         return vec![start];
     }
-    // A blocked connection also breaks by timeout, so it counts as a timer. Everything else sorts before the timers.
-    let wait = |due, action| {
-        (rule == TimerRule::Patient && matches!(action, Action::Fire { .. } | Action::Break { .. })).then_some(due)
-    };
+    // Everything else sorts before the timers.
+    let wait = |due, action| waits(action, rule).then_some(due);
     let shortest = enabled.clone().map(|(due, action)| wait(due, action)).min();
     let mut chosen = Vec::with_capacity(enabled.size_hint().0);
     chosen.extend(enabled.filter(|(due, action)| Some(wait(*due, *action)) == shortest).map(|(_, action)| action));
     chosen
+}
+
+/// Whether an action happens only when nothing else can. A blocked connection breaks by timeout, so it counts as a timer.
+pub(super) fn waits(action: Action, rule: TimerRule) -> bool {
+    rule == TimerRule::Patient && matches!(action, Action::Fire { .. } | Action::Break { .. })
 }
 
 impl World {

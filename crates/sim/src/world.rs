@@ -7,6 +7,7 @@ use super::delivery::Delivery;
 use super::enabled::{StateView, starting};
 use super::fingerprint::Hasher;
 use super::happen::MessageFaults;
+use super::hashed::Hashed;
 use super::name::{CounterKey, LocalName, MessageName, Moment, Purpose};
 use super::network::{NODES_MAX, Network};
 use super::node::Node;
@@ -124,7 +125,8 @@ pub struct World {
     pub(super) now: Instant,
     pub(super) seed: u64,
     pub(super) nodes: Vec<Arc<dyn Node>>,
-    pub(super) runtimes: Vec<NodeRuntime>,
+    /// Each cached hash also covers the node.
+    pub(super) runtimes: Vec<Hashed<NodeRuntime>>,
     pub(super) network: Network,
     pub(super) flights: BTreeMap<MessageIndex, Flight>,
     /// The event queue.
@@ -242,6 +244,7 @@ impl World {
                     uncovered: Vec::new(),
                     last_record: None,
                 })
+                .map(Hashed::new)
                 .collect(),
             network: Network::new(topology),
             flights: BTreeMap::new(),
@@ -396,7 +399,7 @@ impl World {
     pub(super) fn forget_lost_messages(&mut self) {
         let is_lost = |action: &Action| matches!(action, Action::Deliver(index) if !self.flights.contains_key(index));
         self.event_queue.retain(|_, action| !is_lost(action));
-        for runtime in &mut self.runtimes {
+        for runtime in self.runtimes.iter_mut().filter(|runtime| !runtime.inbox.is_empty()) {
             runtime.inbox.retain(|(_, action)| !is_lost(action));
         }
     }

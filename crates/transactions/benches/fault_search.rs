@@ -1,7 +1,7 @@
 //! The cost of the timed fault search with three faults, for one worker and for the slower of two.
 //!
-//! `cargo bench -p faultline-transactions` prints the CPU time of each search and, if Valgrind is installed, the
-//! instructions of the whole one. To compare with another commit, build this file there and set `FAULTLINE_BASELINE` to
+//! `cargo bench -p faultline-transactions` prints the least CPU time of each search and, if Valgrind is installed, its
+//! instructions. To compare with another commit, build this file there and set `FAULTLINE_BASELINE` to
 //! its executable.
 
 use faultline_scenario::catalogue::Catalogue;
@@ -21,6 +21,9 @@ const WORKLOADS: [(&str, &str); 5] = [
     ("1/2pc?participants=1&until=3s", "crash=1,delay=1,drop=1"),
     ("1/2pc?participants=1&until=3s", "crash=1,cut=1,drop=1"),
 ];
+/// One worker, and each of two.
+const SHARES: [Share; 3] = [Share::WHOLE, Share { number: 0, of: 2 }, Share { number: 1, of: 2 }];
+const TURNS: usize = 7;
 
 /// Runs one share of a search, and prints its runs and its CPU time in milliseconds (wall time outside Linux).
 fn search(link: &str, faults: &str, share: Share) {
@@ -43,12 +46,16 @@ fn runs_and_millis(executable: &Path, workload: (&str, &str), share: Share) -> (
     numbers.next().zip(numbers.next()).expect("the search finished")
 }
 
-fn instructions(executable: &Path, workload: (&str, &str)) -> Option<u64> {
+fn instructions(executable: &Path, workload: (&str, &str), share: Share) -> Option<u64> {
     let options = ["--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=/dev/null"];
     let mut valgrind = Command::new("valgrind");
-    let output = valgrind.args(options).arg(executable).args(arguments(workload, Share::WHOLE)).output().ok()?;
+    let output = valgrind.args(options).arg(executable).args(arguments(workload, share)).output().ok()?;
     let report = String::from_utf8(output.stderr).ok()?;
     report.lines().find_map(|line| line.split_once("refs:"))?.1.trim().replace(',', "").parse().ok()
+}
+
+fn cost([whole, one, other]: [u64; 3], unit: &str) -> String {
+    format!("{whole} {unit} (two workers: {} %)", 100 * one.max(other) / whole.max(1))
 }
 
 fn main() {
@@ -62,13 +69,19 @@ fn main() {
     let executables: Vec<_> = baseline.into_iter().chain([("current", env::current_exe().expect("a path"))]).collect();
     for workload @ (link, faults) in WORKLOADS {
         println!("{link} {faults}");
-        for (name, executable) in &executables {
-            let (runs, millis) = runs_and_millis(executable, workload, Share::WHOLE);
-            let slower = Share::among(2).map(|share| runs_and_millis(executable, workload, share).1).fold(0, u64::max);
-            let counted =
-                instructions(executable, workload).map(|count| format!(", {} M instructions", count / 1_000_000));
-            let (counted, percent) = (counted.unwrap_or_default(), 100 * slower / millis.max(1));
-            println!("  {name:<8} {runs} runs, {millis} ms{counted}; two workers: {percent} %");
+        let turn = |_| {
+            executables.iter().map(|(_, path)| SHARES.map(|share| runs_and_millis(path, workload, share))).collect()
+        };
+        let turns: Vec<Vec<_>> = (0..TURNS).map(turn).collect();
+        for (index, (name, executable)) in executables.iter().enumerate() {
+            let fastest = [0, 1, 2].map(|share| turns.iter().map(|turn| turn[index][share]).min().expect("a turn"));
+            print!("  {name:<8} {} runs, {}", fastest[0].0, cost(fastest.map(|(_, millis)| millis), "ms"));
+            match SHARES.map(|share| instructions(executable, workload, share)) {
+                [Some(whole), Some(one), Some(other)] => {
+                    println!(", {}", cost([whole, one, other].map(|count| count / 1_000_000), "M instructions"));
+                }
+                _ => println!(),
+            }
         }
     }
 }

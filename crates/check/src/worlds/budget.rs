@@ -1,5 +1,6 @@
 //! Fault budgets for model checking.
 
+use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::NodeId;
 
 /// A kind of fault.
@@ -60,7 +61,9 @@ pub(super) enum Target<'a> {
 impl Budget {
     /// These faults, and no more than `in_all` of them together. None if there are more than [`ALLOWANCES_MAX`].
     pub fn new(mut allowances: Vec<Allowance>, in_all: u8) -> Option<Budget> {
-        allowances.sort_by_key(|a| (a.node.is_none(), a.intervention.is_none(), a.node, a.allowed, a.intervention));
+        sort_by_key(&mut allowances, |a| {
+            (a.node.is_none(), a.intervention.is_none(), a.node, a.allowed, a.intervention)
+        });
         (allowances.len() <= ALLOWANCES_MAX).then_some(Budget { allowances, in_all })
     }
 

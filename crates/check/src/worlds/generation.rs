@@ -64,8 +64,8 @@ impl Generation {
         outline.load(row, |id| self.parts.get(id));
     }
 
-    pub fn restore(&self, world: &mut World, scope: Scope, row: &[u32]) -> Trace {
-        world.restore(scope, row, &|id| self.parts.get(id))
+    pub fn restore(&self, world: &mut World, scope: Scope, row: &[u32], trace: &mut Trace) {
+        world.restore(scope, row, &|id| self.parts.get(id), trace);
     }
 
     /// A world's row, given the row that it was restored from, if any.

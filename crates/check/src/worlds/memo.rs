@@ -10,7 +10,7 @@ use super::{Act, Worlds};
 use crate::intern::IdMap;
 use faultline_sim::network::NodeSet;
 use faultline_sim::parts::{Outline, Scope, TIME_WORDS};
-use faultline_sim::trace::{MessageIndex, NodeId};
+use faultline_sim::trace::{MessageIndex, NodeId, Trace};
 use faultline_sim::world::{Action, World};
 use smallvec::SmallVec;
 use std::sync::Arc;
@@ -23,6 +23,7 @@ const OBSERVATION_BYTES: usize = 120;
 /// Where time keeps advancing, only the latest changes recur. If no older one does during four times as many new ones, the
 /// memo is emptied and its generation ends, so that both stay in the processor's cache.
 const RECENT_CHANGES: usize = 64;
+const STALE_CHANGES: usize = 4 * RECENT_CHANGES;
 
 /// One thread's memo, with the world and the monitors that compute new entries.
 pub(super) struct Memo {
@@ -36,6 +37,8 @@ pub(super) struct Memo {
     observations: IdMap<SmallVec<[u32; 5]>, (u32, NodeSet)>,
     /// The number of changes when an old one last recurred.
     last_reuse: usize,
+    /// The traces of discarded changes, for their allocations.
+    spare_traces: Vec<Trace>,
     world: World,
     observer: Observer,
 }
@@ -80,9 +83,9 @@ pub(super) struct Successor {
 
 impl Memo {
     pub fn new(store: &StateStore) -> Memo {
-        let (known, changes, observations, observer) = Default::default();
+        let (known, changes, observations, spare_traces, observer) = Default::default();
         let (generation, world) = (store.generation(None), store.initial_world.clone());
-        Memo { generation, known, changes, observations, last_reuse: 0, world, observer }
+        Memo { generation, known, changes, observations, last_reuse: 0, spare_traces, world, observer }
     }
 
     pub fn bytes(&self) -> usize {
@@ -91,7 +94,7 @@ impl Memo {
 
     /// Makes room for a state's expansion. Returns a translation of its row if it is from an older generation.
     pub fn prepare(&mut self, store: &StateStore, row: &Row) -> Option<Row> {
-        let is_stale = self.changes.len() > self.last_reuse + 4 * RECENT_CHANGES;
+        let is_stale = self.changes.len() > self.last_reuse + STALE_CHANGES;
         let mut is_void = is_stale || self.bytes() > BYTES_MAX;
         if is_void || !Arc::ptr_eq(&self.generation, &row.generation) {
             let latest = store.generation(is_void.then_some(&self.generation));
@@ -100,7 +103,8 @@ impl Memo {
         }
         if is_void {
             self.known.clear();
-            self.changes.clear();
+            let wanted = STALE_CHANGES.saturating_sub(self.spare_traces.len());
+            self.spare_traces.extend(self.changes.drain(..).take(wanted).map(|change| change.log.trace));
             self.observations.clear();
             self.last_reuse = 0;
         }
@@ -180,8 +184,9 @@ impl<'a> Expansion<'a> {
     }
 
     fn execute(&mut self, scope: Scope, before: &[u32], act: Act, actor: Option<NodeId>) -> Option<usize> {
-        let Memo { generation, world, changes, .. } = &mut *self.memo;
-        let mut log = Log::new(generation.restore(world, scope, before), actor);
+        let Memo { generation, world, changes, spare_traces, .. } = &mut *self.memo;
+        let mut log = Log::new(spare_traces.pop().unwrap_or_default(), actor);
+        generation.restore(world, scope, before, &mut log.trace);
         let effects = self.worlds.apply(world, act, &mut log)?;
         world.discard_lost_messages();
         let keeps_message = act.message().is_some_and(|index| world.message_under_way(index).is_some());

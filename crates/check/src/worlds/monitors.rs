@@ -122,8 +122,7 @@ impl Log {
 
 impl Recorder for Log {
     fn message(&mut self, _index: MessageIndex, message: Message) {
-        // Nothing fills `ends` here, so its memory is freed while it is cheap to reuse.
-        self.trace.messages.push(Message { ends: Vec::new(), ..message });
+        self.trace.messages.push(message);
     }
 
     fn local(&mut self, _index: LocalIndex, local: Local) {
@@ -151,6 +150,7 @@ struct WorkingCopy {
     /// The interned monitor that it equals.
     id: u32,
     monitor: Box<dyn Monitor>,
+    is_reusable: bool,
     is_violated: bool,
     /// The action's latest output that was not [`MonitorOutput::Unchanged`].
     output: Option<MonitorOutput>,
@@ -163,16 +163,16 @@ impl Observer {
         self.load(store, before, outline);
         let read = self.replay(log);
         for (index, copy) in self.copies.iter_mut().enumerate() {
-            let (watched, output) = (store.monitor(copy.id), copy.output.take());
+            let (watched, output) = (store.monitor(copy.id), &copy.output);
             let status = output.as_ref().unwrap_or(&watched.status);
             let has_same_status = store.is_sharing() && (output.is_none() || *status == watched.status);
-            if has_same_status && copy.monitor.is_known_to_equal(&*watched.monitor) {
-                continue;
+            if !(has_same_status && copy.monitor.is_known_to_equal(&*watched.monitor)) {
+                encode(index, &*copy.monitor, status, &mut self.encoding);
+                if !has_same_status || *self.encoding != *watched.encoding {
+                    copy.id = Watched::intern(store, index, &*copy.monitor, status, &mut self.encoding);
+                }
             }
-            encode(index, &*copy.monitor, status, &mut self.encoding);
-            if !has_same_status || *self.encoding != *watched.encoding {
-                copy.id = Watched::intern(store, index, &*copy.monitor, status, &mut self.encoding);
-            }
+            copy.output = None;
         }
         let after = || self.copies.iter().map(|copy| copy.id);
         (if after().eq(before.iter().copied()) { monitors } else { store.monitors_id(after()) }, read)
@@ -180,10 +180,11 @@ impl Observer {
 
     fn load(&mut self, store: &StateStore, ids: &[u32], outline: &Outline) {
         for (index, &id) in ids.iter().enumerate() {
-            if self.copies.get(index).is_none_or(|copy| copy.id != id || !copy.monitor.is_fully_hashed()) {
+            if self.copies.get(index).is_none_or(|copy| copy.id != id || !copy.is_reusable) {
                 let Watched { monitor, status, .. } = store.monitor(id);
                 let is_violated = matches!(status, MonitorOutput::Broken(_));
-                put(&mut self.copies, index, WorkingCopy { id, monitor: monitor.cloned(), is_violated, output: None });
+                let (monitor, is_reusable) = (monitor.cloned(), monitor.is_fully_hashed());
+                put(&mut self.copies, index, WorkingCopy { id, monitor, is_reusable, is_violated, output: None });
             }
         }
         for (index, process) in outline.processes().enumerate() {

@@ -185,7 +185,7 @@ impl StateStore {
 
     pub fn world(&self, row: &Row) -> World {
         let mut world = self.initial_world.clone();
-        row.generation.restore(&mut world, Scope::All, &row.world);
+        row.generation.restore(&mut world, Scope::All, &row.world, &mut Trace::default());
         world
     }
 

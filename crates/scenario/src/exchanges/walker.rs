@@ -7,6 +7,7 @@ use super::step::{Cause, Extent, Step};
 use super::walk::Walk;
 use faultline_sim::network::NodeSet;
 use faultline_sim::recorder::Silent;
+use faultline_sim::sorted::sort_by;
 use faultline_sim::trace::{MessageIndex, NodeId};
 use faultline_sim::world::Action;
 
@@ -170,7 +171,7 @@ impl Walker<'_> {
     fn begin(&mut self) -> Option<(NodeId, Vec<MessageIndex>)> {
         let mut timers = timers(&self.walk);
         let mut kinds: Vec<&str> = timers.iter().map(|(kind, _)| *kind).collect();
-        kinds.sort_unstable();
+        sort_by(&mut kinds, Ord::cmp);
         kinds.dedup();
         kinds.extend(self.context.requests.iter().map(|request| request.key));
         let weighted = kinds.into_iter().flat_map(|kind| std::iter::repeat_n(kind, self.draws.weight(kind)));

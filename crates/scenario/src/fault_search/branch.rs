@@ -58,6 +58,8 @@ pub(super) struct Branch {
     pub untried: VecDeque<Candidate>,
     /// The length of the record at the fork.
     pub mark: Mark,
+    /// The depth of the visited states at the fork.
+    pub depth: usize,
     pub cycles: CycleDetector,
     stage: Stage,
     next: Next,
@@ -94,6 +96,7 @@ impl Branch {
             left,
             untried: VecDeque::new(),
             mark: Mark::default(),
+            depth: 0,
             cycles: CycleDetector::default(),
             stage: Stage::Between,
             gaps: 0,
@@ -103,7 +106,14 @@ impl Branch {
     }
 
     /// Forks the run with one more candidate; `None` if the budget does not allow it.
-    pub fn with(&mut self, candidate: Candidate, places: &Places, unsettled: &[bool], mark: Mark) -> Option<Branch> {
+    pub fn with(
+        &mut self,
+        candidate: Candidate,
+        places: &Places,
+        unsettled: &[bool],
+        mark: Mark,
+        depth: usize,
+    ) -> Option<Branch> {
         let left = match &candidate {
             Candidate::Inject(fault) => self.left.after(fault, &places.budget)?,
             Candidate::End(..) => self.left.clone(),
@@ -140,6 +150,7 @@ impl Branch {
             left,
             untried: VecDeque::new(),
             mark,
+            depth,
             cycles: CycleDetector::default(),
             stage,
             gaps: self.gaps,
@@ -236,16 +247,20 @@ impl Branch {
         }
     }
 
+    /// When the next event happens, unless the run ends.
+    pub fn next_instant(&self) -> Option<Instant> {
+        match self.next {
+            Next::Act(Act { at, .. }) | Next::Fault { at, .. } => Some(at),
+            Next::End(_) => None,
+        }
+    }
+
     /// Queues the candidates between two instants.
     pub fn between_instants(&mut self, places: &Places, from: Option<Instant>, record: &Record) {
         if !self.can_inject || self.is_closed() {
             return;
         }
         let now = self.driver.now();
-        let (next_at, ended) = match self.next {
-            Next::Act(Act { at, .. }) | Next::Fault { at, .. } => (at, false),
-            Next::End(_) => (self.driver.until(), true),
-        };
         let early = match from {
             Some(from) => now.max(from) + TICK,
             None if self.driver.steps() == 0 => now,
@@ -254,7 +269,7 @@ impl Branch {
         if early > self.driver.until() {
             return;
         }
-        let late = (!ended && next_at > early).then_some(next_at);
+        let late = self.next_instant().filter(|next| *next > early);
         for lasting in &self.lasting {
             if lasting.due.is_none_or(|due| early > due) {
                 self.untried.push_back(Candidate::End(lasting.fault, early));
@@ -324,7 +339,7 @@ impl Branch {
         if self.left.has(Kind::Intervention, &places.budget) { record.subjects() } else { Subjects::default() }
     }
 
-    /// Hashes everything that determines the rest of this subtree. The current time is included unless
+    /// Adds to a shape what else determines the rest of this subtree. The current time is included unless
     /// `is_time_invariant`.
     pub fn state(&self, shape: u64, is_time_invariant: bool) -> u64 {
         let now = self.driver.now();
@@ -341,9 +356,13 @@ impl Branch {
         hasher.finish()
     }
 
-    /// See [`cycles::shape`].
-    pub fn shape(&self) -> u64 {
-        cycles::shape(&self.driver, &self.watch, self.lasting.iter().any(|lasting| lasting.due.is_some()))
+    /// See [`cycles::shape_without_deadlines`].
+    pub fn shape_without_deadlines(&self) -> u64 {
+        cycles::shape_without_deadlines(
+            &self.driver,
+            &self.watch,
+            self.lasting.iter().any(|lasting| lasting.due.is_some()),
+        )
     }
 
     /// See [`cycles::can_repeat`]. A run that still has faults to inject must first reach the injection window.

@@ -3,6 +3,7 @@
 use crate::parsing::{Piece, Read};
 use faultline_protocol::Protocol;
 use faultline_sim::fault::Fault;
+use faultline_sim::sorted::sort_by_key;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
@@ -169,7 +170,7 @@ impl Remaining {
 impl Budget {
     /// These allowances, with at most `in_all` faults per run.
     pub fn new(mut allowances: Vec<Allowance>, in_all: u8) -> Budget {
-        allowances.sort_by_key(|a| (a.node.is_none(), a.intervention.is_none(), a.node, a.kind, a.intervention));
+        sort_by_key(&mut allowances, |a| (a.node.is_none(), a.intervention.is_none(), a.node, a.kind, a.intervention));
         let sum = allowances.iter().fold(0u8, |sum, allowance| sum.saturating_add(allowance.most));
         Budget { allowances, in_all: in_all.min(sum).min(FAULTS_IN_ALL_MAX) }
     }

@@ -25,11 +25,16 @@ impl CycleDetector {
     }
 }
 
-/// Hashes the world, driver and monitor state, with relative times. See [`Driver::shape_holding`].
-pub(super) fn shape(driver: &Driver, watch: &Watch, holds_messages: bool) -> u64 {
+/// Hashes the world, driver and monitor state, with relative times. See [`Driver::shape`].
+pub(super) fn shape(driver: &Driver, watch: &Watch) -> u64 {
+    shape_without_deadlines(driver, watch, false) ^ driver.deadlines_hash()
+}
+
+/// See [`Driver::shape_without_deadlines`].
+pub(super) fn shape_without_deadlines(driver: &Driver, watch: &Watch, holds_messages: bool) -> u64 {
     let mut hasher = Hasher::fast();
     watch.hash_into(&mut hasher);
-    hasher.number(driver.shape_holding(holds_messages)).finish()
+    hasher.number(driver.shape_without_deadlines(holds_messages)).finish()
 }
 
 /// Whether a repeated state implies a cycle: the run uses no random values and has no pending fault.

@@ -131,7 +131,7 @@ impl Trial {
                 return (self.never || ending == Ending::Quiescent) && !watch.pending_since(usize::MAX).is_empty();
             }
             if may_cycle && cycles::can_repeat(&driver) && cycles::is_between_instants(&driver) {
-                let again = cycles.again(cycles::shape(&driver, &watch, false), record.steps());
+                let again = cycles.again(cycles::shape(&driver, &watch), record.steps());
                 if let Some(since) = again {
                     return !watch.pending_since(since).is_empty();
                 }

@@ -106,6 +106,11 @@ impl Places {
         faults
     }
 
+    /// Whether a candidate within this budget may be sized by the [`deadlines`].
+    pub fn reads_deadlines(&self, left: &Remaining) -> bool {
+        left.has(Kind::ClockJump, &self.budget) || left.has(Kind::Delay, &self.budget)
+    }
+
     /// The faults for a message that is about to be sent.
     pub fn on_message(&self, message: MessageName, connected: bool, driver: &Driver, left: &Remaining) -> Vec<Fault> {
         let allows = |kind| left.has(kind, &self.budget);

@@ -4,7 +4,7 @@ use super::branch::{Advance, Branch};
 use super::found::{Found, Trial};
 use super::places::Places;
 use super::sharing;
-use super::visited::Visited;
+use super::visited::{StateKey, Visited};
 use super::watch::{Mark, Record, Watch};
 use super::{Progress, SearchParameters, SearchStatus, StopCondition};
 use faultline_sim::driver::{Driver, Limits};
@@ -29,6 +29,8 @@ pub struct Search {
     visited: Visited,
     /// Whether a state has the same future at whatever instant it is reached.
     is_time_invariant: bool,
+    /// Whether every timer counts as active. Deadlines decide which actions a scenario can run ahead of their turn.
+    keeps_deadlines: bool,
     /// For each property, whether it is still searched for.
     unsettled: Vec<bool>,
     found: Vec<Found>,
@@ -54,6 +56,7 @@ impl Search {
             record: Record::default(),
             visited: Visited::default(),
             is_time_invariant: !drifts && !protocol.depends_on_clocks(&ask.scenario.values),
+            keeps_deadlines: ask.scenario.faults.iter().any(|fault| matches!(fault, Fault::First { .. })),
             found: Vec::new(),
             found_at: Vec::new(),
             progress: Progress {
@@ -154,10 +157,10 @@ impl Search {
             let first = self.progress.place >> FIRST_FAULT_SHIFT;
             let unit = sharing::unit(&candidate, added, self.progress.depth, first, self.record.trace());
             if unit.is_some_and(|unit| !self.ask.share.has(unit)) {
-                return;
+                return self.visited.keep_deadlines(&branch.driver);
             }
             let mark = self.record.mark();
-            if let Some(next) = branch.with(candidate, &self.places, &self.unsettled, mark) {
+            if let Some(next) = branch.with(candidate, &self.places, &self.unsettled, mark, self.visited.depth()) {
                 self.progress.candidates += 1;
                 self.progress.runs += 1;
                 self.branches.push(next);
@@ -182,11 +185,16 @@ impl Search {
     fn on_instant_boundary(&mut self) {
         let Some(branch) = self.branches.last_mut() else { return };
         if self.ask.merging {
-            let (shape, now) = (branch.shape(), branch.driver.now());
+            let (shape, now) = (branch.shape_without_deadlines(), branch.driver.now());
             // The time still matters if the run must close a cycle to violate a property, or wait for the window.
             let is_time_invariant =
                 self.is_time_invariant && !branch.watch.is_pending() && self.ask.from.is_none_or(|from| now > from);
-            let is_new = self.visited.insert(branch.state(shape, is_time_invariant), now);
+            let (state, deadlines) = (branch.state(shape, is_time_invariant), branch.driver.deadlines_hash());
+            let needs_deadlines =
+                !is_time_invariant || self.keeps_deadlines || self.places.reads_deadlines(&branch.left);
+            let key = StateKey { exact: state ^ deadlines, without_deadlines: (!needs_deadlines).then_some(state) };
+            let is_new = self.visited.insert(&key, &branch.driver, branch.next_instant().unwrap_or(now));
+            let shape = shape ^ deadlines;
             let repeats_since = match is_new {
                 true => branch.cycles.again(shape, self.record.steps()),
                 false => branch.cycles.first_visit(shape),
@@ -210,7 +218,7 @@ impl Search {
         for place in self.branches.last().map_or_else(Vec::new, |branch| branch.watch.pending_since(since)) {
             self.on_violation(place);
         }
-        self.backtrack();
+        self.end_run();
     }
 
     fn on_run_end(&mut self, ending: Ending) {
@@ -223,6 +231,14 @@ impl Search {
             self.progress.cut += 1;
             self.progress.open.extend(pending);
         }
+        self.end_run();
+    }
+
+    /// Backtracks from a run that has not merged with another.
+    fn end_run(&mut self) {
+        if let Some(branch) = self.branches.last() {
+            self.visited.keep_deadlines(&branch.driver);
+        }
         self.backtrack();
     }
 
@@ -230,6 +246,7 @@ impl Search {
     fn backtrack(&mut self) {
         if let Some(branch) = self.branches.pop() {
             self.record.cut_back(branch.mark);
+            self.visited.backtrack(branch.depth);
         }
     }
 
@@ -283,62 +300,4 @@ impl Search {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::catalogue::Catalogue;
-    use crate::fault_search::{Budget, Kind};
-    use crate::link::Link;
-    use faultline_catalogue::CATALOGUE;
-    use faultline_sim::node::Node;
-    use faultline_sim::recorder::Recorder;
-    use faultline_sim::trace::Step;
-    use std::sync::Arc;
-
-    struct Steps(Vec<Step>);
-
-    impl Recorder for Steps {
-        fn step(&mut self, step: Step, _nodes: &[Arc<dyn Node>]) {
-            self.0.push(step);
-        }
-    }
-
-    /// A run's remaining steps, and its final state.
-    fn finished(mut driver: Driver) -> (Vec<Step>, u64) {
-        let mut steps = Steps(Vec::new());
-        while driver.advance(&mut steps).is_none() {}
-        (steps.0, driver.world().fingerprint())
-    }
-
-    /// A forked run equals a fresh run of the same fault list, step for step.
-    #[test]
-    fn a_forked_run_equals_a_fresh_run_of_its_faults() {
-        for (link, kinds, in_all) in [
-            ("1/2pc?participants=2&until=3s", &Kind::ALL[..], 1),
-            ("1/2pc?participants=1&until=2s&latency-model=uniform", &Kind::ALL[..6], 2),
-            ("1/3pc?participants=2&until=8s&termination=on&crash=c@5ms", &Kind::ALL[..9], 1),
-        ] {
-            let link = Link::read(link, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-            let budget = Budget::up_to(in_all, kinds);
-            let mut search = Search::new(SearchParameters {
-                budget,
-                aim: StopCondition::Each,
-                merging: false,
-                ..SearchParameters::of(link.scenario)
-            });
-            let (topology, seed, until) =
-                (search.trial.topology().clone(), search.ask.scenario.seed, search.trial.until());
-            let mut runs = 0;
-            while search.progress.standing == SearchStatus::Searching && search.progress.runs < 1_500 {
-                let depth = search.branches.len();
-                search.step();
-                let Some(forked) = search.branches.last().filter(|_| search.branches.len() > depth) else { continue };
-                let fresh = Driver::new(&topology, seed, forked.driver.faults(), until, Limits::default());
-                let (rest, state) = finished(forked.driver.clone());
-                let steps = [&search.record.trace().steps[..], &rest].concat();
-                assert_eq!((steps, state), finished(fresh), "{:?}", forked.driver.faults());
-                runs += 1;
-            }
-            assert!(runs > 300, "{runs}");
-        }
-    }
-}
+mod tests;

@@ -44,7 +44,9 @@ impl Watch {
             monitor: watched.monitor.cloned(),
             pending: watched.pending,
         };
-        Watch(wanted.map(fork).collect())
+        let mut forked = Vec::with_capacity(self.0.len());
+        forked.extend(wanted.map(fork));
+        Watch(forked)
     }
 
     /// Stops checking a property on this run.

@@ -4,9 +4,13 @@ use super::{Driver, Phase};
 use crate::calls::relative_to_awaited;
 use crate::fault::{Fault, Place};
 use crate::fingerprint::{Hasher, hash_into, mix};
+use crate::identity::{Deadlines, hash_node};
 use crate::name::{CounterKey, Moment, Purpose};
+use crate::node::Node;
+use crate::relative::is_relative;
 use crate::time::Instant;
-use crate::world::{Action, World};
+use crate::trace::LocalIndex;
+use crate::world::{Action, NodeRuntime, World};
 
 impl Driver {
     /// Hashes everything that determines the rest of the run, except the current time and the horizon. Times are
@@ -16,12 +20,30 @@ impl Driver {
     /// Pending faults are included. Name counters are included only where random values or pending faults depend on
     /// them.
     pub fn shape(&self) -> u64 {
-        self.shape_holding(false)
+        self.shape_without_deadlines(false) ^ self.deadlines_hash()
     }
 
-    /// The same hash. With `holds_messages` it omits the arrival times that are beyond the horizon: a search holds a
-    /// message there until it chooses its real arrival time. Such a hash does not show a cycle.
-    pub fn shape_holding(&self, holds_messages: bool) -> u64 {
+    /// The timers that are set, each with its due time. States with the same shape list them in the same order.
+    pub fn timers(&self) -> impl Iterator<Item = (LocalIndex, Instant)> {
+        let timers = self.world.runtimes.iter().flat_map(|runtime| runtime.timers.values());
+        timers.map(|timer| (timer.index, timer.due.at))
+    }
+
+    /// Hashes the time that is left on each timer.
+    pub fn deadlines_hash(&self) -> u64 {
+        let (now, mut hash) = (self.world.now, 0);
+        for runtime in &self.world.runtimes {
+            for timer in runtime.timers.values() {
+                let local = timer.local_due.since(runtime.clock.monotonic(now));
+                hash = mix(mix(hash ^ local.as_micros()) ^ timer.due.at.since(now).as_micros());
+            }
+        }
+        hash
+    }
+
+    /// The shape without the timers' deadlines. With `holds_messages` it also omits the arrival times that are beyond the
+    /// horizon: a search holds a message there until it chooses its real arrival time. Such a hash does not show a cycle.
+    pub fn shape_without_deadlines(&self, holds_messages: bool) -> u64 {
         let mut hasher = Hasher::fast();
         let held_after = holds_messages.then_some(self.until);
         relative_to_awaited(&self.world.nodes, || self.world.hash_timing(held_after, &mut hasher));
@@ -95,21 +117,27 @@ fn hash_fault_end(fault: &Fault, hasher: &mut Hasher) {
     }
 }
 
+/// A node's hash, and whether it stays the same for as long as the node does.
+fn node_shape(runtime: &NodeRuntime, node: &dyn Node, now: Instant) -> (u64, bool) {
+    let mut hasher = Hasher::fast();
+    let is_relative = is_relative(|| hash_node(runtime, node, now, Deadlines::Omitted, &mut hasher));
+    hasher.number((runtime.uncovered.len() as u64) << 1 | u64::from(runtime.last_record.is_some()));
+    (hasher.number(runtime.inbox.len() as u64).finish(), !is_relative && runtime.clock.rate_error_ppm() == 0)
+}
+
 impl World {
     fn draws(&self) -> bool {
         self.network.draws() || !self.runtimes.iter().all(|runtime| runtime.fsync.is_fixed())
     }
 
-    /// Hashes node states, connections and the event queue with its order and times.
+    /// Hashes node states, connections and the event queue with its order and times, except those of timers.
     fn hash_timing(&self, held_after: Option<Instant>, hasher: &mut Hasher) {
         let ordinals = self.draws();
-        self.hash_nodes(hasher);
         self.hash_connections(hasher);
         self.network.hash_into(hasher);
         self.network.hash_timing(self.now, hasher);
-        for runtime in &self.runtimes {
-            hasher.number((runtime.uncovered.len() as u64) << 1 | u64::from(runtime.last_record.is_some()));
-            hasher.number(runtime.inbox.len() as u64);
+        for (runtime, node) in self.runtimes.iter().zip(&self.nodes) {
+            hasher.number(runtime.cached_hash(|| node_shape(runtime, &**node, self.now)));
             // A paused node handles its whole inbox when it resumes, so only the order of arrival matters.
             let mut previous = Instant::START;
             for (due, action) in &runtime.inbox {
@@ -118,7 +146,7 @@ impl World {
                 self.hash_flight(*action, hasher);
             }
         }
-        for (due, action) in &self.event_queue {
+        for (due, action) in self.event_queue.iter().filter(|(_, action)| !matches!(action, Action::Fire { .. })) {
             let is_held = matches!(action, Action::Deliver(_)) && held_after.is_some_and(|horizon| due.at > horizon);
             // Relative to itself it is due now, which nothing else is between two instants.
             due.hash_into(if is_held { due.at } else { self.now }, ordinals, hasher);

@@ -102,7 +102,7 @@ impl World {
     }
 
     fn node_id(&self, node: NodeId, trace: &Trace, before: Option<(u32, &Part)>, number: &mut Number) -> u32 {
-        let (process, runtime) = (&self.nodes[node.index()], &self.runtimes[node.index()]);
+        let (process, runtime) = (&self.nodes[node.index()], &*self.runtimes[node.index()]);
         let events = self
             .events(|due, action| due.node() == node && !matches!(action, Action::Deliver(_) | Action::Break { .. }));
         let outgoing = self.network.channels.iter().filter(|((from, _), _)| *from == node);

@@ -14,7 +14,7 @@ use crate::relative::Relative;
 use crate::renaming::Renaming;
 use crate::time::Instant;
 use crate::trace::{FaultIndex, MessageIndex, NodeId};
-use crate::untimed::{TimerRule, choose_among};
+use crate::untimed::{TimerRule, choose_among, waits};
 use crate::world::{Action, Due, Flight, NodeRuntime};
 use smallvec::SmallVec;
 use std::sync::Arc;
@@ -54,16 +54,22 @@ impl<'a> Outline<'a> {
 
     /// See [`World::choices`](crate::world::World::choices).
     pub fn choices(&self, rule: TimerRule) -> Vec<Action> {
+        let events =
+            || self.node_parts().flat_map(|node| &node.events[..]).chain(&self.parts[self.nodes].network().events);
+        let starting = starting(events().map(|(_, action)| action));
         let mut queued: SmallVec<[(&Due, Action); 16]> = SmallVec::new();
-        for events in self.node_parts().map(|node| &node.events[..]).chain([&*self.parts[self.nodes].network().events])
-        {
-            queued.extend(events.iter().map(|(due, action)| (due, *action)));
-        }
-        let starting = starting(queued.iter().map(|(_, action)| action));
+        let offer = |queued: &mut SmallVec<_>, due, action| {
+            if self.is_enabled(due, action, starting) {
+                queued.push((due, action));
+            }
+        };
         for (index, message) in (0..).zip(self.messages()) {
-            queued.extend(message.message().deliveries.iter().map(|due| (due, Action::Deliver(index))));
+            message.message().deliveries.iter().for_each(|due| offer(&mut queued, due, Action::Deliver(index)));
         }
-        queued.retain(|(due, action)| self.is_enabled(due, *action, starting));
+        // Most events are timers that wait for these messages. Leaving them out saves checking and sorting them.
+        let has_messages = !queued.is_empty();
+        let candidates = events().filter(|(_, action)| !(has_messages && waits(*action, rule)));
+        candidates.for_each(|(due, action)| offer(&mut queued, due, *action));
         queued.sort_unstable_by_key(|(due, _)| *due);
         choose_among(queued.iter().map(|(due, action)| (due.at, *action)), rule)
     }

@@ -4,13 +4,14 @@
 use crate::bookkeeping;
 use crate::clock::Clock;
 use crate::fingerprint::{Hasher, encoded, mix};
-use crate::identity::{hash_message, hash_node};
+use crate::identity::{Deadlines, hash_message, hash_node};
 use crate::name::MessageName;
 use crate::network::Channel;
 use crate::node::Node;
 use crate::relative::{Relative, collected};
 use crate::renaming::Renaming;
 use crate::role::Effect;
+use crate::sorted::{sort_by, sort_by_key};
 use crate::time::Instant;
 use crate::trace::NodeId;
 use crate::world::{Action, Due, Flight, NodeRuntime};
@@ -31,7 +32,7 @@ pub(super) struct Term {
 
 impl Term {
     pub fn new(bytes: &[u8], relatives: &[Relative]) -> Term {
-        Term { hash: Hasher::keyed(0).bytes(bytes).finish(), relatives: relatives.into() }
+        Term { hash: Hasher::fast().bytes(bytes).finish(), relatives: relatives.into() }
     }
 
     pub fn value(&self, resolve: impl Fn(Relative) -> u64) -> u64 {
@@ -58,14 +59,15 @@ impl Identity {
 
     pub fn of_node(node: NodeState, renaming: &Renaming) -> Identity {
         Identity::of(|hasher| {
-            hash_node(node.runtime, node.process, Instant::START, hasher.bytes(&[1, renaming.of(node.id).0]));
+            hasher.bytes(&[1, renaming.of(node.id).0]);
+            hash_node(node.runtime, node.process, Instant::START, Deadlines::Included, hasher);
             let channels = node.channels.iter().map(|(to, channel)| (*to, u8::from(channel.held_since.is_some())));
             let closed = node.events.iter().filter_map(|(_, action)| match action {
                 Action::Disconnect { peer, .. } => Some((*peer, 2)),
                 _ => None,
             });
             let mut peers: Vec<[u8; 2]> = channels.chain(closed).map(|(to, is)| [renaming.of(to).0, is]).collect();
-            peers.sort_unstable();
+            sort_by(&mut peers, Ord::cmp);
             hasher.number(peers.len() as u64).bytes(peers.as_flattened());
         })
     }
@@ -100,6 +102,6 @@ fn rename_receivers(effects: &mut [Effect], renaming: &Renaming) {
     }
     let receiver = |effect: &Effect| if let Effect::Send { to, .. } = effect { Some(*to) } else { None };
     for sends in effects.split_mut(|effect| receiver(effect).is_none()) {
-        sends.sort_by_key(receiver);
+        sort_by_key(sends, receiver);
     }
 }

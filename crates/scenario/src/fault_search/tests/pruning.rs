@@ -66,6 +66,7 @@ fn shares_find_the_same_counterexamples_as_one_search() {
         ("1/3pc?participants=2&until=8s&decision-retry=10s", "crash,drop", 2),
         ("1/2pc?participants=2&until=3s&mistake=reopen-after-abort&refuse=p2", "drop=1,twice=1", 2),
         ("1/2pc?participants=2&until=3s&mistake=reply-before-fsync", "power=1,restart=1,drop=1", 3),
+        ("1/3pc?participants=2&until=8s&termination=on", "cut=1,drop=1", 2),
     ] {
         let ask = of_all_properties(link, faults, at_most);
         let account = |share| {
