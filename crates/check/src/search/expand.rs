@@ -67,11 +67,11 @@ impl<M: Model> Search<'_, M> {
     /// Expands a batch on this thread, inserting successors as it goes.
     pub(super) fn expand_sequential(&mut self, batch: Vec<Block<M::State>>) {
         let (needs, evaluator, sharding) = (self.needs(), self.evaluator.clone(), self.sharding);
-        let (mut actions, mut found, mut decided) = (Vec::new(), Vec::new(), Vec::new());
+        let (actions, found, decided) = (&mut self.actions, &mut self.candidates, &mut Vec::new());
         let mut new_states = std::mem::take(&mut self.new_states);
         for block in &batch {
             for position in 0..block.states.len() {
-                self.generated += expand(&evaluator, needs, block, position, &mut actions, &mut decided, |candidate| {
+                self.generated += expand(&evaluator, needs, block, position, actions, decided, |candidate| {
                     found.push(candidate);
                 });
                 if found.len() < PREFETCH_BATCH && position + 1 < block.states.len() {
@@ -97,7 +97,7 @@ impl<M: Model> Search<'_, M> {
         self.enqueue(&mut new_states);
         batch.into_iter().for_each(|block| new_states.reuse(block));
         self.new_states = new_states;
-        self.decided.extend(decided);
+        self.decided.append(decided);
     }
 }
 

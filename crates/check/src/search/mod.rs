@@ -30,7 +30,7 @@ use super::model::Model;
 use super::model::StateProperty;
 use super::property::PropertyKind;
 use evaluator::Evaluator;
-use expand::{Arrival, Decided, Next};
+use expand::{Arrival, Candidate, Decided, Next};
 use graph::Graph;
 use model_ref::ModelRef;
 use new_states::NewStates;
@@ -146,6 +146,8 @@ pub struct Search<'m, M: Model> {
     decided: Vec<Decided>,
     /// Buffers reused across batches, for sequential and parallel expansion.
     new_states: NewStates<M::State>,
+    actions: Vec<M::Action>,
+    candidates: Vec<Candidate<M>>,
     results: Vec<BlockResults<M>>,
     end: Option<End>,
 }
@@ -189,6 +191,8 @@ impl<'m, M: Model> Search<'m, M> {
             graph: eventually.then(Graph::default),
             decided: Vec::new(),
             new_states: NewStates::default(),
+            actions: Vec::new(),
+            candidates: Vec::new(),
             results: Vec::new(),
             end: None,
             options,
@@ -208,7 +212,7 @@ impl<'m, M: Model> Search<'m, M> {
         search.begin_level();
         search.initial = search.queue.end();
         search.memory_peak = search.memory_bytes();
-        search.end = search.end.or_else(|| search.limit());
+        search.end = search.end.or_else(|| search.limit(search.memory_peak));
         search
     }
 
@@ -248,8 +252,9 @@ impl<'m, M: Model> Search<'m, M> {
         if let Some(walks) = self.walks.as_mut().filter(|_| is_large && self.end.is_none()) {
             walks.take(&self.evaluator, self.generated - generated_before);
         }
-        self.memory_peak = self.memory_peak.max(self.memory_bytes());
-        self.end = self.end.or_else(|| self.limit());
+        let memory_bytes = self.memory_bytes();
+        self.memory_peak = self.memory_peak.max(memory_bytes);
+        self.end = self.end.or_else(|| self.limit(memory_bytes));
         self.end.is_none()
     }
 
@@ -346,14 +351,14 @@ impl<'m, M: Model> Search<'m, M> {
     }
 
     /// The reason to stop now, if there is one.
-    fn limit(&self) -> Option<End> {
+    fn limit(&self, memory_bytes: u64) -> Option<End> {
         let decided = (0..self.witnesses.len()).all(|position| self.is_decided(position)) && !self.witnesses.is_empty();
         let growing = || self.shards.iter().map(|shard| shard.bytes().1).sum::<u64>();
         if decided {
             Some(End::Decided)
         } else if self.begins && self.depth >= self.options.depth_max {
             Some(End::Depth)
-        } else if self.memory_bytes() + growing() > self.options.memory_bytes_max {
+        } else if memory_bytes + growing() > self.options.memory_bytes_max {
             Some(End::Memory)
         } else {
             self.shards.iter().any(Shard::is_full).then_some(End::States)

@@ -46,7 +46,8 @@ impl<S> Queue<S> {
                 self.capacity += block.states.capacity();
             }
             None => {
-                if states.len() < states.capacity() / 2 {
+                // A narrow search has one block per level, which is recycled.
+                if states.len() < states.capacity() / 2 && !self.blocks.is_empty() {
                     states.shrink_to_fit();
                 }
                 self.capacity += states.capacity();

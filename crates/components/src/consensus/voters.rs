@@ -41,9 +41,8 @@ impl Voters {
                 () => Tally::Pending,
             }
         };
-        let all: Vec<Tally> = self.groups().map(result).collect();
-        let first = |tally| all.iter().copied().find(|result| *result == tally);
-        first(Tally::Lost).or(first(Tally::Pending)).unwrap_or(Tally::Won)
+        let worse = |one, other| if one == Tally::Lost || other == Tally::Won { one } else { other };
+        self.groups().map(result).fold(Tally::Won, worse)
     }
 
     /// The highest value, such as a matchIndex, that a quorum has reached.

@@ -2,6 +2,7 @@
 
 use faultline_components::consensus::{Counter, Members, Request};
 use faultline_protocol::prelude::*;
+use std::sync::Arc;
 
 /// An entry's term and index. Two logs that contain the same ID are identical up to it (Log Matching). The ordering is
 /// the up-to-date rule of elections: the higher term wins, then the longer log.
@@ -43,7 +44,8 @@ pub struct Snapshot {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Log {
     pub snapshot: Snapshot,
-    entries: Vec<Entry>,
+    /// Shared, because searches copy a server at every step, and few steps append.
+    entries: Arc<Vec<Entry>>,
 }
 
 impl Log {
@@ -101,14 +103,15 @@ impl Log {
 
     /// Truncates the log at `first` and appends `entries`.
     pub fn replace(&mut self, first: u32, entries: &[Entry]) {
-        self.entries.truncate(first.saturating_sub(self.snapshot.last.index + 1) as usize);
-        self.entries.extend(entries);
+        let own = Arc::make_mut(&mut self.entries);
+        own.truncate(first.saturating_sub(self.snapshot.last.index + 1) as usize);
+        own.extend(entries);
     }
 
     /// Installs a snapshot. Later entries are retained only if the log contains the snapshot's last entry.
     pub fn begin_with(&mut self, snapshot: &Snapshot) {
         let last = snapshot.last;
-        self.entries = if self.has(last) { self.from(last.index + 1, u32::MAX) } else { Vec::new() };
+        self.entries = Arc::new(if self.has(last) { self.from(last.index + 1, u32::MAX) } else { Vec::new() });
         self.snapshot = snapshot.clone();
     }
 

@@ -110,9 +110,14 @@ fn current_server<'a>(view: &View<'a>) -> Option<(&'a Server, &'a Disk)> {
     Some((server?, disk))
 }
 
+/// Like [`current_server`], but only after an event: applying its effects changes neither.
+fn changed_server<'a>(view: &View<'a>) -> Option<(&'a Server, &'a Disk)> {
+    view.step.kind.is_event().then(|| current_server(view))?
+}
+
 /// `leaders` is the leader of each term.
 fn election_safety(leaders: &mut SortedMap<u32, NodeId>, view: &View) -> MonitorOutput {
-    let Some((server, _)) = current_server(view).filter(|(server, _)| server.leadership().is_some()) else {
+    let Some((server, _)) = changed_server(view).filter(|(server, _)| server.leadership().is_some()) else {
         return MonitorOutput::Unchanged;
     };
     let (me, term) = (view.step.node, server.term());
@@ -179,7 +184,7 @@ impl Committed {
 }
 
 fn leader_completeness(seen: &mut Committed, view: &View) -> MonitorOutput {
-    let Some((server, disk)) = current_server(view) else { return MonitorOutput::Unchanged };
+    let Some((server, disk)) = changed_server(view) else { return MonitorOutput::Unchanged };
     let (me, last, known) = (view.step.node, disk.log.last(), seen.entries.len());
     let mut missing = seen.record(&server.written.log, server.commit, server.term());
     if last.term == disk.term && last.term > 0 {
@@ -221,7 +226,7 @@ struct Applied {
 }
 
 fn state_machine_safety(seen: &mut Applied, view: &View) -> MonitorOutput {
-    let Some((server, _)) = current_server(view) else { return MonitorOutput::Unchanged };
+    let Some((server, _)) = changed_server(view) else { return MonitorOutput::Unchanged };
     let me = view.step.node;
     let before = seen.servers.insert(me, server.applied).unwrap_or(0).min(server.applied);
     for index in before + 1..=server.applied {
@@ -292,6 +297,9 @@ fn monotonic_terms((): &mut (), view: &View) -> MonitorOutput {
 
 /// `healthy` is each server's term, and whether it is a leader with a quorum.
 fn leader_stability(healthy: &mut SortedMap<NodeId, (u32, bool)>, view: &View) -> MonitorOutput {
+    if !view.step.kind.is_event() {
+        return MonitorOutput::Unchanged;
+    }
     let me = view.step.node;
     let Some((server, _)) = current_server(view) else {
         // A crash doesn't count as being deposed.
