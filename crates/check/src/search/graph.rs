@@ -9,12 +9,15 @@ use super::shard::StateId;
 const NO_PARENT: u32 = u32::MAX;
 /// Set in an edge's target if the transition is a fault.
 const FAULT: u32 = 1 << 31;
+/// Actions are numbered in 16 bits, so offsets within a group of this many states fit in 32.
+const GROUP_STATES: usize = 256;
 
 /// The transition graph, in compressed sparse row form.
 #[derive(Default)]
 pub(super) struct Graph {
-    /// The offset of each expanded state's edges.
-    starts: Vec<u64>,
+    /// The offset of each expanded state's edges, from that of its group's first state, which `group_starts` has.
+    starts: Vec<u32>,
+    group_starts: Vec<usize>,
     /// Edge targets: [`StateId`]s during the search, BFS positions after [`Graph::settle`].
     targets: Vec<u32>,
     settled: bool,
@@ -63,15 +66,19 @@ impl Graph {
 
     /// Extends the offsets to cover this many states.
     fn start(&mut self, states: usize) {
-        if let Some(more @ 1..) = states.checked_sub(self.starts.len()) {
-            reserve(&mut self.starts, more);
-            self.starts.resize(states, self.targets.len() as u64);
+        for state in self.starts.len()..states {
+            if state.is_multiple_of(GROUP_STATES) {
+                self.group_starts.push(self.targets.len());
+            }
+            reserve(&mut self.starts, 1);
+            self.starts.push((self.targets.len() - self.group_starts[state / GROUP_STATES]) as u32);
         }
     }
 
     pub fn bytes(&self) -> u64 {
         let edges = self.targets.capacity() * size_of::<u32>() + self.actions.capacity() * size_of::<u16>();
-        (self.starts.capacity() * size_of::<u64>() + edges + self.truths.capacity() * size_of::<u32>()) as u64
+        let states = (self.starts.capacity() + self.truths.capacity()) * size_of::<u32>();
+        (states + edges + self.group_starts.capacity() * size_of::<usize>()) as u64
     }
 
     /// The nearest trap for the property with this bit; none if the property holds. The first `initial` states are the
@@ -94,7 +101,8 @@ impl Graph {
     }
 
     fn edges(&self, state: u32) -> std::ops::Range<usize> {
-        self.starts[state as usize] as usize..self.starts[state as usize + 1] as usize
+        let start = |state: usize| self.group_starts[state / GROUP_STATES] + self.starts[state] as usize;
+        start(state as usize)..start(state as usize + 1)
     }
 
     /// The states reachable, faults included, without passing a goal state (all of them if `bit` is 0), in BFS order,
