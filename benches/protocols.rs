@@ -9,7 +9,7 @@ use faultline::check::worlds::TimerRule;
 use faultline::protocols::CATALOGUE;
 use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::link::Link;
-use faultline::scenario::order_search::CheckRequest;
+use faultline::search::model_check::CheckRequest;
 use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;

@@ -8,7 +8,8 @@ use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::link::Link;
 use faultline::scenario::run::Run;
 use faultline::scenario::wire::WireRun;
-use faultline::scenario::{fault_search, order_search};
+use faultline::search::fault_injection;
+use faultline::search::model_check;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs;
@@ -213,8 +214,9 @@ fn searching_for_a_property_that_is_not_guaranteed_is_an_error() {
     }
     let asked = link("1/load-balancer?algorithm=round-robin");
     let properties = || vec!["least-busy".to_owned()];
-    let explored = fault_search::SearchRequest { properties: properties(), ..fault_search::SearchRequest::of(&asked) };
-    let checked = order_search::CheckRequest { properties: properties(), ..order_search::CheckRequest::of(&asked) };
+    let explored =
+        fault_injection::SearchRequest { properties: properties(), ..fault_injection::SearchRequest::of(&asked) };
+    let checked = model_check::CheckRequest { properties: properties(), ..model_check::CheckRequest::of(&asked) };
     for bad in [explored.ask(Catalogue(CATALOGUE)).err(), checked.ask(Catalogue(CATALOGUE)).err()] {
         let sentence = bad.unwrap().sentence();
         assert!(sentence.en.contains(expected) && sentence.zh.contains("不保证该性质"), "{sentence}");

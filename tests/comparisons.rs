@@ -5,10 +5,10 @@ use faultline::command;
 use faultline::protocols::comparison::{Column, Comparison};
 use faultline::protocols::{CATALOGUE, COMPARISONS};
 use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::comparison_table::{Tabulation, figure, link};
 use faultline::scenario::link::Link;
 use faultline::scenario::run::Run;
-use faultline::scenario::share::Share;
+use faultline::search::comparison_table::{Tabulation, figure, link};
+use faultline::search::share::Share;
 use std::fs;
 use std::path::PathBuf;
 

@@ -7,9 +7,9 @@ use std::path::{Path, PathBuf};
 
 /// The line limit for a source file, excluding its tests, and the crates that it applies to.
 const LINES_MAX: usize = 450;
-const SHORT: [&str; 14] = [
+const SHORT: [&str; 16] = [
     "sim", "lang", "program", "check", "models", "scenario", "index", "picture", "export", "worker", "state", "site",
-    "cli", "history",
+    "cli", "history", "search", "shop",
 ];
 
 /// Whether a file belongs to one of these crates.

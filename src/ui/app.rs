@@ -149,7 +149,7 @@ fn title(state: &State) -> String {
     let question = match &state.place {
         Place::Scenario => state.bench.title(),
         Place::Comparison(comparison) => comparison.0.question.clone(),
-        Place::Shop(_) => faultline::scenario::shop::QUESTION,
+        Place::Shop(_) => faultline::shop::QUESTION,
         Place::History(_) => history::QUESTION,
         Place::Front | Place::Trouble { .. } => return name,
     };

@@ -13,11 +13,11 @@ fn worlds_with_one_crash(link: &str, property: &str, names: &[&str]) -> Worlds {
     let topology = scenario.protocol.topology(&scenario.values);
     let crash = |name: &&str| {
         let node = Some(topology.named(name).unwrap());
-        Allowance { allowed: Allowed::Crash, node, intervention: None, most: 1 }
+        Allowance { allowed: FaultKind::Crash, node, intervention: None, most: 1 }
     };
     let budget = Budget::new(names.iter().map(crash).collect(), 1).unwrap();
     let properties = vec![scenario.property(property).unwrap()];
-    order_search::worlds(&scenario, properties, TimerRule::Patient, budget)
+    model_check::worlds(&scenario, properties, TimerRule::Patient, budget)
 }
 
 /// A model with atomic handlers: no node crashes between two effects of one handler.
@@ -77,7 +77,7 @@ fn three_phase_commit_is_safe_without_faults() {
 fn a_crash_between_two_sends_breaks_three_phase_commit() {
     for participants in [2, 3] {
         let link = format!("1/3pc?participants={participants}");
-        let path = counterexample(&link, "agreement", TimerRule::Patient, &[(Allowed::Crash, 1)]);
+        let path = counterexample(&link, "agreement", TimerRule::Patient, &[(FaultKind::Crash, 1)]);
         assert_eq!(
             path.iter().filter(|step| step.contains("; c crashes after 1 of its effects")).count(),
             1,
@@ -117,30 +117,30 @@ fn premature_timeouts_break_three_phase_commit_without_faults() {
 fn two_lost_messages_break_three_phase_commit_and_one_does_not() {
     // Decisions are retransmitted only after the participants have timed out.
     let link = "1/3pc?participants=2&decision-retry=10s";
-    holds(link, "agreement", TimerRule::Patient, &[(Allowed::Drop, 1)]);
-    let path = counterexample(link, "agreement", TimerRule::Patient, &[(Allowed::Drop, 2)]);
+    holds(link, "agreement", TimerRule::Patient, &[(FaultKind::Drop, 1)]);
+    let path = counterexample(link, "agreement", TimerRule::Patient, &[(FaultKind::Drop, 2)]);
     assert_eq!(path.iter().filter(|step| step.ends_with("is dropped")).count(), 2, "{path:?}");
 }
 
 #[test]
 fn the_termination_protocol_survives_crashes() {
-    holds("1/3pc?participants=2&termination=on", "agreement", TimerRule::Patient, &[(Allowed::Crash, 2)]);
-    holds("1/3pc?participants=3&termination=on", "agreement", TimerRule::Patient, &[(Allowed::Crash, 1)]);
+    holds("1/3pc?participants=2&termination=on", "agreement", TimerRule::Patient, &[(FaultKind::Crash, 2)]);
+    holds("1/3pc?participants=3&termination=on", "agreement", TimerRule::Patient, &[(FaultKind::Crash, 1)]);
 }
 
 // Two-phase commit.
 
 #[test]
 fn two_phase_commit_agrees_under_crashes_drops_and_duplicates() {
-    holds("1/2pc?participants=3", "agreement", TimerRule::Patient, &[(Allowed::Crash, 1)]);
-    let losses = [(Allowed::Drop, 1), (Allowed::Duplicate, 1)];
+    holds("1/2pc?participants=3", "agreement", TimerRule::Patient, &[(FaultKind::Crash, 1)]);
+    let losses = [(FaultKind::Drop, 1), (FaultKind::Duplicate, 1)];
     holds("1/2pc?participants=2", "agreement", TimerRule::Patient, &losses);
 }
 
 #[test]
 fn databases_stay_in_doubt_until_the_coordinator_is_back() {
     let link = "1/2pc?participants=2";
-    let path = counterexample(link, "nobody-stays-in-doubt", TimerRule::Patient, &[(Allowed::Crash, 1)]);
+    let path = counterexample(link, "nobody-stays-in-doubt", TimerRule::Patient, &[(FaultKind::Crash, 1)]);
     assert!(path.iter().any(|step| step.contains("c crashes")), "{path:?}");
     holds(link, "nobody-stays-in-doubt", TimerRule::Patient, NO_FAULTS);
 }
@@ -148,9 +148,9 @@ fn databases_stay_in_doubt_until_the_coordinator_is_back() {
 #[test]
 fn mistakes_of_two_phase_commit_break_agreement() {
     for (mistake, faults) in [
-        ("abort-after-commit-point", [(Allowed::Drop, 1)]),
-        ("prepared-timeout-abort", [(Allowed::Drop, 1)]),
-        ("prepared-timeout-commit", [(Allowed::Drop, 1)]),
+        ("abort-after-commit-point", [(FaultKind::Drop, 1)]),
+        ("prepared-timeout-abort", [(FaultKind::Drop, 1)]),
+        ("prepared-timeout-commit", [(FaultKind::Drop, 1)]),
     ] {
         let link = format!("1/2pc?participants=2&mistake={mistake}");
         counterexample(&link, "agreement", TimerRule::Patient, &faults);
@@ -161,8 +161,8 @@ fn mistakes_of_two_phase_commit_break_agreement() {
 /// Each mistake violates its property within the listed budget, and the correct protocol does not. Timers are patient.
 #[test]
 fn each_ordering_mistake_violates_its_property() {
-    let power = [(Allowed::PowerLoss, 1), (Allowed::Restart, 1)];
-    let amnesia = [(Allowed::Intervention, 1), (Allowed::Crash, 1), (Allowed::Restart, 1)];
+    let power = [(FaultKind::PowerLoss, 1), (FaultKind::Restart, 1)];
+    let amnesia = [(FaultKind::Intervention, 1), (FaultKind::Crash, 1), (FaultKind::Restart, 1)];
     for (mistake, more, property, faults) in [
         // Voting yes before the fsync, and sending Commit before the fsync.
         ("reply-before-fsync", "", "agreement", &power[..]),
@@ -193,23 +193,23 @@ fn committing_on_a_majority_commits_without_a_vote() {
 
 #[test]
 fn amnesia_breaks_agreement_and_crashes_with_restarts_do_not() {
-    let restarts = [(Allowed::Crash, 1), (Allowed::Restart, 1)];
+    let restarts = [(FaultKind::Crash, 1), (FaultKind::Restart, 1)];
     holds("1/2pc?participants=2", "agreement", TimerRule::Patient, &restarts);
     // A node loses a record while it is down: a participant its prepare record, or the coordinator its decision.
-    let amnesia = [restarts[0], restarts[1], (Allowed::Intervention, 1)];
+    let amnesia = [restarts[0], restarts[1], (FaultKind::Intervention, 1)];
     let path = counterexample("1/2pc?participants=2", "agreement", TimerRule::Patient, &amnesia);
     assert!(path.iter().any(|step| step.contains(" is injected at ")), "{path:?}");
 }
 
 #[test]
 fn a_heuristic_decision_breaks_agreement() {
-    let path = counterexample("1/2pc?participants=2", "agreement", TimerRule::Patient, &[(Allowed::Intervention, 1)]);
+    let path = counterexample("1/2pc?participants=2", "agreement", TimerRule::Patient, &[(FaultKind::Intervention, 1)]);
     assert!(path.iter().any(|step| step.starts_with("force-")), "{path:?}");
 }
 
 #[test]
 fn a_partition_blocks_two_phase_commit_only_until_it_heals() {
-    for partition in [Allowed::Partition, Allowed::OneWayPartition] {
+    for partition in [FaultKind::Partition, FaultKind::OneWayPartition] {
         holds("1/2pc?participants=2", "agreement", TimerRule::Patient, &[(partition, 1)]);
         holds("1/2pc?participants=2", "nobody-stays-in-doubt", TimerRule::Patient, &[(partition, 1)]);
     }
@@ -218,7 +218,8 @@ fn a_partition_blocks_two_phase_commit_only_until_it_heals() {
 #[test]
 fn pauses_do_not_break_two_phase_commit() {
     // Retransmissions to a paused node make the state space infinite, so this is not a proof.
-    let report = search_up_to(20_000, "1/2pc?participants=2", "agreement", TimerRule::Patient, &[(Allowed::Pause, 1)]);
+    let report =
+        search_up_to(20_000, "1/2pc?participants=2", "agreement", TimerRule::Patient, &[(FaultKind::Pause, 1)]);
     assert_eq!((report.end, &report.findings[0].outcome), (End::States, &Outcome::NotJudged));
 }
 
@@ -227,9 +228,9 @@ fn pauses_do_not_break_two_phase_commit() {
 #[test]
 fn one_pause_or_one_partition_breaks_three_phase_commit() {
     let link = "1/3pc?participants=2";
-    let path = counterexample(link, "agreement", TimerRule::Patient, &[(Allowed::Pause, 1)]);
+    let path = counterexample(link, "agreement", TimerRule::Patient, &[(FaultKind::Pause, 1)]);
     assert!(path.iter().any(|step| step.contains("pauses")), "{path:?}");
-    for partition in [Allowed::Partition, Allowed::OneWayPartition] {
+    for partition in [FaultKind::Partition, FaultKind::OneWayPartition] {
         let path = counterexample(link, "agreement", TimerRule::Patient, &[(partition, 1)]);
         assert!(path.iter().any(|step| step.contains("partition of")), "{path:?}");
     }
@@ -238,7 +239,8 @@ fn one_pause_or_one_partition_breaks_three_phase_commit() {
 #[test]
 fn results_do_not_depend_on_the_thread_count() {
     let properties = ["agreement", "nobody-stays-in-doubt", "every-order-is-answered"];
-    let by = |threads| search("1/2pc?participants=3", &properties, TimerRule::Patient, &[(Allowed::Crash, 1)], threads);
+    let by =
+        |threads| search("1/2pc?participants=3", &properties, TimerRule::Patient, &[(FaultKind::Crash, 1)], threads);
     let serial = by(1);
     for threads in [2, 4, 8] {
         let parallel = by(threads);
@@ -250,7 +252,7 @@ fn results_do_not_depend_on_the_thread_count() {
 // Packed states.
 
 /// The number of distinct states, the number of generated states, and the depth.
-fn count_states(link: &str, rule: TimerRule, faults: &[(Allowed, u8)], options: Options) -> (u64, u64, u32) {
+fn count_states(link: &str, rule: TimerRule, faults: &[(FaultKind, u8)], options: Options) -> (u64, u64, u32) {
     let properties: Vec<_> =
         CATALOGUE.iter().flat_map(|protocol| protocol.properties()).map(|known| known.id).collect();
     let (_, worlds) = worlds_of(link, &properties, rule, faults);
@@ -265,11 +267,11 @@ fn packing_preserves_state_counts() {
     let (patient, any) = (TimerRule::Patient, TimerRule::Any);
     let two = "1/2pc?participants=2";
     for exact in [false, true] {
-        let count_states = |rule, faults: &[(Allowed, u8)], states_max| {
+        let count_states = |rule, faults: &[(FaultKind, u8)], states_max| {
             count_states(two, rule, faults, Options { exact, states_max, ..Options::default() })
         };
-        assert_eq!(count_states(patient, &[(Allowed::Crash, 1)], 10_000), (5_136, 6_643, 256));
-        assert_eq!(count_states(patient, &[(Allowed::Pause, 1)], 5_000), (5_000, 13_338, 19));
+        assert_eq!(count_states(patient, &[(FaultKind::Crash, 1)], 10_000), (5_136, 6_643, 256));
+        assert_eq!(count_states(patient, &[(FaultKind::Pause, 1)], 5_000), (5_000, 13_338, 19));
         assert_eq!(count_states(any, NO_FAULTS, 3_000), (3_000, 11_591, 13));
     }
 }

@@ -4,7 +4,7 @@ use super::*;
 
 #[test]
 fn a_dead_end_violates_liveness_before_the_search_completes() {
-    let (answered, faults) = ("every-order-is-answered", &[(Allowed::Crash, 1)]);
+    let (answered, faults) = ("every-order-is-answered", &[(FaultKind::Crash, 1)]);
     let early = search("1/2pc", &[answered], TimerRule::Patient, faults, 1);
     assert_eq!(early.end, End::Decided);
     assert!(matches!(early.findings[0].outcome, Outcome::Violated { trapped_among: Some(1), .. }));
@@ -28,6 +28,6 @@ mod full {
         });
         assert_eq!((one.end, one.distinct, &one.findings), (End::Decided, two.distinct, &two.findings));
         assert!(one.findings[0].by_random_walk && one.findings[0].outcome.is_broken());
-        assert!(order_search::shown(&scenario, &worlds, &one.findings[0]).is_some());
+        assert!(model_check::shown(&scenario, &worlds, &one.findings[0]).is_some());
     }
 }

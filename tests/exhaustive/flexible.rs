@@ -4,13 +4,13 @@
 use super::*;
 use faultline::check::worlds::Allowance;
 
-const ONE_DUPLICATE: &[(Allowed, u8)] = &[(Allowed::Duplicate, 1)];
-const ONE_DROP: &[(Allowed, u8)] = &[(Allowed::Drop, 1)];
-const RESTARTS: &[(Allowed, u8)] = &[(Allowed::Crash, 1), (Allowed::Restart, 1)];
+const ONE_DUPLICATE: &[(FaultKind, u8)] = &[(FaultKind::Duplicate, 1)];
+const ONE_DROP: &[(FaultKind, u8)] = &[(FaultKind::Drop, 1)];
+const RESTARTS: &[(FaultKind, u8)] = &[(FaultKind::Crash, 1), (FaultKind::Restart, 1)];
 
 /// Asserts that no violation is found within the state limit.
 #[track_caller]
-fn no_violation_within(states_max: u32, link: &str, property: &str, rule: TimerRule, faults: &[(Allowed, u8)]) {
+fn no_violation_within(states_max: u32, link: &str, property: &str, rule: TimerRule, faults: &[(FaultKind, u8)]) {
     let report = search_up_to(states_max, link, property, rule, faults);
     assert!(!report.findings[0].outcome.is_broken(), "{link}: {:?}", report.findings);
 }
@@ -58,10 +58,10 @@ fn a_lost_message_leaves_no_order_half_confirmed_and_nothing_reserved() {
 fn one_payment_makes_a_compensation_impossible() {
     let is_stuck = |link: &str| {
         let scenario = Link::read(link, Catalogue(CATALOGUE)).unwrap().scenario;
-        let spend = Allowance { allowed: Allowed::Intervention, node: None, intervention: Some("spend"), most: 1 };
+        let spend = Allowance { allowed: FaultKind::Intervention, node: None, intervention: Some("spend"), most: 1 };
         let properties = vec![scenario.property("all-or-nothing-in-the-end").unwrap()];
         let budget = Budget::new(vec![spend], 1).unwrap();
-        let worlds = order_search::worlds(&scenario, properties, TimerRule::Patient, budget);
+        let worlds = model_check::worlds(&scenario, properties, TimerRule::Patient, budget);
         let report = Search::new(&worlds, Options::default()).run();
         assert_eq!(report.end, End::Complete, "{link}");
         report.findings[0].outcome.is_broken()

@@ -10,20 +10,22 @@ mod timers;
 
 use faultline::check::PropertyKind;
 use faultline::check::search::{End, Options, Outcome, Report, Search};
-use faultline::check::worlds::{Allowed, Budget, TimerRule, Worlds};
+use faultline::check::worlds::{Budget, TimerRule, Worlds};
 use faultline::protocols::CATALOGUE;
+use faultline::scenario::Scenario;
 use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::link::Link;
-use faultline::scenario::{Scenario, order_search};
+use faultline::search::model_check;
+use faultline::sim::fault_kind::FaultKind;
 
-const NO_FAULTS: &[(Allowed, u8)] = &[];
+const NO_FAULTS: &[(FaultKind, u8)] = &[];
 
 /// The model of the protocol and parameters in a link.
-fn worlds_of(link: &str, properties: &[&str], rule: TimerRule, faults: &[(Allowed, u8)]) -> (Scenario, Worlds) {
+fn worlds_of(link: &str, properties: &[&str], rule: TimerRule, faults: &[(FaultKind, u8)]) -> (Scenario, Worlds) {
     let scenario = Link::read(link, Catalogue(CATALOGUE)).unwrap().scenario;
     let properties: Vec<_> = scenario.properties().filter(|property| properties.contains(&property.id)).collect();
     let budget = faults.iter().fold(Budget::default(), |budget, (allowed, number)| budget.with(*allowed, *number));
-    let worlds = order_search::worlds(&scenario, properties, rule, budget);
+    let worlds = model_check::worlds(&scenario, properties, rule, budget);
     (scenario, worlds)
 }
 
@@ -35,7 +37,7 @@ fn non_liveness_properties(link: &str) -> Vec<&'static str> {
 }
 
 /// Searches the whole state space.
-fn search(link: &str, properties: &[&str], rule: TimerRule, faults: &[(Allowed, u8)], threads: usize) -> Report<()> {
+fn search(link: &str, properties: &[&str], rule: TimerRule, faults: &[(FaultKind, u8)], threads: usize) -> Report<()> {
     let (_, worlds) = worlds_of(link, properties, rule, faults);
     let options = Options { threads, states_max: 400_000, ..Options::default() };
     Search::new(&worlds, options).run().without_states()
@@ -43,7 +45,7 @@ fn search(link: &str, properties: &[&str], rule: TimerRule, faults: &[(Allowed, 
 
 /// Asserts that the property holds in all interleavings.
 #[track_caller]
-fn holds(link: &str, property: &str, rule: TimerRule, faults: &[(Allowed, u8)]) {
+fn holds(link: &str, property: &str, rule: TimerRule, faults: &[(FaultKind, u8)]) {
     let report = search(link, &[property], rule, faults, 1);
     assert_eq!(report.end, End::Complete);
     assert_eq!(report.findings[0].outcome, Outcome::Holds);
@@ -51,7 +53,7 @@ fn holds(link: &str, property: &str, rule: TimerRule, faults: &[(Allowed, u8)]) 
 
 /// Asserts that the property is violated, and returns the shortest counterexample.
 #[track_caller]
-fn counterexample(link: &str, property: &str, rule: TimerRule, faults: &[(Allowed, u8)]) -> Vec<String> {
+fn counterexample(link: &str, property: &str, rule: TimerRule, faults: &[(FaultKind, u8)]) -> Vec<String> {
     let report = search(link, &[property], rule, faults, 1);
     let Outcome::Violated { path, .. } = &report.findings[0].outcome else { panic!("{:?}", report.findings) };
     assert!(report.findings[0].why.is_some());
@@ -59,7 +61,13 @@ fn counterexample(link: &str, property: &str, rule: TimerRule, faults: &[(Allowe
 }
 
 /// Searches for a violation up to a state limit.
-fn search_up_to(states_max: u32, link: &str, property: &str, rule: TimerRule, faults: &[(Allowed, u8)]) -> Report<()> {
+fn search_up_to(
+    states_max: u32,
+    link: &str,
+    property: &str,
+    rule: TimerRule,
+    faults: &[(FaultKind, u8)],
+) -> Report<()> {
     let (scenario, worlds) = worlds_of(link, &[property], rule, faults);
     assert!(scenario.faults.is_empty());
     Search::new(&worlds, Options { states_max, ..Options::default() }).run().without_states()

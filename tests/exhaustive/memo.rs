@@ -5,15 +5,15 @@ use faultline::check::model::Model;
 use faultline::check::worlds::WorldState;
 use faultline::sim::fingerprint::mix;
 
-const FAULTS: [Allowed; 8] = [
-    Allowed::Crash,
-    Allowed::Restart,
-    Allowed::PowerLoss,
-    Allowed::Drop,
-    Allowed::Duplicate,
-    Allowed::Pause,
-    Allowed::Partition,
-    Allowed::Intervention,
+const FAULTS: [FaultKind; 8] = [
+    FaultKind::Crash,
+    FaultKind::Restart,
+    FaultKind::PowerLoss,
+    FaultKind::Drop,
+    FaultKind::Duplicate,
+    FaultKind::Pause,
+    FaultKind::Partition,
+    FaultKind::Intervention,
 ];
 
 fn successors(worlds: &Worlds, state: &WorldState) -> Vec<(String, u32, WorldState)> {
@@ -82,7 +82,7 @@ mod full {
 
     #[test]
     fn sharing_changes_no_search_of_any_protocol() {
-        let budgets = [[Allowed::PowerLoss, Allowed::Restart], [Allowed::Partition, Allowed::Pause]];
+        let budgets = [[FaultKind::PowerLoss, FaultKind::Restart], [FaultKind::Partition, FaultKind::Pause]];
         for (protocol, kinds) in CATALOGUE.iter().flat_map(|protocol| budgets.map(|kinds| (protocol, kinds))) {
             let (link, faults) = (format!("1/{}", protocol.id()), kinds.map(|kind| (kind, 1)));
             let [shared, whole] =

@@ -8,7 +8,7 @@ fn both(
     link: &str,
     properties: &[&str],
     rule: TimerRule,
-    faults: &[(Allowed, u8)],
+    faults: &[(FaultKind, u8)],
     options: Options,
 ) -> [Report<()>; 2] {
     let worlds = || worlds_of(link, properties, rule, faults).1;
@@ -19,10 +19,10 @@ fn both(
 #[test]
 fn reduction_preserves_shortest_counterexamples() {
     for (link, faults) in [
-        ("1/2pc?participants=2&mistake=abort-after-commit-point", &[(Allowed::Drop, 1)][..]),
-        ("1/2pc?participants=2&mistake=prepared-timeout-abort", &[(Allowed::Drop, 1)]),
-        ("1/3pc?participants=2", &[(Allowed::Crash, 1)]),
-        ("1/3pc?participants=2", &[(Allowed::Partition, 1)]),
+        ("1/2pc?participants=2&mistake=abort-after-commit-point", &[(FaultKind::Drop, 1)][..]),
+        ("1/2pc?participants=2&mistake=prepared-timeout-abort", &[(FaultKind::Drop, 1)]),
+        ("1/3pc?participants=2", &[(FaultKind::Crash, 1)]),
+        ("1/3pc?participants=2", &[(FaultKind::Partition, 1)]),
     ] {
         let options = Options { threads: 2, ..Options::default() };
         let [all, reduced] = both(link, &["agreement"], TimerRule::Patient, faults, options);
@@ -49,8 +49,11 @@ mod full {
 
     #[test]
     fn every_protocol_has_the_same_states_verdicts_and_counterexamples() {
-        let budgets =
-            [NO_FAULTS, &[(Allowed::Crash, 1), (Allowed::Restart, 1), (Allowed::Drop, 1)], &[(Allowed::Partition, 1)]];
+        let budgets = [
+            NO_FAULTS,
+            &[(FaultKind::Crash, 1), (FaultKind::Restart, 1), (FaultKind::Drop, 1)],
+            &[(FaultKind::Partition, 1)],
+        ];
         let mut pruned = 0;
         for protocol in CATALOGUE {
             let link = format!("1/{}", protocol.id());

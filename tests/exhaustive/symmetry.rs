@@ -5,10 +5,10 @@ use faultline::check::model::Model;
 use faultline::check::worlds::{Asymmetry, WorldState};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-const LOSSY: &[(Allowed, u8)] = &[(Allowed::Drop, 1), (Allowed::Duplicate, 1)];
-const POWER: &[(Allowed, u8)] = &[(Allowed::PowerLoss, 1), (Allowed::Restart, 1), (Allowed::Intervention, 1)];
+const LOSSY: &[(FaultKind, u8)] = &[(FaultKind::Drop, 1), (FaultKind::Duplicate, 1)];
+const POWER: &[(FaultKind, u8)] = &[(FaultKind::PowerLoss, 1), (FaultKind::Restart, 1), (FaultKind::Intervention, 1)];
 
-fn reduced(link: &str, properties: &[&str], rule: TimerRule, faults: &[(Allowed, u8)]) -> Result<Worlds, Asymmetry> {
+fn reduced(link: &str, properties: &[&str], rule: TimerRule, faults: &[(FaultKind, u8)]) -> Result<Worlds, Asymmetry> {
     let (scenario, worlds) = worlds_of(link, properties, rule, faults);
     worlds.with_symmetry(&scenario.protocol.interchangeable(&scenario.values))
 }
@@ -21,7 +21,7 @@ fn successors(worlds: &Worlds, state: &WorldState) -> Vec<WorldState> {
 
 /// Follows the unreduced search in both models at once. States that the reduction merges must have the same verdicts, and
 /// successors that it merges too. Returns the numbers of states without and with reduction.
-fn assert_bisimilar(link: &str, rule: TimerRule, faults: &[(Allowed, u8)], states: usize) -> (usize, usize) {
+fn assert_bisimilar(link: &str, rule: TimerRule, faults: &[(FaultKind, u8)], states: usize) -> (usize, usize) {
     let properties = non_liveness_properties(link);
     let (whole, reduced) =
         (worlds_of(link, &properties, rule, faults).1, reduced(link, &properties, rule, faults).unwrap());
@@ -54,7 +54,7 @@ fn permutations_of_the_acceptors_behave_alike() {
 
 #[test]
 fn a_complete_search_has_the_same_verdicts_in_fewer_states() {
-    let (link, faults) = ("1/paxos?proposers=1", &[(Allowed::Drop, 1)]);
+    let (link, faults) = ("1/paxos?proposers=1", &[(FaultKind::Drop, 1)]);
     let properties = non_liveness_properties(link);
     let all = search(link, &properties, TimerRule::Patient, faults, 1);
     let worlds = reduced(link, &properties, TimerRule::Patient, faults).unwrap();
@@ -70,8 +70,8 @@ fn it_is_refused_where_it_would_be_unsound() {
     assert_eq!(refusal("1/raft", "one-leader", NO_FAULTS), Some(Asymmetry::Nodes));
     assert_eq!(refusal("1/paxos?mistake=any-value", "one-value", NO_FAULTS), Some(Asymmetry::Nodes));
     assert_eq!(refusal("1/paxos", "a-value-is-chosen", NO_FAULTS), Some(Asymmetry::Liveness));
-    assert_eq!(refusal("1/paxos", "one-value", &[(Allowed::Pause, 1)]), Some(Asymmetry::InterruptedBroadcast));
-    assert_eq!(refusal("1/paxos", "one-value", &[(Allowed::Partition, 1)]), Some(Asymmetry::Partition));
+    assert_eq!(refusal("1/paxos", "one-value", &[(FaultKind::Pause, 1)]), Some(Asymmetry::InterruptedBroadcast));
+    assert_eq!(refusal("1/paxos", "one-value", &[(FaultKind::Partition, 1)]), Some(Asymmetry::Partition));
     assert!(reduced("1/paxos", &[], TimerRule::Patient, NO_FAULTS).unwrap().in_part().is_none());
 }
 
@@ -109,7 +109,7 @@ mod full {
             let report = Search::new(&worlds, Options { threads: 2, ..Options::default() }).run();
             assert_eq!(report.findings[0].outcome.path().unwrap().steps.len(), shortest.len(), "{link}");
             let scenario = Link::read(link, Catalogue(CATALOGUE)).unwrap().scenario;
-            assert!(order_search::shown(&scenario, &worlds, &report.findings[0]).is_some(), "{link}");
+            assert!(model_check::shown(&scenario, &worlds, &report.findings[0]).is_some(), "{link}");
         }
     }
 }

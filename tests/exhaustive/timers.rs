@@ -4,10 +4,10 @@ use super::*;
 use faultline::check::model::Model;
 use faultline::check::worlds::WorldState;
 use faultline::command;
-use faultline::scenario::order_search::timer_conflict;
+use faultline::search::model_check::timer_conflict;
 use faultline::sim::random::draw;
 
-const FAULTS: &[(Allowed, u8)] = &[(Allowed::Crash, 1), (Allowed::Restart, 1), (Allowed::Drop, 1)];
+const FAULTS: &[(FaultKind, u8)] = &[(FaultKind::Crash, 1), (FaultKind::Restart, 1), (FaultKind::Drop, 1)];
 const STEPS_MAX: u64 = 60;
 
 /// The states that follow a state, each with the name of its action.
@@ -23,7 +23,7 @@ fn successors(worlds: &Worlds, state: &WorldState) -> Vec<(String, WorldState)> 
 fn divergence(scenario: &Scenario, seed: u64) -> Option<String> {
     let budget = FAULTS.iter().fold(Budget::default(), |budget, (allowed, most)| budget.with(*allowed, *most));
     let [patient, any] = [TimerRule::Patient, TimerRule::Any]
-        .map(|rule| order_search::worlds(scenario, scenario.properties().collect(), rule, budget.clone()));
+        .map(|rule| model_check::worlds(scenario, scenario.properties().collect(), rule, budget.clone()));
     // Several actions can have one name, so the replay keeps all candidates.
     let (mut state, mut replayed) = (patient.initial_states().remove(0), any.initial_states());
     for step in 0..STEPS_MAX {

@@ -1,8 +1,8 @@
 //! The playground's examples: their verdicts under the default search, with and without their fixes.
 
 use super::{KNOWN, link_of, run_of, source_of, violated};
-use faultline::scenario::default_search::{Report, Request, Search};
 use faultline::scenario::program::EXAMPLES;
+use faultline::search::default_search::{Report, Request, Search};
 
 /// An example's file, the property that faults violate, and the switch that fixes it.
 type Bug = (&'static str, &'static str, Option<&'static str>);

@@ -1,12 +1,12 @@
 //! Searches of programs.
 
 use super::*;
-use faultline::scenario::default_search::{Report, Request, Search};
-use faultline::scenario::fault_search::SearchRequest;
-use faultline::scenario::order_search::CheckRequest;
-use faultline::scenario::share::Share;
 use faultline::scenario::untriggered::untriggered;
 use faultline::scenario::work::{Task, Work};
+use faultline::search::default_search::{Report, Request, Search};
+use faultline::search::fault_injection::SearchRequest;
+use faultline::search::model_check::CheckRequest;
+use faultline::search::share::Share;
 
 fn searched(source: &str) -> Report {
     let request = Request { steps_max: 20_000, ..Request::of(&link_of(source, "")) };

@@ -6,8 +6,6 @@ use faultline_check::Verdict;
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::default_search::{self, Coverage, Request};
-use faultline_scenario::fault_search::{self, Account, Break, SearchRequest, SearchStatus, counted, grouped, in_words};
 use faultline_scenario::link::Link;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::parsing::Read;
@@ -15,10 +13,13 @@ use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::{untriggered, warning};
 use faultline_scenario::window::told;
 use faultline_scenario::words::Words;
+use faultline_search::default_search::{self, Coverage, Request};
+use faultline_search::fault_injection::{self, Account, Break, SearchRequest, SearchStatus, in_words};
 use faultline_sim::driver::Limits;
 use faultline_sim::fault::Fault;
 use faultline_text::Text;
 use faultline_text::say;
+use faultline_text::{counted, grouped};
 use serde::{Deserialize, Serialize};
 
 #[doc(hidden)]
@@ -109,7 +110,7 @@ impl Search<'_> {
             at_most: Some(self.at_most),
             ..SearchRequest::of(&asking(self.run, self.property, catalogue)?)
         };
-        let mut search = fault_search::Search::new(question.ask(catalogue)?);
+        let mut search = fault_injection::Search::new(question.ask(catalogue)?);
         let mut drawn = 0;
         while search.go_on(1) == SearchStatus::Searching {
             if draw_every > 0 && search.runs() >= drawn + draw_every {
@@ -162,7 +163,7 @@ impl StartedRun {
 }
 
 impl Outcome {
-    fn of(search: &fault_search::Search) -> Outcome {
+    fn of(search: &fault_injection::Search) -> Outcome {
         let Account { standing, runs, open, sentence, breaks, .. } = Account::of(search);
         let (ask, counted, grouped) = (search.ask(), counted(runs, "run"), grouped(runs));
         let says = &ask.properties[0].says;

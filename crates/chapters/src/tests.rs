@@ -6,9 +6,9 @@ use faultline_catalogue::CATALOGUE;
 use faultline_check::Verdict;
 use faultline_index::subjects::numbered;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::default_search::{self, Request};
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
+use faultline_search::default_search::{self, Request};
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 

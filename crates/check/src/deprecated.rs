@@ -19,3 +19,8 @@ pub mod property {
     #[deprecated = "renamed to `VerdictTexts`"]
     pub type Says = crate::property::VerdictTexts;
 }
+
+pub mod worlds {
+    #[deprecated = "replaced by `FaultKind`"]
+    pub use faultline_sim::fault_kind::FaultKind as Allowed;
+}

@@ -8,9 +8,11 @@ use faultline_check::search::Search;
 use faultline_check::worlds::{self, Asymmetry, TimerRule};
 use faultline_check::{Property, PropertyKind};
 use faultline_protocol::Protocol;
-use faultline_scenario::fault_search::Budget;
+use faultline_scenario::Scenario;
+use faultline_scenario::alias;
 use faultline_scenario::words::Words;
-use faultline_scenario::{Scenario, alias, order_search};
+use faultline_search::fault_injection::Budget;
+use faultline_search::model_check;
 use faultline_sim::payload::Subject;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
@@ -67,7 +69,7 @@ pub(super) fn check(scenario: Scenario, arguments: &ArgMatches, out: &mut dyn Wr
     let Request { scenario, properties, rule, partial_order, symmetry, budget, faults, bounds } =
         Request::read(scenario, arguments)?;
     let total = budget.in_all();
-    let all = order_search::worlds(&scenario, properties, rule, budget);
+    let all = model_check::worlds(&scenario, properties, rule, budget);
     let all = if bounds.json { all } else { all.with_names(DisplayNames::of(&scenario)) };
     let mut worlds =
         if partial_order { all.in_part().ok_or_else(|| liveness_conflict("--partial-order"))? } else { all };
@@ -81,13 +83,13 @@ pub(super) fn check(scenario: Scenario, arguments: &ArgMatches, out: &mut dyn Wr
         findings.clone_from(&report.findings);
         Ok(report.without_states())
     })?;
-    if let Some(conflict) = order_search::timer_conflict(&scenario, rule)
+    if let Some(conflict) = model_check::timer_conflict(&scenario, rule)
         && !findings.iter().all(|finding| finding.outcome.is_broken())
     {
         return Err(Failure::Input(format!("no counterexample was found, but that proves nothing: {conflict}")));
     }
     let replay = |finding| {
-        let found = order_search::shown(&scenario, &worlds, finding)?;
+        let found = model_check::shown(&scenario, &worlds, finding)?;
         Some(Replay { link: found.link().to_string(), order_only: found.is_order_only() })
     };
     result.replays = findings.iter().map(replay).collect();
@@ -195,10 +197,10 @@ impl Request {
             None => Budget::new(Vec::new(), 0),
         };
         let faults = budget.write(&topology);
-        let budget = order_search::faults(&budget).map_err(|sentence| Failure::Input(sentence.en.into_owned()))?;
+        let budget = model_check::faults(&budget).map_err(|sentence| Failure::Input(sentence.en.into_owned()))?;
         let (rule, bounds) = (*arguments.value("timers"), Bounds::read(arguments));
         let is_expiry_free = |property: &&Property| scenario.protocol.expiry_free_properties().contains(&property.id);
-        if let Some(conflict) = order_search::timer_conflict(&scenario, rule)
+        if let Some(conflict) = model_check::timer_conflict(&scenario, rule)
             && !properties.iter().all(is_expiry_free)
         {
             return Err(Failure::Input(conflict.en.into_owned()));

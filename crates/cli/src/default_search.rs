@@ -5,10 +5,10 @@ use super::memory::Memory;
 use super::{Failure, program};
 use faultline_export::json;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::default_search::{
+use faultline_scenario::link::Link;
+use faultline_search::default_search::{
     Counterexample, KindCoverage, PropertyCoverage, Report, Request, STEPS_DEFAULT, Search, Status,
 };
-use faultline_scenario::link::Link;
 use serde_json::{Value, json};
 use std::io::Write;
 use std::time::Instant;

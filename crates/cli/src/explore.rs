@@ -9,13 +9,13 @@ use faultline_check::{Property, PropertyKind};
 use faultline_export::json;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::default_search::STEPS_DEFAULT;
-use faultline_scenario::fault_search::{
-    BY_ORDER, Budget, FAULTS_IN_ALL_MAX, Found, Progress, Search, SearchParameters, SearchStatus, StopCondition,
-    grouped,
-};
 use faultline_scenario::link::Link;
 use faultline_scenario::notation::Notation;
+use faultline_search::default_search::STEPS_DEFAULT;
+use faultline_search::fault_injection::{
+    BY_ORDER, Budget, FAULTS_IN_ALL_MAX, Found, Progress, Search, SearchParameters, SearchStatus, StopCondition,
+};
+use faultline_text::grouped;
 use serde_json::{Value, json};
 use std::io::Write;
 use std::time::{Duration, Instant};
@@ -58,7 +58,7 @@ pub(super) fn command() -> Command {
     let at_most = format!("The maximum number of faults in one run, up to {FAULTS_IN_ALL_MAX}");
     let steps = format!(
         "The budget in simulation steps [default: {STEPS_DEFAULT}, or {} with `--by exchanges`; see below for `--faults`]",
-        faultline_scenario::exchanges::STEPS_MAX
+        faultline_search::random_walk::STEPS_MAX
     );
     Command::new("explore")
         .about("Search by fault injection for a run that violates a property")

@@ -8,7 +8,7 @@ use faultline_export::json;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::Link;
-use faultline_scenario::load_test::{LoadReport, LoadTest};
+use faultline_search::load_test::{LoadReport, LoadTest};
 use serde_json::{Value, json};
 use std::io::Write;
 use std::time::Instant;

@@ -2,7 +2,7 @@
 
 use clap::builder::{PossibleValuesParser, TypedValueParser, ValueParser};
 use clap::{Arg, ArgAction, ArgMatches};
-use faultline_scenario::fault_search::Kind;
+use faultline_sim::fault_kind::FaultKind;
 
 /// `--name`, without a value.
 pub(super) fn flag(name: &'static str, help: &'static str) -> Arg {
@@ -71,7 +71,7 @@ pub(super) fn faults_syntax() -> String {
         "A fault budget is a comma-separated list of `KIND[:NODE][=COUNT]`: `crash:c=1` allows one crash of node c.\n\
          The kinds are {}.\n\
          `do.KEY` is one of the protocol's own faults, which `faultline describe` lists.",
-        Kind::ALL.map(Kind::key).join(", ")
+        FaultKind::ALL.map(FaultKind::key).join(", ")
     )
 }
 

@@ -4,10 +4,10 @@ use super::options;
 use super::{FINE, Failure, help};
 use clap::{Arg, Command};
 use faultline_export::json;
-use faultline_scenario::fault_search::grouped;
-use faultline_scenario::shop::{
+use faultline_shop::{
     Data, Design, Findings, LOAD_LEGEND, Layout, PATH, Saturation, Study, Technique, TierKind, Usage, rounded_down,
 };
+use faultline_text::grouped;
 use serde_json::{Value, json};
 use std::io::Write;
 

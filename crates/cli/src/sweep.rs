@@ -8,11 +8,11 @@ use clap::{ArgAction, ArgMatches, Command};
 use faultline_export::json;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::share::Share;
-use faultline_scenario::sweep::{
+use faultline_scenario::{Scenario, alias};
+use faultline_search::share::Share;
+use faultline_search::sweep::{
     Axis, CELL_STEPS_DEFAULT, Cell, Grid, Outcome, Request, Sweep, VALUES_MAX, default_values,
 };
-use faultline_scenario::{Scenario, alias};
 use serde_json::{Value, json};
 use std::fmt::Alignment;
 use std::io::Write;

@@ -39,7 +39,7 @@ impl Catalogue {
     }
 
     /// One protocol's scenarios. Unlike filtering [`Catalogue::entries`], this loads no other protocol's chunk.
-    pub(crate) fn entries_in(self, protocol: &dyn Protocol) -> impl Iterator<Item = Listed> + use<> {
+    pub fn entries_in(self, protocol: &dyn Protocol) -> impl Iterator<Item = Listed> + use<> {
         self.protocol(protocol.id()).into_iter().flat_map(entries_of)
     }
 

@@ -1,35 +1,24 @@
-//! Scenarios, their links and their runs, and the searches and seed sweeps over them.
+//! Scenarios, their links and their runs.
 
 pub mod alias;
 pub mod beat;
 pub mod catalogue;
-pub mod comparison_table;
-pub mod default_search;
 mod deprecated;
 mod event_name;
-pub mod exchanges;
-pub mod fault_search;
 #[cfg(test)]
 pub(crate) mod fixture;
 pub mod judge;
 pub mod link;
-pub mod load_test;
-pub mod many_seeds;
 pub mod narration;
 pub mod next;
 pub mod node_map;
 pub mod notation;
-pub mod order_search;
 pub mod parsing;
 pub mod program;
 pub mod replay;
 pub mod run;
-pub mod searched_table;
-pub mod share;
-pub mod shop;
 pub mod side_by_side;
 pub mod story;
-pub mod sweep;
 pub mod talk;
 pub mod transcript;
 pub mod untriggered;

@@ -148,7 +148,7 @@ pub fn is_near(text: &str, candidate: &str) -> bool {
 }
 
 /// Lists up to twelve candidates for an error message.
-pub(super) fn listed<'c>(candidates: impl IntoIterator<Item = &'c str>) -> Text {
+pub fn listed<'c>(candidates: impl IntoIterator<Item = &'c str>) -> Text {
     const LISTED_MAX: usize = 12;
     let mut candidates = candidates.into_iter();
     let mut list: Vec<&str> = candidates.by_ref().take(LISTED_MAX).collect();

@@ -15,8 +15,8 @@ use faultline_sim::schedule::Scheduled;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::time::{Instant, Span, TIME_MAX_MICROS};
 use faultline_sim::trace::{Ending, StepKind, StretchKind};
-use faultline_text::Text;
 use faultline_text::say;
+use faultline_text::{Text, grouped};
 
 /// How many events to look ahead: about eleven minutes at three events per second.
 const EVENTS_AHEAD: u32 = 2_000;
@@ -28,7 +28,7 @@ const EVENTS_MAX: u32 = 20_000;
 const RUN_LENGTHS_SECONDS: [u64; 8] = [10, 60, 300, 1_800, 7_200, 36_000, 172_800, 1_000_000];
 
 /// Rounds a run length up to whole seconds, minutes or hours.
-pub(crate) fn plain(needed: Span) -> Span {
+pub fn plain(needed: Span) -> Span {
     let seconds = needed.as_micros().div_ceil(1_000_000).max(1);
     let unit = match seconds {
         0..=120 => 1,
@@ -176,7 +176,7 @@ pub fn told(run: &Run) -> Option<Text> {
         Ending::Horizon => {}
         Ending::Quiescent | Ending::Order => return None,
         Ending::TooManyEvents | Ending::TooManyAtOneInstant => {
-            let (events, end) = (super::fault_search::grouped(run.len().into()), exactly(run.trace.end()));
+            let (events, end) = (grouped(run.len().into()), exactly(run.trace.end()));
             return Some(say!(
                 "Simulated for {events} events, until {end}: the event limit was reached.",
                 "已模拟 {events} 个事件，到 {end} 时达到事件数上限。"

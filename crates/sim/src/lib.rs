@@ -17,6 +17,7 @@ pub mod disk;
 pub mod driver;
 mod enabled;
 pub mod fault;
+pub mod fault_kind;
 pub mod fingerprint;
 mod happen;
 mod hashed;

@@ -8,7 +8,7 @@ use super::{PlayerState, Section, Speed, Theme, Unfolded, choosing, presenting};
 use faultline_picture::axis::Scale;
 use faultline_protocol::{Protocol, Value};
 use faultline_scenario::run::{Run, Scene};
-use faultline_scenario::shop::Design;
+use faultline_shop::Design;
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Span;
 use faultline_sim::trace::EventIndex;

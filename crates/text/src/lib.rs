@@ -28,6 +28,25 @@ pub fn without_gloss(words: &str) -> &str {
     words.split_once('（').map_or(words, |(words, _)| words)
 }
 
+/// A number with thousands separators: 48,210.
+pub fn grouped(number: u64) -> String {
+    let digits = number.to_string();
+    let mut text = String::with_capacity(digits.len() + digits.len() / 3);
+    for (index, digit) in digits.chars().enumerate() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
+            text.push(',');
+        }
+        text.push(digit);
+    }
+    text
+}
+
+/// A count with its English noun: "1 run", "48,210 runs".
+pub fn counted(number: u64, one: &str) -> String {
+    let several = if number == 1 { "" } else { "s" };
+    format!("{} {one}{several}", grouped(number))
+}
+
 impl Text {
     /// Static text.
     pub const fn new(en: &'static str, zh: &'static str) -> Text {

@@ -5,9 +5,9 @@
 //! its executable.
 
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::fault_search::{Search, SearchRequest, StopCondition};
 use faultline_scenario::link::Link;
-use faultline_scenario::share::Share;
+use faultline_search::fault_injection::{Search, SearchRequest, StopCondition};
+use faultline_search::share::Share;
 use faultline_transactions::PROTOCOLS;
 use std::path::{Path, PathBuf};
 use std::process::Command;

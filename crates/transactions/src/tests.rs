@@ -4,10 +4,10 @@ use faultline_check::Verdict;
 use faultline_protocol::prelude::*;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::fault_search::{Budget, Search, SearchParameters, SearchStatus};
 use faultline_scenario::link::Link;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::run::Run;
+use faultline_search::fault_injection::{Budget, Search, SearchParameters, SearchStatus};
 use proptest::prelude::*;
 
 faultline_testkit::family_helpers!(crate::PROTOCOLS);

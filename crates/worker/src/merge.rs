@@ -2,10 +2,10 @@
 
 use crate::work::{Task, TaskResult};
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::comparison_table::ComparisonTable;
-use faultline_scenario::exchanges::Exploring;
-use faultline_scenario::fault_search::{Account, Reached};
-use faultline_scenario::sweep::Grid;
+use faultline_search::comparison_table::ComparisonTable;
+use faultline_search::fault_injection::{Account, Reached};
+use faultline_search::random_walk::Exploring;
+use faultline_search::sweep::Grid;
 use faultline_sim::time::Instant;
 
 /// One worker's partial result, and whether it has finished.
@@ -80,9 +80,9 @@ mod full {
     use super::*;
     use crate::work::Work;
     use faultline_catalogue::CATALOGUE;
-    use faultline_scenario::fault_search::{SearchRequest, StopCondition};
     use faultline_scenario::link::Link;
-    use faultline_scenario::share::Share;
+    use faultline_search::fault_injection::{SearchRequest, StopCondition};
+    use faultline_search::share::Share;
     use faultline_sim::time::Span;
 
     const KNOWN: Catalogue = Catalogue(CATALOGUE);

@@ -7,8 +7,8 @@
 use crate::work::{Task, TaskResult};
 use faultline_export::wire as export;
 use faultline_scenario::run::Scene;
-use faultline_scenario::share::Share;
 use faultline_scenario::wire::WireRun;
+use faultline_search::share::Share;
 use faultline_sim::trace::EventIndex;
 use serde::{Deserialize, Serialize};
 

@@ -3,18 +3,18 @@
 
 use faultline_catalogue::COMPARISONS;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::comparison_table::{ComparisonTable, Tabulation};
-use faultline_scenario::default_search;
-use faultline_scenario::exchanges::Exploring;
-use faultline_scenario::fault_search::{self, Reach, Reached};
 use faultline_scenario::link::Link;
-use faultline_scenario::load_test::{LoadReport, LoadTest};
-use faultline_scenario::many_seeds::{Sampling, SweepResults};
-use faultline_scenario::order_search::{self, OrderSearch};
-use faultline_scenario::share::Share;
-use faultline_scenario::shop::{Design, Findings, Study};
-use faultline_scenario::sweep::{self, Grid, Sweep};
 use faultline_scenario::window::long_enough;
+use faultline_search::comparison_table::{ComparisonTable, Tabulation};
+use faultline_search::default_search;
+use faultline_search::fault_injection::{self, Reach, Reached};
+use faultline_search::load_test::{LoadReport, LoadTest};
+use faultline_search::model_check::{self, OrderSearch};
+use faultline_search::random_walk::Exploring;
+use faultline_search::seed_sweep::{Sampling, SweepResults};
+use faultline_search::share::Share;
+use faultline_search::sweep::{self, Grid, Sweep};
+use faultline_shop::{Design, Findings, Study};
 use faultline_sim::time::Instant;
 use serde::{Deserialize, Serialize};
 
@@ -25,11 +25,11 @@ pub use crate::deprecated::work::*;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Task {
     /// Find the fewest faults that violate a property.
-    SearchFaults(fault_search::SearchRequest),
+    SearchFaults(fault_injection::SearchRequest),
     /// Find the fewest faults needed from each of these instants. The question's own start time is ignored.
-    Reach(fault_search::SearchRequest, Vec<Instant>),
+    Reach(fault_injection::SearchRequest, Vec<Instant>),
     /// Model-check all interleavings.
-    SearchOrders(order_search::CheckRequest),
+    SearchOrders(model_check::CheckRequest),
     /// A seed sweep: run this link's scenario with this many seeds.
     RunSeeds(String, u32),
     /// Run the comparison with this ID over this many seeds.
@@ -47,10 +47,10 @@ pub enum Task {
 /// A task's partial or final result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TaskResult {
-    Explored(fault_search::Account),
+    Explored(fault_injection::Account),
     /// Sorted by instant.
     Reached(Vec<(Instant, Reached)>),
-    Checked(order_search::Account),
+    Checked(model_check::Account),
     Sampled(SweepResults),
     Table(ComparisonTable),
     LoadTested(LoadReport),
@@ -150,7 +150,7 @@ impl Work {
         match self {
             Work::SearchFaults(exploring) => TaskResult::Explored(exploring.account()),
             Work::Reach(reach) => TaskResult::Reached(reach.reached().collect()),
-            Work::SearchOrders(checking) => TaskResult::Checked(order_search::Account::of(checking)),
+            Work::SearchOrders(checking) => TaskResult::Checked(model_check::Account::of(checking)),
             Work::RunSeeds(sampling) => TaskResult::Sampled(sampling.survey()),
             Work::FillTable(tabulation) => TaskResult::Table(tabulation.table()),
             Work::LoadTest(test) => TaskResult::LoadTested(test.report()),

@@ -8,8 +8,8 @@ use faultline::models::ReferenceModel;
 use faultline::protocols::CATALOGUE;
 use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::link::Link;
-use faultline::scenario::order_search::{Bounds, CheckRequest};
 use faultline::scenario::program::Specification;
+use faultline::search::model_check::{Bounds, CheckRequest};
 use faultline::worker::message::Response;
 
 /// See [`Request::Model`](faultline::worker::message::Request::Model).

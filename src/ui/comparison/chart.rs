@@ -2,8 +2,8 @@
 
 use super::{Row, TrialResults, figure};
 use faultline::protocols::comparison::Column;
-use faultline::scenario::comparison_table::{Figure, figure as figure_of};
-use faultline::scenario::many_seeds::{Quantiles, Spread, SweepResults, Tally};
+use faultline::search::comparison_table::{Figure, figure as figure_of};
+use faultline::search::seed_sweep::{Quantiles, Spread, SweepResults, Tally};
 use faultline::text::Text;
 use yew::prelude::*;
 

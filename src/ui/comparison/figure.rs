@@ -5,8 +5,8 @@ use crate::ui::context::AppContext;
 use crate::ui::views::measures::amount;
 use faultline::protocols::comparison::Column;
 use faultline::say;
-use faultline::scenario::comparison_table::{Figure, failed, figure, link};
-use faultline::scenario::many_seeds::{Spread, SweepResults, Tally};
+use faultline::search::comparison_table::{Figure, failed, figure, link};
+use faultline::search::seed_sweep::{Spread, SweepResults, Tally};
 use faultline::text::Text;
 use yew::prelude::*;
 

@@ -3,8 +3,8 @@
 use crate::ui::context::AppContext;
 use crate::ui::jobs::runner::{JobEvent, JobRunner};
 use faultline::protocols::comparison::{Comparison, Situation};
-use faultline::scenario::searched_table::{Cell, cells, question};
 use faultline::scenario::work::{Task, TaskResult};
+use faultline::search::searched_table::{Cell, cells, question};
 use faultline::state::ComparisonHandle;
 use faultline::state::address::CATALOGUE;
 use faultline::text::Text;

@@ -2,7 +2,7 @@
 
 use super::Row;
 use crate::ui::context::AppContext;
-use faultline::scenario::comparison_table::link;
+use faultline::search::comparison_table::link;
 use faultline::sim::show::{Service, TimedRequest, Timeline};
 use faultline::sim::time::Instant;
 use faultline::sim::trace::NodeId;

@@ -6,11 +6,13 @@ use faultline::check::PropertyKind;
 use faultline::check::worlds::TimerRule;
 use faultline::protocols::Protocol;
 use faultline::say;
-use faultline::scenario::fault_search::{FAULTS_IN_ALL_MAX, Kind, grouped, kinds_of};
-use faultline::scenario::load_test::{LoadTest, REQUESTS_MAX};
-use faultline::scenario::order_search::Bounds;
 use faultline::scenario::words::instant;
+use faultline::search::fault_injection::{FAULTS_IN_ALL_MAX, kinds_of};
+use faultline::search::load_test::{LoadTest, REQUESTS_MAX};
+use faultline::search::model_check::Bounds;
+use faultline::sim::fault_kind::FaultKind;
 use faultline::text::Text;
+use faultline::text::grouped;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -118,7 +120,7 @@ pub fn properties(app: &AppContext, form_state: &FormHandle) -> Html {
 }
 
 pub fn kinds(app: &AppContext, form_state: &FormHandle) -> Html {
-    let check = |kind: Kind| {
+    let check = |kind: FaultKind| {
         let onchange = choose(form_state, move |state, _: Event| match state.kinds.contains(&kind) {
             true => state.kinds.retain(|other| *other != kind),
             false => state.kinds.push(kind),

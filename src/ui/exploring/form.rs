@@ -4,11 +4,13 @@ use super::fields;
 use super::strip::strip_request;
 use crate::ui::context::{AppContext, AppProps};
 use faultline::check::worlds::TimerRule;
-use faultline::scenario::fault_search::{BY_ORDER, Kind, SearchRequest};
+use faultline::scenario::Scenario;
 use faultline::scenario::link::Link;
-use faultline::scenario::load_test::{LoadTest, REQUESTS_MAX};
 use faultline::scenario::work::Task;
-use faultline::scenario::{Scenario, order_search};
+use faultline::search::fault_injection::{BY_ORDER, SearchRequest};
+use faultline::search::load_test::{LoadTest, REQUESTS_MAX};
+use faultline::search::model_check;
+use faultline::sim::fault_kind::FaultKind;
 use faultline::state::address::CATALOGUE;
 use faultline::state::exploring::command::Command;
 use faultline::state::exploring::inquiry::SubmittedTask;
@@ -33,11 +35,11 @@ pub struct FormState {
     pub mode: Mode,
     /// `None` for all safety properties; see [`FormState::property`].
     pub property: Option<&'static str>,
-    pub kinds: Vec<Kind>,
+    pub kinds: Vec<FaultKind>,
     pub at_most: u8,
     pub from_here: bool,
     pub timers: TimerRule,
-    pub bounds: order_search::Bounds,
+    pub bounds: model_check::Bounds,
     pub seeds: u32,
     pub requests: u32,
 }
@@ -59,7 +61,7 @@ impl FormState {
     pub fn of(bench: &PlayerState) -> FormState {
         let began = bench.entry.and_then(|entry| CATALOGUE.scenario_of(entry.0));
         let began = began.iter().flat_map(|scenario| &scenario.faults);
-        let (kinds, at_most) = Kind::usual(began.chain(&bench.run.scenario.faults));
+        let (kinds, at_most) = FaultKind::usual(began.chain(&bench.run.scenario.faults));
         FormState {
             mode: Mode::Faults,
             property: None,
@@ -67,7 +69,7 @@ impl FormState {
             at_most,
             from_here: false,
             timers: TimerRule::Patient,
-            bounds: order_search::Bounds::default(),
+            bounds: model_check::Bounds::default(),
             seeds: SEEDS,
             requests: REQUESTS_MAX,
         }
@@ -79,20 +81,20 @@ impl FormState {
     }
 
     /// The selected fault types that this mode can inject.
-    pub fn injected_kinds(&self) -> impl Iterator<Item = Kind> {
+    pub fn injected_kinds(&self) -> impl Iterator<Item = FaultKind> {
         self.kinds.iter().copied().filter(|kind| self.places(*kind))
     }
 
     /// Model checking has no time, so it has no delays or clock faults.
-    pub fn places(&self, kind: Kind) -> bool {
-        self.mode == Mode::Faults || order_search::places(kind)
+    pub fn places(&self, kind: FaultKind) -> bool {
+        self.mode == Mode::Faults || model_check::places(kind)
     }
 
     /// The reason why the search cannot start, if any.
     fn obstacle(&self, scenario: &Scenario) -> Option<Text> {
         match self.mode {
             Mode::Faults if scenario.schedule.is_some() => Some(BY_ORDER),
-            Mode::Orders => order_search::timer_conflict(scenario, self.timers),
+            Mode::Orders => model_check::timer_conflict(scenario, self.timers),
             Mode::Load if !LoadTest::is_possible(scenario) => {
                 Some(Text::new("this run's workload cannot be scaled up", "本次运行的负载不支持扩大规模"))
             }
@@ -115,13 +117,13 @@ impl FormState {
                 question.properties = properties();
                 Task::SearchFaults(question)
             }
-            (Mode::Orders, _) => Task::SearchOrders(order_search::CheckRequest {
+            (Mode::Orders, _) => Task::SearchOrders(model_check::CheckRequest {
                 properties: properties(),
-                faults: self.injected_kinds().map(Kind::key).collect::<Vec<_>>().join(","),
+                faults: self.injected_kinds().map(FaultKind::key).collect::<Vec<_>>().join(","),
                 at_most: Some(self.at_most),
                 timers: self.timers,
                 bounds: self.bounds,
-                ..order_search::CheckRequest::of(&link)
+                ..model_check::CheckRequest::of(&link)
             }),
             (Mode::Seeds, _) => Task::RunSeeds(link.to_string(), self.seeds),
             (Mode::Load, _) => Task::LoadTest(link.to_string(), self.requests),

@@ -4,12 +4,12 @@ use crate::ui::context::AppContext;
 use crate::ui::player::scrubber;
 use crate::ui::views::charts::{TimeAxis, drawn, evenly, figure, format_value, percent, table};
 use faultline::check::chart::{Chart, Figure};
-use faultline::scenario::fault_search::grouped;
-use faultline::scenario::load_test::LoadReport;
 use faultline::scenario::words::span;
+use faultline::search::load_test::LoadReport;
 use faultline::sim::time::{Instant, Span};
 use faultline::state::exploring::inquiry::Inquiry;
 use faultline::text::Text;
+use faultline::text::grouped;
 use yew::prelude::*;
 
 pub fn load(app: &AppContext, inquiry: &Inquiry, report: &LoadReport) -> Html {

@@ -2,9 +2,9 @@
 
 use crate::ui::context::AppContext;
 use faultline::scenario::Scenario;
-use faultline::scenario::share::Share;
-use faultline::scenario::sweep::{Axis, Cell, Dimension, Grid, Outcome, Request, Sweep, default_values};
 use faultline::scenario::work::Task;
+use faultline::search::share::Share;
+use faultline::search::sweep::{Axis, Cell, Dimension, Grid, Outcome, Request, Sweep, default_values};
 use faultline::state::address::CATALOGUE;
 use faultline::state::exploring::command::Command;
 use faultline::state::exploring::inquiry::{Inquiry, SubmittedTask};

@@ -6,17 +6,18 @@ use super::parameter_sweep::grid;
 use super::seed_sweep::survey;
 use crate::ui::context::AppContext;
 use faultline::say;
-use faultline::scenario::default_search::Coverage;
-use faultline::scenario::fault_search::{Break, grouped, in_words};
 use faultline::scenario::link::Link;
-use faultline::scenario::order_search;
 use faultline::scenario::words::instant;
 use faultline::scenario::work::{Task, TaskResult};
+use faultline::search::default_search::Coverage;
+use faultline::search::fault_injection::{Break, in_words};
+use faultline::search::model_check;
 use faultline::state::Action;
 use faultline::state::address::CATALOGUE;
 use faultline::state::exploring::command::Command;
 use faultline::state::exploring::inquiry::{Inquiry, SearchPhase};
 use faultline::text::Text;
+use faultline::text::grouped;
 use yew::prelude::*;
 
 pub fn answer(app: &AppContext, inquiry: &Inquiry) -> Html {
@@ -216,13 +217,13 @@ pub fn counterexample_link(
 }
 
 /// Each property's verdict over all interleavings.
-fn verdicts(app: &AppContext, inquiry: &Inquiry, account: &order_search::Account) -> Html {
+fn verdicts(app: &AppContext, inquiry: &Inquiry, account: &model_check::Account) -> Html {
     if account.verdicts.is_empty() {
         return Html::default();
     }
-    let line = |verdict: &order_search::Verdict| {
+    let line = |verdict: &model_check::Verdict| {
         let property = inquiry.property(&verdict.property)?;
-        let unshown = matches!(verdict.judged, order_search::VerdictSummary::Violated(_)) && verdict.opens.is_none();
+        let unshown = matches!(verdict.judged, model_check::VerdictSummary::Violated(_)) && verdict.opens.is_none();
         Some(html! {
             <tr key={property.id}>
                 <th scope="row">{ app.text(&property.title) }</th>

@@ -4,14 +4,14 @@ use crate::ui::context::AppContext;
 use crate::ui::views::measures::amount;
 use faultline::say;
 use faultline::scenario::Scenario;
-use faultline::scenario::fault_search::{counted, grouped};
-use faultline::scenario::many_seeds::{Bar, Quantiles, Spread, SweepResults, Tally};
 use faultline::scenario::window::long_enough;
+use faultline::search::seed_sweep::{Bar, Quantiles, Spread, SweepResults, Tally};
 use faultline::state::Action;
 use faultline::state::exploring::beside::Opening;
 use faultline::state::exploring::command::Command;
 use faultline::state::exploring::inquiry::Inquiry;
 use faultline::text::Text;
+use faultline::text::{counted, grouped};
 use yew::prelude::*;
 
 /// Properties, then histograms of the measures, then the same data as a table.

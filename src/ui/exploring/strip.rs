@@ -5,9 +5,9 @@
 use super::form::asked;
 use crate::ui::context::AppContext;
 use faultline::say;
-use faultline::scenario::fault_search::{IN_ALL_DEFAULT, Reached};
 use faultline::scenario::words::instant;
 use faultline::scenario::work::{Task, TaskResult};
+use faultline::search::fault_injection::{IN_ALL_DEFAULT, Reached};
 use faultline::sim::time::Instant;
 use faultline::state::exploring::command::Command;
 use faultline::state::exploring::inquiry::{SearchPhase, SubmittedTask};

@@ -5,7 +5,7 @@ use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::page::catalogue::scenario_list::ScenarioThumbnail;
 use crate::ui::sharing::clipboard::copy;
-use faultline::scenario::shop::{Design, Load, Technique};
+use faultline::shop::{Design, Load, Technique};
 use faultline::state::{address, words};
 use faultline::text::Text;
 use yew::prelude::*;

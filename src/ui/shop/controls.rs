@@ -1,9 +1,9 @@
 //! The controls: the load, the techniques, and the remedy for a bottleneck that needs more hardware.
 
 use super::Shop;
-use faultline::scenario::fault_search::grouped;
-use faultline::scenario::shop::{Findings, Load, Technique};
+use faultline::shop::{Findings, Load, Technique};
 use faultline::text::Text;
+use faultline::text::grouped;
 use yew::prelude::*;
 
 /// The current load in a field, and presets. The filled preset is the current load; an arrow suggests the next.

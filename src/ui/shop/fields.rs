@@ -4,11 +4,11 @@ use super::Shop;
 use crate::ui::context::AppContext;
 use crate::ui::draft::{self, Draft};
 use faultline::say;
-use faultline::scenario::fault_search::grouped;
-use faultline::scenario::shop::{Assumptions, Design, EXPLANATION, FIELDS, Field};
+use faultline::shop::{Assumptions, Design, EXPLANATION, FIELDS, Field};
 use faultline::state::Action;
 use faultline::state::shared::Shared;
 use faultline::text::Text;
+use faultline::text::grouped;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]

@@ -2,8 +2,8 @@
 
 use super::{Shop, fields};
 use faultline::say;
-use faultline::scenario::fault_search::grouped;
-use faultline::scenario::shop::{Findings, LOAD_LEGEND, Layout, Load, Saturation, TierKind};
+use faultline::shop::{Findings, LOAD_LEGEND, Layout, Load, Saturation, TierKind};
+use faultline::text::grouped;
 use yew::prelude::*;
 
 pub fn table(shop: Shop) -> Html {

@@ -8,9 +8,9 @@ use faultline_check::measure::{Extent, Measure};
 use faultline_check::search::{End, Search};
 use faultline_check::worlds::TimerRule;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::order_search::{Bounds, CheckRequest};
 use faultline_scenario::run::Run;
-use faultline_scenario::searched_table::Cell;
+use faultline_search::model_check::{Bounds, CheckRequest};
+use faultline_search::searched_table::Cell;
 use faultline_testkit::{holds, measure};
 
 fn run(rest: &str) -> Run {

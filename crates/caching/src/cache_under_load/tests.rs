@@ -5,8 +5,8 @@ use super::bloom::Bloom;
 use super::closed_forms::{ONE, lru_hits};
 use super::properties::claim::{DATABASE_COPES, NEVER_DENIED, ONE_LOAD, ONE_PER_PROCESS, RECOVERS};
 use crate::tests::{can_break, run, scenario};
-use faultline_scenario::load_test::{LoadReport, LoadTest};
 use faultline_scenario::run::Run;
+use faultline_search::load_test::{LoadReport, LoadTest};
 use faultline_testkit::{holds, measured, table};
 
 fn under_load(link: &str, requests: u32) -> LoadReport {

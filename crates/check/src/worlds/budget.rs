@@ -1,30 +1,13 @@
 //! Fault budgets for model checking.
 
+use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::NodeId;
-
-/// A kind of fault.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Allowed {
-    Crash,
-    PowerLoss,
-    /// Not a fault in itself: a crashed node restarts.
-    Restart,
-    Drop,
-    Duplicate,
-    /// A process pause, long enough for other nodes to time out.
-    Pause,
-    /// A temporary network partition.
-    Partition,
-    OneWayPartition,
-    /// A protocol-specific fault, such as a failover.
-    Intervention,
-}
 
 /// A limit on faults of one kind, optionally restricted to one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Allowance {
-    pub allowed: Allowed,
+    pub allowed: FaultKind,
     /// The target of a node fault, either end of a message, or the node that a partition isolates.
     pub node: Option<NodeId>,
     /// For interventions: only this one.
@@ -69,7 +52,7 @@ impl Budget {
 
     /// Adds an allowance for any node. Does nothing if the budget already has [`ALLOWANCES_MAX`].
     #[must_use]
-    pub fn with(self, allowed: Allowed, most: u8) -> Budget {
+    pub fn with(self, allowed: FaultKind, most: u8) -> Budget {
         let more = Allowance { allowed, node: None, intervention: None, most };
         let allowances = self.allowances.iter().copied().chain([more]).collect();
         Budget::new(allowances, self.in_all.saturating_add(most)).unwrap_or(self)
@@ -112,7 +95,7 @@ impl Remaining {
     }
 
     /// The budget after a fault; none if the fault is not allowed.
-    pub fn after(&self, allowed: Allowed, key: &str, target: Target, budget: &Budget) -> Option<Remaining> {
+    pub fn after(&self, allowed: FaultKind, key: &str, target: Target, budget: &Budget) -> Option<Remaining> {
         let fits = |(allowance, remaining): (&Allowance, u8)| {
             allowance.allowed == allowed
                 && remaining > 0

@@ -1,14 +1,15 @@
 //! The faults and recoveries that a state allows, and what they cost.
 
+use super::Act;
 use super::budget::Target;
 use super::memo::Expansion;
-use super::{Act, Allowed};
+use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::recorder::Status;
 use faultline_sim::trace::{FaultIndex, NodeId};
 use faultline_sim::world::Action;
 
-fn partition(is_one_way: bool) -> Allowed {
-    if is_one_way { Allowed::OneWayPartition } else { Allowed::Partition }
+fn partition(is_one_way: bool) -> FaultKind {
+    if is_one_way { FaultKind::OneWayPartition } else { FaultKind::Partition }
 }
 
 impl Expansion<'_> {
@@ -16,8 +17,8 @@ impl Expansion<'_> {
     pub fn faults(&mut self, choices: &[Action], actions: &mut Vec<Act>) {
         let worlds = self.worlds;
         let kinds = worlds.store.budget(self.row.budget).kinds(&worlds.budget);
-        let has = |allowed: Allowed| kinds >> allowed as u8 & 1 == 1;
-        let (crash, pause) = (has(Allowed::Crash), has(Allowed::Pause));
+        let has = |allowed: FaultKind| kinds >> allowed as u8 & 1 == 1;
+        let (crash, pause) = (has(FaultKind::Crash), has(FaultKind::Pause));
         if crash || pause {
             for action in choices.iter().copied() {
                 let effects = self.effects(action);
@@ -29,18 +30,18 @@ impl Expansion<'_> {
         for node in (0..worlds.topology.nodes.len() as u8).map(NodeId) {
             match world.status(node) {
                 Status::Down => {
-                    actions.extend(has(Allowed::Restart).then_some(Act::Restart(node)));
+                    actions.extend(has(FaultKind::Restart).then_some(Act::Restart(node)));
                     continue;
                 }
                 Status::Paused => actions.push(Act::Wake(node)),
                 Status::Running => actions.extend(pause.then_some(Act::Pause(node))),
             }
             actions.extend(crash.then_some(Act::Crash(node)));
-            if has(Allowed::PowerLoss) {
+            if has(FaultKind::PowerLoss) {
                 actions.extend((0..=world.unsynced(node) as u32).map(|kept| Act::PowerLoss { node, kept }));
             }
         }
-        let (drop, duplicate) = (has(Allowed::Drop), has(Allowed::Duplicate));
+        let (drop, duplicate) = (has(FaultKind::Drop), has(FaultKind::Duplicate));
         if drop || duplicate {
             for (message, copies) in world.datagrams() {
                 actions.extend(drop.then_some(Act::Drop(message)));
@@ -48,13 +49,13 @@ impl Expansion<'_> {
             }
         }
         actions.extend(world.cuts().map(Act::Heal));
-        if has(Allowed::Partition) || has(Allowed::OneWayPartition) {
+        if has(FaultKind::Partition) || has(FaultKind::OneWayPartition) {
             let is_new = |number: FaultIndex| world.cuts().all(|active| active != number);
             for (number, (_, is_one_way)) in (1..).zip(&worlds.cuts) {
                 actions.extend((has(partition(*is_one_way)) && is_new(number)).then_some(Act::Cut(number)));
             }
         }
-        if has(Allowed::Intervention) {
+        if has(FaultKind::Intervention) {
             actions.extend((0..worlds.interventions.len() as u16).map(Act::Intervene));
         }
     }
@@ -64,14 +65,14 @@ impl Expansion<'_> {
         let worlds = self.worlds;
         let (allowed, key) = match act {
             Act::Happens(_) | Act::Wake(_) | Act::Heal(_) => return Some(self.row.budget),
-            Act::CrashesIn(..) | Act::Crash(_) => (Allowed::Crash, ""),
-            Act::PausesIn(..) | Act::Pause(_) => (Allowed::Pause, ""),
-            Act::PowerLoss { .. } => (Allowed::PowerLoss, ""),
-            Act::Restart(_) => (Allowed::Restart, ""),
-            Act::Drop(_) => (Allowed::Drop, ""),
-            Act::Duplicate(_) => (Allowed::Duplicate, ""),
+            Act::CrashesIn(..) | Act::Crash(_) => (FaultKind::Crash, ""),
+            Act::PausesIn(..) | Act::Pause(_) => (FaultKind::Pause, ""),
+            Act::PowerLoss { .. } => (FaultKind::PowerLoss, ""),
+            Act::Restart(_) => (FaultKind::Restart, ""),
+            Act::Drop(_) => (FaultKind::Drop, ""),
+            Act::Duplicate(_) => (FaultKind::Duplicate, ""),
             Act::Cut(number) => (partition(worlds.cut(number).1), ""),
-            Act::Intervene(index) => (Allowed::Intervention, worlds.interventions[usize::from(index)].key),
+            Act::Intervene(index) => (FaultKind::Intervention, worlds.interventions[usize::from(index)].key),
         };
         let target = match act {
             Act::Drop(index) | Act::Duplicate(index) => {

@@ -12,11 +12,14 @@ mod reduction;
 mod sleep_set;
 mod state;
 
-pub use budget::{ALLOWANCES_MAX, Allowance, Allowed, Budget};
+pub use budget::{ALLOWANCES_MAX, Allowance, Budget};
 pub use model::Transition;
 pub use order::{Ordered, apart};
 pub use reduction::Asymmetry;
 pub use state::WorldState;
+
+#[doc(hidden)]
+pub use crate::deprecated::worlds::*;
 
 use super::property::Property;
 use faultline_sim::cuts::{self, Sides};

@@ -1,7 +1,8 @@
 //! Switching on the reductions, and the conditions under which they are sound.
 
-use super::{Allowance, Allowed, Worlds};
+use super::{Allowance, Worlds};
 use crate::property::PropertyKind;
+use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::renaming::Renaming;
 use faultline_sim::trace::NodeId;
 
@@ -40,8 +41,8 @@ impl Worlds {
     /// [`Options::exact`](crate::search::Options::exact) tells permutations apart again.
     pub fn with_symmetry(self, nodes: &[NodeId]) -> Result<Worlds, Asymmetry> {
         let of_allowance = |allowance: &Allowance| match allowance.allowed {
-            Allowed::Crash | Allowed::Pause => Some(Asymmetry::InterruptedBroadcast),
-            Allowed::Partition | Allowed::OneWayPartition => Some(Asymmetry::Partition),
+            FaultKind::Crash | FaultKind::Pause => Some(Asymmetry::InterruptedBroadcast),
+            FaultKind::Partition | FaultKind::OneWayPartition => Some(Asymmetry::Partition),
             _ => allowance.node.filter(|node| nodes.contains(node)).map(Asymmetry::Target),
         };
         let asymmetry = (nodes.len() < 2).then_some(Asymmetry::Nodes);

@@ -2,8 +2,8 @@
 //! is not enough, the oldest ranges are merged.
 
 use super::{Frame, bold};
-use faultline_scenario::fault_search::grouped;
 use faultline_sim::show::{LogEntry, Logs, ServerLog};
+use faultline_text::grouped;
 
 /// The width of the gap for a quorum line, and the line's offset in it.
 pub(super) const GAP: f64 = 12.0;

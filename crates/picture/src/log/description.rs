@@ -2,10 +2,10 @@
 
 use super::Shown;
 use super::columns::last;
-use faultline_scenario::fault_search::grouped;
 use faultline_sim::show::{EntryState, Place, Quorum, QuorumOn, ServerLog};
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
+use faultline_text::grouped;
 use faultline_text::say;
 
 /// Describes the logs, calling servers by [`Shown::name`].

@@ -25,10 +25,10 @@ pub use svg::write;
 pub use crate::deprecated::log::*;
 
 use super::letters;
-use faultline_scenario::fault_search::grouped;
 use faultline_sim::show::{Logs, ServerLog};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::NodeId;
+use faultline_text::grouped;
 use faultline_text::{Language, Text};
 
 /// The input of a picture.

@@ -2,9 +2,9 @@
 
 use super::columns::{Column, Columns, label, last};
 use super::{Frame, Shown, VIOLATION_OFFSET};
-use faultline_scenario::fault_search::grouped;
 use faultline_sim::show::{EntryState, LogEntry, Logs, Place, ServerLog};
 use faultline_sim::time::Instant;
+use faultline_text::grouped;
 
 /// A server's row. Positions are in pixels from the picture's top left corner.
 #[derive(Clone, Debug, PartialEq)]

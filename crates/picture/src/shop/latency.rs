@@ -3,10 +3,10 @@
 use super::Room;
 use crate::letters;
 use crate::marks::{Group, Marks};
-use faultline_scenario::fault_search::grouped;
-use faultline_scenario::shop::{BUYERS, Findings, LASTS, Load, Outcome, SALE_BEGINS, SALE_LASTS, SLOTS, Wait};
+use faultline_shop::{BUYERS, Findings, LASTS, Load, Outcome, SALE_BEGINS, SALE_LASTS, SLOTS, Wait};
 use faultline_sim::time::Span;
 use faultline_text::Text;
+use faultline_text::grouped;
 use faultline_text::say;
 
 const CAPTION: f64 = 20.0;

@@ -3,7 +3,7 @@
 use super::Room;
 use crate::letters;
 use crate::marks::{Group, Marks};
-use faultline_scenario::shop::{Findings, Layout, Load, rounded_down};
+use faultline_shop::{Findings, Layout, Load, rounded_down};
 use faultline_text::Language;
 use faultline_text::say;
 

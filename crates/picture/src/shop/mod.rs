@@ -7,7 +7,7 @@ mod tests;
 mod tiers;
 
 use super::marks::Group;
-use faultline_scenario::shop::Findings;
+use faultline_shop::Findings;
 use faultline_text::Language;
 
 /// The available width in pixels, and the language.

@@ -1,7 +1,7 @@
 use super::*;
 use crate::letters;
 use crate::marks::Mark;
-use faultline_scenario::shop::{Design, Study};
+use faultline_shop::{Design, Study};
 
 fn findings(link: &str) -> Findings {
     Study::new(&Design::read(link).unwrap()).finish()

@@ -4,9 +4,9 @@
 use super::Room;
 use crate::letters;
 use crate::marks::{Group, Marks, corners};
-use faultline_scenario::fault_search::grouped;
-use faultline_scenario::shop::{Data, Findings, Kind, Layout, Request, Saturation, Technique, TierKind, Usage};
+use faultline_shop::{Data, Findings, Kind, Layout, Request, Saturation, Technique, TierKind, Usage};
 use faultline_text::Text;
+use faultline_text::grouped;
 use faultline_text::say;
 
 /// The space above the first row, for the streams' labels.

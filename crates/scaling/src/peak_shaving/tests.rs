@@ -9,10 +9,10 @@ use crate::tests::{run, scenario};
 use faultline_protocol::Value;
 use faultline_protocol::prelude::*;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::comparison_table::Tabulation;
-use faultline_scenario::load_test::{LoadReport, LoadTest};
 use faultline_scenario::run::Run;
-use faultline_scenario::share::Share;
+use faultline_search::comparison_table::Tabulation;
+use faultline_search::load_test::{LoadReport, LoadTest};
+use faultline_search::share::Share;
 use faultline_testkit::{holds, measured, table};
 
 fn under_load(link: &str, requests: u32) -> LoadReport {

@@ -2,8 +2,8 @@
 
 use super::properties::claim::{ANSWERED, BREAKER_PROBES, CONTAINED, FEW_CALLS, GOODPUT, NO_WASTE, RECOVERS};
 use crate::tests::{can_break, scenario};
-use faultline_scenario::load_test::{LoadReport, LoadTest};
 use faultline_scenario::run::Run;
+use faultline_search::load_test::{LoadReport, LoadTest};
 use faultline_sim::trace::Ending;
 use faultline_testkit::{holds, measured, table};
 

@@ -9,8 +9,8 @@ use super::settings::Settings;
 use super::snowflake::{EPOCH, IdFields, Millisecond, Next, Snowflake};
 use crate::tests::{can_break, scenario};
 use faultline_protocol::prelude::*;
-use faultline_scenario::load_test::LoadTest;
 use faultline_scenario::run::Run;
+use faultline_search::load_test::LoadTest;
 use faultline_sim::random::draw;
 use faultline_testkit::{holds, table};
 

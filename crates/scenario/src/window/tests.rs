@@ -1,6 +1,5 @@
 use super::*;
 use crate::catalogue::Catalogue;
-use crate::fault_search::{Kind, Search, SearchRequest};
 use crate::link::Link;
 use crate::side_by_side::carry;
 use faultline_catalogue::CATALOGUE;
@@ -54,17 +53,4 @@ fn a_run_extends_to_the_end_of_its_faults() {
     let note = outlook(&Run::of(scenario("1/redis-lock?lease=60s&until=10s&pause=c1@1s+90s")))
         .expect("the run stops at its horizon");
     assert!(note.en.starts_with("Simulated for 10 s. Next: "), "{note}");
-}
-
-/// A client that pauses for longer than its lease resumes and writes while another client holds the lock.
-#[test]
-fn a_search_runs_long_enough_for_a_lease_to_expire() {
-    let link = Link::read("1/redis-lock-pause?lease=60s&faults=none", Catalogue(CATALOGUE));
-    let link = link.unwrap_or_else(|error| panic!("{}", error.sentence()));
-    let question = SearchRequest::of(&link).with_kinds([Kind::Pause], 1);
-    let ask = question.ask(Catalogue(CATALOGUE)).unwrap_or_else(|error| panic!("{}", error.sentence()));
-    let (progress, found) = Search::new(ask).finish();
-    let [found] = &found[..] else { panic!("{progress:?}") };
-    let [Fault::Pause { lasting, .. }] = found.added[..] else { panic!("{:?}", found.added) };
-    assert!(lasting >= Span::seconds(55), "{}", found.link());
 }

@@ -8,8 +8,8 @@ use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::{self, Link};
 use faultline_scenario::parsing::ParseError;
 use faultline_scenario::run::Run;
-use faultline_scenario::shop::{self, Design};
 use faultline_scenario::talk::Talk;
+use faultline_shop::Design;
 use faultline_text::{Language, Text};
 use std::rc::Rc;
 
@@ -90,7 +90,7 @@ pub fn visit(state: &State, text: &str) -> State {
         compare(&mut next, state, text, id);
         return next;
     }
-    if path == shop::PATH {
+    if path == faultline_shop::PATH {
         design(&mut next, state, text);
         return next;
     }
@@ -122,8 +122,9 @@ fn without_additions(text: &str) -> Option<String> {
     let stripped = link::without_additions(text, CATALOGUE);
     let path = stripped.split('?').next().unwrap_or_default();
     let compares = path.strip_prefix(COMPARISON).is_some_and(|id| comparison::find(&stripped, id).is_ok());
-    (stripped != text && (compares || Talk::is_named_by(&stripped) || matches!(path, "1" | FRONT | shop::PATH)))
-        .then_some(stripped)
+    (stripped != text
+        && (compares || Talk::is_named_by(&stripped) || matches!(path, "1" | FRONT | faultline_shop::PATH)))
+    .then_some(stripped)
 }
 
 /// Presents a talk from its first scene.

@@ -2,8 +2,8 @@
 
 use super::{JobEvent, SLICE_MILLIS};
 use crate::ui::environment::now_ms;
-use faultline::scenario::share::Share;
 use faultline::scenario::work::{Task, Work};
+use faultline::search::share::Share;
 use faultline::state::address::CATALOGUE;
 use gloo::timers::callback::Timeout;
 use std::cell::RefCell;

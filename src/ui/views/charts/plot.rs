@@ -6,9 +6,9 @@ use faultline::check::Unit;
 use faultline::check::chart::{Chart, Series, Shape};
 use faultline::picture::chart::{DASHES, Frame, WIDTH, rows};
 use faultline::picture::panel::ring::colour;
-use faultline::scenario::fault_search::grouped;
 use faultline::scenario::words::instant;
 use faultline::sim::time::Instant;
+use faultline::text::grouped;
 use faultline::text::{Language, Text};
 use yew::prelude::*;
 

@@ -1,0 +1,165 @@
+//! What a search covered and what it did not.
+
+use super::findings::Finding;
+use super::frontier::Queue;
+use super::report::Status;
+use super::search::Search;
+use faultline_scenario::program::unreached_lines;
+use faultline_scenario::words::{instant, span};
+use faultline_sim::time::{Instant, Span};
+use faultline_text::{Text, say};
+use faultline_text::{counted, grouped};
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Coverage {
+    /// The headline first.
+    pub properties: Vec<PropertyCoverage>,
+    /// Single faults.
+    pub kinds: Vec<KindCoverage>,
+    pub pairs: KindCoverage,
+    pub walks: u64,
+    /// When faults were injected.
+    pub from: Option<Instant>,
+    pub to: Instant,
+    /// The longest pause or delay.
+    pub longest: Span,
+    /// The lines of a program that no run reached, each with its text. Empty if the search stopped at a counterexample.
+    pub unreached: Vec<(u16, String)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PropertyCoverage {
+    pub id: String,
+    pub title: Text,
+    pub result: PropertyResult,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PropertyResult {
+    NoViolationFound,
+    /// The search stopped early, at a counterexample for another property.
+    Stopped,
+    /// A liveness property that was still pending when some run ended, although its faults had healed.
+    Undecided,
+    ViolatedIfPermanent,
+    Violated,
+    AlreadyViolated,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KindCoverage {
+    /// As links write it.
+    pub key: String,
+    pub name: Text,
+    pub tried: u64,
+    /// Planned, but not tried.
+    pub left: u64,
+}
+
+impl Search {
+    pub(super) fn coverage(&self) -> Coverage {
+        let property = |(property, finding): (&&faultline_check::Property, &Finding)| PropertyCoverage {
+            id: property.id.to_owned(),
+            title: property.title.clone(),
+            result: match finding {
+                Finding::None if self.status == Status::Found => PropertyResult::Stopped,
+                Finding::None => PropertyResult::NoViolationFound,
+                Finding::Pending => PropertyResult::Undecided,
+                Finding::Unhealed(_) => PropertyResult::ViolatedIfPermanent,
+                Finding::Violated(_) => PropertyResult::Violated,
+                Finding::Already(_) => PropertyResult::AlreadyViolated,
+            },
+        };
+        let left = |queue: &Queue| queue.waiting as u64 + queue.dropped;
+        let kinds = self.planner.singles.queues().iter().map(|(kind, queue)| {
+            let (key, name) = kind.described(self.setup.scenario.protocol);
+            KindCoverage { key, name, tried: queue.tried, left: left(queue) }
+        });
+        let pairs = || self.planner.pairs.queues().iter().map(|(_, queue)| queue);
+        let scope = self.planner.scope;
+        Coverage {
+            properties: self.setup.properties.iter().zip(&self.findings.0).map(property).collect(),
+            kinds: kinds.filter(|kind| kind.tried + kind.left > 0).collect(),
+            pairs: KindCoverage {
+                key: "pairs".to_owned(),
+                name: Text::new("pairs of faults", "两个故障的组合"),
+                tried: pairs().map(|queue| queue.tried).sum(),
+                left: pairs().map(left).sum(),
+            },
+            walks: self.walks,
+            from: scope.from,
+            to: scope.to,
+            longest: scope.longest,
+            unreached: if self.status == Status::Found { Vec::new() } else { unreached_lines(&self.setup.scenario) },
+        }
+    }
+}
+
+impl PropertyResult {
+    fn words(self) -> Text {
+        match self {
+            PropertyResult::NoViolationFound => Text::new("no violation found", "未发现违反"),
+            PropertyResult::Stopped => {
+                Text::new("inconclusive: the search stopped at a counterexample", "未判定：搜索在找到反例后停止")
+            }
+            PropertyResult::Undecided => {
+                Text::new("undecided: still pending at the end of some runs", "未判定：部分运行结束时，该性质仍未满足")
+            }
+            PropertyResult::ViolatedIfPermanent => {
+                Text::new("violated if a fault is permanent", "故障永不恢复时不成立")
+            }
+            PropertyResult::Violated => Text::new("violated", "被违反"),
+            PropertyResult::AlreadyViolated => Text::new("violated with no additional fault", "未注入额外故障即被违反"),
+        }
+    }
+}
+
+impl KindCoverage {
+    fn words(&self) -> Text {
+        let (tried, all) = (grouped(self.tried), grouped(self.tried + self.left));
+        match self.left {
+            0 => say!("all {all} planned runs", "计划的 {all} 次全部完成"),
+            _ => say!("{tried} of {all} planned runs", "计划 {all} 次，完成 {tried} 次"),
+        }
+    }
+}
+
+impl Coverage {
+    pub const TITLE: Text = Text::new("Search coverage", "搜索覆盖范围");
+
+    pub const UNREACHED: Text =
+        Text::new("No run reached these lines, so they were not checked:", "以下代码行从未执行，因此没有得到检查：");
+
+    /// The coverage as a table: sections with a heading, and rows of a label and a value.
+    pub fn table(&self) -> [(Text, Vec<(Text, Text)>); 3] {
+        let properties = self.properties.iter().map(|property| (property.title.clone(), property.result.words()));
+        let kinds = self.kinds.iter().chain([&self.pairs]).map(|kind| (kind.name.clone(), kind.words()));
+        let (walks, walks_zh) = (counted(self.walks, "walk"), grouped(self.walks));
+        let walks = (self.walks > 0)
+            .then(|| (Text::new("random interleavings", "随机交错"), say!("{walks}", "随机游走 {walks_zh} 次")));
+        let (from, to, longest) = (instant(self.from.unwrap_or(Instant::START)), instant(self.to), span(self.longest));
+        let limits = vec![
+            (
+                Text::new("Time range", "时间范围"),
+                say!("faults between {from} and {to}", "故障发生在 {from} 到 {to} 之间"),
+            ),
+            (
+                Text::new("Pauses and delays", "停顿与延迟"),
+                say!("sampled durations up to {longest}", "对时长抽样，上限为 {longest}"),
+            ),
+            (
+                Text::new("Not covered", "未覆盖"),
+                Text::new(
+                    "other fault pairs, three or more faults, and other seeds, settings and workloads",
+                    "其他双故障组合、三个及以上的故障，以及其他种子、配置和负载",
+                ),
+            ),
+        ];
+        [
+            (Text::new("Properties", "性质"), properties.collect()),
+            (Text::new("Faults", "故障"), kinds.chain(walks).collect()),
+            (Text::new("Limits", "范围"), limits),
+        ]
+    }
+}

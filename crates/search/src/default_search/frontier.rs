@@ -1,0 +1,97 @@
+//! The candidates that wait to be tried. Every kind of fault has a queue, and the queues share the budget evenly.
+
+use super::candidate::Candidate;
+use super::source::Source;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+/// The head start, in steps, of each kind over the next rarer one: a counterexample should use a common fault if it can.
+const HEAD_START_STEPS: u64 = 15_000;
+/// A queue keeps no more candidates than a search has runs; those of the highest rank are dropped.
+const QUEUED_MAX: usize = 20_000;
+
+#[derive(Default)]
+pub(super) struct Queue {
+    by_rank: BTreeMap<u32, VecDeque<Candidate>>,
+    pub waiting: usize,
+    pub dropped: u64,
+    pub tried: u64,
+    steps: u64,
+    behaviours: BTreeSet<u64>,
+}
+
+impl Queue {
+    fn push(&mut self, candidate: Candidate) {
+        self.by_rank.entry(candidate.rank).or_default().push_back(candidate);
+        self.waiting += 1;
+        if self.waiting > QUEUED_MAX
+            && let Some(mut last) = self.by_rank.last_entry()
+        {
+            last.get_mut().pop_back();
+            if last.get().is_empty() {
+                last.remove();
+            }
+            (self.waiting, self.dropped) = (self.waiting - 1, self.dropped + 1);
+        }
+    }
+
+    fn pop(&mut self) -> Option<Candidate> {
+        let mut first = self.by_rank.first_entry()?;
+        let candidate = first.get_mut().pop_front();
+        if first.get().is_empty() {
+            first.remove();
+        }
+        (self.waiting, self.tried) = (self.waiting - 1, self.tried + 1);
+        candidate
+    }
+
+    pub fn is_complete(&self) -> bool {
+        self.waiting == 0 && self.dropped == 0
+    }
+}
+
+/// One queue for each kind, in the order of the kinds.
+pub(super) struct Frontier(Vec<(Source, Queue)>);
+
+impl Frontier {
+    pub fn new(kinds: &[Source]) -> Frontier {
+        let queue =
+            |(kind, index): (&Source, u64)| (*kind, Queue { steps: index * HEAD_START_STEPS, ..Queue::default() });
+        Frontier(kinds.iter().zip(0..).map(queue).collect())
+    }
+
+    pub fn queues(&self) -> &[(Source, Queue)] {
+        &self.0
+    }
+
+    fn queue(&mut self, kind: Source) -> Option<&mut Queue> {
+        self.0.iter_mut().find(|(other, _)| *other == kind).map(|(_, queue)| queue)
+    }
+
+    pub fn push(&mut self, candidate: Candidate) {
+        if let Some(queue) = self.queue(candidate.kind) {
+            queue.push(candidate);
+        }
+    }
+
+    /// The best candidate of the kind that has used the least of the budget.
+    pub fn pop(&mut self) -> Option<Candidate> {
+        let waiting = self.0.iter_mut().map(|(_, queue)| queue).filter(|queue| queue.waiting > 0);
+        waiting.min_by_key(|queue| queue.steps)?.pop()
+    }
+
+    /// Records a run of this kind, and says whether its behaviour is new.
+    pub fn record(&mut self, kind: Source, steps: u64, behaviour: u64) -> bool {
+        self.queue(kind).is_some_and(|queue| {
+            queue.steps += steps;
+            queue.behaviours.insert(behaviour)
+        })
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0.iter().all(|(_, queue)| queue.waiting == 0)
+    }
+
+    pub fn is_complete(&self) -> bool {
+        self.0.iter().all(|(_, queue)| queue.is_complete())
+    }
+}

@@ -1,0 +1,108 @@
+//! What the page, a chapter and the command line ask of the default search.
+
+use crate::fault_injection::breakable;
+use faultline_check::{Property, PropertyKind};
+use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::parsing::{Piece, Read};
+use faultline_sim::fault::Fault;
+use faultline_sim::fault_kind::FaultKind;
+use faultline_sim::time::{Instant, Span, TIME_MAX_MICROS};
+use faultline_text::Text;
+use serde::{Deserialize, Serialize};
+
+/// The default budget, in simulation steps.
+pub const STEPS_DEFAULT: u64 = 2_000_000;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Request {
+    /// The scenario. Its faults stay, and the search adds others. Its playhead is ignored.
+    pub link: String,
+    /// Faults are injected only after this instant.
+    pub from: Option<Instant>,
+    /// Property IDs, the headline first. If there are none, all properties are checked.
+    pub properties: Vec<String>,
+    /// The only faults to inject, instead of every kind.
+    pub only: Option<Outage>,
+    /// Whether two faults may be added to a run, or only one.
+    pub pairs: bool,
+    pub steps_max: u64,
+}
+
+/// Faults of one kind that last at most this long.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Outage {
+    pub kind: OutageKind,
+    pub longest: Span,
+}
+
+/// A kind of fault that has a duration.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum OutageKind {
+    Pause,
+    Delay,
+    Partition,
+}
+
+impl Outage {
+    /// The kind and the duration of a fault that has them.
+    pub fn of(fault: &Fault) -> Option<Outage> {
+        let (kind, longest) = match fault {
+            Fault::Pause { lasting, .. } => (OutageKind::Pause, *lasting),
+            Fault::Delay { by, .. } => (OutageKind::Delay, *by),
+            Fault::Partition { lasting, .. } => {
+                (OutageKind::Partition, lasting.unwrap_or(Span::micros(TIME_MAX_MICROS)))
+            }
+            _ => return None,
+        };
+        Some(Outage { kind, longest })
+    }
+}
+
+impl OutageKind {
+    pub(super) fn fault_kind(self) -> FaultKind {
+        match self {
+            OutageKind::Pause => FaultKind::Pause,
+            OutageKind::Delay => FaultKind::Delay,
+            OutageKind::Partition => FaultKind::Partition,
+        }
+    }
+}
+
+impl Request {
+    /// The whole run, all properties, every kind of fault.
+    pub fn of(link: &Link) -> Request {
+        Request {
+            link: link.to_string(),
+            from: None,
+            properties: Vec::new(),
+            only: None,
+            pairs: true,
+            steps_max: STEPS_DEFAULT,
+        }
+    }
+
+    /// The properties to check, the headline first. There is at least one.
+    pub(crate) fn checked(&self, scenario: &Scenario, catalogue: Catalogue) -> Read<Vec<&'static Property>> {
+        if !self.properties.is_empty() {
+            return self.properties.iter().map(|id| breakable(scenario, id)).collect();
+        }
+        let mut properties: Vec<_> = scenario.properties().filter(|it| it.kind != PropertyKind::Sometimes).collect();
+        // A bare protocol is about what most of its scenarios are about.
+        let entries = || catalogue.entries_in(scenario.protocol);
+        let weight = |property: &Property| match &scenario.about {
+            Some(about) if about.property == property.id => usize::MAX,
+            _ => entries().filter(|listed| listed.entry.about == property.id).count(),
+        };
+        let headline = (0..properties.len()).rev().max_by_key(|index| weight(properties[*index])).ok_or_else(|| {
+            let what = Text::new(
+                "this protocol has no property that a single run can violate",
+                "该协议的性质都无法通过单次运行找到反例",
+            );
+            Piece::of(scenario.protocol.id()).bad(what, Text::new("Use model checking instead", "请改用模型检查"))
+        })?;
+        properties[..=headline].rotate_right(1);
+        Ok(properties)
+    }
+}

@@ -1,0 +1,313 @@
+//! Counterexamples and their shrinking: redundant faults are removed, instants become named events, and times are
+//! rounded.
+
+use super::SearchParameters;
+use super::cycles::{self, CycleDetector};
+use super::watch::{Record, Tape, Watch};
+use faultline_check::{Property, PropertyKind, Verdict};
+use faultline_scenario::Scenario;
+use faultline_scenario::link::Link;
+use faultline_scenario::run::{Digest, Run};
+use faultline_scenario::window::long_enough;
+use faultline_sim::driver::{Driver, Limits};
+use faultline_sim::fault::{Fault, Place};
+use faultline_sim::name::Moment;
+use faultline_sim::time::{Instant, Span};
+use faultline_sim::topology::Topology;
+use faultline_sim::trace::{Ending, EventIndex, FaultIndex, NodeId, Trace};
+use faultline_text::Text;
+
+/// A minimal counterexample.
+#[derive(Clone)]
+pub struct Found {
+    pub property: &'static Property,
+    /// The original scenario, with the added faults appended to its own.
+    pub scenario: Scenario,
+    /// The added faults; empty if the scenario violates the property by itself.
+    pub added: Vec<Fault>,
+    /// When the first added fault was injected.
+    pub begins: Option<Instant>,
+    /// The violating event.
+    pub at: EventIndex,
+    pub instant: Instant,
+    pub why: Text,
+    pub digest: Digest,
+}
+
+impl Found {
+    /// The counterexample in a run whose last faults are `added`, if it violates the property. A liveness property that
+    /// is pending at the end counts as violated.
+    pub(crate) fn of(run: Run, property: &'static Property, added: Vec<Fault>) -> Option<Found> {
+        let verdict = run.verdicts.iter().find(|judged| judged.property.id == property.id)?.verdict.clone();
+        let (at, why) = match verdict {
+            Verdict::Violated { at, why } => (at, why),
+            Verdict::NotYet { why } => (run.len().saturating_sub(1), why),
+            _ => return None,
+        };
+        let instant = run.trace.event(at).at;
+        let triggered = run.trace.struck.iter().skip(run.scenario.faults.len() - added.len()).flatten();
+        let begins = triggered.min().map(|step| run.trace.steps[*step as usize].at);
+        Some(Found { property, added, begins, at, instant, why, digest: run.digest, scenario: run.scenario })
+    }
+
+    /// Whether it is an untimed interleaving.
+    pub fn is_order_only(&self) -> bool {
+        self.scenario.schedule.is_some()
+    }
+
+    /// Its link, paused at the violation.
+    pub fn link(&self) -> Link {
+        Link { at: Some(self.instant), digest: Some(self.digest.short()), ..Link::of(self.scenario.clone()) }
+    }
+}
+
+/// Rounding units in microseconds, coarsest first.
+const UNITS_MICROS: [u64; 9] = [60_000_000, 10_000_000, 1_000_000, 100_000, 10_000, 1_000, 500, 100, 10];
+
+/// Replays and shrinks fault lists.
+pub(crate) struct Trial {
+    scenario: Scenario,
+    topology: Topology,
+    from: Option<Instant>,
+    /// The original run's window, in which a counterexample is shown if it fits.
+    window: Span,
+    /// Whether a liveness property that is pending at the end counts as violated.
+    never: bool,
+    is_allowed: Box<Filter>,
+}
+
+/// Whether shrinking may use a list of faults.
+type Filter = dyn Fn(&[Fault]) -> bool + Send + Sync;
+
+impl Trial {
+    pub fn new(ask: &SearchParameters, topology: Topology) -> Trial {
+        let window = ask.to.map_or(ask.scenario.until, |to| to.since(Instant::START));
+        Trial {
+            scenario: ask.scenario.clone(),
+            topology,
+            from: ask.from,
+            window,
+            never: false,
+            is_allowed: Box::new(|_| true),
+        }
+    }
+
+    /// Counts a pending liveness property as violated, for callers that have already found a cycle.
+    pub fn content_with_never(self, never: bool) -> Trial {
+        Trial { never, ..self }
+    }
+
+    /// Shrinks only within the lists of faults that pass this filter.
+    pub fn allowing(self, is_allowed: impl Fn(&[Fault]) -> bool + Send + Sync + 'static) -> Trial {
+        Trial { is_allowed: Box::new(is_allowed), ..self }
+    }
+
+    pub fn topology(&self) -> &Topology {
+        &self.topology
+    }
+
+    pub fn until(&self) -> Instant {
+        Instant::START + self.scenario.until
+    }
+
+    /// Whether adding these faults to the scenario violates the property.
+    fn violates(&self, added: &[Fault], property: &'static Property) -> bool {
+        if !(self.is_allowed)(added) {
+            return false;
+        }
+        let faults = [&self.scenario.faults[..], added].concat();
+        let mut driver = Driver::new(&self.topology, self.scenario.seed, &faults, self.until(), Limits::default())
+            .without_digest()
+            .following(self.scenario.schedule.clone(), &self.topology);
+        let (mut record, mut watch, mut broken) = (Record::default(), Watch::new(&[property]), Vec::new());
+        let (may_cycle, mut cycles) = (property.kind == PropertyKind::Eventually, CycleDetector::default());
+        loop {
+            let mut tape = Tape { record: &mut record, watch: &mut watch, broken: &mut broken };
+            let ending = driver.advance(&mut tape);
+            if !broken.is_empty() {
+                return true;
+            }
+            if let Some(ending) = ending {
+                return (self.never || ending == Ending::Quiescent) && !watch.pending_since(usize::MAX).is_empty();
+            }
+            if may_cycle && cycles::can_repeat(&driver) && cycles::is_between_instants(&driver) {
+                let again = cycles.again(cycles::shape(&driver, &watch), record.steps());
+                if let Some(since) = again {
+                    return !watch.pending_since(since).is_empty();
+                }
+            }
+        }
+    }
+
+    /// The shrunk counterexample; `None` if these faults do not violate the property.
+    pub fn minimised(&self, added: Vec<Fault>, property: &'static Property) -> Option<Found> {
+        if !self.violates(&added, property) {
+            return None;
+        }
+        let mut best = added;
+        self.remove_redundant(&mut best, property);
+        for place in 0..best.len() {
+            self.anchor_to_event(&mut best, place, property);
+            self.round(&mut best, place, property);
+        }
+        self.remove_redundant(&mut best, property);
+        let scenario = Scenario { faults: [&self.scenario.faults[..], &best].concat(), ..self.scenario.clone() };
+        // A liveness violation is already established, so the run may be shown in a shorter window.
+        let shown = |scenario| Found::of(Run::of(scenario), property, best.clone());
+        let plain = Scenario { until: self.window, ..scenario.clone() };
+        let shorter = if self.window < self.scenario.until { shown(long_enough(plain)) } else { None };
+        shorter.or_else(|| shown(scenario))
+    }
+
+    /// Removes every fault that the violation does not need.
+    fn remove_redundant(&self, best: &mut Vec<Fault>, property: &'static Property) {
+        let mut place = 0;
+        while place < best.len() {
+            let mut fewer = best.clone();
+            fewer.remove(place);
+            if self.violates(&fewer, property) {
+                *best = fewer;
+            } else {
+                place += 1;
+            }
+        }
+    }
+
+    /// Replaces a fault if the property is still violated.
+    fn replace(&self, best: &mut [Fault], place: usize, fault: Fault, property: &'static Property) -> bool {
+        if best[place] == fault {
+            return false;
+        }
+        let before = std::mem::replace(&mut best[place], fault);
+        let fits =
+            self.violates(best, property) && (property.kind != PropertyKind::Eventually || self.restarts_apply(best));
+        if !fits {
+            best[place] = before;
+        }
+        fits
+    }
+
+    /// Whether every added restart finds its node down. Rounding can move one before its crash, and a liveness violation
+    /// would then seem to outlast the restart.
+    fn restarts_apply(&self, added: &[Fault]) -> bool {
+        let indexed = (self.scenario.faults.len() as FaultIndex..).zip(added);
+        let mut restarts = indexed.filter(|(_, fault)| matches!(fault, Fault::Restart { .. })).peekable();
+        restarts.peek().is_none() || {
+            let faults = [&self.scenario.faults[..], added].concat();
+            let trace = Run::of(Scenario { faults, ..self.scenario.clone() }).trace;
+            restarts.all(|(index, _)| trace.applied(index))
+        }
+    }
+
+    /// Replaces an instant with a named event ("after it sends commit"), for a fault on a running node.
+    fn anchor_to_event(&self, best: &mut [Fault], place: usize, property: &'static Property) {
+        let fault = best[place].clone();
+        let (Some(node), Some(Place::At(at))) = (fault.node(), fault.place()) else { return };
+        if matches!(fault, Fault::Restart { .. }) {
+            return;
+        }
+        let scenario = Scenario { faults: [&self.scenario.faults[..], best].concat(), ..self.scenario.clone() };
+        let trace = Run::of(scenario).trace;
+        let [last, next] = moments_around(&trace, node, at);
+        let late_enough = |(when, _): &(Instant, Moment)| self.from.is_none_or(|from| *when > from);
+        let named = last.filter(late_enough).map(|(_, moment)| Place::After(moment));
+        for anchor in named.into_iter().chain(next.map(|(_, moment)| Place::Before(moment))) {
+            if let Some(fault) = fault.at_place(anchor)
+                && self.replace(best, place, fault, property)
+            {
+                return;
+            }
+        }
+    }
+
+    /// Rounds a fault's instant and duration.
+    fn round(&self, best: &mut [Fault], place: usize, property: &'static Property) {
+        if let Fault::Pause { .. } | Fault::Partition { lasting: Some(_), .. } = &best[place] {
+            let ever = Span::micros(self.scenario.until.as_micros());
+            let forever = match best[place].clone() {
+                Fault::Partition { groups, one_way, at, .. } => Fault::Partition { groups, one_way, at, lasting: None },
+                Fault::Pause { node, place, .. } => Fault::Pause { node, place, lasting: ever },
+                other => other,
+            };
+            // A permanent partition is simpler than one that heals. A pause always needs a duration.
+            if matches!(forever, Fault::Partition { .. }) {
+                self.replace(best, place, forever, property);
+            }
+        }
+        for (read, write) in TIMES {
+            let Some(micros) = read(&best[place]) else { continue };
+            let rounded = UNITS_MICROS.iter().filter(|unit| **unit <= micros.unsigned_abs().max(1)).flat_map(|unit| {
+                let unit = *unit as i64;
+                let down = micros / unit * unit;
+                [down, down + unit * micros.signum()]
+            });
+            for candidate in rounded {
+                if candidate == micros {
+                    break;
+                }
+                let mut fault = best[place].clone();
+                write(&mut fault, candidate);
+                let too_early =
+                    |from: Instant| fault.place().is_some_and(|place| matches!(place, Place::At(at) if at <= from));
+                if !self.from.is_some_and(too_early) && self.replace(best, place, fault, property) {
+                    break;
+                }
+            }
+        }
+    }
+}
+
+/// A getter and a setter for one of a fault's times, in microseconds.
+type Time = (fn(&Fault) -> Option<i64>, fn(&mut Fault, i64));
+
+const TIMES: [Time; 2] = [(read_instant, write_instant), (read_span, write_span)];
+
+fn read_instant(fault: &Fault) -> Option<i64> {
+    match fault.place() {
+        Some(Place::At(at)) => Some(at.as_micros() as i64),
+        _ => None,
+    }
+}
+
+fn write_instant(fault: &mut Fault, micros: i64) {
+    let instant = Instant::from_micros(micros.unsigned_abs());
+    if let Some(moved) = fault.at_place(Place::At(instant)) {
+        *fault = moved;
+    }
+}
+
+fn read_span(fault: &Fault) -> Option<i64> {
+    match fault {
+        Fault::Pause { lasting, .. } | Fault::Partition { lasting: Some(lasting), .. } => {
+            Some(lasting.as_micros() as i64)
+        }
+        Fault::Delay { by, .. } => Some(by.as_micros() as i64),
+        Fault::Duplicate { after, .. } => Some(after.as_micros() as i64),
+        Fault::ClockJump { by_micros, .. } => Some(*by_micros),
+        _ => None,
+    }
+}
+
+fn write_span(fault: &mut Fault, micros: i64) {
+    let span = Span::micros(micros.unsigned_abs());
+    match fault {
+        Fault::Pause { lasting, .. } | Fault::Partition { lasting: Some(lasting), .. } => *lasting = span,
+        Fault::Delay { by, .. } => *by = span,
+        Fault::Duplicate { after, .. } => *after = span,
+        Fault::ClockJump { by_micros, .. } => *by_micros = micros,
+        _ => {}
+    }
+}
+
+/// The last moment of a node before an instant, and its first from then on.
+fn moments_around(trace: &Trace, node: NodeId, at: Instant) -> [Option<(Instant, Moment)>; 2] {
+    let mut last = None;
+    for step in trace.steps.iter().filter(|step| step.node == node) {
+        let Some(moment) = trace.moment(step.kind) else { continue };
+        if step.at >= at {
+            return [last, Some((step.at, moment))];
+        }
+        last = Some((step.at, moment));
+    }
+    [last, None]
+}

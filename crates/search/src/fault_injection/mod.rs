@@ -1,0 +1,171 @@
+//! Bounded exhaustive fault search: the fewest faults within a fault budget that violate a property.
+//!
+//! It branches from the scenario's own run at every injection point (see [`places`]), and again from each faulted run.
+//! Iterative deepening on the number of faults makes the first counterexample minimal. A run is pruned if an earlier
+//! one reached the same state with the same remaining budget (see [`visited`]).
+//!
+//! A counterexample is shrunk and replayed as an ordinary scenario, so it has an ordinary link.
+
+mod branch;
+mod budget;
+mod cycles;
+mod found;
+mod places;
+mod reach;
+mod request;
+mod search;
+mod sharing;
+mod summary;
+#[cfg(test)]
+mod tests;
+mod visited;
+mod watch;
+mod words;
+
+pub use budget::{Allowance, Budget, FAULTS_IN_ALL_MAX, IN_ALL_DEFAULT};
+pub use found::Found;
+pub(crate) use found::Trial;
+pub(crate) use places::{Subjects, interventions};
+pub use reach::{Reach, Reached};
+pub use request::{Account, BY_ORDER, Break, SearchRequest};
+pub(crate) use request::{breakable, timed};
+pub use search::Search;
+pub use summary::{in_words, kinds_of, memory};
+pub(crate) use watch::{Record, Tape, Watch};
+
+use crate::share::Share;
+use faultline_check::{Property, PropertyKind};
+use faultline_scenario::Scenario;
+use faultline_scenario::window::{long_enough, with_more_faults};
+use faultline_sim::fault::Fault;
+use faultline_sim::fault_kind::FaultKind;
+use faultline_sim::time::Instant;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+/// The parameters of a search.
+#[derive(Clone)]
+pub struct SearchParameters {
+    /// Its own faults stay; the search adds others.
+    pub scenario: Scenario,
+    /// Faults are added only after this instant, if set.
+    pub from: Option<Instant>,
+    /// The last instant at which faults are added; by default, the end of the run.
+    pub to: Option<Instant>,
+    /// The safety and liveness properties to check.
+    pub properties: Vec<&'static Property>,
+    pub budget: Budget,
+    pub aim: StopCondition,
+    pub bounds: Bounds,
+    /// Whether to prune runs that reach a visited state. Tests turn it off to check that the result is the same.
+    pub merging: bool,
+    /// This worker's share of the search tree.
+    pub share: Share,
+}
+
+/// The stopping condition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum StopCondition {
+    /// Stop at the first violation.
+    First,
+    /// Stop when every property is violated or the fault budget is exhausted.
+    Each,
+}
+
+/// Resource limits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Bounds {
+    pub runs_max: u64,
+    /// An estimate.
+    pub memory_bytes_max: u64,
+}
+
+impl Default for Bounds {
+    fn default() -> Bounds {
+        Bounds { runs_max: 5_000_000, memory_bytes_max: 512 * 1024 * 1024 }
+    }
+}
+
+impl SearchParameters {
+    /// Checks all safety properties against up to two crashes or dropped messages.
+    pub fn of(scenario: Scenario) -> SearchParameters {
+        SearchParameters {
+            properties: scenario.properties().filter(|property| property.kind == PropertyKind::Always).collect(),
+            scenario,
+            from: None,
+            to: None,
+            budget: Budget::up_to(IN_ALL_DEFAULT, &[FaultKind::Crash, FaultKind::Drop]),
+            aim: StopCondition::First,
+            bounds: Bounds::default(),
+            merging: true,
+            share: Share::WHOLE,
+        }
+    }
+}
+
+impl SearchParameters {
+    /// One worker's share of the search and of its resource limits.
+    #[must_use]
+    pub fn shared(self, share: Share) -> SearchParameters {
+        let Bounds { runs_max, memory_bytes_max } = self.bounds;
+        let of = u64::from(share.of);
+        let bounds = Bounds { runs_max: runs_max.div_ceil(of), memory_bytes_max: memory_bytes_max / of };
+        SearchParameters { share, bounds, ..self }
+    }
+
+    /// Extends the injection window to cover the scenario's activity, and each run until the faults have had their
+    /// effect.
+    #[must_use]
+    pub fn watched_out(self) -> SearchParameters {
+        let scenario = long_enough(self.scenario);
+        let to = Some(Instant::START + scenario.until);
+        let until = with_more_faults(&scenario, self.budget.in_all());
+        SearchParameters { scenario: Scenario { until, ..scenario }, to, ..self }
+    }
+}
+
+/// The status of a search.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum SearchStatus {
+    Searching,
+    /// The stopping condition is met.
+    Found,
+    /// Every injection point was tried within the fault budget.
+    Covered,
+    OutOfRuns,
+    OutOfMemory,
+}
+
+/// Search statistics.
+#[derive(Clone, Debug)]
+pub struct Progress {
+    pub standing: SearchStatus,
+    /// Runs started, each with its own fault list.
+    pub runs: u64,
+    /// Runs pruned at a visited state.
+    pub merged: u64,
+    /// Runs stopped at a cycle.
+    pub repeating: u64,
+    /// Runs truncated at the end of their window.
+    pub cut: u64,
+    /// The indices of the liveness properties still pending in a truncated run.
+    pub open: BTreeSet<usize>,
+    /// Faults and recoveries tried.
+    pub candidates: u64,
+    /// Steps taken: effects and events.
+    pub steps: u64,
+    /// Visited states.
+    pub states: u64,
+    /// The number of faults per run in this iteration.
+    pub depth: u8,
+    /// The position in this iteration: the index of the first fault in the upper 32 bits, and of the next choice below.
+    pub place: u64,
+    /// The largest number of faults that is fully covered; `None` until the base run has finished.
+    pub covered: Option<u8>,
+    /// The faults being tried.
+    pub trying: Vec<Fault>,
+    /// An estimate.
+    pub memory_bytes: u64,
+    /// Violations that failed to replay. Anything but 0 is a bug in the search.
+    pub not_replayed: u64,
+}

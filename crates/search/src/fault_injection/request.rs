@@ -1,0 +1,198 @@
+//! The serialisable request and report that the page and the worker exchange.
+
+use super::{Bounds, Budget, Found, Progress, Search, SearchParameters, SearchStatus, StopCondition};
+use faultline_check::{Property, PropertyKind};
+use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::notation::Notation;
+use faultline_scenario::parsing::{Piece, Read, listed};
+use faultline_scenario::program::unreached_lines;
+use faultline_sim::time::Instant;
+use faultline_sim::trace::EventIndex;
+use faultline_text::Text;
+use faultline_text::say;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+/// The error for a fault search on an untimed interleaving.
+pub const BY_ORDER: Text = Text::new(
+    "a fault search needs a timed run, but this run is an untimed interleaving",
+    "故障搜索需要带时间信息的运行，而本次运行只有事件顺序，没有时间信息",
+);
+
+/// A search request.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SearchRequest {
+    /// The scenario; faults are added only after its instant, if it has one.
+    pub link: String,
+    /// Property IDs; all safety properties if empty.
+    pub properties: Vec<String>,
+    /// In the syntax of [`Budget::read`]; crashes and dropped messages if empty.
+    pub faults: String,
+    /// The maximum number of faults per run; see [`Budget::read`] for the default.
+    pub at_most: Option<u8>,
+    pub aim: StopCondition,
+    pub bounds: Bounds,
+    /// Whether to try random walks first, where they apply; see [`crate::random_walk`].
+    pub walks_first: bool,
+}
+
+impl SearchRequest {
+    /// Any safety property, crashes and dropped messages, one fault, then two.
+    pub fn of(link: &Link) -> SearchRequest {
+        SearchRequest {
+            link: link.to_string(),
+            properties: Vec::new(),
+            faults: String::new(),
+            at_most: None,
+            aim: StopCondition::First,
+            bounds: Bounds::default(),
+            walks_first: false,
+        }
+    }
+
+    /// Parses and validates the request.
+    pub fn ask(&self, catalogue: Catalogue) -> Read<SearchParameters> {
+        let link = timed(&self.link, catalogue)?;
+        let mut ask = SearchParameters {
+            from: link.at,
+            aim: self.aim,
+            bounds: self.bounds,
+            ..SearchParameters::of(link.scenario)
+        };
+        let protocol = ask.scenario.protocol;
+        if !self.properties.is_empty() {
+            ask.properties = self.properties.iter().map(|id| breakable(&ask.scenario, id)).collect::<Read<_>>()?;
+        }
+        if !self.faults.is_empty() {
+            let topology = protocol.topology(&ask.scenario.values);
+            ask.budget = Budget::read(&self.faults, self.at_most, protocol, &topology)?;
+        } else if let Some(at_most) = self.at_most {
+            ask.budget = ask.budget.with_in_all(at_most);
+        }
+        Ok(ask.watched_out())
+    }
+}
+
+/// Parses the link of a timed run; rejects an untimed interleaving.
+pub(crate) fn timed(link: &str, catalogue: Catalogue) -> Read<Link> {
+    let link = Link::read(link, catalogue)?;
+    if link.scenario.schedule.is_some() {
+        return Err(
+            Piece::of("order").bad(BY_ORDER, Text::new("Remove “order” from the link", "请从链接中去掉 order 参数"))
+        );
+    }
+    Ok(link)
+}
+
+/// The safety or liveness property with this ID.
+pub(crate) fn breakable(scenario: &Scenario, id: &str) -> Read<&'static Property> {
+    let is_breakable = |property: &&Property| property.kind != PropertyKind::Sometimes;
+    let property = scenario.property(id).and_then(|property| {
+        let breaks = Some(property).filter(is_breakable);
+        breaks.ok_or(Text::new("is not a safety or liveness property", "不是安全性或活性性质"))
+    });
+    property.map_err(|why| {
+        let known = listed(scenario.properties().filter(is_breakable).map(|property| property.id));
+        Piece::of(id).bad(say!("this {why}", "{}", why.zh), say!("Expected one of: {known}", "可选值：{}", known.zh))
+    })
+}
+
+/// A progress report or final result.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Account {
+    pub standing: SearchStatus,
+    pub runs: u64,
+    pub merged: u64,
+    pub repeating: u64,
+    pub cut: u64,
+    pub open: BTreeSet<usize>,
+    pub candidates: u64,
+    pub steps: u64,
+    pub states: u64,
+    pub depth: u8,
+    pub covered: Option<u8>,
+    pub memory_bytes: u64,
+    /// The faults being tried, in link syntax.
+    pub trying: Vec<String>,
+    /// Coverage or progress, in one sentence.
+    pub sentence: Text,
+    pub breaks: Vec<Break>,
+    /// The current iteration and the position within it; `found_at` has the same for each counterexample.
+    pub at: (u8, u64),
+    pub found_at: Vec<(u8, u64)>,
+    /// The lines of a program that no run reached, once the search has ended without a counterexample.
+    pub unreached: Vec<(u16, String)>,
+}
+
+/// A counterexample.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Break {
+    /// The property's ID.
+    pub property: String,
+    /// The run, paused where the property is violated; its last faults are those that were added.
+    pub link: String,
+    /// The faults that were added, in link syntax; empty if the scenario violates the property by itself.
+    pub added: Vec<String>,
+    /// The length of its schedule, if it is an untimed interleaving.
+    pub order: Option<u32>,
+    pub at: EventIndex,
+    pub instant: Instant,
+    pub why: Text,
+}
+
+impl Account {
+    /// The search's current report.
+    pub fn of(search: &Search) -> Account {
+        let breaks = search.found().iter().map(Break::of).collect();
+        Account { found_at: search.found_at().to_vec(), ..Account::new(&search.progress(), search.ask(), breaks) }
+    }
+
+    pub(crate) fn new(progress: &Progress, ask: &SearchParameters, breaks: Vec<Break>) -> Account {
+        let protocol = ask.scenario.protocol;
+        let topology = protocol.topology(&ask.scenario.values);
+        let notation = Notation::new(protocol, &topology);
+        let Progress { standing, runs, merged, repeating, cut, candidates, steps, states, .. } = *progress;
+        let Progress { depth, place, covered, memory_bytes, ref trying, ref open, .. } = *progress;
+        let found_nothing = standing != SearchStatus::Searching && breaks.is_empty();
+        Account {
+            standing,
+            runs,
+            merged,
+            repeating,
+            cut,
+            open: open.clone(),
+            candidates,
+            steps,
+            states,
+            depth,
+            covered,
+            memory_bytes,
+            trying: trying.iter().map(|fault| notation.write(fault)).collect(),
+            sentence: progress.sentence(ask, breaks.len()),
+            breaks,
+            at: (1 + depth, place),
+            found_at: Vec::new(),
+            unreached: if found_nothing { unreached_lines(&ask.scenario) } else { Vec::new() },
+        }
+    }
+}
+
+impl Break {
+    /// The serialisable form of a counterexample.
+    pub fn of(found: &Found) -> Break {
+        let Scenario { protocol, values, .. } = &found.scenario;
+        let topology = protocol.topology(values);
+        let notation = Notation::new(*protocol, &topology);
+        Break {
+            property: found.property.id.to_owned(),
+            link: found.link().to_string(),
+            added: found.added.iter().map(|fault| notation.write(fault)).collect(),
+            order: found.scenario.schedule.as_ref().map(|schedule| schedule.actions.len() as u32),
+            at: found.at,
+            instant: found.instant,
+            why: found.why.clone(),
+        }
+    }
+}

@@ -1,0 +1,345 @@
+//! User-facing summaries of a search: statistics, fault descriptions and counterexample links.
+
+use super::{Account, Break, Budget, SearchRequest};
+use faultline_protocol::parameter::{Choice, Parameter, Value};
+use faultline_protocol::{Family, Protocol};
+use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::{Catalogue, Listed};
+use faultline_scenario::link::Link;
+use faultline_scenario::notation::Notation;
+use faultline_scenario::words::Words;
+use faultline_sim::fault_kind::FaultKind;
+use faultline_text::Text;
+use faultline_text::say;
+use faultline_text::{counted, grouped};
+
+/// The kinds of faults that a search may inject in a protocol's runs: interventions only where it declares some.
+pub fn kinds_of(protocol: &'static dyn Protocol) -> impl Iterator<Item = FaultKind> {
+    let intervenes = !protocol.interventions().is_empty();
+    FaultKind::ALL.into_iter().filter(move |kind| intervenes || *kind != FaultKind::Intervention)
+}
+
+/// Describes faults given in link syntax, skipping any that do not parse.
+pub fn in_words(written: &[String], scenario: &Scenario) -> Vec<Text> {
+    let topology = scenario.protocol.topology(&scenario.values);
+    let notation = Notation::new(scenario.protocol, &topology);
+    let words = Words::new(scenario.protocol, &topology);
+    written.iter().filter_map(|fault| Some(words.fault(&notation.fault(fault).ok()?))).collect()
+}
+
+/// The fault kinds for a mistake that no scenario demonstrates.
+const MISTAKE_KINDS: [FaultKind; 4] = [FaultKind::Crash, FaultKind::Restart, FaultKind::Drop, FaultKind::Delay];
+
+/// The number of faults per run for such a mistake.
+const MISTAKE_FAULTS: u8 = 2;
+
+/// The scenario that shows a mistake among the fewest servers.
+fn shown(catalogue: Catalogue, protocol: &dyn Protocol, parameter: &Parameter, mistake: &Choice) -> Option<Listed> {
+    let is_checked = |listed: &Listed| mistake.breaks.is_none_or(|id| listed.scenario().property(id).is_ok());
+    let shows = |listed: &Listed| listed.entry.parameters.contains(&(parameter.key, mistake.key)) && is_checked(listed);
+    // Prefer a scenario with only this mistake: another one might cause the violation.
+    let mistakes = |listed: &Listed| {
+        let is_mistake = |(key, value): &&(&str, &str)| {
+            let declared = protocol.parameters().iter().find(|declared| declared.key == *key);
+            declared.is_some_and(|declared| declared.mistakes().any(|choice| choice.key == *value))
+        };
+        listed.entry.parameters.iter().filter(is_mistake).count()
+    };
+    catalogue.entries_in(protocol).filter(shows).min_by_key(|listed| (mistakes(listed), servers(listed)))
+}
+
+/// How many servers a scenario has, if that is a parameter.
+fn servers(listed: &Listed) -> Option<u32> {
+    match listed.scenario().values.get("servers")? {
+        Value::Number(servers) => Some(servers),
+        _ => None,
+    }
+}
+
+impl SearchRequest {
+    /// A fault-free scenario with a deliberate mistake, and the search that exposes it. The fault budget is that of the
+    /// scenario that demonstrates the mistake. Random walks come first.
+    pub fn of_mistake(
+        catalogue: Catalogue,
+        protocol: &'static dyn Protocol,
+        parameter: &'static Parameter,
+        mistake: &Choice,
+    ) -> (Scenario, SearchRequest) {
+        let shown = shown(catalogue, protocol, parameter, mistake);
+        let mut scenario = shown.map_or_else(|| Scenario::of(protocol), |listed| listed.scenario());
+        scenario.values.set(parameter.key, Value::Choice(mistake.key));
+        scenario.schedule = None;
+        let faults = std::mem::take(&mut scenario.faults);
+        let budget = shown.and_then(|_| Budget::of_faults(&faults));
+        let budget = budget.unwrap_or_else(|| Budget::up_to(MISTAKE_FAULTS, &MISTAKE_KINDS));
+        let counted =
+            budget.allowances().iter().map(|allowance| format!("{}={}", allowance.kind.key(), allowance.most));
+        let question = SearchRequest {
+            properties: mistake.breaks.iter().map(|id| (*id).to_owned()).collect(),
+            faults: counted.collect::<Vec<_>>().join(","),
+            at_most: (!faults.is_empty()).then_some(budget.in_all()),
+            walks_first: true,
+            ..SearchRequest::of(&Link::of(scenario.clone()))
+        };
+        (scenario, question)
+    }
+
+    /// The recorded counterexample for a mistake and its caption, for when a short search finds none.
+    pub fn recorded(
+        catalogue: Catalogue,
+        protocol: &dyn Protocol,
+        parameter: &Parameter,
+        mistake: &Choice,
+    ) -> Option<(Text, Listed)> {
+        let listed = shown(catalogue, protocol, parameter, mistake)?;
+        // Spare servers do not count towards the cluster size.
+        let has_spare = listed.entry.parameters.iter().any(|(key, _)| *key == "members");
+        let words = match protocol.family() == Family::Consensus && servers(&listed) == Some(5) && !has_spare {
+            true => Text::new(
+                "This mistake only shows with five servers, so a ten-second search may miss it. See the recorded counterexample: ",
+                "这个错误需要五台服务器才会暴露，十秒的搜索未必能找到。可以查看已有的反例：",
+            ),
+            false => Text::new("See the recorded counterexample: ", "可以查看已有的反例："),
+        };
+        Some((words, listed))
+    }
+
+    /// The same request with at most this many faults of these kinds per run.
+    pub fn with_kinds(self, kinds: impl IntoIterator<Item = FaultKind>, at_most: u8) -> SearchRequest {
+        let keys: Vec<&str> = kinds.into_iter().map(FaultKind::key).collect();
+        SearchRequest { faults: keys.join(","), at_most: Some(at_most), ..self }
+    }
+}
+
+impl Break {
+    /// The counterexample's link, paused at the violation, with the fault list open.
+    pub fn opening(&self, catalogue: Catalogue) -> Option<Link> {
+        let link = Link::read(&self.link, catalogue).ok()?;
+        Some(Link { view: vec!["faults".to_owned()], ..link })
+    }
+
+    /// Whether it adds faults or a schedule to the original run.
+    pub fn is_new(&self) -> bool {
+        !self.added.is_empty() || self.order.is_some()
+    }
+
+    /// The counterexample's size, in a sentence.
+    pub fn sentence(&self) -> Text {
+        if let Some(events) = self.order {
+            return say!(
+                "An interleaving of {events} events triggers the violation",
+                "{events} 个事件交错执行即可触发该问题"
+            );
+        }
+        match self.added.len() {
+            0 => Text::new("This run already violates the property", "这次运行本身已违反该性质"),
+            1 => Text::new("One fault is enough", "一个故障即可触发"),
+            count => say!(
+                "{count} faults are enough; no violation was found with fewer faults of these kinds",
+                "{count} 个故障即可触发；故障类型不变、数量更少时，未发现反例"
+            ),
+        }
+    }
+}
+
+impl Account {
+    /// The first counterexample that adds to the original run.
+    pub fn new_break(&self) -> Option<&Break> {
+        self.breaks.iter().find(|found| found.is_new())
+    }
+
+    /// The properties that the original run already violates.
+    pub fn broken_already(&self) -> impl Iterator<Item = &str> {
+        self.breaks.iter().filter(|found| !found.is_new()).map(|found| &found.property[..])
+    }
+
+    /// The summary of a cancelled search.
+    pub fn stopped(&self) -> Text {
+        let (runs, counted) = (grouped(self.runs), counted(self.runs, "run"));
+        let (nothing, nothing_zh) = match self.breaks.is_empty() {
+            true => ("no violation", "未发现违反"),
+            false => ("no further violation", "未发现其他违反"),
+        };
+        match self.covered {
+            None => say!("Incomplete: stopped after {counted}", "搜索未完成：已停止，共运行 {runs} 次"),
+            Some(0) => say!(
+                "Incomplete: stopped after {counted}; {nothing} so far, but not every single-fault case was tried",
+                "搜索未完成：运行 {runs} 次后停止；目前{nothing_zh}，但尚未覆盖所有单故障场景"
+            ),
+            Some(covered) => say!(
+                "Incomplete: stopped after {counted}; {nothing} so far, and every run with at most {covered} of these faults was tried",
+                "搜索未完成：运行 {runs} 次后停止；目前{nothing_zh}，故障数不超过 {covered} 的情形已全部覆盖"
+            ),
+        }
+    }
+
+    /// Labelled statistics, given the elapsed time.
+    pub fn figures(&self, took_micros: u64) -> [(Text, String); 5] {
+        let per_second = u128::from(self.runs) * 1_000_000 / u128::from(took_micros.max(1));
+        [
+            (Text::new("Runs", "运行次数"), grouped(self.runs)),
+            (Text::new("Runs per second", "每秒运行次数"), grouped(per_second as u64)),
+            (Text::new("States", "状态数"), grouped(self.states)),
+            (Text::new("Faults per run", "单次运行故障数"), self.depth.to_string()),
+            (Text::new("Memory", "内存"), memory(self.memory_bytes)),
+        ]
+    }
+}
+
+/// An amount of memory, rounded up.
+pub fn memory(bytes: u64) -> String {
+    match bytes.div_ceil(1024) {
+        kilobytes if kilobytes < 1024 => format!("{kilobytes} KB"),
+        kilobytes => format!("{} MB", grouped(kilobytes.div_ceil(1024))),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::fault_injection::{Search, SearchParameters, SearchStatus};
+    use faultline_catalogue::CATALOGUE;
+    use faultline_scenario::run::Run;
+    use std::collections::BTreeSet;
+
+    const KNOWN: Catalogue = Catalogue(CATALOGUE);
+    /// The step limit per search: long runs have so many injection points that some searches would take minutes.
+    const SEARCHED_STEPS_MAX: u32 = 200_000;
+    /// Mistakes whose searches exceed that limit; each is shown by its own scenario.
+    const LONGER: [&str; 10] = [
+        "2pc mistake=acknowledge-unknown",
+        "3pc mistake=ready-decides-alone",
+        "3pc mistake=ignores-preabort",
+        "tcc mistake=delete-on-duplicate",
+        "redlock drift=none",
+        "redlock after-token=go-on",
+        "zookeeper-lock release=first",
+        "leader-follower mistake=received-before-fsync",
+        "partitioned-register mistake=early-answer",
+        "quorum-store mistake=pending-ignored",
+    ];
+
+    fn run_search(question: &SearchRequest) -> Account {
+        let mut search = Search::new(question.ask(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
+        while search.go_on(10_000) == SearchStatus::Searching {}
+        Account::of(&search)
+    }
+
+    fn link(text: &str) -> Link {
+        Link::read(text, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()))
+    }
+
+    #[test]
+    fn a_counterexample_is_described_and_opens_with_its_faults_listed() {
+        let asked = link("1/2pc?mistake=prepared-timeout-commit");
+        let account = run_search(&SearchRequest::of(&asked));
+        let [found] = &account.breaks[..] else { panic!("{:?}", account.breaks) };
+        assert!(!found.added.is_empty());
+        assert_eq!(in_words(&found.added, &asked.scenario).len(), found.added.len());
+        let opened = found.opening(KNOWN).expect("a valid link");
+        assert_eq!(opened.view, ["faults"]);
+        let run = Run::of(opened.scenario);
+        assert_eq!(opened.at, Some(run.trace.event(found.at).at));
+        assert_eq!(opened.digest, Some(run.digest.short()));
+    }
+
+    mod full {
+        use super::*;
+
+        #[test]
+        fn every_mistake_violates_its_property_within_its_scenarios_budget() {
+            let (mut longer, mut wrong) = (Vec::new(), Vec::new());
+            for protocol in CATALOGUE {
+                for parameter in protocol.parameters() {
+                    for mistake in parameter.mistakes() {
+                        let (scenario, question) = SearchRequest::of_mistake(KNOWN, *protocol, parameter, mistake);
+                        // The tests of `exchanges` cover these.
+                        let broken = mistake.breaks.and_then(|id| scenario.property(id).ok());
+                        if broken.is_some_and(|property| protocol.holds_without_timing(&scenario.values, property)) {
+                            continue;
+                        }
+                        let ask = question.ask(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+                        assert!(
+                            ask.scenario.values == scenario.values && scenario.faults.is_empty(),
+                            "{}",
+                            mistake.key
+                        );
+                        // Use the scenario's own window: longer runs find no more here and take minutes.
+                        let ask = SearchParameters { scenario, to: None, ..ask };
+                        let mut search = Search::new(ask);
+                        if search.go_on(SEARCHED_STEPS_MAX) == SearchStatus::Searching {
+                            longer.push(format!("{} {}={}", protocol.id(), parameter.key, mistake.key));
+                            continue;
+                        }
+                        let account = Account::of(&search);
+                        let broken = account.breaks.first().map(|found| &found.property[..]);
+                        let expected =
+                            mistake.breaks.filter(|_| !is_out_of_scope(*protocol, parameter.key, mistake.key));
+                        if broken != expected {
+                            wrong.push(format!("{}: {broken:?}, not {expected:?}: {}", mistake.key, account.sentence));
+                        }
+                    }
+                }
+            }
+            assert!(wrong.is_empty() && longer == LONGER, "{wrong:#?} {longer:#?}");
+        }
+    }
+
+    /// Whether a mistake's scenario needs faults that this search never injects (slow links, clock drift), or only
+    /// leaves a liveness property pending.
+    fn is_out_of_scope(
+        protocol: &dyn faultline_protocol::Protocol,
+        parameter: &'static str,
+        mistake: &'static str,
+    ) -> bool {
+        let stays_pending = |listed: Listed| {
+            let run = Run::of(listed.scenario());
+            let asked = run.verdicts.iter().find(|judged| judged.property.id == listed.entry.about);
+            asked.is_some_and(|asked| matches!(asked.verdict, faultline_check::Verdict::NotYet { .. }))
+        };
+        KNOWN.entries().filter(|listed| listed.protocol.id() == protocol.id()).any(|listed| {
+            listed.entry.parameters.contains(&(parameter, mistake))
+                && (Budget::of_faults(&listed.scenario().faults).is_none() || stays_pending(listed))
+        })
+    }
+
+    #[test]
+    fn every_kind_that_is_offered_can_be_searched_for() {
+        for protocol in CATALOGUE {
+            let asked = SearchRequest::of(&Link::of(Scenario::of(*protocol))).with_kinds(kinds_of(*protocol), 1);
+            let ask = asked.ask(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+            let mut kinds: Vec<FaultKind> = ask.budget.allowances().iter().map(|allowance| allowance.kind).collect();
+            kinds.sort();
+            assert!(kinds.into_iter().eq(kinds_of(*protocol)), "{}", protocol.id());
+        }
+    }
+
+    #[test]
+    fn figures_are_formatted_and_never_divide_by_zero() {
+        let account = Account {
+            standing: SearchStatus::Searching,
+            runs: 48_210,
+            merged: 0,
+            repeating: 0,
+            cut: 0,
+            open: BTreeSet::new(),
+            candidates: 0,
+            steps: 0,
+            states: 7,
+            depth: 2,
+            covered: Some(1),
+            memory_bytes: 1_500_000,
+            trying: Vec::new(),
+            sentence: Text::same(""),
+            breaks: Vec::new(),
+            at: (3, 0),
+            found_at: Vec::new(),
+            unreached: Vec::new(),
+        };
+        let figures = account.figures(2_000_000).map(|(_, figure)| figure);
+        assert_eq!(figures, ["48,210", "24,105", "7", "2", "2 MB"]);
+        assert_eq!(account.figures(0)[0].1, "48,210");
+        assert_eq!(memory(1_000), "1 KB");
+        assert!(account.stopped().en.ends_with("every run with at most 1 of these faults was tried"));
+    }
+}

@@ -1,0 +1,293 @@
+//! Tests of the fault search. Protocol tests state their fault budget and follow the published results.
+
+mod balancing;
+mod locks;
+mod pruning;
+mod random;
+mod transactions;
+
+use super::*;
+use faultline_catalogue::CATALOGUE;
+use faultline_check::Verdict;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
+use faultline_sim::trace::EventIndex;
+use faultline_text::Text;
+
+const KNOWN: Catalogue = Catalogue(CATALOGUE);
+
+/// A search for a violation of one property, or of any safety property if `property` is empty.
+fn ask(link: &str, property: &str, faults: &str, at_most: u8) -> SearchParameters {
+    let link = Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+    let scenario = link.scenario;
+    let topology = scenario.protocol.topology(&scenario.values);
+    let budget = Budget::read(faults, Some(at_most), scenario.protocol, &topology);
+    let mut ask = SearchParameters { from: link.at, ..SearchParameters::of(scenario) };
+    ask.budget = budget.unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+    if !property.is_empty() {
+        ask.properties = vec![ask.scenario.property(property).unwrap()];
+    }
+    ask
+}
+
+/// Where and why a run violates a property. A pending liveness property counts as violated at the end.
+fn violation(run: &Run, property: &Property) -> Option<(EventIndex, Text)> {
+    match &run.verdicts.iter().find(|judged| judged.property.id == property.id).expect("a property").verdict {
+        Verdict::Violated { at, why } => Some((*at, why.clone())),
+        Verdict::NotYet { why } => Some((run.len() - 1, why.clone())),
+        _ => None,
+    }
+}
+
+/// Checks that a counterexample replays from its link and is minimal.
+fn assert_minimal_and_replayable(found: &Found) {
+    let link = Link::read(&found.link().to_string(), KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+    assert_eq!(link.scenario, found.scenario);
+    let run = Run::of(link.scenario);
+    assert_eq!(violation(&run, found.property), Some((found.at, found.why.clone())), "{}", found.link());
+    assert_eq!(Some(run.digest.short()), link.digest);
+    let own = found.scenario.faults.len() - found.added.len();
+    for index in own..found.scenario.faults.len() {
+        assert!(run.trace.applied(index as u16), "{} has a fault that never triggers", found.link());
+        let mut fewer = found.scenario.clone();
+        fewer.faults.remove(index);
+        assert_eq!(violation(&Run::of(fewer), found.property), None, "{} has a redundant fault", found.link());
+    }
+}
+
+/// Asserts that the minimal counterexample has exactly `needed` faults.
+fn assert_violated(link: &str, property: &str, faults: &str, at_most: u8, needed: usize) -> Found {
+    let (progress, found) = Search::new(ask(link, property, faults, at_most)).finish();
+    assert_eq!(progress.not_replayed, 0);
+    let [found] = &found[..] else { panic!("{link}, {faults} at most {at_most}: {progress:?}") };
+    assert_eq!(found.added.len(), needed, "{}", found.link());
+    assert_minimal_and_replayable(found);
+    found.clone()
+}
+
+/// Asserts that there is no violation within the fault budget.
+fn assert_safe(link: &str, property: &str, faults: &str, at_most: u8) -> Progress {
+    let (progress, found) = Search::new(ask(link, property, faults, at_most)).finish();
+    assert!(found.is_empty(), "{}", found[0].link());
+    assert_eq!((progress.standing, progress.covered), (SearchStatus::Covered, Some(at_most)));
+    progress
+}
+
+/// The step limit per search: heartbeats and lock polling create so many injection points that some searches would take
+/// minutes. Unfinished searches are skipped.
+const SEARCHED_STEPS_MAX: u32 = 200_000;
+
+/// A search's results, without its statistics.
+fn links_by_property(found: &[Found]) -> Vec<(&'static str, String)> {
+    found.iter().map(|found| (found.property.id, found.link().to_string())).collect()
+}
+
+#[test]
+fn the_result_is_independent_of_slice_size() {
+    let ask =
+        || SearchParameters { aim: StopCondition::Each, ..ask("1/3pc?termination=on&until=20s", "", "crash,cut", 1) };
+    let (whole, found) = Search::new(ask()).finish();
+    for slice in [1, 7, 1_000] {
+        let mut search = Search::new(ask());
+        while search.go_on(slice) == SearchStatus::Searching {}
+        let progress = search.progress();
+        assert_eq!(links_by_property(search.found()), links_by_property(&found));
+        assert_eq!((progress.runs, progress.states, progress.steps), (whole.runs, whole.states, whole.steps));
+    }
+}
+
+#[test]
+fn faults_are_injected_only_after_the_start_instant() {
+    let found = assert_violated("1/3pc?t=3ms", "agreement", "crash:c=1", 1, 1);
+    assert!(found.instant > Instant::from_micros(3_000));
+    // Once every preCommit is sent, a coordinator crash is harmless.
+    assert_safe("1/3pc?t=5ms", "agreement", "crash:c=1", 1);
+    assert_safe("1/3pc?t=5.1ms", "agreement", "drop:p1,crash:p1", 1);
+    // A violation before that instant needs no added fault.
+    assert_violated("1/3pc?crash=c@after:pre-commit.1:p1&t=7s", "agreement", "crash", 1, 0);
+    // Nothing can be added after the run's end.
+    let (progress, found) = Search::new(ask("1/3pc?t=200s", "agreement", "crash", 2)).finish();
+    assert!(found.is_empty() && progress.candidates == 0 && progress.standing == SearchStatus::Covered);
+}
+
+#[test]
+fn a_cycle_before_the_start_instant_does_not_end_the_search() {
+    // The participants poll the crashed coordinator forever.
+    let progress = assert_safe("1/2pc?crash=c@after:prepare.1:p3&until=110s&t=100s", "agreement", "restart", 1);
+    assert!(progress.candidates > 0, "{progress:?}");
+}
+
+#[test]
+fn the_scenarios_own_faults_are_kept() {
+    let found = assert_violated("1/3pc?decision-retry=10s&drop=c:pre-commit.1:p2", "agreement", "drop", 1, 1);
+    assert_eq!(found.scenario.faults.len(), 2);
+    assert!(found.link().to_string().contains("drop=c:pre-commit.1:p2&drop=c:abort.1:p"), "{}", found.link());
+}
+
+#[test]
+fn a_search_keeps_within_its_bounds() {
+    let limited = |bounds| {
+        Search::new(SearchParameters { bounds, ..ask("1/2pc?until=5s", "", "crash,restart,drop", 3) }).finish().0
+    };
+    let few = limited(Bounds { runs_max: 100, ..Bounds::default() });
+    assert_eq!((few.standing, few.covered), (SearchStatus::OutOfRuns, Some(1)));
+    let small = limited(Bounds { memory_bytes_max: 100_000, ..Bounds::default() });
+    assert_eq!((small.standing, small.covered), (SearchStatus::OutOfMemory, Some(1)));
+    let asked = ask("1/2pc?until=5s", "", "crash,drop", 3);
+    let sentence = small.sentence(&asked, 0);
+    assert!(
+        sentence.en.contains("reached its memory limit")
+            && sentence.en.contains("at most 1 crash or dropped message were")
+    );
+    assert!(sentence.zh.contains("最多 1 次宕机或消息丢失的情形都已试过"), "{}", sentence.zh);
+}
+
+#[test]
+fn budgets_round_trip_and_reject_invalid_text() {
+    let scenario = Scenario::of(KNOWN.protocols().next().expect("a protocol"));
+    let topology = scenario.protocol.topology(&scenario.values);
+    let read = |text: &str, in_all| Budget::read(text, in_all, scenario.protocol, &topology);
+    let budget = read("crash=2,drop=1,crash:c=1,do.lose:p1=1", None).expect("a budget");
+    assert_eq!(budget.write(&topology), "do.lose:p1=1,crash:c=1,crash=2,drop=1");
+    assert_eq!(budget.in_all(), 5);
+    assert_eq!(read("crash,drop", None).expect("a budget").in_all(), IN_ALL_DEFAULT);
+    assert_eq!(read("crash,drop", Some(1)).expect("a budget").in_all(), 1);
+    for (text, part) in [
+        ("crush=1", "crush"),
+        ("crash=0", "0"),
+        ("crash=x", "x"),
+        ("crash=10", "10"),
+        ("crash:p9=1", "p9"),
+        ("crash=1,,drop=1", ""),
+        ("slow=1", "slow"),
+        ("do.find=1", "find"),
+        ("crash.lose=1", "lose"),
+        ("", ""),
+    ] {
+        let bad = read(text, None).expect_err(text);
+        assert_eq!(bad.part, part, "{text}: {}", bad.sentence());
+    }
+}
+
+#[test]
+fn default_kinds_include_the_scenarios_own_faults() {
+    let usual = |link: &str| {
+        FaultKind::usual(&Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario.faults)
+    };
+    assert_eq!(usual("1/2pc"), (vec![FaultKind::Crash, FaultKind::Drop], 2));
+    assert_eq!(
+        usual("1/2pc?crash=c@5ms&restart=c@9ms"),
+        (vec![FaultKind::Crash, FaultKind::Restart, FaultKind::Drop], 2)
+    );
+    assert_eq!(usual("1/redis-lock-pause"), (vec![FaultKind::Crash, FaultKind::Drop, FaultKind::Pause], 1));
+}
+
+#[test]
+fn requests_and_reports_survive_serialisation() {
+    let link = Link::read("1/3pc?until=20s&t=3ms", KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+    let question = SearchRequest { faults: "crash:c=1".to_owned(), ..SearchRequest::of(&link) };
+    let bytes = postcard::to_allocvec(&question).expect("serialisable");
+    let question: SearchRequest = postcard::from_bytes(&bytes).expect("deserialisable");
+    let mut search = Search::new(question.ask(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
+    search.go_on(100);
+    let early = Account::of(&search);
+    assert_eq!((early.standing, early.breaks.len()), (SearchStatus::Searching, 0));
+    assert!(early.sentence.en.starts_with("Searching with ") && early.trying.len() <= 1, "{early:?}");
+    while search.go_on(1_000) == SearchStatus::Searching {}
+    let bytes = postcard::to_allocvec(&Account::of(&search)).expect("serialisable");
+    let account: Account = postcard::from_bytes(&bytes).expect("deserialisable");
+    assert_eq!(account.standing, SearchStatus::Found);
+    assert_eq!(account.breaks[0].property, "agreement");
+    assert_eq!(account.breaks[0].added, ["crash=c@after:pre-commit.1:p1"]);
+    assert_minimal_and_replayable(&search.found()[0]);
+    for (question, part) in [
+        (SearchRequest { link: "1/4pc".to_owned(), ..question.clone() }, "4pc"),
+        (SearchRequest { properties: vec!["agreeable".to_owned()], ..question.clone() }, "agreeable"),
+        (SearchRequest { faults: "crash:x=1".to_owned(), ..question.clone() }, "x"),
+    ] {
+        let Err(bad) = question.ask(KNOWN) else { panic!("{part}") };
+        assert_eq!(bad.part, part);
+    }
+    let one = SearchRequest { at_most: Some(1), faults: String::new(), ..question };
+    let Ok(ask) = one.ask(KNOWN) else { panic!("a question") };
+    assert_eq!((ask.budget.in_all(), ask.budget.allowances().len()), (1, 2));
+}
+
+#[test]
+fn the_strip_matches_a_separate_search_from_each_instant() {
+    for (link, faults, at_most) in
+        [("1/3pc?until=10s&decision-retry=10s", "crash:c,drop", 2), ("1/2pc?until=3s", "drop", 1)]
+    {
+        let ask = ask(link, "agreement", faults, at_most);
+        let run = Run::of(ask.scenario.clone());
+        let instants: Vec<Instant> = run.trace.events.iter().map(|step| run.trace.steps[*step as usize].at).collect();
+        let mut reach = Reach::new(ask.clone(), instants);
+        while !reach.go_on(1_000) {}
+        let mut last = 0;
+        for (from, reached) in reach.reached() {
+            let (progress, found) = Search::new(SearchParameters { from: Some(from), ..ask.clone() }).finish();
+            let expected = found.first().map(|found| Reached::Breaks(found.added.len() as u8));
+            assert_eq!(reached, expected.unwrap_or(Reached::Stands), "{link} from {from}: {progress:?}");
+            let fewest = found.first().map_or(usize::MAX, |found| found.added.len());
+            assert!(fewest >= last, "a later start never needs fewer faults");
+            last = fewest;
+        }
+    }
+}
+
+#[test]
+fn a_delayed_message_can_reach_an_idle_node() {
+    assert_violated("1/idempotent-request?on-timeout=query-give-up", "unpaid-means-uncharged", "delay", 1, 1);
+}
+
+mod full {
+    use super::*;
+    use faultline_protocol::protocol::ArgumentKind;
+
+    /// Whether a fault has a numeric argument that the search does not try: it tries only the extremes.
+    fn has_untried_argument(fault: &Fault, scenario: &Scenario) -> bool {
+        let Fault::Intervention { key, arguments, .. } = fault else { return false };
+        let declared = scenario.protocol.interventions().iter().filter(|declared| declared.key == *key);
+        declared.flat_map(|declared| declared.arguments.iter().zip(arguments)).any(|(argument, value)| {
+            matches!(argument.kind, ArgumentKind::Number) && ![argument.minimum, argument.maximum].contains(value)
+        })
+    }
+
+    /// Every safety violation of the catalogue is found again, with as many faults of the same kinds or fewer.
+    #[test]
+    fn finds_the_catalogues_safety_violations() {
+        let mut tried = 0;
+        for listed in KNOWN.entries() {
+            let shown = listed.scenario();
+            let run = Run::of(shown.clone());
+            let Some(budget) = Budget::of_faults(&shown.faults) else { continue };
+            if shown.faults.iter().any(|fault| has_untried_argument(fault, &shown)) {
+                continue;
+            }
+            for judged in run.verdicts.iter().filter(|judged| judged.property.kind == PropertyKind::Always) {
+                // The tests of `exchanges` cover these.
+                let has_walks = listed.protocol.holds_without_timing(&shown.values, judged.property);
+                if has_walks || shown.faults.len() > 3 || violation(&run, judged.property).is_none() {
+                    continue;
+                }
+                let scenario = Scenario { faults: Vec::new(), ..shown.clone() };
+                let ask = SearchParameters {
+                    budget: budget.clone(),
+                    properties: vec![judged.property],
+                    ..SearchParameters::of(scenario)
+                };
+                let mut search = Search::new(ask);
+                if search.go_on(SEARCHED_STEPS_MAX) == SearchStatus::Searching {
+                    continue;
+                }
+                tried += 1;
+                let (progress, found) = search.finish();
+                let [found] = &found[..] else { panic!("{}: {} {progress:?}", listed.entry.id, judged.property.id) };
+                assert!(found.added.len() <= shown.faults.len(), "{}", found.link());
+                assert_minimal_and_replayable(found);
+            }
+        }
+        assert!(tried > 20, "{tried}");
+    }
+}

@@ -1,0 +1,321 @@
+//! Load test: a scenario with up to a million requests. It keeps only chart data, with no trace or property checks, so
+//! memory barely grows with the load.
+//!
+//! A link cannot start a load test, so opening one stays cheap.
+
+use faultline_check::chart::{Chart, Charting, Figure, Seen};
+use faultline_protocol::Reading;
+use faultline_scenario::Scenario;
+use faultline_scenario::run::Digest;
+use faultline_sim::driver::{Driver, Limits};
+use faultline_sim::node::Node;
+use faultline_sim::recorder::Recorder;
+use faultline_sim::time::{Instant, Span};
+use faultline_sim::trace::{Ending, FaultIndex, Local, LocalIndex, Message, MessageIndex, Step, StepKind};
+use faultline_text::Text;
+use faultline_text::grouped;
+use faultline_text::say;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// The most requests of one test.
+pub const REQUESTS_MAX: u32 = 1_000_000;
+
+/// The event budget per request, including background activity.
+const EVENTS_PER_REQUEST_MAX: u32 = 50;
+/// The minimum event budget.
+const EVENTS_LEAST: u32 = 100_000;
+
+/// A load test in progress. [`LoadTest::go_on`] advances it in slices.
+pub struct LoadTest {
+    driver: Driver,
+    gathering: Gathering,
+    requests: u32,
+    ending: Option<Ending>,
+}
+
+/// A load test's progress or result.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LoadReport {
+    /// How many requests are wanted, and how many are answered or have failed.
+    pub requests: u32,
+    pub settled: u32,
+    pub events: u32,
+    /// How much virtual time has passed.
+    pub lasted: Span,
+    pub digest: Digest,
+    /// Why it ended early; `None` while it runs, or if all requests completed.
+    pub cut_off: Option<Ending>,
+    pub figures: Vec<Figure>,
+    /// When faults were injected, in order.
+    pub faults: Vec<Instant>,
+    /// Empty until the test ends.
+    pub charts: Vec<Chart>,
+}
+
+impl LoadTest {
+    /// Whether the scenario is timed and its protocol has a scalable workload.
+    pub fn is_possible(scenario: &Scenario) -> bool {
+        let protocol = scenario.protocol;
+        scenario.schedule.is_none()
+            && protocol.charting().is_some()
+            && protocol.under_load(&scenario.values, REQUESTS_MAX).is_some()
+    }
+
+    /// The scenario under this many requests, from 1 to [`REQUESTS_MAX`]; none if it cannot be put under load.
+    pub fn new(scenario: &Scenario, requests: u32) -> Option<LoadTest> {
+        if !LoadTest::is_possible(scenario) {
+            return None;
+        }
+        let requests = requests.clamp(1, REQUESTS_MAX);
+        let (values, lasting) = scenario.protocol.under_load(&scenario.values, requests)?;
+        let topology = scenario.protocol.topology(&values);
+        let faults = &scenario.faults[..];
+        let reading = Reading { topology: &topology, values: &values, faults };
+        let charting = scenario.protocol.charting()?(&reading);
+        let events_max = requests.saturating_mul(EVENTS_PER_REQUEST_MAX).max(EVENTS_LEAST);
+        let limits = Limits { events_max, ..Limits::default() };
+        let driver = Driver::new(&topology, scenario.seed, faults, Instant::START + lasting, limits);
+        Some(LoadTest {
+            driver: driver.without_snapshots(),
+            gathering: Gathering {
+                charting,
+                messages: BTreeMap::new(),
+                timers: BTreeMap::new(),
+                struck: vec![None; faults.len()],
+                now: Instant::START,
+            },
+            requests,
+            ending: None,
+        })
+    }
+
+    /// Advances by this many actions; returns whether all requests are settled, or no more of them will be.
+    pub fn go_on(&mut self, actions: u32) -> bool {
+        for _ in 0..actions {
+            if self.is_over() {
+                break;
+            }
+            self.ending = self.driver.advance(&mut self.gathering);
+        }
+        self.is_over()
+    }
+
+    fn is_over(&self) -> bool {
+        self.ending.is_some() || self.gathering.charting.settled() >= self.requests
+    }
+
+    pub fn report(&self) -> LoadReport {
+        let Gathering { charting, struck, now, .. } = &self.gathering;
+        let settled = charting.settled();
+        let mut faults: Vec<Instant> = struck.iter().copied().flatten().collect();
+        faults.sort_unstable_by_key(|at| at.as_micros());
+        LoadReport {
+            requests: self.requests,
+            settled,
+            events: self.driver.events(),
+            lasted: now.since(Instant::START),
+            digest: Digest(self.driver.digest()),
+            cut_off: self.ending.filter(|_| settled < self.requests),
+            figures: charting.figures(),
+            faults,
+            charts: if self.is_over() { charting.charts() } else { Vec::new() },
+        }
+    }
+}
+
+impl LoadReport {
+    /// The result or progress, in one sentence.
+    pub fn sentence(&self) -> Text {
+        let (settled, requests) = (grouped(self.settled.into()), grouped(self.requests.into()));
+        match self.cut_off {
+            None if self.settled >= self.requests => {
+                say!("{requests} requests, all answered or failed", "{requests} 个请求均已响应或失败")
+            }
+            None => {
+                say!("{settled} of {requests} requests completed so far", "已完成 {requests} 个请求中的 {settled} 个")
+            }
+            Some(Ending::TooManyEvents | Ending::TooManyAtOneInstant) => {
+                let events = grouped(self.events.into());
+                say!(
+                    "Event limit reached after {events} events: {settled} of {requests} requests had completed or failed",
+                    "达到事件数上限（{events} 个）：{requests} 个请求中有 {settled} 个已响应或失败"
+                )
+            }
+            Some(_) => say!(
+                "{settled} of {requests} requests got a response or an error; the rest never completed",
+                "{requests} 个请求中有 {settled} 个已结束（收到响应或失败），其余始终未完成"
+            ),
+        }
+    }
+
+    /// The summary of a cancelled test.
+    pub fn stopped(&self) -> Text {
+        let (settled, requests) = (grouped(self.settled.into()), grouped(self.requests.into()));
+        say!(
+            "Incomplete: stopped after {settled} of {requests} requests",
+            "压测中途停止：共 {requests} 个请求，已完成 {settled} 个"
+        )
+    }
+}
+
+/// Feeds each step to the protocol's charts, keeping messages and timers only while they are pending.
+struct Gathering {
+    charting: Box<dyn Charting>,
+    /// In-flight messages, each with its remaining deliveries: a duplicated one arrives twice.
+    messages: BTreeMap<MessageIndex, (Message, u32)>,
+    timers: BTreeMap<LocalIndex, Local>,
+    struck: Vec<Option<Instant>>,
+    now: Instant,
+}
+
+impl Recorder for Gathering {
+    fn message(&mut self, index: MessageIndex, message: Message) {
+        self.messages.insert(index, (message, 1));
+    }
+
+    fn local(&mut self, index: LocalIndex, local: Local) {
+        self.timers.insert(index, local);
+    }
+
+    fn step(&mut self, step: Step, _nodes: &[Arc<dyn Node>]) {
+        self.now = step.at;
+        if let StepKind::Strike(fault) = step.kind {
+            self.meets(fault);
+        }
+        let mut show =
+            |message: Option<&Message>, timer: Option<&Local>| self.charting.see(&Seen::of(step, message, timer));
+        match step.kind {
+            StepKind::Send(index) => show(self.messages.get(&index).map(|(message, _)| message), None),
+            StepKind::Deliver(index) | StepKind::Lose(index, _) => {
+                let ending = self.messages.remove(&index);
+                show(ending.as_ref().map(|(message, _)| message), None);
+                if let Some((message, ends @ 2..)) = ending {
+                    self.messages.insert(index, (message, ends - 1));
+                }
+            }
+            StepKind::Set(index) => show(None, self.timers.get(&index)),
+            StepKind::Fire(index) | StepKind::Cancel(index) => show(None, self.timers.remove(&index).as_ref()),
+            // Charts see timers, but not disk records.
+            StepKind::Write(index) => {
+                self.timers.remove(&index);
+                show(None, None);
+            }
+            _ => show(None, None),
+        }
+    }
+
+    /// The fault applies to the message just sent, which may now end twice. This leaks at most one entry per fault.
+    fn struck(&mut self, fault: FaultIndex) {
+        self.meets(fault);
+        if let Some(mut last) = self.messages.last_entry() {
+            last.get_mut().1 += 1;
+        }
+    }
+}
+
+impl Gathering {
+    fn meets(&mut self, fault: FaultIndex) {
+        let now = self.now;
+        if let Some(struck) = self.struck.get_mut(usize::from(fault)) {
+            struck.get_or_insert(now);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use faultline_catalogue::CATALOGUE;
+    use faultline_scenario::catalogue::Catalogue;
+    use faultline_scenario::link::Link;
+    use faultline_scenario::run::Run;
+
+    fn scenario(id: &str) -> Scenario {
+        Link::of_entry(Catalogue(CATALOGUE).entry(id).unwrap()).scenario
+    }
+
+    fn possible() -> impl Iterator<Item = (&'static str, Scenario)> {
+        let all = CATALOGUE.iter().flat_map(|protocol| protocol.entries()).map(|entry| (entry.id, scenario(entry.id)));
+        all.filter(|(_, scenario)| LoadTest::is_possible(scenario))
+    }
+
+    fn ended(scenario: &Scenario, requests: u32) -> LoadReport {
+        let mut test = LoadTest::new(scenario, requests).unwrap();
+        while !test.go_on(997) {
+            assert!(test.report().charts.is_empty(), "charts are made once, at the end");
+        }
+        test.report()
+    }
+
+    /// A load test matches the player's run up to the last completed request.
+    #[test]
+    fn a_load_test_matches_the_played_run() {
+        let mut tried = 0;
+        for (id, played) in possible() {
+            let Some((values, lasting)) = played.protocol.under_load(&played.values, 40) else { continue };
+            let report = ended(&played, 40);
+            let run = Run::of(Scenario { values, until: report.lasted.min(lasting), ..played });
+            let drawn = run.charts();
+            assert_eq!(drawn.len(), report.charts.len(), "{id}");
+            for (drawn, told) in drawn.iter().zip(&report.charts) {
+                for (drawn, told) in drawn.series.iter().zip(&told.series) {
+                    // The player goes on to the end of the instant at which the test is over.
+                    let until = Instant::START + report.lasted;
+                    let before = |points: &[faultline_check::chart::Point]| -> Vec<_> {
+                        points.iter().filter(|point| point.at < until).copied().collect()
+                    };
+                    assert_eq!(before(&drawn.points), before(&told.points), "{id}: {}", drawn.name);
+                }
+            }
+            let measures = run.measures();
+            for figure in &report.figures {
+                if let (Some(measure), false) =
+                    (measures.iter().find(|measure| measure.id == figure.id), figure.id.starts_with("latency"))
+                {
+                    assert_eq!(measure.value, figure.value, "{id}: {}", figure.id);
+                }
+            }
+            tried += 1;
+        }
+        assert!(tried > 20, "only {tried} scenarios can be put under load");
+    }
+
+    #[test]
+    fn it_ends_when_all_requests_complete_or_it_is_cut_off() {
+        for (id, scenario) in possible() {
+            let report = ended(&scenario, 300);
+            assert!(report.settled == 300 || report.cut_off.is_some(), "{id}: {report:?}");
+            assert!(report.settled <= 300, "{id}");
+        }
+    }
+
+    #[test]
+    fn the_report_is_independent_of_slice_size() {
+        let scenario = scenario("load-balancer-ring-loses-a-provider");
+        let report = ended(&scenario, 2_000);
+        let mut whole = LoadTest::new(&scenario, 2_000).unwrap();
+        while !whole.go_on(u32::MAX) {}
+        assert_eq!(whole.report(), report);
+        assert_eq!(report.faults.len(), 1, "the fault of the scenario struck");
+    }
+
+    #[test]
+    fn ten_times_as_many_requests_keep_no_more_points() {
+        let scenario = scenario("load-balancer-random");
+        let points = |requests| -> usize {
+            let report = ended(&scenario, requests);
+            assert_eq!(report.settled, requests);
+            report.charts.iter().flat_map(|chart| &chart.series).map(|series| series.points.len()).max().unwrap()
+        };
+        assert!(points(2_000) <= 402 && points(20_000) <= 402);
+    }
+
+    #[test]
+    fn the_request_count_is_capped() {
+        let test = LoadTest::new(&scenario("load-balancer-random"), u32::MAX).unwrap();
+        assert_eq!(test.report().requests, REQUESTS_MAX);
+        assert!(LoadTest::new(&scenario("2pc-all-yes"), 10).is_none(), "that one has no load");
+    }
+}

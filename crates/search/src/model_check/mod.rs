@@ -1,0 +1,149 @@
+//! Model checking of a scenario: all interleavings within a fault budget. A counterexample is replayed as a timed run
+//! if faults alone can reproduce it, and otherwise as a schedule.
+
+mod report;
+mod request;
+mod search;
+mod steering;
+#[cfg(test)]
+mod tests;
+
+pub use report::{Account, Verdict, VerdictSummary};
+pub use request::{Bounds, CheckRequest};
+pub use search::OrderSearch;
+
+use crate::fault_injection::{
+    self, Budget, Found, Search, SearchParameters, StopCondition, Subjects, Trial, interventions,
+};
+use faultline_check::Property;
+use faultline_check::search::{Finding, Outcome};
+use faultline_check::worlds::{
+    ALLOWANCES_MAX, Allowance, Budget as Faults, Intervention, Ordered, TimerRule, WorldState, Worlds, apart,
+};
+use faultline_scenario::Scenario;
+use faultline_scenario::run::Run;
+use faultline_sim::fault::FAULTS_MAX;
+use faultline_sim::fault_kind::FaultKind;
+use faultline_sim::schedule::{SCHEDULE_MAX, pace};
+use faultline_sim::time::Instant;
+use faultline_sim::topology::Topology;
+use faultline_sim::trace::NodeId;
+use faultline_text::Text;
+use faultline_text::say;
+
+/// The run limit of the fallback fault search, used when steering does not reproduce a counterexample.
+const RUNS_MAX: u64 = 4_000;
+
+/// The state space of a scenario. Its own faults and schedule are ignored: the model checker injects faults itself.
+pub fn worlds(scenario: &Scenario, properties: Vec<&'static Property>, rule: TimerRule, budget: Faults) -> Worlds {
+    let topology = scenario.protocol.topology(&scenario.values);
+    let intervenes = budget.allowances().iter().any(|allowance| allowance.allowed == FaultKind::Intervention);
+    let interventions = if intervenes { every_intervention(scenario, &topology) } else { Vec::new() };
+    Worlds::new(topology, scenario.seed, properties, rule, budget).with_interventions(interventions)
+}
+
+/// Every protocol-specific fault at every node, on the subjects of the fault-free run.
+fn every_intervention(scenario: &Scenario, topology: &Topology) -> Vec<Intervention> {
+    let run = Run::of(fault_free(scenario));
+    let messages = run.trace.messages.iter().map(|message| message.name.subject.0);
+    let subjects = Subjects(messages.chain(run.trace.locals.iter().map(|local| local.name.subject.0)).collect());
+    let nodes = (0..topology.nodes.len() as u8).map(NodeId);
+    nodes
+        .flat_map(|node| {
+            let all = interventions(scenario.protocol, topology, node, &subjects);
+            all.into_iter().map(move |(key, arguments)| Intervention { node, key, arguments })
+        })
+        .collect()
+}
+
+/// The scenario without its faults.
+fn fault_free(scenario: &Scenario) -> Scenario {
+    Scenario { faults: Vec::new(), schedule: None, ..scenario.clone() }
+}
+
+/// Whether the model checker can inject faults of that kind.
+pub fn places(kind: FaultKind) -> bool {
+    allowed(kind).is_ok()
+}
+
+/// Why a timer rule must not be offered for a scenario: it would miss runs that [`TimerRule::Patient`] finds.
+pub fn timer_conflict(scenario: &Scenario, rule: TimerRule) -> Option<Text> {
+    (rule == TimerRule::Any && scenario.protocol.depends_on_clocks(&scenario.values)).then_some(Text::new(
+        "the “any” timer rule freezes clocks, but this scenario reads them, so leases, TTLs and deadlines would never \
+         expire; use “patient” timers or search for faults",
+        "“any”定时器规则会冻结时钟，而这个场景依赖时钟，租约、TTL 和截止时间将永不到期；请改用“patient”规则或故障搜索",
+    ))
+}
+
+/// The kind, or why the untimed model cannot inject it.
+fn allowed(kind: FaultKind) -> Result<FaultKind, Text> {
+    match kind {
+        FaultKind::Delay | FaultKind::SlowLink | FaultKind::DiskStall => Err(Text::new(
+            "model checking already tries every message order, so delays add nothing",
+            "模型检查已覆盖所有消息顺序，无需注入延迟",
+        )),
+        FaultKind::ClockJump | FaultKind::ClockRate => Err(Text::new(
+            "model checking has no clocks: use faultline explore for clock jumps",
+            "模型检查不模拟时钟：请用 faultline explore 注入时钟跳变",
+        )),
+        _ => Ok(kind),
+    }
+}
+
+/// Converts a fault budget for the model checker, or explains which kind does not apply.
+pub fn faults(budget: &Budget) -> Result<Faults, Text> {
+    let allowance = |allowance: &fault_injection::Allowance| {
+        let fault_injection::Allowance { kind, node, intervention, most } = *allowance;
+        Ok(Allowance { allowed: allowed(kind)?, node, intervention, most })
+    };
+    let allowances = budget.allowances().iter().map(allowance).collect::<Result<Vec<_>, Text>>()?;
+    Faults::new(allowances, budget.in_all())
+        .ok_or_else(|| say!("more than {ALLOWANCES_MAX} kinds of faults", "故障种类超过 {ALLOWANCES_MAX} 种"))
+}
+
+/// A replayable counterexample for a finding; `None` if it is not a violation or does not replay (for example, because
+/// nodes read clocks). It has a schedule if no fault list was found that reproduces it in a timed run.
+pub fn shown(scenario: &Scenario, worlds: &Worlds, finding: &Finding<WorldState>) -> Option<Found> {
+    let Outcome::Violated { path, trapped_among } = &finding.outcome else { return None };
+    let property = worlds.properties().iter().find(|property| property.id == finding.id)?;
+    let order = worlds.ordered(path)?;
+    let fault_free = fault_free(scenario);
+    let has_cycle = trapped_among.is_some_and(|size| size > 1);
+    as_timed_run(&fault_free, &order, property, has_cycle).or_else(|| in_order(&fault_free, &order, property))
+}
+
+/// Reproduces an interleaving as a timed run, using only faults.
+fn as_timed_run(
+    fault_free: &Scenario,
+    order: &[Ordered],
+    property: &'static Property,
+    has_cycle: bool,
+) -> Option<Found> {
+    let ask = SearchParameters { properties: vec![property], ..SearchParameters::of(fault_free.clone()) };
+    let topology = fault_free.protocol.topology(&fault_free.values);
+    let trial = Trial::new(&ask, topology.clone()).content_with_never(has_cycle);
+    let (faults, _) = apart(order);
+    let steered = steering::steered(fault_free, &topology, order);
+    let found =
+        steered.filter(|faults| faults.len() <= FAULTS_MAX).and_then(|faults| trial.minimised(faults, property));
+    found.or_else(|| {
+        let budget = Budget::of_faults(&faults)?;
+        let bounds = fault_injection::Bounds { runs_max: RUNS_MAX, ..fault_injection::Bounds::default() };
+        let (_, found) = Search::new(SearchParameters { budget, aim: StopCondition::First, bounds, ..ask }).finish();
+        found.into_iter().next()
+    })
+}
+
+/// Replays an interleaving as a schedule.
+pub(crate) fn in_order(fault_free: &Scenario, order: &[Ordered], property: &'static Property) -> Option<Found> {
+    let (faults, schedule) = apart(order);
+    if faults.len() > FAULTS_MAX || schedule.actions.len() > SCHEDULE_MAX {
+        return None;
+    }
+    let pace = pace(&fault_free.protocol.topology(&fault_free.values));
+    let end = schedule.instant(schedule.actions.len() + 1, pace).since(Instant::START);
+    let added = faults.clone();
+    let run =
+        Run::of(Scenario { faults, schedule: Some(schedule), until: fault_free.until.max(end), ..fault_free.clone() });
+    Found::of(run, property, added)
+}

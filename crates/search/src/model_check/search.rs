@@ -1,0 +1,57 @@
+//! Incremental model checking: explores states up to the first violation, then builds a counterexample for each
+//! finding.
+
+use super::request::ValidatedRequest;
+use super::shown;
+use crate::fault_injection::{Budget, Found};
+use faultline_check::search::{Progress, Report, Search};
+use faultline_check::worlds::{WorldState, Worlds};
+use faultline_scenario::Scenario;
+use std::sync::Arc;
+
+/// A model check in progress. [`OrderSearch::go_on`] advances it in slices.
+pub struct OrderSearch {
+    pub(super) scenario: Scenario,
+    pub(super) worlds: Arc<Worlds>,
+    pub(super) budget: Budget,
+    /// `None` once the search is over.
+    search: Option<Search<'static, Worlds>>,
+    pub(super) progress: Progress,
+    /// The result, once the search is over.
+    pub(super) report: Option<Report<WorldState>>,
+    /// The counterexample, if any, of each finding processed so far.
+    pub(super) found: Vec<Option<Found>>,
+}
+
+impl OrderSearch {
+    pub fn new(ask: ValidatedRequest) -> OrderSearch {
+        let worlds = Arc::new(ask.worlds);
+        let search = Search::shared(worlds.clone(), ask.options).with_random_walks();
+        OrderSearch {
+            scenario: ask.scenario,
+            worlds,
+            budget: ask.budget,
+            progress: search.progress(),
+            search: Some(search),
+            report: None,
+            found: Vec::new(),
+        }
+    }
+
+    /// Advances by one batch of states or one finding; returns whether it is done.
+    pub fn go_on(&mut self) -> bool {
+        if let Some(search) = &mut self.search {
+            let searches = search.advance() && !search.has_broken();
+            self.progress = search.progress();
+            if !searches {
+                self.report = self.search.take().map(Search::report);
+            }
+            return false;
+        }
+        let Some(report) = &self.report else { return true };
+        if let Some(finding) = report.findings.get(self.found.len()) {
+            self.found.push(shown(&self.scenario, &self.worlds, finding));
+        }
+        self.found.len() >= report.findings.len()
+    }
+}

@@ -1,0 +1,192 @@
+//! Tests that counterexamples replay, both as timed runs and as schedules.
+
+use super::*;
+use faultline_catalogue::CATALOGUE;
+use faultline_check::search::{End, Options};
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_sim::trace::Ending;
+
+const SAFE: &str = "agreement";
+const LIVE: &str = "nobody-stays-in-doubt";
+
+/// A link, a property, a timer rule, and a fault budget that violates the property.
+type Case = (&'static str, &'static str, TimerRule, &'static [(FaultKind, u8)]);
+
+const CASES: [Case; 12] = [
+    ("1/3pc?participants=2", SAFE, TimerRule::Patient, &[(FaultKind::Crash, 1)]),
+    ("1/3pc?participants=2&decision-retry=10s", SAFE, TimerRule::Patient, &[(FaultKind::Drop, 2)]),
+    ("1/2pc?participants=2", LIVE, TimerRule::Patient, &[(FaultKind::Crash, 1)]),
+    (
+        "1/2pc?participants=2&mistake=reply-before-fsync",
+        SAFE,
+        TimerRule::Patient,
+        &[(FaultKind::PowerLoss, 1), (FaultKind::Restart, 1)],
+    ),
+    ("1/2pc?participants=2&mistake=abort-after-commit-point", SAFE, TimerRule::Patient, &[(FaultKind::Drop, 1)]),
+    ("1/2pc?participants=2&mistake=prepared-timeout-abort", SAFE, TimerRule::Patient, &[(FaultKind::Drop, 1)]),
+    ("1/2pc?participants=2&mistake=prepared-timeout-commit", SAFE, TimerRule::Patient, &[(FaultKind::Drop, 1)]),
+    ("1/2pc?participants=1&mistake=prepared-timeout-abort", SAFE, TimerRule::Any, &[]),
+    ("1/3pc?participants=2", SAFE, TimerRule::Patient, &[(FaultKind::Pause, 1)]),
+    ("1/3pc?participants=2", SAFE, TimerRule::Patient, &[(FaultKind::Partition, 1)]),
+    ("1/2pc?participants=2", SAFE, TimerRule::Patient, &[(FaultKind::Intervention, 1)]),
+    (
+        "1/2pc?participants=2",
+        SAFE,
+        TimerRule::Patient,
+        &[(FaultKind::Crash, 1), (FaultKind::Restart, 1), (FaultKind::Intervention, 1)],
+    ),
+];
+
+fn read(link: &str) -> Link {
+    Link::read(link, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{link}: {}", bad.sentence()))
+}
+
+fn finding(worlds: &Worlds) -> Finding<WorldState> {
+    let options = Options { states_max: 400_000, ..Options::default() };
+    faultline_check::search::Search::new(worlds, options).run().findings.remove(0)
+}
+
+fn worlds_of((link, property, rule, faults): Case) -> (Scenario, Worlds) {
+    let scenario = read(link).scenario;
+    let properties = vec![scenario.property(property).unwrap()];
+    let budget = faults.iter().fold(Faults::default(), |budget, (allowed, most)| budget.with(*allowed, *most));
+    let worlds = worlds(&scenario, properties, rule, budget);
+    (scenario, worlds)
+}
+
+/// The link opens the run that was found, and that run violates the property.
+#[track_caller]
+fn assert_replays(found: &Found) -> Run {
+    let text = found.link().to_string();
+    let link = read(&text);
+    assert_eq!(link.scenario, found.scenario, "{text}");
+    let run = Run::of(link.scenario);
+    assert_eq!(Some(run.digest.short()), link.digest, "{text}");
+    let judged = run.verdicts.iter().find(|judged| judged.property.id == found.property.id).unwrap();
+    assert!(matches!(judged.verdict.word(), "violated" | "not-yet"), "{text}: {:?}", judged.verdict);
+    assert!((0..run.scenario.faults.len()).all(|fault| run.trace.applied(fault as u16)), "{text}");
+    run
+}
+
+#[test]
+fn counterexamples_replay_as_timed_runs() {
+    for case in CASES {
+        let (scenario, worlds) = worlds_of(case);
+        let found = shown(&scenario, &worlds, &finding(&worlds)).unwrap_or_else(|| panic!("{case:?}"));
+        assert!(!found.is_order_only(), "{case:?}: {}", found.link());
+        assert_replays(&found);
+        // Every fault is needed for the violation.
+        for index in 0..found.added.len() {
+            let mut fewer = found.scenario.clone();
+            fewer.faults.remove(index);
+            let verdict =
+                Run::of(fewer).verdicts.iter().find(|judged| judged.property.id == case.1).unwrap().verdict.word();
+            assert_eq!(verdict, "holds", "{case:?}, {}", found.link());
+        }
+    }
+}
+
+#[test]
+fn counterexamples_replay_as_schedules() {
+    for case in CASES {
+        let (scenario, worlds) = worlds_of(case);
+        let finding = finding(&worlds);
+        let Outcome::Violated { path, .. } = &finding.outcome else { panic!("{case:?}: {finding:?}") };
+        let order = worlds.ordered(path).unwrap();
+        let found = in_order(&scenario, &order, worlds.properties()[0]).unwrap_or_else(|| panic!("{case:?}"));
+        assert!(found.is_order_only());
+        let run = assert_replays(&found);
+        assert!(matches!(run.ending, Ending::Order | Ending::Quiescent), "{case:?}");
+        assert!(found.link().to_string().len() < 1_000, "{}", found.link());
+        // The replay gives the same reason as the model checker.
+        if case.1 == SAFE {
+            assert_eq!(Some(found.why.en.to_string()), finding.why, "{case:?}");
+        }
+    }
+}
+
+#[test]
+fn only_violations_have_counterexamples() {
+    let (scenario, worlds) = worlds_of(("1/2pc?participants=2", SAFE, TimerRule::Patient, &[]));
+    let finding = finding(&worlds);
+    assert_eq!(finding.outcome, Outcome::Holds);
+    assert!(shown(&scenario, &worlds, &finding).is_none());
+}
+
+/// Runs a request to completion, in slices.
+fn account(question: &CheckRequest) -> Account {
+    let mut search =
+        OrderSearch::new(question.ask(Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
+    let mut slices = 1;
+    while !search.go_on() {
+        let account = Account::of(&search);
+        assert_eq!(
+            (account.end, account.verdicts.len()),
+            (None, 0),
+            "the search is still running: {}",
+            account.sentence
+        );
+        slices += 1;
+    }
+    assert!(slices > 2, "the search should take several slices");
+    Account::of(&search)
+}
+
+fn request(link: &str, faults: &str) -> CheckRequest {
+    CheckRequest { faults: faults.to_owned(), ..CheckRequest::of(&read(link)) }
+}
+
+#[test]
+fn a_sliced_search_has_the_same_coverage_and_reports_it() {
+    let question = request("1/2pc?participants=2", "crash=1");
+    let account = account(&question);
+    let ask = question.ask(Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+    let report = faultline_check::search::Search::new(&ask.worlds, ask.options).run();
+    assert_eq!((account.states, account.generated, account.depth), (report.distinct, report.generated, report.depth));
+    assert!(account.verdicts.iter().all(|verdict| verdict.judged == VerdictSummary::Holds), "{:?}", account.verdicts);
+    let states = faultline_text::grouped(report.distinct);
+    let nodes = ask.scenario.protocol.topology(&ask.scenario.values).nodes.len();
+    assert_eq!(
+        account.sentence.en,
+        format!(
+            "No violation in all interleavings of {nodes} nodes with at most 1 crash: {states} states; \
+             not a proof beyond that"
+        )
+    );
+    assert!(account.identity.is_some_and(|identity| identity.en.contains("64-bit")));
+}
+
+#[test]
+fn a_sliced_search_links_to_its_counterexample() {
+    let account = account(&request("1/3pc?participants=2", "crash=1"));
+    let broken = account.broken().expect("a violated property");
+    let opens = broken.opens.as_ref().expect("a counterexample");
+    let link = read(&opens.link);
+    assert_eq!(opens.added.len(), link.scenario.faults.len());
+    let run = Run::of(link.scenario);
+    let judged = run.verdicts.iter().find(|judged| judged.property.id == broken.property).expect("a property");
+    assert_eq!(judged.verdict.word(), "violated");
+}
+
+#[test]
+fn the_report_names_the_limit_reached() {
+    let bounds = Bounds { states_max: 1_000, ..Bounds::default() };
+    let account = account(&CheckRequest { bounds, ..request("1/2pc?participants=2", "crash=2,drop=2") });
+    assert_eq!(account.end, Some(End::States));
+    assert!(
+        account.sentence.en.starts_with("Incomplete: the search reached its state limit after 1,000 states"),
+        "{}",
+        account.sentence
+    );
+    assert!(account.verdicts.iter().all(|verdict| verdict.judged == VerdictSummary::NotJudged));
+}
+
+#[test]
+fn timed_faults_and_unknown_names_are_rejected() {
+    for faults in ["delay", "jump=1", "nonsense"] {
+        assert!(request("1/2pc", faults).ask(Catalogue(CATALOGUE)).is_err(), "{faults}");
+    }
+    let unknown = CheckRequest { properties: vec!["nonsense".to_owned()], ..request("1/2pc", "") };
+    assert!(unknown.ask(Catalogue(CATALOGUE)).is_err());
+}

@@ -1,0 +1,76 @@
+//! A fault search preceded by random walks, where they apply: walks quickly reach violations that need several
+//! elections, which take the exhaustive search minutes.
+
+use super::context::mistakes;
+use super::{Search, SearchParameters};
+use crate::fault_injection::{self, Account, SearchRequest, SearchStatus, StopCondition};
+use crate::share::Share;
+use faultline_check::Property;
+use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::parsing::Read;
+use faultline_sim::time::Instant;
+
+/// The number of walks with a deliberate mistake: about [`super::STEPS_MAX`] steps, including shrinking.
+const WALKS_FOR_MISTAKE: u64 = 11_000;
+/// The number of walks otherwise: a brief attempt before the fault search.
+const WALKS_OTHERWISE: u64 = 200;
+
+pub struct Exploring {
+    /// `None` if walks are disabled, do not apply, or found no violation.
+    walks: Option<Search>,
+    faults: fault_injection::Search,
+}
+
+impl Exploring {
+    /// One worker's share of the search.
+    pub fn new(question: &SearchRequest, share: Share, catalogue: Catalogue) -> Read<Exploring> {
+        let ask = question.ask(catalogue)?.shared(share);
+        let walks = if question.walks_first { walks(&ask, share) } else { None };
+        Ok(Exploring { walks, faults: fault_injection::Search::new(ask) })
+    }
+
+    /// Advances by about this many steps; returns whether it is done.
+    pub fn go_on(&mut self, steps: u32) -> bool {
+        let Some(walks) = &mut self.walks else { return self.faults.go_on(steps) != SearchStatus::Searching };
+        let standing = walks.go_on(steps.into());
+        if standing == SearchStatus::OutOfRuns {
+            self.walks = None;
+        }
+        standing == SearchStatus::Found
+    }
+
+    /// The current report.
+    pub fn account(&self) -> Account {
+        self.walks.as_ref().map_or_else(|| Account::of(&self.faults), Search::account)
+    }
+}
+
+/// The walks for a request. They start in the initial state and inject all faults themselves, so they do not apply
+/// mid-run or to a scenario with faults.
+pub(super) fn walks(ask: &fault_injection::SearchParameters, share: Share) -> Option<Search> {
+    let fault_injection::SearchParameters { scenario, properties, aim, from, .. } = ask;
+    walks_for(scenario, properties, *from, StopCondition::First, share).filter(|_| *aim == StopCondition::First)
+}
+
+/// The same for the default search, which wants a counterexample for each property.
+pub(crate) fn suited(scenario: &Scenario, properties: &[&'static Property], from: Option<Instant>) -> Option<Search> {
+    walks_for(scenario, properties, from, StopCondition::Each, Share::WHOLE)
+}
+
+fn walks_for(
+    scenario: &Scenario,
+    properties: &[&'static Property],
+    from: Option<Instant>,
+    aim: StopCondition,
+    share: Share,
+) -> Option<Search> {
+    let is_initial = from.is_none_or(|from| from == Instant::START) && scenario.faults.is_empty();
+    let is_checked =
+        |id| scenario.property(id).is_ok_and(|it| scenario.protocol.holds_without_timing(&scenario.values, it));
+    let has_mistake = mistakes(scenario).any(|(_, mistake)| mistake.breaks.is_some_and(is_checked));
+    let (scenario, properties) = (scenario.clone(), properties.to_vec());
+    let ask = SearchParameters { scenario, properties, aim, steps_max: u64::MAX, share }.judged();
+    let applies = is_initial && !ask.properties.is_empty();
+    applies.then(|| Search::new(ask).up_to_walk(if has_mistake { WALKS_FOR_MISTAKE } else { WALKS_OTHERWISE }))
+}

@@ -1,0 +1,176 @@
+//! Random walks over RPC rounds (exchanges), for protocols that retry unanswered requests. A request with its response
+//! is one step, so twenty steps cover several elections that would take a hundred events.
+//!
+//! Walks start in the initial state and inject their own faults: dropped and delayed messages, and power losses. Timers
+//! may fire at any time, so only properties without timing assumptions are checked. A counterexample is shrunk and
+//! replayed as an untimed interleaving. Finding none is not a proof.
+
+mod change;
+mod context;
+mod first;
+mod merge;
+mod report;
+mod shrink;
+mod step;
+#[cfg(test)]
+mod tests;
+mod walk;
+mod walker;
+
+pub use first::Exploring;
+
+pub(crate) use first::suited;
+
+use crate::fault_injection::{Found, SearchStatus, StopCondition};
+use crate::model_check::in_order;
+use crate::share::Share;
+use context::{Context, Draws};
+use faultline_check::Property;
+use faultline_scenario::Scenario;
+use report::sentence;
+use shrink::Shrinker;
+
+/// The default step budget: about ten seconds in a browser with one worker.
+pub const STEPS_MAX: u64 = 1_500_000;
+
+/// The parameters of a search.
+pub struct SearchParameters {
+    /// Its own faults and schedule are ignored. Its seed determines the walks.
+    pub scenario: Scenario,
+    pub properties: Vec<&'static Property>,
+    pub aim: StopCondition,
+    /// The event budget for all walks. Shrinking may exceed it.
+    pub steps_max: u64,
+    /// This worker's share of the walks.
+    pub share: Share,
+}
+
+impl SearchParameters {
+    /// Removes the properties that depend on timing.
+    #[must_use]
+    pub fn judged(mut self) -> SearchParameters {
+        let Scenario { protocol, values, .. } = &self.scenario;
+        self.properties.retain(|property| protocol.holds_without_timing(values, property));
+        self
+    }
+}
+
+/// A random-walk search in progress. [`Search::go_on`] advances it in slices.
+pub struct Search {
+    ask: SearchParameters,
+    context: Context,
+    /// The number of the last walk that may be taken.
+    walks_max: u64,
+    /// The properties that are not violated yet.
+    open: Vec<&'static Property>,
+    standing: SearchStatus,
+    /// The number of the latest walk, and how many were taken.
+    last: u64,
+    walks: u64,
+    exchanges: u64,
+    steps: u64,
+    /// The counterexample that is being shrunk.
+    shrinker: Option<Shrinker>,
+    found: Vec<Found>,
+    /// The iteration and walk number of each counterexample. Walks are iteration 0.
+    found_at: Vec<(u8, u64)>,
+}
+
+impl Search {
+    pub fn new(ask: SearchParameters) -> Search {
+        let context = Context::of(&ask.scenario);
+        let scenario = Scenario { faults: Vec::new(), schedule: None, ..ask.scenario };
+        let (open, standing) = (ask.properties.clone(), SearchStatus::Searching);
+        let ask = SearchParameters { scenario, ..ask };
+        Search {
+            ask,
+            context,
+            walks_max: u64::MAX,
+            open,
+            standing,
+            last: 0,
+            walks: 0,
+            exchanges: 0,
+            steps: 0,
+            shrinker: None,
+            found: Vec::new(),
+            found_at: Vec::new(),
+        }
+    }
+
+    /// Limits the walk number. Unlike a step budget, this does not depend on the number of workers.
+    #[must_use]
+    fn up_to_walk(self, walks_max: u64) -> Search {
+        Search { walks_max, ..self }
+    }
+
+    pub fn ask(&self) -> &SearchParameters {
+        &self.ask
+    }
+
+    pub fn found(&self) -> &[Found] {
+        &self.found
+    }
+
+    /// The number of walks so far.
+    pub fn walks(&self) -> u64 {
+        self.walks
+    }
+
+    /// The total number of events in its walks.
+    pub fn steps(&self) -> u64 {
+        self.steps
+    }
+
+    /// Advances by about this many steps.
+    pub fn go_on(&mut self, steps: u64) -> SearchStatus {
+        let pause = self.steps.saturating_add(steps);
+        while self.standing == SearchStatus::Searching && self.steps < pause {
+            match self.shrinker.take() {
+                Some(shrinker) => self.shrink(shrinker),
+                None => self.take_walk(),
+            }
+            let is_met = match self.ask.aim {
+                StopCondition::First => !self.found.is_empty(),
+                StopCondition::Each => self.open.is_empty(),
+            };
+            let is_exhausted = self.steps >= self.ask.steps_max || self.last >= self.walks_max;
+            if is_met {
+                self.standing = SearchStatus::Found;
+            } else if is_exhausted && self.shrinker.is_none() {
+                self.standing = SearchStatus::OutOfRuns;
+            }
+        }
+        self.standing
+    }
+
+    fn take_walk(&mut self) {
+        self.last += 1;
+        if !self.ask.share.has(self.last) {
+            return;
+        }
+        self.walks += 1;
+        let mut draws = Draws::new(self.context.seed, self.last);
+        let walk = walker::walk_on(self.context.start(&self.open), &self.context, draws.branch(), u32::MAX);
+        self.exchanges += walk.steps.last().map_or(0, |step| step.exchange.into());
+        self.steps += walk.events();
+        if let Some(property) = walk.violated.first().map(|index| self.open[*index]) {
+            let shrinker = Shrinker::new(walk, property, draws, &self.context);
+            self.steps += shrinker.events;
+            self.shrinker = Some(shrinker);
+        }
+    }
+
+    fn shrink(&mut self, mut shrinker: Shrinker) {
+        let before = shrinker.events;
+        let is_done = shrinker.go_on(&self.context);
+        self.steps += shrinker.events - before;
+        if !is_done {
+            self.shrinker = Some(shrinker);
+        } else if let Some(found) = in_order(&self.ask.scenario, &shrinker.best.order, shrinker.property) {
+            self.open.retain(|open| open.id != found.property.id);
+            self.found.push(found);
+            self.found_at.push((0, self.last));
+        }
+    }
+}

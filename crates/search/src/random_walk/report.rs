@@ -1,0 +1,56 @@
+//! The report of a random-walk search, in the fault search's format.
+
+use super::Search;
+use crate::fault_injection::{Account, Break, SearchStatus};
+use faultline_text::Text;
+use faultline_text::say;
+use faultline_text::{counted, grouped};
+use std::collections::BTreeSet;
+
+impl Search {
+    /// The current report.
+    pub fn account(&self) -> Account {
+        Account {
+            standing: self.standing,
+            runs: self.walks,
+            merged: 0,
+            repeating: 0,
+            cut: 0,
+            open: BTreeSet::new(),
+            candidates: self.exchanges,
+            steps: self.steps,
+            states: 0,
+            depth: self.found.iter().map(|found| found.added.len()).max().unwrap_or(0) as u8,
+            covered: None,
+            memory_bytes: 0,
+            trying: Vec::new(),
+            sentence: sentence(self.standing, self.walks, self.found.is_empty()),
+            breaks: self.found.iter().map(Break::of).collect(),
+            at: (0, self.last),
+            found_at: self.found_at.clone(),
+            unreached: Vec::new(),
+        }
+    }
+}
+
+/// The result in one sentence.
+pub(super) fn sentence(standing: SearchStatus, walks: u64, found_none: bool) -> Text {
+    let (walks, counted) = (grouped(walks), counted(walks, "random walk"));
+    match (standing, found_none) {
+        (SearchStatus::Searching, _) => {
+            say!("Searching: {counted} so far", "正在搜索：已随机游走 {walks} 次")
+        }
+        (SearchStatus::Found, _) => say!("Found in {counted}", "随机游走 {walks} 次后找到"),
+        (_, found_none) => {
+            let (result, result_zh) = if found_none {
+                ("No violation", "未发现违反")
+            } else {
+                ("No further violation", "未发现其他反例")
+            };
+            say!(
+                "{result} in {counted}; not a proof for other runs",
+                "随机游走 {walks} 次，{result_zh}；对其他运行不作保证"
+            )
+        }
+    }
+}

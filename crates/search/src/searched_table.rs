@@ -1,0 +1,94 @@
+//! A comparison's model-checked table: for each strategy and situation, whether any interleaving violates a property.
+
+use crate::model_check::{Account, Bounds, CheckRequest, OrderSearch, VerdictSummary};
+use faultline_check::measure::{Extent, Measure};
+use faultline_check::worlds::TimerRule;
+use faultline_protocol::comparison::{ComparedStrategy, Comparison, Searched, Situation};
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::parsing::Read;
+use faultline_scenario::run::Run;
+use faultline_sim::time::Span;
+use faultline_text::Text;
+use faultline_text::say;
+use faultline_text::{counted, grouped};
+
+/// Every cell, grouped by strategy.
+pub fn cells(comparison: &'static Comparison) -> impl Iterator<Item = (&'static ComparedStrategy, &'static Situation)> {
+    let situations = comparison.searched.map_or(&[][..], |searched| searched.situations);
+    comparison.ways.iter().flat_map(move |way| situations.iter().map(move |situation| (way, situation)))
+}
+
+/// What a cell asks. Any timer may fire at any moment, so no wait is long enough to be relied on. Clocks are frozen on
+/// purpose: the table asks what is still stale before the TTL expires.
+pub fn question(searched: &Searched, way: &ComparedStrategy, situation: &Situation) -> CheckRequest {
+    CheckRequest {
+        link: way.under(&situation.load),
+        properties: vec![searched.property.to_owned()],
+        faults: situation.faults.to_owned(),
+        at_most: None,
+        timers: TimerRule::Any,
+        bounds: Bounds::default(),
+    }
+}
+
+/// The result for one cell.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cell {
+    /// None if the search ended before it could tell.
+    pub breaks: Option<bool>,
+    pub states: u64,
+    /// The result in one sentence.
+    pub sentence: Text,
+    /// The counterexample.
+    pub link: Option<String>,
+    /// For how long the property is violated in that run.
+    pub lasting: Option<Measure>,
+}
+
+impl Cell {
+    /// Of a search that has ended.
+    pub fn of(searched: &Searched, account: &Account, catalogue: Catalogue) -> Cell {
+        let breaks = account.verdicts.first().and_then(|verdict| match verdict.judged {
+            VerdictSummary::Violated(_) => Some(true),
+            VerdictSummary::Holds => Some(false),
+            VerdictSummary::Seen(_) | VerdictSummary::NotSeen | VerdictSummary::NotJudged => None,
+        });
+        let link = account.broken().and_then(|verdict| Some(verdict.opens.as_ref()?.link.clone()));
+        let run = link.as_ref().and_then(|link| Link::read(link, catalogue).ok()).map(|link| Run::of(link.scenario));
+        let lasting = run.and_then(|run| run.measures().into_iter().find(|measure| measure.id == searched.lasting));
+        Cell { breaks, states: account.states, sentence: account.sentence.clone(), link, lasting }
+    }
+
+    /// The whole search, in one go.
+    ///
+    /// # Errors
+    /// If the cell's link or faults cannot be read; comparisons are no input, and a test reads every one.
+    pub fn search(
+        searched: &Searched,
+        way: &ComparedStrategy,
+        situation: &Situation,
+        catalogue: Catalogue,
+    ) -> Read<Cell> {
+        let mut search = OrderSearch::new(question(searched, way, situation).ask(catalogue)?);
+        while !search.go_on() {}
+        Ok(Cell::of(searched, &Account::of(&search), catalogue))
+    }
+
+    /// In a few words.
+    pub fn words(&self) -> Text {
+        match (self.breaks, self.lasting.as_ref().map(|measure| (measure.extent, measure.value))) {
+            (None, _) => Text::new("undecided", "未判定"),
+            (Some(false), _) => {
+                let (states, number) = (counted(self.states, "state"), grouped(self.states));
+                say!("no: {states}", "不会：已搜索 {number} 个状态")
+            }
+            (Some(true), Some((Extent::ForEver, _))) => Text::new("yes, forever", "会，一直持续"),
+            (Some(true), Some((_, Some(micros)))) => {
+                let lasting = Span::micros(micros).short();
+                say!("yes, for {lasting}", "会，持续 {lasting}")
+            }
+            (Some(true), _) => Text::new("yes", "会"),
+        }
+    }
+}

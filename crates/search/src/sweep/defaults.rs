@@ -1,0 +1,79 @@
+//! The axes and values of a sweep for which the user has chosen none.
+
+use super::axis::{Axis, Dimension};
+use crate::default_search::{Outage, OutageKind};
+use faultline_protocol::parameter::ParameterKind;
+use faultline_protocol::{Parameter, Value};
+use faultline_scenario::Scenario;
+use faultline_sim::time::{Span, TIME_MAX_MICROS};
+
+const VALUES: usize = 4;
+
+/// The protocol's key timeouts, or else its first ones. A single timeout is set against the duration of a fault.
+pub fn default_axes(scenario: &Scenario) -> Vec<Axis> {
+    let (parameters, declared) = (scenario.protocol.parameters(), scenario.protocol.key_timeouts());
+    let own = outages(scenario).next();
+    let is_set = |parameter: &&Parameter| time(scenario, parameter).is_some_and(|time| time > Span::ZERO);
+    let timeouts: Vec<&Parameter> = match declared {
+        [] => parameters.iter().filter(is_set).take(if own.is_some() { 1 } else { 2 }).collect(),
+        keys => keys.iter().filter_map(|key| parameters.iter().find(|parameter| parameter.key == *key)).collect(),
+    };
+    let outage = Dimension::Outage(own.map_or(OutageKind::Pause, |own| own.kind));
+    let dimensions: Vec<Dimension> = timeouts.into_iter().map(Dimension::Parameter).chain([outage]).take(2).collect();
+    let axis = |(index, dimension): (usize, &Dimension)| Axis {
+        key: dimension.key().to_owned(),
+        values: default_values(scenario, *dimension, dimensions.get(1 - index).copied()),
+    };
+    dimensions.iter().enumerate().map(axis).collect()
+}
+
+/// The scenario's own value, and others around it. Times fall on both sides of the other axis's time, where verdicts change.
+pub fn default_values(scenario: &Scenario, dimension: Dimension, other: Option<Dimension>) -> String {
+    let current = |dimension| match dimension {
+        Dimension::Parameter(parameter) => time(scenario, parameter),
+        Dimension::Outage(kind) => outages(scenario).find(|own| own.kind == kind).map(|own| own.longest),
+    };
+    let times = |minimum: Span, maximum: Span| {
+        let (own, other) = (current(dimension), other.and_then(current));
+        let pivot = other.or(own).map_or(0, Span::as_micros).max(1_000);
+        let around = [pivot / 2, pivot * 2, pivot / 10, pivot * 10, pivot * 5, pivot / 5];
+        // The other axis's time may be outside this one's range.
+        let near = own.into_iter().flat_map(|own| [Span::micros(own.as_micros() / 2), own.times(2)]);
+        let all = own.into_iter().chain(around.map(Span::micros)).chain(near).chain([minimum, maximum]);
+        chosen(all.filter(|time| (minimum..=maximum).contains(time)).map(Value::Time))
+    };
+    let Dimension::Parameter(parameter) = dimension else {
+        return times(Span::micros(1), Span::micros(TIME_MAX_MICROS));
+    };
+    match (parameter.kind, scenario.values.get(parameter.key)) {
+        (ParameterKind::Time { minimum, maximum, .. }, _) => times(minimum, maximum),
+        (ParameterKind::Number { minimum, maximum, .. }, Some(Value::Number(own))) => {
+            let around = [own, own.saturating_add(1), own.saturating_sub(1), own.saturating_mul(2), own / 2];
+            chosen(around.into_iter().filter(|number| (minimum..=maximum).contains(number)).map(Value::Number))
+        }
+        (ParameterKind::Choice(choices), Some(own)) => {
+            chosen([own].into_iter().chain(choices.iter().map(|choice| Value::Choice(choice.key))))
+        }
+        _ => parameter.default().to_string(),
+    }
+}
+
+/// The scenario's own faults that end.
+fn outages(scenario: &Scenario) -> impl Iterator<Item = Outage> {
+    scenario.faults.iter().filter_map(Outage::of).filter(|own| own.longest.as_micros() < TIME_MAX_MICROS)
+}
+
+fn time(scenario: &Scenario, parameter: &Parameter) -> Option<Span> {
+    if let Value::Time(time) = scenario.values.get(parameter.key)? { Some(time) } else { None }
+}
+
+/// The first few distinct values, in ascending order.
+fn chosen(values: impl Iterator<Item = Value>) -> String {
+    let mut distinct: Vec<Value> = Vec::new();
+    for value in values {
+        if let (Err(index), true) = (distinct.binary_search(&value), distinct.len() < VALUES) {
+            distinct.insert(index, value);
+        }
+    }
+    distinct.iter().map(Value::to_string).collect::<Vec<_>>().join(",")
+}

@@ -1,0 +1,156 @@
+//! The result of a sweep.
+
+use super::axis::{Dimension, Point};
+use crate::default_search::Counterexample;
+use faultline_check::Property;
+use faultline_text::{Text, say};
+use faultline_text::{counted, grouped};
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Grid {
+    /// The ID of the property that is searched.
+    pub property: String,
+    pub title: Text,
+    /// The name and the values of the columns, then of the rows if there are several.
+    pub axes: Vec<(Text, Vec<String>)>,
+    /// The faults that are injected, in a sentence.
+    pub faults: Text,
+    /// Row by row.
+    pub cells: Vec<Cell>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Cell {
+    /// The counterexample, or else the scenario with this cell's values.
+    pub link: String,
+    pub outcome: Outcome,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Outcome {
+    Pending,
+    Violated(Counterexample),
+    /// No violation in any planned run.
+    Complete {
+        runs: u64,
+    },
+    /// No violation before the budget ran out.
+    Incomplete {
+        runs: u64,
+    },
+    /// No violation, but one of the scenario's own faults never triggers with these values. The text says why.
+    Untriggered(Text),
+    /// The protocol does not accept these values, or does not promise the property with them.
+    Refused(Text),
+}
+
+impl Outcome {
+    /// For a cell.
+    pub fn label(&self) -> Text {
+        match self {
+            Outcome::Pending => Text::same("…"),
+            Outcome::Violated(_) => Text::new("violated", "被违反"),
+            Outcome::Complete { .. } => Text::new("none found", "未发现"),
+            Outcome::Incomplete { .. } => Text::new("incomplete", "未完成"),
+            Outcome::Untriggered(_) => Text::new("not triggered", "故障未触发"),
+            Outcome::Refused(_) => Text::new("n/a", "不适用"),
+        }
+    }
+
+    pub fn sentence(&self) -> Text {
+        match self {
+            Outcome::Pending => Text::new("Not searched yet", "尚未搜索"),
+            Outcome::Violated(counterexample) => counterexample.run.why.clone(),
+            Outcome::Complete { runs } => {
+                let (en, zh) = (counted(*runs, "run"), grouped(*runs));
+                say!("No violation in {en}", "运行 {zh} 次，未发现违反")
+            }
+            Outcome::Incomplete { runs } => {
+                let (en, zh) = (counted(*runs, "run"), grouped(*runs));
+                say!("Incomplete: no violation in {en}", "搜索未完成：运行 {zh} 次，未发现违反")
+            }
+            Outcome::Untriggered(why) | Outcome::Refused(why) => why.clone(),
+        }
+    }
+}
+
+impl Grid {
+    pub(super) fn new<'a>(
+        property: &Property,
+        axes: impl Iterator<Item = &'a (Dimension, Vec<Point>)> + Clone,
+        pairs: bool,
+    ) -> Grid {
+        let faults = match axes.clone().find(|(dimension, _)| matches!(dimension, Dimension::Outage(_))) {
+            Some((dimension, _)) => {
+                let name = dimension.name();
+                say!(
+                    "Each run injects a single fault of the type set by “{name}”.",
+                    "每次运行只注入一个故障，类型与“{}”对应。",
+                    name.zh
+                )
+            }
+            None if pairs => {
+                Text::new("Each run has up to two faults of any kind.", "每次运行最多注入两个故障，类型不限。")
+            }
+            None => Text::new(
+                "Each run injects the scenario's faults plus one more of any kind.",
+                "除场景自带的故障外，每次运行再注入一个任意类型的故障。",
+            ),
+        };
+        let labelled = |(dimension, points): &(Dimension, Vec<Point>)| {
+            (dimension.name(), points.iter().map(|point| point.label()).collect())
+        };
+        let axes = axes.map(labelled).collect();
+        Grid { property: property.id.to_owned(), title: property.title.clone(), axes, faults, cells: Vec::new() }
+    }
+
+    /// The cells of each row, with the row's value if there are several rows.
+    pub fn rows(&self) -> impl Iterator<Item = (Option<&String>, &[Cell])> {
+        let width = self.axes.first().map_or(1, |(_, values)| values.len().max(1));
+        let value = |index| self.axes.get(1).and_then(|(_, values): &(Text, Vec<String>)| values.get(index));
+        self.cells.chunks(width).enumerate().map(move |(index, cells): (usize, _)| (value(index), cells))
+    }
+
+    pub fn count(&self, is_counted: fn(&Outcome) -> bool) -> usize {
+        self.cells.iter().filter(|cell| is_counted(&cell.outcome)).count()
+    }
+
+    /// Takes over the cells that another worker has done.
+    pub fn merge(&mut self, other: &Grid) {
+        for (cell, other) in self.cells.iter_mut().zip(&other.cells).filter(|(_, it)| it.outcome != Outcome::Pending) {
+            cell.clone_from(other);
+        }
+    }
+
+    /// The result so far, in one line.
+    pub fn summary(&self) -> Text {
+        let (title, all) = (&self.title, self.count(|outcome| !matches!(outcome, Outcome::Refused(_))));
+        let line = match self.count(|outcome| matches!(outcome, Outcome::Violated(_))) {
+            0 => say!(
+                "No violation of “{title}” was found in any of the {all} configurations.",
+                "{all} 组配置均未发现违反“{}”。",
+                title.zh
+            ),
+            some => say!(
+                "“{title}” is violated in {some} of {all} configurations.",
+                "{all} 组配置中有 {some} 组违反“{}”。",
+                title.zh
+            ),
+        };
+        let line = match self.count(|outcome| matches!(outcome, Outcome::Untriggered(_))) {
+            0 => line,
+            some => say!(
+                "{line} In {some}, a fault of the scenario never triggered.",
+                "{}有 {some} 组配置没有触发场景自带的故障。",
+                line.zh
+            ),
+        };
+        match self.count(|outcome| matches!(outcome, Outcome::Pending | Outcome::Incomplete { .. })) {
+            0 => line,
+            open => {
+                say!("{line} The search is incomplete for {open} of them.", "{}其中 {open} 组的搜索未完成。", line.zh)
+            }
+        }
+    }
+}

@@ -1,0 +1,149 @@
+//! A parameter sweep: the default search at every point of a grid of one or two parameters.
+
+mod axis;
+mod defaults;
+mod grid;
+#[cfg(test)]
+mod tests;
+
+pub use axis::{Axis, Dimension, VALUES_MAX};
+pub use defaults::{default_axes, default_values};
+pub use grid::{Cell, Grid, Outcome};
+
+use crate::default_search::{self, Outage, Search};
+use crate::share::Share;
+use axis::Point;
+use faultline_check::Property;
+use faultline_scenario::About;
+use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::parsing::{Piece, Read};
+use faultline_text::{Text, say};
+use serde::{Deserialize, Serialize};
+
+/// The default budget of each cell, in simulation steps.
+pub const CELL_STEPS_DEFAULT: u64 = 400_000;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Request {
+    pub link: String,
+    /// The scenario's headline property if there is none.
+    pub property: Option<String>,
+    /// The columns, then the rows if there are several.
+    pub axes: Vec<Axis>,
+    pub steps_max: u64,
+}
+
+impl Request {
+    /// The sweep over the timeouts that matter most to the scenario.
+    pub fn of(link: &Link) -> Request {
+        let axes = default_axes(&link.scenario);
+        Request { link: link.to_string(), property: None, axes, steps_max: CELL_STEPS_DEFAULT }
+    }
+}
+
+/// A sweep in progress. [`Sweep::go_on`] advances it in slices.
+pub struct Sweep {
+    catalogue: Catalogue,
+    grid: Grid,
+    /// The cells that are left to this worker, the next one last.
+    waiting: Vec<(usize, default_search::Request)>,
+    current: Option<(usize, Search)>,
+}
+
+impl Sweep {
+    pub fn new(request: &Request, share: Share, catalogue: Catalogue) -> Read<Sweep> {
+        let link = Link::read(&request.link, catalogue)?;
+        let base = default_search::Request {
+            properties: request.property.iter().cloned().collect(),
+            steps_max: request.steps_max,
+            ..default_search::Request::of(&link)
+        };
+        let property = base.checked(&link.scenario, catalogue)?[0];
+        let (columns, rows) = match &request.axes[..] {
+            [columns] => (columns.read(&link.scenario)?, None),
+            [columns, rows] => (columns.read(&link.scenario)?, Some(rows.read(&link.scenario)?)),
+            _ => {
+                let what = Text::new("a sweep varies one or two parameters", "参数扫描只能改变一到两个参数");
+                return Err(Piece::of(&request.link)
+                    .bad(what, Text::new("Specify one or two parameters", "请指定一到两个参数")));
+            }
+        };
+        if let Some((second, _)) = rows.as_ref().filter(|(second, _)| second.excludes(columns.0)) {
+            let (first, key) = (columns.0.key(), second.key());
+            let what = say!("this cannot be varied together with {first}", "该参数不能与 {first} 同时扫描");
+            return Err(Piece::of(key).bad(what, Text::new("Choose another parameter", "请换一个参数")));
+        }
+
+        let axes = [&columns].into_iter().chain(&rows);
+        // Two outages could add up to more than the longest. And a third fault, such as a paused client, hides the
+        // effect of the timeouts.
+        let has_outage = axes.clone().any(|(dimension, _)| matches!(dimension, Dimension::Outage(_)));
+        let base = default_search::Request { pairs: !has_outage && link.scenario.faults.is_empty(), ..base };
+        let mut grid = Grid::new(property, axes, base.pairs);
+        let mut waiting = Vec::new();
+        let rows: Vec<Option<Point>> = rows.map_or(vec![None], |(_, points)| points.into_iter().map(Some).collect());
+        for points in rows.iter().flat_map(|row| columns.1.iter().map(move |column| [Some(*column), *row])) {
+            let (scenario, only) = at_point(&link.scenario, property, points.into_iter().flatten());
+            let (index, conflict) = (grid.cells.len(), scenario.protocol.conflict(&scenario.values));
+            let link = Link::of(scenario).to_string();
+            if conflict.is_none() && share.has(index as u64) {
+                let properties = vec![property.id.to_owned()];
+                waiting.push((index, default_search::Request { link: link.clone(), properties, only, ..base.clone() }));
+            }
+            grid.cells.push(Cell { link, outcome: conflict.map_or(Outcome::Pending, Outcome::Refused) });
+        }
+        waiting.reverse();
+        Ok(Sweep { catalogue, grid, waiting, current: None })
+    }
+
+    /// Goes on for about this many steps. Says whether every cell of this share is done.
+    pub fn go_on(&mut self, steps: u32) -> bool {
+        if let Some((index, search)) = &mut self.current {
+            if search.go_on(steps) {
+                finish(&mut self.grid.cells[*index], search);
+                self.current = None;
+            }
+        } else if let Some((index, request)) = self.waiting.pop() {
+            match Search::new(&request, self.catalogue) {
+                Ok(search) => self.current = Some((index, search)),
+                Err(bad) => self.grid.cells[index].outcome = Outcome::Refused(bad.sentence()),
+            }
+        }
+        self.current.is_none() && self.waiting.is_empty()
+    }
+
+    pub fn grid(&self) -> &Grid {
+        &self.grid
+    }
+}
+
+/// The scenario at a point of the grid, and the only faults to inject there if an axis is a fault's duration.
+fn at_point(base: &Scenario, property: &Property, points: impl Iterator<Item = Point>) -> (Scenario, Option<Outage>) {
+    let mut scenario = Scenario { about: Some(About::only(property.id)), ..base.clone() };
+    let mut only = None;
+    for point in points {
+        match point {
+            Point::Parameter(key, value) => scenario.set(key, value),
+            Point::Outage(outage) => {
+                // The scenario's own would not respect the duration; the search injects them instead.
+                scenario.faults.retain(|fault| Outage::of(fault).is_none_or(|own| own.kind != outage.kind));
+                only = Some(outage);
+            }
+        }
+    }
+    (scenario, only)
+}
+
+fn finish(cell: &mut Cell, search: &Search) {
+    let report = search.report();
+    cell.outcome = match report.counterexamples().next() {
+        Some(counterexample) => {
+            cell.link.clone_from(&counterexample.run.link);
+            Outcome::Violated(counterexample.clone())
+        }
+        None if report.is_complete() => Outcome::Complete { runs: report.runs },
+        None => report.untriggered.clone().map_or(Outcome::Incomplete { runs: report.runs }, Outcome::Untriggered),
+    };
+}

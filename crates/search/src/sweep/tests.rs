@@ -1,0 +1,110 @@
+use super::*;
+use faultline_catalogue::CATALOGUE;
+use faultline_scenario::run::Run;
+use faultline_sim::time::Span;
+
+const KNOWN: Catalogue = Catalogue(CATALOGUE);
+
+fn request(link: &str, axes: &[(&str, &str)]) -> Request {
+    let default = Request::of(&Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
+    let axis = |(key, values): &(&str, &str)| Axis { key: (*key).to_owned(), values: (*values).to_owned() };
+    if axes.is_empty() { default } else { Request { axes: axes.iter().map(axis).collect(), ..default } }
+}
+
+fn swept(request: &Request, share: Share) -> Grid {
+    let mut sweep = Sweep::new(request, share, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+    while !sweep.go_on(10_000) {}
+    sweep.grid
+}
+
+/// Asserts that the property is violated exactly where the row's time exceeds the column's, and that each link shows it.
+fn is_violated_where_the_row_is_longer(grid: &Grid) {
+    let time = |text: &String| text.parse::<Span>().expect("a time");
+    for (row, cells) in grid.rows() {
+        for (column, cell) in grid.axes[0].1.iter().zip(cells) {
+            let row = row.expect("two axes");
+            if time(row) == time(column) {
+                continue;
+            }
+            let is_expected = time(row) > time(column);
+            assert_eq!(
+                matches!(cell.outcome, Outcome::Violated(_)),
+                is_expected,
+                "{column}, {row}: {:?}",
+                cell.outcome
+            );
+            let run = Run::of(Link::read(&cell.link, KNOWN).expect("a link").scenario);
+            assert_eq!(run.asked().expect("a verdict").verdict.word() == "violated", is_expected, "{}", cell.link);
+        }
+    }
+}
+
+#[test]
+fn workers_that_share_a_sweep_fill_the_same_grid() {
+    let request =
+        Request { steps_max: 20_000, ..request("redis-lock-pause", &[("lease", "2s, 30 s"), ("pause", "10s")]) };
+    let mut shares = Share::among(2).map(|share| swept(&request, share));
+    let mut merged = shares.next().expect("two shares");
+    assert_eq!(merged.count(|outcome| *outcome == Outcome::Pending), 1);
+    shares.for_each(|share| merged.merge(&share));
+    assert_eq!(merged, swept(&request, Share::WHOLE));
+    is_violated_where_the_row_is_longer(&merged);
+}
+
+#[test]
+fn a_cell_in_which_the_scenarios_fault_never_triggers_is_no_negative_result() {
+    let link = "1/2pc?crash=c@after:commit.2:p1";
+    let grid = swept(&Request { steps_max: 2_000, ..request(link, &[("orders", "1,2")]) }, Share::WHOLE);
+    let [one, two] = &grid.cells[..] else { panic!("{grid:?}") };
+    assert!(matches!(&one.outcome, Outcome::Untriggered(why) if why.en.contains("never happens")), "{one:?}");
+    assert!(!matches!(two.outcome, Outcome::Untriggered(_)), "{two:?}");
+    assert!(grid.summary().en.contains("In 1, a fault of the scenario never triggered."), "{}", grid.summary());
+}
+
+#[test]
+fn a_bad_axis_is_named() {
+    let many = "1s,".repeat(VALUES_MAX + 1);
+    for (axes, part) in [
+        (&[("leese", "1s")][..], "leese"),
+        (&[("lease", "soon")], "soon"),
+        (&[("lease", "")], "1 to 12 values"),
+        (&[("lease", &many[..])], "1 to 12 values"),
+        (&[("lease", "1s"), ("lease", "2s")], "together with lease"),
+        (&[("pause", "1s"), ("delay", "2s")], "together with pause"),
+        (&[("lease", "1s"), ("work", "1s"), ("pause", "1s")], "one or two"),
+    ] {
+        let bad = Sweep::new(&request("redis-lock", axes), Share::WHOLE, KNOWN).err().expect("an error");
+        assert!(bad.sentence().en.contains(part), "{}", bad.sentence());
+    }
+}
+
+#[test]
+fn every_scenario_has_a_default_sweep() {
+    for listed in KNOWN.entries() {
+        let request = Request::of(&Link::of(listed.scenario()));
+        for axis in &request.axes {
+            let (_, points) = axis.read(&listed.scenario()).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+            assert!(points.len() > 1, "{}: {axis:?}", listed.entry.id);
+        }
+        assert_eq!(request.axes.len(), 2, "{}", listed.entry.id);
+    }
+}
+
+mod full {
+    use super::*;
+
+    /// MySQL falls back to asynchronous replication after its timeout, and a client that still waits is then acknowledged.
+    #[test]
+    fn semi_sync_loses_acknowledged_writes_when_its_timeout_is_below_the_clients() {
+        let request = request("leader-follower-semi-sync", &[]);
+        assert_eq!(request.axes.iter().map(|axis| &axis.key[..]).collect::<Vec<_>>(), ["wait-limit", "timeout"]);
+        is_violated_where_the_row_is_longer(&swept(&request, Share::WHOLE));
+    }
+
+    #[test]
+    fn a_lock_fails_where_its_lease_is_shorter_than_a_pause() {
+        let request = request("redis-lock-pause", &[]);
+        assert_eq!(request.axes.iter().map(|axis| &axis.key[..]).collect::<Vec<_>>(), ["lease", "pause"]);
+        is_violated_where_the_row_is_longer(&swept(&request, Share::WHOLE));
+    }
+}

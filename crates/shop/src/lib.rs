@@ -1,0 +1,29 @@
+//! A capacity model of an online shop, with seven scaling techniques (docs/shop.md).
+//!
+//! A [`Design`] is a set of techniques and a load. Its [`Layout`] gives the tiers ([`TierKind`]) and each request's route through
+//! them. A [`Simulation`] runs it as a queueing network, in which every tier is a worker pool behind a queue. A [`Study`] is all
+//! the runs that one page needs, and [`Findings`] holds their results.
+
+mod assumptions;
+mod demand;
+mod design;
+mod layout;
+mod outcome;
+mod roles;
+mod simulation;
+mod sizing;
+mod study;
+mod technique;
+#[cfg(test)]
+mod tests;
+mod words;
+
+pub use assumptions::{Assumptions, FIELDS, Field};
+pub use design::{Design, Load, PATH};
+pub use layout::{Data, Kind, Layout, Request, TierKind, Visit};
+pub use outcome::{Limit, Outcome, SLOTS, Saturation, UTILISATION_TARGET_PERCENT, Usage, Wait};
+pub use simulation::{BUYERS, LASTS, SALE_BEGINS, SALE_LASTS, Simulation};
+pub use sizing::Remedy;
+pub use study::{Findings, Study};
+pub use technique::{About, Price, Technique};
+pub use words::{EXPLANATION, LOAD_LEGEND, QUESTION, rounded, rounded_down};
