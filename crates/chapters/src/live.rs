@@ -15,6 +15,7 @@ use faultline_scenario::window::told;
 use faultline_scenario::words::Words;
 use faultline_search::default_search::{self, Coverage, Request};
 use faultline_search::fault_injection::{self, Account, Break, SearchRequest, SearchStatus, in_words};
+use faultline_search::verdicts::{ASSUMPTIONS, BEYOND, NOT_CHECKED, Row, Verdicts};
 use faultline_sim::driver::Limits;
 use faultline_sim::fault::Fault;
 use faultline_text::Text;
@@ -79,7 +80,7 @@ pub struct Outcome {
     pub runs: u64,
     /// Whether the result must not reassure: the search was cut off, or it found only lesser violations.
     pub inconclusive: bool,
-    /// What the default search covered: its title, and the sections of [`Coverage::table`].
+    /// What the default search covered: its title, and its [`sections`].
     pub coverage: Option<(Text, Vec<Section>)>,
 }
 
@@ -142,9 +143,23 @@ impl Search<'_> {
             link: shown.map(|found| found.run.link.clone()),
             runs: report.runs,
             inconclusive: !report.is_complete() || report.has_violation(),
-            coverage: Some((Coverage::TITLE, report.coverage.table().into())),
+            coverage: Some((Coverage::TITLE, sections(&report))),
         })
     }
+}
+
+/// The verdicts and their scope, then the coverage of the timed runs.
+fn sections(report: &default_search::Report) -> Vec<Section> {
+    let Verdicts { rows, assumptions, beyond, left_out, notes } = &report.verdicts;
+    let row = |Row { verdict, title, detail, .. }: &Row| {
+        let sign = verdict.sign();
+        (say!("{sign} {title}", "{sign} {}", title.zh), detail.clone())
+    };
+    let scope = (assumptions.iter().chain(notes).map(|text| (ASSUMPTIONS, text.clone())))
+        .chain(beyond.iter().map(|found| (BEYOND, found.sentence.clone())))
+        .chain(left_out.iter().map(|what| (NOT_CHECKED, what.clone())));
+    let verdicts = (Text::new("Properties", "性质"), rows.iter().map(row).chain(scope).collect());
+    [verdicts].into_iter().chain(report.coverage.sections()).collect()
 }
 
 impl StartedRun {

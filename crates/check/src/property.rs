@@ -248,6 +248,10 @@ pub trait Monitor: Any + Send + Sync {
     /// Hashes the monitor's state, which is part of the model checker's state.
     fn hash_into(&self, hasher: &mut Hasher);
     fn cloned(&self) -> Box<dyn Monitor>;
+    /// The limit of the interpreter that has kept it from evaluating the property, if any.
+    fn limit(&self) -> Option<&Text> {
+        None
+    }
     /// Whether it keeps nothing beyond what it hashes, so that the model checker can reuse an equal copy.
     fn is_fully_hashed(&self) -> bool {
         false

@@ -1,24 +1,30 @@
 //! `faultline check`: model checking of a protocol over all interleavings, within a fault budget.
 
 use super::options::{self, Parsed};
-use super::search_report::{Bounds, Replay, SearchResult, exit_code};
-use super::{Failure, checked_property, help, program};
+use super::search_report::{Bounds, Replay, SearchResult};
+use super::{Failure, check_program, checked_property, help, verdicts};
+use clap::parser::ValueSource;
 use clap::{ArgMatches, Command};
 use faultline_check::search::Search;
+use faultline_check::search::{End, Finding, Outcome};
 use faultline_check::worlds::{self, Asymmetry, TimerRule};
 use faultline_check::{Property, PropertyKind};
 use faultline_protocol::Protocol;
 use faultline_scenario::Scenario;
 use faultline_scenario::alias;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
 use faultline_scenario::words::Words;
-use faultline_search::fault_injection::Budget;
+use faultline_search::fault_injection::{Budget, Found};
 use faultline_search::model_check;
+use faultline_search::{Search as _, default_search, follow_up};
 use faultline_sim::payload::Subject;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
 use faultline_sim::untimed::Names;
 use serde_json::{Map, Value};
 use std::io::Write;
+use std::time::Instant;
 
 struct Request {
     scenario: Scenario,
@@ -27,8 +33,8 @@ struct Request {
     partial_order: bool,
     symmetry: bool,
     budget: worlds::Budget,
-    /// The budget as text: `crash:c=1,drop=2`.
-    faults: String,
+    /// The same as the user wrote it.
+    chosen: Budget,
     bounds: Bounds,
 }
 
@@ -49,13 +55,17 @@ pub(super) fn command() -> Command {
         .args(Bounds::arguments())
         .after_help(help::notes(
             &format!(
-                "Exits with 1 and a link to a counterexample if a property is violated. Only the faults of `--faults` are injected,\n\
-                 not the scenario's own. A `patient` timer fires only when nothing else can happen; with `any`, it can fire at\n\
+                "Exits with 1 and a link to a counterexample if a property is violated. The scenario's own faults are ignored.\n\n\
+                 A program is checked under its assumptions, as by `explore` but with ten times the model checker's budget.\n\
+                 `--faults`, `--timers`, `--depth`, `--exact` or a reduction select the untimed model instead, which a protocol in\n\
+                 Rust always uses. With only `--faults`, a program is then also searched in time with those faults.\n\n\
+                 The untimed model injects only the faults of `--faults`, and the report lists what it leaves out.\n\
+                 A `patient` timer fires only when nothing else can happen; with `any`, it can fire at\n\
                  any step. `any` freezes clocks, so it is refused for a scenario that reads them (leases, TTLs, deadlines),\n\
                  unless it finds a counterexample to a property that must not rely on expiry, such as `cache-agrees`.\n\
                  Both reductions skip liveness properties. `--symmetry` needs interchangeable nodes, such as Paxos's acceptors.\n\
                  Pauses need a bound such as `--states`, because other nodes can send to a paused node forever.\n\n{}\n\
-                 The model has no time, so `delay` and `jump` are not available.",
+                 In the untimed model, `delay` and `jump` are not available.",
                 options::faults_syntax()
             ),
             &[
@@ -65,9 +75,24 @@ pub(super) fn command() -> Command {
         ))
 }
 
-pub(super) fn check(scenario: Scenario, arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
-    let Request { scenario, properties, rule, partial_order, symmetry, budget, faults, bounds } =
+pub(super) fn check(
+    scenario: Scenario,
+    catalogue: Catalogue,
+    arguments: &ArgMatches,
+    out: &mut dyn Write,
+) -> Result<i32, Failure> {
+    let Request { scenario, properties, rule, partial_order, symmetry, budget, chosen, bounds } =
         Request::read(scenario, arguments)?;
+    let (start, source) = (Instant::now(), scenario.protocol.source());
+    let is_given = |name| arguments.value_source(name) == Some(ValueSource::CommandLine);
+    let named = properties.iter().filter(|_| is_given("property")).map(|property| property.id.to_owned()).collect();
+    let fault_free = Scenario { faults: Vec::new(), schedule: None, ..scenario.clone() };
+    let timed = default_search::Request { properties: named, ..default_search::Request::of(&Link::of(fault_free)) };
+    let is_untimed = ["timers", "partial-order", "symmetry", "exact", "depth"].into_iter().any(is_given);
+    if source.is_some() && !is_untimed && !is_given("faults") {
+        return check_program::check(&scenario, &timed, &bounds, catalogue, out);
+    }
+    let faults = chosen.write(&scenario.protocol.topology(&scenario.values));
     let total = budget.in_all();
     let all = model_check::worlds(&scenario, properties, rule, budget);
     let all = if bounds.json { all } else { all.with_names(DisplayNames::of(&scenario)) };
@@ -79,7 +104,10 @@ pub(super) fn check(scenario: Scenario, arguments: &ArgMatches, out: &mut dyn Wr
     }
     let mut findings = Vec::new();
     let mut result = SearchResult::measure::<Failure>(&bounds, |options, watch| {
-        let report = Search::new(&worlds, options).with_random_walks().run_watched(watch);
+        let is_at_limit = || source.is_some_and(|source| source.limit(&scenario.values).is_some());
+        let watch = &mut |progress| watch(progress).or_else(|| is_at_limit().then_some(End::Cancelled));
+        let mut report = Search::new(&worlds, options).with_random_walks().run_watched(watch);
+        model_check::discard_results_of_limits(&scenario, &mut report);
         findings.clone_from(&report.findings);
         Ok(report.without_states())
     })?;
@@ -88,11 +116,20 @@ pub(super) fn check(scenario: Scenario, arguments: &ArgMatches, out: &mut dyn Wr
     {
         return Err(Failure::Input(format!("no counterexample was found, but that proves nothing: {conflict}")));
     }
-    let replay = |finding| {
-        let found = model_check::shown(&scenario, &worlds, finding)?;
-        Some(Replay { link: found.link().to_string(), order_only: found.is_order_only() })
-    };
-    result.replays = findings.iter().map(replay).collect();
+    let found: Vec<_> = findings.iter().map(|finding| model_check::shown(&scenario, &worlds, finding)).collect();
+    let replay = |found: &Found| Replay { link: found.link().to_string(), order_only: found.is_order_only() };
+    result.replays = found.iter().map(|found| found.as_ref().map(replay)).collect();
+    let mut verdicts = model_check::verdicts(&scenario, &chosen, rule, &result.report, &found);
+    let follows = source.is_some() && !is_untimed;
+    if let Some(mut second) =
+        follows.then(|| follow_up::search(&scenario, &timed, &chosen, &verdicts, catalogue)).flatten()
+    {
+        check_program::run(&mut second, &bounds, start);
+        verdicts = follow_up::merged(&scenario, verdicts, second.verdicts());
+    }
+    let is_violated = |finding: &&Finding<()>| matches!(finding.outcome, Outcome::Violated { .. });
+    let refuted: Vec<&str> = result.report.findings.iter().filter(is_violated).map(|finding| finding.id).collect();
+    let later = || verdicts.rows.iter().filter(|row| !refuted.contains(&&*row.property));
     let id = scenario.protocol.id();
     let rule = match rule {
         TimerRule::Patient => "patient",
@@ -102,6 +139,7 @@ pub(super) fn check(scenario: Scenario, arguments: &ArgMatches, out: &mut dyn Wr
     if bounds.json {
         let number = |(kind, limit): (String, String)| (kind, limit.parse::<u8>().unwrap_or(0).into());
         let faults: Map<String, Value> = faults.split(',').filter_map(limit).map(number).collect();
+        later().for_each(|row| check_program::correct(&mut result, row, catalogue));
         let mut object = result.to_json();
         object.insert("protocol".to_owned(), id.into());
         object.insert("timers".to_owned(), rule.into());
@@ -109,10 +147,12 @@ pub(super) fn check(scenario: Scenario, arguments: &ArgMatches, out: &mut dyn Wr
         object.insert("symmetry".to_owned(), symmetry.into());
         object.insert("faults".to_owned(), faults.into());
         object.insert("at_most".to_owned(), total.into());
-        writeln!(out, "{}", Value::Object(object))?;
+        let mut object = Value::Object(object);
+        verdicts::add_to_json(&verdicts, &mut object);
+        writeln!(out, "{object}")?;
     } else {
         let faults = if faults.is_empty() { "none".to_owned() } else { faults.replace(',', ", ") };
-        writeln!(out, "protocol    {id}, all interleavings, timers {rule}")?;
+        writeln!(out, "protocol    {id}, untimed, timers {rule}")?;
         writeln!(out, "faults      {faults}; at most {total} in total")?;
         if partial_order {
             writeln!(out, "reduction   partial order: independent actions are explored in one order only")?;
@@ -123,10 +163,14 @@ pub(super) fn check(scenario: Scenario, arguments: &ArgMatches, out: &mut dyn Wr
         if !scenario.faults.is_empty() {
             writeln!(out, "ignored     the scenario's own faults: only those of --faults are injected")?;
         }
-        result.write(out)?;
-        program::write_caveats(&scenario, out)?;
+        result.write_statistics(out)?;
+        writeln!(out)?;
+        verdicts::write_rows(&verdicts, out)?;
+        result.write_findings(&|finding| refuted.contains(&finding.id), out)?;
+        later().try_for_each(|row| verdicts::write_counterexample(row, catalogue, out))?;
+        verdicts::write_scope(&verdicts, &scenario, out)?;
     }
-    Ok(exit_code(&result.report, &bounds))
+    Ok(verdicts::exit_code(&verdicts, bounds.require_complete))
 }
 
 /// Names for readers. JSON keeps the IDs that links use.
@@ -196,8 +240,8 @@ impl Request {
             Some(text) => Budget::read(text, None, scenario.protocol, &topology)?,
             None => Budget::new(Vec::new(), 0),
         };
-        let faults = budget.write(&topology);
-        let budget = model_check::faults(&budget).map_err(|sentence| Failure::Input(sentence.en.into_owned()))?;
+        let chosen = budget;
+        let budget = model_check::faults(&chosen).map_err(|sentence| Failure::Input(sentence.en.into_owned()))?;
         let (rule, bounds) = (*arguments.value("timers"), Bounds::read(arguments));
         let is_expiry_free = |property: &&Property| scenario.protocol.expiry_free_properties().contains(&property.id);
         if let Some(conflict) = model_check::timer_conflict(&scenario, rule)
@@ -205,7 +249,7 @@ impl Request {
         {
             return Err(Failure::Input(conflict.en.into_owned()));
         }
-        Ok(Request { scenario, properties, rule, partial_order, symmetry, budget, faults, bounds })
+        Ok(Request { scenario, properties, rule, partial_order, symmetry, budget, chosen, bounds })
     }
 }
 

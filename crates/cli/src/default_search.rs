@@ -2,13 +2,11 @@
 
 use super::explore::{Options, per_second, property};
 use super::memory::Memory;
-use super::{Failure, program};
+use super::{Failure, verdicts};
 use faultline_export::json;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_search::default_search::{
-    Counterexample, KindCoverage, PropertyCoverage, Report, Request, STEPS_DEFAULT, Search, Status,
-};
+use faultline_search::default_search::{KindCoverage, Report, Request, STEPS_DEFAULT, Search, Status};
 use serde_json::{Value, json};
 use std::io::Write;
 use std::time::Instant;
@@ -33,45 +31,21 @@ pub(super) fn explore(options: &Options, catalogue: Catalogue, out: &mut dyn Wri
         object["seconds"] = elapsed.as_secs_f64().into();
         object["runs_per_second"] = per_second(report.runs, elapsed).into();
         object["peak_memory_bytes"] = memory.peak_bytes().into();
+        verdicts::add_to_json(&report.verdicts, &mut object);
         writeln!(out, "{object}")?;
     } else {
-        write_report(&report, catalogue, out)?;
-        program::write_warning(&link.scenario, out)?;
+        writeln!(out, "{}", report.summary)?;
+        verdicts::write(&report.verdicts, &link.scenario, catalogue, out)?;
+        if report.can_go_further && !report.has_violation() {
+            writeln!(out, "To search longer, add --steps {}", request.longer().steps_max)?;
+        }
     }
-    Ok(options.exit_code(report.has_violation(), report.is_complete()))
+    Ok(options.exit_code(&report.verdicts))
 }
 
-fn write_report(report: &Report, catalogue: Catalogue, out: &mut dyn Write) -> Result<(), Failure> {
-    writeln!(out, "{}", report.summary)?;
-    for Counterexample { violation, run, .. } in report.counterexamples() {
-        writeln!(out, "\nviolated      {}\n    {violation}: {}", run.property, run.why)?;
-        run.added.iter().try_for_each(|fault| writeln!(out, "    + {fault}"))?;
-        program::write_counterexample(&run.link, run.at, catalogue, out)?;
-        writeln!(out, "    {}", run.link)?;
-    }
-    for (heading, rows) in report.coverage.table() {
-        writeln!(out, "\n{heading}")?;
-        let width = rows.iter().map(|(label, _)| label.en.chars().count()).max().unwrap_or(0);
-        rows.iter().try_for_each(|(label, value)| writeln!(out, "    {:<width$}  {value}", label.en))?;
-    }
-    program::write_unreached(&report.coverage.unreached, out)
-}
-
-/// Includes the keys of the exhaustive search, for scripts that read them. This search merges no states.
+/// Includes the keys of the exhaustive search, for scripts that read them. The timed runs merge no states.
 fn to_json(report: &Report) -> Value {
     let coverage = &report.coverage;
-    let property = |property: &PropertyCoverage| {
-        let found = report.counterexamples().map(|found| &found.run).find(|run| run.property == property.id);
-        let unviolated = if report.is_complete() { "not-violated" } else { "not-judged" };
-        json!({
-            "property": property.id,
-            "verdict": if found.is_some() { "violated" } else { unviolated },
-            "faults": found.map(|run| &run.added),
-            "link": found.map(|run| &run.link),
-            "at_event": found.map(|run| run.at),
-            "why": found.map(|run| json::text(&run.why)),
-        })
-    };
     let kind = |kind: &KindCoverage| json!({ "kind": kind.key, "tried": kind.tried, "left": kind.left });
     json!({
         "from_us": coverage.from.map(|from| from.as_micros()),
@@ -94,7 +68,7 @@ fn to_json(report: &Report) -> Value {
         "candidates": report.runs - 1,
         "states": 0,
         "steps": report.steps,
-        "properties": coverage.properties.iter().map(property).collect::<Vec<_>>(),
+        "properties": verdicts::properties(&report.verdicts),
         "sentence": json::text(&report.summary),
     })
 }

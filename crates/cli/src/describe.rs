@@ -6,10 +6,11 @@ use clap::{Arg, Command};
 use faultline_check::Property;
 use faultline_export::json::text;
 use faultline_protocol::{Argument, Intervention, Parameter, ParameterKind, Protocol, Values, disk};
-use faultline_scenario::alias;
+use faultline_scenario::assumptions::statement;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::notation::FAULTS;
 use faultline_scenario::run::Run;
+use faultline_scenario::{Scenario, alias};
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::{NodeId, StepKind};
 use faultline_text::Text;
@@ -20,7 +21,7 @@ use std::iter::once;
 
 pub(super) fn command() -> Command {
     Command::new("describe")
-        .about("Show a protocol's parameters, faults, messages and properties")
+        .about("Show a protocol's parameters, faults, messages, properties and assumptions")
         .arg(
             Arg::new("protocol")
                 .value_name("PROTOCOL")
@@ -125,6 +126,7 @@ impl Description {
         for Property { id, kind, title, source, .. } in protocol.properties() {
             writeln!(out, "  {id:<28} {}: {title}\n{:31}{source}", kind.word(), "")?;
         }
+        writeln!(out, "\n{}", statement(&Scenario::of(protocol)))?;
         for (title, usage, kinds) in self.kinds().into_iter().filter(|(.., kinds)| !kinds.is_empty()) {
             writeln!(out, "\n{}{}: {usage}", title[..1].to_uppercase(), &title[1..])?;
             for kind in kinds {
@@ -174,6 +176,7 @@ impl Description {
             "nodes": self.nodes().collect::<Vec<_>>(),
             "parameters": protocol.parameters().iter().map(parameter).collect::<Vec<_>>(),
             "properties": properties.collect::<Vec<_>>(),
+            "assumptions": text(&statement(&Scenario::of(protocol))),
             "faults": FAULTS.map(|(key, example)| json!({ "key": key, "example": example })),
             "interventions": interventions.collect::<Vec<_>>(),
         });

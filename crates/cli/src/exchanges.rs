@@ -1,18 +1,18 @@
 //! `faultline explore --by exchanges`: random walks in which one RPC round is one step.
 
-use super::explore::{Options, faults_of, input_error, property, write_found};
-use super::{Failure, open};
+use super::explore::{Options, input_error, property};
+use super::{Failure, open, verdicts};
 use faultline_check::{Property, PropertyKind};
 use faultline_export::json;
-use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
+use faultline_search::Search as _;
 use faultline_search::fault_injection::StopCondition;
 use faultline_search::random_walk::{STEPS_MAX, Search, SearchParameters};
 use faultline_search::share::Share;
-use serde_json::{Value, json};
+use serde_json::json;
 use std::io::Write;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 fn request(options: &Options, catalogue: Catalogue) -> Result<SearchParameters, Failure> {
     if options.faults.is_some() || options.at_most.is_some() || options.from.is_some() {
@@ -46,64 +46,28 @@ fn request(options: &Options, catalogue: Catalogue) -> Result<SearchParameters, 
 pub(super) fn explore(options: &Options, catalogue: Catalogue, out: &mut dyn Write) -> Result<i32, Failure> {
     let mut search = Search::new(request(options, catalogue)?);
     let start = Instant::now();
-    search.go_on(u64::MAX);
-    let elapsed = start.elapsed();
+    let verdicts = search.run();
+    let (seconds, account, scenario) = (start.elapsed().as_secs_f64(), search.account(), &search.ask().scenario);
+    let link = Link::of(scenario.clone()).to_string();
     if options.json {
-        writeln!(out, "{}", to_json(&search, elapsed))?;
+        let mut object = json!({
+            "scenario": link,
+            "by": "exchanges",
+            "standing": account.standing.word(),
+            "walks": account.runs,
+            "exchanges": account.candidates,
+            "steps": account.steps,
+            "seconds": seconds,
+            "properties": verdicts::properties(&verdicts),
+            "sentence": json::text(&account.sentence),
+        });
+        verdicts::add_to_json(&verdicts, &mut object);
+        writeln!(out, "{object}")?;
     } else {
-        write_report(&search, elapsed, out)?;
+        writeln!(out, "scenario    {link}")?;
+        writeln!(out, "walks       {}, {} exchanges, {} steps", account.runs, account.candidates, account.steps)?;
+        writeln!(out, "time        {seconds:.3} s\n{}", account.sentence)?;
+        verdicts::write(&verdicts, scenario, catalogue, out)?;
     }
-    Ok(options.exit_code(!search.found().is_empty(), false))
-}
-
-/// Random walks are never exhaustive, so a property without a violation stays undecided.
-fn verdict(search: &Search, property: &Property) -> &'static str {
-    let is_violated = search.found().iter().any(|found| found.property.id == property.id);
-    if is_violated { "violated" } else { "not-judged" }
-}
-
-fn scenario(search: &Search) -> String {
-    let scenario: Scenario = search.ask().scenario.clone();
-    Link::of(scenario).to_string()
-}
-
-fn write_report(search: &Search, elapsed: Duration, out: &mut dyn Write) -> Result<(), Failure> {
-    let account = search.account();
-    writeln!(out, "scenario    {}", scenario(search))?;
-    writeln!(out, "walks       {}, {} exchanges, {} steps", account.runs, account.candidates, account.steps)?;
-    writeln!(out, "time        {:.3} s", elapsed.as_secs_f64())?;
-    for property in &search.ask().properties {
-        writeln!(out, "{:<13} {}", verdict(search, property), property.id)?;
-        for found in search.found().iter().filter(|found| found.property.id == property.id) {
-            write_found(found, out)?;
-        }
-    }
-    writeln!(out, "{}", account.sentence)?;
-    Ok(())
-}
-
-fn to_json(search: &Search, elapsed: Duration) -> Value {
-    let account = search.account();
-    let describe = |property: &&'static Property| {
-        let found = search.found().iter().find(|found| found.property.id == property.id);
-        json!({
-            "property": property.id,
-            "verdict": verdict(search, property),
-            "faults": found.map(faults_of),
-            "link": found.map(|found| found.link().to_string()),
-            "at_event": found.map(|found| found.at),
-            "why": found.map(|found| json::text(&found.why)),
-        })
-    };
-    json!({
-        "scenario": scenario(search),
-        "by": "exchanges",
-        "standing": account.standing.word(),
-        "walks": account.runs,
-        "exchanges": account.candidates,
-        "steps": account.steps,
-        "seconds": elapsed.as_secs_f64(),
-        "properties": search.ask().properties.iter().map(describe).collect::<Vec<_>>(),
-        "sentence": json::text(&account.sentence),
-    })
+    Ok(options.exit_code(&verdicts))
 }

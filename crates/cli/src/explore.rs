@@ -2,20 +2,19 @@
 
 use super::memory::Memory;
 use super::options::{self, Parsed};
-use super::program;
-use super::{Failure, checked_property, default_search, exchanges, help, open, search_exit_code};
+use super::{Failure, checked_property, default_search, exchanges, help, open, verdicts};
 use clap::{ArgMatches, Command};
 use faultline_check::{Property, PropertyKind};
 use faultline_export::json;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::notation::Notation;
-use faultline_search::default_search::STEPS_DEFAULT;
+use faultline_search::default_search::{Request, STEPS_DEFAULT};
 use faultline_search::fault_injection::{
-    BY_ORDER, Budget, FAULTS_IN_ALL_MAX, Found, Progress, Search, SearchParameters, SearchStatus, StopCondition,
+    BY_ORDER, Break, Budget, FAULTS_IN_ALL_MAX, Progress, Search, SearchParameters, SearchStatus, StopCondition,
 };
-use faultline_text::grouped;
+use faultline_search::{Search as _, Verdicts, follow_up};
+use faultline_text::{Text, grouped};
 use serde_json::{Value, json};
 use std::io::Write;
 use std::time::{Duration, Instant};
@@ -61,7 +60,7 @@ pub(super) fn command() -> Command {
         faultline_search::random_walk::STEPS_MAX
     );
     Command::new("explore")
-        .about("Search by fault injection for a run that violates a property")
+        .about("Search for a run that violates a property, or verify that there is none")
         .args([
             options::scenario().required(false).required_unless_present("from"),
             options::property(),
@@ -75,12 +74,14 @@ pub(super) fn command() -> Command {
         ])
         .after_help(help::notes(
             &format!(
-                "The default search is the page's: every kind of fault in the whole run, against all properties. It stops at a\n\
-                 violation of the scenario's headline property, or of the first `--property`. Exits with 1 and a link to a\n\
-                 counterexample if any property is violated. Finding nothing proves nothing beyond what it lists as covered.\n\n\
+                "The default search is the page's: every kind of fault inside the assumptions, against all properties. Timed runs\n\
+                 come first, then the model checker. Each property is violated (✗), verified (✓), without a violation found (○)\n\
+                 or not checked (!). The search stops at a violation of the headline property, or of the first `--property`.\n\
+                 Exits with 1 if a property is violated. What fails only beyond the assumptions is listed, and changes no exit code.\n\n\
                  `--faults`, `--at-most` or `--by faults` select an exhaustive search of the chosen faults (by default crashes and\n\
                  dropped messages) after the link's `t=`, against safety properties unless others are named. It stops\n\
-                 {STEPS_AFTER_VIOLATION} steps after its latest violation, unless `--steps` or `--require-complete` is given.\n\n\
+                 {STEPS_AFTER_VIOLATION} steps after its latest violation, unless `--steps` or `--require-complete` is given.\n\
+                 If it finds none, the default search checks the other properties, and a program's again, with those faults.\n\n\
                  `--by exchanges` takes random walks in which a request and its responses are one step, which suits protocols\n\
                  that retry, such as Raft. It starts from the initial state, ignores the link's faults, and does not take\n\
                  `--faults`, `--at-most` or `--from`.\n\n{}\n\
@@ -122,8 +123,8 @@ impl<'a> Options<'a> {
         self.from.or(self.scenario).expect("a scenario is required without --from")
     }
 
-    pub fn exit_code(&self, is_violated: bool, is_complete: bool) -> i32 {
-        search_exit_code(is_violated, self.requires_complete && !is_complete)
+    pub fn exit_code(&self, verdicts: &Verdicts) -> i32 {
+        verdicts::exit_code(verdicts, self.requires_complete)
     }
 
     /// The step count at which an exhaustive search stops, given that of its latest violation.
@@ -146,6 +147,17 @@ impl<'a> Options<'a> {
             return Err(input_error(BY_ORDER.en.into_owned()));
         }
         Ok(link)
+    }
+
+    fn follow_up(&self, first: &SearchParameters) -> Request {
+        let named = first.properties.iter().filter(|_| !self.properties.is_empty());
+        let properties = named.map(|property| property.id.to_owned()).collect();
+        let request = Request { from: first.from, properties, ..Request::of(&Link::of(first.scenario.clone())) };
+        match self.steps {
+            Some(steps_max) => Request { steps_max, ..request },
+            None if self.requires_complete => request.longer(),
+            None => request,
+        }
     }
 
     fn request(&self, catalogue: Catalogue) -> Result<SearchParameters, Failure> {
@@ -173,7 +185,7 @@ impl<'a> Options<'a> {
 pub(super) fn property(scenario: &Scenario, id: &str) -> Result<&'static Property, Failure> {
     match checked_property(scenario, id).map_err(input_error)? {
         property if property.kind == PropertyKind::Sometimes => Err(input_error(format!(
-            "“{id}” is a reachability property, which no single run can violate; check it with `faultline check`"
+            "“{id}” is a reachability property, which no single run can violate; leave out --property to check it"
         ))),
         property => Ok(property),
     }
@@ -200,12 +212,27 @@ fn exhaustively(options: &Options, catalogue: Catalogue, out: &mut dyn Write) ->
     let memory = Memory::watch();
     let start = Instant::now();
     let (progress, is_at_step_limit) = run(&mut search, options);
-    let found = search.found();
+    let found: Vec<Break> = search.found().iter().map(Break::of).collect();
+    let mut verdicts = progress.verdicts(&ask, &found);
+    let request = options.follow_up(&ask);
+    if let Some(mut second) = follow_up::search(&ask.scenario, &request, &ask.budget, &verdicts, catalogue) {
+        verdicts = follow_up::merged(&ask.scenario, verdicts, second.run());
+    }
     let cost = Cost { elapsed: start.elapsed(), memory_bytes: memory.peak_bytes() };
+    // The first search's sentence would contradict a violation that only the second one has found.
+    let sentence = match verdicts.has_violation() && found.is_empty() {
+        true => Text::new("A property is violated with these faults", "这些故障会导致性质被违反"),
+        false => progress.sentence(&ask, found.len()),
+    };
     if options.json {
-        writeln!(out, "{}", to_json(&ask, &progress, found, &cost))?;
+        let mut object = to_json(&ask, &progress, &cost);
+        (object["properties"], object["sentence"]) = (verdicts::properties(&verdicts).into(), json::text(&sentence));
+        verdicts::add_to_json(&verdicts, &mut object);
+        writeln!(out, "{object}")?;
     } else {
-        write_report(&ask, &progress, found, &cost, out)?;
+        write_statistics(&ask, &progress, &cost, out)?;
+        writeln!(out, "{sentence}")?;
+        verdicts::write(&verdicts, &ask.scenario, catalogue, out)?;
         if is_at_step_limit && options.steps.is_none() {
             let steps = grouped(STEPS_AFTER_VIOLATION);
             writeln!(
@@ -213,11 +240,8 @@ fn exhaustively(options: &Options, catalogue: Catalogue, out: &mut dyn Write) ->
                 "Stopped {steps} steps after the last violation; --steps or --require-complete searches further"
             )?;
         }
-        if found.is_empty() {
-            program::write_caveats(&ask.scenario, out)?;
-        }
     }
-    Ok(options.exit_code(!found.is_empty(), progress.standing == SearchStatus::Covered))
+    Ok(options.exit_code(&verdicts))
 }
 
 /// Searches to the end or to the step limit, and returns whether it was the latter.
@@ -235,23 +259,6 @@ fn run(search: &mut Search, options: &Options) -> (Progress, bool) {
     (search.progress(), false)
 }
 
-fn verdict(property: &Property, progress: &Progress, found: &[Found]) -> &'static str {
-    if found.iter().any(|found| found.property.id == property.id) {
-        "violated"
-    } else if progress.standing == SearchStatus::Covered {
-        "not-violated"
-    } else {
-        "not-judged"
-    }
-}
-
-pub(super) fn faults_of(found: &Found) -> Vec<String> {
-    let protocol = found.scenario.protocol;
-    let topology = protocol.topology(&found.scenario.values);
-    let notation = Notation::new(protocol, &topology);
-    found.added.iter().map(|fault| notation.write(fault)).collect()
-}
-
 fn budget_of(ask: &SearchParameters) -> String {
     ask.budget.write(&ask.scenario.protocol.topology(&ask.scenario.values))
 }
@@ -260,10 +267,9 @@ pub(super) fn per_second(runs: u64, elapsed: Duration) -> u64 {
     (runs as f64 / elapsed.as_secs_f64().max(1e-9)) as u64
 }
 
-fn write_report(
+fn write_statistics(
     ask: &SearchParameters,
     progress: &Progress,
-    found: &[Found],
     cost: &Cost,
     out: &mut dyn Write,
 ) -> Result<(), Failure> {
@@ -281,44 +287,10 @@ fn write_report(
     if let Some(bytes) = cost.memory_bytes {
         writeln!(out, "memory      {:.1} MB peak", bytes as f64 / 1e6)?;
     }
-    for property in &ask.properties {
-        writeln!(out, "{:<13} {}", verdict(property, progress, found), property.id)?;
-        for found in found.iter().filter(|found| found.property.id == property.id) {
-            write_found(found, out)?;
-            if found.added.is_empty() {
-                writeln!(out, "    The run already violates it, without additional faults")?;
-            }
-        }
-    }
-    writeln!(out, "{}", progress.sentence(ask, found.len()))?;
     Ok(())
 }
 
-pub(super) fn write_found(found: &Found, out: &mut dyn Write) -> Result<(), Failure> {
-    for fault in faults_of(found) {
-        writeln!(out, "    + {fault}")?;
-    }
-    writeln!(out, "    at event {}: {}", found.at, found.why)?;
-    writeln!(out, "    {}", found.link())?;
-    Ok(())
-}
-
-fn to_json(ask: &SearchParameters, progress: &Progress, found: &[Found], cost: &Cost) -> Value {
-    let properties: Vec<Value> = ask
-        .properties
-        .iter()
-        .map(|property| {
-            let found_here = found.iter().find(|found| found.property.id == property.id);
-            json!({
-                "property": property.id,
-                "verdict": verdict(property, progress, found),
-                "faults": found_here.map(faults_of),
-                "link": found_here.map(|found| found.link().to_string()),
-                "at_event": found_here.map(|found| found.at),
-                "why": found_here.map(|found| json::text(&found.why)),
-            })
-        })
-        .collect();
+fn to_json(ask: &SearchParameters, progress: &Progress, cost: &Cost) -> Value {
     json!({
         "scenario": Link::of(ask.scenario.clone()).to_string(),
         "from_us": ask.from.map(|from| from.as_micros()),
@@ -335,8 +307,6 @@ fn to_json(ask: &SearchParameters, progress: &Progress, found: &[Found], cost: &
         "seconds": cost.elapsed.as_secs_f64(),
         "runs_per_second": per_second(progress.runs, cost.elapsed),
         "peak_memory_bytes": cost.memory_bytes,
-        "properties": properties,
-        "sentence": json::text(&progress.sentence(ask, found.len())),
     })
 }
 

@@ -3,6 +3,7 @@
 
 mod bench;
 mod check;
+mod check_program;
 mod compare;
 mod comparison_table;
 mod completions;
@@ -35,6 +36,7 @@ mod table;
 #[cfg(test)]
 mod tests;
 mod unknown_parameter;
+mod verdicts;
 
 use clap::{ArgMatches, Command};
 use faultline_check::Property;
@@ -82,9 +84,9 @@ fn program() -> Command {
              \n\
              Exit codes:\n\
              - 0: success\n\
-             - 1: a property is violated, a result differs from the expected one, or `list` finds nothing\n\
+             - 1: a property is violated (in a search: inside the assumptions), a result differs from the expected one, or `list` finds nothing\n\
              - 2: invalid input or an I/O error; the message is on standard error\n\
-             - 3: a search with `--require-complete` stopped at a limit without finding a violation",
+             - 3: a search with `--require-complete` found no violation, but stopped at a limit or left a property not checked",
             &[("Crash the coordinator of two-phase commit and print the trace", "run 2pc-coordinator-dies")],
         ))
 }
@@ -180,7 +182,7 @@ fn execute(
         "sample" => sample::sample(link()?.scenario, arguments, out),
         "explore" => explore::explore(catalogue, arguments, out),
         "sweep" => sweep::sweep(&link()?, catalogue, arguments, out),
-        "check" => check::check(link()?.scenario, arguments, out),
+        "check" => check::check(link()?.scenario, catalogue, arguments, out),
         "model" => model::model(arguments, out),
         "linearizable" => linearizable::linearizable(arguments, out),
         "shop" => shop::shop(arguments.text("design").unwrap_or_default(), json(), out),

@@ -42,7 +42,7 @@ pub(super) fn json() -> Arg {
 }
 
 pub(super) fn require_complete() -> Arg {
-    flag("require-complete", "Exit with 3 if the search stops at a limit without finding a violation")
+    flag("require-complete", "Exit with 3 if the search finds no violation but is incomplete")
 }
 
 pub(super) fn scenario() -> Arg {

@@ -2,7 +2,6 @@
 
 use super::{FINE, Failure, help, input, options};
 use clap::Command;
-use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::program::{self, CODE, Error, Location, PATH};
@@ -100,19 +99,6 @@ pub(super) fn write_counterexample(
             let text = source.text().lines().nth(usize::from(*line).saturating_sub(1)).unwrap_or_default();
             writeln!(out, "{line:>20} | {}", text.trim().replace(char::is_control, " "))?;
         }
-    }
-    Ok(())
-}
-
-/// What limits the meaning of a search of a program: missing properties, and lines that no run has reached.
-pub(super) fn write_caveats(scenario: &Scenario, out: &mut dyn Write) -> Result<(), Failure> {
-    write_warning(scenario, out)?;
-    write_unreached(&faultline_scenario::program::unreached_lines(scenario), out)
-}
-
-pub(super) fn write_warning(scenario: &Scenario, out: &mut dyn Write) -> Result<(), Failure> {
-    if let Some(warning) = scenario.protocol.source().and_then(|source| source.warning()) {
-        writeln!(out, "\n{warning}")?;
     }
     Ok(())
 }

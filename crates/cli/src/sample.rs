@@ -8,7 +8,7 @@ use faultline_export::json;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
 use faultline_search::load_test::REQUESTS_MAX;
-use faultline_search::seed_sweep::{Quantiles, SEEDS_MAX, Sampling, Spread, SweepResults, Tally};
+use faultline_search::seed_sweep::{Quantiles, SEEDS_MAX, Sampling, Spread, SweepResults, Tally, advice};
 use serde_json::{Value, json};
 use std::io::Write;
 use std::time::Instant;
@@ -93,6 +93,9 @@ fn write_table(scenario: &Scenario, sweep: &SweepResults, seconds: f64, out: &mu
             writeln!(out, "    {link}")?;
         }
     }
+    if let Some(advice) = advice(scenario) {
+        writeln!(out, "\n! {advice}\n    faultline explore <file>")?;
+    }
     Ok(())
 }
 
@@ -134,5 +137,6 @@ fn to_json(scenario: &Scenario, sweep: &SweepResults, seconds: f64) -> Value {
         "seconds": seconds,
         "costs": costs,
         "properties": properties,
+        "advice": advice(scenario).as_ref().map(json::text),
     })
 }

@@ -12,6 +12,8 @@ use std::time::{Duration, Instant};
 /// One year.
 const SECONDS_MAX: u64 = 365 * 24 * 3_600;
 const THREADS_MAX: u64 = 1_024;
+/// The most steps of a path that are printed: the last ones.
+const STEPS_PRINTED: usize = 60;
 
 /// The search limits and output options.
 pub(super) struct Bounds {
@@ -34,6 +36,10 @@ impl Bounds {
             options::require_complete(),
             options::json(),
         ]
+    }
+
+    pub fn has_time_limit(&self) -> bool {
+        self.time_max.as_secs() < SECONDS_MAX
     }
 
     pub fn read(arguments: &ArgMatches) -> Bounds {
@@ -137,6 +143,16 @@ impl SearchResult {
 
     /// Writes the text report.
     pub fn write(&self, out: &mut dyn Write) -> Result<(), Failure> {
+        self.write_statistics(out)?;
+        self.write_findings(&|_| true, out)?;
+        if hit_limit(self.report.end) && !has_violation(&self.report) {
+            let states = self.report.distinct;
+            writeln!(out, "\nThe search is incomplete: no violation in {states} states, which is not a proof.")?;
+        }
+        Ok(())
+    }
+
+    pub fn write_statistics(&self, out: &mut dyn Write) -> Result<(), Failure> {
         let report = &self.report;
         writeln!(out, "distinct    {} states, {} generated", report.distinct, report.generated)?;
         writeln!(out, "depth       {}, {} states left to expand", report.depth, report.frontier)?;
@@ -161,8 +177,13 @@ impl SearchResult {
             }
             None => writeln!(out, "memory      {search_mb:.1} MB for the search")?,
         }
+        Ok(())
+    }
+
+    pub fn write_findings(&self, is_shown: &dyn Fn(&Finding<()>) -> bool, out: &mut dyn Write) -> Result<(), Failure> {
+        let report = &self.report;
         let width = report.findings.iter().map(|finding| finding.id.len()).max().unwrap_or(0);
-        for (index, finding) in report.findings.iter().enumerate() {
+        for (index, finding) in report.findings.iter().enumerate().filter(|(_, finding)| is_shown(finding)) {
             let kind = finding.kind.word();
             let word = match finding.outcome {
                 Outcome::NotJudged if hit_limit(report.end) => "incomplete",
@@ -175,7 +196,11 @@ impl SearchResult {
                 writeln!(out, "{:<width$}  {why}", "")?;
             }
             if let Some(path) = finding.outcome.path() {
-                for (index, name) in names(path).iter().enumerate() {
+                let earlier = path.steps.len().saturating_sub(STEPS_PRINTED);
+                if earlier > 0 {
+                    writeln!(out, "        ({earlier} earlier steps)")?;
+                }
+                for (index, name) in names(path).iter().enumerate().skip(earlier) {
                     writeln!(out, "{:>6}  {name}", index + 1)?;
                 }
             }
@@ -194,13 +219,6 @@ impl SearchResult {
                 let how = if *order_only { " (order only)" } else { "" };
                 writeln!(out, "{:<width$}  open{how}: {link}", "")?;
             }
-        }
-        if hit_limit(report.end) && !has_violation(report) {
-            writeln!(
-                out,
-                "\nThe search is incomplete: no violation in {} states, which is not a proof.",
-                report.distinct
-            )?;
         }
         Ok(())
     }

@@ -31,8 +31,8 @@ pub(super) fn command() -> Command {
             options::json(),
         ])
         .after_help(help::notes(
-            "Without `--vary` it varies the protocol's main timeouts. Besides a parameter, KEY may be `pause`, `delay` or\n\
-             `partition`: then only that fault is injected, and the values are its longest duration.\n\
+            "Without `--vary` it varies the design's main timeouts. Besides a parameter, KEY may be `outage`: the longest\n\
+             pause, delay or partition. With `pause`, `delay` or `partition`, only that fault is injected, once.\n\
              Exits with 1 if the property is violated in any cell.",
             &[(
                 "Find where a lease is shorter than a pause (exits with 1)",
@@ -91,7 +91,10 @@ fn write_grid(grid: &Grid, axes: &[Axis], out: &mut dyn Write) -> Result<(), Fai
     let corner = axes.iter().rev().map(|axis| &axis.key[..]).collect::<Vec<_>>().join(" \\ ");
     let mut lines = vec![[vec![corner], grid.axes[0].1.clone()].concat()];
     for (row, cells) in grid.rows() {
-        let labels = cells.iter().map(|cell| cell.outcome.label().to_string());
+        let labels = cells.iter().map(|Cell { outcome, .. }| match outcome.cause() {
+            Some(cause) => format!("{} ({cause})", outcome.label()),
+            None => outcome.label().to_string(),
+        });
         lines.push([row.cloned().unwrap_or_default()].into_iter().chain(labels).collect());
     }
     write_table(&lines, Alignment::Left, out)?;
@@ -106,12 +109,13 @@ fn to_json(grid: &Grid, axes: &[Axis]) -> Value {
     let cell = |(values, cell): (Vec<&String>, &Cell)| {
         let (verdict, faults) = match &cell.outcome {
             Outcome::Violated(found) => ("violated", Some(&found.run.added)),
-            Outcome::Complete { .. } => ("not-violated", None),
+            Outcome::Complete { .. } | Outcome::Verified(_) => ("not-violated", None),
             Outcome::Pending | Outcome::Incomplete { .. } | Outcome::Untriggered(_) => ("not-judged", None),
             Outcome::Refused(_) => ("not-applicable", None),
         };
         let why = json::text(&cell.outcome.sentence());
-        json!({ "values": values, "verdict": verdict, "faults": faults, "link": cell.link, "why": why })
+        let is_verified = matches!(cell.outcome, Outcome::Verified(_));
+        json!({ "values": values, "verdict": verdict, "verified": is_verified, "faults": faults, "link": cell.link, "why": why })
     };
     json!({
         "property": grid.property,

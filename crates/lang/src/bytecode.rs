@@ -286,8 +286,6 @@ pub struct Module {
     pub properties: Vec<Property>,
     /// Each `@action` with its docstring.
     pub actions: Vec<(Symbol, Option<String>)>,
-    /// The longest duration that is written as a literal, in microseconds.
-    pub longest_literal: i64,
     /// Whether it calls `now()`, directly or in a component.
     pub reads_clock: bool,
     /// Each parameter's name, location and comment.

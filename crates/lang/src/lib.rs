@@ -28,7 +28,7 @@ pub use property::Failure;
 pub use runtime::format::excerpt;
 pub use runtime::pack::Packed;
 pub use syntax::lexer::normalize;
-pub use system::{Argument, Field, NodeSpec, Parameter, ParameterKind, Snapshot, System};
+pub use system::{Argument, Assumed, Field, NodeSpec, Parameter, ParameterKind, Snapshot, System};
 
 /// The version of the language. It changes only if a released program would behave differently.
 pub const VERSION: u16 = 1;

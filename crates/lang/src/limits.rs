@@ -12,6 +12,8 @@ pub const NODES: usize = 16;
 pub const PROPERTIES: usize = 31;
 pub const PARAMETERS: usize = 32;
 pub const ACTIONS: usize = 16;
+/// In `assume`.
+pub const FAULTS: u8 = 9;
 /// Per event, per evaluation of a property, and for the top level. Copying, comparing or packing an element is a step.
 pub const STEPS: u32 = 100_000;
 /// Per run, shared equally by the nodes. The properties have as many again.

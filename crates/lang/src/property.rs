@@ -17,6 +17,8 @@ const FIELDS_LISTED: usize = 4;
 pub struct Failure {
     pub line: u16,
     pub why: Text,
+    /// Whether a limit of the interpreter stopped the evaluation, so that the property may well be true.
+    pub is_limit: bool,
 }
 
 pub(crate) struct Observer<'a, 's> {
@@ -53,7 +55,7 @@ impl System {
             Stop::Returned(value) if heap.truth(value) => return Ok(()),
             // Nothing shows why a state has not been reached yet.
             Stop::Returned(_) if property.kind == PropertyKind::Sometimes => {
-                return Err(Failure { line: observer.line, why: Text::NONE });
+                return Err(Failure { line: observer.line, why: Text::NONE, is_limit: false });
             }
             Stop::Returned(_) | Stop::Suspended => String::new(),
             Stop::Uncaught(Exception::Raised(raised), _)
@@ -65,7 +67,7 @@ impl System {
                 let (name, line, error) = (&property.name, at.line, heap.uncaught(exception, at).message);
                 let why =
                     say!("{name}() raises an error on line {line}: {error}", "{name}() 在第 {line} 行出错：{error:#}");
-                return Err(Failure { line, why });
+                return Err(Failure { line, why, is_limit: heap.has_reached_limit() });
             }
         };
         let field = |(node, name, value): &(u8, Symbol, Value)| {
@@ -78,7 +80,7 @@ impl System {
             true => say!("line {line} is false", "第 {line} 行不成立"),
             false => say!("line {line} is false: {details}", "第 {line} 行不成立：{details}"),
         };
-        Err(Failure { line, why })
+        Err(Failure { line, why, is_limit: false })
     }
 }
 

@@ -123,8 +123,12 @@ impl Source for Compiled {
         (!self.properties.iter().any(is_checked)).then_some(about::NO_PROPERTIES)
     }
 
-    fn longest_wait(&self, values: &Values) -> Span {
-        Span::micros(self.valid_instance(values).system.longest_wait)
+    fn durations(&self, values: &Values) -> Vec<Span> {
+        self.valid_instance(values).system.durations.iter().copied().map(Span::micros).collect()
+    }
+
+    fn limit(&self, values: &Values) -> Option<Text> {
+        self.valid_instance(values).first_limit.get().cloned()
     }
 
     fn unreached_lines(&self, values: &Values) -> Vec<(u16, String)> {
@@ -166,5 +170,5 @@ fn instantiate(
     let actions =
         system.module.actions.iter().map(|(action, _)| (*action, names::key(system.module.name(*action)))).collect();
     let presentation = description.map(|description| Presentation::new(description, arguments));
-    Ok(Instance { kinds: Kinds::of(&system.module), actions, presentation, system })
+    Ok(Instance { kinds: Kinds::of(&system.module), actions, presentation, system, first_limit: OnceLock::new() })
 }

@@ -6,16 +6,18 @@
 use crate::description::render::Presentation;
 use crate::names::Kinds;
 use crate::payload::{Hashing, Item, call_id};
-use faultline_lang::{Event, Memory, Packed, Process, Report, Snapshot, Symbol, System, Wait};
+use crate::properties::at_limit;
+use faultline_lang::{Component, Event, Memory, Packed, Process, Report, Snapshot, Symbol, System, Task, Wait};
 use faultline_sim::calls::CallId;
 use faultline_sim::clock::LocalTime;
 use faultline_sim::fingerprint::Hasher;
-use faultline_sim::node::Node;
+use faultline_sim::node::{Node, TimeUse};
 use faultline_sim::payload::Payload;
 use faultline_sim::role::{Effect, Now};
 use faultline_sim::show::{Condition, NodeStatus, StatusKind};
 use faultline_sim::time::Span;
 use faultline_sim::trace::NodeId;
+use faultline_text::Text;
 use std::any::Any;
 use std::sync::{Arc, OnceLock};
 
@@ -27,6 +29,8 @@ pub struct Instance {
     pub actions: Vec<(Symbol, &'static str)>,
     /// Only a catalogue program has one.
     pub presentation: Option<Presentation>,
+    /// The first limit of the interpreter that any run has reached, on any thread.
+    pub first_limit: OnceLock<Text>,
 }
 
 #[derive(Clone)]
@@ -42,6 +46,8 @@ pub struct ProgramNode {
     visible: Option<Memory>,
     /// For each fsync in progress, what they will see once it completes.
     syncing: Vec<Memory>,
+    /// The limit of the interpreter that has stopped it.
+    limit: Option<Arc<Text>>,
     /// The rest describes the latest event, and is no part of the node's identity.
     pub has_changed: bool,
     pub report: Option<Arc<Report>>,
@@ -62,6 +68,7 @@ impl ProgramNode {
             unsynced,
             visible,
             syncing,
+            limit: None,
             has_changed: true,
             report,
             shown,
@@ -107,7 +114,12 @@ impl ProgramNode {
 
     fn handle(&mut self, now: Now, event: Event, effects: &mut Vec<Effect>) {
         let mut report = self.process.handle(&self.instance.system, event, now.wall.as_micros());
-        let Instance { system, kinds, .. } = &*self.instance;
+        let Instance { system, kinds, first_limit, .. } = &*self.instance;
+        if let Some(error) = self.process.error().filter(|_| self.process.is_at_limit()) {
+            let limit = at_limit(&system.names[usize::from(self.me)], error);
+            first_limit.get_or_init(|| limit.clone());
+            self.limit = Some(Arc::new(limit));
+        }
         let is_component = |node| system.component(node).is_some();
         let sends = report.sends.drain(..).map(|(to, message)| {
             // A client holds a connection to a component; a component's own calls to a program's nodes are datagrams.
@@ -201,7 +213,7 @@ impl Node for ProgramNode {
         if let Some(fields) = self.unsynced.drain(..).take(kept).next_back() {
             self.disk = fields;
         }
-        (self.written, self.report) = (self.disk.clone(), None);
+        (self.written, self.report, self.limit) = (self.disk.clone(), None, None);
         self.process.crash();
         self.syncing.clear();
         self.reveal(None);
@@ -220,6 +232,34 @@ impl Node for ProgramNode {
 
     fn awaited_calls(&self, calls: &mut Vec<CallId>) {
         calls.extend(self.process.awaited_calls().map(call_id));
+    }
+
+    fn ignores(&self, message: &dyn Payload) -> bool {
+        let call = Item::message(message).and_then(|message| message.responds_to());
+        call.is_some_and(|call| self.process.awaited_calls().all(|awaited| awaited != call))
+    }
+
+    fn responses_awaited(&self, from: NodeId) -> usize {
+        let awaits = |task: &&Task| matches!(task.wait, Wait::Response { from: nodes, .. } if nodes >> from.0 & 1 == 1);
+        self.process.tasks().iter().filter(awaits).count()
+    }
+
+    fn looks_like(&self, earlier: &dyn Node) -> bool {
+        let Some(earlier) = ProgramNode::of(earlier) else { return false };
+        // A database's other fields are its open transactions.
+        if self.system().component(self.me) == Some(Component::Database) {
+            return self.disk == earlier.disk;
+        }
+        self.visible.as_ref().zip(earlier.visible.as_ref()).is_some_and(|(now, then)| now.has_same_fields(then))
+    }
+
+    fn time_use(&self) -> TimeUse<'_> {
+        let Some(report) = &self.report else { return TimeUse::default() };
+        TimeUse { reads_clock: report.reads_clock, durations: &report.durations }
+    }
+
+    fn limit(&self) -> Option<&Text> {
+        self.limit.as_deref()
     }
 
     fn face(&self) -> Option<NodeStatus> {

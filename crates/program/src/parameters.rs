@@ -50,9 +50,9 @@ pub fn arguments(declared: &[faultline_lang::Parameter], values: &Values) -> Vec
     declared.iter().map_while(argument).collect()
 }
 
-/// What a sweep varies by default: the program's own durations, or else the latency.
+/// What a sweep varies by default: the program's own durations, or else its first parameter, or else the latency.
 pub fn key_timeouts(declared: &[faultline_lang::Parameter]) -> Vec<&'static str> {
     let durations = declared.iter().filter(|parameter| matches!(parameter.kind, Declared::Duration(_)));
     let keys: Vec<_> = durations.map(|parameter| names::key(&parameter.name)).collect();
-    if keys.is_empty() { vec!["latency"] } else { keys }
+    if keys.is_empty() { vec![declared.first().map_or("latency", |first| names::key(&first.name))] } else { keys }
 }

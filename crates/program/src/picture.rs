@@ -88,7 +88,10 @@ pub fn marks(moment: &Moment, nodes: &[&ProgramNode]) -> ProgramMarks {
     let invariants =
         system.module.properties.iter().enumerate().filter(|(_, property)| property.kind == PropertyKind::Always);
     let violated = invariants.filter_map(|(index, property)| {
-        let failure = system.evaluate(index, &|node| nodes[usize::from(node)].snapshot(), &mut steps).err()?;
+        let failure = system
+            .evaluate(index, &|node| nodes[usize::from(node)].snapshot(), &mut steps)
+            .err()
+            .filter(|failure| !failure.is_limit)?;
         // An author's verdict cites the last line that ran, which may be a helper's. A reader looks for the property.
         Some(if acting.instance.presentation.is_some() { property.at.line } else { failure.line })
     });

@@ -10,10 +10,13 @@ use faultline_check::measure::{Measure, measures};
 use faultline_components::timing::{LATENCY_MODEL, LatencyModel};
 use faultline_lang::{Error, normalize};
 use faultline_protocol::card::{Card, MessageLabel};
-use faultline_protocol::{Entry, Family, Intervention, Moment, Parameter, Protocol, Source, Term, Values};
+use faultline_protocol::{
+    Assumptions, Clocks, Entry, Family, Intervention, Moment, Parameter, Protocol, Source, Term, Values,
+};
 use faultline_sim::fault::Fault;
 use faultline_sim::random::Distribution;
 use faultline_sim::show::Panel;
+use faultline_sim::time::Span;
 use faultline_sim::topology::{NodeSpec, Position, Topology};
 use faultline_sim::trace::{Ending, Message, NodeId, Trace};
 use faultline_sim::world::World;
@@ -163,6 +166,21 @@ impl Protocol for Program {
 
     fn properties(&self) -> &'static [Property] {
         self.compiled().properties
+    }
+
+    fn assumptions(&self, values: &Values, topology: &Topology) -> Assumptions {
+        let (assumed, default) = (&self.compiled().valid_instance(values).system.assumed, Assumptions::default());
+        let clients = self.description().into_iter().flat_map(|description| description.clients);
+        Assumptions {
+            faults: assumed.faults.unwrap_or(default.faults),
+            stops: assumed.stops,
+            clients: clients.filter_map(|name| topology.named(name)).collect(),
+            reliable: assumed.reliable.iter().copied().map(NodeId).collect(),
+            pause_max: assumed.pause_max.map(Span::micros),
+            delay_max: assumed.delay_max.map(Span::micros),
+            clocks: if assumed.has_synchronized_clocks { Clocks::Synchronized } else { default.clocks },
+            ..default
+        }
     }
 
     fn depends_on_clocks(&self, _values: &Values) -> bool {

@@ -13,6 +13,7 @@ use faultline_sim::fingerprint::Hasher;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
 use faultline_text::{Text, say};
+use std::sync::Arc;
 
 pub const NO_ERRORS: &str = "no-errors";
 /// The most characters of a docstring that a verdict or a button shows.
@@ -54,12 +55,12 @@ pub fn properties(module: &Module) -> Vec<Property> {
     };
     let no_errors = always(NO_ERRORS, "No run-time error occurs", "没有运行时错误")
         .broken("The program stopped with an error", "程序运行出错")
-        .source("an uncaught exception or an exceeded limit stops the node");
+        .source("an uncaught exception or a loop that never waits stops the node");
     module.properties.iter().zip(MONITORS).map(property).chain([no_errors.watched(|| Box::new(NoErrors))]).collect()
 }
 
 fn monitor<const INDEX: usize>() -> Box<dyn Monitor> {
-    Box::new(Declared { index: INDEX, is_settled: false, steps_left: limits::RUN_STEPS })
+    Box::new(Declared { index: INDEX, is_settled: false, steps_left: limits::RUN_STEPS, limit: None })
 }
 
 /// Evaluates a property whenever a node's visible fields change.
@@ -69,12 +70,13 @@ struct Declared {
     /// A `sometimes` property that has been seen.
     is_settled: bool,
     steps_left: u32,
+    limit: Option<Arc<Text>>,
 }
 
 impl Monitor for Declared {
     fn observe(&mut self, view: &View) -> MonitorOutput {
         let node = |node: u8| ProgramNode::of(view.process(NodeId(node)));
-        let is_due = view.step.kind.is_event() && !self.is_settled;
+        let is_due = view.step.kind.is_event() && !self.is_settled && self.limit.is_none();
         let Some(acting) = is_due.then(|| node(view.step.node.0)).flatten().filter(|node| node.has_changed) else {
             return MonitorOutput::Unchanged;
         };
@@ -89,6 +91,11 @@ impl Monitor for Declared {
             Some(presentation.renderer(acting.system(), &snapshot).text(text.why.as_ref()?))
         };
         match (properties[self.index].kind, result) {
+            (_, Err(failure)) if failure.is_limit => {
+                acting.instance.first_limit.get_or_init(|| failure.why.clone());
+                self.limit = Some(Arc::new(failure.why));
+                MonitorOutput::Unchanged
+            }
             (faultline_lang::PropertyKind::Always, Ok(())) | (faultline_lang::PropertyKind::Sometimes, Err(_)) => {
                 MonitorOutput::Unchanged
             }
@@ -112,6 +119,10 @@ impl Monitor for Declared {
     fn cloned(&self) -> Box<dyn Monitor> {
         Box::new(self.clone())
     }
+
+    fn limit(&self) -> Option<&Text> {
+        self.limit.as_deref()
+    }
 }
 
 struct NoErrors;
@@ -119,6 +130,7 @@ struct NoErrors;
 impl Monitor for NoErrors {
     fn observe(&mut self, view: &View) -> MonitorOutput {
         let node = view.step.kind.is_event().then(|| ProgramNode::of(view.process(view.step.node))).flatten();
+        let node = node.filter(|node| !node.process.is_at_limit());
         match node.and_then(|node| Some((&node.system().names[usize::from(node.me)], node.process.error()?))) {
             Some((name, error)) => MonitorOutput::Broken(stopped(name, error)),
             None => MonitorOutput::Unchanged,
@@ -135,6 +147,11 @@ impl Monitor for NoErrors {
 pub fn stopped(name: &str, error: &Error) -> Text {
     let error = on_line(error);
     say!("{name} stops on {error}", "{name} 出错，{error:#}")
+}
+
+pub fn at_limit(name: &str, error: &Error) -> Text {
+    let error = on_line(error);
+    say!("{name} reaches a limit of the simulator on {error}", "{name} 达到模拟器的上限，{error:#}")
 }
 
 /// An error with its line, and without a full stop.

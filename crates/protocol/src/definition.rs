@@ -5,7 +5,7 @@ use super::card::{Card, MessageLabel};
 use super::placement::Hashing;
 use super::protocol::{ArrowLabel, BeginsCharting, ShownBy};
 use super::setting::Settings;
-use super::{Entry, Family, Intervention, Moment, Parameter, Protocol, Term, Values};
+use super::{Assumptions, Entry, Family, Intervention, Moment, Parameter, Protocol, Term, Values};
 use faultline_check::measure::{Measure, measures};
 use faultline_check::{Property, PropertyKind, View};
 use faultline_sim::fault::Fault;
@@ -47,6 +47,10 @@ pub trait Definition: Sync {
     fn applies(_settings: &Self::Settings, _key: &str) -> bool {
         true
     }
+    fn assumptions(_settings: &Self::Settings, _topology: &Topology) -> Assumptions {
+        Assumptions::default()
+    }
+
     fn is_judged(_settings: &Self::Settings, _property: &Property) -> bool {
         true
     }
@@ -152,6 +156,9 @@ impl<D: Definition> Protocol for D {
     }
     fn properties(&self) -> &'static [Property] {
         D::PROPERTIES
+    }
+    fn assumptions(&self, values: &Values, topology: &Topology) -> Assumptions {
+        D::assumptions(&D::Settings::of(values), topology)
     }
     fn is_judged(&self, values: &Values, property: &Property) -> bool {
         D::is_judged(&D::Settings::of(values), property)

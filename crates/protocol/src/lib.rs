@@ -1,6 +1,7 @@
 //! The API that protocols are written against: [`Definition`](definition::Definition) for authors, and the object-safe
 //! [`Protocol`] for everything that runs or draws one.
 
+pub mod assumptions;
 pub mod card;
 pub mod comparison;
 #[doc(hidden)]
@@ -16,6 +17,7 @@ pub mod protocol;
 pub mod setting;
 mod source;
 
+pub use assumptions::{Assumptions, Clocks};
 pub use entry::{Entry, Expectation, Expectations, Expected};
 pub use parameter::{Parameter, ParameterKind, Value, Values};
 pub use protocol::{Argument, ArgumentKind, Family, Intervention, Moment, Protocol, Reading, ShownBy, Term};

@@ -1,5 +1,6 @@
 //! The object-safe [`Protocol`] trait and the types in its signatures.
 
+use super::assumptions::Assumptions;
 use super::card::{Card, MessageLabel};
 use super::entry::Entry;
 use super::parameter::{Parameter, Values};
@@ -355,6 +356,11 @@ pub trait Protocol: Sync {
     }
     fn topology(&self, values: &Values) -> Topology;
     fn properties(&self) -> &'static [Property];
+    /// The faults under which the properties are guaranteed. `topology` is that of these values.
+    fn assumptions(&self, _values: &Values, _topology: &Topology) -> Assumptions {
+        Assumptions::default()
+    }
+
     /// Whether the property is checked with these values. One that the protocol does not claim is skipped.
     fn is_judged(&self, _values: &Values, _property: &Property) -> bool {
         true

@@ -24,7 +24,17 @@ pub trait Source {
     /// Why a search of it proves little, if it does.
     fn warning(&self) -> Option<Text>;
     /// The longest timeout or sleep that is known before a run.
-    fn longest_wait(&self, values: &Values) -> Span;
+    fn longest_wait(&self, values: &Values) -> Span {
+        self.durations(values).into_iter().max().unwrap_or(Span::ZERO)
+    }
+    /// The durations that are known before a run: those that the top level evaluates, and the default timeouts.
+    fn durations(&self, _values: &Values) -> Vec<Span> {
+        Vec::new()
+    }
+    /// The first limit of the interpreter that any run with these parameters has reached so far.
+    fn limit(&self, _values: &Values) -> Option<Text> {
+        None
+    }
     /// The lines that no run with these parameters has reached so far, each with its text.
     fn unreached_lines(&self, values: &Values) -> Vec<(u16, String)>;
 }

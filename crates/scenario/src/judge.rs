@@ -52,6 +52,8 @@ pub struct RunMonitors {
     until: Instant,
     /// When the state of any property last changed.
     pub(super) last_change: Instant,
+    /// The limit of the interpreter that has ended the run.
+    limit: Option<Text>,
 }
 
 impl RunMonitors {
@@ -68,6 +70,7 @@ impl RunMonitors {
             witnessed: Vec::new(),
             until: Instant::START + scenario.until,
             last_change: Instant::START,
+            limit: None,
         }
     }
 
@@ -78,8 +81,12 @@ impl RunMonitors {
         let mut settled = Vec::new();
         let mut verdicts = Vec::new();
         for monitored in self.monitored {
+            let limit = monitored.monitor.limit().or(self.limit.as_ref()).cloned();
             let verdict = match (monitored.property.kind, monitored.state) {
                 (_, State::Violated(at, why)) => Verdict::Violated { at, why },
+                (PropertyKind::Always | PropertyKind::Eventually, _) if limit.is_some() => {
+                    Verdict::NotYet { why: limit.unwrap_or(Text::NONE) }
+                }
                 (PropertyKind::Always, _) | (_, State::Met) => Verdict::Holds,
                 (PropertyKind::Sometimes, _) => Verdict::NotSeen,
                 (PropertyKind::Eventually, State::Initial) => Verdict::Holds,
@@ -107,6 +114,7 @@ impl Watcher for RunMonitors {
     fn observe(&mut self, step: Step, trace: &Trace, nodes: &[Arc<dyn Node>]) {
         let view = View::new(step, trace, nodes);
         let event = trace.events.len().saturating_sub(1) as EventIndex;
+        self.limit = nodes[step.node.index()].limit().cloned();
         self.witnessed = self.protocol.witnessed(&view);
         for monitored in &mut self.monitored {
             if matches!(monitored.state, State::Violated(..)) {

@@ -1,9 +1,11 @@
 //! Scenarios, their links and their runs.
 
 pub mod alias;
+pub mod assumptions;
 pub mod beat;
 pub mod catalogue;
 mod deprecated;
+pub mod durations;
 mod event_name;
 #[cfg(test)]
 pub(crate) mod fixture;

@@ -72,6 +72,7 @@ pub fn ending_word(ending: Ending) -> &'static str {
         Ending::Order => "end-of-order",
         Ending::TooManyEvents => "too-many-events",
         Ending::TooManyAtOneInstant => "too-many-at-one-instant",
+        Ending::NodeLimit => "node-limit",
     }
 }
 

@@ -34,7 +34,7 @@ pub fn reason(run: &Run, fault: &Fault) -> Text {
         };
     }
     let end = match run.ending {
-        Ending::TooManyEvents | Ending::TooManyAtOneInstant => trace.end(),
+        Ending::TooManyEvents | Ending::TooManyAtOneInstant | Ending::NodeLimit => trace.end(),
         Ending::Quiescent | Ending::Horizon | Ending::Order => Instant::START + run.scenario.until,
     };
     match (fault, fault.place()) {

@@ -5,16 +5,16 @@
 //! ended, and no property changes any more. Steady background activity, such as polling, does not extend it.
 
 use super::Scenario;
+use super::durations::Durations;
 use super::run::{IncrementalRun, Run};
 use super::words::{Words, exactly, span};
 use faultline_check::Verdict;
-use faultline_protocol::Value;
 use faultline_sim::driver::Limits;
 use faultline_sim::fault::{Fault, Place};
 use faultline_sim::schedule::Scheduled;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::time::{Instant, Span, TIME_MAX_MICROS};
-use faultline_sim::trace::{Ending, StepKind, StretchKind};
+use faultline_sim::trace::{Ending, StepKind, StretchKind, Trace};
 use faultline_text::say;
 use faultline_text::{Text, grouped};
 
@@ -68,6 +68,8 @@ struct Lookahead {
     last_property_change: Instant,
     /// Whether the run returned to an earlier state, so that it repeats forever.
     is_cyclic: bool,
+    /// Until when a user's program does something new. It declares no conditions that would tell.
+    last_novelty: Option<Instant>,
 }
 
 /// Runs a scenario past its horizon; `None` if it has a fixed schedule or too many events.
@@ -83,25 +85,49 @@ fn look_ahead(scenario: &Scenario, detects_cycles: bool) -> Option<Lookahead> {
     let mut fingerprints = SortedSet::new();
     let mut events_limit = EVENTS_MAX;
     let mut is_cyclic = false;
+    let is_own = scenario.own_source().is_some();
     while making.events() < events_limit && !making.go_on(1) {
-        if making.now() <= planned {
-            continue;
-        }
-        if events_limit == EVENTS_MAX {
+        let is_ahead = making.now() > planned;
+        if is_ahead && events_limit == EVENTS_MAX {
             events_limit = making.events() + EVENTS_AHEAD;
         }
-        if detects_cycles && making.cycle_fingerprint().is_some_and(|fingerprint| !fingerprints.insert(fingerprint)) {
+        if (is_own || (detects_cycles && is_ahead))
+            && making.cycle_fingerprint().is_some_and(|fingerprint| !fingerprints.insert(fingerprint))
+        {
             is_cyclic = true;
             break;
         }
     }
     let last_property_change = making.last_property_change();
     let run = making.finish();
-    (run.ending == Ending::Quiescent || run.trace.end() > horizon).then_some(Lookahead {
-        run,
-        last_property_change,
-        is_cyclic,
-    })
+    let last_novelty = is_own.then(|| if is_cyclic { run.trace.end() } else { last_novelty(&run.trace, planned) });
+    let is_known = is_cyclic || run.ending == Ending::Quiescent || run.trace.end() > horizon;
+    is_known.then_some(Lookahead { run, last_property_change, is_cyclic, last_novelty })
+}
+
+/// The last of the first two messages and timeouts of each kind, or the deadline of a timer that was set by `horizon` and
+/// is still pending.
+fn last_novelty(trace: &Trace, horizon: Instant) -> Instant {
+    let (mut counts, mut waits) = (SortedMap::new(), SortedMap::new());
+    let mut last = Instant::START;
+    for step in &trace.steps {
+        let class = match step.kind {
+            StepKind::Deliver(message) => Some((trace.message(message).name.kind, Span::ZERO)),
+            StepKind::Set(timer) => waits.insert(timer, step.at).and(None),
+            StepKind::Cancel(timer) => waits.remove(&timer).and(None),
+            StepKind::Fire(timer) => waits.remove(&timer).map(|set| (trace.local(timer).name.kind, step.at.since(set))),
+            _ => None,
+        };
+        if let Some(class) = class {
+            let count: &mut u32 = counts.entry((step.node, class)).or_default();
+            *count += 1;
+            if *count <= 2 {
+                last = step.at;
+            }
+        }
+    }
+    let pending = waits.iter().filter(|(_, set)| **set <= horizon).map(|(timer, _)| trace.local(*timer).due);
+    pending.filter(|due| *due > trace.end()).fold(last, Instant::max)
 }
 
 impl Lookahead {
@@ -114,7 +140,7 @@ impl Lookahead {
         let faults = trace.steps.iter().rev().find(|step| matches!(step.kind, StepKind::Strike(_) | StepKind::Heal(_)));
         // A liveness violation is final only at quiescence, so include it.
         let quiescence = (self.run.ending == Ending::Quiescent).then(|| trace.end());
-        [Some(self.last_property_change), ended, faults.map(|step| step.at), quiescence]
+        [Some(self.last_property_change), ended, faults.map(|step| step.at), quiescence, self.last_novelty]
             .into_iter()
             .flatten()
             .max()
@@ -133,22 +159,14 @@ pub fn long_enough(scenario: Scenario) -> Scenario {
     Scenario { until: plain(needed.since(Instant::START)), ..scenario }
 }
 
-/// The longest duration among the parameters, and in a program's source.
-fn longest_timeout(scenario: &Scenario) -> Span {
-    let parameters = scenario.protocol.parameters().iter().filter_map(|parameter| scenario.values.get(parameter.key));
-    let waits = parameters.filter_map(|value| if let Value::Time(wait) = value { Some(wait) } else { None });
-    let written = scenario.protocol.source().map(|source| source.longest_wait(&scenario.values));
-    waits.chain(written).max().unwrap_or(Span::ZERO)
-}
-
 /// A duration that exceeds every timeout and lease of the scenario.
 pub fn outlasting(scenario: &Scenario) -> Span {
-    plain(Span::micros(longest_timeout(scenario).as_micros() / 3 * 4))
+    Durations::of(scenario).outlasting()
 }
 
 /// The run length for a scenario with this many extra faults, each of which may last as long as the longest timeout.
 pub fn with_more_faults(scenario: &Scenario, faults: u8) -> Span {
-    plain(scenario.until + longest_timeout(scenario).times(faults.into()))
+    plain(scenario.until + Durations::of(scenario).longest().times(faults.into()))
 }
 
 /// A note on how long the run was simulated and what follows; `None` if it ran to completion.
@@ -175,6 +193,13 @@ pub fn told(run: &Run) -> Option<Text> {
     match run.ending {
         Ending::Horizon => {}
         Ending::Quiescent | Ending::Order => return None,
+        Ending::NodeLimit => {
+            let end = exactly(run.trace.end());
+            return Some(say!(
+                "Simulated until {end}: the program reached a limit of the simulator.",
+                "已模拟到 {end}：程序达到了模拟器的上限。"
+            ));
+        }
         Ending::TooManyEvents | Ending::TooManyAtOneInstant => {
             let (events, end) = (grouped(run.len().into()), exactly(run.trace.end()));
             return Some(say!(

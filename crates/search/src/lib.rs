@@ -1,8 +1,17 @@
-//! Searches over the runs of a scenario.
+//! Searches over the runs of a scenario (`docs/searches.md`).
+//!
+//! [`default_search`] needs no choices: it injects faults into timed runs, and then tries to prove the properties with the
+//! [`checker`]. [`fault_injection`], [`random_walk`] and [`model_check`] search within options that an expert chooses. All
+//! implement [`Search`] and report [`Verdicts`]. The remaining modules are loops over these, or over plain runs.
 
+mod budget;
+pub mod checker;
 pub mod comparison_table;
+mod counterexample;
+mod cycles;
 pub mod default_search;
 pub mod fault_injection;
+pub mod follow_up;
 pub mod load_test;
 pub mod model_check;
 pub mod random_walk;
@@ -10,3 +19,22 @@ pub mod searched_table;
 pub mod seed_sweep;
 pub mod share;
 pub mod sweep;
+pub mod verdicts;
+mod watch;
+
+pub use verdicts::{Verdict, Verdicts};
+
+/// A search for counterexamples. It advances in slices, so that its caller can report and cancel.
+pub trait Search {
+    /// Does about as much work as this many simulation steps. Returns whether the search is over.
+    fn advance(&mut self, steps: u32) -> bool;
+
+    /// The verdicts so far.
+    fn verdicts(&self) -> Verdicts;
+
+    /// Searches to the end.
+    fn run(&mut self) -> Verdicts {
+        while !self.advance(u32::MAX) {}
+        self.verdicts()
+    }
+}

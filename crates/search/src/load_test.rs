@@ -136,7 +136,7 @@ impl LoadReport {
             None => {
                 say!("{settled} of {requests} requests completed so far", "已完成 {requests} 个请求中的 {settled} 个")
             }
-            Some(Ending::TooManyEvents | Ending::TooManyAtOneInstant) => {
+            Some(Ending::TooManyEvents | Ending::TooManyAtOneInstant | Ending::NodeLimit) => {
                 let events = grouped(self.events.into());
                 say!(
                     "Event limit reached after {events} events: {settled} of {requests} requests had completed or failed",

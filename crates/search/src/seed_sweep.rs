@@ -63,6 +63,17 @@ pub struct SweepResults {
     pub timeline: Option<(u64, Timeline)>,
 }
 
+/// What to do instead of a seed sweep of a user's program, in which nothing is random.
+pub fn advice(scenario: &Scenario) -> Option<Text> {
+    scenario.own_source().map(|_| {
+        Text::new(
+            "Not checked: faults. A program has no randomness, so every seed gives the same run. To inject faults, search \
+             for a counterexample.",
+            "未检查：故障。程序没有随机性，所有种子的运行完全相同。要注入故障，请搜索反例。",
+        )
+    })
+}
+
 /// How a measured cost is distributed over the runs that have a value of it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Spread {

@@ -12,6 +12,10 @@ pub const STALL: &str = "stall-disk";
 pub const RESUME: &str = "resume-disk";
 
 impl World {
+    pub fn is_disk_stalled(&self, node: NodeId) -> bool {
+        self.runtimes[node.index()].is_disk_stalled
+    }
+
     /// Removes the node's fsyncs from the event queue. Returns false if the disk is already stalled.
     pub(super) fn stall_disk(&mut self, node: NodeId) -> bool {
         let runtime = &mut self.runtimes[node.index()];

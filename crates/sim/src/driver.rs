@@ -71,6 +71,7 @@ pub struct Driver {
     steps: u32,
     events: u32,
     events_now: u32,
+    has_node_at_limit: bool,
     digest: Option<Hasher>,
 }
 
@@ -105,6 +106,7 @@ impl Driver {
             steps: 0,
             events: 0,
             events_now: 0,
+            has_node_at_limit: false,
             digest: Some(Hasher::keyed(0)),
         }
     }
@@ -152,11 +154,8 @@ impl Driver {
     /// Executes one action: a triggered fault, a handler's next effect, or the next event that is due. Returns the
     /// [`Ending`] if the run is over. An action may record no step, for example a fault that does not apply.
     pub fn advance(&mut self, recorder: &mut dyn Recorder) -> Option<Ending> {
-        if self.events >= self.limits.events_max {
-            return Some(Ending::TooManyEvents);
-        }
-        if self.events_now >= self.limits.events_per_instant_max {
-            return Some(Ending::TooManyAtOneInstant);
+        if let Some(ending) = self.limit() {
+            return Some(ending);
         }
         let mut recorder = DigestRecorder {
             inner: recorder,
@@ -164,6 +163,7 @@ impl Driver {
             first_event: self.events,
             steps: 0,
             events: 0,
+            has_node_at_limit: false,
         };
         let (world, plan) = (&mut self.world, &mut self.plan);
         let events_now = self.events_now;
@@ -219,7 +219,18 @@ impl Driver {
         self.steps += recorder.steps;
         self.events += recorder.events;
         self.events_now += recorder.events;
+        self.has_node_at_limit = recorder.has_node_at_limit;
         None
+    }
+
+    fn limit(&self) -> Option<Ending> {
+        if self.events >= self.limits.events_max {
+            Some(Ending::TooManyEvents)
+        } else if self.events_now >= self.limits.events_per_instant_max {
+            Some(Ending::TooManyAtOneInstant)
+        } else {
+            self.has_node_at_limit.then_some(Ending::NodeLimit)
+        }
     }
 
     /// Replays the run without recording until it has taken `steps` steps.
@@ -327,6 +338,7 @@ struct DigestRecorder<'a> {
     first_event: EventIndex,
     steps: u32,
     events: u32,
+    has_node_at_limit: bool,
 }
 
 impl Recorder for DigestRecorder<'_> {
@@ -348,7 +360,10 @@ impl Recorder for DigestRecorder<'_> {
 
     fn step(&mut self, step: Step, nodes: &[Arc<dyn Node>]) {
         self.steps += 1;
-        self.events += u32::from(step.kind.is_event());
+        if step.kind.is_event() {
+            self.events += 1;
+            self.has_node_at_limit |= nodes[step.node.index()].limit().is_some();
+        }
         if let Some(digest) = &mut self.digest {
             let (tag, what) = encoded(step.kind);
             digest.number(step.at.as_micros()).number(u64::from(step.node.0) << 8 | tag).number(what);

@@ -1,5 +1,6 @@
 //! The kinds of faults that searches inject, with their keys and names.
 
+use super::disk::{RESUME, STALL};
 use super::fault::Fault;
 use faultline_text::Text;
 
@@ -108,9 +109,19 @@ impl FaultKind {
         (kinds, at_most)
     }
 
-    /// The kind under which a fault budget counts a fault, if it can name it.
+    /// The kind of a fault, if a fault budget can name it.
     pub fn of(fault: &Fault) -> Option<FaultKind> {
-        Some(match fault {
+        match fault.kind()? {
+            FaultKind::DiskStall => Some(FaultKind::Intervention),
+            kind => Some(kind).filter(|kind| FaultKind::ALL.contains(kind)),
+        }
+    }
+}
+
+impl Fault {
+    /// `None` for a scheduling choice.
+    pub fn kind(&self) -> Option<FaultKind> {
+        Some(match self {
             Fault::Crash { .. } => FaultKind::Crash,
             Fault::PowerLoss { .. } => FaultKind::PowerLoss,
             Fault::Restart { .. } => FaultKind::Restart,
@@ -121,8 +132,16 @@ impl FaultKind {
             Fault::Duplicate { .. } => FaultKind::Duplicate,
             Fault::Delay { .. } => FaultKind::Delay,
             Fault::ClockJump { .. } => FaultKind::ClockJump,
+            Fault::Intervention { key: STALL, .. } => FaultKind::DiskStall,
             Fault::Intervention { .. } => FaultKind::Intervention,
-            Fault::SlowLink { .. } | Fault::ClockRate { .. } | Fault::First { .. } => return None,
+            Fault::SlowLink { .. } => FaultKind::SlowLink,
+            Fault::ClockRate { .. } => FaultKind::ClockRate,
+            Fault::First { .. } => return None,
         })
+    }
+
+    /// Whether it ends another fault.
+    pub fn is_recovery(&self) -> bool {
+        matches!(self, Fault::Restart { .. } | Fault::Intervention { key: RESUME, .. })
     }
 }

@@ -28,12 +28,12 @@ impl World {
     /// Hashes node states, in-flight datagrams as a multiset, connections in order, timers and fsyncs relative to now,
     /// and partitions. Ordinals, random values, the current time and the trace are excluded.
     pub fn hash_into(&self, hasher: &mut Hasher) {
-        relative_to_awaited(&self.nodes, || self.hash_untimed(hasher));
+        relative_to_awaited(&self.nodes, || self.hash_untimed(Deadlines::Included, hasher));
     }
 
-    fn hash_untimed(&self, hasher: &mut Hasher) {
+    pub(super) fn hash_untimed(&self, deadlines: Deadlines, hasher: &mut Hasher) {
         for (runtime, node) in self.runtimes.iter().zip(&self.nodes) {
-            hash_node(runtime, &**node, self.now, Deadlines::Included, hasher);
+            hash_node(runtime, &**node, self.now, deadlines, hasher);
         }
         self.hash_connections(hasher);
         self.network.hash_into(hasher);

@@ -7,6 +7,7 @@ use super::payload::Payload;
 use super::role::{Durable, Effect, Now, RecordOf, Role, turn};
 use super::show::{Condition, NodeStatus};
 use super::trace::NodeId;
+use faultline_text::Text;
 use std::any::Any;
 use std::sync::Arc;
 
@@ -31,11 +32,38 @@ pub trait Node: Send + Sync {
     fn hash_into(&self, hasher: &mut Hasher);
     /// Appends the calls whose responses it waits for, if it numbers its calls.
     fn awaited_calls(&self, _calls: &mut Vec<CallId>) {}
+    /// Whether the message can never have an effect, such as the response to a call that has timed out.
+    fn ignores(&self, _message: &dyn Payload) -> bool {
+        false
+    }
+    /// How many responses from this node it waits for.
+    fn responses_awaited(&self, _from: NodeId) -> usize {
+        0
+    }
+    /// True only if no property can tell it from this earlier state of the same node.
+    fn looks_like(&self, _earlier: &dyn Node) -> bool {
+        false
+    }
+    /// How its latest handler used time, if it runs a program.
+    fn time_use(&self) -> TimeUse<'_> {
+        TimeUse::default()
+    }
+    /// The limit of the interpreter that has stopped it, if any. What follows says nothing about the design.
+    fn limit(&self) -> Option<&Text> {
+        None
+    }
     /// The status label, or `None` while the node is down.
     fn face(&self) -> Option<NodeStatus>;
     fn conditions(&self, now: LocalTime) -> Vec<Condition>;
     fn as_any(&self) -> &dyn Any;
     fn cloned(&self) -> Arc<dyn Node>;
+}
+
+#[derive(Clone, Copy, Default)]
+pub struct TimeUse<'a> {
+    pub reads_clock: bool,
+    /// The durations that it evaluated, in microseconds.
+    pub durations: &'a [u64],
 }
 
 /// A role with its configuration and its disk.

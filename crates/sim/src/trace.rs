@@ -142,6 +142,15 @@ pub enum Ending {
     TooManyEvents,
     /// The run reached its limit of events per instant: the protocol loops without time passing.
     TooManyAtOneInstant,
+    /// A program's node reached a limit of the interpreter, such as the number of tasks.
+    NodeLimit,
+}
+
+impl Ending {
+    /// Whether a limit of the simulator cut the run short.
+    pub fn is_limit(self) -> bool {
+        matches!(self, Ending::TooManyEvents | Ending::TooManyAtOneInstant | Ending::NodeLimit)
+    }
 }
 
 /// The complete record of a run.

@@ -5,6 +5,7 @@ use faultline_catalogue::COMPARISONS;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::window::long_enough;
+use faultline_search::Verdicts;
 use faultline_search::comparison_table::{ComparisonTable, Tabulation};
 use faultline_search::default_search;
 use faultline_search::fault_injection::{self, Reach, Reached};
@@ -87,6 +88,16 @@ impl Task {
 }
 
 impl TaskResult {
+    /// The verdicts, if the task is a search for counterexamples.
+    pub fn verdicts(&self) -> Option<&Verdicts> {
+        match self {
+            TaskResult::Searched(report) => Some(&report.verdicts),
+            TaskResult::Explored(account) => Some(&account.table),
+            TaskResult::Checked(account) => Some(&account.table),
+            _ => None,
+        }
+    }
+
     /// The lines of a program that a search without a counterexample says nothing about.
     pub fn unreached_lines(&self) -> &[(u16, String)] {
         match self {

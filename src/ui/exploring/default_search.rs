@@ -1,12 +1,13 @@
-//! The default search's result: a summary, the counterexamples, and a collapsed coverage table.
+//! The default search's result: a summary, the verdicts, the counterexample, and a collapsed coverage table.
 
 use super::button::start_search;
-use super::parameter_sweep;
-use super::result::{counterexample_link, draw_counterexample, unreached};
+use super::result::{ask_again, draw_counterexample, unreached};
+use super::{parameter_sweep, verdicts};
 use crate::ui::context::AppContext;
+use faultline::protocols::{Parameter, ParameterKind};
 use faultline::say;
 use faultline::scenario::Scenario;
-use faultline::search::default_search::{Counterexample, Coverage, PropertyResult, Report};
+use faultline::search::default_search::{Coverage, PropertyResult, Report};
 use faultline::search::sweep::{Dimension, default_axes};
 use faultline::state::exploring::inquiry::Inquiry;
 use faultline::text::Text;
@@ -14,22 +15,20 @@ use yew::prelude::*;
 
 pub fn report(app: &AppContext, inquiry: &Inquiry, report: &Report) -> Html {
     let line = inquiry.said().unwrap_or_else(|| report.summary.clone());
-    let is_violated = !report.already.is_empty() || report.answer.is_some();
+    let is_violated = report.has_violation();
     let headline = report.coverage.properties.first().map(|headline| headline.result);
-    let other = |found: &Counterexample| {
-        html! { <li>{ counterexample_link(app, inquiry, &found.run, "", &found.violation) }</li> }
-    };
     html! {
         <>
             <p class={classes!("outcome", is_violated.then_some("broken"))}>{ app.text(&line) }</p>
             if !inquiry.is_under_way() {
+                { verdicts::table(app, inquiry, &report.verdicts) }
                 if let Some(answer) = &report.answer { { draw_counterexample(app, inquiry, &answer.run) } }
+                if let Some(longer) = inquiry.longer() {
+                    { ask_again(app, longer, "search-longer", &Text::new("Search longer", "加大预算再搜索")) }
+                }
+                { verdicts::scope(app, inquiry, &report.verdicts) }
                 if matches!(headline, Some(PropertyResult::NoViolationFound | PropertyResult::Undecided)) {
                     { other_timeouts(app, &inquiry.asked.scenario) }
-                }
-                if !report.others.is_empty() {
-                    <h3>{ app.text(&Text::new("Also found", "其他发现")) }</h3>
-                    <ul class="others">{ for report.others.iter().map(other) }</ul>
                 }
                 { unreached(app, &report.coverage.unreached) }
                 { coverage(app, &report.coverage) }
@@ -41,7 +40,9 @@ pub fn report(app: &AppContext, inquiry: &Inquiry, report: &Report) -> Html {
 /// One timeout can mask another, so a negative result names those that it depends on.
 fn other_timeouts(app: &AppContext, scenario: &Scenario) -> Html {
     let setting = |dimension| {
-        let Dimension::Parameter(parameter) = dimension else { return None };
+        let Dimension::Parameter(parameter @ Parameter { kind: ParameterKind::Time { .. }, .. }) = dimension else {
+            return None;
+        };
         let (name, value) = (&parameter.name, scenario.values.get(parameter.key)?);
         Some(say!("“{name}” = {value}", "“{name:#}” = {value}"))
     };
@@ -71,7 +72,7 @@ fn coverage(app: &AppContext, coverage: &Coverage) -> Html {
     html! {
         <details class="coverage">
             <summary>{ app.text(&Coverage::TITLE) }</summary>
-            { for coverage.table().iter().map(|(heading, rows)| html! {
+            { for coverage.sections().iter().map(|(heading, rows)| html! {
                 <table class="judged">
                     <caption>{ app.text(heading) }</caption>
                     <tbody>{ for rows.iter().map(row) }</tbody>

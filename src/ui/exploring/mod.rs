@@ -12,3 +12,4 @@ mod parameter_sweep;
 mod result;
 mod seed_sweep;
 pub mod strip;
+mod verdicts;

@@ -58,11 +58,19 @@ fn cell(app: &AppContext, Cell { link, outcome }: &Cell) -> Html {
     let (label, title) = (app.text(&outcome.label()), app.text(&outcome.sentence()));
     let (class, sign) = match outcome {
         Outcome::Violated(_) => ("violated", "✕ "),
-        Outcome::Complete { .. } => ("complete", "✓ "),
+        Outcome::Complete { .. } => ("complete", "○ "),
+        Outcome::Verified(_) => ("verified", "✓ "),
         Outcome::Incomplete { .. } | Outcome::Untriggered(_) => ("incomplete", ""),
         Outcome::Pending | Outcome::Refused(_) => return html! { <td class="muted" {title}>{ label }</td> },
     };
-    html! { <td {class}><a href={format!("#{link}")} {title}><span aria-hidden="true">{ sign }</span>{ label }</a></td> }
+    html! {
+        <td {class}>
+            <a href={format!("#{link}")} {title}>
+                <span aria-hidden="true">{ sign }</span>{ label }
+                if let Some(cause) = outcome.cause() { <small>{ app.text(&cause) }</small> }
+            </a>
+        </td>
+    }
 }
 
 #[derive(Clone, PartialEq, Properties)]

@@ -4,6 +4,7 @@ use super::default_search::report;
 use super::load_test::load;
 use super::parameter_sweep::grid;
 use super::seed_sweep::survey;
+use super::verdicts;
 use crate::ui::context::AppContext;
 use faultline::say;
 use faultline::scenario::link::Link;
@@ -11,11 +12,11 @@ use faultline::scenario::words::instant;
 use faultline::scenario::work::{Task, TaskResult};
 use faultline::search::default_search::Coverage;
 use faultline::search::fault_injection::{Break, in_words};
-use faultline::search::model_check;
+use faultline::search::seed_sweep::advice;
 use faultline::state::Action;
 use faultline::state::address::CATALOGUE;
 use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::{Inquiry, SearchPhase};
+use faultline::state::exploring::inquiry::{Inquiry, SearchPhase, SubmittedTask};
 use faultline::text::Text;
 use faultline::text::grouped;
 use yew::prelude::*;
@@ -33,14 +34,19 @@ pub fn answer(app: &AppContext, inquiry: &Inquiry) -> Html {
 fn advanced(app: &AppContext, inquiry: &Inquiry) -> Html {
     let found = inquiry.found().filter(|_| !inquiry.is_under_way());
     let broken = inquiry.broken().filter(|_| inquiry.course == SearchPhase::Answered);
+    let verdicts = inquiry.answer.as_ref().and_then(TaskResult::verdicts).filter(|_| !inquiry.is_under_way());
     html! {
         <>
             { question(app, inquiry) }
             if let Some(summary) = inquiry.said() {
                 <p class={classes!("outcome", broken.map(|_| "broken"))}>{ app.text(&summary) }</p>
             }
+            if let Some(verdicts) = verdicts { { verdicts::table(app, inquiry, verdicts) } }
             if let Some(found) = found { { draw_counterexample(app, inquiry, found) } }
-            { larger_budget(app, inquiry) }
+            if let Some(verdicts) = verdicts { { verdicts::scope(app, inquiry, verdicts) } }
+            if let Some(more) = inquiry.one_more() {
+                { ask_again(app, more, "explore-more", &Text::new("Allow one more fault", "再多允许一个故障")) }
+            }
             { unreached(app, inquiry.answer.as_ref().map_or(&[], TaskResult::unreached_lines)) }
             if inquiry.is_under_way() { { progress(app, inquiry) } }
             { match &inquiry.answer {
@@ -48,10 +54,15 @@ fn advanced(app: &AppContext, inquiry: &Inquiry) -> Html {
                 Some(TaskResult::Checked(account)) => html! {
                     <>
                         { figures(app, &account.figures(inquiry.took_micros)) }
-                        { verdicts(app, inquiry, account) }
+                        if let Some(identity) = &account.identity { <p class="muted small">{ app.text(identity) }</p> }
                     </>
                 },
-                Some(TaskResult::Sampled(sampled)) => survey(app, inquiry, sampled),
+                Some(TaskResult::Sampled(sampled)) => html! {
+                    <>
+                        if let Some(advice) = advice(&inquiry.asked.scenario) { <p class="warning">{ app.text(&advice) }</p> }
+                        { survey(app, inquiry, sampled) }
+                    </>
+                },
                 Some(TaskResult::LoadTested(report)) => load(app, inquiry, report),
                 _ => Html::default(),
             } }
@@ -216,44 +227,8 @@ pub fn counterexample_link(
     html! { <a {class} href={link.fragment()} {onclick}>{ app.text(label) }</a> }
 }
 
-/// Each property's verdict over all interleavings.
-fn verdicts(app: &AppContext, inquiry: &Inquiry, account: &model_check::Account) -> Html {
-    if account.verdicts.is_empty() {
-        return Html::default();
-    }
-    let line = |verdict: &model_check::Verdict| {
-        let property = inquiry.property(&verdict.property)?;
-        let unshown = matches!(verdict.judged, model_check::VerdictSummary::Violated(_)) && verdict.opens.is_none();
-        Some(html! {
-            <tr key={property.id}>
-                <th scope="row">{ app.text(&property.title) }</th>
-                <td>
-                    { app.text(&verdict.judged.words(property.kind)) }
-                    if unshown { { app.text(&Text::new("; no replayable run reproduces this result", "；未能复现该结果，无法回放")) } }
-                </td>
-            </tr>
-        })
-    };
-    html! {
-        <>
-            <table class="judged">
-                <caption class="unseen">{ app.text(&Text::new("Verdict for each property", "每条性质的结论")) }</caption>
-                <tbody>{ for account.verdicts.iter().filter_map(line) }</tbody>
-            </table>
-            if let Some(identity) = &account.identity { <p class="muted small">{ app.text(identity) }</p> }
-        </>
-    }
-}
-
-/// Offers a larger fault budget after an exhaustive search found nothing.
-fn larger_budget(app: &AppContext, inquiry: &Inquiry) -> Html {
-    let Some(asked) = inquiry.one_more() else { return Html::default() };
-    let on_press = app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Ask(Box::new(asked.clone()))));
-    html! {
-        <p>
-            <button type="button" class="button" id="explore-more" onclick={on_press}>
-                { app.text(&Text::new("Allow one more fault", "再多允许一个故障")) }
-            </button>
-        </p>
-    }
+/// A button that repeats a search with a larger budget.
+pub fn ask_again(app: &AppContext, asked: SubmittedTask, id: &'static str, label: &Text) -> Html {
+    let onclick = app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Ask(Box::new(asked.clone()))));
+    html! { <p><button type="button" class="button" {id} {onclick}>{ app.text(label) }</button></p> }
 }

@@ -136,6 +136,10 @@ impl Definition for LoadBalancer {
         Topology::of(nodes, Distribution::Fixed(settings.latency), settings.latency)
     }
 
+    fn assumptions(_settings: &Settings, topology: &Topology) -> Assumptions {
+        Assumptions::with_clients::<Client>(topology)
+    }
+
     fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
         measures::measures(trace, topology, faults, ending)
     }

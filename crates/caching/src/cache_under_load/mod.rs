@@ -123,6 +123,10 @@ impl Definition for CacheUnderLoad {
         Topology::of(nodes, Distribution::Fixed(LATENCY), LATENCY)
     }
 
+    fn assumptions(_settings: &Settings, topology: &Topology) -> Assumptions {
+        Assumptions::with_clients::<Client>(topology)
+    }
+
     fn narrate(moment: &Moment) -> Option<Text> {
         narration::narrate(moment)
     }

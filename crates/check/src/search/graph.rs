@@ -1,6 +1,7 @@
 //! Liveness checking on the transition graph of a completed search. Once faults stop, a fair run ends in a bottom
 //! strongly connected component (SCC), of which a deadlocked state is a special case. An `eventually` property is
-//! violated if a run can reach one without reaching its goal.
+//! violated if a run can reach one without reaching its goal. A goal that is not latched must hold from some point on, so
+//! an SCC in which it comes and goes violates it too.
 
 use super::expand::Edge;
 use super::shard::StateId;
@@ -86,8 +87,9 @@ impl Graph {
     pub fn trap(&mut self, bit: u32, initial: u32, latched: bool) -> Option<Trap> {
         self.start(self.truths.len() + 1);
         let (order, parents) = self.reached(if latched { bit } else { 0 }, initial);
-        let component = self.bottom_components(bit, &order);
-        let nearest = *order.iter().find(|state| component[**state as usize] != 0)?;
+        let component = self.bottom_components(bit, latched, &order);
+        let nearest =
+            *order.iter().find(|state| component[**state as usize] != 0 && self.truths[**state as usize] & bit == 0)?;
         let (mut states, mut actions) = (vec![nearest], Vec::new());
         while let Some((parent, action)) =
             parents[states[states.len() - 1] as usize].filter(|(one, _)| *one != NO_PARENT)
@@ -130,7 +132,7 @@ impl Graph {
 
     /// For each state, the size of its bottom SCC under non-fault transitions if that has no goal state, else 0.
     /// Iterative Tarjan.
-    fn bottom_components(&self, bit: u32, order: &[u32]) -> Vec<u32> {
+    fn bottom_components(&self, bit: u32, latched: bool, order: &[u32]) -> Vec<u32> {
         let mut tarjan = Tarjan {
             index: vec![0; self.truths.len()],
             low: vec![0; self.truths.len()],
@@ -162,7 +164,7 @@ impl Graph {
                 if target & FAULT != 0 {
                     continue;
                 }
-                if self.truths[target as usize] & bit != 0 {
+                if latched && self.truths[target as usize] & bit != 0 {
                     tarjan.leaves[*state as usize] = true;
                 } else if tarjan.index[target as usize] == 0 {
                     tarjan.enter(target);

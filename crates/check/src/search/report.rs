@@ -48,6 +48,14 @@ pub enum Identity {
     Fingerprint { collision_odds: f64 },
 }
 
+impl Identity {
+    /// For this many states. The birthday bound: pairs of states over fingerprints.
+    pub fn of_fingerprints(states: u64) -> Identity {
+        let collision_odds = (states as f64 * (states as f64 - 1.0) / 2f64.powi(65)).clamp(0.0, 1.0);
+        Identity::Fingerprint { collision_odds }
+    }
+}
+
 /// The result of model checking a property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome<S> {
@@ -153,9 +161,7 @@ impl<M: Model> Search<'_, M> {
         let findings = (0..self.evaluator.properties.len()).map(|position| self.finding(position, end)).collect();
         let Progress { distinct, generated, depth, frontier, memory_bytes } = self.progress();
         let exact = self.options.exact || self.evaluator.model.fingerprint_is_exact();
-        // The birthday bound: pairs of states over fingerprints.
-        let collision_odds = (distinct as f64 * (distinct as f64 - 1.0) / 2f64.powi(65)).clamp(0.0, 1.0);
-        let identity = if exact { Identity::Exact } else { Identity::Fingerprint { collision_odds } };
+        let identity = if exact { Identity::Exact } else { Identity::of_fingerprints(distinct) };
         Report { end, distinct, generated, depth, frontier, memory_bytes, identity, findings }
     }
 

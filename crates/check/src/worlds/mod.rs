@@ -167,6 +167,10 @@ impl Worlds {
         Worlds { store: self.store.with(renamings, false), memos: Mutex::default(), ..self }
     }
 
+    pub fn rule(&self) -> TimerRule {
+        self.rule
+    }
+
     pub fn properties(&self) -> &[&'static Property] {
         self.store.properties()
     }

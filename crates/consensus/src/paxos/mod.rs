@@ -94,6 +94,10 @@ impl Definition for Paxos {
         Topology::of(nodes, Distribution::Fixed(settings.latency), settings.latency)
     }
 
+    fn assumptions(_settings: &Settings, _topology: &Topology) -> Assumptions {
+        Assumptions::default().excluding(&["garble"])
+    }
+
     fn number(subject: Subject) -> String {
         Number::of(subject).to_string()
     }

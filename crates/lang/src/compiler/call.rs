@@ -4,14 +4,13 @@ use super::Compiler;
 use super::scope::Definition;
 use crate::bytecode::{Op, Site};
 use crate::error::{Error, Location, Result};
-use crate::limits;
 use crate::runtime::arguments::Arguments;
-use crate::runtime::builtins::unit_micros;
 use crate::runtime::exception::Exception;
 use crate::runtime::heap::missing_unit;
 use crate::runtime::methods;
 use crate::runtime::value::{Kind, Value};
 use crate::syntax::ast::{Argument, Clause, Expression, Form, Item};
+use crate::system::ASSUME_AT_TOP_LEVEL;
 use faultline_text::{Text, say};
 
 /// These return an iterator, which can be consumed only once. It is allowed only where that happens at once.
@@ -197,6 +196,7 @@ impl Compiler<'_> {
                 "param(…) needs a top-level line of its own, as in “RETRIES = param(3)”.",
                 "param(…) 需在顶层单独写一行，如 RETRIES = param(3)。"
             ),
+            ("assume", _) if self.body.class.is_some() => return Err(Error::new(at, ASSUME_AT_TOP_LEVEL)),
             ("many", first) => {
                 match first.and_then(|form| if let Form::Name(class) = form { self.lookup(class) } else { None }) {
                     Some(Definition::Class(class)) => return self.construct(class, true, &arguments[1..], at),
@@ -222,10 +222,6 @@ impl Compiler<'_> {
             ("min" | "max" | "sorted", Some(_)) => self.ordered(name, arguments, positional)?,
             _ => self.arguments(arguments, name)?,
         };
-        if let ("seconds" | "ms", Some(Form::Int(count))) = (name, first) {
-            let micros = count.saturating_mul(unit_micros(name)).min(limits::DURATION_MICROS);
-            self.module.longest_literal = self.module.longest_literal.max(micros);
-        }
         self.module.reads_clock |= name == "now";
         let name = self.intern(name);
         self.emit_at(at, &[Op::Builtin(name, site)]);

@@ -8,7 +8,7 @@ use crate::syntax::ast::{Expression, Form, Item, Statement, StatementKind};
 use faultline_text::{Text, say};
 
 const BUILTINS: &str = "abs all any bool dict enumerate int isinstance len list max min next range repr reversed set \
-                        sorted str sum tuple zip durable many ms now param seconds sender sleep unique wait_until";
+                        sorted str sum tuple zip assume durable many ms now param seconds sender sleep unique wait_until";
 const LIBRARY_BUILTINS: [&str; 3] = ["restarted", "rows", "switch_master"];
 
 /// What a name refers to.

@@ -49,7 +49,7 @@ impl Turn<'_> {
         }
         if receiver == Value::Node(me) {
             let (arguments, sender) = (self.bind(me, method, &arguments)?, self.process.tasks[self.current].sender);
-            return self.spawn(method, arguments.to_vec(), sender, None).map(|()| Some(Value::None));
+            return self.spawn(heap, method, arguments.to_vec(), sender, None).map(|()| Some(Value::None));
         }
         let call = (waits && callees != 0).then(|| self.process.next_call());
         for callee in members(callees) {
@@ -123,7 +123,9 @@ impl Turn<'_> {
             Body::Request { call, arguments } => {
                 self.unpack(&mut machine.heap);
                 let arguments = machine.heap.unpack(arguments);
-                return self.spawn(message.method, arguments, Some(from), *call).map_err(between_tasks(machine));
+                return self
+                    .spawn(&machine.heap, message.method, arguments, Some(from), *call)
+                    .map_err(between_tasks(machine));
             }
             Body::SwitchMaster { old } => {
                 self.process.routes.retain(|(other, _)| other != old);

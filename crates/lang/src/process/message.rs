@@ -50,6 +50,14 @@ pub enum Body {
 }
 
 impl Message {
+    /// The call that it answers, unless it is a request.
+    pub fn responds_to(&self) -> Option<Call> {
+        match self.body {
+            Body::Response { call, .. } | Body::Failure { call, .. } | Body::Misuse { call, .. } => Some(call),
+            Body::Request { .. } | Body::SwitchMaster { .. } => None,
+        }
+    }
+
     pub fn identify(&self, identity: &mut dyn Identity) {
         let (tag, call, packed) = match &self.body {
             Body::Request { call, arguments } => (u8::from(call.is_some()), *call, Some(arguments)),

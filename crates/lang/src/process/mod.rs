@@ -25,6 +25,8 @@ pub struct Process {
     tasks: Vec<Task>,
     /// A process that meets an error stops.
     error: Option<Arc<Error>>,
+    /// Whether that error is a limit of the interpreter.
+    is_at_limit: bool,
     /// These outlast a crash.
     calls: u32,
     unique_ids: u32,
@@ -116,6 +118,9 @@ pub struct Report {
     pub uncaught: Option<(Symbol, &'static str)>,
     /// Whether no task was waiting for this event.
     pub is_ignored: bool,
+    pub reads_clock: bool,
+    /// The durations that it computed, in microseconds.
+    pub durations: Vec<u64>,
 }
 
 /// A sink for the parts of a state that determine its future.
@@ -155,7 +160,18 @@ impl Process {
     pub fn new(system: &System, me: u8) -> Process {
         let (memory, tasks, error, routes) = Default::default();
         let steps_left = limits::RUN_STEPS / system.nodes.len() as u32;
-        Process { me, memory, tasks, error, calls: 0, unique_ids: 0, has_started: false, routes, steps_left }
+        Process {
+            me,
+            memory,
+            tasks,
+            error,
+            is_at_limit: false,
+            calls: 0,
+            unique_ids: 0,
+            has_started: false,
+            routes,
+            steps_left,
+        }
     }
 
     /// Runs until every task waits. `now` is the node's wall clock, in microseconds.
@@ -167,7 +183,7 @@ impl Process {
     }
 
     pub fn crash(&mut self) {
-        (self.memory, self.tasks, self.error) = Default::default();
+        (self.memory, self.tasks, self.error, self.is_at_limit) = Default::default();
     }
 
     pub fn memory(&self) -> Option<&Memory> {
@@ -180,6 +196,11 @@ impl Process {
 
     pub fn error(&self) -> Option<&Error> {
         self.error.as_deref()
+    }
+
+    /// Whether its error is a limit of the interpreter, and no mistake in the program.
+    pub fn is_at_limit(&self) -> bool {
+        self.is_at_limit
     }
 
     /// The task that a timer belongs to.

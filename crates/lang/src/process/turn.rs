@@ -10,7 +10,8 @@ use crate::runtime::machine::{Host, Machine, Stop, Trap};
 use crate::runtime::pack::{Destination, Packer, Unpacker};
 use crate::runtime::thread::Thread;
 use crate::runtime::value::Value;
-use crate::system::{Snapshot, System};
+use crate::system::{ASSUME_AT_TOP_LEVEL, Snapshot, System};
+use faultline_text::say;
 use std::collections::VecDeque;
 
 /// The most lines that a report lists.
@@ -69,8 +70,9 @@ pub(super) fn take(system: &System, process: &mut Process, event: Event, now: i6
         }
         report = Report { lines: report.lines, ..Report::default() };
         (process.error, process.tasks) = (Some(error.into()), Vec::new());
+        process.is_at_limit = machine.heap.has_reached_limit();
     }
-    report
+    Report { durations: machine.heap.durations, ..report }
 }
 
 impl Turn<'_> {
@@ -83,7 +85,7 @@ impl Turn<'_> {
                 // A node counts as up even if `main` meets an error.
                 self.pack(machine)?;
                 method("main")
-                    .map_or(Ok(()), |main| self.spawn(main, Vec::new(), None, None))
+                    .map_or(Ok(()), |main| self.spawn(&machine.heap, main, Vec::new(), None, None))
                     .map_err(between_tasks(machine))?;
             }
             Event::Disconnected(peer) => {
@@ -107,7 +109,7 @@ impl Turn<'_> {
 
     fn start(&mut self, machine: &mut Machine, method: Symbol, sender: Option<u8>) -> Result<()> {
         self.unpack(&mut machine.heap);
-        self.spawn(method, Vec::new(), sender, None).map_err(between_tasks(machine))
+        self.spawn(&machine.heap, method, Vec::new(), sender, None).map_err(between_tasks(machine))
     }
 
     pub fn unpack(&mut self, heap: &mut Heap) {
@@ -139,6 +141,7 @@ impl Turn<'_> {
     /// Adds a task, which starts once the running one waits.
     pub fn spawn(
         &mut self,
+        heap: &Heap,
         method: Symbol,
         arguments: Vec<Value>,
         sender: Option<u8>,
@@ -147,10 +150,10 @@ impl Turn<'_> {
         let (tasks, most) = (&mut self.process.tasks, limits::TASKS);
         let Some(slot) = (0..most as u8).find(|slot| tasks.iter().all(|task| task.slot != *slot)) else {
             let name = self.system.module.name(method);
-            fatal!(
+            return Err(heap.limit(say!(
                 "{name}() cannot start: this node has {most} unfinished tasks. Send fewer requests, or let them end.",
                 "{name}() 无法启动：该节点已有 {most} 个未结束的任务。请减少请求，或让任务及时结束。"
-            );
+            )));
         };
         tasks.push(Task { method, wait: Wait::Ready, line: 0, slot, timer: None, sender, call });
         self.threads.push((Thread::default(), Some(arguments)));
@@ -307,7 +310,10 @@ impl Turn<'_> {
         let (system, me) = (self.system, usize::from(self.process.me));
         Ok(Some(match (name, argument) {
             ("sleep", _) => return self.suspend(Wait::Sleep, Some((TimerKind::Sleep, heap.delay(argument)?))),
-            ("now", _) => Value::Time(self.now),
+            ("now", _) => {
+                self.report.reads_clock = true;
+                Value::Time(self.now)
+            }
             ("sender", _) => self.process.tasks[self.current].sender.map_or(Value::None, Value::Node),
             ("restarted", _) => Value::Bool(self.process.has_started),
             ("unique", _) => {
@@ -357,6 +363,7 @@ impl Host for Turn<'_> {
     fn trap(&mut self, heap: &mut Heap, trap: Trap) -> Outcome<Option<Value>> {
         match trap {
             Trap::Call { receiver, method, arguments } => return self.call(heap, receiver, method, arguments),
+            Trap::Builtin("assume", _) => return Err(Exception::fatal(ASSUME_AT_TOP_LEVEL)),
             Trap::Builtin(name, arguments) => {
                 let count = usize::from(matches!(name, "sleep" | "rows" | "switch_master"));
                 return self.builtin(heap, name, arguments.between(&self.system.module, name, count, count)?[0]);

@@ -167,6 +167,6 @@ impl Heap<'_> {
 }
 
 /// The length of `seconds(1)` or `ms(1)`.
-pub fn unit_micros(function: &str) -> i64 {
+fn unit_micros(function: &str) -> i64 {
     if function == "ms" { 1_000 } else { 1_000_000 }
 }

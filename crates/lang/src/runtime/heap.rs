@@ -8,6 +8,8 @@ use std::cell::Cell;
 
 /// Copying or comparing this much text is one step.
 const BYTES_PER_STEP: usize = 4;
+/// Of more durations, only the longest are recorded.
+const DURATIONS_MAX: usize = 16;
 
 /// Its own strings and objects are numbered after the constants.
 pub struct Heap<'a> {
@@ -17,13 +19,34 @@ pub struct Heap<'a> {
     pub names: &'a [String],
     steps_left: Cell<u32>,
     steps_granted: u32,
+    has_reached_limit: Cell<bool>,
+    /// The distinct positive durations that have been computed, in microseconds.
+    pub durations: Vec<u64>,
 }
 
 impl<'a> Heap<'a> {
     /// `run_steps` is what remains of the run's budget.
     pub fn new(constants: &'a Store, names: &'a [String], run_steps: u32) -> Heap<'a> {
         let steps_granted = run_steps.min(limits::STEPS);
-        Heap { constants, own: Store::default(), names, steps_left: steps_granted.into(), steps_granted }
+        let (own, has_reached_limit, durations) = Default::default();
+        Heap { constants, own, names, steps_left: steps_granted.into(), steps_granted, has_reached_limit, durations }
+    }
+
+    /// The error for a limit of the interpreter, as opposed to a mistake in the program.
+    pub fn limit(&self, message: Text) -> Exception {
+        self.has_reached_limit.set(true);
+        Exception::fatal(message)
+    }
+
+    pub fn has_reached_limit(&self) -> bool {
+        self.has_reached_limit.get()
+    }
+
+    pub fn record_duration(&mut self, micros: u64) {
+        if let (Err(index), true) = (self.durations.binary_search(&micros), micros > 0) {
+            self.durations.insert(index, micros);
+            self.durations.drain(..self.durations.len().saturating_sub(DURATIONS_MAX));
+        }
     }
 
     pub fn steps_spent(&self) -> u32 {
@@ -43,16 +66,17 @@ impl<'a> Heap<'a> {
 
     #[cold]
     fn exhausted(&self) -> Exception {
-        Exception::fatal(match self.steps_granted {
-            limits::STEPS => say!(
+        match self.steps_granted {
+            // A loop that spins is the program's mistake.
+            limits::STEPS => Exception::fatal(say!(
                 "This ran 100,000 steps without waiting. Use less data, or wait with sleep(…) or wait_until(…).",
                 "连续执行了 100,000 步而没有等待。请减少数据量，或用 sleep(…)、wait_until(…) 等待。"
-            ),
-            _ => say!(
+            )),
+            _ => self.limit(say!(
                 "The run has used up its step budget. Use less data or fewer events.",
                 "本次运行的步数已达上限。请减少数据量或事件数。"
-            ),
-        })
+            )),
+        }
     }
 
     pub fn text(&self, Slice { start, length }: Slice) -> &str {

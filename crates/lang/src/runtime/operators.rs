@@ -42,7 +42,12 @@ impl Heap<'_> {
             (Multiply, .., Some(times), None) => return self.repeated(right, times),
             _ => return self.combined(operator, left, right),
         };
-        self.arithmetic(operator, one, other).map(wrap)
+        let result = self.arithmetic(operator, one, other).map(wrap)?;
+        // A difference is usually an elapsed time, which follows from the run's faults instead of bounding them.
+        if let (Duration(micros), Add | Multiply | Divide) = (result, operator) {
+            self.record_duration(micros.unsigned_abs());
+        }
+        Ok(result)
     }
 
     /// `+=` and its kin, which change a list, a set or a dict in place.

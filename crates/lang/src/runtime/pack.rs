@@ -6,6 +6,7 @@
 use super::exception::{ExceptionKind, Outcome};
 use super::heap::{Heap, check_depth};
 use super::value::{Kind, Object, Slice, Value};
+use faultline_text::Text;
 use std::sync::Arc;
 
 /// Packed values. Clock readings are kept apart, so that a state's identity can take them relative to the current time.
@@ -153,13 +154,14 @@ impl<'a> Packer<'a> {
     #[cold]
     fn check_large(&self, size: usize) -> Outcome<()> {
         match self.destination {
-            Destination::Message => {
-                fatal!("A message can hold at most 4 KB. Send less.", "一条消息最多 4 KB。请减少发送的数据。")
-            }
-            _ if size > crate::limits::NODE_BYTES => fatal!(
+            Destination::Message => Err(self.heap.limit(Text::new(
+                "A message can hold at most 4 KB. Send less.",
+                "一条消息最多 4 KB。请减少发送的数据。",
+            ))),
+            _ if size > crate::limits::NODE_BYTES => Err(self.heap.limit(Text::new(
                 "A node can hold at most 16 KB. Keep less data, or end the run sooner.",
-                "一个节点最多保存 16 KB。请减少数据，或缩短运行时间。"
-            ),
+                "一个节点最多保存 16 KB。请减少数据，或缩短运行时间。",
+            ))),
             _ => Ok(()),
         }
     }

@@ -1,10 +1,12 @@
 //! A program after its top level has run: the nodes, their initial fields and the constants.
 
+mod assumptions;
 mod components;
 mod naming;
 mod parameter;
 mod top_level;
 
+pub use assumptions::Assumed;
 pub use parameter::{Argument, Parameter, ParameterKind};
 
 use crate::bytecode::{Class, Module, NODE_ATTRIBUTES, Reference, Symbol};
@@ -18,11 +20,17 @@ use crate::runtime::machine::{Machine, Stop};
 use crate::runtime::pack::{Destination, Packed};
 use crate::runtime::thread::Thread;
 use crate::runtime::value::{Kind, Store, Value};
+use faultline_text::Text;
 use std::borrow::Cow;
 use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use top_level::TopLevel;
+
+pub(crate) const ASSUME_AT_TOP_LEVEL: Text = Text::new(
+    "Call assume(…) once, at the top level, after creating the nodes.",
+    "请在顶层创建节点之后调用 assume(…)，且只调用一次。",
+);
 
 #[derive(Debug)]
 pub struct System {
@@ -30,8 +38,9 @@ pub struct System {
     pub nodes: Vec<NodeSpec>,
     pub names: Vec<String>,
     pub parameters: Vec<Parameter>,
-    /// The longest timeout or sleep that is known before a run, in microseconds.
-    pub longest_wait: u64,
+    pub assumed: Assumed,
+    /// The durations that the top level evaluated, and the default timeouts, in microseconds.
+    pub durations: Vec<u64>,
     constants: Store,
     globals: Vec<Value>,
     /// For each line, whether any run of this system has reached it, on any thread.
@@ -77,7 +86,7 @@ impl System {
             return Err(machine.heap.uncaught(exception, at));
         }
         let Machine { heap, globals, .. } = machine;
-        let TopLevel { mut nodes, mut values, parameters, lines, .. } = top_level;
+        let TopLevel { mut nodes, mut values, parameters, lines, assumed, .. } = top_level;
         if nodes.is_empty() {
             fail!(
                 Location::START,
@@ -92,13 +101,14 @@ impl System {
             (node.initial, node.initial_disk) = packed.map_err(|exception| heap.uncaught(exception, node.at))?;
         }
         let names = naming::names(&module, &heap, &globals, &nodes)?;
-        let durations = globals.iter().chain(values.iter().flatten()).filter_map(|value| heap.delay(*value).ok());
+        let stored = globals.iter().chain(values.iter().flatten()).filter_map(|value| heap.delay(*value).ok());
         let defaults = nodes.iter().map(|node| default_timeout(node.component));
-        let longest_wait = durations.chain(defaults).fold(module.longest_literal as u64, u64::max);
+        let durations = stored.chain(defaults).chain(heap.durations.iter().copied()).collect();
+        let assumed = assumed.unwrap_or_default();
         let constants = Store { text: [&*module.strings.text, &heap.own.text].concat(), objects: heap.own.objects };
         let reached = (0..=module.source.lines().count() as u16).map(|line| lines.contains(&line).into()).collect();
         let globals = globals.into_owned();
-        let system = System { module, nodes, names, parameters, longest_wait, constants, globals, reached };
+        let system = System { module, nodes, names, parameters, assumed, durations, constants, globals, reached };
         system.module.references.iter().try_for_each(|reference| system.check(reference))?;
         Ok(system)
     }

@@ -1,13 +1,13 @@
 //! The host of the top level, which creates nodes and declares parameters.
 
 use super::parameter::{self, Argument, Parameter};
-use super::{Field, NodeSpec};
+use super::{ASSUME_AT_TOP_LEVEL, Assumed, Field, NodeSpec};
 use crate::bytecode::{Class, Module, Symbol};
 use crate::error::Location;
 use crate::library::Component;
 use crate::limits;
 use crate::runtime::arguments::Arguments;
-use crate::runtime::exception::Outcome;
+use crate::runtime::exception::{Exception, Outcome};
 use crate::runtime::heap::Heap;
 use crate::runtime::machine::{Host, Trap};
 use crate::runtime::value::{Kind, Value};
@@ -21,11 +21,13 @@ pub struct TopLevel<'a> {
     pub parameters: Vec<Parameter>,
     /// The lines of the functions that it has called.
     pub lines: Vec<u16>,
+    pub assumed: Option<Assumed>,
 }
 
 impl<'a> TopLevel<'a> {
     pub fn new(module: &'a Module, arguments: &'a [Argument]) -> TopLevel<'a> {
-        TopLevel { module, arguments, nodes: Vec::new(), values: Vec::new(), parameters: Vec::new(), lines: Vec::new() }
+        let (nodes, values, parameters, lines, assumed) = Default::default();
+        TopLevel { module, arguments, nodes, values, parameters, lines, assumed }
     }
 
     /// Creates `count` nodes of one group.
@@ -78,7 +80,7 @@ impl<'a> TopLevel<'a> {
                 (None, _) => {
                     let known = &mut fields.iter().map(|field| field.name);
                     let error = module.classes[class].unknown_field(module, known, text, at);
-                    return Err(crate::runtime::exception::Exception::fatal(error.message));
+                    return Err(Exception::fatal(error.message));
                 }
             }
         }
@@ -136,6 +138,11 @@ impl Host for TopLevel<'_> {
                 };
                 let nodes = self.construct(heap, class.into(), count, &keywords, initial, at)?;
                 if is_group { heap.object(Kind::Group, nodes)? } else { nodes[0] }
+            }
+            Trap::Builtin("assume", _) if self.assumed.is_some() => return Err(Exception::fatal(ASSUME_AT_TOP_LEVEL)),
+            Trap::Builtin("assume", arguments) => {
+                self.assumed = Some(Assumed::read(self.module, heap, arguments)?);
+                Value::None
             }
             Trap::Parameter(index, arguments) => {
                 let (name, at, help) = self.module.parameters[usize::from(index)].clone();

@@ -141,6 +141,10 @@ impl Definition for RedisLock {
         topology::<SingleInstance>(settings, settings.clients, servers, settings.latency, settings.fsync)
     }
 
+    fn assumptions(_settings: &Settings, _topology: &Topology) -> Assumptions {
+        Assumptions::default().excluding(&["flush-all", "min-replicas"])
+    }
+
     fn narrate(moment: &Moment) -> Option<Text> {
         narration::narrate(moment)
     }

@@ -111,6 +111,10 @@ impl Definition for ZooKeeperLock {
         Topology { connection_timeout: CONNECTION_TIMEOUT, ..nodes }
     }
 
+    fn assumptions(_settings: &Settings, _topology: &Topology) -> Assumptions {
+        Assumptions::default().excluding(&["delete-node"])
+    }
+
     fn narrate(moment: &Moment) -> Option<Text> {
         narration::narrate(moment)
     }

@@ -31,6 +31,8 @@ pub struct Description {
     pub parameters: Table<ParameterText>,
     pub properties: Table<PropertyText>,
     pub service_properties: &'static [&'static str],
+    /// The names of the workload's clients.
+    pub clients: &'static [&'static str],
     pub actions: Table<ActionText>,
     /// By the name of a node or of its class.
     pub nodes: Table<NodeView>,

@@ -109,6 +109,10 @@ impl Definition for LeaderFollower {
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)
     }
 
+    fn assumptions(_settings: &Settings, topology: &Topology) -> Assumptions {
+        Assumptions::with_clients::<Client>(topology)
+    }
+
     fn narrate(moment: &Moment) -> Option<Text> {
         narration::narrate(moment)
     }

@@ -78,6 +78,10 @@ impl Definition for MergingReplicas {
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)
     }
 
+    fn assumptions(_settings: &Settings, _topology: &Topology) -> Assumptions {
+        Assumptions::default().excluding(&["reinstall"])
+    }
+
     fn narrate(moment: &Moment) -> Option<Text> {
         narration::narrate(moment)
     }

@@ -110,6 +110,17 @@ impl Definition for PartitionedRegister {
         Topology { links, ..Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency) }
     }
 
+    fn assumptions(settings: &Settings, topology: &Topology) -> Assumptions {
+        match settings.way {
+            Strategy::Lease => Assumptions {
+                clocks: Clocks::BoundedDrift,
+                source: "Ongaro 2014, §6.4.1",
+                ..Assumptions::with_clients::<Client<Message>>(topology)
+            },
+            _ => Assumptions::with_clients::<Client<Message>>(topology),
+        }
+    }
+
     fn narrate(moment: &Moment) -> Option<Text> {
         narration::narrate(moment)
     }

@@ -114,6 +114,10 @@ impl Definition for QuorumStore {
         Topology { links: cross_dc_links(settings), ..Topology::of(nodes, latency, settings.latency) }
     }
 
+    fn assumptions(_settings: &Settings, topology: &Topology) -> Assumptions {
+        Assumptions::with_clients::<Client<Message>>(topology).excluding(&["lose-disk"])
+    }
+
     fn narrate(moment: &Moment) -> Option<Text> {
         register::narrate::<Message>(moment).or_else(|| narration::narrate(moment))
     }

@@ -132,6 +132,10 @@ impl Definition for IdempotentRequest {
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)
     }
 
+    fn assumptions(_settings: &Settings, topology: &Topology) -> Assumptions {
+        Assumptions::with_clients::<Client>(topology)
+    }
+
     fn depends_on_clocks(settings: &Settings) -> bool {
         use way::Strategy::*;
         !matches!(settings.way, Transaction | Memory | LookFirst | ChargeFirst | RowFirst | TokenFirst | TokenLast)

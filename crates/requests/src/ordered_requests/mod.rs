@@ -129,6 +129,10 @@ impl Definition for OrderedRequests {
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)
     }
 
+    fn assumptions(_settings: &Settings, topology: &Topology) -> Assumptions {
+        Assumptions::with_clients::<Client>(topology)
+    }
+
     fn depends_on_clocks(settings: &Settings) -> bool {
         matches!(settings.way, Strategy::Lock | Strategy::LockedQueue)
     }

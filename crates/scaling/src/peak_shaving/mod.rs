@@ -109,6 +109,10 @@ impl Definition for PeakShaving {
         Topology::of(nodes, Distribution::Fixed(settings.latency), settings.latency)
     }
 
+    fn assumptions(_settings: &Settings, topology: &Topology) -> Assumptions {
+        Assumptions::with_clients::<Buyers>(topology)
+    }
+
     fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
         cards::cards(&moment.view(), world, settings)
     }

@@ -100,6 +100,10 @@ impl Definition for ServiceChain {
         Topology::of(nodes, Distribution::Fixed(LATENCY), LATENCY)
     }
 
+    fn assumptions(_settings: &Settings, topology: &Topology) -> Assumptions {
+        Assumptions::with_clients::<Users>(topology)
+    }
+
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
     }

@@ -111,6 +111,10 @@ impl Definition for UniqueIds {
         Topology::of(nodes, Distribution::Fixed(LATENCY), LATENCY)
     }
 
+    fn assumptions(_settings: &Settings, topology: &Topology) -> Assumptions {
+        Assumptions::with_clients::<Client>(topology)
+    }
+
     fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
         cards::cards(moment, world, settings)
     }

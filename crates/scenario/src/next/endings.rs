@@ -6,7 +6,6 @@ use crate::run::{IncrementalRun, PropertyVerdict, Run};
 use crate::window::long_enough;
 use faultline_sim::driver::Limits;
 use faultline_sim::fault::Fault;
-use faultline_sim::trace::Ending;
 use faultline_text::Text;
 
 /// Longer runs get no outcome.
@@ -42,7 +41,7 @@ impl Endings {
             && let Some(simulation) = self.simulation.take()
         {
             let run = simulation.finish();
-            let is_complete = !matches!(run.ending, Ending::TooManyEvents | Ending::TooManyAtOneInstant);
+            let is_complete = !run.ending.is_limit();
             let asked = run.asked().filter(|_| is_complete);
             self.ends.push(asked.map(|judged| (judged.clone(), run.says(judged, run.len().saturating_sub(1)))));
         }

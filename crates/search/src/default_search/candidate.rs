@@ -2,9 +2,13 @@
 
 use super::sites::{Site, TICK, rank_of};
 use super::source::Source;
+use faultline_scenario::durations::Durations;
 use faultline_sim::disk::{RESUME, STALL};
 use faultline_sim::fault::{Fault, Place};
-use faultline_sim::time::Instant;
+use faultline_sim::time::{Instant, Span};
+
+/// How long after a threshold a fault ends.
+const MARGIN: Span = Span::millis(100);
 
 #[derive(Clone)]
 pub(super) struct Candidate {
@@ -23,18 +27,6 @@ pub(super) struct Candidate {
     pub rank: u32,
 }
 
-/// Whether every fault ends: nodes restart, partitions heal, disks resume. Liveness is usually promised only then.
-pub(super) fn heals(faults: &[Fault]) -> bool {
-    faults.iter().all(|fault| match fault {
-        Fault::Partition { lasting, .. } | Fault::SlowLink { lasting, .. } => lasting.is_some(),
-        _ => {
-            let place = Place::At(Instant::START);
-            recovery(fault, place)
-                .is_none_or(|wanted| faults.iter().any(|it| it.at_place(place).as_ref() == Some(&wanted)))
-        }
-    })
-}
-
 /// The entry of a fault list that ends this fault, if it takes one.
 fn recovery(fault: &Fault, place: Place) -> Option<Fault> {
     match *fault {
@@ -46,23 +38,38 @@ fn recovery(fault: &Fault, place: Place) -> Option<Fault> {
     }
 }
 
-pub(super) fn is_recovery(fault: &Fault) -> bool {
-    matches!(fault, Fault::Restart { .. } | Fault::Intervention { key: RESUME, .. })
-}
-
 impl Candidate {
     /// The same with its last fault ending at once, and just after each class of event that occurs while it lasts.
-    pub fn endings(&self, sites: &[Site]) -> Vec<Candidate> {
-        let is_permanent = !heals(&self.faults[self.faults.len() - 1..]);
-        let is_within = |site: &&Site| site.step.at > self.begins && (is_permanent || site.step.at < self.ends);
-        let events = sites.iter().filter(|site| site.is_event() && site.rank == 0).filter(is_within);
-        let mut instants: Vec<Instant> = events.map(|site| site.step.at).collect();
+    /// A comparison with the clock changes its result without any event, so it also ends just after each of `thresholds`.
+    pub fn endings(&self, sites: &[Site], thresholds: Option<&Durations>) -> Vec<Candidate> {
+        let is_permanent = self.faults.last().is_some_and(|last| {
+            matches!(last, Fault::Partition { lasting: None, .. }) || recovery(last, Place::At(self.begins)).is_some()
+        });
+        let events = sites.iter().filter(|site| site.is_event() && site.rank == 0).map(|site| site.step.at);
+        let flips = thresholds.into_iter().flat_map(Durations::iter).map(|threshold| self.begins + threshold + MARGIN);
+        let is_within = |at: &Instant| *at > self.begins && (is_permanent || *at < self.ends);
+        let mut instants: Vec<Instant> = events.chain(flips).filter(is_within).collect();
+        instants.sort_unstable();
         instants.dedup();
         let first = is_permanent.then_some(self.begins);
         // The extremes first, then the middles: a budget that runs out has still covered the whole range.
         let ordered = first.into_iter().chain(spread(&instants)).enumerate();
         let ended = |(index, at)| Some(Candidate { rank: self.rank + 1 + rank_of(index), ..self.ended(at + TICK)? });
         ordered.filter_map(ended).collect()
+    }
+
+    /// When the last message that its faults hold up can arrive. A slow link delays even what is sent just before it heals.
+    pub fn last_effect(&self) -> Instant {
+        let arrivals = self.faults.iter().filter_map(|fault| match fault {
+            Fault::SlowLink { at, lasting, by, .. } => Some(*at + (*lasting)? + *by),
+            _ => None,
+        });
+        arrivals.fold(self.ends, Instant::max)
+    }
+
+    /// The same with its last fault no longer than this.
+    pub fn shortened(&self, longest: Span) -> Option<Candidate> {
+        Some(Candidate { is_open: true, ..self.ended(self.begins + longest)? })
     }
 
     fn ended(&self, at: Instant) -> Option<Candidate> {

@@ -4,6 +4,9 @@ use super::findings::Finding;
 use super::frontier::Queue;
 use super::report::Status;
 use super::search::Search;
+use crate::verdicts::{Verdict, Verdicts};
+use faultline_check::PropertyKind;
+use faultline_scenario::assumptions::Breach;
 use faultline_scenario::program::unreached_lines;
 use faultline_scenario::words::{instant, span};
 use faultline_sim::time::{Instant, Span};
@@ -58,19 +61,24 @@ pub struct KindCoverage {
 }
 
 impl Search {
-    pub(super) fn coverage(&self) -> Coverage {
+    pub(super) fn coverage(&self, verdicts: &Verdicts) -> Coverage {
         let property = |(property, finding): (&&faultline_check::Property, &Finding)| PropertyCoverage {
             id: property.id.to_owned(),
             title: property.title.clone(),
             result: match finding {
-                Finding::None if self.status == Status::Found => PropertyResult::Stopped,
-                Finding::None => PropertyResult::NoViolationFound,
-                Finding::Pending => PropertyResult::Undecided,
-                Finding::Unhealed(_) => PropertyResult::ViolatedIfPermanent,
-                Finding::Violated(_) => PropertyResult::Violated,
-                Finding::Already(_) => PropertyResult::AlreadyViolated,
+                _ if finding.is_violated_already() => PropertyResult::AlreadyViolated,
+                Finding { counterexample: Some(_), .. } => PropertyResult::Violated,
+                Finding { beyond: Some((_, Breach::NeverRestarts(_) | Breach::NeverHeals)), .. } => {
+                    PropertyResult::ViolatedIfPermanent
+                }
+                _ if self.status == Status::Found => PropertyResult::Stopped,
+                _ if verdicts.row(property.id).is_some_and(|row| row.verdict == Verdict::NotChecked) => {
+                    PropertyResult::Undecided
+                }
+                _ => PropertyResult::NoViolationFound,
             },
         };
+        let all = self.setup.properties.iter().zip(&self.findings.0);
         let left = |queue: &Queue| queue.waiting as u64 + queue.dropped;
         let kinds = self.planner.singles.queues().iter().map(|(kind, queue)| {
             let (key, name) = kind.described(self.setup.scenario.protocol);
@@ -79,7 +87,7 @@ impl Search {
         let pairs = || self.planner.pairs.queues().iter().map(|(_, queue)| queue);
         let scope = self.planner.scope;
         Coverage {
-            properties: self.setup.properties.iter().zip(&self.findings.0).map(property).collect(),
+            properties: all.filter(|(property, _)| property.kind != PropertyKind::Sometimes).map(property).collect(),
             kinds: kinds.filter(|kind| kind.tried + kind.left > 0).collect(),
             pairs: KindCoverage {
                 key: "pairs".to_owned(),
@@ -131,9 +139,15 @@ impl Coverage {
     pub const UNREACHED: Text =
         Text::new("No run reached these lines, so they were not checked:", "以下代码行从未执行，因此没有得到检查：");
 
-    /// The coverage as a table: sections with a heading, and rows of a label and a value.
+    #[deprecated = "use `Report::verdicts` and `Coverage::sections`"]
     pub fn table(&self) -> [(Text, Vec<(Text, Text)>); 3] {
         let properties = self.properties.iter().map(|property| (property.title.clone(), property.result.words()));
+        let [faults, limits] = self.sections();
+        [(Text::new("Properties", "性质"), properties.collect()), faults, limits]
+    }
+
+    /// What the timed runs covered: sections with a heading, and rows of a label and a value.
+    pub fn sections(&self) -> [(Text, Vec<(Text, Text)>); 2] {
         let kinds = self.kinds.iter().chain([&self.pairs]).map(|kind| (kind.name.clone(), kind.words()));
         let (walks, walks_zh) = (counted(self.walks, "walk"), grouped(self.walks));
         let walks = (self.walks > 0)
@@ -156,10 +170,6 @@ impl Coverage {
                 ),
             ),
         ];
-        [
-            (Text::new("Properties", "性质"), properties.collect()),
-            (Text::new("Faults", "故障"), kinds.chain(walks).collect()),
-            (Text::new("Limits", "范围"), limits),
-        ]
+        [(Text::new("Faults", "故障"), kinds.chain(walks).collect()), (Text::new("Limits", "范围"), limits)]
     }
 }

@@ -1,15 +1,27 @@
 //! One run of the search, with its monitors.
 
+use super::findings::count;
+use super::request::{Options, OutageKind, Request};
 use super::sites::class_of;
-use crate::fault_injection::{Record, Tape, Watch};
+use crate::budget::{Allowance, Budget};
+use crate::counterexample::{Found, unended};
+use crate::cycles::{self, CycleDetector};
+use crate::watch::{Record, Tape, Watch};
 use faultline_check::Property;
+use faultline_check::PropertyKind;
+use faultline_protocol::Assumptions;
 use faultline_scenario::Scenario;
+use faultline_scenario::assumptions::{Breach, breach};
+use faultline_scenario::durations::Durations;
 use faultline_sim::driver::{Driver, Limits};
 use faultline_sim::fault::Fault;
+use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::fingerprint::mix;
+use faultline_sim::recorder::Recorder;
 use faultline_sim::time::Instant;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::{Ending, StepKind, Trace};
+use faultline_text::{Text, grouped, say};
 
 /// A finished run. Properties are named by their index in the search's list.
 pub(super) struct Execution {
@@ -17,33 +29,103 @@ pub(super) struct Execution {
     pub ending: Ending,
     /// The safety properties that it violates, each with the instant.
     pub violated: Vec<(usize, Instant)>,
-    /// The liveness properties that were not met when it ended.
+    /// The liveness properties that were not met when it ended, or at some point of its cycle.
     pub pending: Vec<usize>,
+    pub reached: Vec<usize>,
+    /// The properties that a limit kept from being evaluated.
+    pub limits: Vec<(usize, Text)>,
+    /// The limit that cut it short.
+    pub limit: Option<Text>,
+    /// Whether it was stopped because it returned to an earlier state.
+    pub has_cycle: bool,
     /// Whether it can return to an earlier state, which would make a pending property a violation.
     pub may_cycle: bool,
+    /// The added fault from which it has not recovered.
+    pub unended: Option<Breach>,
+    /// Those that a program has evaluated.
+    pub durations: Durations,
+    pub reads_clock: bool,
 }
 
 /// What all runs of a search share.
 pub(super) struct Setup {
     pub scenario: Scenario,
     pub topology: Topology,
+    /// The reachability properties last.
     pub properties: Vec<&'static Property>,
     pub limits: Limits,
+    pub assumptions: Assumptions,
+    /// The faults that a run inside the assumptions may add.
+    pub budget: Budget,
+    /// Whether the user has chosen that budget, so that no other fault is tried.
+    pub is_restricted: bool,
+    pub looks_beyond: bool,
+    from: Instant,
 }
 
 impl Setup {
+    pub fn new(scenario: Scenario, properties: Vec<&'static Property>, request: &Request, options: &Options) -> Setup {
+        let topology = scenario.protocol.topology(&scenario.values);
+        let mut assumptions = scenario.protocol.assumptions(&scenario.values, &topology);
+        if let Some(only) = request.only {
+            (assumptions.pause_max, assumptions.delay_max) = (Some(only.longest), Some(only.longest));
+        }
+        let most = if request.pairs { assumptions.faults } else { assumptions.faults.min(1) };
+        let budget = match (&options.faults, request.only.filter(|only| only.kind != OutageKind::Any)) {
+            (Some(chosen), _) => admit(chosen, &mut assumptions),
+            (None, Some(only)) => Budget::up_to(most, only.kind.fault_kind().as_slice()),
+            (None, None) => {
+                let sampled = [FaultKind::SlowLink, FaultKind::DiskStall, FaultKind::ClockRate];
+                Budget::up_to(most, &[&FaultKind::ALL[..], &sampled].concat())
+            }
+        };
+        assumptions.faults = budget.in_all();
+        Setup {
+            scenario,
+            topology,
+            properties,
+            limits: Limits::default(),
+            assumptions,
+            budget,
+            is_restricted: options.faults.is_some() || request.only.is_some_and(|only| only.kind != OutageKind::Any),
+            looks_beyond: options.looks_beyond,
+            from: request.from.unwrap_or(Instant::START),
+        }
+    }
+
     /// Whether violating the property loses, duplicates or corrupts data.
     pub fn is_about_data(&self, property: &Property) -> bool {
         !self.scenario.protocol.service_properties().contains(&property.id)
     }
 
+    /// Why the assumptions exclude these added faults, whether or not they end.
+    pub fn breach(&self, added: &[Fault]) -> Option<Breach> {
+        let too_many =
+            (count(added) > self.assumptions.faults).then_some(Breach::TooManyFaults(self.assumptions.faults));
+        added.iter().find_map(|fault| breach(&self.assumptions, fault)).or(too_many)
+    }
+
+    /// Why they exclude a counterexample. One of a safety property could always go on with a recovery.
+    pub fn breach_of(&self, found: &Found) -> Option<Breach> {
+        let unended = || {
+            self.execute(&found.added, Instant::START + found.scenario.until, &vec![false; self.properties.len()])
+                .unended
+        };
+        self.breach(&found.added).or_else(|| (found.property.kind == PropertyKind::Eventually).then(unended).flatten())
+    }
+
     /// Runs the scenario with these faults after its own, and checks the properties that are `unsettled`.
     pub fn execute(&self, added: &[Fault], until: Instant, unsettled: &[bool]) -> Execution {
         let faults = [&self.scenario.faults[..], added].concat();
-        let mut driver = Driver::new(&self.topology, self.scenario.seed, &faults, until, self.limits);
+        let mut driver = Driver::new(&self.topology, self.scenario.seed, &faults, until, self.limits).without_digest();
         let (mut record, mut watch) = (Record::default(), Watch::new(&self.properties).branch(unsettled));
-        let (mut broken, mut violated) = (Vec::new(), Vec::new());
+        let (mut broken, mut violated, mut durations) = (Vec::new(), Vec::new(), Durations::default());
+        // A program's state is small, and it often polls until the horizon.
+        let (is_program, mut cycles, mut cycle) =
+            (self.scenario.protocol.source().is_some(), CycleDetector::default(), None);
+        let mut reads_clock = false;
         let ending = loop {
+            let events = driver.events();
             let ending = driver.advance(&mut Tape { record: &mut record, watch: &mut watch, broken: &mut broken });
             for index in broken.drain(..) {
                 watch.forget(index);
@@ -52,10 +134,55 @@ impl Setup {
             if let Some(ending) = ending {
                 break ending;
             }
+            if is_program && driver.events() > events {
+                let event = record.trace().event(events);
+                durations.step(event, driver.nodes());
+                reads_clock |= driver.nodes()[event.node.index()].time_use().reads_clock;
+            }
+            if is_program && driver.now() >= self.from && cycles::is_at_rest(&driver) {
+                cycle = cycles.again(cycles::shape(&driver, &watch), record.steps());
+                if cycle.is_some() {
+                    break Ending::Horizon;
+                }
+            }
         };
-        let may_cycle = ending != Ending::Quiescent && !driver.draws() && !driver.is_awaiting_faults();
-        Execution { record, ending, violated, pending: watch.pending_since(usize::MAX), may_cycle }
+        Execution {
+            record,
+            ending,
+            violated,
+            pending: watch.pending_since(cycle.unwrap_or(usize::MAX)),
+            reached: watch.reached().collect(),
+            limits: watch.limits().map(|(index, limit)| (index, limit.clone())).collect(),
+            limit: ending.is_limit().then(|| limit(&driver)),
+            has_cycle: cycle.is_some(),
+            may_cycle: ending != Ending::Quiescent && cycles::can_repeat(&driver),
+            unended: unended(&driver, added, self.assumptions.stops),
+            durations,
+            reads_clock,
+        }
     }
+}
+
+/// A fault that the user names counts as inside the assumptions. Returns the budget without its restarts, which are free.
+fn admit(chosen: &Budget, assumptions: &mut Assumptions) -> Budget {
+    let faults: Vec<Allowance> =
+        chosen.allowances().iter().copied().filter(|it| it.kind != FaultKind::Restart).collect();
+    let is_unnamed = |node: &_| faults.iter().all(|allowance| allowance.node != Some(*node));
+    assumptions.clients.retain(is_unnamed);
+    assumptions.reliable.retain(is_unnamed);
+    if faults.iter().any(|allowance| allowance.kind == FaultKind::Intervention) {
+        assumptions.excluded = &[];
+    }
+    Budget::new(faults, chosen.in_all())
+}
+
+/// The limit that has ended a run, as a clause.
+fn limit(driver: &Driver) -> Text {
+    let events = grouped(driver.events().into());
+    let of_node = driver.nodes().iter().find_map(|node| node.limit().cloned());
+    of_node.unwrap_or_else(|| {
+        say!("the event limit was reached after {events} events", "运行 {events} 个事件后达到事件数上限")
+    })
 }
 
 impl Execution {

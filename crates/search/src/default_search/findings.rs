@@ -1,104 +1,136 @@
-//! The best counterexample so far for each property.
+//! What the search knows about each property so far.
 
-use super::candidate::heals;
 use super::execution::{Execution, Setup};
 use super::planner::Scope;
 use super::request::Outage;
-use crate::fault_injection::{Found, SearchParameters, Trial};
+use crate::counterexample::{Found, Trial};
+use crate::fault_injection::SearchParameters;
 use faultline_check::{Property, PropertyKind};
 use faultline_scenario::Scenario;
+use faultline_scenario::assumptions::{Breach, breach};
 use faultline_scenario::program::NO_ERRORS;
 use faultline_scenario::window::plain;
 use faultline_sim::fault::Fault;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::Ending;
+use faultline_text::Text;
 
 /// A cycle check hashes the whole state at every instant, and counts as this many runs.
 const CYCLE_CHECK_RUNS: u64 = 4;
 
-pub(super) enum Finding {
-    None,
-    /// A liveness property that was still pending when some run ended, which neither proves nor refutes it.
-    Pending,
-    /// A liveness violation that needs a node to stay down or partitioned. The search goes on for one that does not.
-    Unhealed(Found),
-    Violated(Found),
-    /// The scenario violates it without a further fault.
-    Already(Found),
+#[derive(Default)]
+pub(super) struct Finding {
+    /// Inside the assumptions.
+    pub counterexample: Option<Found>,
+    /// The search goes on for one inside them.
+    pub beyond: Option<(Found, Breach)>,
+    /// For a liveness property: the fewest faults of a run that ended with it pending, which neither proves nor refutes it.
+    pub pending_with: Option<u8>,
+    /// For a reachability property.
+    pub is_reached: bool,
+    /// The limit of the interpreter that kept it from being evaluated.
+    pub limit: Option<Text>,
 }
 
 /// In the order of the search's properties.
 pub(super) struct Findings(pub Vec<Finding>);
 
+impl Finding {
+    /// Whether the scenario violates it without a further fault.
+    pub fn is_violated_already(&self) -> bool {
+        self.counterexample.as_ref().is_some_and(|found| found.added.is_empty() && !found.is_order_only())
+    }
+}
+
 impl Findings {
+    /// Which properties a run inside the assumptions still has to check.
     pub fn unsettled(&self) -> Vec<bool> {
-        self.0.iter().map(|finding| !matches!(finding, Finding::Violated(_) | Finding::Already(_))).collect()
+        self.0.iter().map(|finding| finding.counterexample.is_none() && !finding.is_reached).collect()
+    }
+
+    /// The same for a run beyond them.
+    pub fn unsettled_beyond(&self, setup: &Setup) -> Vec<bool> {
+        let is_open = |(property, finding): (&&Property, &Finding)| {
+            property.kind != PropertyKind::Sometimes && finding.counterexample.is_none() && finding.beyond.is_none()
+        };
+        setup.properties.iter().zip(&self.0).map(is_open).collect()
     }
 
     /// Whether the question has its answer: the headline property is violated, or, if it was already, the worst other one.
     pub fn are_enough(&self, setup: &Setup) -> bool {
-        let all = || setup.properties.iter().zip(&self.0).filter(|(_, it)| !matches!(it, Finding::Already(_)));
-        let has_data = all().any(|(property, _)| setup.is_about_data(property));
+        let all =
+            || setup.properties.iter().zip(&self.0).filter(|(property, _)| property.kind != PropertyKind::Sometimes);
         // A program that stops with an error in its own run is not worth searching.
-        let is_error =
-            |(property, finding): (&&Property, _)| property.id == NO_ERRORS && matches!(finding, &Finding::Already(_));
-        if setup.properties.iter().zip(&self.0).any(is_error) {
+        if all().any(|(property, finding)| property.id == NO_ERRORS && finding.is_violated_already()) {
             return true;
         }
-        match self.0[0] {
-            Finding::Already(_) if all().next().is_some() => all().any(|(property, finding)| {
-                matches!(finding, Finding::Violated(_)) && (setup.is_about_data(property) || !has_data)
-            }),
-            Finding::Violated(_) | Finding::Already(_) => true,
-            _ => false,
+        let others = || all().filter(|(_, finding)| !finding.is_violated_already());
+        let has_data = others().any(|(property, _)| setup.is_about_data(property));
+        if self.0[0].is_violated_already() && others().any(|(property, _)| property.id != NO_ERRORS) {
+            return others()
+                .any(|(property, it)| it.counterexample.is_some() && (setup.is_about_data(property) || !has_data));
         }
+        self.0[0].counterexample.is_some()
     }
 
     /// Confirms and shrinks what a run violates. Returns the steps that this cost beyond the run's own.
     pub fn examine(&mut self, setup: &Setup, scope: Scope, added: &[Fault], run: &Execution, is_new: bool) -> u64 {
+        let excluded = setup.breach(added);
         for (index, at) in &run.violated {
-            self.confirm(setup, scope, added, *index, *at);
+            self.confirm(setup, scope, added, *index, *at, excluded);
         }
-        let mut steps = 0;
+        if excluded.is_none() {
+            run.reached.iter().for_each(|index| self.0[*index].is_reached = true);
+            run.limits.iter().for_each(|(index, limit)| self.0[*index].limit = Some(limit.clone()));
+        }
+        let (excluded, mut steps) = (excluded.or(run.unended), 0);
         for index in run.pending.iter().copied() {
-            if matches!(self.0[index], Finding::Unhealed(_)) && !heals(added) {
+            if run.ending.is_limit() || (excluded.is_some() && self.0[index].beyond.is_some()) {
                 continue;
             }
-            if run.ending == Ending::Quiescent || (run.may_cycle && is_new) {
-                self.confirm(setup, scope, added, index, run.trace().end());
+            if run.ending == Ending::Quiescent || run.has_cycle || (run.may_cycle && is_new) {
+                self.confirm(setup, scope, added, index, run.trace().end(), excluded);
                 steps += run.steps() * CYCLE_CHECK_RUNS;
             }
-            if matches!(self.0[index], Finding::None) && heals(added) {
-                self.0[index] = Finding::Pending;
+            if excluded.is_none() {
+                let (finding, faults) = (&mut self.0[index], count(added));
+                finding.pending_with = Some(finding.pending_with.map_or(faults, |fewest| fewest.min(faults)));
             }
         }
         steps
     }
 
-    fn confirm(&mut self, setup: &Setup, scope: Scope, added: &[Fault], index: usize, at: Instant) {
-        let property = setup.properties[index];
-        let is_liveness = property.kind == PropertyKind::Eventually;
+    fn confirm(
+        &mut self,
+        setup: &Setup,
+        scope: Scope,
+        added: &[Fault],
+        index: usize,
+        at: Instant,
+        excluded: Option<Breach>,
+    ) {
         // Rounding a fault's times may move the violation a little later.
         let until = plain(Span::micros(at.as_micros() / 4 * 5 + 4)).max(setup.scenario.until);
         let scenario = Scenario { until, ..setup.scenario.clone() };
-        let ask = SearchParameters { from: scope.from, to: Some(scope.to), ..SearchParameters::of(scenario) };
-        let must_heal = is_liveness && heals(added);
+        let parameters = SearchParameters { from: scope.from, to: Some(scope.to), ..SearchParameters::of(scenario) };
         let fits = move |outage: Outage| scope.allows_permanent || outage.longest <= scope.longest;
-        let is_allowed =
-            move |faults: &[Fault]| (!must_heal || heals(faults)) && faults.iter().filter_map(Outage::of).all(fits);
-        let trial = Trial::new(&ask, setup.topology.clone()).allowing(is_allowed);
-        if let Some(found) = trial.minimised(added.to_vec(), property) {
-            self.record(index, found);
+        let assumptions = excluded.is_none().then(|| setup.assumptions.clone());
+        let is_allowed = move |faults: &[Fault]| {
+            let is_inside = |assumptions| faults.iter().all(|fault| breach(assumptions, fault).is_none());
+            faults.iter().filter_map(Outage::of).all(fits) && assumptions.as_ref().is_none_or(is_inside)
+        };
+        let trial = Trial::new(&parameters, setup.topology.clone()).allowing(is_allowed);
+        let trial = if excluded.is_none() { trial.after_recovery(setup.assumptions.stops) } else { trial };
+        let Some(found) = trial.minimised(added.to_vec(), setup.properties[index]) else { return };
+        // Shrinking may have removed the fault that the assumptions exclude.
+        match excluded.and_then(|_| setup.breach_of(&found)) {
+            Some(breach) => self.0[index].beyond = Some((found, breach)),
+            None => self.0[index].counterexample = Some(found),
         }
     }
+}
 
-    pub fn record(&mut self, index: usize, found: Found) {
-        self.0[index] = if found.added.is_empty() && !found.is_order_only() {
-            Finding::Already(found)
-        } else if found.property.kind == PropertyKind::Eventually && !heals(&found.added) {
-            Finding::Unhealed(found)
-        } else {
-            Finding::Violated(found)
-        };
-    }
+/// How many faults these are, if a fault and its recovery count as one.
+pub(super) fn count(faults: &[Fault]) -> u8 {
+    faults.iter().filter(|fault| !fault.is_recovery()).count().min(u8::MAX.into()) as u8
 }

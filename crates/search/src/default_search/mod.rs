@@ -1,8 +1,9 @@
-//! The search that needs no choices: every kind of fault that a protocol has, against all of its properties.
+//! The search that needs no choices: every kind of fault inside the assumptions, against all properties.
 //!
-//! It injects single faults at the steps of the scenario's own run, and derives shorter durations and second faults from
-//! the runs that behave in a new way. Its budget counts simulation steps, so its result does not depend on the machine.
-//! [`crate::fault_injection`] is the exhaustive search for a chosen set of faults.
+//! Timed runs come first, because they find most bugs in milliseconds. They inject single faults at the steps of the
+//! scenario's own run, and derive shorter durations and second faults from the runs that behave in a new way. The
+//! [model checker](crate::checker) then tries to turn "no violation found" into "verified". The budget counts simulation steps
+//! and transitions, so the result does not depend on the machine.
 
 mod candidate;
 mod coverage;
@@ -13,6 +14,7 @@ mod injection;
 mod planner;
 mod report;
 mod request;
+mod rows;
 mod search;
 mod sites;
 mod source;
@@ -21,5 +23,5 @@ mod tests;
 
 pub use coverage::{Coverage, KindCoverage, PropertyCoverage, PropertyResult};
 pub use report::{Counterexample, Report, Status};
-pub use request::{Outage, OutageKind, Request, STEPS_DEFAULT};
+pub use request::{Options, Outage, OutageKind, Request, STEPS_DEFAULT};
 pub use search::Search;

@@ -1,11 +1,15 @@
 //! Decides which list of faults runs next: single faults, then pairs, each derived from what earlier runs did.
 
-use super::candidate::{Candidate, is_recovery};
+use super::candidate::Candidate;
 use super::execution::{Execution, Setup};
 use super::frontier::Frontier;
 use super::injection::Target;
 use super::sites::{Site, sites};
 use super::source::Source;
+use faultline_scenario::assumptions::Breach;
+use faultline_scenario::durations::Durations;
+use faultline_sim::fault::Fault;
+use faultline_sim::name::Moment;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{NodeId, StepKind};
 use std::collections::BTreeSet;
@@ -26,15 +30,24 @@ pub(super) struct Scope {
     pub pairs: bool,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Section {
+    Singles,
+    Pairs,
+    /// Single faults and pairs that the assumptions exclude.
+    Beyond,
+}
+
 pub(super) struct Planner {
     pub scope: Scope,
     kinds: Vec<Source>,
     pub singles: Frontier,
     pub pairs: Frontier,
+    beyond: Frontier,
     /// The classes of steps in the scenario's own run.
     usual: BTreeSet<u64>,
     /// A pair is tried once for each kind and node of the first fault, and kind and site of the second.
-    paired: BTreeSet<(Source, Option<NodeId>, u64)>,
+    paired: BTreeSet<(Section, Source, Option<NodeId>, u64)>,
 }
 
 impl Planner {
@@ -46,53 +59,105 @@ impl Planner {
             scope,
             singles: Frontier::new(&kinds),
             pairs: Frontier::new(&kinds),
+            beyond: Frontier::new(&kinds),
             kinds,
             usual: sites.iter().map(|site| site.class).collect(),
             paired: BTreeSet::new(),
         };
         let target = scope.target(setup, base, &sites);
-        for kind in &planner.kinds {
-            for (candidate, _) in target.faults(*kind) {
+        for kind in planner.kinds.clone() {
+            for (candidate, _) in target.faults(kind) {
                 if scope.from.is_none_or(|from| candidate.begins > from) {
-                    planner.singles.push(candidate);
+                    planner.push(setup, candidate);
                 }
             }
         }
         planner
     }
 
-    /// Single faults come first, until `wants_pair` says that they have had their share.
-    pub fn next(&mut self, wants_pair: bool) -> Option<Candidate> {
-        let [first, second] =
-            if wants_pair { [&mut self.pairs, &mut self.singles] } else { [&mut self.singles, &mut self.pairs] };
-        first.pop().or_else(|| second.pop())
+    fn frontier(&mut self, section: Section) -> &mut Frontier {
+        match section {
+            Section::Singles => &mut self.singles,
+            Section::Pairs => &mut self.pairs,
+            Section::Beyond => &mut self.beyond,
+        }
+    }
+
+    fn push(&mut self, setup: &Setup, candidate: Candidate) {
+        if setup.is_restricted && !setup.budget.allows(&candidate.faults) {
+            return;
+        }
+        let Some(breach) = setup.breach(&candidate.faults) else {
+            return self.frontier(if candidate.is_pair { Section::Pairs } else { Section::Singles }).push(candidate);
+        };
+        if let Breach::LongPause(longest) | Breach::LongDelay(longest) = breach
+            && let Some(shorter) =
+                candidate.shortened(longest).filter(|it| candidate.is_open && setup.breach(&it.faults).is_none())
+        {
+            self.push(setup, shorter);
+        }
+        if setup.looks_beyond {
+            self.beyond.push(candidate);
+        }
+    }
+
+    pub fn has(&self, section: Section) -> bool {
+        ![&self.singles, &self.pairs, &self.beyond][section as usize].is_empty()
+    }
+
+    /// Whether every candidate inside the assumptions has been tried.
+    pub fn is_complete(&self) -> bool {
+        self.singles.is_complete() && self.pairs.is_complete()
+    }
+
+    pub fn next(&mut self, section: Section) -> Option<Candidate> {
+        self.frontier(section).pop()
     }
 
     /// Derives further candidates from a run whose behaviour is new, and says whether it is.
-    pub fn learn(&mut self, setup: &Setup, candidate: &Candidate, execution: &Execution) -> bool {
-        let frontier = if candidate.is_pair { &mut self.pairs } else { &mut self.singles };
-        if !frontier.record(candidate.kind, execution.steps(), execution.behaviour()) {
+    pub fn learn(
+        &mut self,
+        setup: &Setup,
+        section: Section,
+        candidate: &Candidate,
+        execution: &Execution,
+        durations: &Durations,
+    ) -> bool {
+        if !self.frontier(section).record(candidate.kind, execution.steps(), execution.behaviour()) {
             return false;
         }
         let trace = execution.trace();
         let sites = sites(trace, first_affected_step(setup, candidate, execution), trace.end());
         if candidate.is_open {
-            candidate.endings(&sites).into_iter().for_each(|ending| frontier.push(ending));
+            let thresholds = Some(durations).filter(|_| execution.reads_clock);
+            candidate.endings(&sites, thresholds).into_iter().for_each(|ending| self.push(setup, ending));
         }
-        if !candidate.is_pair && self.scope.pairs {
-            self.add_pairs(setup, candidate, execution, sites);
+        // Nothing notices a jump of a clock that is never read.
+        let is_unnoticed = matches!(candidate.faults[..], [Fault::ClockJump { .. }]) && !execution.reads_clock;
+        if !candidate.is_pair && self.scope.pairs && !(is_unnoticed && setup.scenario.own_source().is_some()) {
+            self.add_pairs(setup, section, candidate, execution, sites);
         }
         true
     }
 
-    fn add_pairs(&mut self, setup: &Setup, first: &Candidate, execution: &Execution, mut sites: Vec<Site>) {
+    fn add_pairs(
+        &mut self,
+        setup: &Setup,
+        section: Section,
+        first: &Candidate,
+        execution: &Execution,
+        mut sites: Vec<Site>,
+    ) {
         let node = first.faults.first().and_then(|fault| fault.node().or(fault.message().map(|message| message.to)));
-        sites.retain(|site| site.rank == 0 && self.paired.insert((first.kind, node, site.class)));
+        sites.retain(|site| site.rank == 0 && self.paired.insert((section, first.kind, node, site.class)));
         let target = self.scope.target(setup, execution, &sites);
-        for kind in self.kinds.iter().copied().filter(|kind| is_second(*kind)) {
+        for kind in self.kinds.clone().into_iter().filter(|kind| is_second(*kind)) {
             for (second, site) in target.faults(kind) {
+                if setup.scenario.own_source().is_some() && is_redundant(&second, site) {
+                    continue;
+                }
                 let penalty = if self.usual.contains(&site.class) { UNRELATED_PENALTY } else { 0 };
-                self.pairs.push(second.after(first, penalty));
+                self.push(setup, second.after(first, penalty));
             }
         }
     }
@@ -116,10 +181,20 @@ fn is_second(source: Source) -> bool {
     matches!(source.kind, Crash | Drop | Delay | Pause | Partition | Duplicate | Intervention | PowerLoss)
 }
 
+/// Whether another second fault at this site does nearly the same to a user's program, whose plan should be small enough to
+/// finish. The model checker tries these too.
+fn is_redundant(second: &Candidate, site: &Site) -> bool {
+    match &second.faults[..] {
+        [Fault::PowerLoss { .. }] => !matches!(site.moment, Moment::Writes(_)),
+        [Fault::Partition { groups, .. }] => groups.iter().all(|side| side.len() > 1),
+        _ => false,
+    }
+}
+
 /// The step after the one at which the candidate's last fault was injected.
 fn first_affected_step(setup: &Setup, candidate: &Candidate, execution: &Execution) -> usize {
     let trace = execution.trace();
-    let last = candidate.faults.iter().rposition(|fault| !is_recovery(fault)).unwrap_or(0);
+    let last = candidate.faults.iter().rposition(|fault| !fault.is_recovery()).unwrap_or(0);
     let injected = trace.steps.iter().position(|step| match step.kind {
         StepKind::Strike(index) => usize::from(index) == setup.scenario.faults.len() + last,
         StepKind::Send(index) => Some(trace.message(index).name) == candidate.faults[last].message(),

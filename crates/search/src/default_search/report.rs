@@ -1,9 +1,12 @@
 //! The result of the default search, as every front end shows it.
 
-use super::coverage::{Coverage, PropertyCoverage, PropertyResult};
-use super::findings::Finding;
+use super::coverage::Coverage;
 use super::search::Search;
+use crate::Search as _;
+use crate::checker::{Checker, End};
 use crate::fault_injection::{Break, Found};
+use crate::verdicts::{Row, Verdict, Verdicts};
+use faultline_check::{Property, PropertyKind};
 use faultline_scenario::words::{Words, instant};
 use faultline_sim::sorted::sort_by_key;
 use faultline_text::{Text, say};
@@ -42,17 +45,20 @@ pub struct Report {
     pub already: Vec<Counterexample>,
     /// A violation of the headline property, or else one that loses, duplicates or corrupts data.
     pub answer: Option<Counterexample>,
-    /// The other violations, the worst first.
+    /// The other violations inside the assumptions, the worst first.
     pub others: Vec<Counterexample>,
     /// A warning that one of the scenario's own faults never triggered, so the search did not test what it describes.
     pub untriggered: Option<Text>,
     pub coverage: Coverage,
+    pub verdicts: Verdicts,
+    /// Whether the timed runs or the model checker ran out of budget before the headline property was violated.
+    pub can_go_further: bool,
 }
 
 impl Report {
     /// Whether any property is violated, with or without a further fault.
     pub fn has_violation(&self) -> bool {
-        self.counterexamples().next().is_some()
+        self.verdicts.has_violation()
     }
 
     /// The answer, if it violates the headline property.
@@ -63,8 +69,7 @@ impl Report {
 
     /// Whether every planned run was tried and decided every property, with all of the scenario's faults triggered.
     pub fn is_complete(&self) -> bool {
-        let is_decided = |property: &PropertyCoverage| property.result != PropertyResult::Undecided;
-        self.status == Status::Complete && self.untriggered.is_none() && self.coverage.properties.iter().all(is_decided)
+        self.status == Status::Complete && self.verdicts.is_complete()
     }
 
     pub fn counterexamples(&self) -> impl Iterator<Item = &Counterexample> {
@@ -83,73 +88,116 @@ impl Search {
     pub fn report(&self) -> Report {
         let (mut already, mut found) = (Vec::new(), Vec::new());
         for (index, finding) in self.findings.0.iter().enumerate() {
-            match finding {
-                Finding::None | Finding::Pending => {}
-                Finding::Already(it) => already.push(self.counterexample(it, false)),
-                Finding::Violated(it) => found.push((self.severity(index, it, false), self.counterexample(it, false))),
-                Finding::Unhealed(it) => found.push((self.severity(index, it, true), self.counterexample(it, true))),
+            match &finding.counterexample {
+                Some(it) if finding.is_violated_already() => already.push(self.counterexample(it)),
+                Some(it) => found.push((self.severity(index, it), self.counterexample(it))),
+                None => {}
             }
         }
+        let verdicts = self.verdicts();
         sort_by_key(&mut found, |(severity, _)| *severity);
         let is_answer = |(severity, _): &(Severity, _)| *severity <= Severity::Data || self.status == Status::Found;
         let answer = found.first().is_some_and(is_answer).then(|| found.remove(0).1);
         let others: Vec<_> = found.into_iter().map(|(_, counterexample)| counterexample).collect();
-        let (before, line) = (already_line(&already), self.line(answer.as_ref(), others.len()));
+        let (before, line) = (already_line(&already), self.line(&verdicts, answer.as_ref(), others.len()));
         let untriggered = self.untriggered.clone();
         // A counterexample is valid whatever the scenario's own faults did. A negative result is not.
         let caveat = untriggered.as_ref().filter(|_| answer.is_none());
         let caveat = caveat.map_or(Text::NONE, |warning| say!("{warning} ", "{}", warning.zh));
         let summary = say!("{before}{caveat}{line}", "{}{}{}", before.zh, caveat.zh, line.zh);
         let summary = Text { en: summary.en.trim_end().to_owned().into(), ..summary };
+        let lacks_states = self.statistics().is_some_and(|checker| checker.end == Some(End::Transitions));
+        let can_prove = self.checker.as_ref().is_some_and(Checker::can_prove);
+        let can_go_further =
+            self.status == Status::Incomplete || (self.status == Status::Complete && lacks_states && can_prove);
         let (status, runs, steps) = (self.status, self.runs, self.steps());
-        Report { status, runs, steps, summary, already, answer, others, untriggered, coverage: self.coverage() }
-    }
-
-    fn counterexample(&self, found: &Found, is_unhealed: bool) -> Counterexample {
-        let words = Words::new(found.scenario.protocol, &self.setup.topology);
-        let broken = &found.property.says.broken;
-        let violation = match is_unhealed {
-            true => say!("{broken}, if the fault is permanent", "{}（故障一直不恢复时）", broken.zh),
-            false => broken.clone(),
-        };
-        let faults = found.added.iter().map(|fault| words.fault(fault)).collect();
-        Counterexample { violation, faults, run: Break::of(found) }
-    }
-
-    fn severity(&self, index: usize, found: &Found, is_unhealed: bool) -> Severity {
-        match (index, is_unhealed, self.setup.is_about_data(found.property)) {
-            (0, ..) => Severity::Headline,
-            (_, true, _) => Severity::Unhealed,
-            (_, false, true) => Severity::Data,
-            (_, false, false) => Severity::Service,
+        Report {
+            status,
+            runs,
+            steps,
+            summary,
+            already,
+            answer,
+            others,
+            untriggered,
+            coverage: self.coverage(&verdicts),
+            verdicts,
+            can_go_further,
         }
     }
 
-    fn line(&self, answer: Option<&Counterexample>, others: usize) -> Text {
+    fn counterexample(&self, found: &Found) -> Counterexample {
+        let words = Words::new(found.scenario.protocol, &self.setup.topology);
+        let faults = found.added.iter().map(|fault| words.fault(fault)).collect();
+        Counterexample { violation: found.property.says.broken.clone(), faults, run: Break::of(found) }
+    }
+
+    fn severity(&self, index: usize, found: &Found) -> Severity {
+        match (index, self.setup.is_about_data(found.property)) {
+            (0, _) => Severity::Headline,
+            (_, true) => Severity::Data,
+            (_, false) => Severity::Service,
+        }
+    }
+
+    /// The line for a search without a counterexample whose answer is something other than "no violation found".
+    fn line_without_counterexample(&self, verdicts: &Verdicts) -> Option<Text> {
+        let first =
+            |verdict| verdicts.rows.iter().find(|row| row.verdict == verdict).map(|row| (&row.title, &row.detail));
+        if let Some((title, _)) = first(Verdict::Violated) {
+            return Some(say!("No run reaches “{title}”.", "没有任何运行能达到“{title:#}”。"));
+        }
+        let not_checked = first(Verdict::NotChecked).filter(|_| self.untriggered.is_none());
+        if let Some((title, detail)) = not_checked
+            .filter(|(title, _)| **title == verdicts.rows[0].title || self.setup.scenario.own_source().is_some())
+        {
+            return Some(say!("Incomplete: “{title}” was {detail}.", "搜索未完成：“{title:#}”{detail:#}。"));
+        }
+        let is_verified = |(row, property): (&Row, &&Property)| {
+            row.verdict == Verdict::Verified || property.kind == PropertyKind::Sometimes
+        };
+        verdicts.rows.iter().zip(&self.setup.properties).all(is_verified).then_some(Text::new(
+            "Verified: no run inside the assumptions violates a property.",
+            "已验证：在假设范围内，没有任何运行违反性质。",
+        ))
+    }
+
+    fn line(&self, verdicts: &Verdicts, answer: Option<&Counterexample>, others: usize) -> Text {
         let (runs, runs_zh) = (counted(self.runs, "run"), grouped(self.runs));
-        let headline = &self.setup.properties[0].title;
+        let (headline, finding) = (&self.setup.properties[0].title, &self.findings.0[0]);
         let violation = answer.map(|answer| &answer.violation);
-        let what = match (self.status, &self.findings.0[0], violation) {
-            (Status::Searching, ..) => return say!("Searching: {runs} so far.", "正在搜索：已运行 {runs_zh} 次。"),
-            (_, Finding::Violated(_) | Finding::Unhealed(_), Some(violation)) => {
+        if self.status == Status::Searching {
+            return match self
+                .statistics()
+                .filter(|checker| checker.end.is_none())
+                .map(|checker| grouped(checker.states))
+            {
+                Some(states) => {
+                    say!("Model checking: {states} states so far.", "正在进行模型检查：已搜索 {states} 个状态。")
+                }
+                None => say!("Searching: {runs} so far.", "正在搜索：已运行 {runs_zh} 次。"),
+            };
+        }
+        if self.findings.0.iter().all(|finding| finding.counterexample.is_none())
+            && let Some(line) = self.line_without_counterexample(verdicts)
+        {
+            return line;
+        }
+        let is_already = finding.is_violated_already();
+        let what = match violation {
+            Some(violation) if finding.counterexample.is_some() && !is_already => {
                 return say!("Counterexample found. {violation}.", "找到反例：{}。", violation.zh);
             }
-            (Status::Found, _, _) | (_, Finding::Already(_), Some(_)) => None,
-            (_, Finding::Already(_), None) => {
-                (others == 0).then(|| Text::new("further violation", "其他违反性质的情况"))
-            }
+            _ if self.status == Status::Found || (is_already && (violation.is_some() || others > 0)) => None,
+            _ if is_already => Some(Text::new("further violation", "其他违反性质的情况")),
             _ => Some(say!("violation of “{headline}”", "违反“{}”的情况", headline.zh)),
         };
-        let after = self
-            .planner
-            .scope
-            .from
-            .map(instant)
-            .map_or(Text::NONE, |from| say!(" with faults after {from}", "只在 {from} 之后注入故障，"));
+        let from = self.planner.scope.from.map(instant);
+        let after = from.map_or(Text::NONE, |from| say!(" with faults after {from}", "只在 {from} 之后注入故障，"));
         let negative = what.map_or(Text::NONE, |what| match self.status {
-            Status::Complete if matches!(self.findings.0[0], Finding::Pending) => say!(
-                "Incomplete: no {what} in {runs}{after}, but the property was still pending at the end of some runs. ",
-                "搜索未完成：{}运行 {runs_zh} 次，没有发现{}，但部分运行结束时该性质仍未达成。",
+            Status::Complete if !is_already && !verdicts.rows[0].is_complete => say!(
+                "Incomplete: no {what} in {runs}{after}. ",
+                "搜索未完成：{}运行 {runs_zh} 次，没有发现{}。",
                 after.zh,
                 what.zh
             ),
@@ -181,7 +229,6 @@ enum Severity {
     Headline,
     Data,
     Service,
-    Unhealed,
 }
 
 fn already_line(already: &[Counterexample]) -> Text {

@@ -1,6 +1,9 @@
 //! What the page, a chapter and the command line ask of the default search.
 
+use crate::budget::Budget;
+use crate::checker::Limits;
 use crate::fault_injection::breakable;
+use crate::random_walk::mistakes;
 use faultline_check::{Property, PropertyKind};
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
@@ -14,6 +17,9 @@ use serde::{Deserialize, Serialize};
 
 /// The default budget, in simulation steps.
 pub const STEPS_DEFAULT: u64 = 2_000_000;
+/// *Search longer* multiplies the budget by this.
+const LONGER_FACTOR: u64 = 8;
+const MEMORY_BYTES_DEFAULT: u64 = 512 * 1024 * 1024;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Request {
@@ -43,6 +49,8 @@ pub enum OutageKind {
     Pause,
     Delay,
     Partition,
+    /// Every kind of fault is injected, and none lasts longer.
+    Any,
 }
 
 impl Outage {
@@ -58,15 +66,41 @@ impl Outage {
         };
         Some(Outage { kind, longest })
     }
+
+    pub(crate) fn ends(self) -> bool {
+        self.longest.as_micros() < TIME_MAX_MICROS
+    }
 }
 
 impl OutageKind {
-    pub(super) fn fault_kind(self) -> FaultKind {
+    pub(super) fn fault_kind(self) -> Option<FaultKind> {
         match self {
-            OutageKind::Pause => FaultKind::Pause,
-            OutageKind::Delay => FaultKind::Delay,
-            OutageKind::Partition => FaultKind::Partition,
+            OutageKind::Pause => Some(FaultKind::Pause),
+            OutageKind::Delay => Some(FaultKind::Delay),
+            OutageKind::Partition => Some(FaultKind::Partition),
+            OutageKind::Any => None,
         }
+    }
+}
+
+/// How the command line and sweeps adjust the default search.
+#[derive(Clone)]
+pub struct Options {
+    /// The only faults to inject. Crashed nodes still restart.
+    pub faults: Option<Budget>,
+    /// Whether faults beyond the assumptions are injected too.
+    pub looks_beyond: bool,
+    /// Whether reachability properties are checked even if the request names others.
+    pub checks_reachability: bool,
+    pub checker: Limits,
+}
+
+impl Options {
+    /// The model checker gets one transition for every five steps of the timed runs.
+    pub fn of(request: &Request) -> Options {
+        let transitions_max = request.steps_max / 5;
+        let checker = Limits { transitions_max, states_max: u32::MAX.into(), memory_bytes_max: MEMORY_BYTES_DEFAULT };
+        Options { faults: None, looks_beyond: request.only.is_none(), checks_reachability: false, checker }
     }
 }
 
@@ -83,16 +117,23 @@ impl Request {
         }
     }
 
-    /// The properties to check, the headline first. There is at least one.
+    /// The same with a larger budget.
+    #[must_use]
+    pub fn longer(self) -> Request {
+        Request { steps_max: self.steps_max.saturating_mul(LONGER_FACTOR), ..self }
+    }
+
+    /// The safety and liveness properties to check, the headline first. There is at least one.
     pub(crate) fn checked(&self, scenario: &Scenario, catalogue: Catalogue) -> Read<Vec<&'static Property>> {
         if !self.properties.is_empty() {
             return self.properties.iter().map(|id| breakable(scenario, id)).collect();
         }
         let mut properties: Vec<_> = scenario.properties().filter(|it| it.kind != PropertyKind::Sometimes).collect();
-        // A bare protocol is about what most of its scenarios are about.
+        // A bare protocol is about what its deliberate mistake breaks, or else what most of its scenarios are about.
         let entries = || catalogue.entries_in(scenario.protocol);
         let weight = |property: &Property| match &scenario.about {
             Some(about) if about.property == property.id => usize::MAX,
+            _ if mistakes(scenario).any(|(_, mistake)| mistake.breaks == Some(property.id)) => usize::MAX - 1,
             _ => entries().filter(|listed| listed.entry.about == property.id).count(),
         };
         let headline = (0..properties.len()).rev().max_by_key(|index| weight(properties[*index])).ok_or_else(|| {

@@ -1,19 +1,22 @@
-//! The search loop.
+//! The search loop: timed runs first, then the model checker, then the remaining timed runs.
 
 use super::execution::{Execution, Setup};
-use super::findings::{Finding, Findings};
-use super::planner::{Planner, Scope};
+use super::findings::{Finding, Findings, count};
+use super::planner::{Planner, Scope, Section};
 use super::report::Status;
-use super::request::Request;
+use super::request::{Options, OutageKind, Request};
 use super::source::Source;
+use crate::checker::{Checker, End, Statistics};
 use crate::fault_injection::{SearchStatus, timed};
 use crate::random_walk;
+use faultline_check::PropertyKind;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::durations::Durations;
 use faultline_scenario::parsing::Read;
 use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::{untriggered, warning};
-use faultline_scenario::window::{long_enough, outlasting};
+use faultline_scenario::window::long_enough;
 use faultline_sim::driver::Limits;
 use faultline_sim::fault::{FAULTS_MAX, Fault};
 use faultline_sim::time::{Instant, Span, TIME_MAX_MICROS};
@@ -23,9 +26,15 @@ use faultline_text::Text;
 const RUN_OVERHEAD_STEPS: u64 = 40;
 /// A step of a random walk costs about as much as this many steps of a timed run.
 const WALK_STEP_COST: u64 = 5;
+/// The same for a transition of the model checker.
+const TRANSITION_COST: u64 = 8;
 /// A run with faults may have this many times the events of the scenario's own run, and some more.
 const EVENTS_FACTOR: u32 = 4;
 const EVENTS_EXTRA: u32 = 1_500;
+/// A user's program may poll throughout a long fault, although its own run is short.
+const EVENTS_EXTRA_OWN: u32 = 30_000;
+/// How often the plan starts again with longer faults. An exponential backoff would otherwise prolong it forever.
+const REPLANS_MAX: u8 = 2;
 
 /// A search in progress. [`Search::go_on`] advances it in slices, so that its caller can report and cancel.
 pub struct Search {
@@ -36,15 +45,30 @@ pub struct Search {
     pub(super) runs: u64,
     pub(super) walks: u64,
     /// The faults of the latest run.
-    pub(super) latest: Vec<Fault>,
+    latest: Vec<Fault>,
     /// A warning about the first of the scenario's own faults that never triggered.
     pub(super) untriggered: Option<Text>,
+    /// The runs inside the assumptions that a limit has cut short.
+    pub(super) truncated: Option<Truncated>,
+    /// Once it has begun.
+    pub(super) checker: Option<Checker>,
+    /// Whether the model checker applies and has not begun.
+    awaits_checker: bool,
     /// Random walks that are still to be taken.
     walker: Option<random_walk::Search>,
+    base: Execution,
+    durations: Durations,
+    replans: u8,
     spent: Spent,
-    steps_max: u64,
-    /// How long a run goes on after its last fault has ended.
-    aftermath: Span,
+    request: Request,
+    options: Options,
+}
+
+pub(super) struct Truncated {
+    pub runs: u64,
+    /// The fewest faults among them, and that run's limit.
+    pub faults: u8,
+    pub limit: Text,
 }
 
 #[derive(Default)]
@@ -52,42 +76,54 @@ struct Spent {
     singles: u64,
     pairs: u64,
     walks: u64,
+    beyond: u64,
 }
 
 impl Search {
     pub fn new(request: &Request, catalogue: Catalogue) -> Read<Search> {
-        let scenario = timed(&request.link, catalogue)?.scenario;
-        let properties = request.checked(&scenario, catalogue)?;
-        let scenario = long_enough(scenario);
-        let (aftermath, to) = (outlasting(&scenario), Instant::START + scenario.until);
-        let longest = request.only.map_or(aftermath, |outage| outage.longest);
-        let scope =
-            Scope { from: request.from, to, longest, allows_permanent: request.only.is_none(), pairs: request.pairs };
-        let kinds =
-            request.only.map_or_else(|| Source::all(scenario.protocol), |only| vec![only.kind.fault_kind().into()]);
-        let walker = random_walk::suited(&scenario, &properties, request.from)
-            .filter(|_| request.only.is_none() && request.pairs);
+        Search::with(request, Options::of(request), catalogue)
+    }
 
-        let topology = scenario.protocol.topology(&scenario.values);
-        let mut findings = Findings(properties.iter().map(|_| Finding::None).collect());
-        let mut setup = Setup { scenario, topology, properties, limits: Limits::default() };
+    pub fn with(request: &Request, options: Options, catalogue: Catalogue) -> Read<Search> {
+        let scenario = timed(&request.link, catalogue)?.scenario;
+        let mut properties = request.checked(&scenario, catalogue)?;
+        let checks_reachability = request.properties.is_empty() || options.checks_reachability;
+        properties.extend(scenario.properties().filter(|it| checks_reachability && it.kind == PropertyKind::Sometimes));
+        let scenario = long_enough(scenario);
+        let is_unrestricted = request.only.is_none() && request.pairs && options.faults.is_none();
+        let walker = random_walk::suited(&scenario, &properties, request.from).filter(|_| is_unrestricted);
+        let is_initial = scenario.faults.is_empty() && request.from.is_none_or(|from| from == Instant::START);
+        let is_checkable =
+            scenario.protocol.source().is_some() || !scenario.protocol.depends_on_clocks(&scenario.values);
+
+        let mut findings = Findings(properties.iter().map(|_| Finding::default()).collect());
+        let mut setup = Setup::new(scenario, properties, request, &options);
+        let (durations, to) = (Durations::of(&setup.scenario), Instant::START + setup.scenario.until);
         let base = setup.execute(&[], to, &findings.unsettled());
-        let events = base.trace().events.len() as u32;
-        setup.limits.events_max = setup.limits.events_max.min(events * EVENTS_FACTOR + EVENTS_EXTRA);
-        let singles = base.steps() + findings.examine(&setup, scope, &[], &base, true);
+        let extra = if setup.scenario.own_source().is_some() { EVENTS_EXTRA_OWN } else { EVENTS_EXTRA };
+        setup.limits.events_max =
+            Limits::default().events_max.min(base.trace().events.len() as u32 * EVENTS_FACTOR + extra);
+        let planner = plan(&setup, &base, request, &durations);
+        let singles = base.steps() + findings.examine(&setup, planner.scope, &[], &base, true);
         let mut search = Search {
-            planner: Planner::new(&setup, &base, kinds, scope),
             untriggered: first_untriggered(&setup.scenario, &base),
+            truncated: base.limit.clone().map(|limit| Truncated { runs: 1, faults: 0, limit }),
+            awaits_checker: is_initial && is_checkable && base.limit.is_none() && options.checker.transitions_max > 0,
+            planner,
             setup,
             findings,
             status: Status::Searching,
             runs: 1,
             walks: 0,
             latest: Vec::new(),
+            checker: None,
             walker,
+            base,
+            durations,
+            replans: 0,
             spent: Spent { singles, ..Spent::default() },
-            steps_max: request.steps_max,
-            aftermath,
+            request: request.clone(),
+            options,
         };
         search.update_status();
         Ok(search)
@@ -107,78 +143,211 @@ impl Search {
         &self.latest
     }
 
-    /// How much of the budget is used.
+    /// How much of the timed search's budget is used.
     pub fn steps(&self) -> u64 {
-        self.spent.singles + self.spent.pairs + self.spent.walks
+        self.spent.singles + self.spent.pairs + self.spent.walks + self.spent.beyond
+    }
+
+    /// How far the model checker has got, if it has begun.
+    pub fn statistics(&self) -> Option<Statistics> {
+        self.checker.as_ref().map(Checker::statistics)
     }
 
     /// Goes on for about this many steps, and at least one run. Says whether the search is over.
     pub fn go_on(&mut self, steps: u32) -> bool {
-        let pause = self.steps() + u64::from(steps);
-        while self.status == Status::Searching && self.steps() < pause {
+        let work =
+            |search: &Search| search.steps() + search.statistics().map_or(0, |it| it.transitions * TRANSITION_COST);
+        let pause = work(self) + u64::from(steps);
+        while self.status == Status::Searching && work(self) < pause {
             self.step();
             self.update_status();
         }
         self.status != Status::Searching
     }
 
-    /// Single faults have the first quarter of the budget to themselves. The rest is shared evenly.
-    fn step(&mut self) {
-        let Spent { singles, pairs, walks } = self.spent;
-        let singles = singles.saturating_sub(self.steps_max / 4);
-        let is_planned = !(self.planner.singles.is_empty() && self.planner.pairs.is_empty());
-        if self.walker.is_some() && (walks < singles.max(pairs) || !is_planned) {
-            self.walk();
-        } else {
-            self.try_next(pairs < singles);
+    /// Ends the search as if its budget had run out.
+    pub fn stop(&mut self) {
+        if self.status == Status::Searching {
+            self.checker.iter_mut().filter(|checker| !checker.is_done()).for_each(|checker| checker.stop(End::Stopped));
+            self.status = if self.is_finished() { Status::Complete } else { Status::Incomplete };
         }
     }
 
-    fn try_next(&mut self, wants_pair: bool) {
-        let Some(candidate) = self.planner.next(wants_pair) else { return };
+    /// Single faults have the first quarter of the budget to themselves. The model checker follows, and then singles, pairs
+    /// and walks share the rest evenly. Faults beyond the assumptions get an eighth throughout.
+    fn step(&mut self) {
+        let (Spent { singles, pairs, walks, beyond }, quarter) = (&self.spent, self.request.steps_max / 4);
+        if self.checker.as_ref().is_some_and(|checker| !checker.is_done()) {
+            return self.check();
+        }
+        let has_inside = self.has_inside_work();
+        if self.awaits_checker && (self.steps() >= quarter || !has_inside) {
+            self.awaits_checker = false;
+            let Setup { scenario, properties, assumptions, .. } = &self.setup;
+            let faults = (assumptions.clone(), self.setup.budget.clone());
+            self.checker =
+                Some(Checker::new(scenario, properties, self.findings.unsettled(), faults, self.options.checker));
+            return;
+        }
+        let singles = singles.saturating_sub(quarter);
+        let is_planned = self.planner.has(Section::Singles) || self.wants_pairs();
+        if self.has_beyond_work() && (!has_inside || beyond * 8 < self.steps()) {
+            self.try_next(Section::Beyond);
+        } else if self.walker.is_some() && (*walks < singles.max(*pairs) || !is_planned) {
+            self.walk();
+        } else if self.wants_pairs() && (*pairs < singles || !self.planner.has(Section::Singles)) {
+            self.try_next(Section::Pairs);
+        } else {
+            self.try_next(Section::Singles);
+        }
+    }
+
+    fn wants_pairs(&self) -> bool {
+        self.planner.has(Section::Pairs) && !self.is_verified()
+    }
+
+    fn has_inside_work(&self) -> bool {
+        self.planner.has(Section::Singles) || self.wants_pairs() || self.walker.is_some()
+    }
+
+    fn has_beyond_work(&self) -> bool {
+        self.planner.has(Section::Beyond)
+            && self.spent.beyond < self.request.steps_max / 4
+            && self.findings.unsettled_beyond(&self.setup).contains(&true)
+    }
+
+    fn try_next(&mut self, section: Section) {
+        let Some(candidate) = self.planner.next(section) else { return };
         let (setup, scope) = (&self.setup, self.planner.scope);
         // A link could not hold the counterexample.
         if setup.scenario.faults.len() + candidate.faults.len() > FAULTS_MAX {
             self.status = Status::Incomplete;
             return;
         }
-        let until = scope.to.max(candidate.ends + self.aftermath).min(Instant::from_micros(TIME_MAX_MICROS));
-        let run = setup.execute(&candidate.faults, until, &self.findings.unsettled());
-        let is_new = self.planner.learn(setup, &candidate, &run);
+        // After a restart, a user's program may do all its work again.
+        let activity = if setup.scenario.own_source().is_some() {
+            self.base.trace().end().since(Instant::START)
+        } else {
+            Span::ZERO
+        };
+        let aftermath = self.durations.outlasting() + activity;
+        let until = scope.to.max(candidate.last_effect() + aftermath).min(Instant::from_micros(TIME_MAX_MICROS));
+        let unsettled =
+            if section == Section::Beyond { self.findings.unsettled_beyond(setup) } else { self.findings.unsettled() };
+        let run = setup.execute(&candidate.faults, until, &unsettled);
+        let is_new = self.planner.learn(setup, section, &candidate, &run, &self.durations);
         let steps =
             RUN_OVERHEAD_STEPS + run.steps() + self.findings.examine(setup, scope, &candidate.faults, &run, is_new);
-        *if candidate.is_pair { &mut self.spent.pairs } else { &mut self.spent.singles } += steps;
+        *match section {
+            Section::Singles => &mut self.spent.singles,
+            Section::Pairs => &mut self.spent.pairs,
+            Section::Beyond => &mut self.spent.beyond,
+        } += steps;
         self.runs += 1;
+        if section != Section::Beyond {
+            self.note_limit(&run, &candidate.faults);
+            self.learn_durations(&run.durations);
+        }
         self.latest = candidate.faults;
+    }
+
+    fn note_limit(&mut self, run: &Execution, faults: &[Fault]) {
+        // A node that never restarts can be retried forever. The runs in which it does restart are tried as well.
+        let Some(limit) = run.limit.clone().filter(|_| run.unended.is_none()) else { return };
+        let (runs, faults) = (self.truncated.as_ref().map_or(0, |it| it.runs) + 1, count(faults));
+        let fewest = self.truncated.take().filter(|it| it.faults <= faults);
+        self.truncated = Some(Truncated { runs, ..fewest.unwrap_or(Truncated { runs, faults, limit }) });
+    }
+
+    /// Code that only a fault reaches can wait for longer than anything seen so far.
+    fn learn_durations(&mut self, evaluated: &Durations) {
+        let is_longer = evaluated.longest() > self.durations.longest();
+        if !is_longer || self.replans < REPLANS_MAX {
+            evaluated.iter().for_each(|duration| self.durations.insert(duration));
+        }
+        if is_longer && self.replans < REPLANS_MAX && self.durations.outlasting() > self.planner.scope.longest {
+            self.replans += 1;
+            self.planner = plan(&self.setup, &self.base, &self.request, &self.durations);
+        }
     }
 
     fn walk(&mut self) {
         let Some(walker) = &mut self.walker else { return };
-        let standing = walker.go_on(1);
+        let status = walker.go_on(1);
         (self.walks, self.spent.walks) = (walker.walks(), walker.steps() * WALK_STEP_COST);
-        let unsettled = self.findings.unsettled();
         for found in walker.found() {
             let index = self.setup.properties.iter().position(|property| property.id == found.property.id);
-            if let Some(index) = index.filter(|index| unsettled[*index]) {
-                self.findings.record(index, found.clone());
+            if let Some(index) = index {
+                self.findings.0[index].counterexample.get_or_insert_with(|| found.clone());
             }
         }
-        if standing != SearchStatus::Searching {
+        if status != SearchStatus::Searching {
             self.walker = None;
         }
     }
 
-    fn update_status(&mut self) {
-        let Planner { singles, pairs, .. } = &self.planner;
-        if self.findings.are_enough(&self.setup) {
-            self.status = Status::Found;
-        } else if singles.is_empty() && pairs.is_empty() && self.walker.is_none() {
-            self.status =
-                if singles.is_complete() && pairs.is_complete() { Status::Complete } else { Status::Incomplete };
-        } else if self.steps() >= self.steps_max {
-            self.status = Status::Incomplete;
+    fn check(&mut self) {
+        let Some(checker) = &mut self.checker else { return };
+        checker.step();
+        for (finding, conclusion) in self.findings.0.iter_mut().zip(checker.results()) {
+            finding.is_reached |= conclusion.is_reached;
+            if finding.counterexample.is_none() {
+                finding.counterexample.clone_from(&conclusion.counterexample);
+            }
         }
     }
+
+    /// The most faults with which the model checker has verified a property, and the number of states.
+    pub(super) fn proof(&self, index: usize) -> Option<(u8, u64)> {
+        self.checker.as_ref()?.results()[index].proof
+    }
+
+    /// Whether every property is settled, or verified for all faults inside the assumptions.
+    pub(super) fn is_verified(&self) -> bool {
+        let is_proved = |index| self.proof(index).is_some_and(|(faults, _)| faults == self.setup.budget.in_all());
+        self.checker.is_some()
+            && (0..).zip(self.findings.unsettled()).all(|(index, is_open)| !is_open || is_proved(index))
+    }
+
+    /// Whether all that was planned inside the assumptions is done.
+    pub(super) fn is_finished(&self) -> bool {
+        let is_covered = self.planner.is_complete() && self.walker.is_none() && self.setup.budget.in_all() <= 2;
+        is_covered || self.is_verified()
+    }
+
+    /// The timed runs of a user's program also get what the model checker has left, up to as much again.
+    fn steps_max(&self) -> u64 {
+        let left = |checker: Statistics| {
+            self.options.checker.transitions_max.saturating_sub(checker.transitions).saturating_mul(TRANSITION_COST)
+        };
+        let left = self.statistics().filter(|_| self.setup.scenario.own_source().is_some()).map_or(0, left);
+        self.request.steps_max.saturating_add(left.min(self.request.steps_max))
+    }
+
+    fn update_status(&mut self) {
+        let is_checking = self.awaits_checker || self.checker.as_ref().is_some_and(|checker| !checker.is_done());
+        let is_spent = self.steps() >= self.steps_max() || !(self.has_inside_work() || self.has_beyond_work());
+        if self.findings.are_enough(&self.setup) {
+            self.status = Status::Found;
+        } else if is_spent && !is_checking {
+            self.stop();
+        }
+    }
+}
+
+fn plan(setup: &Setup, base: &Execution, request: &Request, durations: &Durations) -> Planner {
+    let only = request.only.filter(|only| only.kind != OutageKind::Any);
+    let scope = Scope {
+        from: request.from,
+        to: Instant::START + setup.scenario.until,
+        longest: request.only.map_or(durations.outlasting(), |outage| outage.longest),
+        allows_permanent: request.only.is_none(),
+        pairs: request.pairs,
+    };
+    let sources = only
+        .and_then(|only| only.kind.fault_kind())
+        .map_or_else(|| Source::all(setup.scenario.protocol), |kind| vec![kind.into()]);
+    Planner::new(setup, base, sources, scope)
 }
 
 fn first_untriggered(scenario: &Scenario, base: &Execution) -> Option<Text> {

@@ -1,9 +1,9 @@
 //! A node of the search tree: a run that forks at each injection point.
 
-use super::budget::Remaining;
-use super::cycles::{self, CycleDetector};
 use super::places::{Places, Subjects, TICK};
-use super::watch::{Mark, Record, Tape, Watch};
+use crate::budget::Remaining;
+use crate::cycles::{self, CycleDetector};
+use crate::watch::{Mark, Record, Tape, Watch};
 use faultline_sim::driver::{Act, Driver, Next};
 use faultline_sim::fault::{Fault, Place};
 use faultline_sim::fault_kind::FaultKind;

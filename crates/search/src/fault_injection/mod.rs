@@ -7,31 +7,26 @@
 //! A counterexample is shrunk and replayed as an ordinary scenario, so it has an ordinary link.
 
 mod branch;
-mod budget;
-mod cycles;
-mod found;
 mod places;
 mod reach;
 mod request;
+mod rows;
 mod search;
 mod sharing;
 mod summary;
 #[cfg(test)]
 mod tests;
 mod visited;
-mod watch;
 mod words;
 
-pub use budget::{Allowance, Budget, FAULTS_IN_ALL_MAX, IN_ALL_DEFAULT};
-pub use found::Found;
-pub(crate) use found::Trial;
+pub use crate::budget::{Allowance, Budget, FAULTS_IN_ALL_MAX, IN_ALL_DEFAULT};
+pub use crate::counterexample::Found;
 pub(crate) use places::{Subjects, interventions};
 pub use reach::{Reach, Reached};
 pub use request::{Account, BY_ORDER, Break, SearchRequest};
 pub(crate) use request::{breakable, timed};
 pub use search::Search;
 pub use summary::{in_words, kinds_of, memory};
-pub(crate) use watch::{Record, Tape, Watch};
 
 use crate::share::Share;
 use faultline_check::{Property, PropertyKind};

@@ -1,6 +1,6 @@
 //! Injection points: between a node's steps, and between the instants at which anything happens.
 
-use super::budget::{Budget, Remaining};
+use crate::budget::{Budget, Remaining};
 use faultline_protocol::Protocol;
 use faultline_protocol::protocol::{Argument, ArgumentKind};
 use faultline_sim::cuts::{self, Sides};

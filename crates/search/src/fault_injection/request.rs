@@ -1,6 +1,7 @@
 //! The serialisable request and report that the page and the worker exchange.
 
 use super::{Bounds, Budget, Found, Progress, Search, SearchParameters, SearchStatus, StopCondition};
+use crate::Verdicts;
 use faultline_check::{Property, PropertyKind};
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
@@ -124,6 +125,7 @@ pub struct Account {
     pub found_at: Vec<(u8, u64)>,
     /// The lines of a program that no run reached, once the search has ended without a counterexample.
     pub unreached: Vec<(u16, String)>,
+    pub table: Verdicts,
 }
 
 /// A counterexample.
@@ -171,6 +173,7 @@ impl Account {
             memory_bytes,
             trying: trying.iter().map(|fault| notation.write(fault)).collect(),
             sentence: progress.sentence(ask, breaks.len()),
+            table: progress.verdicts(ask, &breaks),
             breaks,
             at: (1 + depth, place),
             found_at: Vec::new(),

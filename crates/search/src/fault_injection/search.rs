@@ -1,12 +1,12 @@
 //! The search loop: depth-first, with iterative deepening on the number of faults.
 
 use super::branch::{Advance, Branch};
-use super::found::{Found, Trial};
 use super::places::Places;
 use super::sharing;
 use super::visited::{StateKey, Visited};
-use super::watch::{Mark, Record, Watch};
 use super::{Progress, SearchParameters, SearchStatus, StopCondition};
+use crate::counterexample::{Found, Trial};
+use crate::watch::{Mark, Record, Watch};
 use faultline_sim::driver::{Driver, Limits};
 use faultline_sim::fault::{FAULTS_MAX, Fault};
 use faultline_sim::trace::Ending;
@@ -222,7 +222,7 @@ impl Search {
     }
 
     fn on_run_end(&mut self, ending: Ending) {
-        let pending = self.branches.last().map_or_else(Vec::new, |branch| branch.watch.pending_since(usize::MAX));
+        let pending = self.branches.last().map_or_else(Vec::new, |branch| branch.watch.pending());
         if ending == Ending::Quiescent {
             for place in pending {
                 self.on_violation(place);

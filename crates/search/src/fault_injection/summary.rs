@@ -335,6 +335,7 @@ mod tests {
             at: (3, 0),
             found_at: Vec::new(),
             unreached: Vec::new(),
+            table: crate::Verdicts::default(),
         };
         let figures = account.figures(2_000_000).map(|(_, figure)| figure);
         assert_eq!(figures, ["48,210", "24,105", "7", "2", "2 MB"]);

@@ -1,7 +1,7 @@
 //! The status and coverage of a search as text.
 
-use super::budget::Budget;
 use super::{Progress, SearchParameters, SearchStatus};
+use crate::budget::Budget;
 use faultline_scenario::words::{instant, span};
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::time::Instant;

@@ -3,6 +3,7 @@
 
 mod report;
 mod request;
+mod rows;
 mod search;
 mod steering;
 #[cfg(test)]
@@ -10,11 +11,11 @@ mod tests;
 
 pub use report::{Account, Verdict, VerdictSummary};
 pub use request::{Bounds, CheckRequest};
+pub use rows::{discard_results_of_limits, verdicts};
 pub use search::OrderSearch;
 
-use crate::fault_injection::{
-    self, Budget, Found, Search, SearchParameters, StopCondition, Subjects, Trial, interventions,
-};
+use crate::counterexample::Trial;
+use crate::fault_injection::{self, Budget, Found, Search, SearchParameters, StopCondition, Subjects, interventions};
 use faultline_check::Property;
 use faultline_check::search::{Finding, Outcome};
 use faultline_check::worlds::{
@@ -43,7 +44,7 @@ pub fn worlds(scenario: &Scenario, properties: Vec<&'static Property>, rule: Tim
 }
 
 /// Every protocol-specific fault at every node, on the subjects of the fault-free run.
-fn every_intervention(scenario: &Scenario, topology: &Topology) -> Vec<Intervention> {
+pub(crate) fn every_intervention(scenario: &Scenario, topology: &Topology) -> Vec<Intervention> {
     let run = Run::of(fault_free(scenario));
     let messages = run.trace.messages.iter().map(|message| message.name.subject.0);
     let subjects = Subjects(messages.chain(run.trace.locals.iter().map(|local| local.name.subject.0)).collect());

@@ -2,6 +2,7 @@
 
 use super::search::OrderSearch;
 use crate::fault_injection::{Break, Budget, memory};
+use crate::{Search as _, Verdicts};
 use faultline_check::PropertyKind;
 use faultline_check::search::{End, Identity, Outcome};
 use faultline_scenario::program::unreached_lines;
@@ -32,6 +33,7 @@ pub struct Account {
     pub verdicts: Vec<Verdict>,
     /// The lines of a program that no run reached, once the search has ended without a counterexample.
     pub unreached: Vec<(u16, String)>,
+    pub table: Verdicts,
 }
 
 /// A property's verdict over all runs searched.
@@ -93,6 +95,7 @@ impl Account {
             identity,
             verdicts,
             unreached: Vec::new(),
+            table: search.verdicts(),
         };
         if account.end.is_some() && account.broken().is_none() {
             account.unreached = unreached_lines(&search.scenario);

@@ -2,7 +2,7 @@
 //! finding.
 
 use super::request::ValidatedRequest;
-use super::shown;
+use super::{discard_results_of_limits, shown};
 use crate::fault_injection::{Budget, Found};
 use faultline_check::search::{Progress, Report, Search};
 use faultline_check::worlds::{WorldState, Worlds};
@@ -45,6 +45,7 @@ impl OrderSearch {
             self.progress = search.progress();
             if !searches {
                 self.report = self.search.take().map(Search::report);
+                self.report.iter_mut().for_each(|report| discard_results_of_limits(&self.scenario, report));
             }
             return false;
         }

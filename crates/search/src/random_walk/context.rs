@@ -34,7 +34,7 @@ impl Context {
 }
 
 /// The deliberate mistakes that are switched on, each with its parameter's key.
-pub(super) fn mistakes(scenario: &Scenario) -> impl Iterator<Item = (&'static str, &'static Choice)> {
+pub(crate) fn mistakes(scenario: &Scenario) -> impl Iterator<Item = (&'static str, &'static Choice)> {
     let parameters = scenario.protocol.parameters().iter();
     let all = parameters.flat_map(|parameter| parameter.mistakes().map(|mistake| (parameter.key, mistake)));
     all.filter(|(key, mistake)| scenario.values.get(key) == Some(Value::Choice(mistake.key)))

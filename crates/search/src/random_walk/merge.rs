@@ -2,6 +2,7 @@
 
 use super::{Exploring, sentence};
 use crate::fault_injection::{Account, Break, Progress, SearchParameters, SearchStatus, StopCondition};
+use crate::verdicts::{Row, Verdict};
 use faultline_sim::sorted::sort_by_key;
 
 impl Exploring {
@@ -57,6 +58,12 @@ impl Exploring {
         account.trying =
             reported.iter().map(|part| part.trying.clone()).find(|trying| !trying.is_empty()).unwrap_or_default();
         account.unreached.retain(|line| parts.iter().all(|(part, _)| part.unreached.contains(line)));
+        // Only the worker whose run reached a limit knows of it.
+        for row in parts.iter().flat_map(|(part, _)| &part.table.rows).filter(|row| row.verdict == Verdict::NotChecked)
+        {
+            let is_passed = |own: &&mut Row| own.property == row.property && own.verdict == Verdict::NoViolationFound;
+            account.table.rows.iter_mut().filter(is_passed).for_each(|own| own.clone_from(row));
+        }
         if walks {
             account.sentence = sentence(standing, progress.runs, found_none);
         }

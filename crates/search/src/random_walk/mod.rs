@@ -19,6 +19,7 @@ mod walker;
 
 pub use first::Exploring;
 
+pub(crate) use context::mistakes;
 pub(crate) use first::suited;
 
 use crate::fault_injection::{Found, SearchStatus, StopCondition};

@@ -1,7 +1,10 @@
 //! The report of a random-walk search, in the fault search's format.
 
 use super::Search;
+use crate::Search as _;
 use crate::fault_injection::{Account, Break, SearchStatus};
+use crate::verdicts::{Row, Verdicts};
+use faultline_check::Property;
 use faultline_text::Text;
 use faultline_text::say;
 use faultline_text::{counted, grouped};
@@ -29,7 +32,26 @@ impl Search {
             at: (0, self.last),
             found_at: self.found_at.clone(),
             unreached: Vec::new(),
+            table: self.verdicts(),
         }
+    }
+}
+
+impl crate::Search for Search {
+    fn advance(&mut self, steps: u32) -> bool {
+        self.go_on(steps.into()) != SearchStatus::Searching
+    }
+
+    /// Walks have no plan to finish, so a property without a violation is never complete.
+    fn verdicts(&self) -> Verdicts {
+        let (walks, number) = (counted(self.walks, "random walk"), grouped(self.walks));
+        let row = |property: &&Property| match self.found.iter().find(|found| found.property.id == property.id) {
+            Some(found) => Row::violated(property, Some(Break::of(found))),
+            None => {
+                Row::no_violation(property, say!("no violation in {walks}", "随机游走 {number} 次，未发现违反"), false)
+            }
+        };
+        Verdicts::of(&self.ask.scenario, self.ask.properties.iter().map(row).collect())
     }
 }
 

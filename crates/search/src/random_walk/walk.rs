@@ -2,7 +2,7 @@
 //! or changed.
 
 use super::step::{Cause, Extent, Step};
-use crate::fault_injection::{Record, Tape, Watch};
+use crate::watch::{Record, Tape, Watch};
 use faultline_check::Property;
 use faultline_check::worlds::Ordered;
 use faultline_sim::fault::{Fault, Place};

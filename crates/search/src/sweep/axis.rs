@@ -33,13 +33,15 @@ pub(super) enum Point {
 impl Dimension {
     /// Everything that can be varied in a scenario.
     pub fn all(scenario: &Scenario) -> impl Iterator<Item = Dimension> + Clone + use<> {
-        let outages = [OutageKind::Pause, OutageKind::Delay, OutageKind::Partition].map(Dimension::Outage);
+        let outages =
+            [OutageKind::Any, OutageKind::Pause, OutageKind::Delay, OutageKind::Partition].map(Dimension::Outage);
         scenario.protocol.parameters().iter().map(Dimension::Parameter).chain(outages)
     }
 
     pub fn key(self) -> &'static str {
         match self {
             Dimension::Parameter(parameter) => parameter.key,
+            Dimension::Outage(OutageKind::Any) => "outage",
             Dimension::Outage(OutageKind::Pause) => "pause",
             Dimension::Outage(OutageKind::Delay) => "delay",
             Dimension::Outage(OutageKind::Partition) => "partition",
@@ -49,10 +51,18 @@ impl Dimension {
     pub fn name(self) -> Text {
         match self {
             Dimension::Parameter(parameter) => parameter.name.clone(),
+            Dimension::Outage(OutageKind::Any) => {
+                Text::new("Longest pause, delay or partition", "最长停顿、延迟或网络分区")
+            }
             Dimension::Outage(OutageKind::Pause) => Text::new("Longest pause", "最长停顿"),
             Dimension::Outage(OutageKind::Delay) => Text::new("Longest message delay", "最长消息延迟"),
             Dimension::Outage(OutageKind::Partition) => Text::new("Longest partition", "最长网络分区"),
         }
+    }
+
+    /// Whether it restricts the search to one fault of one kind.
+    pub(super) fn is_single_fault(self) -> bool {
+        matches!(self, Dimension::Outage(kind) if kind != OutageKind::Any)
     }
 
     /// Whether the two cannot be the axes of one sweep.

@@ -5,6 +5,7 @@ use crate::default_search::{Outage, OutageKind};
 use faultline_protocol::parameter::ParameterKind;
 use faultline_protocol::{Parameter, Value};
 use faultline_scenario::Scenario;
+use faultline_scenario::durations::Durations;
 use faultline_sim::time::{Span, TIME_MAX_MICROS};
 
 const VALUES: usize = 4;
@@ -18,7 +19,7 @@ pub fn default_axes(scenario: &Scenario) -> Vec<Axis> {
         [] => parameters.iter().filter(is_set).take(if own.is_some() { 1 } else { 2 }).collect(),
         keys => keys.iter().filter_map(|key| parameters.iter().find(|parameter| parameter.key == *key)).collect(),
     };
-    let outage = Dimension::Outage(own.map_or(OutageKind::Pause, |own| own.kind));
+    let outage = Dimension::Outage(OutageKind::Any);
     let dimensions: Vec<Dimension> = timeouts.into_iter().map(Dimension::Parameter).chain([outage]).take(2).collect();
     let axis = |(index, dimension): (usize, &Dimension)| Axis {
         key: dimension.key().to_owned(),
@@ -31,7 +32,9 @@ pub fn default_axes(scenario: &Scenario) -> Vec<Axis> {
 pub fn default_values(scenario: &Scenario, dimension: Dimension, other: Option<Dimension>) -> String {
     let current = |dimension| match dimension {
         Dimension::Parameter(parameter) => time(scenario, parameter),
-        Dimension::Outage(kind) => outages(scenario).find(|own| own.kind == kind).map(|own| own.longest),
+        Dimension::Outage(kind) => {
+            outages(scenario).find(|own| [own.kind, OutageKind::Any].contains(&kind)).map(|own| own.longest)
+        }
     };
     let times = |minimum: Span, maximum: Span| {
         let (own, other) = (current(dimension), other.and_then(current));
@@ -43,7 +46,11 @@ pub fn default_values(scenario: &Scenario, dimension: Dimension, other: Option<D
         chosen(all.filter(|time| (minimum..=maximum).contains(time)).map(Value::Time))
     };
     let Dimension::Parameter(parameter) = dimension else {
-        return times(Span::micros(1), Span::micros(TIME_MAX_MICROS));
+        let is_timeout = |other| !matches!(other, Dimension::Parameter(Parameter { key: "latency", .. }));
+        return match current(dimension).or(other.filter(|other| is_timeout(*other)).and_then(current)) {
+            Some(_) => times(Span::micros(1), Span::micros(TIME_MAX_MICROS)),
+            None => around_timeouts(scenario),
+        };
     };
     match (parameter.kind, scenario.values.get(parameter.key)) {
         (ParameterKind::Time { minimum, maximum, .. }, _) => times(minimum, maximum),
@@ -58,9 +65,20 @@ pub fn default_values(scenario: &Scenario, dimension: Dimension, other: Option<D
     }
 }
 
+/// Lengths of faults on both sides of the design's timeouts, which need not be parameters.
+fn around_timeouts(scenario: &Scenario) -> String {
+    let (durations, latency) = (Durations::of(scenario), scenario.protocol.topology(&scenario.values).base_latency);
+    let timeouts = durations.iter().filter(|duration| *duration > latency.times(10));
+    let (shortest, longest) = (timeouts.clone().next().unwrap_or(Span::seconds(1)), durations.longest());
+    let half = |span: Span| Span::micros(span.as_micros() / 2);
+    let around = [half(shortest), longest.times(2), shortest.times(2), half(longest)].into_iter();
+    let all = around.chain(timeouts.map(|timeout| timeout.times(2))).chain([longest.times(10)]);
+    chosen(all.filter(|span| (1..=TIME_MAX_MICROS).contains(&span.as_micros())).map(Value::Time))
+}
+
 /// The scenario's own faults that end.
-fn outages(scenario: &Scenario) -> impl Iterator<Item = Outage> {
-    scenario.faults.iter().filter_map(Outage::of).filter(|own| own.longest.as_micros() < TIME_MAX_MICROS)
+pub(super) fn outages(scenario: &Scenario) -> impl Iterator<Item = Outage> {
+    scenario.faults.iter().filter_map(Outage::of).filter(|own| own.ends())
 }
 
 fn time(scenario: &Scenario, parameter: &Parameter) -> Option<Span> {

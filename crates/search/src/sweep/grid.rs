@@ -3,6 +3,7 @@
 use super::axis::{Dimension, Point};
 use crate::default_search::Counterexample;
 use faultline_check::Property;
+use faultline_sim::fault_kind::FaultKind;
 use faultline_text::{Text, say};
 use faultline_text::{counted, grouped};
 use serde::{Deserialize, Serialize};
@@ -43,6 +44,8 @@ pub enum Outcome {
     Untriggered(Text),
     /// The protocol does not accept these values, or does not promise the property with them.
     Refused(Text),
+    /// For every run inside the assumptions. The text says how many states that took.
+    Verified(Text),
 }
 
 impl Outcome {
@@ -55,7 +58,21 @@ impl Outcome {
             Outcome::Incomplete { .. } => Text::new("incomplete", "未完成"),
             Outcome::Untriggered(_) => Text::new("not triggered", "故障未触发"),
             Outcome::Refused(_) => Text::new("n/a", "不适用"),
+            Outcome::Verified(_) => Text::new("verified", "已验证"),
         }
+    }
+
+    /// The kinds of the faults that violate the property: "pause".
+    pub fn cause(&self) -> Option<Text> {
+        let Outcome::Violated(counterexample) = self else { return None };
+        let kind = |fault: &String| {
+            let key = fault.split('=').next()?;
+            let sampled = FaultKind::NOT_SEARCHED.into_iter().find(|(other, _)| *other == key).map(|(_, name)| name);
+            FaultKind::of_key(key).filter(|kind| *kind != FaultKind::Restart).map(|kind| kind.name(1)).or(sampled)
+        };
+        let mut kinds: Vec<Text> = counterexample.run.added.iter().filter_map(kind).collect();
+        kinds.dedup();
+        (!kinds.is_empty()).then(|| Text::list(kinds))
     }
 
     pub fn sentence(&self) -> Text {
@@ -70,7 +87,7 @@ impl Outcome {
                 let (en, zh) = (counted(*runs, "run"), grouped(*runs));
                 say!("Incomplete: no violation in {en}", "搜索未完成：运行 {zh} 次，未发现违反")
             }
-            Outcome::Untriggered(why) | Outcome::Refused(why) => why.clone(),
+            Outcome::Untriggered(why) | Outcome::Refused(why) | Outcome::Verified(why) => why.clone(),
         }
     }
 }
@@ -79,23 +96,17 @@ impl Grid {
     pub(super) fn new<'a>(
         property: &Property,
         axes: impl Iterator<Item = &'a (Dimension, Vec<Point>)> + Clone,
-        pairs: bool,
     ) -> Grid {
-        let faults = match axes.clone().find(|(dimension, _)| matches!(dimension, Dimension::Outage(_))) {
-            Some((dimension, _)) => {
-                let name = dimension.name();
-                say!(
-                    "Each run injects a single fault of the type set by “{name}”.",
-                    "每次运行只注入一个故障，类型与“{}”对应。",
-                    name.zh
-                )
-            }
-            None if pairs => {
-                Text::new("Each run has up to two faults of any kind.", "每次运行最多注入两个故障，类型不限。")
-            }
+        let only = axes.clone().map(|(dimension, _)| *dimension).find(|dimension| dimension.is_single_fault());
+        let faults = match only.map(Dimension::name) {
+            Some(name) => say!(
+                "Each run injects a single fault of the type set by “{name}”. Not checked: all other faults.",
+                "每次运行只注入一个故障，类型与“{}”对应。未检查：其他所有故障。",
+                name.zh
+            ),
             None => Text::new(
-                "Each run injects the scenario's faults plus one more of any kind.",
-                "除场景自带的故障外，每次运行再注入一个任意类型的故障。",
+                "Each cell is a search of every kind of fault inside the assumptions.",
+                "每一格都会搜索假设范围内的所有故障类型。",
             ),
         };
         let labelled = |(dimension, points): &(Dimension, Vec<Point>)| {

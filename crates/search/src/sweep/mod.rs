@@ -10,9 +10,11 @@ pub use axis::{Axis, Dimension, VALUES_MAX};
 pub use defaults::{default_axes, default_values};
 pub use grid::{Cell, Grid, Outcome};
 
-use crate::default_search::{self, Outage, Search};
+use crate::Verdict;
+use crate::default_search::{self, Options, Outage, OutageKind, Search};
 use crate::share::Share;
 use axis::Point;
+use defaults::outages;
 use faultline_check::Property;
 use faultline_scenario::About;
 use faultline_scenario::Scenario;
@@ -47,7 +49,7 @@ impl Request {
 pub struct Sweep {
     catalogue: Catalogue,
     grid: Grid,
-    /// The cells that are left to this worker, the next one last.
+    /// The searches that are left to this worker, each with its cell, the next one last.
     waiting: Vec<(usize, default_search::Request)>,
     current: Option<(usize, Search)>,
 }
@@ -77,11 +79,10 @@ impl Sweep {
         }
 
         let axes = [&columns].into_iter().chain(&rows);
-        // Two outages could add up to more than the longest. And a third fault, such as a paused client, hides the
-        // effect of the timeouts.
-        let has_outage = axes.clone().any(|(dimension, _)| matches!(dimension, Dimension::Outage(_)));
-        let base = default_search::Request { pairs: !has_outage && link.scenario.faults.is_empty(), ..base };
-        let mut grid = Grid::new(property, axes, base.pairs);
+        // Two outages could add up to more than the longest.
+        let pairs = !axes.clone().any(|(dimension, _)| dimension.is_single_fault());
+        let mut grid = Grid::new(property, axes);
+        let own_kind = outages(&link.scenario).next().map(|own| own.kind);
         let mut waiting = Vec::new();
         let rows: Vec<Option<Point>> = rows.map_or(vec![None], |(_, points)| points.into_iter().map(Some).collect());
         for points in rows.iter().flat_map(|row| columns.1.iter().map(move |column| [Some(*column), *row])) {
@@ -90,7 +91,13 @@ impl Sweep {
             let link = Link::of(scenario).to_string();
             if conflict.is_none() && share.has(index as u64) {
                 let properties = vec![property.id.to_owned()];
-                waiting.push((index, default_search::Request { link: link.clone(), properties, only, ..base.clone() }));
+                let request = default_search::Request { link: link.clone(), properties, only, pairs, ..base.clone() };
+                // The scenario's own kind of fault comes first, so that the cells show where it is enough.
+                if let Some((Outage { kind: OutageKind::Any, longest }, kind)) = only.zip(own_kind) {
+                    let only = Some(Outage { kind, longest });
+                    waiting.push((index, default_search::Request { only, pairs: false, ..request.clone() }));
+                }
+                waiting.push((index, request));
             }
             grid.cells.push(Cell { link, outcome: conflict.map_or(Outcome::Pending, Outcome::Refused) });
         }
@@ -102,11 +109,17 @@ impl Sweep {
     pub fn go_on(&mut self, steps: u32) -> bool {
         if let Some((index, search)) = &mut self.current {
             if search.go_on(steps) {
-                finish(&mut self.grid.cells[*index], search);
+                let (index, report) = (*index, search.report());
                 self.current = None;
+                if report.has_violation() {
+                    self.waiting.retain(|(other, _)| *other != index);
+                }
+                if self.waiting.last().is_none_or(|(next, _)| *next != index) {
+                    finish(&mut self.grid.cells[index], &report);
+                }
             }
         } else if let Some((index, request)) = self.waiting.pop() {
-            match Search::new(&request, self.catalogue) {
+            match Search::with(&request, Options { looks_beyond: false, ..Options::of(&request) }, self.catalogue) {
                 Ok(search) => self.current = Some((index, search)),
                 Err(bad) => self.grid.cells[index].outcome = Outcome::Refused(bad.sentence()),
             }
@@ -128,7 +141,9 @@ fn at_point(base: &Scenario, property: &Property, points: impl Iterator<Item = P
             Point::Parameter(key, value) => scenario.set(key, value),
             Point::Outage(outage) => {
                 // The scenario's own would not respect the duration; the search injects them instead.
-                scenario.faults.retain(|fault| Outage::of(fault).is_none_or(|own| own.kind != outage.kind));
+                let is_replaced =
+                    |own: Outage| own.kind == outage.kind || (outage.kind == OutageKind::Any && own.ends());
+                scenario.faults.retain(|fault| !Outage::of(fault).is_some_and(is_replaced));
                 only = Some(outage);
             }
         }
@@ -136,13 +151,14 @@ fn at_point(base: &Scenario, property: &Property, points: impl Iterator<Item = P
     (scenario, only)
 }
 
-fn finish(cell: &mut Cell, search: &Search) {
-    let report = search.report();
+fn finish(cell: &mut Cell, report: &default_search::Report) {
+    let row = &report.verdicts.rows[0];
     cell.outcome = match report.counterexamples().next() {
         Some(counterexample) => {
             cell.link.clone_from(&counterexample.run.link);
             Outcome::Violated(counterexample.clone())
         }
+        None if row.verdict == Verdict::Verified => Outcome::Verified(row.detail.clone()),
         None if report.is_complete() => Outcome::Complete { runs: report.runs },
         None => report.untriggered.clone().map_or(Outcome::Incomplete { runs: report.runs }, Outcome::Untriggered),
     };

@@ -192,6 +192,10 @@ impl Definition for WebSession {
         Topology::of(nodes, Distribution::Fixed(settings.latency), settings.latency)
     }
 
+    fn assumptions(_settings: &Settings, topology: &Topology) -> Assumptions {
+        Assumptions::with_clients::<Browser>(topology)
+    }
+
     fn narrate(moment: &Moment) -> Option<Text> {
         narration::narrate(moment)
     }

@@ -68,11 +68,8 @@ impl Driver {
 
     /// Peeks at the next step.
     pub fn next(&self) -> Next {
-        if self.events >= self.limits.events_max {
-            return Next::End(Ending::TooManyEvents);
-        }
-        if self.events_now >= self.limits.events_per_instant_max {
-            return Next::End(Ending::TooManyAtOneInstant);
+        if let Some(ending) = self.limit() {
+            return Next::End(ending);
         }
         let now = self.world.now;
         if let Some(fault) = self.plan.ready.front() {

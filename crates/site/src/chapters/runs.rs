@@ -3,6 +3,7 @@
 use faultline_chapters::live::Outcome;
 use faultline_chapters::{Chapter, asking};
 use faultline_picture::thumbnail::Thumbnail;
+use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::{Link, Picture};
 use faultline_scenario::parsing::Read;
@@ -30,6 +31,8 @@ pub(super) struct Runs {
     pub cure: Staged,
     pub task: Staged,
     pub attempts: Vec<Link>,
+    /// What the chapter's search starts from, and whose assumptions the chapter states.
+    pub searched: Scenario,
     /// Of the chapter's further search.
     pub further: Option<Outcome>,
     pub follow_ups: Vec<Thumbnail>,
@@ -46,6 +49,7 @@ impl Runs {
             cure: staged("cure", asking(cure.run, property, catalogue)?),
             task: staged("task", asking(task.search.run, task.search.property, catalogue)?),
             attempts: task.attempts.iter().map(|attempt| task.attempted(attempt, catalogue)).collect::<Read<_>>()?,
+            searched: asking(chapter.search.run, chapter.search.property, catalogue)?.scenario,
             further: further.as_ref().map(|(_, search)| search.outcome(catalogue, 0, &mut drop)).transpose()?,
             follow_ups: follow_ups.iter().filter_map(|asked| thumbnails.get(asked.run)).cloned().collect(),
         })

@@ -3,6 +3,7 @@
 use super::page::Page;
 use faultline_chapters::live::{Order, Outcome, PICTURES_MAX};
 use faultline_chapters::{Search, Table};
+use faultline_scenario::assumptions::statement;
 use faultline_text::Text;
 use maud::{Markup, html};
 
@@ -84,6 +85,7 @@ impl Page<'_> {
         html! {
             div.searching data-order=(json(&Order::Search { search, draw_every: 1 })) {
                 p.go.scripted { button.button.first { (self.say("Search for a counterexample", "搜索反例")) } }
+                p.small.muted { (self.words(&statement(&self.runs.searched))) }
                 (status())
                 noscript {
                     p { (self.say("The search needs JavaScript, or the command line:", "搜索需要 JavaScript，或使用命令行：")) }

@@ -187,6 +187,16 @@ impl Inquiry {
         }
     }
 
+    /// The default search with a larger budget, if this one has run out of it without finding a violation.
+    pub fn longer(&self) -> Option<SubmittedTask> {
+        let (Task::DefaultSearch(request), TaskResult::Searched(report)) = (&self.asked.task, self.answer.as_ref()?)
+        else {
+            return None;
+        };
+        let task = report.can_go_further.then(|| Task::DefaultSearch(request.clone().longer()))?;
+        Some(SubmittedTask { task, ..self.asked.clone() })
+    }
+
     /// The same search with one more fault, if this one was exhaustive.
     pub fn one_more(&self) -> Option<SubmittedTask> {
         let more = |covered: u8| covered.checked_add(1).filter(|more| *more <= FAULTS_IN_ALL_MAX);

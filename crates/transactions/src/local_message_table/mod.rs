@@ -107,6 +107,10 @@ impl Definition for LocalMessageTable {
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)
     }
 
+    fn assumptions(_settings: &Settings, topology: &Topology) -> Assumptions {
+        Assumptions::with_clients::<Client<Message>>(topology).excluding(&["clean"])
+    }
+
     fn depends_on_clocks(_settings: &Settings) -> bool {
         false
     }

@@ -125,6 +125,10 @@ impl Definition for Saga {
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)
     }
 
+    fn assumptions(_settings: &Settings, topology: &Topology) -> Assumptions {
+        Assumptions::with_clients::<Client>(topology).excluding(&["fail-compensation"])
+    }
+
     fn depends_on_clocks(_settings: &Settings) -> bool {
         false
     }

@@ -132,6 +132,10 @@ impl Definition for TryConfirmCancel {
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)
     }
 
+    fn assumptions(_settings: &Settings, topology: &Topology) -> Assumptions {
+        Assumptions::with_clients::<Initiator>(topology).excluding(&["fail-confirm"])
+    }
+
     fn depends_on_clocks(_settings: &Settings) -> bool {
         false
     }

@@ -5,6 +5,7 @@ use faultline_scenario::parsing::{Piece, Read};
 use faultline_sim::fault::Fault;
 use faultline_sim::fault_kind::FAULTS_DEFAULT;
 use faultline_sim::fault_kind::FaultKind;
+use faultline_sim::fingerprint::Hasher;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
@@ -43,7 +44,7 @@ pub struct Budget {
 
 /// The unspent part of a budget.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Remaining {
+pub(crate) struct Remaining {
     each: Vec<u8>,
     pub in_all: u8,
 }
@@ -84,8 +85,19 @@ impl Budget {
     }
 
     /// Caps the total.
-    pub(super) fn capped_at(self, in_all: usize) -> Budget {
+    pub(crate) fn capped_at(self, in_all: usize) -> Budget {
         Budget { in_all: self.in_all.min(in_all.min(FAULTS_IN_ALL_MAX.into()) as u8), ..self }
+    }
+
+    /// Whether any allowance is restricted to a node.
+    pub(crate) fn names_nodes(&self) -> bool {
+        self.allowances.iter().any(|allowance| allowance.node.is_some())
+    }
+
+    /// Whether it allows these faults together. Their recoveries are free.
+    pub(crate) fn allows(&self, faults: &[Fault]) -> bool {
+        let mut counted = faults.iter().filter(|fault| !fault.is_recovery());
+        counted.try_fold(self.left(self.in_all), |left, fault| left.after(fault, self)).is_some()
     }
 
     pub fn allowances(&self) -> &[Allowance] {
@@ -160,7 +172,7 @@ impl Budget {
     }
 
     /// The whole budget, capped at `in_all` faults.
-    pub(super) fn left(&self, in_all: u8) -> Remaining {
+    pub(crate) fn left(&self, in_all: u8) -> Remaining {
         Remaining { each: self.allowances.iter().map(|allowance| allowance.most).collect(), in_all }
     }
 }
@@ -177,7 +189,7 @@ impl Remaining {
 
     /// The budget after this fault; `None` if it does not allow the fault.
     pub fn after(&self, fault: &Fault, budget: &Budget) -> Option<Remaining> {
-        let kind = FaultKind::of(fault)?;
+        let kind = fault.kind()?;
         let in_all = self.in_all.checked_sub(1)?;
         let fits = |(allowance, left): (&Allowance, &u8)| {
             allowance.kind == kind && *left > 0 && allowance.node.is_none_or(|node| touches(fault, node)) && {
@@ -189,6 +201,14 @@ impl Remaining {
         let mut each = self.each.clone();
         each[index] -= 1;
         Some(Remaining { each, in_all })
+    }
+
+    /// Hashes the counts that limit it more than the total does. Of two budgets that agree in these, the one with the larger
+    /// total allows whatever the other does.
+    pub fn hash_scarce_kinds(&self, hasher: &mut Hasher) {
+        for (index, left) in (0..=u8::MAX).zip(&self.each).filter(|(_, left)| **left < self.in_all) {
+            hasher.bytes(&[index, *left]);
+        }
     }
 
     /// The remaining count of each allowance, capped at the remaining total so that equivalent budgets hash equally.

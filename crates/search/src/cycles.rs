@@ -1,13 +1,13 @@
 //! Cycle detection: a liveness property that is pending throughout a cycle is violated.
 
-use super::watch::Watch;
+use crate::watch::Watch;
 use faultline_sim::driver::{Driver, Next};
 use faultline_sim::fingerprint::Hasher;
 use std::collections::BTreeMap;
 
 /// The states that a run has visited between instants, each with its step count.
 #[derive(Default)]
-pub(super) struct CycleDetector(BTreeMap<u64, usize>);
+pub(crate) struct CycleDetector(BTreeMap<u64, usize>);
 
 impl CycleDetector {
     /// The step count of a state's first visit, if there was one.
@@ -26,27 +26,35 @@ impl CycleDetector {
 }
 
 /// Hashes the world, driver and monitor state, with relative times. See [`Driver::shape`].
-pub(super) fn shape(driver: &Driver, watch: &Watch) -> u64 {
+pub(crate) fn shape(driver: &Driver, watch: &Watch) -> u64 {
     shape_without_deadlines(driver, watch, false) ^ driver.deadlines_hash()
 }
 
 /// See [`Driver::shape_without_deadlines`].
-pub(super) fn shape_without_deadlines(driver: &Driver, watch: &Watch, holds_messages: bool) -> u64 {
+pub(crate) fn shape_without_deadlines(driver: &Driver, watch: &Watch, holds_messages: bool) -> u64 {
     let mut hasher = Hasher::fast();
     watch.hash_into(&mut hasher);
     hasher.number(driver.shape_without_deadlines(holds_messages)).finish()
 }
 
 /// Whether a repeated state implies a cycle: the run uses no random values and has no pending fault.
-pub(super) fn can_repeat(driver: &Driver) -> bool {
+pub(crate) fn can_repeat(driver: &Driver) -> bool {
     !driver.draws() && !driver.is_awaiting_faults()
 }
 
 /// Whether no event remains at the current instant.
-pub(super) fn is_between_instants(driver: &Driver) -> bool {
+pub(crate) fn is_between_instants(driver: &Driver) -> bool {
     match driver.next() {
         Next::Act(act) => act.at > driver.now(),
         Next::Fault { at, .. } => at > driver.now(),
         Next::End(_) => true,
     }
+}
+
+/// Whether a run that can repeat is waiting for a timer, with no message in flight.
+pub(crate) fn is_at_rest(driver: &Driver) -> bool {
+    driver.world().in_flight().next().is_none()
+        && driver.is_between_events()
+        && can_repeat(driver)
+        && is_between_instants(driver)
 }

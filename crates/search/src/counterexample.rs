@@ -1,21 +1,24 @@
 //! Counterexamples and their shrinking: redundant faults are removed, instants become named events, and times are
 //! rounded.
 
-use super::SearchParameters;
-use super::cycles::{self, CycleDetector};
-use super::watch::{Record, Tape, Watch};
+use crate::cycles::{self, CycleDetector};
+use crate::fault_injection::SearchParameters;
+use crate::watch::{Record, Tape, Watch};
 use faultline_check::{Property, PropertyKind, Verdict};
 use faultline_scenario::Scenario;
+use faultline_scenario::assumptions::Breach;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::{Digest, Run};
 use faultline_scenario::window::long_enough;
+use faultline_sim::disk::STALL;
 use faultline_sim::driver::{Driver, Limits};
 use faultline_sim::fault::{Fault, Place};
 use faultline_sim::name::Moment;
+use faultline_sim::recorder::Status;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::{Ending, EventIndex, FaultIndex, NodeId, Trace};
-use faultline_text::Text;
+use faultline_text::{Text, say};
 
 /// A minimal counterexample.
 #[derive(Clone)]
@@ -74,6 +77,8 @@ pub(crate) struct Trial {
     /// Whether a liveness property that is pending at the end counts as violated.
     never: bool,
     is_allowed: Box<Filter>,
+    /// If set, a liveness violation counts only once the added faults have ended, but for this many crashes.
+    stops: Option<u8>,
 }
 
 /// Whether shrinking may use a list of faults.
@@ -89,6 +94,7 @@ impl Trial {
             window,
             never: false,
             is_allowed: Box::new(|_| true),
+            stops: None,
         }
     }
 
@@ -100,6 +106,11 @@ impl Trial {
     /// Shrinks only within the lists of faults that pass this filter.
     pub fn allowing(self, is_allowed: impl Fn(&[Fault]) -> bool + Send + Sync + 'static) -> Trial {
         Trial { is_allowed: Box::new(is_allowed), ..self }
+    }
+
+    /// Judges liveness only in runs whose added faults end, except that this many nodes may stay down.
+    pub fn after_recovery(self, stops: u8) -> Trial {
+        Trial { stops: Some(stops), ..self }
     }
 
     pub fn topology(&self) -> &Topology {
@@ -121,22 +132,32 @@ impl Trial {
             .following(self.scenario.schedule.clone(), &self.topology);
         let (mut record, mut watch, mut broken) = (Record::default(), Watch::new(&[property]), Vec::new());
         let (may_cycle, mut cycles) = (property.kind == PropertyKind::Eventually, CycleDetector::default());
-        loop {
+        let since = loop {
             let mut tape = Tape { record: &mut record, watch: &mut watch, broken: &mut broken };
             let ending = driver.advance(&mut tape);
             if !broken.is_empty() {
                 return true;
             }
-            if let Some(ending) = ending {
-                return (self.never || ending == Ending::Quiescent) && !watch.pending_since(usize::MAX).is_empty();
-            }
-            if may_cycle && cycles::can_repeat(&driver) && cycles::is_between_instants(&driver) {
-                let again = cycles.again(cycles::shape(&driver, &watch), record.steps());
-                if let Some(since) = again {
-                    return !watch.pending_since(since).is_empty();
+            match ending {
+                Some(Ending::Quiescent) => break usize::MAX,
+                // The property may also keep becoming false again.
+                Some(ending) if self.never && ending != Ending::NodeLimit => {
+                    let late = Instant::from_micros(driver.now().as_micros() / 4 * 3);
+                    break record.trace().steps.partition_point(|step| step.at <= late);
                 }
+                Some(_) => return false,
+                None => {}
             }
-        }
+            if may_cycle
+                && cycles::can_repeat(&driver)
+                && cycles::is_between_instants(&driver)
+                && let Some(since) = cycles.again(cycles::shape(&driver, &watch), record.steps())
+            {
+                break since;
+            }
+        };
+        let has_recovered = self.stops.is_none_or(|stops| unended(&driver, added, stops).is_none());
+        has_recovered && watch.limits().next().is_none() && !watch.pending_since(since).is_empty()
     }
 
     /// The shrunk counterexample; `None` if these faults do not violate the property.
@@ -156,7 +177,12 @@ impl Trial {
         let shown = |scenario| Found::of(Run::of(scenario), property, best.clone());
         let plain = Scenario { until: self.window, ..scenario.clone() };
         let shorter = if self.window < self.scenario.until { shown(long_enough(plain)) } else { None };
-        shorter.or_else(|| shown(scenario))
+        shorter.or_else(|| shown(scenario.clone())).or_else(|| {
+            let found = shown(until_last_relapse(scenario, property)?)?;
+            let why = &found.why;
+            let why = say!("{why}; it keeps becoming true and false again", "{why:#}；该性质反复成立又失效");
+            Some(Found { why, ..found })
+        })
     }
 
     /// Removes every fault that the violation does not need.
@@ -255,6 +281,31 @@ impl Trial {
             }
         }
     }
+}
+
+/// Why a run that is over has not recovered from the faults that were added to it, if it has not. `stops` nodes may be down.
+pub(crate) fn unended(driver: &Driver, added: &[Fault], stops: u8) -> Option<Breach> {
+    let is_down = |node: &NodeId| driver.world().status(*node) == Status::Down;
+    let down = (0..driver.nodes().len() as u8).map(NodeId).filter(is_down).count();
+    let lasts = |fault: &Fault| match *fault {
+        Fault::Crash { node, .. } | Fault::PowerLoss { node, .. } => {
+            (is_down(&node) && down > stops.into()).then_some(Breach::NeverRestarts(node))
+        }
+        Fault::Partition { lasting: None, .. } => Some(Breach::NeverHeals),
+        Fault::Intervention { node, key: STALL, .. } => {
+            driver.world().is_disk_stalled(node).then_some(Breach::DiskStalls(node))
+        }
+        _ => None,
+    };
+    added.iter().find_map(lasts)
+}
+
+/// The scenario, ending just after a liveness property has last become false again.
+fn until_last_relapse(scenario: Scenario, property: &Property) -> Option<Scenario> {
+    let run = Run::of(scenario);
+    let turns = &run.verdicts.iter().find(|checked| checked.property.id == property.id)?.turns;
+    let relapse = run.trace.event(*turns.iter().rev().nth(1)?).at;
+    Some(Scenario { until: relapse.since(Instant::START), ..run.scenario })
 }
 
 /// A getter and a setter for one of a fault's times, in microseconds.

@@ -1,6 +1,6 @@
 //! Property monitors and their trace. All runs share one trace, which is truncated on backtracking.
 
-use super::places::Subjects;
+use crate::fault_injection::Subjects;
 use faultline_check::{Monitor, MonitorOutput, Property, PropertyKind, View};
 use faultline_sim::clock::Clock;
 use faultline_sim::fingerprint::Hasher;
@@ -9,6 +9,7 @@ use faultline_sim::node::Node;
 use faultline_sim::recorder::Recorder;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{Local, LocalIndex, Message, MessageIndex, NodeId, Step, StepIndex, Trace};
+use faultline_text::Text;
 use std::sync::Arc;
 
 /// One property's monitor on one run.
@@ -17,8 +18,9 @@ struct Watched {
     place: usize,
     kind: PropertyKind,
     monitor: Box<dyn Monitor>,
-    /// The step since which the property has been pending.
-    pending: Option<usize>,
+    is_pending: bool,
+    /// The step at which it last stopped being pending, or was reached.
+    met: Option<usize>,
 }
 
 /// The active monitors of one run.
@@ -30,7 +32,8 @@ impl Watch {
             place,
             kind: property.kind,
             monitor: (property.monitor)(),
-            pending: None,
+            is_pending: false,
+            met: None,
         };
         Watch(properties.iter().enumerate().map(watch).collect())
     }
@@ -42,7 +45,8 @@ impl Watch {
             place: watched.place,
             kind: watched.kind,
             monitor: watched.monitor.cloned(),
-            pending: watched.pending,
+            is_pending: watched.is_pending,
+            met: watched.met,
         };
         let mut forked = Vec::with_capacity(self.0.len());
         forked.extend(wanted.map(fork));
@@ -54,36 +58,55 @@ impl Watch {
         self.0.retain(|watched| watched.place != place);
     }
 
-    /// The liveness properties that have been pending since `step` or earlier.
+    /// The liveness properties that are pending, or have been after `step`. If the run was then in its present state, they
+    /// never become true from some point on.
     pub fn pending_since(&self, step: usize) -> Vec<usize> {
-        let is_pending = |watched: &&Watched| {
-            watched.kind == PropertyKind::Eventually && watched.pending.is_some_and(|since| since <= step)
-        };
-        self.0.iter().filter(is_pending).map(|watched| watched.place).collect()
+        let was_pending = |watched: &&Watched| watched.is_pending || watched.met.is_some_and(|met| met > step);
+        let liveness = self.0.iter().filter(|watched| watched.kind == PropertyKind::Eventually);
+        liveness.filter(was_pending).map(|watched| watched.place).collect()
+    }
+
+    /// The liveness properties that are pending.
+    pub fn pending(&self) -> Vec<usize> {
+        self.pending_since(usize::MAX)
+    }
+
+    /// The reachability properties that have been met.
+    pub fn reached(&self) -> impl Iterator<Item = usize> {
+        let reached = self.0.iter().filter(|watched| watched.kind == PropertyKind::Sometimes && watched.met.is_some());
+        reached.map(|watched| watched.place)
+    }
+
+    /// The properties that a limit of the interpreter has kept from being evaluated.
+    pub fn limits(&self) -> impl Iterator<Item = (usize, &Text)> {
+        self.0.iter().filter_map(|watched| Some((watched.place, watched.monitor.limit()?)))
     }
 
     /// Whether any liveness property is pending.
     pub fn is_pending(&self) -> bool {
-        self.0.iter().any(|watched| watched.kind == PropertyKind::Eventually && watched.pending.is_some())
+        self.0.iter().any(|watched| watched.kind == PropertyKind::Eventually && watched.is_pending)
     }
 
+    /// Reachability properties are left out: once met on any run, they no longer matter.
     pub fn hash_into(&self, hasher: &mut Hasher) {
-        for watched in &self.0 {
-            hasher.number((watched.place as u64) << 1 | u64::from(watched.pending.is_some()));
+        for watched in self.0.iter().filter(|watched| watched.kind != PropertyKind::Sometimes) {
+            hasher.number((watched.place as u64) << 1 | u64::from(watched.is_pending));
             watched.monitor.hash_into(hasher);
         }
     }
 
-    fn observe(&mut self, step: Step, trace: &Trace, nodes: &[Arc<dyn Node>], broken: &mut Vec<usize>) {
+    pub fn observe(&mut self, step: Step, trace: &Trace, nodes: &[Arc<dyn Node>], broken: &mut Vec<usize>) {
         let view = View::new(step, trace, nodes);
         for watched in &mut self.0 {
             match watched.monitor.observe(&view) {
                 MonitorOutput::Unchanged => {}
                 MonitorOutput::Broken(_) => broken.push(watched.place),
-                MonitorOutput::Met => watched.pending = None,
-                MonitorOutput::Pending(_) => {
-                    watched.pending.get_or_insert(trace.steps.len());
+                MonitorOutput::Met => {
+                    if std::mem::take(&mut watched.is_pending) || watched.kind == PropertyKind::Sometimes {
+                        watched.met = Some(trace.steps.len());
+                    }
                 }
+                MonitorOutput::Pending(_) => watched.is_pending = true,
             }
         }
     }

@@ -1,0 +1,153 @@
+//! Which faults lie beyond a scenario's assumptions, and both in words.
+
+use crate::Scenario;
+use crate::words::{Words, span};
+use faultline_protocol::{Assumptions, Clocks};
+use faultline_sim::disk::STALL;
+use faultline_sim::fault::Fault;
+use faultline_sim::time::Span;
+use faultline_sim::topology::Topology;
+use faultline_sim::trace::NodeId;
+use faultline_text::{Text, counted, say};
+
+/// Why a run lies beyond the assumptions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Breach {
+    TooManyFaults(u8),
+    NeverRestarts(NodeId),
+    NeverHeals,
+    /// A node that is assumed not to.
+    Crashes(NodeId),
+    Pauses(NodeId),
+    DiskStalls(NodeId),
+    ClockFails(NodeId),
+    LongPause(Span),
+    LongDelay(Span),
+    /// One of the protocol's own faults, by its key.
+    Excluded(&'static str),
+}
+
+/// Why the assumptions exclude a fault, whether or not it ends.
+pub fn breach(assumptions: &Assumptions, fault: &Fault) -> Option<Breach> {
+    let Assumptions { clients, reliable, pause_max, delay_max, clocks, excluded, .. } = assumptions;
+    let exceeded = |limit: &Option<Span>, length: Span| limit.filter(|limit| length > *limit);
+    match *fault {
+        Fault::Crash { node, .. } | Fault::PowerLoss { node, .. } => {
+            (clients.contains(&node) || reliable.contains(&node)).then_some(Breach::Crashes(node))
+        }
+        Fault::Pause { node, .. } if reliable.contains(&node) => Some(Breach::Pauses(node)),
+        Fault::Pause { lasting, .. } => exceeded(pause_max, lasting).map(Breach::LongPause),
+        Fault::Delay { by: length, .. }
+        | Fault::Duplicate { after: length, .. }
+        | Fault::SlowLink { by: length, .. }
+        | Fault::Partition { lasting: Some(length), .. } => exceeded(delay_max, length).map(Breach::LongDelay),
+        Fault::Partition { lasting: None, .. } => delay_max.map(Breach::LongDelay),
+        Fault::ClockJump { node, .. } => {
+            (*clocks == Clocks::Synchronized || reliable.contains(&node)).then_some(Breach::ClockFails(node))
+        }
+        Fault::ClockRate { node, .. } => {
+            (*clocks != Clocks::Unreliable || reliable.contains(&node)).then_some(Breach::ClockFails(node))
+        }
+        Fault::Intervention { node, key: STALL, .. } => {
+            (pause_max.is_some() || reliable.contains(&node)).then_some(Breach::DiskStalls(node))
+        }
+        Fault::Intervention { key, .. } => excluded.contains(&key).then_some(Breach::Excluded(key)),
+        Fault::Drop { .. } | Fault::Restart { .. } | Fault::First { .. } => None,
+    }
+}
+
+impl Breach {
+    /// As a condition: "if db never restarts".
+    pub fn condition(self, scenario: &Scenario, topology: &Topology) -> Text {
+        let about = |node, en: &str, zh: &str| {
+            let node = topology.display_name(node);
+            say!("if {node} {en}", "如果{node:#}{zh}")
+        };
+        match self {
+            Breach::TooManyFaults(0) => Text::new("if any fault occurs", "如果发生故障"),
+            Breach::TooManyFaults(most) => {
+                let faults = counted(most.into(), "fault");
+                say!("with more than {faults}", "如果故障超过 {most} 个")
+            }
+            Breach::NeverRestarts(node) => about(node, "never restarts", "一直不重启"),
+            Breach::NeverHeals => Text::new("if a partition never heals", "如果网络分区一直不恢复"),
+            Breach::Crashes(node) => about(node, "crashes", "宕机"),
+            Breach::Pauses(node) => about(node, "pauses", "停顿"),
+            Breach::DiskStalls(node) => about(node, "has a stalled disk", "的磁盘卡顿"),
+            Breach::ClockFails(node) => about(node, "has a faulty clock", "的时钟跳变或漂移"),
+            Breach::LongPause(most) => {
+                let most = span(most);
+                say!("if a pause exceeds {most}", "如果停顿超过 {most}")
+            }
+            Breach::LongDelay(most) => {
+                let most = span(most);
+                say!("if a delay or partition exceeds {most}", "如果消息延迟或网络分区超过 {most}")
+            }
+            Breach::Excluded(key) => {
+                let fault = Words::new(scenario.protocol, topology).intervention(key, &[]);
+                say!("with “{fault}”", "如果发生“{fault:#}”")
+            }
+        }
+    }
+}
+
+/// The scenario's assumptions, in one or two sentences.
+pub fn statement(scenario: &Scenario) -> Text {
+    let topology = scenario.protocol.topology(&scenario.values);
+    stated(&scenario.protocol.assumptions(&scenario.values, &topology), scenario, &topology)
+}
+
+/// These assumptions, in one or two sentences.
+pub fn stated(assumptions: &Assumptions, scenario: &Scenario, topology: &Topology) -> Text {
+    let Assumptions { faults, excluded, source, .. } = *assumptions;
+    let count = counted(faults.into(), "fault");
+    let count = match (faults, scenario.faults.is_empty()) {
+        (0, true) => return Text::new("Assumes no faults.", "假设没有故障。"),
+        (_, true) => say!("Assumes up to {count}", "假设最多发生 {faults} 个故障"),
+        (_, false) => say!(
+            "Assumes the run's own faults and up to {faults} more",
+            "假设除本次运行的故障外，最多再发生 {faults} 个故障"
+        ),
+    };
+    let has_actions = scenario.protocol.source().is_some() && !scenario.protocol.interventions().is_empty();
+    let count = if has_actions { say!("{count}, counting actions", "{count:#}（动作也计入）") } else { count };
+    let all = conditions(assumptions, topology).fold(count, |all, next| say!("{all}; {next}", "{all:#}；{next:#}"));
+    let all = if source.is_empty() {
+        say!("{all}.", "{all:#}。")
+    } else {
+        say!("{all} ({source}).", "{all:#}（{source}）。")
+    };
+    let words = Words::new(scenario.protocol, topology);
+    let quoted = excluded.iter().map(|key| words.intervention(key, &[])).map(|name| say!("“{name}”", "“{name:#}”"));
+    let quoted = Text::list(quoted);
+    if excluded.is_empty() { all } else { say!("{all} Excludes {quoted}.", "{all:#}不包括{quoted:#}。") }
+}
+
+fn conditions(assumptions: &Assumptions, topology: &Topology) -> impl Iterator<Item = Text> {
+    let Assumptions { stops, clients, reliable, pause_max, delay_max, clocks, .. } = assumptions;
+    let listed = |nodes: &[NodeId]| {
+        (!nodes.is_empty()).then(|| Text::list(nodes.iter().map(|node| topology.display_name(*node))))
+    };
+    let recovery = match counted((*stops).into(), "crashed node") {
+        _ if *stops == 0 => Text::new("crashed nodes restart and partitions heal", "宕机的节点会重启，网络分区会恢复"),
+        nodes => say!("partitions heal, and {nodes} may stay down", "网络分区会恢复，最多 {stops} 个节点可以一直宕机"),
+    };
+    let clocks = match clocks {
+        Clocks::Unreliable => None,
+        Clocks::BoundedDrift => Some(Text::new("clock drift is bounded", "时钟漂移有上界")),
+        Clocks::Synchronized => Some(Text::new("clocks are synchronized", "时钟是同步的")),
+    };
+    [
+        Some(recovery),
+        listed(clients).map(|nodes| say!("no crash of {nodes}", "{nodes:#}不会宕机")),
+        listed(reliable)
+            .map(|nodes| say!("no crash, pause or clock fault at {nodes}", "{nodes:#}不会宕机或停顿，时钟也正常")),
+        pause_max.map(span).map(|most| say!("pauses last at most {most}", "停顿不超过 {most}")),
+        delay_max
+            .map(span)
+            .map(|most| say!("delays and partitions last at most {most}", "消息延迟和网络分区不超过 {most}")),
+        clocks,
+    ]
+    .into_iter()
+    .flatten()
+}

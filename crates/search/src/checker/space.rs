@@ -1,0 +1,159 @@
+//! What all states of a model check share: the nodes, the faults on offer, and how time is represented.
+
+use crate::budget::Budget;
+use crate::model_check::every_intervention;
+use faultline_check::worlds::Intervention;
+use faultline_protocol::Assumptions;
+use faultline_scenario::Scenario;
+use faultline_scenario::durations::Durations;
+use faultline_sim::cuts::{self, Sides};
+use faultline_sim::network::NodeSet;
+use faultline_sim::payload::Tone;
+use faultline_sim::random::Distribution;
+use faultline_sim::time::Span;
+use faultline_sim::topology::Topology;
+use faultline_sim::trace::{Message, NodeId};
+
+pub(super) struct Space {
+    pub scenario: Scenario,
+    /// Messages and fsyncs take no time in it.
+    pub topology: Topology,
+    pub assumptions: Assumptions,
+    pub budget: Budget,
+    pub time: Time,
+    /// Those that had been observed when the search with this many faults began.
+    pub links: Links,
+    /// One of each class of partitions that block the same links.
+    pub cuts: Vec<Cut>,
+    pub interventions: Vec<Intervention>,
+    /// The nodes whose clock drift can matter.
+    pub drifting: NodeSet,
+}
+
+pub(super) enum Time {
+    /// Clocks stand still, and a state's zone covers every timing.
+    Symbolic,
+    /// For a design that reads clocks. A fault ends at a deadline, or just after one of these durations.
+    Sampled(Durations),
+}
+
+pub(super) struct Cut {
+    pub sides: Sides,
+    pub is_one_way: bool,
+}
+
+/// What the transitions so far have shown about the design.
+#[derive(Clone, Default)]
+pub(super) struct Observations {
+    pub links: Links,
+    /// The nodes that have had a timer while time passed.
+    pub waiting: NodeSet,
+    pub reads_clock: bool,
+    pub durations: Durations,
+    /// The shortest positive timer, or time between two fixed deadlines of a run without faults.
+    pub shortest_wait: Option<Span>,
+    pub has_zero_wait: bool,
+    pub has_folded_retries: bool,
+}
+
+/// Which nodes send to which.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub(super) struct Links {
+    /// For each node, the receivers of its messages, and of its requests.
+    messages: Vec<NodeSet>,
+    requests: Vec<NodeSet>,
+}
+
+impl Links {
+    pub fn new(nodes: usize) -> Links {
+        Links { messages: vec![0; nodes], requests: vec![0; nodes] }
+    }
+
+    pub fn add(&mut self, Message { name, payload, .. }: &Message) {
+        self.messages[name.from.index()] |= 1 << name.to.0;
+        self.requests[name.from.index()] |= u64::from(payload.tone() == Tone::Request) << name.to.0;
+    }
+
+    /// In either direction.
+    pub fn joins(&self, one: NodeId, other: NodeId) -> bool {
+        (self.messages[one.index()] >> other.0 | self.messages[other.index()] >> one.0) & 1 == 1
+    }
+
+    pub fn calls(&self, from: NodeId, to: NodeId) -> bool {
+        self.requests[from.index()] >> to.0 & 1 == 1
+    }
+}
+
+impl Cut {
+    pub fn blocks(&self, from: NodeId, to: NodeId) -> bool {
+        let (is_from_first, is_to_first) = (self.sides[0].contains(&from), self.sides[0].contains(&to));
+        is_from_first != is_to_first && (is_from_first || !self.is_one_way)
+    }
+}
+
+impl Observations {
+    pub fn note_wait(&mut self, wait: Span) {
+        if wait > Span::ZERO && self.shortest_wait.is_none_or(|shortest| wait < shortest) {
+            self.shortest_wait = Some(wait);
+        }
+    }
+}
+
+impl Space {
+    pub fn new(scenario: Scenario, assumptions: Assumptions, budget: Budget) -> Space {
+        let mut topology = scenario.protocol.topology(&scenario.values);
+        let has_interventions = !scenario.protocol.interventions().is_empty();
+        let interventions = if has_interventions { every_intervention(&scenario, &topology) } else { Vec::new() };
+        let links = Links::new(topology.nodes.len());
+        let instant = Distribution::Fixed(Span::ZERO);
+        (topology.latency, topology.links) = (instant, Vec::new());
+        topology.nodes.iter_mut().for_each(|node| node.fsync = instant);
+        Space {
+            scenario,
+            topology,
+            assumptions,
+            budget,
+            time: Time::Symbolic,
+            links,
+            cuts: Vec::new(),
+            interventions,
+            drifting: 0,
+        }
+    }
+
+    pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.topology.nodes.len() as u8).map(NodeId)
+    }
+
+    pub fn is_program(&self) -> bool {
+        self.scenario.protocol.source().is_some()
+    }
+
+    /// Leaves out the faults and orders that cannot make a difference. The result holds only while no further link is observed.
+    pub fn specialise(&mut self, seen: &Observations) {
+        if seen.reads_clock {
+            self.time = Time::Sampled(seen.durations.clone());
+        }
+        self.drifting = if seen.reads_clock { 0 } else { seen.waiting };
+        self.links = seen.links.clone();
+        self.cuts = self.distinct_cuts();
+    }
+
+    fn distinct_cuts(&self) -> Vec<Cut> {
+        let count = self.topology.nodes.len();
+        let both_ways = cuts::both_ways(count).into_iter().map(|sides| Cut { sides, is_one_way: false });
+        let one_way = cuts::one_way(count).into_iter().map(|sides| Cut { sides, is_one_way: true });
+        let pairs = self.nodes().flat_map(|from| self.nodes().map(move |to| (from, to)));
+        let links: Vec<_> = pairs.filter(|(from, to)| self.links.joins(*from, *to)).collect();
+        let mut cuts = Vec::new();
+        for cut in both_ways.chain(one_way) {
+            let is_alike =
+                |other: &Cut| links.iter().all(|(from, to)| other.blocks(*from, *to) == cut.blocks(*from, *to));
+            // A budget can name the node that a partition isolates, which an equivalent one may not.
+            if self.budget.names_nodes() || !cuts.iter().any(is_alike) {
+                cuts.push(cut);
+            }
+        }
+        cuts
+    }
+}

@@ -1,0 +1,128 @@
+//! The default search's verdicts.
+
+use super::findings::Finding;
+use super::report::Status;
+use super::search::Search;
+use crate::checker::End;
+use crate::fault_injection::Break;
+use crate::verdicts::{Beyond, Row, Verdicts};
+use faultline_check::{Property, PropertyKind};
+use faultline_scenario::assumptions::stated;
+use faultline_text::{Text, counted, grouped, say};
+
+impl crate::Search for Search {
+    fn advance(&mut self, steps: u32) -> bool {
+        self.go_on(steps)
+    }
+
+    fn verdicts(&self) -> Verdicts {
+        let (scenario, topology) = (&self.setup.scenario, &self.setup.topology);
+        let all = || self.setup.properties.iter().zip(&self.findings.0);
+        let rows = all().enumerate().map(|(index, (property, finding))| self.row(index, property, finding));
+        let beyond = all().filter(|(_, finding)| finding.counterexample.is_none()).filter_map(|(property, finding)| {
+            let ((found, breach), title) = (finding.beyond.as_ref()?, &property.title);
+            let condition = breach.condition(scenario, topology);
+            let sentence = say!("“{title}” is violated {condition}.", "{condition:#}，“{title:#}”就不成立。");
+            Some(Beyond { sentence, counterexample: Break::of(found) })
+        });
+        let mut verdicts = Verdicts::of(scenario, rows.collect());
+        verdicts.beyond = beyond.collect();
+        verdicts.assumptions = Some(stated(&self.setup.assumptions, scenario, topology));
+        if self.status != Status::Found {
+            verdicts.left_out.extend(self.truncation());
+            verdicts.notes.extend(self.notes());
+        }
+        verdicts
+    }
+}
+
+impl Search {
+    fn row(&self, index: usize, property: &Property, finding: &Finding) -> Row {
+        if let Some(found) = &finding.counterexample {
+            return Row::violated(property, Some(Break::of(found)));
+        }
+        let (proof, is_finished) = (self.proof(index), self.status != Status::Found && self.is_finished());
+        let verified_faults = proof.map(|(faults, _)| faults);
+        let obstacle = self.obstacle(index, finding, verified_faults);
+        if property.kind == PropertyKind::Sometimes {
+            let is_finished = is_finished && obstacle.is_none() && self.truncation().is_none();
+            return Row::reachable(&self.setup.scenario, property, finding.is_reached, is_finished);
+        }
+        let row = match (obstacle, proof) {
+            (Some(why), _) => Row::not_checked(property, &why),
+            (None, Some((faults, states))) if faults == self.setup.budget.in_all() && !self.setup.is_restricted => {
+                let (states, number) = (counted(states, "state"), grouped(states));
+                Row::verified(property, say!("verified: {states}", "已验证：{number} 个状态"))
+            }
+            (None, _) => Row::no_violation(property, self.extent(proof), is_finished),
+        };
+        Row { verified_faults, ..row }
+    }
+
+    /// Why finding no violation of a property says nothing. A proof makes up for the runs with as many faults.
+    fn obstacle(&self, index: usize, finding: &Finding, verified_faults: Option<u8>) -> Option<Text> {
+        let is_unproved = |faults: u8| verified_faults.is_none_or(|verified| verified < faults);
+        if self.status == Status::Found {
+            return Some(Row::STOPPED);
+        }
+        if self.untriggered.is_some() {
+            return Some(Text::new("one of the run's own faults never triggered", "本次运行自带的故障未被触发"));
+        }
+        let truncated = self.truncated.as_ref().filter(|runs| runs.faults < 2 && is_unproved(runs.faults));
+        let pending = finding.pending_with.filter(|faults| is_unproved(*faults)).map(|_| Row::PENDING);
+        let doubt = self.checker.as_ref().and_then(|checker| checker.results()[index].doubt.clone());
+        finding.limit.clone().or_else(|| truncated.map(|runs| runs.limit.clone())).or(pending).or(doubt)
+    }
+
+    fn extent(&self, proof: Option<(u8, u64)>) -> Text {
+        let (runs, number, most) = (counted(self.runs, "run"), grouped(self.runs), self.setup.budget.in_all());
+        let (runs, number) = match self.walks {
+            0 => (runs, format!("运行 {number} 次")),
+            walks => (
+                format!("{runs} and {}", counted(walks, "random walk")),
+                format!("运行 {number} 次、随机游走 {} 次", grouped(walks)),
+            ),
+        };
+        match proof {
+            Some((faults, states)) if faults == most => {
+                let (states, number) = (counted(states, "state"), grouped(states));
+                say!("no violation with the chosen faults: all {states}", "所选故障下未发现违反：共 {number} 个状态")
+            }
+            Some((0, _)) => {
+                say!("verified without faults; no violation in {runs}", "无故障时已验证；{number}，未发现违反")
+            }
+            Some((faults, _)) => {
+                let verified = counted(faults.into(), "fault");
+                let tried = most.min(2);
+                match tried > faults {
+                    true => say!(
+                        "verified with up to {verified}; no violation in {runs} with up to {tried}",
+                        "不超过 {faults} 个故障时已验证；不超过 {tried} 个故障时{number}，未发现违反"
+                    ),
+                    false => say!("verified with up to {verified}", "不超过 {faults} 个故障时已验证"),
+                }
+            }
+            None => say!("no violation in {runs}", "{number}，未发现违反"),
+        }
+    }
+
+    /// The runs that a limit has cut short, unless the model checker covers them.
+    fn truncation(&self) -> Option<Text> {
+        let truncated = self.truncated.as_ref().filter(|runs| runs.faults > 0 && !self.is_verified())?;
+        let (runs, number, limit) = (counted(truncated.runs, "run"), grouped(truncated.runs), &truncated.limit);
+        Some(say!("the rest of {runs}, in which {limit}", "{number} 次运行的后续部分，其中{limit:#}"))
+    }
+
+    fn notes(&self) -> Vec<Text> {
+        let Some(checker) = &self.checker else { return Vec::new() };
+        let has_proof = checker.results().iter().any(|conclusion| conclusion.proof.is_some());
+        let limit = match checker.statistics().end {
+            Some(End::Limit(limit)) => Some(say!("The model checker stopped: {limit}.", "模型检查已停止：{limit:#}。")),
+            Some(End::Memory) => {
+                Some(Text::new("The model checker stopped at its memory limit.", "模型检查达到内存上限，已停止。"))
+            }
+            _ => None,
+        };
+        [checker.gap(), checker.simplification().filter(|_| has_proof), limit].into_iter().flatten().collect()
+    }
+}

@@ -1,0 +1,47 @@
+//! The verdicts of a search of chosen faults.
+
+use super::{Account, Break, Progress, Search, SearchParameters, SearchStatus};
+use crate::verdicts::{Row, Verdicts};
+use faultline_check::{Property, PropertyKind};
+use faultline_scenario::words::span;
+use faultline_text::{counted, grouped, say};
+
+impl Progress {
+    pub fn verdicts(&self, parameters: &SearchParameters, found: &[Break]) -> Verdicts {
+        let (scenario, is_covered) = (&parameters.scenario, self.standing == SearchStatus::Covered);
+        let limit = scenario.protocol.source().and_then(|source| source.limit(&scenario.values));
+        let (runs, number) = (counted(self.runs, "run"), grouped(self.runs));
+        let row = |(index, property): (usize, &&Property)| {
+            if let Some(found) = found.iter().find(|found| found.property == property.id) {
+                return Row::violated(property, Some(found.clone()));
+            }
+            match &limit {
+                _ if self.standing == SearchStatus::Found => Row::not_checked(property, &Row::STOPPED),
+                Some(limit) => Row::not_checked(property, limit),
+                None if property.kind == PropertyKind::Eventually && self.open.contains(&index) => {
+                    Row::not_checked(property, &Row::PENDING)
+                }
+                None => Row::no_violation(
+                    property,
+                    say!("no violation in {runs}", "运行 {number} 次，未发现违反"),
+                    is_covered,
+                ),
+            }
+        };
+        let mut verdicts = Verdicts::of(scenario, parameters.properties.iter().enumerate().map(row).collect());
+        verdicts.left_out.push(parameters.budget.left_out());
+        let until = span(scenario.until);
+        verdicts.left_out.extend((self.cut > 0).then(|| say!("anything after {until}", "{until} 之后的行为")));
+        verdicts
+    }
+}
+
+impl crate::Search for Search {
+    fn advance(&mut self, steps: u32) -> bool {
+        self.go_on(steps) != SearchStatus::Searching
+    }
+
+    fn verdicts(&self) -> Verdicts {
+        Account::of(self).table
+    }
+}

@@ -1,0 +1,88 @@
+//! The verdicts of untimed model checking.
+
+use super::OrderSearch;
+use crate::budget::Budget;
+use crate::counterexample::Found;
+use crate::fault_injection::Break;
+use crate::verdicts::{Row, Verdicts};
+use faultline_check::PropertyKind;
+use faultline_check::search::{End, Finding, Outcome, Report};
+use faultline_check::worlds::TimerRule;
+use faultline_scenario::Scenario;
+use faultline_text::{Text, counted, grouped, say};
+
+fn limit(scenario: &Scenario) -> Option<Text> {
+    scenario.protocol.source()?.limit(&scenario.values)
+}
+
+/// A node that has reached a limit of the interpreter does nothing more. Only what happened before that says anything.
+pub fn discard_results_of_limits<S>(scenario: &Scenario, report: &mut Report<S>) {
+    let is_witness =
+        |finding: &Finding<S>| finding.kind != PropertyKind::Eventually && finding.outcome.path().is_some();
+    for finding in report.findings.iter_mut().filter(|finding| !is_witness(finding) && limit(scenario).is_some()) {
+        (finding.outcome, finding.why) = (Outcome::NotJudged, None);
+    }
+}
+
+/// `found` has the counterexample of each finding, if it replays.
+pub fn verdicts<S>(
+    scenario: &Scenario,
+    budget: &Budget,
+    rule: TimerRule,
+    report: &Report<S>,
+    found: &[Option<Found>],
+) -> Verdicts {
+    let (states, number) = (counted(report.distinct, "state"), grouped(report.distinct));
+    let has_violation = report.findings.iter().any(|finding| matches!(finding.outcome, Outcome::Violated { .. }));
+    let row = |(finding, found): (&Finding<S>, &Option<Found>)| {
+        let property = scenario.property(finding.id).ok()?;
+        Some(match (&finding.outcome, limit(scenario)) {
+            (Outcome::Violated { .. }, _) => Row::violated(property, found.as_ref().map(Break::of)),
+            (Outcome::Seen(_), _) => Row::reachable(scenario, property, true, true),
+            (Outcome::NotSeen, _) => Row::never_reached(property),
+            (Outcome::Holds, _) => {
+                let detail =
+                    say!("no violation with these options: all {states}", "这些选项下未发现违反：共 {number} 个状态");
+                Row::no_violation(property, detail, true)
+            }
+            (Outcome::NotJudged, Some(limit)) => Row::not_checked(property, &limit),
+            (Outcome::NotJudged, None) if has_violation && report.end == End::Cancelled => {
+                Row::not_checked(property, &Row::STOPPED)
+            }
+            (Outcome::NotJudged, None) if property.kind == PropertyKind::Always => Row::no_violation(
+                property,
+                say!("no violation in the first {states}", "前 {number} 个状态中未发现违反"),
+                false,
+            ),
+            (Outcome::NotJudged, None) => Row::not_checked(
+                property,
+                &Text::new(
+                    "it needs all states, and the search stopped at a limit",
+                    "需要搜索全部状态，但搜索已达上限",
+                ),
+            ),
+        })
+    };
+    let mut verdicts = Verdicts::of(scenario, report.findings.iter().zip(found).filter_map(row).collect());
+    verdicts.left_out.push(if budget.in_all() == 0 {
+        Text::new("faults of any kind", "任何故障")
+    } else {
+        budget.left_out()
+    });
+    verdicts.left_out.extend((rule == TimerRule::Patient).then_some(Text::new(
+        "races with a sleep or a timeout, because “patient” timers fire only when nothing else can happen",
+        "与 sleep 或超时的竞争，因为“patient”定时器只在没有其他事件时触发",
+    )));
+    verdicts
+}
+
+impl crate::Search for OrderSearch {
+    fn advance(&mut self, _steps: u32) -> bool {
+        self.go_on()
+    }
+
+    fn verdicts(&self) -> Verdicts {
+        let of = |report| verdicts(&self.scenario, &self.budget, self.worlds.rule(), report, &self.found);
+        self.report.as_ref().map_or_else(Verdicts::default, of)
+    }
+}

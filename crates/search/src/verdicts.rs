@@ -1,0 +1,179 @@
+//! What every search reports: one of four verdicts for each property, and what the search did not check.
+
+use crate::fault_injection::Break;
+use faultline_check::Property;
+use faultline_scenario::Scenario;
+use faultline_text::{Text, say};
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Verdict {
+    /// By a counterexample inside the assumptions, or because no run reaches a `@sometimes` property.
+    Violated,
+    /// For every interleaving and every fault timing inside the assumptions.
+    Verified,
+    /// In the runs that were tried.
+    NoViolationFound,
+    NotChecked,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Row {
+    /// The property's ID.
+    pub property: String,
+    pub title: Text,
+    pub verdict: Verdict,
+    /// The verdict in words, with its extent or its reason.
+    pub detail: Text,
+    pub counterexample: Option<Break>,
+    /// The most faults with which the model checker has verified it.
+    pub verified_faults: Option<u8>,
+    /// Whether the search did all that it planned for this property.
+    pub is_complete: bool,
+}
+
+/// A violation that needs a fault that the assumptions exclude.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Beyond {
+    /// "“No write is lost” is violated if the disk is wiped".
+    pub sentence: Text,
+    pub counterexample: Break,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Verdicts {
+    /// The headline property first.
+    pub rows: Vec<Row>,
+    /// In a sentence. `None` if the user chose the faults.
+    pub assumptions: Option<Text>,
+    pub beyond: Vec<Beyond>,
+    /// What no row covers, such as the faults and properties that the options leave out. Each follows [`NOT_CHECKED`].
+    pub left_out: Vec<Text>,
+    /// Sentences that qualify the rows.
+    pub notes: Vec<Text>,
+}
+
+pub const ASSUMPTIONS: Text = Text::new("Assumptions", "假设");
+pub const NOT_CHECKED: Text = Text::new("Not checked", "未检查");
+pub const BEYOND: Text = Text::new("Beyond its assumptions", "超出假设的情况");
+
+impl Verdict {
+    pub fn sign(self) -> &'static str {
+        match self {
+            Verdict::Violated => "✗",
+            Verdict::Verified => "✓",
+            Verdict::NoViolationFound => "○",
+            Verdict::NotChecked => "!",
+        }
+    }
+
+    /// Its name in JSON and in style sheets.
+    pub fn word(self) -> &'static str {
+        match self {
+            Verdict::Violated => "violated",
+            Verdict::Verified => "verified",
+            Verdict::NoViolationFound => "no-violation-found",
+            Verdict::NotChecked => "not-checked",
+        }
+    }
+}
+
+impl Row {
+    /// Reasons for not checking a property.
+    pub(crate) const STOPPED: Text = Text::new("the search stopped at a counterexample", "搜索在找到反例后停止");
+    pub(crate) const PENDING: Text = Text::new(
+        "still pending when some runs ended without repeating a state",
+        "部分运行直到结束都未达成，也没有回到先前的状态",
+    );
+
+    fn new(property: &Property, verdict: Verdict, detail: Text, is_complete: bool) -> Row {
+        let (title, property) = (property.title.clone(), property.id.to_owned());
+        Row { property, title, verdict, detail, counterexample: None, verified_faults: None, is_complete }
+    }
+
+    pub(crate) fn violated(property: &Property, counterexample: Option<Break>) -> Row {
+        let detail = match &counterexample {
+            Some(found) if !found.is_new() => Text::new("violated without an added fault", "未注入额外故障即被违反"),
+            _ => Text::new("violated", "被违反"),
+        };
+        Row { counterexample, ..Row::new(property, Verdict::Violated, detail, true) }
+    }
+
+    pub(crate) fn verified(property: &Property, detail: Text) -> Row {
+        Row::new(property, Verdict::Verified, detail, true)
+    }
+
+    pub(crate) fn no_violation(property: &Property, detail: Text, is_complete: bool) -> Row {
+        Row::new(property, Verdict::NoViolationFound, detail, is_complete)
+    }
+
+    pub(crate) fn not_checked(property: &Property, why: &Text) -> Row {
+        Row::new(property, Verdict::NotChecked, say!("not checked: {why}", "未检查：{why:#}"), false)
+    }
+
+    pub(crate) fn never_reached(property: &Property) -> Row {
+        Row::new(property, Verdict::Violated, Text::new("never reached", "不可达"), true)
+    }
+
+    /// A reachability property. A user's says that the model does something useful, so it must be reached. The catalogue's
+    /// name situations, such as a thundering herd, that need not occur.
+    pub(crate) fn reachable(scenario: &Scenario, property: &Property, is_reached: bool, is_finished: bool) -> Row {
+        match (is_reached, scenario.own_source().is_some(), is_finished) {
+            (true, ..) => Row::verified(property, Text::new("reached", "可达")),
+            (_, false, _) => Row::no_violation(property, Text::new("not reached", "未出现"), true),
+            (_, true, true) => Row::never_reached(property),
+            (_, true, false) => {
+                Row::not_checked(property, &Text::new("not reached before the search stopped", "搜索停止前未出现"))
+            }
+        }
+    }
+}
+
+impl Verdicts {
+    /// These rows of a scenario's properties. The others are listed as left out.
+    pub(crate) fn of(scenario: &Scenario, mut rows: Vec<Row>) -> Verdicts {
+        let left_out = skipped(scenario, &rows).into_iter().collect();
+        if scenario.protocol.source().is_some_and(|source| source.warning().is_some()) {
+            let why = Text::new(
+                "the program has no @always or @eventually property",
+                "该程序没有 @always 或 @eventually 性质",
+            );
+            let (title, detail) = (
+                Text::new("The design's guarantees", "设计应满足的性质"),
+                say!("not checked: {why}", "未检查：{why:#}"),
+            );
+            let (property, verdict) = (String::new(), Verdict::NotChecked);
+            rows.push(Row {
+                property,
+                title,
+                verdict,
+                detail,
+                counterexample: None,
+                verified_faults: None,
+                is_complete: false,
+            });
+        }
+        Verdicts { rows, left_out, ..Verdicts::default() }
+    }
+
+    pub fn row(&self, property: &str) -> Option<&Row> {
+        self.rows.iter().find(|row| row.property == property)
+    }
+
+    pub fn has_violation(&self) -> bool {
+        self.rows.iter().any(|row| row.verdict == Verdict::Violated)
+    }
+
+    /// Whether every property was checked as far as planned.
+    pub fn is_complete(&self) -> bool {
+        self.rows.iter().all(|row| row.is_complete)
+    }
+}
+
+/// The titles of the scenario's properties that have no row.
+pub(crate) fn skipped(scenario: &Scenario, rows: &[Row]) -> Option<Text> {
+    let skipped = scenario.properties().filter(|property| rows.iter().all(|row| row.property != property.id));
+    let titles: Vec<Text> =
+        skipped.map(|property| &property.title).map(|title| say!("“{title}”", "“{title:#}”")).collect();
+    (!titles.is_empty()).then(|| Text::list(titles))
+}
