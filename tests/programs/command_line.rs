@@ -77,3 +77,38 @@ def holds():
         );
     }
 }
+
+#[test]
+fn chosen_faults_check_liveness_and_races_behind_a_sleep() {
+    for (file, command) in [
+        ("orders.py", "explore --faults crash=1,restart=1 FILE"),
+        ("long-job.py", "explore --faults crash=1,restart=1 FILE"),
+        ("sleep-hides-race.py", "check --faults crash=1,restart=1,drop=1 FILE"),
+        ("sleep-hides-race.py", "check FILE"),
+        ("fighting-controllers.py", "check FILE"),
+    ] {
+        let (code, output) = run(file, design(file).as_bytes(), command);
+        assert!(code == 1 && output.contains('✗'), "{file}: {output}");
+    }
+}
+
+#[test]
+fn explicit_options_say_what_they_leave_out() {
+    let (code, output) = run("race.py", design("sleep-hides-race.py").as_bytes(), "check --faults drop=1 FILE");
+    assert!(code == 0 && output.contains("Not checked") && !output.contains("✓ The coupon"), "{output}");
+}
+
+#[test]
+fn a_search_that_stops_at_a_limit_has_a_short_report_and_no_violation() {
+    let command = "check --timers patient --states 2000 --require-complete FILE";
+    let (code, output) = run("counting.py", design("counting-poller.py").as_bytes(), command);
+    assert!(code == 3 && output.lines().count() < 40, "{output}");
+}
+
+#[test]
+fn a_sweep_takes_its_axis_from_the_programs_timeouts_and_a_sample_points_to_the_search() {
+    let (code, output) = run("sweep.py", source_of("pay.py").as_bytes(), "sweep --steps 20000 FILE");
+    assert!(code == 1 && output.contains("\n10s "), "{output}");
+    let (_, output) = run("sample.py", source_of("pay.py").as_bytes(), "sample --seeds 3 FILE");
+    assert!(output.contains("faultline explore"), "{output}");
+}

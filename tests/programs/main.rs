@@ -1,21 +1,32 @@
 //! Programs in the playground's language, run as ordinary protocols.
 
+mod assumptions;
 mod command_line;
 mod examples;
 mod links;
 mod runs;
 mod searches;
+mod soundness;
+mod verdicts;
 
 use faultline::protocols::CATALOGUE;
 use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::link::Link;
 use faultline::scenario::program::{self, EXAMPLES};
 use faultline::scenario::run::Run;
+use faultline::search::default_search::{Request, Search};
+use faultline::search::{Search as _, Verdict, Verdicts};
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
 fn source_of(file: &str) -> &'static str {
     EXAMPLES.iter().find(|example| example.file == file).expect("an example").source
+}
+
+/// A program in `designs/`.
+fn design(file: &str) -> String {
+    let path = format!("{}/tests/programs/designs/{file}", env!("CARGO_MANIFEST_DIR"));
+    std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
 fn link_of(source: &str, query: &str) -> Link {
@@ -31,4 +42,32 @@ fn run_of(source: &str, query: &str) -> Run {
 /// The IDs of the violated properties.
 fn violated(run: &Run) -> Vec<&'static str> {
     run.verdicts.iter().filter(|it| it.verdict.word() == "violated").map(|it| it.property.id).collect()
+}
+
+/// The default search's verdicts with this budget.
+fn verdicts_of(source: &str, query: &str, steps_max: u64) -> Verdicts {
+    let request = Request { steps_max, ..Request::of(&link_of(source, query)) };
+    let verdicts = Search::new(&request, KNOWN).expect("a search").run();
+    assert_counterexamples_replay(&verdicts);
+    verdicts
+}
+
+fn assert_counterexamples_replay(verdicts: &Verdicts) {
+    let inside = verdicts.rows.iter().filter_map(|row| row.counterexample.as_ref());
+    for found in inside.chain(verdicts.beyond.iter().map(|beyond| &beyond.counterexample)) {
+        let run = Run::of(Link::read(&found.link, KNOWN).expect("a link").scenario);
+        let judged = run.verdicts.iter().find(|it| it.property.id == found.property).expect("a verdict");
+        assert_ne!(judged.verdict.word(), "holds", "{}", found.link);
+    }
+}
+
+/// The verdict of the first property.
+fn headline(verdicts: &Verdicts) -> Verdict {
+    verdicts.rows[0].verdict
+}
+
+/// The source with one piece replaced, which must occur in it.
+fn rewritten(source: &str, from: &str, to: &str) -> String {
+    assert!(source.contains(from), "no “{from}” in the program");
+    source.replace(from, to)
 }

@@ -32,7 +32,8 @@ class Store(Node):
         self.value = value
         self.writers.add(writer)
 
-workers, redis, store = many(Worker, 2), Redis(), Store()
+# Without persistence, a restarted Redis would repeat a token.
+workers, redis, store = many(Worker, 2), Redis(persist=True), Store()
 
 @always
 def no_lost_update():

@@ -37,9 +37,8 @@ queue = Queue(to=shipping)
 
 @eventually
 def no_lost_event():
-    """Every order's event is delivered or stored for delivery"""
-    stored = set(db.outbox) | set(queue.messages.values())
-    return set(db.orders).issubset(stored | shipping.shipped)
+    """Every order's event is delivered"""
+    return set(db.orders).issubset(shipping.shipped)
 
 @sometimes
 def ships():

@@ -4,7 +4,7 @@ SEND_KEY = param(False)  # Fix: send the bank an idempotency key
 
 class Client(Node):
     def main(self):
-        for attempt in range(3):
+        while True:  # Only a response tells it the outcome
             try:
                 api.pay("order-1", 30, timeout=seconds(5))
                 return

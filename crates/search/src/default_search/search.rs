@@ -1,5 +1,6 @@
 //! The search loop: timed runs first, then the model checker, then the remaining timed runs.
 
+use super::candidate::Candidate;
 use super::execution::{Execution, Setup};
 use super::findings::{Finding, Findings, count};
 use super::planner::{Planner, Scope, Section};
@@ -20,6 +21,7 @@ use faultline_scenario::window::long_enough;
 use faultline_sim::driver::Limits;
 use faultline_sim::fault::{FAULTS_MAX, Fault};
 use faultline_sim::time::{Instant, Span, TIME_MAX_MICROS};
+use faultline_sim::trace::Ending;
 use faultline_text::Text;
 
 /// Setting up a run costs about as much as this many steps.
@@ -33,6 +35,8 @@ const EVENTS_FACTOR: u32 = 4;
 const EVENTS_EXTRA: u32 = 1_500;
 /// A user's program may poll throughout a long fault, although its own run is short.
 const EVENTS_EXTRA_OWN: u32 = 30_000;
+/// A single fault that needs more events than that raises the limit, up to this.
+const EVENTS_MAX: u32 = 30_000;
 /// How often the plan starts again with longer faults. An exponential backoff would otherwise prolong it forever.
 const REPLANS_MAX: u8 = 2;
 
@@ -56,6 +60,8 @@ pub struct Search {
     awaits_checker: bool,
     /// Random walks that are still to be taken.
     walker: Option<random_walk::Search>,
+    /// Those for a deliberate mistake, which have a budget of their own.
+    mistake_walker: Option<random_walk::Search>,
     base: Execution,
     durations: Durations,
     replans: u8,
@@ -77,6 +83,8 @@ struct Spent {
     pairs: u64,
     walks: u64,
     beyond: u64,
+    /// Not part of the budget.
+    mistake_walks: u64,
 }
 
 impl Search {
@@ -91,7 +99,6 @@ impl Search {
         properties.extend(scenario.properties().filter(|it| checks_reachability && it.kind == PropertyKind::Sometimes));
         let scenario = long_enough(scenario);
         let is_unrestricted = request.only.is_none() && request.pairs && options.faults.is_none();
-        let walker = random_walk::suited(&scenario, &properties, request.from).filter(|_| is_unrestricted);
         let is_initial = scenario.faults.is_empty() && request.from.is_none_or(|from| from == Instant::START);
         let is_checkable =
             scenario.protocol.source().is_some() || !scenario.protocol.depends_on_clocks(&scenario.values);
@@ -105,6 +112,11 @@ impl Search {
             Limits::default().events_max.min(base.trace().events.len() as u32 * EVENTS_FACTOR + extra);
         let planner = plan(&setup, &base, request, &durations);
         let singles = base.steps() + findings.examine(&setup, planner.scope, &[], &base, true);
+        let Setup { scenario, properties, .. } = &setup;
+        let open = properties.iter().zip(findings.unsettled()).filter_map(|(it, is_open)| is_open.then_some(*it));
+        let open: Vec<_> = open.filter(|it| is_unrestricted && it.kind != PropertyKind::Sometimes).collect();
+        let mistake_walker = random_walk::for_mistakes(scenario, &open, request.from, request.steps_max / 2);
+        let walker = random_walk::suited(scenario, &open, request.from).filter(|_| mistake_walker.is_none());
         let mut search = Search {
             untriggered: first_untriggered(&setup.scenario, &base),
             truncated: base.limit.clone().map(|limit| Truncated { runs: 1, faults: 0, limit }),
@@ -118,6 +130,7 @@ impl Search {
             latest: Vec::new(),
             checker: None,
             walker,
+            mistake_walker,
             base,
             durations,
             replans: 0,
@@ -155,8 +168,10 @@ impl Search {
 
     /// Goes on for about this many steps, and at least one run. Says whether the search is over.
     pub fn go_on(&mut self, steps: u32) -> bool {
-        let work =
-            |search: &Search| search.steps() + search.statistics().map_or(0, |it| it.transitions * TRANSITION_COST);
+        let work = |search: &Search| {
+            let transitions = search.statistics().map_or(0, |it| it.transitions);
+            search.steps() + search.spent.mistake_walks + transitions * TRANSITION_COST
+        };
         let pause = work(self) + u64::from(steps);
         while self.status == Status::Searching && work(self) < pause {
             self.step();
@@ -174,13 +189,18 @@ impl Search {
     }
 
     /// Single faults have the first quarter of the budget to themselves. The model checker follows, and then singles, pairs
-    /// and walks share the rest evenly. Faults beyond the assumptions get an eighth throughout.
+    /// and walks share the rest evenly. Faults beyond the assumptions get an eighth throughout. Walks for a deliberate mistake
+    /// begin early, because it often takes several elections to show.
     fn step(&mut self) {
-        let (Spent { singles, pairs, walks, beyond }, quarter) = (&self.spent, self.request.steps_max / 4);
+        let (Spent { singles, pairs, walks, beyond, .. }, quarter) = (&self.spent, self.request.steps_max / 4);
         if self.checker.as_ref().is_some_and(|checker| !checker.is_done()) {
             return self.check();
         }
         let has_inside = self.has_inside_work();
+        let is_planned = self.planner.has(Section::Singles) || self.wants_pairs();
+        if self.mistake_walker.is_some() && (self.steps() >= quarter / 8 || !is_planned) {
+            return self.walk();
+        }
         if self.awaits_checker && (self.steps() >= quarter || !has_inside) {
             self.awaits_checker = false;
             let Setup { scenario, properties, assumptions, .. } = &self.setup;
@@ -190,7 +210,6 @@ impl Search {
             return;
         }
         let singles = singles.saturating_sub(quarter);
-        let is_planned = self.planner.has(Section::Singles) || self.wants_pairs();
         if self.has_beyond_work() && (!has_inside || beyond * 8 < self.steps()) {
             self.try_next(Section::Beyond);
         } else if self.walker.is_some() && (*walks < singles.max(*pairs) || !is_planned) {
@@ -207,7 +226,11 @@ impl Search {
     }
 
     fn has_inside_work(&self) -> bool {
-        self.planner.has(Section::Singles) || self.wants_pairs() || self.walker.is_some()
+        self.planner.has(Section::Singles) || self.wants_pairs() || self.has_walks()
+    }
+
+    fn has_walks(&self) -> bool {
+        self.walker.is_some() || self.mistake_walker.is_some()
     }
 
     fn has_beyond_work(&self) -> bool {
@@ -217,7 +240,12 @@ impl Search {
     }
 
     fn try_next(&mut self, section: Section) {
-        let Some(candidate) = self.planner.next(section) else { return };
+        if let Some(candidate) = self.planner.next(section) {
+            self.try_candidate(section, candidate);
+        }
+    }
+
+    fn try_candidate(&mut self, section: Section, candidate: Candidate) {
         let (setup, scope) = (&self.setup, self.planner.scope);
         // A link could not hold the counterexample.
         if setup.scenario.faults.len() + candidate.faults.len() > FAULTS_MAX {
@@ -235,6 +263,12 @@ impl Search {
         let unsettled =
             if section == Section::Beyond { self.findings.unsettled_beyond(setup) } else { self.findings.unsettled() };
         let run = setup.execute(&candidate.faults, until, &unsettled);
+        let is_cut_short = run.ending == Ending::TooManyEvents && run.unended.is_none();
+        if section == Section::Singles && is_cut_short && setup.limits.events_max < EVENTS_MAX {
+            self.setup.limits.events_max = EVENTS_MAX.min(self.setup.limits.events_max * EVENTS_FACTOR);
+            self.spent.singles += run.steps();
+            return self.try_candidate(section, candidate);
+        }
         let is_new = self.planner.learn(setup, section, &candidate, &run, &self.durations);
         let steps =
             RUN_OVERHEAD_STEPS + run.steps() + self.findings.examine(setup, scope, &candidate.faults, &run, is_new);
@@ -272,9 +306,13 @@ impl Search {
     }
 
     fn walk(&mut self) {
-        let Some(walker) = &mut self.walker else { return };
+        let (walks, spent) = match self.mistake_walker {
+            Some(_) => (&mut self.mistake_walker, &mut self.spent.mistake_walks),
+            None => (&mut self.walker, &mut self.spent.walks),
+        };
+        let Some(walker) = walks else { return };
         let status = walker.go_on(1);
-        (self.walks, self.spent.walks) = (walker.walks(), walker.steps() * WALK_STEP_COST);
+        (self.walks, *spent) = (walker.walks(), walker.steps() * WALK_STEP_COST);
         for found in walker.found() {
             let index = self.setup.properties.iter().position(|property| property.id == found.property.id);
             if let Some(index) = index {
@@ -282,7 +320,7 @@ impl Search {
             }
         }
         if status != SearchStatus::Searching {
-            self.walker = None;
+            *walks = None;
         }
     }
 
@@ -311,7 +349,7 @@ impl Search {
 
     /// Whether all that was planned inside the assumptions is done.
     pub(super) fn is_finished(&self) -> bool {
-        let is_covered = self.planner.is_complete() && self.walker.is_none() && self.setup.budget.in_all() <= 2;
+        let is_covered = self.planner.is_complete() && !self.has_walks() && self.setup.budget.in_all() <= 2;
         is_covered || self.is_verified()
     }
 
@@ -329,7 +367,7 @@ impl Search {
         let is_spent = self.steps() >= self.steps_max() || !(self.has_inside_work() || self.has_beyond_work());
         if self.findings.are_enough(&self.setup) {
             self.status = Status::Found;
-        } else if is_spent && !is_checking {
+        } else if is_spent && !is_checking && self.mistake_walker.is_none() {
             self.stop();
         }
     }

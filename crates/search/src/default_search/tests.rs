@@ -1,4 +1,6 @@
 use super::*;
+use crate::fault_injection::{Break, SearchRequest};
+use crate::{Search as _, Verdicts};
 use faultline_catalogue::CATALOGUE;
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::Link;
@@ -19,12 +21,12 @@ fn searched(request: &Request) -> Report {
     let mut search = begin(request);
     while !search.go_on(10_000) {}
     let report = search.report();
-    report.counterexamples().for_each(replays);
+    report.counterexamples().for_each(|found| replays(&found.run));
     report
 }
 
 /// A counterexample's link is a run that violates its property.
-fn replays(Counterexample { run: found, .. }: &Counterexample) {
+fn replays(found: &Break) {
     let link = Link::read(&found.link, KNOWN).unwrap_or_else(|bad| panic!("{}: {}", found.link, bad.sentence()));
     let run = Run::of(link.scenario);
     let judged = run.verdicts.iter().find(|judged| judged.property.id == found.property).expect("a verdict");
@@ -102,10 +104,14 @@ fn the_result_does_not_depend_on_the_slices() {
 }
 
 #[test]
-fn protocols_declare_only_properties_and_timeouts_that_they_have() {
+fn protocols_declare_only_properties_faults_and_timeouts_that_they_have() {
     for protocol in CATALOGUE {
         for id in protocol.service_properties() {
             assert!(protocol.properties().iter().any(|property| property.id == *id), "{}: {id}", protocol.id());
+        }
+        let values = faultline_scenario::Scenario::of(*protocol).values;
+        for key in protocol.assumptions(&values, &protocol.topology(&values)).excluded {
+            assert!(protocol.interventions().iter().any(|own| own.key == *key), "{}: {key}", protocol.id());
         }
         for key in protocol.key_timeouts() {
             assert!(protocol.parameters().iter().any(|parameter| parameter.key == *key), "{}: {key}", protocol.id());
@@ -142,15 +148,48 @@ mod full {
     fn is_rediscovered(listed: Listed, known: &[&str]) -> bool {
         let mut link = Link { entry: Some(listed.entry), ..Link::of(listed.scenario()) };
         link.scenario.faults.clear();
-        let mut search = begin(&Request::of(&link));
+        finds(&link, known)
+    }
+
+    /// Whether the search violates one of these properties, inside or beyond the assumptions.
+    fn finds(link: &Link, known: &[&str]) -> bool {
+        let mut search = begin(&Request::of(link));
         loop {
             let is_over = search.go_on(20_000);
-            if let Some(found) = search.report().counterexamples().find(|it| known.contains(&&it.run.property[..])) {
+            let Verdicts { rows, beyond, .. } = search.verdicts();
+            let inside = rows.iter().filter_map(|row| row.counterexample.as_ref());
+            let mut both = inside.chain(beyond.iter().map(|beyond| &beyond.counterexample));
+            if let Some(found) = both.find(|it| known.contains(&&it.property[..])) {
                 replays(found);
                 return true;
             } else if is_over {
                 return false;
             }
+        }
+    }
+
+    #[test]
+    fn the_default_search_finds_the_deliberate_mistakes_of_consensus() {
+        let (mut count, mut missed) = (0, Vec::new());
+        for protocol in ["paxos", "multi-paxos", "raft"].map(|id| KNOWN.protocol(id).expect("a protocol")) {
+            for parameter in protocol.parameters() {
+                for mistake in parameter.mistakes() {
+                    let (scenario, _) = SearchRequest::of_mistake(KNOWN, protocol, parameter, mistake);
+                    count += 1;
+                    missed.extend((!finds(&Link::of(scenario), mistake.breaks.as_slice())).then_some(mistake.key));
+                }
+            }
+        }
+        println!("{} of {count} mistakes found", count - missed.len());
+        assert_eq!(missed, ["union-is-enough", "old-answers-counted"]);
+        assert!(missed.iter().all(|key| include_str!("../../../../docs/searches.md").contains(key)));
+    }
+
+    #[test]
+    fn correct_protocols_have_no_violation_inside_their_assumptions() {
+        for id in ["paxos", "multi-paxos", "raft", "zab", "2pc", "tcc"] {
+            let report = searched(&request(&format!("1/{id}")));
+            assert!(!report.has_violation(), "{id}: {}", report.summary);
         }
     }
 
@@ -162,7 +201,7 @@ mod full {
         let missed: Vec<&str> = missed.map(|(listed, _)| listed.entry.id).collect();
         println!("{} of {} rediscovered", scenarios.len() - missed.len(), scenarios.len());
         assert_eq!(missed, MISSES);
-        assert!(missed.len() * 20 <= scenarios.len(), "fewer than 95 %");
+        assert!(missed.len() * 100 <= scenarios.len() * 3, "fewer than 97 %");
         let documented = include_str!("../../../../docs/searches.md");
         assert!(MISSES.iter().all(|id| documented.contains(id)), "docs/searches.md lacks a miss");
     }

@@ -53,9 +53,24 @@ pub(super) fn walks(ask: &fault_injection::SearchParameters, share: Share) -> Op
     walks_for(scenario, properties, *from, StopCondition::First, share).filter(|_| *aim == StopCondition::First)
 }
 
-/// The same for the default search, which wants a counterexample for each property.
+/// A few walks for the default search, which wants a counterexample for each property.
 pub(crate) fn suited(scenario: &Scenario, properties: &[&'static Property], from: Option<Instant>) -> Option<Search> {
-    walks_for(scenario, properties, from, StopCondition::Each, Share::WHOLE)
+    let walks = walks_for(scenario, properties, from, StopCondition::Each, Share::WHOLE)?;
+    Some(walks.up_to_walk(WALKS_OTHERWISE))
+}
+
+/// Walks that look only for what the scenario's deliberate mistakes break, if they can check that.
+pub(crate) fn for_mistakes(
+    scenario: &Scenario,
+    properties: &[&'static Property],
+    from: Option<Instant>,
+    steps_max: u64,
+) -> Option<Search> {
+    let is_broken = |property: &&Property| mistakes(scenario).any(|(_, mistake)| mistake.breaks == Some(property.id));
+    let broken: Vec<_> = properties.iter().copied().filter(is_broken).collect();
+    let mut walks = walks_for(scenario, &broken, from, StopCondition::First, Share::WHOLE)?.up_to_walk(u64::MAX);
+    walks.ask.steps_max = steps_max;
+    Some(walks)
 }
 
 fn walks_for(

@@ -20,7 +20,7 @@ mod walker;
 pub use first::Exploring;
 
 pub(crate) use context::mistakes;
-pub(crate) use first::suited;
+pub(crate) use first::{for_mistakes, suited};
 
 use crate::fault_injection::{Found, SearchStatus, StopCondition};
 use crate::model_check::in_order;

@@ -96,7 +96,7 @@ pub static PROPERTIES: &[Property] = &[
     STATE_MACHINE_SAFETY.watched(|| watching_eq(Applied::default(), state_machine_safety)),
     LOG_MATCHING.watched(|| watching_eq(SortedMap::<u32, EntryId>::new(), log_matching)),
     LINEARIZABLE.watched(|| watching_eq(client::Answers::default(), client::linearizable::<Message>)),
-    LEADER_STABILITY.watched(|| watching_eq(SortedMap::<NodeId, (u32, bool)>::new(), leader_stability)),
+    LEADER_STABILITY.watched(|| watching_eq(SortedMap::new(), leader_stability)),
     ANSWERED.watched(|| watching_eq(Outstanding::default(), client::answered::<Message>)),
     ELECTION_PROGRESS.watched(|| watching_eq(SortedMap::new(), progress::election_progress)),
     REPLICATION_PROGRESS.watched(|| watching_eq(SortedMap::new(), progress::replication_progress)),
@@ -295,20 +295,33 @@ fn monotonic_terms((): &mut (), view: &View) -> MonitorOutput {
     })
 }
 
-/// `healthy` is each server's term, and whether it is a leader with a quorum.
-fn leader_stability(healthy: &mut SortedMap<NodeId, (u32, bool)>, view: &View) -> MonitorOutput {
+/// What a server knows about its support in its term.
+#[derive(Clone, Copy, PartialEq, Serialize)]
+struct Support {
+    term: u32,
+    has_quorum: bool,
+    /// When it last lost its quorum. An election that began then may still depose it, whatever responses have arrived since.
+    lost_at: Option<LocalTime>,
+}
+
+fn leader_stability(support: &mut SortedMap<NodeId, Support>, view: &View) -> MonitorOutput {
     if !view.step.kind.is_event() {
         return MonitorOutput::Unchanged;
     }
     let me = view.step.node;
     let Some((server, _)) = current_server(view) else {
         // A crash doesn't count as being deposed.
-        healthy.remove(&me);
+        support.remove(&me);
         return MonitorOutput::Unchanged;
     };
-    let (me, term, is_healthy) = (me.0, server.term(), server.is_followed(view.now(me)));
-    let before = healthy.insert(view.step.node, (term, is_healthy));
-    if before.is_some_and(|(older, was_healthy)| was_healthy && older < term) {
+    let (now, term) = (view.now(me), server.term());
+    let (before, has_quorum) = (support.get(&me).copied(), server.is_followed(now));
+    let lost_at = before.and_then(|it| if it.has_quorum && !has_quorum { Some(now) } else { it.lost_at });
+    let is_recent = |lost_at: &LocalTime| now.since(*lost_at) <= server.election_timeout();
+    let is_same_term = before.is_some_and(|before| before.term == term);
+    support.insert(me, Support { term, has_quorum, lost_at: lost_at.filter(|at| is_same_term && is_recent(at)) });
+    if before.is_some_and(|it| it.has_quorum && it.lost_at.is_none() && it.term < term) {
+        let me = me.0;
         return MonitorOutput::Broken(say!(
             "Server {me} was forced to step down on seeing a higher term ({term}), although it still had a quorum",
             "服务器 {me} 仍有多数派支持，却因发现更高的任期 {term} 而被迫退位"

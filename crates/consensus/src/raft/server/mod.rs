@@ -101,6 +101,11 @@ impl Server {
         leadership.is_some_and(|leadership| leadership.is_followed(&self.voters(), self.settings.election, now))
     }
 
+    /// The shortest election timeout.
+    pub fn election_timeout(&self) -> Span {
+        self.settings.election
+    }
+
     /// When the leader's read lease expires, if it has one.
     pub fn lease(&self) -> Option<LocalTime> {
         let leadership = self.leadership().filter(|_| self.settings.reads == Reads::Lease)?;

@@ -1,8 +1,8 @@
 //! Tests that watch a search step by step.
 
 use super::*;
+use crate::cycles::is_between_instants;
 use crate::fault_injection::Budget;
-use crate::fault_injection::cycles::is_between_instants;
 use crate::share::Share;
 use faultline_catalogue::CATALOGUE;
 use faultline_scenario::catalogue::Catalogue;

@@ -1,0 +1,56 @@
+//! How far a default search gets with correct designs, and how long it takes: `cargo bench --bench verdicts`.
+
+use faultline::protocols::CATALOGUE;
+use faultline::scenario::catalogue::Catalogue;
+use faultline::scenario::link::Link;
+use faultline::scenario::program;
+use faultline::search::Search as _;
+use faultline::search::default_search::{Request, Search};
+use std::time::Instant;
+
+const KNOWN: Catalogue = Catalogue(CATALOGUE);
+const EXAMPLES: &str = "crates/program/src/examples";
+const DESIGNS: &str = "tests/programs/designs";
+
+/// A program's directory and file, and the setting that fixes it.
+const PROGRAMS: [(&str, &str, &str); 16] = [
+    (EXAMPLES, "pay.py", "send-key=on"),
+    (EXAMPLES, "lock.py", "fencing=on"),
+    (EXAMPLES, "cache.py", "set-nx=on"),
+    (EXAMPLES, "oversell.py", "for-update=on"),
+    (EXAMPLES, "outbox.py", "outbox=on"),
+    (EXAMPLES, "consumer.py", "inbox=on"),
+    (EXAMPLES, "failover.py", "confirm=on"),
+    (EXAMPLES, "quorum.py", "overlap=on"),
+    (EXAMPLES, "commit.py", ""),
+    (EXAMPLES, "paxos.py", "majority=on"),
+    (DESIGNS, "orders.py", "save-first=on"),
+    (DESIGNS, "outbox-gap-cured.py", ""),
+    (DESIGNS, "sqs-cured.py", ""),
+    (DESIGNS, "restart-never-fires.py", ""),
+    (DESIGNS, "task-limit.py", "conditional=on"),
+    (DESIGNS, "clock-poller.py", ""),
+];
+const PROTOCOLS: [&str; 6] = ["paxos", "multi-paxos", "raft", "zab", "2pc", "tcc"];
+
+fn measure(name: &str, link: &str) {
+    let request = Request::of(&Link::read(link, KNOWN).expect("a link"));
+    let began = Instant::now();
+    let verdicts = Search::new(&request, KNOWN).expect("a search").run();
+    let (seconds, headline) = (began.elapsed().as_secs_f64(), &verdicts.rows[0]);
+    let extent = match (verdicts.has_violation(), verdicts.is_complete()) {
+        (true, _) => "violated",
+        (_, true) => "complete",
+        _ => "incomplete",
+    };
+    println!("{name:24} {seconds:5.1} s  {extent:10}  {} {}", headline.verdict.sign(), headline.detail.en);
+}
+
+fn main() {
+    for (directory, file, fix) in PROGRAMS {
+        let source = std::fs::read_to_string(format!("{}/{directory}/{file}", env!("CARGO_MANIFEST_DIR")));
+        let protocol = program::compile(&source.expect("a file")).expect("a program");
+        measure(file, &format!("1/own?{fix}&code={}", protocol.source().expect("a source").encoded()));
+    }
+    PROTOCOLS.into_iter().for_each(|id| measure(id, &format!("1/{id}")));
+}
