@@ -299,10 +299,11 @@ fn the_check_command_reports_verdicts() {
     );
     let (code, out, _) = cli(&["check", "2pc", "--partial-order"]);
     assert_eq!(code, FINE);
-    assert!(out.contains("independent actions") && !out.contains("eventually"), "{out}");
+    assert!(out.contains("independent actions"), "{out}");
+    assert!(out.lines().filter(|line| line.contains("eventually")).all(|line| line.starts_with('!')), "{out}");
     let (code, out, _) = cli(&["check", "3pc", "--timers", "any", "--states", "500"]);
     assert_eq!(code, FINE);
-    assert!(out.contains("stopped at the state limit") && out.contains("  incomplete  always"), "{out}");
+    assert!(out.contains("stopped at the state limit") && out.contains("\n○ Agreement"), "{out}");
 }
 
 #[test]

@@ -52,22 +52,15 @@ fn a_node_may_stay_down_only_if_the_program_says_so() {
 fn a_lease_is_safe_only_if_pauses_are_shorter() {
     let source = "
 class Holder(Node):
-    has_begun = durable(False)
-    is_working = False
+    has_overrun = durable(False)
     def main(self):
-        if not self.has_begun:
-            self.has_begun, self.is_working = True, True
-            sleep(seconds(1))
-            self.is_working = False
-class Successor(Node):
-    has_lease = durable(False)
-    def main(self):
-        sleep(seconds(10))
-        self.has_lease = True
-holder, successor = Holder(), Successor()
+        expiry = now() + seconds(10)
+        sleep(seconds(1))
+        self.has_overrun = now() > expiry
+holder = Holder()
 @always
-def exclusive():
-    return not (successor.has_lease and holder.is_working)
+def within_the_lease():
+    return not holder.has_overrun
 ";
     let with = |longest| {
         let assumed = format!("assume(faults=1, max_pause=seconds({longest}), clocks='synchronized')\n");

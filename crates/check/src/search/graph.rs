@@ -283,11 +283,12 @@ mod tests {
     }
 
     #[test]
-    fn an_unlatched_goal_must_recur() {
+    fn an_unlatched_goal_must_hold_from_some_point_on() {
         let edges = [(0, 1, false), (1, 2, false)];
         assert_eq!(trap_if(false, &[false, true, false], &edges), Some((vec![0, 1, 2], 1)));
         let round = [(0, 1, false), (1, 2, false), (2, 1, false)];
-        assert_eq!(trap_if(false, &[true, true, false], &round), None);
+        assert_eq!(trap_if(false, &[false, true, true], &round), None);
+        assert_eq!(trap_if(false, &[true, true, false], &round), Some((vec![0, 1, 2], 2)));
         assert_eq!(trap_if(false, &[true, false, false], &round), Some((vec![0, 1], 2)));
     }
 }

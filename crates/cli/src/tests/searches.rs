@@ -30,7 +30,7 @@ fn explore_stops_at_its_step_limit_with_the_counterexamples_so_far() {
     };
     let (code, out, err) = limited("5000");
     assert_eq!((code, err.as_str()), (UNEXPECTED, ""));
-    assert!(out.contains("violated      agreement\n") && out.contains("not-judged    irrevocable\n"), "{out}");
+    assert!(out.contains("violated      agreement\n") && out.contains("\n○ Validity: "), "{out}");
     assert!(out.contains("Incomplete: ") && out.contains("all runs with at most "), "{out}");
     assert_eq!(limited("1").0, INCOMPLETE);
 }
@@ -119,7 +119,7 @@ fn explore_walks_by_exchanges() {
     assert!(run.contains("violated  one-leader"), "{run}");
     let (code, out, err) = cli_with_catalogue(&["explore", "raft", "--by", "exchanges", "--steps", "1000"]);
     assert_eq!((code, err.as_str()), (FINE, ""));
-    assert!(out.contains("not-judged    one-leader\n") && out.contains("No violation in"), "{out}");
+    assert!(out.contains("\n○ Election Safety: ") && out.contains("No violation in"), "{out}");
     for (arguments, part) in [
         (&["explore", "raft", "--by", "chance"][..], "'chance'"),
         (&["explore", "raft", "--by", "exchanges", "--faults", "crash"], "remove --faults"),

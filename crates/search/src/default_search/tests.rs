@@ -82,8 +82,8 @@ fn a_search_that_is_cut_off_is_incomplete_and_lists_what_is_left() {
     let report = searched(&Request { steps_max: 3_000, properties, ..request("2pc") });
     assert_eq!((report.status, report.has_violation()), (Status::Incomplete, false));
     assert!(report.summary.en.starts_with("Incomplete") && report.summary.zh.starts_with("搜索未完成"));
-    let own = report.coverage.kinds.iter().find(|kind| kind.key == "do.force-abort").expect("the protocol's own fault");
-    assert!(own.left > 0);
+    let crashes = report.coverage.kinds.iter().find(|kind| kind.key == "crash").expect("a kind of fault");
+    assert!(crashes.left > 0 && report.can_go_further);
 }
 
 #[test]
