@@ -268,9 +268,14 @@ impl Checker {
         id
     }
 
-    /// A search that cannot end in a proof leaves most of its budget to the timed runs.
+    /// A search that cannot end in a proof uses an eighth of its budget. So does that of a protocol in Rust, whose workload
+    /// is too large for a proof with faults.
     fn transitions_max(&self) -> u64 {
-        if self.can_prove() { self.limits.transitions_max } else { self.limits.transitions_max / 8 }
+        if self.can_prove() && self.space.is_program() {
+            self.limits.transitions_max
+        } else {
+            self.limits.transitions_max / 8
+        }
     }
 
     fn enforce_limits(&mut self) {
