@@ -19,7 +19,7 @@ test("every order: the page covers as many states as the command line, and says 
     assert.equal(await page.locator("#speech").innerText(), said);
     const figures = await page.locator("#explore-answer .figures").innerText();
     for (const name of ["States", "States per second", "Depth", "Frontier", "Memory"]) assert.ok(figures.includes(name), name);
-    assert.ok((await page.locator("#explore-answer .judged tr").count()) > 0, "a verdict for each property");
+    assert.ok((await page.locator("#explore-answer .verdict-table tr").count()) > 0, "a verdict for each property");
     assert.match(await page.locator("#explore-answer").innerText(), /64-bit fingerprints/);
     await page.locator("#explore-property").selectOption({ label: checked.properties[0].title });
     await page.locator("#explore-start").click();
