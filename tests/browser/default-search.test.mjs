@@ -10,11 +10,12 @@ import { answered, found, visiting } from "./lib/search.mjs";
 const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
 const violations = async (page) => (await new AxeBuilder({ page }).include("#explore").analyze()).violations.map(({ id }) => id);
 
-/** For each row of the sweep, which of its cells are violated. */
-async function swept(page) {
+/** For each row of the sweep, the cells in which this kind of fault is enough for a violation. */
+async function swept(page, kind) {
   await page.locator(".swept table[aria-busy=false]").waitFor({ timeout: 120_000 });
-  const marks = (rows) => rows.map((row) => [...row.querySelectorAll("td")].map((cell) => (cell.matches(".violated") ? "x" : ".")).join(""));
-  return page.locator(".swept tbody tr").evaluateAll(marks);
+  const marks = (rows, cause) =>
+    rows.map((row) => [...row.querySelectorAll("td")].map((cell) => (cell.querySelector("small")?.textContent === cause ? "x" : ".")).join(""));
+  return page.locator(".swept tbody tr").evaluateAll(marks, kind);
 }
 
 test("after the run has ended the search still covers all of it, and says what the command line says", async () => {
@@ -58,7 +59,7 @@ test("semi-sync: the negative result is incomplete and leads to the timeouts wit
     assert.deepEqual(await violations(page), []);
 
     await page.locator("#sweep-next").click();
-    assert.deepEqual(await swept(page), ["xx..", "xxx.", "xxx.", "xxxx"]);
+    assert.deepEqual(await swept(page, "crash"), ["xx..", "xxx.", "xxx.", "xxxx"]);
     assert.deepEqual(await violations(page), []);
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
     await page.locator(".swept .violated a").last().click();
@@ -102,7 +103,7 @@ test("two more services multiply the retries", async () => {
 test("a sweep takes our own values, and names one that it cannot read", async () => {
   await visiting("1/redis-lock-pause?view=explore", async (page) => {
     await page.locator("#sweep").click();
-    assert.deepEqual(await swept(page), ["....", "x...", "xxx.", "xxx."]);
+    assert.deepEqual(await swept(page, "pause"), ["....", "x...", "xxx.", "xxx."]);
     const leases = page.locator(".axes input").first();
     await leases.fill("10s, soon");
     await leases.press("Enter");
@@ -110,6 +111,6 @@ test("a sweep takes our own values, and names one that it cannot read", async ()
     await leases.fill("10s, 50s");
     await leases.press("Enter");
     await page.locator(".swept th", { hasText: "50s" }).waitFor();
-    assert.deepEqual(await swept(page), ["..", "x.", "x.", "xx"]);
+    assert.deepEqual(await swept(page, "pause"), ["..", "x.", "x.", "xx"]);
   });
 });

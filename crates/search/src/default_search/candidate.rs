@@ -51,7 +51,9 @@ impl Candidate {
         let mut instants: Vec<Instant> = events.chain(flips).filter(is_within).collect();
         instants.sort_unstable();
         instants.dedup();
-        let first = is_permanent.then_some(self.begins);
+        // A copy that arrives at once finds its original still being handled.
+        let is_duplicate = matches!(self.faults.last(), Some(Fault::Duplicate { .. }));
+        let first = (is_permanent || is_duplicate).then_some(self.begins);
         // The extremes first, then the middles: a budget that runs out has still covered the whole range.
         let ordered = first.into_iter().chain(spread(&instants)).enumerate();
         let ended = |(index, at)| Some(Candidate { rank: self.rank + 1 + rank_of(index), ..self.ended(at + TICK)? });

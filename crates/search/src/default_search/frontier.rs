@@ -59,6 +59,11 @@ impl Frontier {
         Frontier(kinds.iter().zip(0..).map(queue).collect())
     }
 
+    /// Without head starts, which would use up a small budget before a rare kind had its turn.
+    pub fn even(kinds: &[Source]) -> Frontier {
+        Frontier(kinds.iter().map(|kind| (*kind, Queue::default())).collect())
+    }
+
     pub fn queues(&self) -> &[(Source, Queue)] {
         &self.0
     }

@@ -59,7 +59,7 @@ impl Planner {
             scope,
             singles: Frontier::new(&kinds),
             pairs: Frontier::new(&kinds),
-            beyond: Frontier::new(&kinds),
+            beyond: Frontier::even(&kinds),
             kinds,
             usual: sites.iter().map(|site| site.class).collect(),
             paired: BTreeSet::new(),

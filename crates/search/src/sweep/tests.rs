@@ -17,24 +17,20 @@ fn swept(request: &Request, share: Share) -> Grid {
     sweep.grid
 }
 
-/// Asserts that the property is violated exactly where the row's time exceeds the column's, and that each link shows it.
-fn is_violated_where_the_row_is_longer(grid: &Grid) {
+/// Asserts that faults of this one kind violate the property exactly where the row's time exceeds the column's, and that
+/// each link shows its cell's result.
+fn suffices_where_the_row_is_longer(kind: &str, grid: &Grid) {
     let time = |text: &String| text.parse::<Span>().expect("a time");
     for (row, cells) in grid.rows() {
         for (column, cell) in grid.axes[0].1.iter().zip(cells) {
-            let row = row.expect("two axes");
+            let (row, cause) = (row.expect("two axes"), cell.outcome.cause());
             if time(row) == time(column) {
                 continue;
             }
-            let is_expected = time(row) > time(column);
-            assert_eq!(
-                matches!(cell.outcome, Outcome::Violated(_)),
-                is_expected,
-                "{column}, {row}: {:?}",
-                cell.outcome
-            );
+            let suffices = cause.as_ref().is_some_and(|cause| cause.en == kind);
+            assert_eq!(suffices, time(row) > time(column), "{column}, {row}: {:?}", cell.outcome);
             let run = Run::of(Link::read(&cell.link, KNOWN).expect("a link").scenario);
-            assert_eq!(run.asked().expect("a verdict").verdict.word() == "violated", is_expected, "{}", cell.link);
+            assert_eq!(run.asked().expect("a verdict").verdict.word() == "violated", cause.is_some(), "{}", cell.link);
         }
     }
 }
@@ -48,7 +44,8 @@ fn workers_that_share_a_sweep_fill_the_same_grid() {
     assert_eq!(merged.count(|outcome| *outcome == Outcome::Pending), 1);
     shares.for_each(|share| merged.merge(&share));
     assert_eq!(merged, swept(&request, Share::WHOLE));
-    is_violated_where_the_row_is_longer(&merged);
+    suffices_where_the_row_is_longer("pause", &merged);
+    assert_eq!(merged.count(|outcome| matches!(outcome, Outcome::Violated(_))), 1);
 }
 
 #[test]
@@ -98,13 +95,13 @@ mod full {
     fn semi_sync_loses_acknowledged_writes_when_its_timeout_is_below_the_clients() {
         let request = request("leader-follower-semi-sync", &[]);
         assert_eq!(request.axes.iter().map(|axis| &axis.key[..]).collect::<Vec<_>>(), ["wait-limit", "timeout"]);
-        is_violated_where_the_row_is_longer(&swept(&request, Share::WHOLE));
+        suffices_where_the_row_is_longer("crash", &swept(&request, Share::WHOLE));
     }
 
     #[test]
-    fn a_lock_fails_where_its_lease_is_shorter_than_a_pause() {
+    fn a_pause_breaks_a_lock_where_it_outlasts_the_lease() {
         let request = request("redis-lock-pause", &[]);
-        assert_eq!(request.axes.iter().map(|axis| &axis.key[..]).collect::<Vec<_>>(), ["lease", "pause"]);
-        is_violated_where_the_row_is_longer(&swept(&request, Share::WHOLE));
+        assert_eq!(request.axes.iter().map(|axis| &axis.key[..]).collect::<Vec<_>>(), ["lease", "outage"]);
+        suffices_where_the_row_is_longer("pause", &swept(&request, Share::WHOLE));
     }
 }
