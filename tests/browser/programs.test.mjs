@@ -72,7 +72,7 @@ for (const mode of ["orders", "faults"]) {
   });
 }
 
-test("a sweep loses an update only if the pause outlasts the lease", async () => {
+test("a sweep tries every kind of fault, so a long lease does not pass a lock without fencing", async () => {
   await visiting(await exampleLink("lock.py?view=explore"), async (page) => {
     await page.locator("#sweep").click();
     await page.locator(".swept table").waitFor();
@@ -83,7 +83,8 @@ test("a sweep loses an update only if the pause outlasts the lease", async () =>
     }
     await page.locator(".swept table[aria-busy=false]").waitFor({ timeout: 120_000 });
     const violated = await page.locator(".swept tbody td").evaluateAll((cells) => cells.map((cell) => cell.matches(".violated")));
-    assert.deepEqual(violated, [false, false, true, false]);
+    assert.deepEqual(violated, [true, true, true, true]);
+    assert.match(await page.locator(".swept tbody td").last().innerText(), /duplicated message/);
   }, desk);
 });
 

@@ -13,9 +13,10 @@ use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::{untriggered, warning};
 use faultline_scenario::window::told;
 use faultline_scenario::words::Words;
+use faultline_search::Search as _;
 use faultline_search::default_search::{self, Coverage, Request};
 use faultline_search::fault_injection::{self, Account, Break, SearchRequest, SearchStatus, in_words};
-use faultline_search::verdicts::{ASSUMPTIONS, BEYOND, NOT_CHECKED, Row, Verdicts};
+use faultline_search::verdicts::{ASSUMPTIONS, BEYOND, Beyond, NOT_CHECKED, Row, Verdicts};
 use faultline_sim::driver::Limits;
 use faultline_sim::fault::Fault;
 use faultline_text::Text;
@@ -28,6 +29,9 @@ pub use crate::deprecated::live::*;
 
 /// A search draws at most this many of the runs that it tries.
 pub const PICTURES_MAX: u64 = 36;
+
+/// How often in its budget the default search looks whether it has a violation beyond the assumptions.
+const LOOKS_BEYOND: u64 = 16;
 
 /// A thumbnail has room for this many events.
 const DRAWN_EVENTS_MAX: u32 = 600;
@@ -123,24 +127,38 @@ impl Search<'_> {
         Ok(Outcome::of(&search))
     }
 
-    /// Its length is not known in advance, so ever fewer of its runs are drawn.
+    /// Its length is not known in advance, so ever fewer of its runs are drawn. A chapter may be about what its protocol does
+    /// not tolerate, such as a coordinator that stays down, so a violation beyond the assumptions soon ends it too.
     fn by_default_search(&self, catalogue: Catalogue, draws: bool, draw: &mut dyn FnMut(StartedRun)) -> Read<Outcome> {
         let request = Request::of(&asking(self.run, self.property, catalogue)?);
         let mut search = default_search::Search::new(&request, catalogue)?;
-        let (mut pictures, mut next) = (0, 0);
+        let beyond = |verdicts: &Verdicts| {
+            verdicts.beyond.iter().find(|beyond| beyond.counterexample.property == self.property).cloned()
+        };
+        let (mut pictures, mut next, mut looks) = (0, 0, 1);
         while !search.go_on(1) {
+            if search.steps() >= looks * (request.steps_max / LOOKS_BEYOND) {
+                looks += 1;
+                if beyond(&search.verdicts()).is_some() {
+                    search.stop();
+                }
+            }
             if draws && pictures < PICTURES_MAX && search.runs() >= next {
                 (pictures, next) = (pictures + 1, search.runs() + search.runs() / 4 + 1);
                 draw(StartedRun::of(search.scenario(), search.latest(), search.report().summary));
             }
         }
         let report = search.report();
-        let shown = report.answer.as_ref().or(report.already.first());
+        let inside = report.answer.as_ref().or(report.already.first()).map(|found| &found.run);
+        let beyond = beyond(&report.verdicts).filter(|_| inside.is_none());
+        let shown = inside.or(beyond.as_ref().map(|beyond| &beyond.counterexample));
+        let headline =
+            beyond.as_ref().map(|Beyond { sentence, .. }| say!("{BEYOND}: {sentence}", "{BEYOND:#}：{}", sentence.zh));
         Ok(Outcome {
             broken: shown.is_some(),
-            headline: report.summary.clone(),
-            detail: shown.map_or(Text::NONE, |found| explained(&found.run, search.scenario())),
-            link: shown.map(|found| found.run.link.clone()),
+            headline: headline.unwrap_or_else(|| report.summary.clone()),
+            detail: shown.map_or(Text::NONE, |found| explained(found, search.scenario())),
+            link: shown.map(|found| found.link.clone()),
             runs: report.runs,
             inconclusive: !report.is_complete() || report.has_violation(),
             coverage: Some((Coverage::TITLE, sections(&report))),
