@@ -4,14 +4,17 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { varied } from "../lib/benchmark.mjs";
 import { faultline } from "../lib/command.mjs";
+import { exampleLink } from "../lib/program.mjs";
 import { visiting } from "../lib/search.mjs";
 
 // Each uses its whole budget. The consensus protocols have the most expensive steps.
-const scenarios = ["raft-members-at-once", "multi-paxos-slow-clock", "partitioned-register-slow-clock", "redis-lock-flush-all"];
+const scenarios = ["raft", "multi-paxos-slow-clock", "partitioned-register-slow-clock", "redis-lock-flush-all"];
+// Correct programs, whose searches include the model checker.
+const programs = ["cache.py?set-nx=on", "oversell.py?for-update=on", "pay.py?send-key=on", "lock.py?fencing=on", "outbox.py?outbox=on", "commit.py"];
 
-for (const scenario of varied(scenarios)) {
+for (const scenario of varied([...scenarios, ...programs])) {
   test(`the default search in the page: ${scenario}`, async (context) => {
-    const link = `1/${scenario}?faults=none&t=0ms`;
+    const link = programs.includes(scenario) ? await exampleLink(scenario) : `1/${scenario}?faults=none&t=0ms`;
     const native = JSON.parse((await faultline("explore", link, "--json")).output);
     await visiting(link, async (page) => {
       const begun = Date.now();

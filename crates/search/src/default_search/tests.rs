@@ -128,10 +128,9 @@ mod full {
         "redis-lock-flush-all",
         "peak-shaving-paid-and-closed",
         "partitioned-register-slow-clock",
+        "quorum-store-mistake-pending-ignored",
         "multi-paxos-slow-clock",
-        "multi-paxos-mistake-notice-without-number",
         "raft-lease-slow-clock",
-        "raft-members-at-once",
     ];
 
     /// What a scenario with one or two faults is known to violate: its headline property, or else any of the others.
