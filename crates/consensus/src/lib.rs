@@ -3,6 +3,7 @@
 // Derived code names `::faultline::derived`.
 extern crate faultline_protocol as faultline;
 
+mod assumptions;
 pub mod comparison;
 mod deprecated;
 pub mod leaders;

@@ -113,13 +113,7 @@ impl Definition for MultiPaxos {
 
     fn assumptions(settings: &Settings, topology: &Topology) -> Assumptions {
         let has_leases = settings.reads == settings::Reads::Lease;
-        let clocks = if has_leases { Clocks::BoundedDrift } else { Clocks::Unreliable };
-        Assumptions {
-            stops: (settings.servers - 1) / 2,
-            clocks,
-            source: "Ongaro, Ousterhout 2014, §2; Ongaro 2014, §6.4.1",
-            ..Assumptions::with_clients::<Client<Message>>(topology)
-        }
+        crate::assumptions::of_replicated_log::<Client<Message>>(topology, settings.servers, has_leases)
     }
 
     fn conflict(settings: &Settings) -> Option<Text> {

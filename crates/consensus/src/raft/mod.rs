@@ -144,13 +144,8 @@ impl Definition for Raft {
 
     fn assumptions(settings: &Settings, topology: &Topology) -> Assumptions {
         let has_leases = settings.reads == settings::Reads::Lease;
-        let clocks = if has_leases { Clocks::BoundedDrift } else { Clocks::Unreliable };
-        Assumptions {
-            stops: (settings.servers - 1) / 2,
-            clocks,
-            source: "Ongaro, Ousterhout 2014, §2; Ongaro 2014, §6.4.1",
-            ..Assumptions::with_clients::<Client<Message>>(topology).excluding(&["forget"])
-        }
+        crate::assumptions::of_replicated_log::<Client<Message>>(topology, settings.servers, has_leases)
+            .excluding(&["forget"])
     }
 
     fn conflict(settings: &Settings) -> Option<Text> {
