@@ -185,7 +185,10 @@ pub fn freed<P: Probe>() -> Box<dyn Monitor> {
             let is_dead = dead.hold == Some(hold) || P::client(view, hold.client).is_none();
             dead.hold = is_dead.then_some(hold);
         }
-        let holds = dead.hold.is_some_and(|hold| P::held(view).is_some_and(|held| held.hold == hold));
+        // Expiry is lazy, so a run in which no client waits can end before a TTL does.
+        let is_wanted = || clients::<P>(view).into_iter().any(|client| P::wants(view, client).is_some());
+        let blocks = |hold| P::held(view).is_some_and(|held| held.hold == hold && (held.left.is_none() || is_wanted()));
+        let holds = dead.hold.is_some_and(blocks);
         match (std::mem::replace(&mut dead.holds, holds), dead.hold) {
             (false, Some(hold)) if holds => {
                 let client = number(hold.client);
