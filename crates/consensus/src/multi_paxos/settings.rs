@@ -175,8 +175,12 @@ pub enum Mistake {
 impl Settings {
     /// The initial configuration. Servers start at node 1.
     pub fn group(&self) -> NodeSet {
-        let members = if self.members_at_start == 0 { self.servers } else { self.members_at_start };
-        numbered(1, members.into(), self.servers)
+        numbered(1, self.members().into(), self.servers)
+    }
+
+    /// The size of the initial configuration.
+    pub(crate) fn members(&self) -> u8 {
+        if self.members_at_start == 0 { self.servers } else { self.members_at_start }
     }
 
     /// A command's label in the log: `c2:1` is the first command of Client 2.

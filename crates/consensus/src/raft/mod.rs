@@ -144,7 +144,7 @@ impl Definition for Raft {
 
     fn assumptions(settings: &Settings, topology: &Topology) -> Assumptions {
         let has_leases = settings.reads == settings::Reads::Lease;
-        crate::assumptions::of_replicated_log::<Client<Message>>(topology, settings.servers, has_leases)
+        crate::assumptions::of_replicated_log::<Client<Message>>(topology, settings.members(), has_leases)
             .excluding(&["forget"])
     }
 
