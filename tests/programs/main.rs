@@ -4,6 +4,7 @@ mod assumptions;
 mod command_line;
 mod examples;
 mod links;
+mod outcomes;
 mod runs;
 mod searches;
 mod soundness;

@@ -58,17 +58,17 @@ struct Opinions {
 }
 
 /// The default search with one fault, and with these budgets for the timed runs and the model checker.
-fn single_fault(link: &Link, steps_max: u64, transitions_max: u64) -> Verdict {
+fn single_fault(link: &Link, steps_max: u64, work_max: u64) -> Verdict {
     let request = Request { steps_max, pairs: false, ..Request::of(link) };
     let mut options = Options { looks_beyond: false, ..Options::of(&request) };
-    options.checker.transitions_max = transitions_max;
+    options.checker.work_max = work_max;
     let verdicts = Search::with(&request, options, KNOWN).expect("a search").run();
     assert_counterexamples_replay(&verdicts);
     headline(&verdicts)
 }
 
 fn checker_alone(link: &Link) -> Verdict {
-    single_fault(link, 1, 2_000_000)
+    single_fault(link, 1, 20_000_000)
 }
 
 fn opinions(link: &Link) -> Opinions {
@@ -119,7 +119,7 @@ fn rewrites(source: &str) -> [String; 5] {
 
 fn assert_rewrites_keep_the_verdict(seeds: Range<u64>) {
     for source in seeds.map(generated) {
-        let verdict = |source: &str| single_fault(&link_of(source, ""), 100_000, 2_000_000);
+        let verdict = |source: &str| single_fault(&link_of(source, ""), 100_000, 20_000_000);
         let expected = verdict(&source);
         rewrites(&source).iter().for_each(|rewrite| assert_eq!(verdict(rewrite), expected, "{rewrite}"));
     }

@@ -95,33 +95,35 @@ fn a_program_without_properties_is_not_checked() {
 mod full {
     use super::*;
 
-    /// Nothing is violated or left unchecked, and the proof covers this many faults.
-    fn assert_passes(source: &str, query: &str, verified_faults: u8) {
+    /// Nothing is violated or left unchecked, the plan finishes, and the proof covers this many faults.
+    fn assert_passes(source: &str, query: &str, verified_faults: Option<u8>) {
         let verdicts = verdicts_of(source, query, STEPS_DEFAULT);
-        let passes = |verdict| matches!(verdict, Verdict::Verified | Verdict::NoViolationFound);
-        assert!(verdicts.rows.iter().all(|row| passes(row.verdict)), "{query}: {verdicts:#?}");
-        assert_eq!(verdicts.rows[0].verified_faults, Some(verified_faults), "{query}");
+        assert!(verdicts.is_complete() && !verdicts.has_violation(), "{query}: {verdicts:#?}");
+        assert_eq!(verdicts.rows[0].verified_faults, verified_faults, "{query}");
     }
 
     #[test]
-    fn correct_designs_are_verified() {
-        assert_passes(&design("orders.py"), "save-first=on", 2);
-        assert_passes(source_of("cache.py"), "set-nx=on", 2);
-        assert_passes(source_of("oversell.py"), "for-update=on", 2);
-        assert_passes(source_of("pay.py"), "send-key=on", 1);
+    fn small_designs_are_verified_with_two_faults() {
+        assert_passes(&design("orders.py"), "save-first=on", Some(2));
+        assert_passes(&design("task-limit.py"), "conditional=on", Some(2));
+        assert_passes(source_of("cache.py"), "set-nx=on", Some(2));
+        assert_passes(source_of("oversell.py"), "for-update=on", Some(2));
+        assert_passes(source_of("quorum.py"), "overlap=on", Some(2));
     }
 
     #[test]
-    fn designs_that_retry_or_redeliver_forever_pass() {
-        let (tasks, queue, outbox) = (design("task-limit.py"), design("sqs-cured.py"), design("outbox-gap-cured.py"));
-        for (source, query) in
-            [(&*tasks, "conditional=on"), (&queue, ""), (&outbox, ""), (source_of("outbox.py"), "outbox=on")]
+    fn designs_that_retry_or_redeliver_forever_pass_completely() {
+        assert_passes(source_of("outbox.py"), "outbox=on", Some(1));
+        assert_passes(&design("sqs-cured.py"), "", Some(1));
+        assert_passes(&design("outbox-gap-cured.py"), "", Some(1));
+    }
+
+    #[test]
+    fn those_designs_fail_without_their_fixes() {
+        for (file, query) in
+            [("task-limit.py", "conditional=off"), ("sqs-cured.py", "dedupe=off"), ("outbox-gap-cured.py", "mark=off")]
         {
-            let verdicts = verdicts_of(source, query, 3 * STEPS);
-            assert!(!verdicts.has_violation(), "{verdicts:#?}");
-        }
-        for (source, query) in [(&tasks, "conditional=off"), (&queue, "dedupe=off"), (&outbox, "mark=off")] {
-            assert_eq!(headline(&verdicts_of(source, query, STEPS_DEFAULT)), Verdict::Violated, "{query}");
+            assert_eq!(headline(&verdicts_of(&design(file), query, STEPS_DEFAULT)), Verdict::Violated, "{query}");
         }
     }
 }

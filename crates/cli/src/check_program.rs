@@ -75,7 +75,7 @@ fn limits(bounds: &Bounds, default: Limits) -> Limits {
     let has_memory_limit = given.memory_bytes_max != unbounded.memory_bytes_max;
     let is_limited = bounds.has_time_limit() || has_memory_limit || given.states_max != unbounded.states_max;
     Limits {
-        transitions_max: if is_limited { u64::MAX } else { default.transitions_max * BUDGET_FACTOR },
+        work_max: if is_limited { u64::MAX } else { default.work_max * BUDGET_FACTOR },
         states_max: given.states_max.into(),
         memory_bytes_max: if has_memory_limit { given.memory_bytes_max } else { MEMORY_BYTES_DEFAULT },
     }
@@ -94,7 +94,7 @@ pub(super) fn run(search: &mut Search, bounds: &Bounds, start: Instant) -> bool 
 
 /// The search in the terms of the untimed model's report, without violations; see [`correct`].
 fn as_report(search: &Search, is_in_time: bool) -> Report<()> {
-    let Statistics { states, transitions, depth, frontier, memory_bytes, end } =
+    let Statistics { states, transitions, depth, frontier, memory_bytes, end, .. } =
         search.statistics().unwrap_or_default();
     let report = search.report();
     let finding = |row: &Row| {
@@ -114,7 +114,7 @@ fn as_report(search: &Search, is_in_time: bool) -> Report<()> {
         _ if !is_in_time => End::Time,
         Some(checker::End::Complete) => End::Complete,
         Some(checker::End::Memory) => End::Memory,
-        Some(checker::End::Transitions | checker::End::States) => End::States,
+        Some(checker::End::Work | checker::End::States) => End::States,
         Some(checker::End::Limit(_) | checker::End::Stopped) | None => End::Cancelled,
     };
     let (identity, findings) =

@@ -1,9 +1,10 @@
 //! Evaluation of properties, which read every node's fields and change nothing.
 
-use crate::bytecode::{Class, PropertyKind, Symbol};
+use crate::bytecode::{Class, Module, Op, PropertyKind, Symbol};
 use crate::runtime::exception::{Exception, ExceptionKind, Outcome};
 use crate::runtime::heap::Heap;
 use crate::runtime::machine::{Host, Stop, Trap};
+use crate::runtime::pack::{Destination, Packed};
 use crate::runtime::thread::Thread;
 use crate::runtime::value::Value;
 use crate::system::{Snapshot, System};
@@ -36,7 +37,40 @@ impl<'a, 's> Observer<'a, 's> {
     }
 }
 
+impl Module {
+    /// The names of all fields that a property can read, directly or in the functions that it calls.
+    pub fn observed_fields(&self) -> Vec<Symbol> {
+        let mut unvisited: Vec<u16> = self.properties.iter().map(|property| property.function).collect();
+        let (mut is_visited, mut fields) = (vec![false; self.functions.len()], Vec::new());
+        while let Some(function) = unvisited.pop().map(usize::from) {
+            if std::mem::replace(&mut is_visited[function], true) {
+                continue;
+            }
+            for instruction in &self.functions[function].code {
+                match instruction.op {
+                    Op::Field(name) => fields.push(name),
+                    Op::Call(callee, _) => unvisited.push(callee),
+                    Op::Method(name, _) => {
+                        let classes = self.classes.iter().filter(|class| class.component.is_none());
+                        unvisited.extend(classes.filter_map(|class| class.method(name)));
+                    }
+                    _ => {}
+                }
+            }
+        }
+        fields
+    }
+}
+
 impl System {
+    /// The values of those of a node's fields that have one of these names. `None` if they are too large to pack.
+    pub fn packed_fields(&self, node: u8, snapshot: Snapshot, names: &[Symbol]) -> Option<Packed> {
+        let mut heap = self.heap(crate::limits::STEPS);
+        let fields = self.nodes[usize::from(node)].fields.iter().zip(self.unpack_fields(&mut heap, node, snapshot));
+        let values: Vec<Value> = fields.filter(|(field, _)| names.contains(&field.name)).map(|(_, it)| it).collect();
+        heap.pack(&values, Destination::Memory).ok()
+    }
+
     /// Evaluates a property, and takes its cost from `run_steps`. One that raises is not true.
     pub fn evaluate<'s>(
         &self,

@@ -170,5 +170,6 @@ fn instantiate(
     let actions =
         system.module.actions.iter().map(|(action, _)| (*action, names::key(system.module.name(*action)))).collect();
     let presentation = description.map(|description| Presentation::new(description, arguments));
-    Ok(Instance { kinds: Kinds::of(&system.module), actions, presentation, system, first_limit: OnceLock::new() })
+    let (kinds, observed) = (Kinds::of(&system.module), system.module.observed_fields());
+    Ok(Instance { kinds, observed, actions, presentation, system, first_limit: OnceLock::new() })
 }

@@ -7,11 +7,11 @@ use crate::description::render::Presentation;
 use crate::names::Kinds;
 use crate::payload::{Hashing, Item, call_id};
 use crate::properties::at_limit;
-use faultline_lang::{Component, Event, Memory, Packed, Process, Report, Snapshot, Symbol, System, Task, Wait};
+use faultline_lang::{Call, Component, Event, Memory, Packed, Process, Report, Snapshot, Symbol, System, Task, Wait};
 use faultline_sim::calls::CallId;
 use faultline_sim::clock::LocalTime;
 use faultline_sim::fingerprint::Hasher;
-use faultline_sim::node::{Node, TimeUse};
+use faultline_sim::node::{Node, TimeUse, Visibility};
 use faultline_sim::payload::Payload;
 use faultline_sim::role::{Effect, Now};
 use faultline_sim::show::{Condition, NodeStatus, StatusKind};
@@ -25,6 +25,8 @@ use std::sync::{Arc, OnceLock};
 pub struct Instance {
     pub system: System,
     pub kinds: Kinds,
+    /// The names of the fields that properties can read.
+    pub observed: Vec<Symbol>,
     /// Each action with its key in links.
     pub actions: Vec<(Symbol, &'static str)>,
     /// Only a catalogue program has one.
@@ -101,6 +103,10 @@ impl ProgramNode {
     pub fn shown(&self) -> &[(String, String)] {
         let fields = || self.system().shown_fields(self.me, self.snapshot()).into_iter();
         self.shown.get_or_init(|| fields().map(|(name, value)| (name.to_owned(), value)).collect())
+    }
+
+    fn is_observed(&self) -> bool {
+        self.system().nodes[usize::from(self.me)].fields.iter().any(|it| self.instance.observed.contains(&it.name))
     }
 
     fn reveal(&mut self, memory: Option<Memory>) {
@@ -234,9 +240,12 @@ impl Node for ProgramNode {
         calls.extend(self.process.awaited_calls().map(call_id));
     }
 
-    fn ignores(&self, message: &dyn Payload) -> bool {
-        let call = Item::message(message).and_then(|message| message.responds_to());
-        call.is_some_and(|call| self.process.awaited_calls().all(|awaited| awaited != call))
+    fn slot_of(&self, CallId { caller, number }: CallId) -> Option<u8> {
+        self.process.slot_of(Call { caller: caller.0, number })
+    }
+
+    fn renumber_calls(&mut self, next: u32, renumbered: &mut dyn FnMut(CallId) -> u32) {
+        self.process.renumber_calls(next, &mut |call| renumbered(call_id(call)));
     }
 
     fn responses_awaited(&self, from: NodeId) -> usize {
@@ -244,13 +253,33 @@ impl Node for ProgramNode {
         self.process.tasks().iter().filter(awaits).count()
     }
 
-    fn looks_like(&self, earlier: &dyn Node) -> bool {
-        let Some(earlier) = ProgramNode::of(earlier) else { return false };
-        // A database's other fields are its open transactions.
-        if self.system().component(self.me) == Some(Component::Database) {
-            return self.disk == earlier.disk;
+    fn requests_in_progress(&self, from: NodeId, request: &dyn Payload) -> usize {
+        let method = Item::message(request).filter(|it| it.responds_to().is_none()).map(|request| request.method);
+        self.process.tasks().iter().filter(|task| (task.sender(), Some(task.method)) == (Some(from.0), method)).count()
+    }
+
+    fn visibility(&self) -> Visibility {
+        let has_error = self.process.error().is_some();
+        if !self.is_observed() && !has_error {
+            return Visibility::Nothing;
         }
-        self.visible.as_ref().zip(earlier.visible.as_ref()).is_some_and(|(now, then)| now.has_same_fields(then))
+        let mut hasher = Hasher::fast();
+        match self.system().packed_fields(self.me, self.snapshot(), &self.instance.observed) {
+            Some(fields) => fields.identify(&mut Hashing(hasher.number(has_error.into()))),
+            None => self.hash_into(&mut hasher),
+        }
+        Visibility::Fields(hasher.finish())
+    }
+
+    fn fold_retries(&mut self, most: u8) -> bool {
+        // A property that reads the queue would see the numbers and the discarded messages.
+        let is_folded = self.system().component(self.me) == Some(Component::Queue) && !self.is_observed();
+        self.process.retries_max = is_folded.then_some(most);
+        is_folded
+    }
+
+    fn has_folded_retry(&self) -> bool {
+        self.report.as_ref().is_some_and(|report| report.has_folded_retry)
     }
 
     fn time_use(&self) -> TimeUse<'_> {

@@ -9,6 +9,7 @@ use faultline_sim::payload::{Payload, Subject, Tone};
 use faultline_sim::trace::NodeId;
 use std::any::Any;
 use std::fmt;
+use std::sync::Arc;
 
 pub enum Item {
     Message(&'static str, Message),
@@ -59,6 +60,15 @@ impl Payload for Item {
             Item::Timer(timer) => drop(hasher.bytes(&[timer.kind as u8, timer.slot])),
             Item::Record(fields) => fields.identify(&mut Hashing(hasher)),
         }
+    }
+
+    fn call(&self) -> Option<CallId> {
+        Item::message(self)?.call().map(call_id)
+    }
+
+    fn renumbered(&self, number: u32) -> Option<Arc<dyn Payload>> {
+        let Item::Message(kind, message) = self else { return None };
+        Some(Arc::new(Item::Message(kind, message.clone().renumbered(number))))
     }
 
     fn as_any(&self) -> &dyn Any {

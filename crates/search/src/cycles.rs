@@ -3,6 +3,7 @@
 use crate::watch::Watch;
 use faultline_sim::driver::{Driver, Next};
 use faultline_sim::fingerprint::Hasher;
+use faultline_sim::trace::NodeId;
 use std::collections::BTreeMap;
 
 /// The states that a run has visited between instants, each with its step count.
@@ -51,9 +52,11 @@ pub(crate) fn is_between_instants(driver: &Driver) -> bool {
     }
 }
 
-/// Whether a run that can repeat is waiting for a timer, with no message in flight.
+/// Whether a run that can repeat is waiting for a timer, with no message in flight and no fsync in progress.
 pub(crate) fn is_at_rest(driver: &Driver) -> bool {
-    driver.world().in_flight().next().is_none()
+    let (world, nodes) = (driver.world(), 0..driver.nodes().len() as u8);
+    world.in_flight().next().is_none()
+        && !nodes.map(NodeId).any(|node| world.is_syncing(node))
         && driver.is_between_events()
         && can_repeat(driver)
         && is_between_instants(driver)

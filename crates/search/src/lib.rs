@@ -12,6 +12,7 @@ mod cycles;
 pub mod default_search;
 pub mod fault_injection;
 pub mod follow_up;
+mod injection;
 pub mod load_test;
 pub mod model_check;
 pub mod random_walk;

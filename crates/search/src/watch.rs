@@ -1,6 +1,6 @@
 //! Property monitors and their trace. All runs share one trace, which is truncated on backtracking.
 
-use crate::fault_injection::Subjects;
+use crate::injection::Subjects;
 use faultline_check::{Monitor, MonitorOutput, Property, PropertyKind, View};
 use faultline_sim::clock::Clock;
 use faultline_sim::fingerprint::Hasher;

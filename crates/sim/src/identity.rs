@@ -28,12 +28,12 @@ impl World {
     /// Hashes node states, in-flight datagrams as a multiset, connections in order, timers and fsyncs relative to now,
     /// and partitions. Ordinals, random values, the current time and the trace are excluded.
     pub fn hash_into(&self, hasher: &mut Hasher) {
-        relative_to_awaited(&self.nodes, || self.hash_untimed(Deadlines::Included, hasher));
+        relative_to_awaited(&self.nodes, || self.hash_untimed(hasher));
     }
 
-    pub(super) fn hash_untimed(&self, deadlines: Deadlines, hasher: &mut Hasher) {
+    fn hash_untimed(&self, hasher: &mut Hasher) {
         for (runtime, node) in self.runtimes.iter().zip(&self.nodes) {
-            hash_node(runtime, &**node, self.now, deadlines, hasher);
+            hash_node(runtime, &**node, self.now, Deadlines::Included, hasher);
         }
         self.hash_connections(hasher);
         self.network.hash_into(hasher);
@@ -128,8 +128,12 @@ fn ends(from: NodeId, to: NodeId) -> u64 {
 
 fn hash_effects<'a>(effects: impl Iterator<Item = &'a Effect>, count: usize, hasher: &mut Hasher) {
     hasher.number(count as u64);
-    for effect in effects {
-        match effect {
+    effects.for_each(|effect| effect.hash_into(hasher));
+}
+
+impl Effect {
+    pub fn hash_into(&self, hasher: &mut Hasher) {
+        match self {
             Effect::Send { to, payload, connected } => {
                 payload.hash_into(hasher.number(1).number(u64::from(to.0)).number(u64::from(*connected)));
             }

@@ -35,7 +35,6 @@ pub mod role;
 pub mod schedule;
 pub mod show;
 pub mod sorted;
-pub mod stepping;
 mod strike;
 pub mod time;
 pub mod topology;

@@ -32,16 +32,31 @@ pub trait Node: Send + Sync {
     fn hash_into(&self, hasher: &mut Hasher);
     /// Appends the calls whose responses it waits for, if it numbers its calls.
     fn awaited_calls(&self, _calls: &mut Vec<CallId>) {}
-    /// Whether the message can never have an effect, such as the response to a call that has timed out.
-    fn ignores(&self, _message: &dyn Payload) -> bool {
-        false
+    /// For a call that it waits for: a number below 32 that depends only on its state, and stays while it waits.
+    fn slot_of(&self, _call: CallId) -> Option<u8> {
+        None
     }
+    /// Replaces the number of every call that it waits for or must respond to, and that of its next call.
+    fn renumber_calls(&mut self, _next: u32, _renumbered: &mut dyn FnMut(CallId) -> u32) {}
     /// How many responses from this node it waits for.
     fn responses_awaited(&self, _from: NodeId) -> usize {
         0
     }
-    /// True only if no property can tell it from this earlier state of the same node.
-    fn looks_like(&self, _earlier: &dyn Node) -> bool {
+    /// How many requests of this kind from this node it is still working on.
+    fn requests_in_progress(&self, _from: NodeId, _request: &dyn Payload) -> usize {
+        0
+    }
+    /// What properties can see of it.
+    fn visibility(&self) -> Visibility {
+        Visibility::Steps
+    }
+    /// For the model checker: if it stores messages, it keeps at most this many equal ones from now on. Returns
+    /// whether it does.
+    fn fold_retries(&mut self, _most: u8) -> bool {
+        false
+    }
+    /// Whether its latest handler has discarded a message for that reason.
+    fn has_folded_retry(&self) -> bool {
         false
     }
     /// How its latest handler used time, if it runs a program.
@@ -57,6 +72,16 @@ pub trait Node: Send + Sync {
     fn conditions(&self, now: LocalTime) -> Vec<Condition>;
     fn as_any(&self) -> &dyn Any;
     fn cloned(&self) -> Arc<dyn Node>;
+}
+
+/// What properties can see of a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Visibility {
+    /// Its whole state, and each of its steps.
+    Steps,
+    /// Only the fields that have this hash.
+    Fields(u64),
+    Nothing,
 }
 
 #[derive(Clone, Copy, Default)]

@@ -1,10 +1,12 @@
 //! Type-erased messages, records and timers, which keep the driver independent of protocols.
 
+use super::calls::CallId;
 use super::fingerprint::{Hasher, hash_into};
 pub use faultline_derive::Named;
 use serde::{Deserialize, Serialize};
 use std::any::Any;
 use std::fmt::Debug;
+use std::sync::Arc;
 
 /// What a message, record or timer is about: a transaction, key or slot. Zero means the node as a whole.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -72,6 +74,14 @@ pub trait Payload: Any + Debug + Send + Sync {
     fn tone(&self) -> Tone;
     /// Feeds its fixed byte encoding to `hasher`.
     fn hash_into(&self, hasher: &mut Hasher);
+    /// The call that it makes or answers, if its node numbers its calls.
+    fn call(&self) -> Option<CallId> {
+        None
+    }
+    /// A copy with another number for that call.
+    fn renumbered(&self, _number: u32) -> Option<Arc<dyn Payload>> {
+        None
+    }
     fn as_any(&self) -> &dyn Any;
 }
 

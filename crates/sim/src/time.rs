@@ -16,6 +16,9 @@ pub struct Instant(u64);
 /// The longest span, and the latest instant, that a scenario may name: about eleven days, in virtual microseconds.
 pub const TIME_MAX_MICROS: u64 = 1_000_000_000_000;
 
+/// The smallest unit of virtual time.
+pub const TICK: Span = Span::micros(1);
+
 impl Span {
     pub const ZERO: Span = Span(0);
 

@@ -74,7 +74,7 @@ pub enum Work {
 }
 
 impl Task {
-    /// Caps the task's estimated memory use.
+    /// Caps the estimated memory use of a task whose request has such a limit.
     #[must_use]
     pub fn within(mut self, memory_bytes_max: u64) -> Task {
         let memory = match &mut self {
@@ -139,6 +139,15 @@ impl Work {
             }
             Task::Sweep(request) => Work::Sweep(Box::new(Sweep::new(request, share, catalogue).ok()?)),
         })
+    }
+
+    /// Like [`Work::begin`] for the whole task, with a cap on its estimated memory use.
+    pub fn begin_within(task: Task, memory_bytes_max: u64, catalogue: Catalogue) -> Option<Work> {
+        let mut work = Work::begin(&task.within(memory_bytes_max), Share::WHOLE, catalogue)?;
+        if let Work::DefaultSearch(search) = &mut work {
+            search.limit_memory(memory_bytes_max);
+        }
+        Some(work)
     }
 
     /// Runs for about `steps` simulation steps, or one batch of states. Returns whether the task has finished.

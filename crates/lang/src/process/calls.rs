@@ -1,7 +1,7 @@
 //! Calls between nodes: requests, responses and quorums.
 
 use super::turn::{Turn, between_tasks};
-use super::{Body, Message, Quorum, TimerKind, Wait};
+use super::{Body, Call, Message, Quorum, TimerKind, Wait};
 use crate::bytecode::Symbol;
 use crate::error::{Location, Result};
 use crate::library::{Component, default_timeout};
@@ -118,13 +118,33 @@ impl Turn<'_> {
         clients.try_for_each(|client| self.send(heap, client, Message { method, body: Body::SwitchMaster { old } }))
     }
 
+    fn serve(
+        &mut self,
+        heap: &Heap,
+        method: Symbol,
+        arguments: Vec<Value>,
+        from: u8,
+        call: Option<Call>,
+    ) -> Outcome<()> {
+        if let (Some(most), "publish", [message]) =
+            (self.process.retries_max, self.system.module.name(method), &arguments[..])
+            && !self.admits(heap, *message, most.into())?
+        {
+            self.report.has_folded_retry = true;
+            let value = heap.pack(&[Value::None], Destination::Message)?;
+            let respond = |call| self.send(heap, from, Message { method, body: Body::Response { call, value } });
+            return call.map_or(Ok(()), respond);
+        }
+        self.spawn(heap, method, arguments, Some(from), call)
+    }
+
     pub(super) fn receive(&mut self, machine: &mut Machine, from: u8, message: &Message) -> Result<()> {
         let call = match &message.body {
             Body::Request { call, arguments } => {
                 self.unpack(&mut machine.heap);
                 let arguments = machine.heap.unpack(arguments);
                 return self
-                    .spawn(&machine.heap, message.method, arguments, Some(from), *call)
+                    .serve(&machine.heap, message.method, arguments, from, *call)
                     .map_err(between_tasks(machine));
             }
             Body::SwitchMaster { old } => {

@@ -58,6 +58,24 @@ impl Message {
         }
     }
 
+    /// The call that it makes or answers.
+    pub fn call(&self) -> Option<Call> {
+        if let Body::Request { call, .. } = self.body { call } else { self.responds_to() }
+    }
+
+    /// The same message with another number for its call.
+    #[must_use]
+    pub fn renumbered(mut self, number: u32) -> Message {
+        match &mut self.body {
+            Body::Request { call: Some(call), .. }
+            | Body::Response { call, .. }
+            | Body::Failure { call, .. }
+            | Body::Misuse { call, .. } => call.number = number,
+            Body::Request { call: None, .. } | Body::SwitchMaster { .. } => {}
+        }
+        self
+    }
+
     pub fn identify(&self, identity: &mut dyn Identity) {
         let (tag, call, packed) = match &self.body {
             Body::Request { call, arguments } => (u8::from(call.is_some()), *call, Some(arguments)),

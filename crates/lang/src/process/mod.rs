@@ -5,6 +5,7 @@
 
 mod calls;
 mod message;
+mod queue;
 mod turn;
 
 pub use message::{Body, Call, Message};
@@ -35,6 +36,8 @@ pub struct Process {
     routes: Vec<(u8, u8)>,
     /// Its share of the run's budget. It is no part of the state's identity.
     steps_left: u32,
+    /// For a `Queue` in the model checker: the most equal messages that it holds. It then also reuses their numbers.
+    pub retries_max: Option<u8>,
 }
 
 /// The packed fields, followed by the tasks' threads.
@@ -119,6 +122,8 @@ pub struct Report {
     /// Whether no task was waiting for this event.
     pub is_ignored: bool,
     pub reads_clock: bool,
+    /// Whether it has discarded a message because of [`Process::retries_max`].
+    pub has_folded_retry: bool,
     /// The durations that it computed, in microseconds.
     pub durations: Vec<u64>,
 }
@@ -171,6 +176,7 @@ impl Process {
             has_started: false,
             routes,
             steps_left,
+            retries_max: None,
         }
     }
 
@@ -214,6 +220,25 @@ impl Process {
             Wait::Response { number, .. } => Some(Call { caller: self.me, number }),
             _ => None,
         })
+    }
+
+    /// The number of the task that waits for this call. Unlike the call's own, it does not depend on earlier calls.
+    pub fn slot_of(&self, call: Call) -> Option<u8> {
+        let waits = |task: &&Task| matches!(task.wait, Wait::Response { number, .. } if number == call.number);
+        self.tasks.iter().find(waits).filter(|_| call.caller == self.me).map(|task| task.slot)
+    }
+
+    /// Replaces the number of every call that it waits for or must respond to, and that of its next call.
+    pub fn renumber_calls(&mut self, next: u32, renumbered: &mut dyn FnMut(Call) -> u32) {
+        self.calls = next;
+        for task in &mut self.tasks {
+            if let Some(call) = &mut task.call {
+                call.number = renumbered(*call);
+            }
+            if let Wait::Response { number, .. } = &mut task.wait {
+                *number = renumbered(Call { caller: self.me, number: *number });
+            }
+        }
     }
 
     /// The number of its next call.
@@ -262,6 +287,11 @@ impl Process {
 }
 
 impl Task {
+    /// The node whose request has started it.
+    pub fn sender(&self) -> Option<u8> {
+        self.sender
+    }
+
     fn has(&self, timer: Timer) -> bool {
         (self.slot, self.timer) == (timer.slot, Some(timer.kind))
     }

@@ -23,7 +23,7 @@ pub(super) struct Turn<'a> {
     pub report: Report,
     /// One for each task. A task that has not started has its arguments instead.
     threads: Vec<(Thread, Option<Vec<Value>>)>,
-    fields: Vec<Value>,
+    pub fields: Vec<Value>,
     is_unpacked: bool,
     /// The messages that the node sends to itself. They take no time and are never lost.
     pub loopback: VecDeque<Message>,

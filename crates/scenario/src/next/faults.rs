@@ -6,14 +6,12 @@ use faultline_sim::driver::{Choice, Driver, Next};
 use faultline_sim::fault::{FAULTS_MAX, Fault, Place};
 use faultline_sim::recorder::Status;
 use faultline_sim::schedule::{Scheduled, pace};
-use faultline_sim::time::Span;
+use faultline_sim::time::TICK;
 use faultline_sim::trace::NodeId;
 
 /// The most faults of each kind to list.
 const DROPS_MAX: usize = 2;
 const NODES_MAX: usize = 2;
-
-const TICK: Span = Span::micros(1);
 
 /// The faults, each timed to precede every other event. A message is dropped when it would arrive.
 pub(super) fn suggested(run: &Run, driver: &Driver, listed: &[Choice]) -> Vec<Fault> {

@@ -1,30 +1,47 @@
 //! The visited states, the tree that leads to them, and the cycles among them.
 
-use super::zone::Zone;
-use faultline_sim::fingerprint::Hasher;
-use std::collections::HashMap;
+use super::monitors::Properties;
+use super::moves::DeadlineSet;
+use super::timing::{ZoneId, Zones};
+use faultline_check::IdMap;
+use faultline_sim::fingerprint::mix;
+use smallvec::SmallVec;
 
 pub(super) type StateId = u32;
 
 /// A state is compared with at most this many zones that may include its own.
 const ZONES_COMPARED_MAX: usize = 48;
-/// The estimated size of a state's entries in the tables, without its zone.
+/// The estimated size of a state's entries in the tables.
 const STATE_BYTES: u64 = 80;
 
 struct Vertex {
-    /// The state before, and the index of the transition there. `None` for the initial state.
-    parent: Option<(StateId, u32)>,
+    /// The state before, and the index of the transition there. The initial state has itself.
+    parent: (StateId, u32),
     faults_left: u8,
-    /// The liveness properties that are pending although all faults have ended.
-    pending: u32,
+    deadlines: DeadlineSet,
+    zone: ZoneId,
+    /// The state before it among those with its fingerprint, or else itself.
+    previous: StateId,
+    /// Until it is expanded: a later state that has all its timings, or else itself.
+    cover: StateId,
     /// Where its ordinary transitions end in `targets`. They start where those of the state before end.
     targets_end: u32,
+}
+
+/// A state, with what decides whether another one is the same.
+#[derive(Clone, Copy)]
+struct Entry {
+    id: StateId,
+    zone: ZoneId,
+    faults_left: u8,
 }
 
 #[derive(Clone, Copy)]
 pub(super) struct Edge {
     pub target: StateId,
     pub takes_time: bool,
+    /// The deadlines that it sets, cancels or reaches.
+    pub changed: DeadlineSet,
 }
 
 #[derive(Default)]
@@ -32,19 +49,28 @@ pub(super) struct Graph {
     vertices: Vec<Vertex>,
     /// The ordinary transitions.
     targets: Vec<Edge>,
-    /// By fingerprint and zone.
-    exact: HashMap<u64, StateId>,
-    /// By fingerprint, the zones that are more than a point.
-    wide: HashMap<u64, Vec<(Zone, StateId)>>,
-    zone_bytes: u64,
+    /// By fingerprint.
+    latest: IdMap<[u32; 2], Entry>,
+    /// The others, by fingerprint and zone.
+    earlier: IdMap<[u32; 2], Entry>,
+    /// The states in which liveness properties are pending although all faults have ended.
+    pending: Vec<(StateId, Properties)>,
 }
 
-pub(super) struct Visit<'a> {
+#[derive(Clone, Copy)]
+pub(super) struct Visit {
     pub fingerprint: u64,
-    pub zone: &'a Zone,
+    pub zone: ZoneId,
     pub faults_left: u8,
-    pub pending: u32,
-    pub parent: Option<(StateId, u32)>,
+    pub deadlines: DeadlineSet,
+    pub pending: Properties,
+    /// Whether a state with more timings can stand for it.
+    pub may_be_covered: bool,
+}
+
+/// A key that needs no padding beside an [`Entry`].
+fn halves(hash: u64) -> [u32; 2] {
+    [hash as u32, (hash >> 32) as u32]
 }
 
 impl Graph {
@@ -53,30 +79,48 @@ impl Graph {
     }
 
     pub fn bytes(&self) -> u64 {
-        self.len() * STATE_BYTES + self.zone_bytes + 2 * size_of_val(&self.targets[..]) as u64
+        self.len() * STATE_BYTES + 2 * (size_of_val(&self.targets[..]) + size_of_val(&self.pending[..])) as u64
     }
 
     /// The state's ID, and whether it is new. A state is not new if another one has its timings and as many faults left.
-    pub fn visit(&mut self, Visit { fingerprint, zone, faults_left, pending, parent }: Visit) -> (StateId, bool) {
-        let mut hasher = Hasher::fast();
-        zone.bounds().iter().fold(hasher.number(fingerprint), |hasher, bound| hasher.number(*bound as u64));
-        let key = hasher.finish();
-        let has_faults = |id: &StateId| self.vertices[*id as usize].faults_left >= faults_left;
-        // A countdown would look like a cycle if its later zones counted as its first.
-        let wider =
-            self.wide.get(&fingerprint).filter(|_| pending == 0).into_iter().flatten().rev().take(ZONES_COMPARED_MAX);
-        let including = wider.filter(|(other, _)| other.includes(zone)).map(|(_, id)| *id);
-        if let Some(id) = self.exact.get(&key).copied().into_iter().chain(including).find(has_faults) {
-            return (id, false);
+    pub fn visit(&mut self, visit: Visit, parent: (StateId, u32), zones: &Zones) -> (StateId, bool) {
+        let Visit { fingerprint, zone, faults_left, pending, deadlines, .. } = visit;
+        let (id, latest) = (self.vertices.len() as StateId, self.latest.get(&halves(fingerprint)).copied());
+        if let Some(latest) = latest {
+            let is_equal = |other: &Entry| other.zone == zone && other.faults_left >= faults_left;
+            let earlier = || self.earlier.get(&halves(fingerprint ^ mix(zone.into()))).copied().filter(is_equal);
+            let equal = Some(latest).filter(is_equal).or_else(earlier).map(|equal| equal.id);
+            if let Some(known) = equal.or_else(|| self.compare_zones(visit, latest.id, zones)) {
+                return (known, false);
+            }
+            self.earlier.insert(halves(fingerprint ^ mix(latest.zone.into())), latest);
         }
-        let id = self.vertices.len() as StateId;
-        self.vertices.push(Vertex { parent, faults_left, pending, targets_end: 0 });
-        self.exact.insert(key, id);
-        if !zone.is_point() && pending == 0 {
-            self.zone_bytes += STATE_BYTES + size_of_val(zone.bounds()) as u64;
-            self.wide.entry(fingerprint).or_default().push((zone.clone(), id));
-        }
+        self.latest.insert(halves(fingerprint), Entry { id, zone, faults_left });
+        let previous = latest.map_or(id, |latest| latest.id);
+        self.vertices.push(Vertex { parent, faults_left, deadlines, zone, previous, cover: id, targets_end: 0 });
+        self.pending.extend((pending != 0).then_some((id, pending)));
         (id, true)
+    }
+
+    /// Returns a state that covers the visited one. If there is none, that will be the next state, and covers what it can.
+    fn compare_zones(&mut self, visit: Visit, latest: StateId, zones: &Zones) -> Option<StateId> {
+        let previous = |id: &StateId| Some(self.vertices[*id as usize].previous).filter(|previous| previous != id);
+        let (zone, mut covered) = (zones.get(visit.zone), SmallVec::<[StateId; 8]>::new());
+        for id in std::iter::successors(visit.may_be_covered.then_some(latest), previous).take(ZONES_COMPARED_MAX) {
+            let Vertex { faults_left, zone: other, .. } = self.vertices[id as usize];
+            if faults_left >= visit.faults_left && zones.get(other).includes(zone) {
+                return Some(id);
+            }
+            covered.extend((faults_left <= visit.faults_left && zone.includes(zones.get(other))).then_some(id));
+        }
+        let next = self.vertices.len() as StateId;
+        covered.into_iter().for_each(|id| self.vertices[id as usize].cover = next);
+        None
+    }
+
+    /// A later state that has all of this one's timings, and as many faults left.
+    pub fn cover(&self, id: StateId) -> Option<StateId> {
+        Some(self.vertices[id as usize].cover).filter(|cover| *cover != id)
     }
 
     /// Records a state's ordinary transitions. States must be expanded in the order of their IDs.
@@ -92,7 +136,7 @@ impl Graph {
 
     /// The indices of the transitions from the initial state to this one.
     pub fn path(&self, id: StateId) -> Vec<u32> {
-        let parent = |id: StateId| self.vertices[id as usize].parent;
+        let parent = |id: StateId| (id > 0).then(|| self.vertices[id as usize].parent);
         let mut path: Vec<u32> =
             std::iter::successors(parent(id), |(id, _)| parent(*id)).map(|(_, index)| index).collect();
         path.reverse();
@@ -100,25 +144,48 @@ impl Graph {
     }
 
     /// The states on a cycle in which a liveness property is pending, nearest first, each with those properties.
-    pub fn pending_on_cycles(&self) -> Vec<(StateId, u32)> {
-        let is_on_cycle = self.cyclic_states(|vertex| vertex.pending != 0, |_| true);
-        let cyclic = (0..).zip(&self.vertices).filter(|(id, vertex)| vertex.pending != 0 && is_on_cycle[*id as usize]);
-        cyclic.map(|(id, vertex)| (id, vertex.pending)).collect()
+    pub fn pending_on_cycles(&self) -> Vec<(StateId, Properties)> {
+        let mut is_excluded = vec![false; self.vertices.len()];
+        loop {
+            let roots = self.pending.iter().map(|(id, _)| *id).filter(|id| !is_excluded[*id as usize]);
+            let components = self.components(roots, |edge| !is_excluded[edge.target as usize]);
+            // No run stays forever among states that never reach or cancel one of their deadlines.
+            let mut changed = IdMap::<StateId, DeadlineSet>::default();
+            let cyclic = || (0..).zip(&components).filter_map(|(id, component)| Some((id, (*component)?)));
+            for (id, component) in cyclic() {
+                let inner = self.targets(id).iter().filter(|edge| components[edge.target as usize] == Some(component));
+                *changed.entry(component).or_default() |= inner.fold(0, |set, edge| set | edge.changed);
+            }
+            let mut is_stable = true;
+            for (id, _) in
+                cyclic().filter(|(id, component)| self.vertices[*id as usize].deadlines & !changed[component] != 0)
+            {
+                (is_excluded[id as usize], is_stable) = (true, false);
+            }
+            if is_stable {
+                return self.pending.iter().copied().filter(|(id, _)| components[*id as usize].is_some()).collect();
+            }
+        }
     }
 
     /// Whether the nodes can keep each other busy forever without time passing.
     pub fn has_timeless_cycle(&self) -> bool {
-        self.cyclic_states(|_| true, |edge| !edge.takes_time).contains(&true)
+        self.components(0..self.vertices.len() as StateId, |edge| !edge.takes_time).iter().any(Option::is_some)
     }
 
-    /// Gabow's path-based algorithm for strongly connected components, from some states and along some edges.
-    fn cyclic_states(&self, is_root: fn(&Vertex) -> bool, is_followed: fn(&Edge) -> bool) -> Vec<bool> {
+    /// For each state on a cycle, the first state of its strongly connected component. This is Gabow's path-based
+    /// algorithm, from some states and along some edges.
+    fn components(
+        &self,
+        firsts: impl Iterator<Item = StateId>,
+        is_followed: impl Fn(&Edge) -> bool,
+    ) -> Vec<Option<StateId>> {
         const DONE: u32 = u32::MAX;
         let count = self.vertices.len();
         // A state's position on `stack`, from 1.
-        let (mut positions, mut is_on_cycle) = (vec![0; count], vec![false; count]);
+        let (mut positions, mut components) = (vec![0; count], vec![None; count]);
         let (mut stack, mut roots, mut calls) = (Vec::new(), Vec::new(), Vec::new());
-        for first in (0..count as StateId).filter(|id| is_root(&self.vertices[*id as usize])) {
+        for first in firsts {
             calls.extend((positions[first as usize] == 0).then_some((first, 0)));
             while let Some((id, next)) = calls.pop() {
                 if next == 0 {
@@ -130,21 +197,24 @@ impl Graph {
                     self.targets(id).iter().enumerate().skip(next).find(|(_, edge)| is_followed(edge))
                 {
                     calls.push((id, index + 1));
-                    is_on_cycle[id as usize] |= target == id;
+                    if target == id {
+                        components[id as usize] = Some(id);
+                    }
                     match positions[target as usize] {
                         0 => calls.push((target, 0)),
                         position => roots.truncate(roots.partition_point(|root| *root <= position)),
                     }
                 } else if roots.pop_if(|root| *root == positions[id as usize]).is_some() {
-                    let members = stack.split_off(positions[id as usize] as usize - 1);
-                    for member in &members {
-                        positions[*member as usize] = DONE;
-                        is_on_cycle[*member as usize] |= members.len() > 1;
+                    let members = stack.drain(positions[id as usize] as usize - 1..);
+                    let is_cycle = members.len() > 1;
+                    for member in members {
+                        positions[member as usize] = DONE;
+                        components[member as usize] = is_cycle.then_some(id).or(components[member as usize]);
                     }
                 }
             }
         }
-        is_on_cycle
+        components
     }
 }
 
@@ -152,18 +222,41 @@ impl Graph {
 mod tests {
     use super::*;
 
+    /// Each state has its pending properties, its deadlines, and its targets with the deadlines that they change.
+    fn graph(states: &[(Properties, DeadlineSet, &[(StateId, DeadlineSet)])]) -> Graph {
+        let mut graph = Graph::default();
+        for (fingerprint, &(pending, deadlines, _)) in (0..).zip(states) {
+            let visit = Visit { fingerprint, zone: 0, faults_left: 0, deadlines, pending, may_be_covered: true };
+            graph.visit(visit, (0, 0), &Zones::new());
+        }
+        for (id, (.., targets)) in (0..).zip(states) {
+            let edges = targets.iter().map(|&(target, changed)| Edge { target, takes_time: true, changed });
+            graph.set_targets(id, &Vec::from_iter(edges));
+        }
+        graph
+    }
+
     #[test]
     fn only_pending_states_that_are_on_a_cycle_are_reported() {
         // 1 and 2 form a cycle, 3 is between it and the self-loop of 4, and 5 is a dead end.
-        let states: [(u32, &[StateId]); 6] = [(1, &[1]), (0, &[2]), (1, &[1, 3]), (1, &[4, 5]), (2, &[4]), (1, &[])];
-        let edges =
-            |targets: &[StateId]| Vec::from_iter(targets.iter().map(|&target| Edge { target, takes_time: true }));
-        let mut graph = Graph::default();
-        for (fingerprint, (pending, _)) in (0..).zip(states) {
-            graph.visit(Visit { fingerprint, zone: &Zone::new(), faults_left: 0, pending, parent: None });
-        }
-        (0..).zip(states).for_each(|(id, (_, targets))| graph.set_targets(id, &edges(targets)));
+        let graph = graph(&[
+            (1, 0, &[(1, 0)]),
+            (0, 0, &[(2, 0)]),
+            (1, 0, &[(1, 0), (3, 0)]),
+            (1, 0, &[(4, 0), (5, 0)]),
+            (2, 0, &[(4, 0)]),
+            (1, 0, &[]),
+        ]);
         assert_eq!(graph.pending_on_cycles(), [(2, 1), (4, 2)]);
         assert!(!graph.has_timeless_cycle());
+    }
+
+    #[test]
+    fn a_poller_is_no_cycle_while_another_deadline_counts_down() {
+        let (poll, sleep) = (1, 2);
+        let ends = graph(&[(1, poll | sleep, &[(0, poll), (1, sleep)]), (0, poll, &[(1, poll)])]);
+        assert_eq!(ends.pending_on_cycles(), []);
+        let goes_on = graph(&[(1, poll | sleep, &[(0, poll), (1, sleep)]), (0, poll | sleep, &[(0, sleep)])]);
+        assert_eq!(goes_on.pending_on_cycles(), [(0, 1)]);
     }
 }

@@ -4,22 +4,31 @@
 //! which a [zone](zone) tracks for every instant at which a fault can end. A design that reads clocks is searched at sampled
 //! instants instead, which finds counterexamples but proves nothing.
 //!
+//! A [state] refers to interned nodes and messages, whose [reactions](tables) are memoised. The checker therefore has its own
+//! model of the network and of faults, in [change].
+//!
 //! A liveness property must be true from some point on: once all faults have ended, it may be false neither where the run
 //! stops nor on any cycle. Every counterexample is [replayed](replay) as an ordinary timed run before it is reported.
 
+mod change;
 mod graph;
-mod observer;
+mod local;
+mod model;
+mod monitors;
+mod moves;
+mod network;
 mod reduction;
 mod replay;
 mod space;
 mod state;
 mod steering;
+mod tables;
+mod timing;
 mod transitions;
 mod zone;
 
 use crate::budget::Budget;
 use crate::counterexample::Found;
-use crate::watch::Watch;
 use faultline_check::Property;
 use faultline_protocol::Assumptions;
 use faultline_scenario::Scenario;
@@ -28,22 +37,29 @@ use faultline_scenario::words::span;
 use faultline_sim::time::{Instant, Span};
 use faultline_text::{Text, say};
 use graph::{Edge, Graph, StateId, Visit};
+use model::Model;
+use monitors::members;
+use moves::Move;
 use replay::Ending;
+use smallvec::SmallVec;
 use space::{Observations, Space, Time};
-use state::{Move, RETRIES_MAX, State};
+use state::State;
 use std::collections::VecDeque;
-use transitions::{Transition, transitions};
+use tables::RETRIES_MAX;
+use transitions::{Transition, expand};
+use zone::NOW;
 
 /// After this many violations of a property that do not replay, the checker gives up on it.
 const REPLAYS_MAX: u8 = 6;
 /// One more fault multiplies the transitions by at least about this much. The checker does not begin what it cannot finish.
-const GROWTH: u64 = 25;
+const GROWTH: u64 = 50;
 /// Longer paths are not replayed.
 const PATH_MAX: usize = 4_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    pub transitions_max: u64,
+    /// See [`Statistics::work`].
+    pub work_max: u64,
     pub states_max: u64,
     /// An estimate.
     pub memory_bytes_max: u64,
@@ -54,7 +70,7 @@ pub struct Limits {
 pub enum End {
     /// It has covered the whole fault budget, or no property is left.
     Complete,
-    Transitions,
+    Work,
     States,
     Memory,
     /// By its caller.
@@ -69,6 +85,8 @@ pub struct Statistics {
     /// Of the largest number of faults so far.
     pub states: u64,
     pub transitions: u64,
+    /// In transitions. One counts for more if it has to run a handler or a monitor, whose results are memoised.
+    pub work: u64,
     pub depth: u32,
     pub frontier: u64,
     /// The peak, as an estimate.
@@ -89,18 +107,22 @@ pub(crate) struct Conclusion {
 }
 
 pub(crate) struct Checker {
-    space: Space,
+    model: Model,
     properties: Vec<&'static Property>,
     limits: Limits,
     /// Which properties are still checked.
     open: Vec<bool>,
     results: Vec<Conclusion>,
-    seen: Observations,
     /// The longest that messages and fsyncs keep the run without faults busy.
     burst: Span,
     /// Whether messages can follow each other forever, so that no timer would fire.
     has_busy_loop: bool,
+    /// Whether a state in which a liveness property is pending can be covered by one with more timings. That is much
+    /// cheaper, but can make a countdown look like a cycle.
+    covers_pending: bool,
     level: Level,
+    /// Empty between steps.
+    transitions: Vec<Transition>,
     statistics: Statistics,
 }
 
@@ -128,17 +150,19 @@ impl Checker {
         limits: Limits,
     ) -> Checker {
         let space = Space::new(scenario.clone(), assumptions, budget);
-        let links = space.links.clone();
+        let seen =
+            Observations { links: space.links.clone(), durations: Durations::of(scenario), ..Observations::default() };
         let mut checker = Checker {
             burst: replay::longest_burst(scenario),
-            seen: Observations { links, durations: Durations::of(scenario), ..Observations::default() },
-            space,
+            model: Model::new(space, seen),
             properties: properties.to_vec(),
             limits,
             results: vec![Conclusion::default(); open.len()],
             open,
             has_busy_loop: false,
+            covers_pending: true,
             level: Level::default(),
+            transitions: Vec::new(),
             statistics: Statistics::default(),
         };
         checker.begin(0);
@@ -153,17 +177,24 @@ impl Checker {
         Statistics { frontier: self.level.queue.len() as u64, ..self.statistics.clone() }
     }
 
+    /// See [`Statistics::work`].
+    pub fn work(&self) -> u64 {
+        self.statistics.work
+    }
+
     pub fn is_done(&self) -> bool {
         self.statistics.end.is_some()
     }
 
     pub fn can_prove(&self) -> bool {
-        !self.seen.reads_clock && !self.has_busy_loop && self.seen.shortest_wait.is_none_or(|wait| wait > self.burst)
+        !self.model.seen.reads_clock
+            && !self.has_busy_loop
+            && self.model.seen.shortest_wait.is_none_or(|wait| wait > self.burst)
     }
 
     /// Why a finished search of the states proves nothing, if it does not.
     pub fn gap(&self) -> Option<Text> {
-        if self.seen.reads_clock {
+        if self.model.seen.reads_clock {
             return Some(Text::new(
                 "The design reads a clock, so the lengths of faults are sampled and the result is no proof.",
                 "该设计会读取时钟，故障时长只能抽样，因此结果不构成证明。",
@@ -175,7 +206,7 @@ impl Checker {
                 "有循环会不经 sleep 持续发送消息，因此结果不构成证明。",
             ));
         }
-        let wait = span(self.seen.shortest_wait.filter(|wait| *wait <= self.burst)?);
+        let wait = span(self.model.seen.shortest_wait.filter(|wait| *wait <= self.burst)?);
         Some(say!(
             "A wait of {wait} is no longer than the messages around it take, so the result is no proof.",
             "有一段 {wait} 的等待不长于前后消息的传输时间，因此结果不构成证明。"
@@ -184,10 +215,10 @@ impl Checker {
 
     /// What a proof leaves out.
     pub fn simplification(&self) -> Option<Text> {
-        self.seen.has_folded_retries.then(|| {
+        self.model.seen.has_folded_retries.then(|| {
             say!(
-                "The proof keeps at most {RETRIES_MAX} identical retries waiting at a paused or unreachable node.",
-                "证明中，停顿或不可达的节点最多积压 {RETRIES_MAX} 个相同的重试请求。"
+                "The proof lets at most {RETRIES_MAX} identical retries pile up at a node during a fault.",
+                "证明中，故障期间每个节点最多积压 {RETRIES_MAX} 个相同的重试请求。"
             )
         })
     }
@@ -196,39 +227,59 @@ impl Checker {
     pub fn stop(&mut self, end: End) {
         self.statistics = Statistics { end: Some(end), ..self.statistics() };
         self.level = Level::default();
+        self.model.free();
+    }
+
+    /// Does about this much [work](Statistics::work), but stops at a counterexample.
+    pub fn advance(&mut self, work: u64) {
+        let open = |checker: &Checker| checker.open.iter().filter(|is_open| **is_open).count();
+        let (pause, open_before) = (self.work() + work, open(self));
+        while !self.is_done() && self.work() < pause && open(self) == open_before {
+            self.step();
+        }
     }
 
     /// Expands one state.
-    pub fn step(&mut self) {
+    fn step(&mut self) {
         let Some((state, depth)) = self.level.queue.pop_front() else { return self.finish_level() };
         self.level.queue_bytes -= state.bytes() as u64;
         let id = (self.level.graph.len() - self.level.queue.len() as u64 - 1) as StateId;
-        if state.world.now() > self.level.horizon {
-            return self.level.graph.set_targets(id, &[]);
+        let cover = self.level.graph.cover(id);
+        if cover.is_some() || state.now > self.level.horizon {
+            return self
+                .level
+                .graph
+                .set_targets(id, cover.map(|target| Edge { target, takes_time: false, changed: 0 }).as_slice());
         }
-        let transitions = transitions(&self.space, &state, &self.open, &mut self.seen);
+        let mut transitions = std::mem::take(&mut self.transitions);
+        if expand(&mut self.model, &state, &mut transitions).is_err() {
+            return self.stop(End::States);
+        }
         self.statistics.transitions += transitions.len() as u64;
         self.statistics.depth = self.statistics.depth.max(depth);
+        let Model { space, seen, .. } = &self.model;
+        if let Some(limit) = seen.limit.clone() {
+            return self.stop(End::Limit(limit));
+        }
         // The reductions so far rest on what had been observed before.
-        if self.seen.links != self.space.links || (self.seen.reads_clock && matches!(self.space.time, Time::Symbolic)) {
+        if seen.links != space.links || (seen.reads_clock && matches!(space.time, Time::Symbolic)) {
             return self.begin(self.level.faults);
         }
-        let (has_recovered, mut targets) = (state.has_recovered(&self.space), Vec::new());
-        let mut is_stale = false;
-        if has_recovered && !transitions.iter().any(Transition::is_ordinary) {
-            for index in state.watch.pending() {
+        let (mut targets, mut is_stale) = (SmallVec::<[Edge; 16]>::new(), false);
+        if !transitions.iter().any(Transition::is_ordinary) {
+            for index in members(state.pending(&self.model.space)) {
                 is_stale |= self.confirm(index, self.level.graph.path(id), Ending::DeadEnd);
             }
         }
-        for (number, transition) in (0..).zip(transitions) {
-            if let Some(limit) = transition.outcome.limit {
-                return self.stop(End::Limit(limit));
-            }
-            is_stale |= self.examine(&transition, (id, number));
-            let (is_ordinary, takes_time) = (transition.is_ordinary(), transition.takes_time(&self.seen));
-            let target = self.visit(transition.state, Some((id, number)), depth + 1);
-            targets.extend(is_ordinary.then_some(Edge { target, takes_time }));
+        for (number, transition) in (0..).zip(&transitions) {
+            is_stale |= self.examine(transition, (id, number));
+            let (is_ordinary, takes_time) =
+                (transition.is_ordinary(), transition.takes_time(self.model.seen.has_zero_wait));
+            let target = self.visit(&transition.state, (id, number), depth + 1);
+            targets.extend(is_ordinary.then_some(Edge { target, takes_time, changed: transition.outcome.changed }));
         }
+        transitions.clear();
+        self.transitions = transitions;
         self.level.graph.set_targets(id, &targets);
         if is_stale { self.begin(self.level.faults) } else { self.enforce_limits() }
     }
@@ -237,53 +288,59 @@ impl Checker {
     fn examine(&mut self, transition: &Transition, (parent, number): (StateId, u32)) -> bool {
         let Transition { moves, state, outcome } = transition;
         if let (0, Some(Move::Wait(Some(wait)))) = (self.level.faults, moves.first()) {
-            self.seen.note_wait(*wait);
-        }
-        for index in state.watch.reached() {
-            (self.results[index].is_reached, self.open[index]) = (true, false);
+            self.model.seen.note_wait(*wait);
         }
         let mut is_stale = false;
-        for (index, limit) in state.watch.limits() {
-            (self.results[index].doubt, self.open[index], is_stale) = (Some(limit.clone()), false, true);
+        if state.monitors.has_news {
+            for index in state.monitors.watch.reached() {
+                (self.results[index].is_reached, self.open[index], self.model.observer.open[index]) =
+                    (true, false, false);
+            }
+            for (index, limit) in state.monitors.watch.limits() {
+                (self.results[index].doubt, self.open[index], is_stale) = (Some(limit.clone()), false, true);
+            }
         }
-        for index in outcome.violated.iter().copied() {
+        for index in members(outcome.violated) {
             is_stale |= self.confirm(index, [self.level.graph.path(parent), vec![number]].concat(), Ending::Violation);
         }
         is_stale
     }
 
-    fn visit(&mut self, state: State, parent: Option<(StateId, u32)>, depth: u32) -> StateId {
-        let pending = if state.has_recovered(&self.space) { state.watch.pending() } else { Vec::new() };
-        let (id, is_new) = self.level.graph.visit(Visit {
-            fingerprint: state.fingerprint(),
-            zone: &state.zone,
-            faults_left: state.remaining.in_all,
-            pending: pending.into_iter().fold(0, |set, index| set | 1 << index),
-            parent,
-        });
+    fn visit(&mut self, state: &State, parent: (StateId, u32), depth: u32) -> StateId {
+        let (pending, zone) = (state.pending(&self.model.space), self.model.zones.get(state.timing.zone));
+        // If a fresh timeout were covered by one that may be due now, a retry would seem to time out forever.
+        let due = state.timing.deadlines().filter(|(variable, _)| pending != 0 && zone.between(NOW, *variable).0 == 0);
+        let due = due.fold(0u64, |set, (variable, _)| set | 1 << (variable % 64));
+        let visit = Visit {
+            fingerprint: state.fingerprint(&self.model) ^ due,
+            zone: state.timing.zone,
+            faults_left: state.faults_left,
+            deadlines: state.timing.deadlines().fold(0, |set, (_, deadline)| set | deadline.bit()),
+            pending,
+            may_be_covered: pending == 0 || self.covers_pending,
+        };
+        let (id, is_new) = self.level.graph.visit(visit, parent, &self.model.zones);
         if is_new {
             self.level.queue_bytes += state.bytes() as u64;
-            self.level.queue.push_back((state, depth));
+            self.level.queue.push_back((state.clone(), depth));
         }
         id
     }
 
     /// A search that cannot end in a proof uses an eighth of its budget. So does that of a protocol in Rust, whose workload
     /// is too large for a proof with faults.
-    fn transitions_max(&self) -> u64 {
-        if self.can_prove() && self.space.is_program() {
-            self.limits.transitions_max
-        } else {
-            self.limits.transitions_max / 8
-        }
+    fn work_max(&self) -> u64 {
+        if self.can_prove() && self.model.space.is_program() { self.limits.work_max } else { self.limits.work_max / 8 }
     }
 
     fn enforce_limits(&mut self) {
-        let (states, bytes) = (self.level.graph.len(), self.level.graph.bytes() + self.level.queue_bytes);
+        let states = self.level.graph.len();
+        let bytes = self.level.graph.bytes() + self.level.queue_bytes + self.model.bytes();
         self.statistics.states = self.statistics.states.max(states);
         self.statistics.memory_bytes = self.statistics.memory_bytes.max(bytes);
-        if self.statistics.transitions >= self.transitions_max() {
-            self.stop(End::Transitions);
+        self.statistics.work = self.statistics.transitions + self.model.work();
+        if self.statistics.work >= self.work_max() {
+            self.stop(End::Work);
         } else if states >= self.limits.states_max {
             self.stop(End::States);
         } else if bytes >= self.limits.memory_bytes_max {
@@ -295,23 +352,27 @@ impl Checker {
         if !self.open.contains(&true) {
             return self.stop(End::Complete);
         }
-        self.space.specialise(&self.seen);
-        let horizon =
-            Instant::START + self.space.scenario.until + self.seen.durations.outlasting().times(u64::from(faults) + 1);
+        self.model.specialise(&self.open);
+        let Model { space, seen, .. } = &self.model;
+        let horizon = Instant::START + space.scenario.until + seen.durations.outlasting().times(u64::from(faults) + 1);
         self.level = Level { faults, horizon, earlier_transitions: self.statistics.transitions, ..Level::default() };
-        let watch = Watch::new(&self.properties).branch(&self.open);
-        self.visit(State::initial(&self.space, watch, faults), None, 1);
+        let initial = self.model.initial(&self.properties, faults);
+        self.visit(&initial, (0, 0), 1);
     }
 
     fn finish_level(&mut self) {
-        let faults = self.level.faults;
-        for (id, pending) in self.level.graph.pending_on_cycles() {
-            for index in (0..self.open.len()).filter(|index| pending >> index & 1 == 1) {
+        let (faults, cycles) = (self.level.faults, self.level.graph.pending_on_cycles());
+        if !cycles.is_empty() && std::mem::take(&mut self.covers_pending) {
+            return self.begin(faults);
+        }
+        for (id, pending) in cycles {
+            for index in members(pending) {
                 if self.open[index] {
                     self.confirm(index, self.level.graph.path(id), Ending::Cycle);
                 }
             }
         }
+        self.covers_pending = true;
         self.has_busy_loop |= self.level.graph.has_timeless_cycle();
         let proof = self.can_prove().then_some((faults, self.level.graph.len()));
         for (result, _) in
@@ -320,10 +381,10 @@ impl Checker {
             result.proof = proof.or(result.proof);
         }
         let next_transitions = (self.statistics.transitions - self.level.earlier_transitions) * GROWTH;
-        if faults == self.space.budget.in_all() {
+        if faults == self.model.space.budget.in_all() {
             self.stop(End::Complete);
-        } else if faults > 0 && next_transitions > self.transitions_max().saturating_sub(self.statistics.transitions) {
-            self.stop(End::Transitions);
+        } else if faults > 0 && next_transitions > self.work_max().saturating_sub(self.statistics.work) {
+            self.stop(End::Work);
         } else {
             self.begin(faults + 1);
         }
@@ -334,11 +395,12 @@ impl Checker {
         if !self.open[index] {
             return false;
         }
-        let property = self.properties[index];
-        let replayed =
-            || replay::counterexample(&self.space, &self.moves(&path), self.level.faults, property, ending, self.burst);
-        let found = (path.len() <= PATH_MAX).then(replayed).flatten();
-        let result = &mut self.results[index];
+        let found = (path.len() <= PATH_MAX).then(|| {
+            let initial = self.model.initial(&self.properties, self.level.faults);
+            let moves = self.moves(initial.clone(), &path);
+            replay::counterexample(&mut self.model, initial, &moves, self.properties[index], ending, self.burst)
+        });
+        let (found, result) = (found.flatten(), &mut self.results[index]);
         result.failed_replays += u8::from(found.is_none());
         result.doubt = found.is_none().then_some(Text::new(
             "the model checker found a violation that no timed run reproduces",
@@ -350,14 +412,12 @@ impl Checker {
     }
 
     /// The moves along a path.
-    fn moves(&self, path: &[u32]) -> Vec<Move> {
-        let (mut seen, mut moves) = (self.seen.clone(), Vec::new());
-        let mut state = State::initial(&self.space, Watch::new(&[]), self.level.faults);
+    fn moves(&mut self, mut state: State, path: &[u32]) -> Vec<Move> {
+        let mut moves = Vec::new();
         for number in path {
-            let Some(transition) = transitions(&self.space, &state, &[], &mut seen).into_iter().nth(*number as usize)
-            else {
-                break;
-            };
+            let mut transitions = Vec::new();
+            let listed = expand(&mut self.model, &state, &mut transitions).ok();
+            let Some(transition) = listed.and(transitions.into_iter().nth(*number as usize)) else { break };
             moves.extend(transition.moves);
             state = transition.state;
         }

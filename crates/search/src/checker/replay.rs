@@ -3,13 +3,14 @@
 //! The path becomes a [`Script`] of named events, with a time for the end of each fault. A timed run then follows the
 //! script. Whenever it is about to deviate, a fault is added or adjusted, and the run starts again.
 
-use super::observer::Outcome;
-use super::space::{Observations, Space};
-use super::state::{Hold, Injection, Key, Move, State};
+use super::change::Change;
+use super::model::{Model, Ordinals};
+use super::moves::{Action, Deadline, Hold, InFlight, Injection, Move};
+use super::state::State;
 use super::steering::steered;
+use super::timing::Key;
 use crate::counterexample::{Found, Trial};
 use crate::fault_injection::SearchParameters;
-use crate::watch::Watch;
 use faultline_check::Property;
 use faultline_scenario::Scenario;
 use faultline_scenario::assumptions::breach;
@@ -17,8 +18,9 @@ use faultline_scenario::durations::Durations;
 use faultline_scenario::window::plain;
 use faultline_sim::driver::{Driver, Limits};
 use faultline_sim::fault::{Fault, Place};
-use faultline_sim::name::MessageName;
+use faultline_sim::name::{LocalName, MessageName, Moment};
 use faultline_sim::recorder::Silent;
+use faultline_sim::role::Effect;
 use faultline_sim::schedule::Scheduled;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::NodeId;
@@ -27,6 +29,9 @@ use faultline_sim::trace::NodeId;
 const MEASURED_EVENTS: u32 = 2_000;
 /// A fault ends this far into the range of instants that the path allows, if the range is wide enough. In microseconds.
 const SLACK_MICROS: i64 = 400_000;
+
+/// How far ahead a [`Key::Marker`] is set, in microseconds: beyond any run.
+const MARKER_MICROS: i64 = 1 << 55;
 
 /// How a path violates its property.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -77,7 +82,7 @@ pub(super) fn longest_burst(scenario: &Scenario) -> Span {
     let (mut since, mut longest) = (None, Span::ZERO);
     while driver.advance(&mut Silent).is_none() {
         longest = longest.max(driver.now().since(*since.get_or_insert(driver.now())));
-        if driver.is_between_events() && driver.world().immediate().is_empty() {
+        if driver.is_between_events() && !driver.world().is_busy() {
             since = None;
         }
     }
@@ -86,14 +91,17 @@ pub(super) fn longest_burst(scenario: &Scenario) -> Span {
 
 /// A shrunk timed run that violates the property as these moves do, if one is found.
 pub(super) fn counterexample(
-    space: &Space,
+    model: &mut Model,
+    initial: State,
     moves: &[Move],
-    faults: u8,
     property: &'static Property,
     ending: Ending,
     burst: Span,
 ) -> Option<Found> {
-    let (script, scenario) = (script(space, moves, faults)?, &space.scenario);
+    model.ordinals = Some(Ordinals::default());
+    let script = ScriptWriter::new(model, initial).write(moves);
+    model.ordinals = None;
+    let (script, space, scenario) = (script?, &model.space, &model.space.scenario);
     let topology = scenario.protocol.topology(&scenario.values);
     let aftermath = scenario.until + Durations::of(scenario).outlasting();
     let attempt = |script: &Script, is_strict: bool| {
@@ -119,65 +127,152 @@ pub(super) fn counterexample(
         .find_map(|is_strict| scripts.iter().flatten().find_map(|script| attempt(script, is_strict)))
 }
 
-fn script(space: &Space, moves: &[Move], faults: u8) -> Option<Script> {
-    let mut state = State::initial(space, Watch::new(&[]), faults);
-    let mut seen = Observations { links: space.links.clone(), ..Observations::default() };
-    let (mut script, mut holds) = (Script::default(), Vec::<(Hold, usize)>::new());
-    // Each cue with a time, and the markers of the latest instant and of its own.
-    let (mut timed, mut latest) = (Vec::new(), 0);
-    state.update_zone(space, &mut seen, Some(latest));
-    for (number, step) in (1..).zip(moves.iter().copied()) {
-        let count = script.cues.len();
-        let interrupted = state.interrupted.take();
-        match step {
-            Move::Wait(_) | Move::Miss(_) => {}
-            Move::Reach(_) => {
-                script.cues.extend(matches!(moves.get(number), Some(Move::Happen(..))).then_some(Cue::Instant))
+/// Follows a path again, and names what happens on it.
+struct ScriptWriter<'a> {
+    model: &'a mut Model,
+    state: State,
+    script: Script,
+    /// Each fault that has a duration, with its index in the script.
+    holds: Vec<(Hold, usize)>,
+    /// The same for the duplicates that arrive in the instant of their original.
+    copies: Vec<(MessageName, usize)>,
+    /// The effect before which the latest action was interrupted.
+    interrupted: Option<Moment>,
+}
+
+impl<'a> ScriptWriter<'a> {
+    fn new(model: &'a mut Model, state: State) -> ScriptWriter<'a> {
+        ScriptWriter {
+            model,
+            state,
+            script: Script::default(),
+            holds: Vec::new(),
+            copies: Vec::new(),
+            interrupted: None,
+        }
+    }
+
+    fn write(mut self, moves: &[Move]) -> Option<Script> {
+        // Each cue with a time, and the markers of the latest instant and of its own.
+        let (mut timed, mut latest) = (Vec::new(), 0);
+        self.mark(latest);
+        for (number, step) in (1..).zip(moves.iter().copied()) {
+            let count = self.script.cues.len();
+            if matches!((step, moves.get(number as usize)), (Move::Reach(_), Some(Move::Happen(..)))) {
+                self.script.cues.push(Cue::Instant);
             }
-            Move::Happen(action, _) => script.cues.extend(state.world.name_in_order(action).map(|event| match event {
-                Scheduled::Arrives(name)
-                    if state.world.is_on_connection(&name) && state.world.network().is_cut(name.from, name.to) =>
-                {
-                    Cue::Blocked(name)
+            self.follow(step)?;
+            match self.script.cues.get(count) {
+                Some(Cue::Begin(..) | Cue::End(..)) => timed.push((count, latest, number)),
+                Some(Cue::Instant) if timed.iter().all(|(_, from, to)| ![*from, *to].contains(&latest)) => {
+                    self.state.timing.remove(Key::Marker(latest), &mut self.model.zones)
                 }
-                event => Cue::Event(event),
-            })),
+                Some(Cue::Instant) => {}
+                _ => continue,
+            }
+            latest = number;
+            self.mark(latest);
+        }
+        let (timing, mut zone) = (&self.state.timing, self.model.zones.get(self.state.timing.zone).clone());
+        for (cue, from, to) in timed {
+            let (from, to) = (timing.variable(Key::Marker(from))?, timing.variable(Key::Marker(to))?);
+            let (least, most) = zone.between(from, to);
+            let micros = least + SLACK_MICROS.min((most - least) / 2);
+            zone.fix(from, to, micros);
+            if let Cue::Begin(_, after) | Cue::End(_, after) = &mut self.script.cues[cue] {
+                *after = Span::micros(micros as u64);
+            }
+        }
+        let undelivered = self.state.network.flights.iter().map(|flight| flight.name(&self.model.tables)).collect();
+        Some(Script { undelivered, ..self.script })
+    }
+
+    fn mark(&mut self, marker: u32) {
+        self.state.timing.insert(Key::Marker(marker), (MARKER_MICROS, MARKER_MICROS), &mut self.model.zones);
+    }
+
+    fn follow(&mut self, step: Move) -> Option<()> {
+        self.cue(step)?;
+        let timing = self.state.timing.clone();
+        let mut change = Change::new(&mut self.state, self.model);
+        change.apply(step)?;
+        let outcome = change.outcome;
+        self.holds.extend(outcome.hold.map(|hold| (hold, self.script.faults.len() - 1)));
+        self.interrupted = None;
+        if let (Move::Happen(action, _), Some(reaction)) = (step, outcome.reaction) {
+            let (node, reaction) = (action.node()?, self.model.tables.reaction(reaction));
+            self.script.cues.extend((0..reaction.syncs).map(|_| Cue::Event(Scheduled::Syncs(node))));
+            let effect = reaction.interrupted.as_ref().zip(self.model.ordinals.as_mut());
+            self.interrupted = effect.and_then(|(effect, ordinals)| moment(node, effect, ordinals));
+        }
+        for (_, deadline) in self.state.timing.deadlines().filter(|(_, deadline)| !timing.has(*deadline)) {
+            let Deadline::Break { from, to } = deadline else { continue };
+            let mut flights = self.state.network.flights.iter();
+            let blocked = flights.find(|it| it.is_connected && !it.has_arrived && (it.from, it.to) == (from, to));
+            self.script.cues.extend(blocked.map(|flight| Cue::Blocked(flight.name(&self.model.tables))));
+        }
+        Some(())
+    }
+
+    /// Adds the cues and the fault of a move that is about to be made.
+    fn cue(&mut self, step: Move) -> Option<()> {
+        let (Model { space, tables, .. }, state, Script { cues, faults, .. }) =
+            (&*self.model, &self.state, &mut self.script);
+        let name = |message: InFlight| state.network.flight(message).name(tables);
+        let arrives = |message| Cue::Event(Scheduled::Arrives(name(message)));
+        match step {
+            Move::Reach(_) | Move::Miss(_) | Move::Happen(Action::Start(_) | Action::Arrive(_), _) => {}
+            Move::Wait(_) => {
+                let doomed = state.network.in_flight().filter(|(_, flight)| state.is_doomed(space, flight));
+                cues.extend(doomed.map(|(message, _)| arrives(message)));
+            }
+            Move::Lose(message) | Move::Happen(Action::Deliver(message), _) => {
+                let is_copy = cues.contains(&arrives(message));
+                let ended = self.copies.iter().filter(|(copied, _)| is_copy && *copied == name(message));
+                cues.extend(ended.map(|(_, index)| Cue::End(*index, Span::ZERO)));
+                cues.push(arrives(message));
+            }
+            Move::Happen(Action::Sync(node), _) => cues.push(Cue::Event(Scheduled::Syncs(node))),
+            Move::Happen(Action::Notice { node, peer } | Action::Expire(Deadline::Disconnect { node, peer }), _) => {
+                cues.push(Cue::Event(Scheduled::Disconnects { node, peer }))
+            }
+            Move::Happen(Action::Expire(Deadline::Timer(node, timer)), _) => {
+                let (kind, subject) = (tables.timer(timer).kind(), tables.timer(timer).subject());
+                cues.push(Cue::Event(Scheduled::Fires { node, kind, subject }));
+            }
+            Move::Happen(Action::Expire(Deadline::Break { from, to }), _) => {
+                cues.push(Cue::Event(Scheduled::Breaks { one: from.min(to), other: from.max(to) }))
+            }
             Move::Inject(injection) => {
-                let (fault, index) = (injection.fault(space, &state.world)?, script.faults.len());
-                let anchored = interrupted.and_then(|moment| fault.at_place(Place::Before(moment)));
+                let fault = injection.fault(space, name);
+                let anchored = self.interrupted.and_then(|moment| fault.at_place(Place::Before(moment)));
                 if anchored.is_none() && fault.place().is_some() && !matches!(injection, Injection::Drift(_)) {
-                    script.cues.push(Cue::Begin(index, Span::ZERO));
+                    cues.push(Cue::Begin(faults.len(), Span::ZERO));
                 }
-                script.faults.push(anchored.unwrap_or(fault));
-                holds.extend(injection.hold().map(|hold| (hold, index)));
+                if let Injection::Duplicate { message, is_late: false } = injection {
+                    self.copies.push((name(message), faults.len()));
+                }
+                faults.push(anchored.unwrap_or(fault));
             }
             Move::Recover(hold) => {
-                script.cues.push(Cue::End(holds.iter().rfind(|(other, _)| *other == hold)?.1, Span::ZERO))
+                cues.push(Cue::End(self.holds.iter().rfind(|(other, _)| *other == hold)?.1, Span::ZERO))
             }
         }
-        let mut outcome = Outcome::default();
-        state.apply(step, space, &mut seen, &mut outcome)?;
-        script.cues.extend(outcome.syncs.into_iter().map(|node| Cue::Event(Scheduled::Syncs(node))));
-        match script.cues.get(count) {
-            Some(Cue::Begin(..) | Cue::End(..)) => timed.push((count, latest, number)),
-            Some(Cue::Instant) if timed.iter().all(|(_, from, to)| ![*from, *to].contains(&latest)) => {
-                state.forget_marker(latest)
-            }
-            Some(Cue::Instant) => {}
-            _ => continue,
-        }
-        latest = number;
-        state.update_zone(space, &mut seen, Some(latest));
+        Some(())
     }
-    for (cue, from, to) in timed {
-        let (from, to) = (state.variable(Key::Marker(from))?, state.variable(Key::Marker(to))?);
-        let (least, most) = state.zone.between(from, to);
-        let micros = least + SLACK_MICROS.min((most - least) / 2);
-        state.zone.fix(from, to, micros);
-        if let Cue::Begin(_, after) | Cue::End(_, after) = &mut script.cues[cue] {
-            *after = Span::micros(micros as u64);
-        }
-    }
-    script.undelivered = state.world.in_flight().copied().collect();
-    Some(script)
+}
+
+/// The name that a node's next send or write will have.
+fn moment(node: NodeId, effect: &Effect, ordinals: &mut Ordinals) -> Option<Moment> {
+    let (to, payload) = match effect {
+        Effect::Send { to, payload, .. } => (Some(*to), payload),
+        Effect::Write { record } => (None, record),
+        _ => return None,
+    };
+    let (kind, subject, ordinal) =
+        (payload.kind(), payload.subject(), u32::from(*ordinals.count(node, to, &**payload)) + 1);
+    Some(match to {
+        Some(to) => Moment::Sends(MessageName { to, kind, subject, from: node, ordinal }),
+        None => Moment::Writes(LocalName { node, kind, subject, ordinal }),
+    })
 }

@@ -1,5 +1,6 @@
 //! What all states of a model check share: the nodes, the faults on offer, and how time is represented.
 
+use super::local::{Item, LocalStep};
 use crate::budget::Budget;
 use crate::model_check::every_intervention;
 use faultline_check::worlds::Intervention;
@@ -9,14 +10,17 @@ use faultline_scenario::durations::Durations;
 use faultline_sim::cuts::{self, Sides};
 use faultline_sim::network::NodeSet;
 use faultline_sim::payload::Tone;
-use faultline_sim::random::Distribution;
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
-use faultline_sim::trace::{Message, NodeId};
+use faultline_sim::trace::{NodeId, StepKind};
+use faultline_text::Text;
+
+pub(super) fn contains(set: NodeSet, node: NodeId) -> bool {
+    set >> node.0 & 1 == 1
+}
 
 pub(super) struct Space {
     pub scenario: Scenario,
-    /// Messages and fsyncs take no time in it.
     pub topology: Topology,
     pub assumptions: Assumptions,
     pub budget: Budget,
@@ -28,6 +32,7 @@ pub(super) struct Space {
     pub interventions: Vec<Intervention>,
     /// The nodes whose clock drift can matter.
     pub drifting: NodeSet,
+    is_program: bool,
 }
 
 pub(super) enum Time {
@@ -40,6 +45,8 @@ pub(super) enum Time {
 pub(super) struct Cut {
     pub sides: Sides,
     pub is_one_way: bool,
+    /// The first side.
+    first: NodeSet,
 }
 
 /// What the transitions so far have shown about the design.
@@ -54,6 +61,8 @@ pub(super) struct Observations {
     pub shortest_wait: Option<Span>,
     pub has_zero_wait: bool,
     pub has_folded_retries: bool,
+    /// The first limit of the interpreter that a node has reached.
+    pub limit: Option<Text>,
 }
 
 /// Which nodes send to which.
@@ -69,9 +78,9 @@ impl Links {
         Links { messages: vec![0; nodes], requests: vec![0; nodes] }
     }
 
-    pub fn add(&mut self, Message { name, payload, .. }: &Message) {
-        self.messages[name.from.index()] |= 1 << name.to.0;
-        self.requests[name.from.index()] |= u64::from(payload.tone() == Tone::Request) << name.to.0;
+    fn add(&mut self, from: NodeId, to: NodeId, is_request: bool) {
+        self.messages[from.index()] |= 1 << to.0;
+        self.requests[from.index()] |= u64::from(is_request) << to.0;
     }
 
     /// In either direction.
@@ -85,13 +94,43 @@ impl Links {
 }
 
 impl Cut {
+    fn new(sides: Sides, is_one_way: bool) -> Cut {
+        Cut { first: sides[0].iter().fold(0, |set, node| set | 1 << node.0), sides, is_one_way }
+    }
+
     pub fn blocks(&self, from: NodeId, to: NodeId) -> bool {
-        let (is_from_first, is_to_first) = (self.sides[0].contains(&from), self.sides[0].contains(&to));
+        let (is_from_first, is_to_first) = (contains(self.first, from), contains(self.first, to));
         is_from_first != is_to_first && (is_from_first || !self.is_one_way)
     }
 }
 
 impl Observations {
+    /// Takes in the steps of a node. Returns whether it has read a clock.
+    pub fn learn(&mut self, node: NodeId, steps: &[LocalStep]) -> bool {
+        let mut reads_clock = false;
+        for step in steps {
+            match (step.kind, &step.item) {
+                (StepKind::Send(_), Some(Item { payload, peer: Some((to, _)), .. })) => {
+                    self.links.add(node, *to, payload.tone() == Tone::Request)
+                }
+                (StepKind::Set(_), Some(Item { after, .. })) => {
+                    self.note_wait(*after);
+                    self.has_zero_wait |= *after == Span::ZERO;
+                }
+                (kind, _) if kind.is_event() => {
+                    let time_use = step.node.time_use();
+                    reads_clock |= time_use.reads_clock;
+                    time_use.durations.iter().for_each(|micros| self.durations.insert(Span::micros(*micros)));
+                    self.has_folded_retries |= step.node.has_folded_retry();
+                    self.limit = self.limit.take().or_else(|| step.node.limit().cloned());
+                }
+                _ => {}
+            }
+        }
+        self.reads_clock |= reads_clock;
+        reads_clock
+    }
+
     pub fn note_wait(&mut self, wait: Span) {
         if wait > Span::ZERO && self.shortest_wait.is_none_or(|shortest| wait < shortest) {
             self.shortest_wait = Some(wait);
@@ -101,14 +140,12 @@ impl Observations {
 
 impl Space {
     pub fn new(scenario: Scenario, assumptions: Assumptions, budget: Budget) -> Space {
-        let mut topology = scenario.protocol.topology(&scenario.values);
+        let topology = scenario.protocol.topology(&scenario.values);
         let has_interventions = !scenario.protocol.interventions().is_empty();
         let interventions = if has_interventions { every_intervention(&scenario, &topology) } else { Vec::new() };
         let links = Links::new(topology.nodes.len());
-        let instant = Distribution::Fixed(Span::ZERO);
-        (topology.latency, topology.links) = (instant, Vec::new());
-        topology.nodes.iter_mut().for_each(|node| node.fsync = instant);
         Space {
+            is_program: scenario.protocol.source().is_some(),
             scenario,
             topology,
             assumptions,
@@ -126,7 +163,11 @@ impl Space {
     }
 
     pub fn is_program(&self) -> bool {
-        self.scenario.protocol.source().is_some()
+        self.is_program
+    }
+
+    pub fn cut(&self, index: u16) -> &Cut {
+        &self.cuts[usize::from(index)]
     }
 
     /// Leaves out the faults and orders that cannot make a difference. The result holds only while no further link is observed.
@@ -141,8 +182,8 @@ impl Space {
 
     fn distinct_cuts(&self) -> Vec<Cut> {
         let count = self.topology.nodes.len();
-        let both_ways = cuts::both_ways(count).into_iter().map(|sides| Cut { sides, is_one_way: false });
-        let one_way = cuts::one_way(count).into_iter().map(|sides| Cut { sides, is_one_way: true });
+        let both_ways = cuts::both_ways(count).into_iter().map(|sides| Cut::new(sides, false));
+        let one_way = cuts::one_way(count).into_iter().map(|sides| Cut::new(sides, true));
         let pairs = self.nodes().flat_map(|from| self.nodes().map(move |to| (from, to)));
         let links: Vec<_> = pairs.filter(|(from, to)| self.links.joins(*from, *to)).collect();
         let mut cuts = Vec::new();

@@ -163,8 +163,7 @@ impl Attempt<'_> {
             // A broken connection records no event of its own. And without the order, the event may never come.
             let is_expected = matches!(event, Scheduled::Arrives(name) if self.driver.world().due_of(&name).is_some());
             if wanted.is_none()
-                && (was_pending
-                    || (self.lateness.is_none() && !is_expected && self.driver.world().immediate().is_empty()))
+                && (was_pending || (self.lateness.is_none() && !is_expected && !self.driver.world().is_busy()))
             {
                 return Ok(self.driver.now());
             }

@@ -5,25 +5,30 @@
 //!
 //! A fault that only withholds actions (a drop, a delay, a pause, a partition) commutes with all other actions, so it is
 //! injected as late as possible: when the faults that are left can withhold everything that keeps time from passing. Its
-//! end commutes the other way, so it comes as early in its instant as possible.
+//! end commutes the other way, so it comes as early in its instant as possible. The datagrams that a crash or a partition
+//! dooms are lost as late as possible too: when time passes, or just before the fault ends.
 
-use super::observer::Outcome;
-use super::reduction::isolated_nodes;
-use super::space::{Observations, Space, Time};
-use super::state::{Hold, Injection, Key, Move, State};
+use super::change::{Change, Outcome};
+use super::model::Model;
+use super::moves::{Action, Deadline, Hold, InFlight, Injection, Move};
+use super::reduction::{Isolated, isolated_nodes};
+use super::space::{Time, contains};
+use super::state::{Actions, State};
 use super::zone::NOW;
 use faultline_sim::fault_kind::FaultKind;
-use faultline_sim::recorder::Status;
-use faultline_sim::stepping::Deadline;
 use faultline_sim::time::Span;
-use faultline_sim::trace::{FaultIndex, NodeId};
-use faultline_sim::world::Action;
+use faultline_sim::trace::NodeId;
+use smallvec::SmallVec;
 
 /// How long after a duration a sampled fault ends.
 const MARGIN: Span = Span::millis(100);
+/// Every subset of at most this many doomed datagrams is tried.
+const DOOMED_MAX: usize = 12;
+
+pub(super) type Moves = SmallVec<[Move; 4]>;
 
 pub(super) struct Transition {
-    pub moves: Vec<Move>,
+    pub moves: Moves,
     pub state: State,
     pub outcome: Outcome,
 }
@@ -35,94 +40,97 @@ impl Transition {
     }
 
     /// Whether time must pass before a cycle can take it again.
-    pub fn takes_time(&self, seen: &Observations) -> bool {
+    pub fn takes_time(&self, has_zero_wait: bool) -> bool {
         self.moves.iter().any(|step| match step {
             Move::Wait(wait) => *wait != Some(Span::ZERO),
-            Move::Reach(_) => !seen.has_zero_wait,
+            Move::Reach(_) => !has_zero_wait,
             _ => false,
         })
     }
 }
 
+/// The state has too many transitions to list.
+pub(super) struct TooMany;
+
 struct Expansion<'a> {
-    space: &'a Space,
+    model: &'a mut Model,
     state: &'a State,
-    /// Which properties are still checked.
-    open: &'a [bool],
-    seen: &'a mut Observations,
-    /// The actions that keep time from passing.
-    urgent: Vec<Action>,
-    transitions: Vec<Transition>,
+    urgent: &'a Actions,
+    has_doomed: bool,
+    transitions: &'a mut Vec<Transition>,
 }
 
-/// In a fixed order, with the ordinary ones first.
-pub(super) fn transitions(space: &Space, state: &State, open: &[bool], seen: &mut Observations) -> Vec<Transition> {
-    let mut expansion = Expansion { space, state, open, seen, urgent: urgent(state), transitions: Vec::new() };
-    // No node can tell in which order the nodes start.
-    match expansion.urgent.iter().copied().find(|action| matches!(action, Action::Start(_))) {
-        Some(start) => expansion.start(start),
-        None if expansion.reduced() => {}
-        None => expansion.all(),
+/// Fills an empty list with the transitions, in a fixed order.
+pub(super) fn expand(model: &mut Model, state: &State, transitions: &mut Vec<Transition>) -> Result<(), TooMany> {
+    let urgent = &state.urgent(model);
+    let doomed = state.network.flights.iter().filter(|flight| state.is_doomed(&model.space, flight)).count();
+    if doomed > DOOMED_MAX || state.network.flights.len() > u8::MAX.into() {
+        return Err(TooMany);
     }
-    expansion.transitions
+    let mut expansion = Expansion { model, state, urgent, has_doomed: doomed > 0, transitions };
+    match urgent[..] {
+        // No node can tell in which order the nodes start.
+        [Action::Start(node)] => expansion.start(node),
+        _ if expansion.reduced() => {}
+        _ => expansion.all(),
+    }
+    Ok(())
 }
 
-fn urgent(state: &State) -> Vec<Action> {
-    let mut actions = state.world.immediate();
-    actions.retain(|action| !matches!(action, Action::Deliver(index) if state.holds.contains(&Hold::Message(*index))));
-    for (index, missed) in state.missed.iter().enumerate() {
-        let node = state.world.node_of(missed.action);
-        let is_oldest = state.missed[..index].iter().all(|older| state.world.node_of(older.action) != node);
-        if is_oldest && node.is_some_and(|node| state.world.status(node) == Status::Running) {
-            actions.push(missed.action);
-        }
-    }
-    actions
+fn joined(before: &[Move], after: &[Move]) -> Moves {
+    let mut moves = Moves::from_slice(before);
+    moves.extend_from_slice(after);
+    moves
 }
 
 impl Expansion<'_> {
-    fn add(&mut self, moves: Vec<Move>) -> Option<&Transition> {
-        let (mut state, mut outcome) = (self.state.branch(self.open), Outcome::default());
-        moves.iter().try_for_each(|step| state.apply(*step, self.space, self.seen, &mut outcome))?;
-        self.transitions.push(Transition { moves, state, outcome });
-        self.transitions.last()
+    fn add(&mut self, moves: Moves) -> Option<Outcome> {
+        let index = self.transitions.len();
+        self.transitions.push(Transition { moves, state: self.state.clone(), outcome: Outcome::default() });
+        let Transition { moves, state, outcome } = &mut self.transitions[index];
+        let mut change = Change::new(state, self.model);
+        if moves.iter().all(|step| change.apply(*step).is_some()) {
+            *outcome = change.outcome;
+            return Some(*outcome);
+        }
+        self.transitions.truncate(index);
+        None
+    }
+
+    fn allows(&mut self, injection: Injection) -> bool {
+        self.state.faults_left > 0 && self.model.spend(self.state.budget, injection).is_some()
     }
 
     fn inject(&mut self, before: &[Move], injection: Injection, after: &[Move]) {
-        if self.state.allows(self.space, injection).is_some() {
-            self.add([before, &[Move::Inject(injection)], after].concat());
+        if self.allows(injection) {
+            self.add(joined(&joined(before, &[Move::Inject(injection)]), after));
         }
     }
 
     fn has(&self, kind: FaultKind) -> bool {
-        self.state.remaining.has(kind, &self.space.budget)
+        self.model.remaining(self.state.budget).has(kind, &self.model.space.budget)
     }
 
-    fn start(&mut self, start: Action) {
-        self.happen(&[], start);
-        let Some(node) = self.state.world.node_of(start) else { return };
+    fn start(&mut self, node: NodeId) {
+        self.happen(&[], Action::Start(node));
         self.inject(&[], Injection::Pause(node), &[]);
         // A drift that begins later changes fewer timers, each of which may also keep its time.
-        if (self.space.drifting & !self.state.drifting) >> node.0 & 1 == 1 {
+        if contains(self.model.space.drifting & !self.state.drifting, node) {
             self.inject(&[], Injection::Drift(node), &[]);
         }
     }
 
     /// Adds the transitions of an ample set, if there is one.
     fn reduced(&mut self) -> bool {
-        let (state, world) = (self.state, &self.state.world);
-        // Only a fault can make it matter when a late response is thrown away.
-        let is_final = state.remaining.in_all == 0 && !state.is_recovering;
-        if let Some(late) = self.urgent.iter().find(|action| is_final && world.is_ignored(**action)) {
-            return self.add(vec![Move::Happen(*late, None)]).is_some();
-        }
-        for node in isolated_nodes(self.space, state, &self.urgent) {
-            let is_own = |action: &Action| world.node_of(*action) == Some(node);
-            self.urgent.clone().into_iter().filter(is_own).for_each(|action| self.happen(&[], action));
-            state.deadlines().filter(|deadline| is_own(&deadline.action)).for_each(|deadline| self.reach(deadline));
-            let is_invisible =
-                |next: &Transition| next.state.world.nodes()[node.index()].looks_like(&*world.nodes()[node.index()]);
-            if self.transitions.iter().all(is_invisible) {
+        let state = self.state;
+        for isolated @ Isolated { node, .. } in isolated_nodes(self.model, state, self.urgent) {
+            self.urgent
+                .iter()
+                .filter(|action| action.node() == Some(node))
+                .for_each(|action| self.happen(&[], *action));
+            let deadlines = state.timing.deadlines().filter(|(_, deadline)| deadline.node() == Some(node));
+            deadlines.for_each(|(variable, deadline)| self.reach(variable, deadline));
+            if self.transitions.iter().all(|next| isolated.admits(self.model, state, next.outcome)) {
                 return true;
             }
             self.transitions.clear();
@@ -132,164 +140,203 @@ impl Expansion<'_> {
 
     fn all(&mut self) {
         let state = self.state;
-        for index in 0..self.urgent.len() {
-            self.happen(&[], self.urgent[index]);
+        self.urgent.iter().for_each(|action| self.happen(&[], *action));
+        state.timing.deadlines().for_each(|(variable, deadline)| self.reach(variable, deadline));
+        if state.holds.is_empty() && state.faults_left == 0 {
+            return;
         }
-        state.deadlines().for_each(|deadline| self.reach(deadline));
         let waits = self.waits();
-        for hold in state.holds.iter().copied() {
-            // Messages are lost until these end, so their place within an instant matters.
-            let loses = matches!(hold, Hold::Down(_) | Hold::Partition(_));
-            if self.urgent.is_empty() || loses || state.is_recovering {
-                for wait in &waits {
-                    self.add([wait, &[Move::Recover(hold)][..]].concat());
-                }
-            }
+        state.holds.iter().for_each(|hold| self.recover(*hold, &waits));
+        if state.faults_left == 0 {
+            return;
         }
-        if state.remaining.in_all > 0 {
-            self.withhold();
-            self.duplicate();
-            for wait in &waits {
-                self.space.nodes().for_each(|node| self.crash(wait, node, false));
-                (0..self.space.interventions.len() as u16)
-                    .for_each(|own| self.inject(wait, Injection::Intervention(own), &[]));
-            }
+        self.withhold();
+        self.duplicate();
+        for wait in self.is_busy().then_some(&[][..]).into_iter().chain(waits.chunks(1)) {
+            self.model.space.nodes().for_each(|node| self.crash(wait, node, None));
+            let interventions = 0..self.model.space.interventions.len() as u16;
+            interventions.for_each(|own| self.inject(wait, Injection::Intervention(own), &[]));
         }
     }
 
+    /// Whether something can happen in the present instant that cannot after a wait.
+    fn is_busy(&self) -> bool {
+        !self.urgent.is_empty() || self.has_doomed
+    }
+
     /// The ways in which time can pass before a fault starts or ends.
-    fn waits(&self) -> Vec<Vec<Move>> {
-        let Time::Sampled(durations) = &self.space.time else {
-            return vec![self.urgent.is_empty().then_some(Move::Wait(None)).into_iter().collect()];
-        };
+    fn waits(&self) -> Moves {
         if !self.urgent.is_empty() {
-            return vec![Vec::new()];
+            return Moves::new();
         }
-        let slack = self.state.zone.slack().map(|micros| Span::micros(micros as u64));
+        let Time::Sampled(durations) = &self.model.space.time else { return joined(&[], &[Move::Wait(None)]) };
+        let slack = self.model.zones.get(self.state.timing.zone).slack().map(|micros| Span::micros(micros as u64));
         let later =
             durations.iter().map(|duration| duration + MARGIN).filter(|wait| slack.is_none_or(|slack| *wait < slack));
-        [Span::ZERO].into_iter().chain(later).chain(slack).map(|wait| vec![Move::Wait(Some(wait))]).collect()
+        [Span::ZERO].into_iter().chain(later).chain(slack).map(|wait| Move::Wait(Some(wait))).collect()
+    }
+
+    fn recover(&mut self, hold: Hold, waits: &[Move]) {
+        let state = self.state;
+        for wait in waits {
+            self.add(joined(&[*wait], &[Move::Recover(hold)]));
+        }
+        // Messages are lost until these end, so their place within an instant matters.
+        let loses = matches!(hold, Hold::Down(_) | Hold::Partition(_));
+        if !self.is_busy() || !(loses || state.is_recovering || self.urgent.is_empty()) {
+            return;
+        }
+        let doomed = state.network.in_flight().rev().filter(|(_, it)| state.is_doomed_by(&self.model.space, hold, it));
+        let doomed: SmallVec<[InFlight; DOOMED_MAX]> = doomed.map(|(message, _)| message).collect();
+        for subset in 0..1u32 << doomed.len() {
+            let lost = (0..).zip(&doomed).filter(|(bit, _)| subset >> bit & 1 == 1);
+            self.add(lost.map(|(_, message)| Move::Lose(*message)).chain([Move::Recover(hold)]).collect());
+        }
     }
 
     /// An action, and the same with a crash or a pause before each of its sends and writes.
     fn happen(&mut self, before: &[Move], action: Action) {
-        let Some(whole) = self.add([before, &[Move::Happen(action, None)]].concat()) else { return };
-        let (effects, has_faults) = (whole.outcome.effects, whole.state.remaining.in_all > 0);
-        let Some(node) = self.state.world.node_of(action).filter(|_| has_faults) else { return };
-        for effects in 0..effects {
-            let partly = [before, &[Move::Happen(action, Some(effects))]].concat();
+        let Some(whole) = self.add(joined(before, &[Move::Happen(action, None)])) else { return };
+        let injected = before.iter().filter(|step| matches!(step, Move::Inject(_))).count();
+        let (Some(node), Some(reaction), true) =
+            (action.node(), whole.reaction, usize::from(self.state.faults_left) > injected)
+        else {
+            return;
+        };
+        for effects in 0..self.model.tables.reaction(reaction).effects {
+            let partly = joined(before, &[Move::Happen(action, Some(effects))]);
             self.inject(&partly, Injection::Pause(node), &[]);
-            self.crash(&partly, node, true);
+            self.crash_after(&partly, node);
         }
     }
 
-    fn reach(&mut self, deadline: Deadline) {
-        let state = self.state;
-        let Some(variable) = state.variable(Key::Deadline(deadline)) else { return };
-        let (least, most) = state.zone.between(NOW, variable);
-        let slack = if self.urgent.is_empty() { state.zone.slack().unwrap_or(0) } else { 0 };
-        if least > slack {
-            return;
+    fn reach(&mut self, variable: usize, deadline: Deadline) {
+        let zone = self.model.zones.get(self.state.timing.zone);
+        let (least, most) = zone.between(NOW, variable);
+        let can_wait = self.urgent.is_empty() && least <= zone.slack().unwrap_or(0) && (most > 0 || !self.has_doomed);
+        let fixed = (can_wait && (most == 0 || zone.is_point())).then_some(Span::micros(most as u64));
+        if can_wait {
+            self.expire(&[Move::Wait(fixed), Move::Reach(deadline)], deadline);
         }
-        let fixed = (state.zone.is_point() || most == 0).then_some(Span::micros(most as u64));
-        let mut moves: Vec<Move> = self.urgent.is_empty().then_some(Move::Wait(fixed)).into_iter().collect();
-        moves.push(Move::Reach(deadline));
-        let Some(node) = state.world.node_of(deadline.action) else { return self.happen(&moves, deadline.action) };
-        let is_behind = state.missed.iter().any(|missed| state.world.node_of(missed.action) == Some(node));
-        if state.world.status(node) == Status::Paused {
-            self.add([&moves[..], &[Move::Miss(deadline)]].concat());
-        } else if !is_behind {
-            self.happen(&moves, deadline.action);
-            let others = self.mask(|action| state.world.node_of(action) != Some(node));
-            if self.has(FaultKind::Pause) && self.can_withhold(others, state.remaining.in_all - 1) {
-                self.inject(&moves, Injection::Pause(node), &[Move::Miss(deadline)]);
+        if least == 0 && self.is_busy() {
+            self.expire(&[Move::Reach(deadline)], deadline);
+        }
+    }
+
+    fn expire(&mut self, before: &[Move], deadline: Deadline) {
+        let (state, action) = (self.state, Action::Expire(deadline));
+        let Some(node) = deadline.node() else { return self.happen(before, action) };
+        if state.is_paused(node) {
+            self.add(joined(before, &[Move::Miss(deadline)]));
+        } else if state.timing.missed.iter().all(|missed| missed.node() != Some(node)) {
+            self.happen(before, action);
+            let others = self.mask(|action| action.node() != Some(node));
+            if self.allows(Injection::Pause(node)) && self.can_withhold(others, state.faults_left - 1) {
+                self.inject(before, Injection::Pause(node), &[Move::Miss(deadline)]);
             }
         }
     }
 
-    fn crash(&mut self, before: &[Move], node: NodeId, is_in_handler: bool) {
-        let world = &self.state.world;
-        if world.status(node) == Status::Down {
+    /// Crashes a node in the middle of a handler, which may have written records and opened connections.
+    fn crash_after(&mut self, partly: &[Move], node: NodeId) {
+        let mut interrupted = self.state.clone();
+        let mut change = Change::new(&mut interrupted, self.model);
+        if partly.iter().all(|step| change.apply(*step).is_some()) {
+            self.crash(partly, node, Some(&interrupted));
+        }
+    }
+
+    fn crash(&mut self, before: &[Move], node: NodeId, interrupted: Option<&State>) {
+        let state = interrupted.unwrap_or(self.state);
+        if state.is_down(node) {
             return;
         }
         self.inject(before, Injection::Crash(node), &[]);
         // A power loss differs from a crash in losing unsynced writes, and in resetting no connection.
-        let unsynced = world.unsynced(node) as u32;
-        let is_connected = world.is_connected(node);
+        let unsynced = self.model.tables.local(state.locals[node.index()]).local.node.unsynced().min(254) as u8;
+        let is_connected = state.network.peers(node).next().is_some();
         let is_distinct = is_connected || !self.has(FaultKind::Crash);
-        for kept in 0..unsynced + u32::from(is_distinct) {
+        for kept in 0..unsynced + u8::from(is_distinct) {
             self.inject(before, Injection::PowerLoss(node, kept), &[]);
         }
         // A partition also withholds the reset.
-        if is_connected && !is_in_handler && self.state.remaining.in_all > 1 {
-            for cut in self.new_cuts() {
+        if is_connected && interrupted.is_none() && state.faults_left > 1 {
+            let withholds_reset =
+                |cut: &u16| state.network.peers(node).any(|it| self.model.space.cut(*cut).blocks(node, it));
+            for cut in self.new_cuts().filter(withholds_reset).collect::<SmallVec<[u16; 32]>>() {
                 self.inject(before, Injection::Partition(cut), &[Move::Inject(Injection::Crash(node))]);
             }
         }
     }
 
     fn duplicate(&mut self) {
-        for (index, _) in self.state.world.datagrams() {
-            let deliver = Action::Deliver(index);
-            if self.urgent.contains(&deliver) && self.state.allows(self.space, Injection::Duplicate(index)).is_some() {
-                self.happen(&[Move::Inject(Injection::Duplicate(index))], deliver);
+        for action in self.urgent {
+            let Action::Deliver(message) = *action else { continue };
+            for injection in [false, true].map(|is_late| Injection::Duplicate { message, is_late }) {
+                if !self.state.network.flight(message).is_connected && self.allows(injection) {
+                    self.happen(&[Move::Inject(injection)], *action);
+                }
             }
         }
     }
 
     fn withhold(&mut self) {
-        let (all, faults) = (self.mask(|_| true), self.state.remaining.in_all);
-        for (injection, mask) in self.withholding() {
-            if self.can_withhold(all & !mask, faults - 1) {
-                self.inject(&[], injection, &[]);
+        let (all, faults, withholding) = (self.mask(|_| true), self.state.faults_left, self.withholding());
+        for (injection, mask) in &withholding {
+            if can_withhold(all & !mask, faults - 1, &withholding) {
+                self.inject(&[], *injection, &[]);
             }
         }
     }
 
-    /// Whether this many faults may be enough to withhold these urgent actions.
     fn can_withhold(&self, actions: u64, faults: u8) -> bool {
-        match faults {
-            _ if actions == 0 => true,
-            0 => false,
-            1 => self.withholding().iter().any(|(_, mask)| actions & !mask == 0),
-            _ => true,
-        }
+        actions == 0 || (faults > 0 && can_withhold(actions, faults, &self.withholding()))
     }
 
     /// Each fault that withholds an urgent action, with all that it withholds.
-    fn withholding(&self) -> Vec<(Injection, u64)> {
-        let world = &self.state.world;
-        let message = |action| {
-            if let Action::Deliver(index) = action { Some((index, world.message_under_way(index)?)) } else { None }
+    fn withholding(&self) -> Withholding {
+        let (state, space, mut faults) = (self.state, &self.model.space, Withholding::new());
+        let under_way = |action: Action| match action {
+            Action::Deliver(message) | Action::Arrive(message) if !state.network.flight(message).has_arrived => {
+                Some(message)
+            }
+            _ => None,
         };
-        let mut faults = Vec::new();
-        for (index, name) in self.urgent.iter().copied().filter_map(message) {
-            let mask = self.mask(|action| action == Action::Deliver(index));
-            faults.extend((!world.is_on_connection(&name)).then_some((Injection::Drop(index), mask)));
-            faults.push((Injection::Delay(index), mask));
+        for message in self.urgent.iter().copied().filter_map(under_way) {
+            let mask = self.mask(|action| under_way(action) == Some(message));
+            faults.extend((!state.network.flight(message).is_connected).then_some((Injection::Drop(message), mask)));
+            faults.push((Injection::Delay(message), mask));
         }
-        let running = self.space.nodes().filter(|node| world.status(*node) == Status::Running);
-        faults.extend(
-            running.map(|node| (Injection::Pause(node), self.mask(|action| world.node_of(action) == Some(node)))),
-        );
-        for index in self.new_cuts() {
-            let cut = &self.space.cuts[usize::from(index)];
-            let is_blocked = |action| message(action).is_some_and(|(_, name)| cut.blocks(name.from, name.to));
-            faults.push((Injection::Partition(index), self.mask(is_blocked)));
+        for node in space.nodes().filter(|node| state.is_running(*node)) {
+            faults.push((Injection::Pause(node), self.mask(|action| action.node() == Some(node))));
+        }
+        for cut in self.new_cuts() {
+            let is_blocked = |action| under_way(action).is_some_and(|it| space.cut(cut).blocks(it.from, it.to));
+            faults.push((Injection::Partition(cut), self.mask(is_blocked)));
         }
         faults.retain(|(_, mask)| *mask != 0);
         faults
     }
 
-    fn new_cuts(&self) -> Vec<FaultIndex> {
-        (0..self.space.cuts.len() as FaultIndex)
-            .filter(|index| !self.state.holds.contains(&Hold::Partition(*index)))
-            .collect()
+    fn new_cuts(&self) -> impl Iterator<Item = u16> {
+        (0..self.model.space.cuts.len() as u16).filter(|index| !self.state.holds.contains(&Hold::Partition(*index)))
     }
 
     /// A set of urgent actions. Beyond 64 they share bits, which only offers more faults.
     fn mask(&self, is_member: impl Fn(Action) -> bool) -> u64 {
         let members = self.urgent.iter().enumerate().filter(|(_, action)| is_member(**action));
         members.fold(0, |mask, (index, _)| mask | 1 << (index % 64))
+    }
+}
+
+type Withholding = SmallVec<[(Injection, u64); 32]>;
+
+/// Whether this many faults may be enough to withhold these urgent actions.
+fn can_withhold(actions: u64, faults: u8, withholding: &Withholding) -> bool {
+    match faults {
+        _ if actions == 0 => true,
+        0 => false,
+        1 => withholding.iter().any(|(_, mask)| actions & !mask == 0),
+        _ => true,
     }
 }

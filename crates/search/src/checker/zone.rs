@@ -27,6 +27,11 @@ impl Zone {
         Zone { size: 1, bounds: Box::new([0]) }
     }
 
+    /// Including the current time.
+    pub fn variables(&self) -> usize {
+        self.size
+    }
+
     pub fn bounds(&self) -> &[i64] {
         &self.bounds
     }

@@ -1,11 +1,11 @@
 //! A list of faults to try, and the ways in which its last fault can end sooner.
 
-use super::sites::{Site, TICK, rank_of};
+use super::sites::{Site, rank_of};
 use super::source::Source;
 use faultline_scenario::durations::Durations;
 use faultline_sim::disk::{RESUME, STALL};
 use faultline_sim::fault::{Fault, Place};
-use faultline_sim::time::{Instant, Span};
+use faultline_sim::time::{Instant, Span, TICK};
 
 /// How long after a threshold a fault ends.
 const MARGIN: Span = Span::millis(100);
@@ -23,6 +23,8 @@ pub(super) struct Candidate {
     pub ends: Instant,
     /// Whether the last fault has its longest duration, so that shorter ones are still to be derived.
     pub is_open: bool,
+    /// Whether its last fault has neither its shortest nor its longest duration.
+    pub is_intermediate: bool,
     /// Lower ranks are tried first.
     pub rank: u32,
 }
@@ -56,7 +58,11 @@ impl Candidate {
         let first = (is_permanent || is_duplicate).then_some(self.begins);
         // The extremes first, then the middles: a budget that runs out has still covered the whole range.
         let ordered = first.into_iter().chain(spread(&instants)).enumerate();
-        let ended = |(index, at)| Some(Candidate { rank: self.rank + 1 + rank_of(index), ..self.ended(at + TICK)? });
+        let extremes = usize::from(first.is_some()) + usize::from(is_permanent);
+        let ended = |(index, at)| {
+            let (rank, is_intermediate) = (self.rank + 1 + rank_of(index), index >= extremes);
+            Some(Candidate { rank, is_intermediate, ..self.ended(at + TICK)? })
+        };
         ordered.filter_map(ended).collect()
     }
 

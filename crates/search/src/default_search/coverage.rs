@@ -85,6 +85,7 @@ impl Search {
             KindCoverage { key, name, tried: queue.tried, left: left(queue) }
         });
         let pairs = || self.planner.pairs.queues().iter().map(|(_, queue)| queue);
+        let extra = self.planner.extra.queues().iter().map(|(_, queue)| queue);
         let scope = self.planner.scope;
         Coverage {
             properties: all.filter(|(property, _)| property.kind != PropertyKind::Sometimes).map(property).collect(),
@@ -92,7 +93,7 @@ impl Search {
             pairs: KindCoverage {
                 key: "pairs".to_owned(),
                 name: Text::new("pairs of faults", "两个故障的组合"),
-                tried: pairs().map(|queue| queue.tried).sum(),
+                tried: pairs().chain(extra).map(|queue| queue.tried).sum(),
                 left: pairs().map(left).sum(),
             },
             walks: self.walks,

@@ -6,6 +6,7 @@ use super::sites::class_of;
 use crate::budget::{Allowance, Budget};
 use crate::counterexample::{Found, unended};
 use crate::cycles::{self, CycleDetector};
+use crate::injection::Injector;
 use crate::watch::{Record, Tape, Watch};
 use faultline_check::Property;
 use faultline_check::PropertyKind;
@@ -51,6 +52,7 @@ pub(super) struct Execution {
 pub(super) struct Setup {
     pub scenario: Scenario,
     pub topology: Topology,
+    pub injector: Injector,
     /// The reachability properties last.
     pub properties: Vec<&'static Property>,
     pub limits: Limits,
@@ -81,6 +83,7 @@ impl Setup {
         };
         assumptions.faults = budget.in_all();
         Setup {
+            injector: Injector::new(scenario.protocol, topology.clone()),
             scenario,
             topology,
             properties,

@@ -10,14 +10,15 @@ mod coverage;
 mod execution;
 mod findings;
 mod frontier;
-mod injection;
 mod planner;
 mod report;
 mod request;
 mod rows;
+mod schedule;
 mod search;
 mod sites;
 mod source;
+mod target;
 #[cfg(test)]
 mod tests;
 

@@ -3,9 +3,9 @@
 use super::candidate::Candidate;
 use super::execution::{Execution, Setup};
 use super::frontier::Frontier;
-use super::injection::Target;
 use super::sites::{Site, sites};
 use super::source::Source;
+use super::target::Target;
 use faultline_scenario::assumptions::Breach;
 use faultline_scenario::durations::Durations;
 use faultline_sim::fault::Fault;
@@ -34,6 +34,9 @@ pub(super) struct Scope {
 pub(super) enum Section {
     Singles,
     Pairs,
+    /// For a user's program: the pairs whose second fault has an intermediate duration. They are too many for the plan, so
+    /// they get what is left of the budget.
+    Extra,
     /// Single faults and pairs that the assumptions exclude.
     Beyond,
 }
@@ -43,6 +46,7 @@ pub(super) struct Planner {
     kinds: Vec<Source>,
     pub singles: Frontier,
     pub pairs: Frontier,
+    pub extra: Frontier,
     beyond: Frontier,
     /// The classes of steps in the scenario's own run.
     usual: BTreeSet<u64>,
@@ -59,6 +63,7 @@ impl Planner {
             scope,
             singles: Frontier::new(&kinds),
             pairs: Frontier::new(&kinds),
+            extra: Frontier::even(&kinds),
             beyond: Frontier::even(&kinds),
             kinds,
             usual: sites.iter().map(|site| site.class).collect(),
@@ -79,6 +84,7 @@ impl Planner {
         match section {
             Section::Singles => &mut self.singles,
             Section::Pairs => &mut self.pairs,
+            Section::Extra => &mut self.extra,
             Section::Beyond => &mut self.beyond,
         }
     }
@@ -88,7 +94,12 @@ impl Planner {
             return;
         }
         let Some(breach) = setup.breach(&candidate.faults) else {
-            return self.frontier(if candidate.is_pair { Section::Pairs } else { Section::Singles }).push(candidate);
+            let section = match candidate.is_pair {
+                true if candidate.is_intermediate && setup.scenario.own_source().is_some() => Section::Extra,
+                true => Section::Pairs,
+                false => Section::Singles,
+            };
+            return self.frontier(section).push(candidate);
         };
         if let Breach::LongPause(longest) | Breach::LongDelay(longest) = breach
             && let Some(shorter) =
@@ -102,7 +113,7 @@ impl Planner {
     }
 
     pub fn has(&self, section: Section) -> bool {
-        ![&self.singles, &self.pairs, &self.beyond][section as usize].is_empty()
+        ![&self.singles, &self.pairs, &self.extra, &self.beyond][section as usize].is_empty()
     }
 
     /// Whether every candidate inside the assumptions has been tried.

@@ -1,6 +1,7 @@
 //! The result of the default search, as every front end shows it.
 
 use super::coverage::Coverage;
+use super::planner::Section;
 use super::search::Search;
 use crate::Search as _;
 use crate::checker::{Checker, End};
@@ -106,10 +107,10 @@ impl Search {
         let caveat = caveat.map_or(Text::NONE, |warning| say!("{warning} ", "{}", warning.zh));
         let summary = say!("{before}{caveat}{line}", "{}{}{}", before.zh, caveat.zh, line.zh);
         let summary = Text { en: summary.en.trim_end().to_owned().into(), ..summary };
-        let lacks_states = self.statistics().is_some_and(|checker| checker.end == Some(End::Transitions));
+        let lacks_states = self.statistics().is_some_and(|checker| checker.end == Some(End::Work));
         let can_prove = self.checker.as_ref().is_some_and(Checker::can_prove);
-        let can_go_further =
-            self.status == Status::Incomplete || (self.status == Status::Complete && lacks_states && can_prove);
+        let has_more = (lacks_states && can_prove) || self.wants(Section::Extra);
+        let can_go_further = self.status == Status::Incomplete || (self.status == Status::Complete && has_more);
         let (status, runs, steps) = (self.status, self.runs, self.steps());
         Report {
             status,

@@ -4,9 +4,11 @@ use super::findings::Finding;
 use super::report::Status;
 use super::search::Search;
 use crate::checker::End;
-use crate::fault_injection::Break;
-use crate::verdicts::{Beyond, Row, Verdicts};
+use crate::fault_injection::{Break, SearchRequest};
+use crate::random_walk::mistakes;
+use crate::verdicts::{Beyond, Row, Verdict, Verdicts};
 use faultline_check::{Property, PropertyKind};
+use faultline_protocol::parameter::Choice;
 use faultline_scenario::assumptions::stated;
 use faultline_text::{Text, counted, grouped, say};
 
@@ -30,6 +32,7 @@ impl crate::Search for Search {
         verdicts.assumptions = Some(stated(&self.setup.assumptions, scenario, topology));
         if self.status != Status::Found {
             verdicts.left_out.extend(self.truncation());
+            verdicts.left_out.extend(self.unexposed_mistakes(&verdicts));
             verdicts.notes.extend(self.notes());
         }
         verdicts
@@ -54,7 +57,7 @@ impl Search {
                 let (states, number) = (counted(states, "state"), grouped(states));
                 Row::verified(property, say!("verified: {states}", "已验证：{number} 个状态"))
             }
-            (None, _) => Row::no_violation(property, self.extent(proof), is_finished),
+            (None, _) => Row::no_violation(property, self.extent(property, proof), is_finished),
         };
         Row { verified_faults, ..row }
     }
@@ -74,9 +77,9 @@ impl Search {
         finding.limit.clone().or_else(|| truncated.map(|runs| runs.limit.clone())).or(pending).or(doubt)
     }
 
-    fn extent(&self, proof: Option<(u8, u64)>) -> Text {
+    fn extent(&self, property: &Property, proof: Option<(u8, u64)>) -> Text {
         let (runs, number, most) = (counted(self.runs, "run"), grouped(self.runs), self.setup.budget.in_all());
-        let (runs, number) = match self.walks {
+        let (runs, number) = match if self.walked.contains(&property.id) { self.walks } else { 0 } {
             0 => (runs, format!("运行 {number} 次")),
             walks => (
                 format!("{runs} and {}", counted(walks, "random walk")),
@@ -111,6 +114,23 @@ impl Search {
         let truncated = self.truncated.as_ref().filter(|runs| runs.faults > 0 && !self.is_verified())?;
         let (runs, number, limit) = (counted(truncated.runs, "run"), grouped(truncated.runs), &truncated.limit);
         Some(say!("the rest of {runs}, in which {limit}", "{number} 次运行的后续部分，其中{limit:#}"))
+    }
+
+    /// The deliberate mistakes that are switched on and have no counterexample. Many need more servers or another workload.
+    fn unexposed_mistakes(&self, verdicts: &Verdicts) -> Vec<Text> {
+        let scenario = &self.setup.scenario;
+        let is_exposed = |id| verdicts.row(id).is_none_or(|row| row.verdict == Verdict::Violated);
+        let unexposed = mistakes(scenario).filter(|(_, mistake)| mistake.breaks.is_some_and(|id| !is_exposed(id)));
+        let clause = |(key, mistake): (&str, &Choice)| {
+            let parameter = scenario.protocol.parameters().iter().find(|parameter| parameter.key == key)?;
+            let (_, listed) = SearchRequest::recorded(self.catalogue, scenario.protocol, parameter, mistake)?;
+            let (name, id) = (&mistake.name, listed.entry.id);
+            Some(say!(
+                "the settings and faults that expose “{name}” in the scenario {id}",
+                "场景 {id} 中让“{name:#}”暴露的配置和故障"
+            ))
+        };
+        unexposed.filter_map(clause).collect()
     }
 
     fn notes(&self) -> Vec<Text> {

@@ -6,6 +6,7 @@ use super::findings::{Finding, Findings, count};
 use super::planner::{Planner, Scope, Section};
 use super::report::Status;
 use super::request::{Options, OutageKind, Request};
+use super::schedule::{STEP_COST, Spent, Work};
 use super::source::Source;
 use crate::checker::{Checker, End, Statistics};
 use crate::fault_injection::{SearchStatus, timed};
@@ -28,8 +29,8 @@ use faultline_text::Text;
 const RUN_OVERHEAD_STEPS: u64 = 40;
 /// A step of a random walk costs about as much as this many steps of a timed run.
 const WALK_STEP_COST: u64 = 5;
-/// The same for a transition of the model checker.
-const TRANSITION_COST: u64 = 8;
+/// The model checker does this much work at a time.
+const CHECKER_SLICE: u64 = 200;
 /// A run with faults may have this many times the events of the scenario's own run, and some more.
 const EVENTS_FACTOR: u32 = 4;
 const EVENTS_EXTRA: u32 = 1_500;
@@ -39,6 +40,8 @@ const EVENTS_EXTRA_OWN: u32 = 30_000;
 const EVENTS_MAX: u32 = 30_000;
 /// How often the plan starts again with longer faults. An exponential backoff would otherwise prolong it forever.
 const REPLANS_MAX: u8 = 2;
+/// A run of a user's program that ends with a liveness property pending is repeated with this many times its length.
+const EXTENSION_FACTOR: u64 = 8;
 
 /// A search in progress. [`Search::go_on`] advances it in slices, so that its caller can report and cancel.
 pub struct Search {
@@ -56,18 +59,20 @@ pub struct Search {
     pub(super) truncated: Option<Truncated>,
     /// Once it has begun.
     pub(super) checker: Option<Checker>,
-    /// Whether the model checker applies and has not begun.
-    awaits_checker: bool,
+    /// Whether the model checker applies.
+    pub(super) is_checkable: bool,
     /// Random walks that are still to be taken.
-    walker: Option<random_walk::Search>,
-    /// Those for a deliberate mistake, which have a budget of their own.
-    mistake_walker: Option<random_walk::Search>,
+    pub(super) walker: Option<random_walk::Search>,
+    pub(super) walks_for_mistake: bool,
+    /// The IDs of the properties that the walks check.
+    pub(super) walked: Vec<&'static str>,
+    pub(super) catalogue: Catalogue,
     base: Execution,
     durations: Durations,
     replans: u8,
-    spent: Spent,
-    request: Request,
-    options: Options,
+    pub(super) spent: Spent,
+    pub(super) request: Request,
+    pub(super) options: Options,
 }
 
 pub(super) struct Truncated {
@@ -75,16 +80,6 @@ pub(super) struct Truncated {
     /// The fewest faults among them, and that run's limit.
     pub faults: u8,
     pub limit: Text,
-}
-
-#[derive(Default)]
-struct Spent {
-    singles: u64,
-    pairs: u64,
-    walks: u64,
-    beyond: u64,
-    /// Not part of the budget.
-    mistake_walks: u64,
 }
 
 impl Search {
@@ -116,11 +111,12 @@ impl Search {
         let open = properties.iter().zip(findings.unsettled()).filter_map(|(it, is_open)| is_open.then_some(*it));
         let open: Vec<_> = open.filter(|it| is_unrestricted && it.kind != PropertyKind::Sometimes).collect();
         let mistake_walker = random_walk::for_mistakes(scenario, &open, request.from, request.steps_max / 2);
-        let walker = random_walk::suited(scenario, &open, request.from).filter(|_| mistake_walker.is_none());
+        let walks_for_mistake = mistake_walker.is_some();
+        let walker = mistake_walker.or_else(|| random_walk::suited(scenario, &open, request.from));
         let mut search = Search {
             untriggered: first_untriggered(&setup.scenario, &base),
             truncated: base.limit.clone().map(|limit| Truncated { runs: 1, faults: 0, limit }),
-            awaits_checker: is_initial && is_checkable && base.limit.is_none() && options.checker.transitions_max > 0,
+            is_checkable: is_initial && is_checkable && base.limit.is_none() && options.checker.work_max > 0,
             planner,
             setup,
             findings,
@@ -129,8 +125,10 @@ impl Search {
             walks: 0,
             latest: Vec::new(),
             checker: None,
+            walked: walker.iter().flat_map(|walker| walker.properties()).map(|property| property.id).collect(),
+            catalogue,
             walker,
-            mistake_walker,
+            walks_for_mistake,
             base,
             durations,
             replans: 0,
@@ -147,6 +145,11 @@ impl Search {
         &self.setup.scenario
     }
 
+    /// Lowers the limit on the model checker's estimated memory use, unless that has begun.
+    pub fn limit_memory(&mut self, bytes_max: u64) {
+        self.options.checker.memory_bytes_max = self.options.checker.memory_bytes_max.min(bytes_max);
+    }
+
     pub fn runs(&self) -> u64 {
         self.runs
     }
@@ -156,11 +159,6 @@ impl Search {
         &self.latest
     }
 
-    /// How much of the timed search's budget is used.
-    pub fn steps(&self) -> u64 {
-        self.spent.singles + self.spent.pairs + self.spent.walks + self.spent.beyond
-    }
-
     /// How far the model checker has got, if it has begun.
     pub fn statistics(&self) -> Option<Statistics> {
         self.checker.as_ref().map(Checker::statistics)
@@ -168,13 +166,14 @@ impl Search {
 
     /// Goes on for about this many steps, and at least one run. Says whether the search is over.
     pub fn go_on(&mut self, steps: u32) -> bool {
-        let work = |search: &Search| {
-            let transitions = search.statistics().map_or(0, |it| it.transitions);
-            search.steps() + search.spent.mistake_walks + transitions * TRANSITION_COST
-        };
-        let pause = work(self) + u64::from(steps);
-        while self.status == Status::Searching && work(self) < pause {
-            self.step();
+        let pause = self.work() + u64::from(steps) * STEP_COST;
+        while self.status == Status::Searching && self.work() < pause {
+            match self.next_work() {
+                Some(Work::Run(section)) => self.try_next(section),
+                Some(Work::Walk) => self.walk(),
+                Some(Work::Check) => self.check(),
+                None => self.stop(),
+            }
             self.update_status();
         }
         self.status != Status::Searching
@@ -186,57 +185,6 @@ impl Search {
             self.checker.iter_mut().filter(|checker| !checker.is_done()).for_each(|checker| checker.stop(End::Stopped));
             self.status = if self.is_finished() { Status::Complete } else { Status::Incomplete };
         }
-    }
-
-    /// Single faults have the first quarter of the budget to themselves. The model checker follows, and then singles, pairs
-    /// and walks share the rest evenly. Faults beyond the assumptions get an eighth throughout. Walks for a deliberate mistake
-    /// begin early, because it often takes several elections to show.
-    fn step(&mut self) {
-        let (Spent { singles, pairs, walks, beyond, .. }, quarter) = (&self.spent, self.request.steps_max / 4);
-        if self.checker.as_ref().is_some_and(|checker| !checker.is_done()) {
-            return self.check();
-        }
-        let has_inside = self.has_inside_work();
-        let is_planned = self.planner.has(Section::Singles) || self.wants_pairs();
-        if self.mistake_walker.is_some() && (self.steps() >= quarter / 8 || !is_planned) {
-            return self.walk();
-        }
-        if self.awaits_checker && (self.steps() >= quarter || !has_inside) {
-            self.awaits_checker = false;
-            let Setup { scenario, properties, assumptions, .. } = &self.setup;
-            let faults = (assumptions.clone(), self.setup.budget.clone());
-            self.checker =
-                Some(Checker::new(scenario, properties, self.findings.unsettled(), faults, self.options.checker));
-            return;
-        }
-        let singles = singles.saturating_sub(quarter);
-        if self.has_beyond_work() && (!has_inside || beyond * 8 < self.steps()) {
-            self.try_next(Section::Beyond);
-        } else if self.walker.is_some() && (*walks < singles.max(*pairs) || !is_planned) {
-            self.walk();
-        } else if self.wants_pairs() && (*pairs < singles || !self.planner.has(Section::Singles)) {
-            self.try_next(Section::Pairs);
-        } else {
-            self.try_next(Section::Singles);
-        }
-    }
-
-    fn wants_pairs(&self) -> bool {
-        self.planner.has(Section::Pairs) && !self.is_verified()
-    }
-
-    fn has_inside_work(&self) -> bool {
-        self.planner.has(Section::Singles) || self.wants_pairs() || self.has_walks()
-    }
-
-    fn has_walks(&self) -> bool {
-        self.walker.is_some() || self.mistake_walker.is_some()
-    }
-
-    fn has_beyond_work(&self) -> bool {
-        self.planner.has(Section::Beyond)
-            && self.spent.beyond < self.request.steps_max / 4
-            && self.findings.unsettled_beyond(&self.setup).contains(&true)
     }
 
     fn try_next(&mut self, section: Section) {
@@ -262,7 +210,13 @@ impl Search {
         let until = scope.to.max(candidate.last_effect() + aftermath).min(Instant::from_micros(TIME_MAX_MICROS));
         let unsettled =
             if section == Section::Beyond { self.findings.unsettled_beyond(setup) } else { self.findings.unsettled() };
-        let run = setup.execute(&candidate.faults, until, &unsettled);
+        let (mut run, mut steps) = (setup.execute(&candidate.faults, until, &unsettled), RUN_OVERHEAD_STEPS);
+        let is_undecided = !run.pending.is_empty() && run.ending == Ending::Horizon && !run.has_cycle;
+        if is_undecided && run.unended.is_none() && setup.scenario.own_source().is_some() {
+            let longer = Instant::from_micros((until.as_micros() * EXTENSION_FACTOR).min(TIME_MAX_MICROS));
+            steps += run.steps();
+            run = setup.execute(&candidate.faults, longer, &unsettled);
+        }
         let is_cut_short = run.ending == Ending::TooManyEvents && run.unended.is_none();
         if section == Section::Singles && is_cut_short && setup.limits.events_max < EVENTS_MAX {
             self.setup.limits.events_max = EVENTS_MAX.min(self.setup.limits.events_max * EVENTS_FACTOR);
@@ -270,11 +224,10 @@ impl Search {
             return self.try_candidate(section, candidate);
         }
         let is_new = self.planner.learn(setup, section, &candidate, &run, &self.durations);
-        let steps =
-            RUN_OVERHEAD_STEPS + run.steps() + self.findings.examine(setup, scope, &candidate.faults, &run, is_new);
+        steps += run.steps() + self.findings.examine(setup, scope, &candidate.faults, &run, is_new);
         *match section {
             Section::Singles => &mut self.spent.singles,
-            Section::Pairs => &mut self.spent.pairs,
+            Section::Pairs | Section::Extra => &mut self.spent.pairs,
             Section::Beyond => &mut self.spent.beyond,
         } += steps;
         self.runs += 1;
@@ -306,13 +259,9 @@ impl Search {
     }
 
     fn walk(&mut self) {
-        let (walks, spent) = match self.mistake_walker {
-            Some(_) => (&mut self.mistake_walker, &mut self.spent.mistake_walks),
-            None => (&mut self.walker, &mut self.spent.walks),
-        };
-        let Some(walker) = walks else { return };
+        let Some(walker) = &mut self.walker else { return };
         let status = walker.go_on(1);
-        (self.walks, *spent) = (walker.walks(), walker.steps() * WALK_STEP_COST);
+        (self.walks, self.spent.walks) = (walker.walks(), walker.steps() * WALK_STEP_COST);
         for found in walker.found() {
             let index = self.setup.properties.iter().position(|property| property.id == found.property.id);
             if let Some(index) = index {
@@ -320,13 +269,21 @@ impl Search {
             }
         }
         if status != SearchStatus::Searching {
-            *walks = None;
+            self.walker = None;
         }
     }
 
     fn check(&mut self) {
-        let Some(checker) = &mut self.checker else { return };
-        checker.step();
+        let (Setup { scenario, properties, assumptions, budget, .. }, is_spent) =
+            (&self.setup, self.is_checker_spent());
+        let checker = self.checker.get_or_insert_with(|| {
+            let faults = (assumptions.clone(), budget.clone());
+            Checker::new(scenario, properties, self.findings.unsettled(), faults, self.options.checker)
+        });
+        if is_spent {
+            return checker.stop(End::Work);
+        }
+        checker.advance(CHECKER_SLICE);
         for (finding, conclusion) in self.findings.0.iter_mut().zip(checker.results()) {
             finding.is_reached |= conclusion.is_reached;
             if finding.counterexample.is_none() {
@@ -349,26 +306,13 @@ impl Search {
 
     /// Whether all that was planned inside the assumptions is done.
     pub(super) fn is_finished(&self) -> bool {
-        let is_covered = self.planner.is_complete() && !self.has_walks() && self.setup.budget.in_all() <= 2;
+        let is_covered = self.planner.is_complete() && self.walker.is_none() && self.setup.budget.in_all() <= 2;
         is_covered || self.is_verified()
     }
 
-    /// The timed runs of a user's program also get what the model checker has left, up to as much again.
-    fn steps_max(&self) -> u64 {
-        let left = |checker: Statistics| {
-            self.options.checker.transitions_max.saturating_sub(checker.transitions).saturating_mul(TRANSITION_COST)
-        };
-        let left = self.statistics().filter(|_| self.setup.scenario.own_source().is_some()).map_or(0, left);
-        self.request.steps_max.saturating_add(left.min(self.request.steps_max))
-    }
-
     fn update_status(&mut self) {
-        let is_checking = self.awaits_checker || self.checker.as_ref().is_some_and(|checker| !checker.is_done());
-        let is_spent = self.steps() >= self.steps_max() || !(self.has_inside_work() || self.has_beyond_work());
         if self.findings.are_enough(&self.setup) {
             self.status = Status::Found;
-        } else if is_spent && !is_checking && self.mistake_walker.is_none() {
-            self.stop();
         }
     }
 }

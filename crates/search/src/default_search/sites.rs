@@ -2,12 +2,9 @@
 
 use faultline_sim::fingerprint::mix;
 use faultline_sim::name::Moment;
-use faultline_sim::time::{Instant, Span};
+use faultline_sim::time::{Instant, TICK};
 use faultline_sim::trace::{NodeId, Step, StepKind, Trace};
 use std::collections::BTreeMap;
-
-/// The smallest unit of virtual time.
-pub(super) const TICK: Span = Span::micros(1);
 
 /// A send, a delivery, a write, an fsync or a timeout.
 #[derive(Clone, Copy)]

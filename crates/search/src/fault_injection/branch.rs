@@ -1,8 +1,9 @@
 //! A node of the search tree: a run that forks at each injection point.
 
-use super::places::{Places, Subjects, TICK};
+use super::places::Places;
 use crate::budget::Remaining;
 use crate::cycles::{self, CycleDetector};
+use crate::injection::Subjects;
 use crate::watch::{Mark, Record, Tape, Watch};
 use faultline_sim::driver::{Act, Driver, Next};
 use faultline_sim::fault::{Fault, Place};
@@ -11,7 +12,7 @@ use faultline_sim::fingerprint::{Hasher, hash_into};
 use faultline_sim::name::Moment;
 use faultline_sim::network::NodeSet;
 use faultline_sim::recorder::Status;
-use faultline_sim::time::{Instant, Span};
+use faultline_sim::time::{Instant, Span, TICK};
 use faultline_sim::trace::{Ending, FaultIndex, NodeId};
 use std::collections::VecDeque;
 

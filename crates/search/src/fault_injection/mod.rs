@@ -21,7 +21,6 @@ mod words;
 
 pub use crate::budget::{Allowance, Budget, FAULTS_IN_ALL_MAX, IN_ALL_DEFAULT};
 pub use crate::counterexample::Found;
-pub(crate) use places::{Subjects, interventions};
 pub use reach::{Reach, Reached};
 pub use request::{Account, BY_ORDER, Break, SearchRequest};
 pub(crate) use request::{breakable, timed};

@@ -15,7 +15,8 @@ pub use rows::{discard_results_of_limits, verdicts};
 pub use search::OrderSearch;
 
 use crate::counterexample::Trial;
-use crate::fault_injection::{self, Budget, Found, Search, SearchParameters, StopCondition, Subjects, interventions};
+use crate::fault_injection::{self, Budget, Found, Search, SearchParameters, StopCondition};
+use crate::injection::{Injector, Subjects};
 use faultline_check::Property;
 use faultline_check::search::{Finding, Outcome};
 use faultline_check::worlds::{
@@ -28,7 +29,6 @@ use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::schedule::{SCHEDULE_MAX, pace};
 use faultline_sim::time::Instant;
 use faultline_sim::topology::Topology;
-use faultline_sim::trace::NodeId;
 use faultline_text::Text;
 use faultline_text::say;
 
@@ -48,13 +48,12 @@ pub(crate) fn every_intervention(scenario: &Scenario, topology: &Topology) -> Ve
     let run = Run::of(fault_free(scenario));
     let messages = run.trace.messages.iter().map(|message| message.name.subject.0);
     let subjects = Subjects(messages.chain(run.trace.locals.iter().map(|local| local.name.subject.0)).collect());
-    let nodes = (0..topology.nodes.len() as u8).map(NodeId);
-    nodes
-        .flat_map(|node| {
-            let all = interventions(scenario.protocol, topology, node, &subjects);
-            all.into_iter().map(move |(key, arguments)| Intervention { node, key, arguments })
-        })
-        .collect()
+    let injector = Injector::new(scenario.protocol, topology.clone());
+    let at_node = |node| {
+        let all = injector.interventions(node, &|_| true, &|argument| subjects.values_of(argument));
+        all.into_iter().map(move |(key, arguments)| Intervention { node, key, arguments })
+    };
+    injector.nodes().flat_map(at_node).collect()
 }
 
 /// The scenario without its faults.

@@ -10,7 +10,7 @@ use faultline_sim::name::{MessageName, Moment};
 use faultline_sim::node::Node;
 use faultline_sim::recorder::Recorder;
 use faultline_sim::schedule::Scheduled;
-use faultline_sim::time::{Instant, Span};
+use faultline_sim::time::{Instant, Span, TICK};
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::{FaultIndex, Local, LocalIndex, Message, MessageIndex, NodeId, Step, StepKind, Trace};
 use std::collections::{BTreeMap, VecDeque};
@@ -18,7 +18,6 @@ use std::sync::Arc;
 
 /// Steering gives up after this many driver actions.
 const ACTIONS_MAX: u32 = 100_000;
-const TICK: Span = Span::micros(1);
 
 /// A node's next step in the interleaving.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -78,6 +78,11 @@ pub struct Search {
 }
 
 impl Search {
+    /// The properties that the walks check.
+    pub(crate) fn properties(&self) -> &[&'static Property] {
+        &self.ask.properties
+    }
+
     pub fn new(ask: SearchParameters) -> Search {
         let context = Context::of(&ask.scenario);
         let scenario = Scenario { faults: Vec::new(), schedule: None, ..ask.scenario };

@@ -190,6 +190,15 @@ impl World {
         !self.network.peers(node).is_empty()
     }
 
+    /// Whether anything is enabled that does not wait for a timeout: a delivery, an fsync or a start.
+    pub fn is_busy(&self) -> bool {
+        self.enabled_due().any(|(due, action)| match action {
+            Action::Fire { .. } | Action::Break { .. } => false,
+            Action::Disconnect { .. } => due.at <= self.now,
+            Action::Perform(_) | Action::Start(_) | Action::Sync(_) | Action::Deliver(_) => true,
+        })
+    }
+
     /// The due times in the event queue.
     pub fn dues(&self) -> impl Iterator<Item = Instant> + '_ {
         self.event_queue.keys().map(|due| due.at)

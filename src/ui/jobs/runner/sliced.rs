@@ -3,7 +3,6 @@
 use super::{JobEvent, SLICE_MILLIS};
 use crate::ui::environment::now_ms;
 use faultline::scenario::work::{Task, Work};
-use faultline::search::share::Share;
 use faultline::state::address::CATALOGUE;
 use gloo::timers::callback::Timeout;
 use std::cell::RefCell;
@@ -25,7 +24,7 @@ impl SlicedTask {
         let running = SlicedTask(next.clone());
         let first = Timeout::new(0, {
             let next = next.clone();
-            move || match Work::begin(&task.within(MEMORY_BYTES_MAX), Share::WHOLE, CATALOGUE) {
+            move || match Work::begin_within(task, MEMORY_BYTES_MAX, CATALOGUE) {
                 Some(work) => Slices { inquiry, work, took_millis: 0.0, reported_millis: 0.0, on_event }.go_on(next),
                 None => on_event.emit(JobEvent::TaskLost { inquiry }),
             }

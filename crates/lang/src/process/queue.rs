@@ -1,0 +1,33 @@
+//! Keeps a `Queue`'s states finite for the model checker, although a producer may publish the same message forever.
+
+use super::turn::Turn;
+use crate::runtime::exception::Outcome;
+use crate::runtime::heap::Heap;
+use crate::runtime::value::Value;
+
+/// The positions of the fields in `queue.py`.
+const MESSAGES: usize = 0;
+const TO: usize = 1;
+const PUBLISHED: usize = 3;
+
+impl Turn<'_> {
+    /// Returns false if the queue holds `most` equal messages already. Otherwise it makes the next message number the
+    /// lowest free one that goes to the same consumer.
+    pub(super) fn admits(&mut self, heap: &Heap, message: Value, most: usize) -> Outcome<bool> {
+        let (entries, _) = heap.contents(self.fields[MESSAGES]).as_chunks();
+        let mut equal = 0;
+        for [_, waiting] in entries {
+            equal += usize::from(heap.equal(*waiting, message, 0)?);
+        }
+        if equal >= most {
+            return Ok(false);
+        }
+        let consumers = heap.contents(self.fields[TO]).len().max(1) as i64;
+        let mut published = heap.int(self.fields[PUBLISHED])? % consumers;
+        while entries.iter().any(|[number, _]| *number == Value::Int(published + 1)) {
+            published += consumers;
+        }
+        self.fields[PUBLISHED] = Value::Int(published);
+        Ok(true)
+    }
+}

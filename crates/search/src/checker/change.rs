@@ -1,0 +1,422 @@
+//! How a move changes a state. This follows the simulator's `delivery` and `strike` modules, without latency.
+
+use super::local::{Item, LocalStep};
+use super::model::Model;
+use super::monitors::{Properties, Scene};
+use super::moves::{Action, Deadline, DeadlineSet, Hold, InFlight, Injection, Move};
+use super::network::{Connection, Flight};
+use super::space::{Time, contains};
+use super::state::State;
+use super::tables::{Event, Extent, MessageId, Output, RETRIES_MAX, ReactionId, Stimulus};
+use super::timing::Key;
+use faultline_sim::clock::RATE_ERROR_MAX_PPM;
+use faultline_sim::node::Visibility;
+use faultline_sim::time::{Instant, Span};
+use faultline_sim::trace::{Loss, NodeId, StepKind};
+use smallvec::SmallVec;
+
+/// The time after the initial starts. It is not zero, so that a node can tell a restart from its first start.
+const AFTER_START: Instant = Instant::from_micros(1);
+
+/// What the moves of a transition did besides changing the state.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Outcome {
+    pub violated: Properties,
+    /// Whether a property could notice them.
+    pub is_visible: bool,
+    /// The deadlines that they set, cancel or reach.
+    pub changed: DeadlineSet,
+    /// That of the latest handler.
+    pub reaction: Option<ReactionId>,
+    /// The fault that the latest injection has begun.
+    pub hold: Option<Hold>,
+}
+
+pub(super) struct Change<'a> {
+    pub state: &'a mut State,
+    pub model: &'a mut Model,
+    pub outcome: Outcome,
+}
+
+impl<'a> Change<'a> {
+    pub fn new(state: &'a mut State, model: &'a mut Model) -> Change<'a> {
+        Change { state, model, outcome: Outcome::default() }
+    }
+
+    /// Returns `None` if the move is impossible or has no effect.
+    pub fn apply(&mut self, step: Move) -> Option<()> {
+        if !matches!(step, Move::Happen(Action::Start(_), _) | Move::Inject(_)) {
+            self.state.now = self.state.now.max(AFTER_START);
+        }
+        match step {
+            Move::Wait(span) => self.wait(span),
+            Move::Reach(deadline) => self.state.timing.reach(deadline, &mut self.model.zones)?,
+            Move::Miss(deadline) => {
+                self.remove(Key::Deadline(deadline));
+                self.state.timing.missed.push(deadline);
+            }
+            Move::Happen(action, effects) => self.happen(action, effects)?,
+            Move::Lose(message) => self.lose_doomed(message),
+            Move::Inject(injection) => self.inject(injection)?,
+            Move::Recover(hold) => self.recover(hold)?,
+        }
+        self.state.is_recovering = matches!(step, Move::Recover(_)) && !self.state.holds.is_empty();
+        // The delivery that follows a duplication refers to its message by position.
+        if !matches!(step, Move::Inject(Injection::Duplicate { .. })) {
+            self.settle();
+        }
+        Some(())
+    }
+
+    fn wait(&mut self, span: Option<Span>) {
+        let doomed = self.state.network.in_flight().filter(|(_, it)| self.state.is_doomed(&self.model.space, it));
+        let doomed: SmallVec<[InFlight; 4]> = doomed.map(|(message, _)| message).collect();
+        doomed.into_iter().rev().for_each(|message| self.lose_doomed(message));
+        let (state, Model { space, seen, tables, zones, .. }) = (&mut *self.state, &mut *self.model);
+        for (_, deadline) in state.timing.deadlines() {
+            if let Deadline::Timer(node, _) = deadline {
+                seen.waiting |= 1 << node.0;
+            }
+        }
+        seen.has_folded_retries |= state.network.fold_retries(RETRIES_MAX.into(), &state.locals, tables, state.now);
+        state.timing.wait(span.map(|span| span.as_micros() as i64), zones);
+        if let (Some(span), Time::Sampled(_)) = (span, &space.time) {
+            state.now = state.now + span;
+        }
+    }
+
+    fn happen(&mut self, action: Action, effects: Option<u8>) -> Option<()> {
+        let (node, event) = match action {
+            Action::Start(node) => {
+                self.state.starting &= !(1 << node.0);
+                (node, Event::Start)
+            }
+            Action::Sync(node) => (node, Event::Sync),
+            Action::Deliver(message) if self.state.is_down(message.to) => {
+                self.lose(message, Loss::ReceiverDown);
+                self.break_connection(message.from, message.to);
+                return Some(());
+            }
+            Action::Deliver(InFlight { index, to, .. }) => {
+                (to, Event::Receive(self.state.network.flights.remove(index.into()).message))
+            }
+            Action::Arrive(message) => {
+                self.state.network.flights[usize::from(message.index)].has_arrived = true;
+                return Some(());
+            }
+            Action::Notice { node, peer } | Action::Expire(Deadline::Disconnect { node, peer }) => {
+                self.state
+                    .network
+                    .unmark(|state, own, other| state != Connection::Open && (own, other) == (node, peer));
+                self.remove(Key::Deadline(Deadline::Disconnect { node, peer }));
+                (node, Event::Disconnect(peer))
+            }
+            Action::Expire(deadline @ Deadline::Timer(node, timer)) => {
+                self.remove(Key::Deadline(deadline));
+                (node, Event::Fire(timer))
+            }
+            Action::Expire(Deadline::Break { from, to }) => {
+                self.break_connection(from, to);
+                return Some(());
+            }
+        };
+        // A program's handler is invisible until its fsync, so only a fault can tell the two steps from one.
+        let is_atomic = self.model.space.is_program() && self.state.faults_left == 0;
+        let whole = if is_atomic { Extent::Whole } else { Extent::UpToFsync };
+        self.react(node, event, effects.map_or(whole, Extent::Partly))
+    }
+
+    fn react(&mut self, node: NodeId, event: Event, extent: Extent) -> Option<()> {
+        let (state, Model { space, seen, tables, observer, .. }) = (&mut *self.state, &mut *self.model);
+        let is_during_fault = tables.local(state.locals[node.index()]).stores_messages && !state.holds.is_empty();
+        let stimulus = Stimulus { local: state.locals[node.index()], event, extent, is_during_fault };
+        let id = tables.react(stimulus, state.now, space, seen)?;
+        let reaction = tables.reaction(id);
+        if !reaction.visible.is_empty() {
+            let scene = Scene { tables, locals: &state.locals, node, now: state.now };
+            self.outcome.violated |= observer.observe(&mut state.monitors, scene, &reaction.visible);
+            self.outcome.is_visible = true;
+        }
+        let (abandoned, outputs) = (reaction.abandoned, reaction.outputs.len());
+        (state.locals[node.index()], self.outcome.reaction) = (reaction.next, Some(id));
+        if abandoned != 0 {
+            self.abandon(node, abandoned);
+        }
+        for index in 0..outputs {
+            match self.model.tables.reaction(id).outputs[index] {
+                Output::Send(message) => self.send(message),
+                Output::Write(ref record) => {
+                    self.model.ordinals.iter_mut().for_each(|ordinals| *ordinals.count(node, None, &**record) += 1)
+                }
+                Output::Set(timer, after) => {
+                    let error = if contains(self.state.drifting, node) { RATE_ERROR_MAX_PPM } else { 0 };
+                    self.set(Key::Deadline(Deadline::Timer(node, timer)), after, error);
+                }
+                Output::Cancel(timer) => self.remove(Key::Deadline(Deadline::Timer(node, timer))),
+            }
+        }
+        Some(())
+    }
+
+    /// Follows a node that no longer waits for these calls. A datagram that responds to one can have no effect.
+    fn abandon(&mut self, caller: NodeId, calls: u32) {
+        let (state, tables) = (&mut *self.state, &mut self.model.tables);
+        for local in &mut state.locals {
+            *local = tables.local_after_abandonment(*local, caller, calls);
+        }
+        state.network.flights.retain(|flight| {
+            flight.message = tables.message_after_abandonment(flight.message, caller, calls);
+            flight.is_connected || !tables.message(flight.message).is_ignored
+        });
+    }
+
+    fn send(&mut self, message: MessageId) {
+        let entry = self.model.tables.message(message);
+        let (from, to, is_connected) = (entry.from, entry.to, entry.is_connected);
+        let ordinal = self.model.ordinals.as_mut().map_or(0, |ordinals| {
+            let count = ordinals.count(from, Some(to), &*entry.payload);
+            *count = count.saturating_add(1);
+            *count
+        });
+        let flight = Flight { message, from, to, is_connected, has_arrived: false, hold: None, ordinal };
+        let network = &mut self.state.network;
+        match is_connected {
+            true if network.is(Connection::HalfOpen, from, to) => {}
+            true => {
+                if self.state.faults_left > 0 {
+                    network.mark(Connection::Open, from.min(to), from.max(to));
+                }
+                network.flights.push(flight);
+            }
+            false if entry.is_ignored || self.state.is_cut(&self.model.space, from, to) => {}
+            false => self.state.network.flights.push(flight),
+        }
+    }
+
+    fn inject(&mut self, injection: Injection) -> Option<()> {
+        self.state.budget = self.model.spend(self.state.budget, injection)?;
+        self.state.faults_left -= 1;
+        match injection {
+            Injection::Crash(node) => self.crash(node, None)?,
+            Injection::PowerLoss(node, kept) => self.crash(node, Some(kept))?,
+            Injection::Pause(node) => {
+                self.hold(Hold::Paused(node), self.model.space.assumptions.pause_max);
+                self.show(node, StepKind::Strike(0), None);
+            }
+            Injection::Partition(cut) => {
+                self.hold(Hold::Partition(cut), self.model.space.assumptions.delay_max);
+                self.show(self.model.space.cut(cut).sides[0][0], StepKind::Strike(0), None);
+            }
+            Injection::Drop(message) => self.lose(message, Loss::Dropped),
+            Injection::Delay(message) => self.delay(message.index.into())?,
+            Injection::Duplicate { message, is_late } => {
+                self.state.has_duplicated = true;
+                let copy = *self.state.network.flight(message);
+                self.state.network.flights.push(copy);
+                if is_late {
+                    self.delay(self.state.network.flights.len() - 1)?;
+                }
+            }
+            Injection::Intervention(index) => {
+                let node = self.model.space.interventions[usize::from(index)].node;
+                (!self.state.is_paused(node)).then_some(())?;
+                self.react(node, Event::Intervention(index), Extent::UpToFsync)?;
+            }
+            Injection::Drift(node) => self.state.drifting |= 1 << node.0,
+        }
+        Some(())
+    }
+
+    fn hold(&mut self, hold: Hold, longest: Option<Span>) {
+        self.state.holds.insert(self.state.holds.partition_point(|other| *other < hold), hold);
+        self.outcome.hold = Some(hold);
+        if let Some(longest) = longest {
+            self.set(Key::End(hold), longest, 0);
+        }
+    }
+
+    fn release(&mut self, hold: Hold) {
+        self.state.holds.retain(|other| *other != hold);
+        self.remove(Key::End(hold));
+    }
+
+    fn delay(&mut self, index: usize) -> Option<()> {
+        let tag = (0..u8::MAX).find(|tag| !self.state.holds.contains(&Hold::Message(*tag)))?;
+        self.state.network.flights[index].hold = Some(tag);
+        self.hold(Hold::Message(tag), self.model.space.assumptions.delay_max);
+        Some(())
+    }
+
+    /// With `kept`, it is a power loss that only so many unsynced writes survive.
+    fn crash(&mut self, node: NodeId, kept: Option<u8>) -> Option<()> {
+        self.release(Hold::Paused(node));
+        self.hold(Hold::Down(node), None);
+        self.state.starting &= !(1 << node.0);
+        self.state.timing.remove_deadlines(|deadline| deadline.node() == Some(node), &mut self.model.zones);
+        self.state.network.unmark(|state, own, _| state != Connection::Open && own == node);
+        self.state.network.flights.iter_mut().for_each(|flight| flight.has_arrived &= flight.to != node);
+        self.react(node, Event::Crash(kept), Extent::UpToFsync)?;
+        for peer in self.state.network.peers(node).collect::<SmallVec<[NodeId; 8]>>() {
+            self.close(node, peer);
+            if self.state.is_down(peer) {
+                continue;
+            }
+            let (network, timeout) = (&mut self.state.network, Deadline::Disconnect { node: peer, peer: node });
+            network.mark(Connection::HalfOpen, peer, node);
+            if kept.is_some() {
+                network.mark(Connection::Unpowered, peer, node);
+            }
+            if !network.is(Connection::Closing, peer, node) && !self.state.timing.has(timeout) {
+                self.set(Key::Deadline(timeout), self.model.space.topology.connection_timeout, 0);
+            }
+        }
+        self.send_resets();
+        Some(())
+    }
+
+    /// Tells the survivors of half-open connections, where the crashed node's machine has power and can reach them.
+    fn send_resets(&mut self) {
+        for (node, peer) in self.state.network.all(Connection::HalfOpen).collect::<SmallVec<[_; 8]>>() {
+            if !self.state.network.is(Connection::Unpowered, node, peer)
+                && !self.state.is_cut(&self.model.space, peer, node)
+            {
+                self.remove(Key::Deadline(Deadline::Disconnect { node, peer }));
+                self.state.network.mark(Connection::Closing, node, peer);
+            }
+        }
+    }
+
+    fn recover(&mut self, hold: Hold) -> Option<()> {
+        self.release(hold);
+        match hold {
+            Hold::Down(node) => {
+                self.state.starting |= 1 << node.0;
+                self.state.network.unmark(|state, _, peer| state == Connection::Unpowered && peer == node);
+                self.show(node, StepKind::Strike(0), None);
+                self.send_resets();
+            }
+            Hold::Paused(node) => self.react(node, Event::Resume, Extent::UpToFsync)?,
+            Hold::Partition(cut) => {
+                let (state, space) = (&*self.state, &self.model.space);
+                let is_open = |(_, it): &(_, Deadline)| matches!(*it, Deadline::Break { from, to } if !state.is_cut(space, from, to));
+                for (_, deadline) in state.timing.deadlines().filter(is_open).collect::<SmallVec<[_; 4]>>() {
+                    self.remove(Key::Deadline(deadline));
+                }
+                self.send_resets();
+                self.show(self.model.space.cut(cut).sides[0][0], StepKind::Heal(0), None);
+            }
+            Hold::Message(tag) => {
+                self.state.network.flights.iter_mut().for_each(|it| it.hold = it.hold.filter(|own| *own != tag))
+            }
+        }
+        Some(())
+    }
+
+    /// Closes a connection, and tells both ends unless they are down.
+    fn break_connection(&mut self, one: NodeId, other: NodeId) {
+        self.close(one, other);
+        for (node, peer) in [(one, other), (other, one)] {
+            if !self.state.is_down(node) {
+                self.state.network.mark(Connection::Closing, node, peer);
+            }
+        }
+    }
+
+    fn close(&mut self, one: NodeId, other: NodeId) {
+        let ends = (one.min(other), one.max(other));
+        self.state.network.unmark(|state, node, peer| state == Connection::Open && (node, peer) == ends);
+        while let Some((message, _)) = { self.state.network.in_flight().find(|(_, it)| it.is_between(one, other)) } {
+            self.lose(message, Loss::ConnectionBroken);
+        }
+        self.remove(Key::Deadline(Deadline::Break { from: one, to: other }));
+        self.remove(Key::Deadline(Deadline::Break { from: other, to: one }));
+    }
+
+    fn lose_doomed(&mut self, message: InFlight) {
+        let is_cut = self.state.is_cut(&self.model.space, message.from, message.to);
+        self.lose(message, if is_cut { Loss::Partitioned } else { Loss::ReceiverDown });
+    }
+
+    fn lose(&mut self, message: InFlight, loss: Loss) {
+        let flight = self.state.network.flights.remove(message.index.into());
+        self.show(message.to, StepKind::Lose(0, loss), Some(flight));
+    }
+
+    /// Shows a step that changes no node to the monitors, unless they read only fields.
+    fn show(&mut self, node: NodeId, kind: StepKind, flight: Option<Flight>) {
+        let (state, Model { tables, observer, .. }) = (&mut *self.state, &mut *self.model);
+        let entry = tables.local(state.locals[node.index()]);
+        if entry.visibility != Visibility::Steps {
+            return;
+        }
+        let item = flight.map(|Flight { message, from, is_connected, .. }| Item {
+            payload: tables.message(message).payload.clone(),
+            peer: Some((from, is_connected)),
+            after: Span::ZERO,
+        });
+        let step = (LocalStep { kind, node: entry.local.node.clone(), item }, Visibility::Steps);
+        let scene = Scene { tables, locals: &state.locals, node, now: state.now };
+        self.outcome.violated |= observer.observe(&mut state.monitors, scene, &[step]);
+    }
+
+    /// Ends the delays of messages that are gone, and starts the timeouts of connections that a partition now blocks.
+    fn settle(&mut self) {
+        let mut is_partitioned = false;
+        for index in (0..self.state.holds.len()).rev() {
+            match self.state.holds[index] {
+                hold @ Hold::Message(tag) if self.state.network.flights.iter().all(|it| it.hold != Some(tag)) => {
+                    self.release(hold)
+                }
+                hold => is_partitioned |= matches!(hold, Hold::Partition(_)),
+            }
+        }
+        if self.state.faults_left == 0 {
+            self.forget_what_only_faults_reveal(is_partitioned);
+        }
+        if !is_partitioned {
+            return;
+        }
+        let (state, space) = (&*self.state, &self.model.space);
+        let blocked = state.network.in_flight().filter(|(message, flight)| {
+            flight.is_connected
+                && state.is_cut(space, flight.from, flight.to)
+                && state.is_next_to_arrive(*message, flight)
+        });
+        let timeouts = blocked.map(|(InFlight { from, to, .. }, _)| Deadline::Break { from, to });
+        for timeout in timeouts.filter(|timeout| !state.timing.has(*timeout)).collect::<SmallVec<[_; 4]>>() {
+            self.set(Key::Deadline(timeout), self.model.space.topology.connection_timeout, 0);
+        }
+    }
+
+    /// Only a crash makes it matter which connections are open. Only another fault, or one that affects its connection, makes
+    /// it matter that a message has reached a paused node, or that a late response is on its way.
+    fn forget_what_only_faults_reveal(&mut self, is_partitioned: bool) {
+        let (State { network, holds, .. }, tables) = (&mut *self.state, &self.model.tables);
+        network.unmark(|state, _, _| state == Connection::Open);
+        if !is_partitioned {
+            network.flights.retain(|flight| {
+                flight.has_arrived = false;
+                flight.hold.is_some()
+                    || !tables.message(flight.message).is_ignored
+                    || holds.contains(&Hold::Down(flight.to))
+            });
+        }
+    }
+
+    /// Sets a variable on a clock whose rate is off by up to this many parts per million.
+    fn set(&mut self, key: Key, after: Span, error_ppm: i32) {
+        const MILLION: i128 = 1_000_000;
+        let micros = after.as_micros() as i64;
+        let at_rate = |error: i32| (i128::from(micros) * MILLION / (MILLION + i128::from(error))) as i64;
+        let range = if error_ppm == 0 { (micros, micros) } else { (at_rate(error_ppm), at_rate(-error_ppm)) };
+        self.remove(key);
+        self.state.timing.insert(key, range, &mut self.model.zones);
+    }
+
+    fn remove(&mut self, key: Key) {
+        if let Key::Deadline(deadline) = key {
+            self.outcome.changed |= deadline.bit();
+        }
+        self.state.timing.remove(key, &mut self.model.zones);
+    }
+}

@@ -1,0 +1,194 @@
+//! The candidates that aim at the sites of a run.
+
+use super::candidate::Candidate;
+use super::execution::Setup;
+use super::sites::{Site, rank_of, subject_of};
+use super::source::Source;
+use crate::injection::{Magnitudes, Point};
+use faultline_protocol::Intervention;
+use faultline_protocol::protocol::{Argument, ArgumentKind};
+use faultline_sim::fault::{Fault, Place};
+use faultline_sim::fault_kind::FaultKind;
+use faultline_sim::name::Moment;
+use faultline_sim::time::{Span, TICK};
+use faultline_sim::trace::{NodeId, StepKind, Trace};
+use std::collections::BTreeSet;
+
+/// The shortest clock jump; the longest outlasts every timeout.
+const SHORT_JUMP: Span = Span::millis(5);
+/// How many subjects (keys, orders) a protocol's own fault is tried on.
+const SUBJECTS_MAX: usize = 3;
+
+/// The run into which faults are injected.
+pub(super) struct Target<'a> {
+    pub setup: &'a Setup,
+    pub trace: &'a Trace,
+    pub sites: &'a [Site],
+    /// The longest that a pause or a delay lasts.
+    pub longest: Span,
+    /// Whether a partition may stay unhealed.
+    pub allows_permanent: bool,
+}
+
+/// Where a node's fault can be injected. Just after an event is the same as before its first effect.
+fn place(site: &Site) -> Place {
+    if site.is_event() { Place::Before(site.moment) } else { Place::After(site.moment) }
+}
+
+impl Target<'_> {
+    /// Every single fault of a kind, each with the site that it aims at.
+    pub fn faults(&self, source: Source) -> Vec<(Candidate, &Site)> {
+        let own = source.intervention(self.setup.scenario.protocol).map(|own| own.key);
+        let subjects = self.sites.iter().filter(|_| own.is_some()).map(|site| subject_of(site.moment)).collect();
+        let (magnitudes, mut all, mut seen) = (Longest { target: self, own, subjects }, Vec::new(), BTreeSet::new());
+        for site in self.sites {
+            for (point, penalty) in self.points(source.kind, site) {
+                let faults = self.setup.injector.faults(source.kind, point, &magnitudes).into_iter().enumerate();
+                for (index, fault) in faults.filter(|(_, fault)| affects(fault, site) && seen.insert(fault.clone())) {
+                    all.push((
+                        self.candidate(source, fault, site, penalty + magnitude_penalty(source.kind, index)),
+                        site,
+                    ));
+                }
+            }
+        }
+        all
+    }
+
+    /// The points at which a kind of fault aims at a site, each with its penalty in rank.
+    fn points(&self, kind: FaultKind, site: &Site) -> Vec<(Point, u32)> {
+        use FaultKind::*;
+        let (here, later) = (Point::Node(site.node(), place(site)), Place::At(site.step.at + TICK));
+        let points = match (kind, site.moment, site.step.kind) {
+            (Drop | Duplicate | Delay, Moment::Sends(name), StepKind::Send(index)) => {
+                vec![Point::Message { name, is_connected: self.trace.message(index).connected }]
+            }
+            (SlowLink, Moment::Sends(name), _) => vec![Point::Link { from: name.from, to: name.to, at: site.gap }],
+            (Partition | OneWayPartition, Moment::Receives(_), _) => vec![Point::Network(site.gap)],
+            // Between reading its clock or a response and acting on it.
+            (Pause, Moment::Sends(_), _) => vec![Point::Node(site.node(), Place::Before(site.moment)), here],
+            (Crash | PowerLoss | Pause, ..) | (DiskStall, Moment::Writes(_), _) => vec![here],
+            // A handler reads the clock when it starts.
+            (ClockJump | ClockRate, ..) if site.is_event() => vec![here],
+            // Of the nodes that the scenario's own faults have taken down.
+            (Restart, ..) if site.is_event() => {
+                let crashes =
+                    self.setup.scenario.faults.iter().filter(|it| matches!(it.kind(), Some(Crash | PowerLoss)));
+                return crashes.filter_map(Fault::node).map(|node| (Point::Node(node, later), 0)).collect();
+            }
+            // A protocol's own fault can hit an idle node, such as a replica that is promoted, so every event is a site for it.
+            (Intervention, ..) => {
+                let at_node = |node| {
+                    let (here, later) = ((node == site.node()).then_some(here), Point::Node(node, later));
+                    here.into_iter().chain(site.is_event().then_some(later)).zip(0..)
+                };
+                return self.setup.injector.nodes().flat_map(at_node).collect();
+            }
+            _ => Vec::new(),
+        };
+        points.into_iter().zip(0..).collect()
+    }
+
+    fn candidate(&self, source: Source, fault: Fault, site: &Site, penalty: u32) -> Candidate {
+        let kind = source.kind;
+        let begins = match (fault.place(), site.step.kind) {
+            (Some(Place::At(at)), _) if kind != FaultKind::SlowLink => at,
+            (_, StepKind::Send(message)) if fault.node().is_none() => self.trace.message(message).due,
+            _ => site.step.at,
+        };
+        let (is_open, duration) = match &fault {
+            Fault::Crash { .. } | Fault::PowerLoss { .. } => (true, Span::ZERO),
+            Fault::Partition { lasting, .. } => (true, lasting.unwrap_or(Span::ZERO)),
+            Fault::Pause { .. } | Fault::Delay { .. } | Fault::Duplicate { .. } | Fault::SlowLink { .. } => {
+                (true, self.longest)
+            }
+            _ => (kind == FaultKind::DiskStall, Span::ZERO),
+        };
+        let (ends, rank) = (begins + duration, site.rank + penalty);
+        Candidate {
+            faults: vec![fault],
+            kind: source,
+            is_pair: false,
+            begins,
+            ends,
+            is_open,
+            is_intermediate: false,
+            rank,
+        }
+    }
+}
+
+/// A partition matters from the first message that would cross it.
+fn affects(fault: &Fault, site: &Site) -> bool {
+    let (Fault::Partition { groups, one_way, .. }, Moment::Receives(message)) = (fault, site.moment) else {
+        return true;
+    };
+    let (from, to) = (groups[0].contains(&message.from), groups[0].contains(&message.to));
+    from != to && (from || !one_way)
+}
+
+/// What it costs in rank that a fault is this far down the list of its magnitudes.
+fn magnitude_penalty(kind: FaultKind, index: usize) -> u32 {
+    match kind {
+        FaultKind::ClockJump => index as u32 / 2,
+        FaultKind::Intervention => rank_of(index),
+        _ => 0,
+    }
+}
+
+/// Magnitudes that outlast every timeout. Shorter ones are derived from the runs that these cause.
+struct Longest<'a> {
+    target: &'a Target<'a>,
+    /// The key of the protocol's own fault that is wanted.
+    own: Option<&'static str>,
+    subjects: BTreeSet<u32>,
+}
+
+impl Magnitudes for Longest<'_> {
+    fn length(&self) -> Span {
+        self.target.longest
+    }
+
+    fn partition(&self) -> Option<Span> {
+        (!self.target.allows_permanent).then_some(self.length())
+    }
+
+    fn connection_delays(&self) -> Vec<Span> {
+        vec![self.length()]
+    }
+
+    fn clock_jumps(&self) -> Vec<i64> {
+        let [long, short] = [self.length(), SHORT_JUMP].map(|jump| jump.as_micros() as i64);
+        vec![long, -long, -short, short]
+    }
+
+    fn kept_writes_limit(&self, _node: NodeId) -> u32 {
+        1
+    }
+
+    fn tries(&self, intervention: &Intervention) -> bool {
+        self.own == Some(intervention.key)
+    }
+
+    fn values(&self, argument: &Argument) -> Vec<u32> {
+        let (range, middle) = (argument.minimum..=argument.maximum, argument.maximum.isqrt());
+        let mut values: Vec<u32> = match argument.kind {
+            ArgumentKind::Subject => self.subjects.range(range).copied().take(SUBJECTS_MAX).collect(),
+            ArgumentKind::Number => {
+                let all = [argument.maximum, middle, middle + 1, argument.minimum];
+                all.into_iter().filter(|value| range.contains(value)).collect()
+            }
+        };
+        values.dedup();
+        values
+    }
+}
+
+impl Candidate {
+    /// This fault after those of `first`.
+    pub fn after(self, first: &Candidate, penalty: u32) -> Candidate {
+        let faults = [&first.faults[..], &self.faults].concat();
+        let ends = self.ends.max(first.ends);
+        Candidate { faults, is_pair: true, ends, rank: self.rank + first.rank + penalty, ..self }
+    }
+}
