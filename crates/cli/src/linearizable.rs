@@ -2,12 +2,12 @@
 
 use super::options::{self, Parsed};
 use super::{FINE, Failure, UNEXPECTED, export, help, input};
-use clap::{Arg, ArgMatches, Command, ValueHint};
+use clap::{Arg, ArgAction, ArgMatches, Command, ValueHint};
 use faultline_export::carrier;
 use faultline_export::history::{Key, file, format};
 use faultline_history::{
-    BadLine, Explanation, History, Limit, Limits, Line, Nil, Options, Report, Specification, Suggestion, Verdict,
-    quoted,
+    BadLine, Explanation, History, Limit, Limits, Line, Mapping, Nil, Options, Report, Specification, Suggestion,
+    Verdict, quoted,
 };
 use faultline_picture::history::{Window, write};
 use faultline_picture::svg::ColourScheme;
@@ -61,6 +61,7 @@ pub(super) fn command() -> Command {
             options::option("spec", "SPEC", "The data type, if it should not be detected").value_parser(specifications),
             options::option("initial", "VALUE", "The initial value, in EDN [default: nil]").value_parser(initial),
             options::option("nil", "MEANING", "What a read of nil observed").value_parser(meanings).default_value("nothing"),
+            options::option("map", "FROM=TO", "What a field or a word of the file means; repeatable").action(ArgAction::Append),
             options::number_option("configurations", 1, CONFIGURATIONS_MAX, configurations),
             options::number_option("memory", 1, MEGABYTES_MAX, memory),
             options::option("picture", "FILE", "Draw the violation, or else the first operations, as SVG or PNG")
@@ -69,7 +70,9 @@ pub(super) fn command() -> Command {
         ])
         .after_help(help::notes(
             "Exits with 1 if the history is not linearizable, or if the search gives up. With `--nil nothing`, a read of nil\n\
-             saw an empty register. `--nil unknown` ignores such reads, and so hides lost writes.",
+             saw an empty register. `--nil unknown` ignores such reads, and so hides lost writes.\n\
+             The output says how the file was read. Correct that with --map: `got=result` and `note=ignore` for a field,\n\
+             `op:fetch=get`, `status:BUSY=fail` and `result:MISS=nil` for a word.",
             &[("Check a history that has a lost write (exits with 1)", "linearizable history.edn")],
         ))
 }
@@ -124,12 +127,14 @@ fn read(arguments: &ArgMatches) -> Result<(History, Text), Failure> {
         _ => Ok(()),
     };
     options.specification.map_or(Ok(()), accepts_initial)?;
+    let entries: Vec<&str> = arguments.get_many::<String>("map").into_iter().flatten().map(String::as_str).collect();
+    let mapping = Mapping::parse(&entries.join(",")).map_err(|why| Failure::Input(format!("--map: {why}")))?;
     let path = arguments.value::<String>("file");
     let name = input::display_name(path);
     let bytes = input::bytes(path).map_err(Failure::Input)?;
     let is_gzip = file::is_gzip(&bytes);
     let text = file::text(bytes, input::BYTES_MAX).map_err(|why| Failure::Input(format!("{name}{why}")))?;
-    let history = History::read(text, &options)
+    let history = History::read_with(text, &options, &mapping)
         .map_err(|BadLine { number, why }| Failure::Input(format!("{name}, line {number}: {why}")))?;
     accepts_initial(history.reading.specification)?;
     if history.records == 0 {
@@ -195,6 +200,7 @@ impl Analysis<'_> {
             "linearizable_with": linearizable_with,
             "limit": limit,
             "format": self.format.en,
+            "read_as": history.read_as,
             "spec": history.reading.specification.word(),
             "operations": history.operations().len(),
             "unanswered": self.indeterminate(),
@@ -222,6 +228,9 @@ impl Analysis<'_> {
         writeln!(out, "{verdict}")?;
         self.write_violation(out)?;
         writeln!(out, "format: {}; data type: {}", self.format, history.data_type())?;
+        if !history.read_as.is_empty() {
+            writeln!(out, "read as: {}", history.read_as.join(", "))?;
+        }
         let (operations, configurations) = (history.operations().len(), self.report.configurations);
         let indeterminate = self.indeterminate();
         writeln!(

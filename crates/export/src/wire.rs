@@ -43,6 +43,8 @@ pub enum Work {
     Judge { link: Option<String>, reading: Option<Reading> },
     /// Cancel the current request.
     Stop,
+    /// Like `Judge` for the attached file, with the user's meanings for its fields and words.
+    JudgeMapped { reading: Option<Reading>, mapping: String },
 }
 
 /// A response to an export request.

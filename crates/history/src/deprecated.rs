@@ -36,7 +36,8 @@ pub struct Places {
 #[deprecated = "use `faultline::history::History::read`"]
 pub fn read(text: &str, specification: Specification, nil: Nil) -> Result<Recorded, BadLine> {
     let history = History::read(text.replace("\r\n", "\n"), &Reading { specification, initial: None, nil }.into())?;
-    if !specification.is_register() || history.appends_to_lists || history.is_excerpt {
+    let has_failed_comparison = history.operations.iter().any(|operation| operation.action.unexpected().is_some());
+    if !specification.is_register() || has_failed_comparison || history.appends_to_lists || history.is_excerpt {
         let why = Text::new(
             "this history needs faultline::history::History",
             "这份历史记录需要使用 faultline::history::History",

@@ -16,6 +16,8 @@ pub struct History {
     pub reading: Reading,
     /// The nemesis's faults, in the order in which they began.
     pub faults: Vec<Fault>,
+    /// How its fields and words were read, as the entries of a [`Mapping`](crate::Mapping). Standard ones are left out.
+    pub read_as: Vec<String>,
     /// The number of records about clients' operations, including failed ones.
     pub records: usize,
     /// The number of reads that returned nil.
@@ -136,7 +138,13 @@ impl History {
     /// The key, and the element if those are independent.
     pub(crate) fn object_of(&self, operation: &Operation) -> (Value, Value) {
         match operation.action {
-            Action::Add(element) | Action::Remove(element) | Action::Contains(element, _) if self.is_per_element => {
+            Action::Add(element)
+            | Action::AddNew(element)
+            | Action::Remove(element)
+            | Action::RemovePresent(element)
+            | Action::Contains(element, _)
+                if self.is_per_element =>
+            {
                 (operation.key, element)
             }
             _ => (operation.key, Value::NIL),

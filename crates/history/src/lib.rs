@@ -22,6 +22,6 @@ pub use explain::{Explanation, Suggestion};
 pub use history::{Fault, History, Line, Object};
 pub use operation::{Action, Operation, Span};
 pub use options::{Nil, Options, Reading, Specification};
-pub use read::{BadLine, Format, Layout, Syntax, is_likely, value};
+pub use read::{BadLine, Format, Layout, Mapping, Syntax, is_likely, value};
 pub use values::{Set, Value};
 pub use write::quoted;

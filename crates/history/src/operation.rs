@@ -32,12 +32,55 @@ pub enum Action {
     Enqueue(Value),
     /// Nil from an empty queue.
     Dequeue(Value),
+    /// It returned false, so the register held another value.
+    FailedCompareAndSet {
+        expected: Value,
+        new: Value,
+    },
+    /// A try-lock that returned false, so the lock was held.
+    FailedAcquire,
+    /// It returned false, so its process did not hold the lock.
+    FailedRelease,
+    /// An add that returned true, so the element was absent.
+    AddNew(Value),
+    /// A removal that returned true.
+    RemovePresent(Value),
 }
 
 impl Action {
     /// Whether it never changes the object.
     pub fn is_read(self) -> bool {
-        matches!(self, Action::Read(_) | Action::Contains(..) | Action::Members(_))
+        use Action::*;
+        matches!(self, Read(_) | Contains(..) | Members(_) | FailedCompareAndSet { .. } | FailedAcquire | FailedRelease)
+    }
+
+    /// The action, given that it returned true.
+    pub(crate) fn confirmed(self) -> Action {
+        match self {
+            Action::Add(element) => Action::AddNew(element),
+            Action::Remove(element) => Action::RemovePresent(element),
+            other => other,
+        }
+    }
+
+    /// What it observed by returning false, or by not finding its key. `None` if it merely failed.
+    pub(crate) fn denied(self, is_not_found: bool) -> Option<Action> {
+        Some(match (self, is_not_found) {
+            (Action::Read(_) | Action::Delete, true) => Action::Read(Value::NIL),
+            (Action::Dequeue(_) | Action::Members(_), true) => self,
+            (Action::CompareAndSet { expected: Value::NIL, .. }, true) => return None,
+            (Action::CompareAndSet { expected, new }, _) => Action::FailedCompareAndSet { expected, new },
+            (Action::Acquire { .. }, false) => Action::FailedAcquire,
+            (Action::Release, _) => Action::FailedRelease,
+            (Action::Add(element), false) => Action::Contains(element, true),
+            (Action::Remove(element) | Action::Contains(element, _), _) => Action::Contains(element, false),
+            _ => return None,
+        })
+    }
+
+    /// The value that a register must not hold.
+    pub(crate) fn unexpected(self) -> Option<Value> {
+        if let Action::FailedCompareAndSet { expected, .. } = self { Some(expected) } else { None }
     }
 
     /// The value that it puts in a register, whatever was there.

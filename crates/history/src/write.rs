@@ -71,19 +71,27 @@ impl History {
             _ => text(value),
         };
         let result = |result: String| if is_ok { result } else { text(Value::NIL) };
+        let flag = match operation.action {
+            Action::FailedCompareAndSet { .. } | Action::FailedAcquire | Action::FailedRelease => Some(false),
+            Action::AddNew(_) | Action::RemovePresent(_) => Some(true),
+            _ => None,
+        };
         let (function, value) = match operation.action {
             Action::Read(value) => ("read", result(contents(value))),
             Action::Write(value) => ("write", text(value)),
             Action::Delete => ("delete", text(Value::NIL)),
-            Action::CompareAndSet { expected, new } => ("cas", format!("[{} {}]", text(expected), text(new))),
+            Action::CompareAndSet { expected, new } | Action::FailedCompareAndSet { expected, new } => {
+                ("cas", format!("[{} {}]", text(expected), text(new)))
+            }
             Action::Append(value) => ("append", text(value)),
             Action::Increment { result, .. } if is_ok => ("incr", text(result)),
             // A result equal to the argument would be taken for its echo.
             Action::Increment { by, .. } => ("incr", quoted(self.text(by).filter(|by| *by != "1"))),
             Action::Acquire { token } => ("acquire", result(text(token))),
-            Action::Release => ("release", text(Value::NIL)),
-            Action::Add(element) => ("add", text(element)),
-            Action::Remove(element) => ("remove", text(element)),
+            Action::FailedAcquire => ("acquire", text(Value::NIL)),
+            Action::Release | Action::FailedRelease => ("release", text(Value::NIL)),
+            Action::Add(element) | Action::AddNew(element) => ("add", text(element)),
+            Action::Remove(element) | Action::RemovePresent(element) => ("remove", text(element)),
             Action::Contains(_, is_in) if is_ok => ("contains", is_in.to_string()),
             Action::Contains(element, _) => ("contains", text(element)),
             Action::Members(set) => (
@@ -93,8 +101,9 @@ impl History {
             Action::Enqueue(element) => ("enqueue", text(element)),
             Action::Dequeue(element) => ("dequeue", result(text(element))),
         };
-        match self.reading.specification {
-            Specification::Versioned => (function, format!("[{} {value}]", result(text(operation.version)))),
+        match (flag.filter(|_| is_ok), self.reading.specification) {
+            (Some(flag), _) => (function, flag.to_string()),
+            (_, Specification::Versioned) => (function, format!("[{} {value}]", result(text(operation.version)))),
             _ => (function, value),
         }
     }

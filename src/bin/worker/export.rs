@@ -60,12 +60,10 @@ impl Exporter {
                 Err(error) => Err(error),
             },
             Work::Judge { link, reading } => {
-                let of = history::CONFIGURATIONS_MAX;
-                let progress = |done| report(number, ExportStatus::Progress { done: done as u32, of }, &[]);
-                let source = link.map_or_else(|| Source::File(attachment.to_vec()), Source::Link);
-                // Numbers and text always encode.
-                history::open(source, reading, &progress)
-                    .map(|opened| postcard::to_allocvec(&opened).unwrap_or_default())
+                check(number, link.map_or_else(|| Source::File(attachment.to_vec()), Source::Link), reading, "")
+            }
+            Work::JudgeMapped { reading, mapping } => {
+                check(number, Source::File(attachment.to_vec()), reading, &mapping)
             }
             Work::Stop => return,
         };
@@ -122,4 +120,12 @@ impl Exporter {
 
 fn render_error() -> Text {
     say!("The browser could not render the image", "浏览器未能绘制图片")
+}
+
+fn check(number: u32, source: Source, reading: Option<Reading>, mapping: &str) -> Result<Vec<u8>, Text> {
+    let of = history::CONFIGURATIONS_MAX;
+    let progress = |done| report(number, ExportStatus::Progress { done: done as u32, of }, &[]);
+    // Numbers and text always encode.
+    history::open_with(source, reading, mapping, &progress)
+        .map(|opened| postcard::to_allocvec(&opened).unwrap_or_default())
 }

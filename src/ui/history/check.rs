@@ -74,6 +74,10 @@ pub struct Check {
     pub reading: Option<Reading>,
     /// Checks again. `None` detects the options.
     pub recheck: Callback<Option<Reading>>,
+    /// What the user says that a file's fields and words mean. A link has no use for it.
+    pub mapping: Option<Rc<str>>,
+    /// Checks again with another mapping, and detects the options.
+    pub remap: Callback<Rc<str>>,
     pub stop: Callback<()>,
 }
 
@@ -91,18 +95,19 @@ pub fn use_check(packed: &Rc<str>) -> Check {
     };
     // Options apply only to the history they were selected for. Selecting the same options again also restarts the
     // check.
-    let choice = use_state(|| Shared::new((None::<Source>, None::<Reading>)));
+    let choice = use_state(|| Shared::new((None::<Source>, None::<Reading>, Rc::<str>::from(""))));
     let chosen = choice.1.clone().filter(|_| choice.0 == source);
+    let mapping = if choice.0 == source { choice.2.clone() } else { "".into() };
     let status = use_state(|| CheckStatus::Nothing);
     let attempt = use_memo((source.clone(), (*choice).clone()), |_| Attempt {
         status: status.setter(),
         is_over: Cell::new(false),
     });
     use_effect_with((source.clone(), (*choice).clone()), {
-        let (attempt, reading) = (attempt.clone(), chosen.clone());
+        let (attempt, reading, mapping) = (attempt.clone(), chosen.clone(), mapping.clone());
         move |(source, _)| {
             match source {
-                Some(source) => spawn_local(attempt.clone().run(source.clone(), reading)),
+                Some(source) => spawn_local(attempt.clone().run(source.clone(), reading, mapping)),
                 None => attempt.end(CheckStatus::Nothing),
             }
             move || attempt.stop()
@@ -112,7 +117,12 @@ pub fn use_check(packed: &Rc<str>) -> Check {
         file_name: if let Some(Source::File(file)) = &source { Some(file.name()) } else { None },
         reading: chosen.or(if let CheckStatus::Done(opened) = &*status { Some(opened.reading.clone()) } else { None }),
         status: (*status).clone(),
-        recheck: Callback::from(move |reading| choice.set(Shared::new((source.clone(), reading)))),
+        mapping: matches!(source, Some(Source::File(_))).then(|| mapping.clone()),
+        remap: {
+            let (choice, source) = (choice.clone(), source.clone());
+            Callback::from(move |mapping| choice.set(Shared::new((source.clone(), None, mapping))))
+        },
+        recheck: Callback::from(move |reading| choice.set(Shared::new((source.clone(), reading, mapping.clone())))),
         stop: Callback::from(move |()| attempt.stop()),
     }
 }
@@ -137,12 +147,12 @@ impl Attempt {
         self.end(CheckStatus::Interrupted(STOPPED));
     }
 
-    async fn run(self: Rc<Self>, source: Source, reading: Option<Reading>) {
+    async fn run(self: Rc<Self>, source: Source, reading: Option<Reading>, mapping: Rc<str>) {
         self.status.set(CheckStatus::Running(0));
-        let (link, bytes) = match source {
-            Source::Link(packed) => (Some(packed.to_string()), None),
+        let (work, bytes) = match source {
+            Source::Link(packed) => (Work::Judge { link: Some(packed.to_string()), reading }, None),
             Source::File(file) => match bytes_of(&file).await {
-                Ok(bytes) => (None, Some(bytes)),
+                Ok(bytes) => (Work::JudgeMapped { reading, mapping: mapping.to_string() }, Some(bytes)),
                 Err(sentence) => return self.end(CheckStatus::Refused(sentence)),
             },
         };
@@ -151,7 +161,7 @@ impl Attempt {
         }
         let status = self.status.clone();
         let progress = Callback::from(move |(tried, _)| status.set(CheckStatus::Running(tried)));
-        self.end(match exporter::submit(Work::Judge { link, reading }, bytes.as_ref(), progress).await {
+        self.end(match exporter::submit(work, bytes.as_ref(), progress).await {
             Some(Reply::Made(made)) => postcard::from_bytes(&made.to_vec())
                 .map_or(CheckStatus::Interrupted(FAILED), |opened| CheckStatus::Done(Shared::new(opened))),
             Some(Reply::Refused(sentence)) => CheckStatus::Refused(sentence),

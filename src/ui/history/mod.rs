@@ -74,6 +74,7 @@ fn Page(PageProps { app, packed }: &PageProps) -> Html {
             { style_sheet("history") }
             if !is_embedded || packed.is_empty() { <Input app={app.clone()} file_name={check.file_name.clone()} /> }
             <div role="status" ref={verdict}>{ status(app, &check) }</div>
+            if !is_embedded { { options::mapping(app, &check) } }
             <div>
                 if let CheckStatus::Done(opened) = &check.status {
                     <CheckResult app={app.clone()} opened={opened.clone()} />

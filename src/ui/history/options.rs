@@ -1,6 +1,6 @@
 //! The checker's options, as in `faultline linearizable`. They override what was detected.
 
-use super::check::Check;
+use super::check::{Check, CheckStatus};
 use crate::ui::context::AppContext;
 use faultline::export::history::Opened;
 use faultline::history::{Nil, Reading, Specification, quoted, value};
@@ -81,4 +81,27 @@ pub fn otherwise(app: &AppContext, opened: &Opened, check: &Check) -> Option<Htm
             <button class="button" {onclick}>{ app.text(&Text::new("Check with that assumption", "按此重新检查")) }</button>
         </p>
     })
+}
+
+/// How a file's fields and words were read, and a field in which to correct that.
+pub fn mapping(app: &AppContext, check: &Check) -> Html {
+    let (Some(mapping), CheckStatus::Done(_) | CheckStatus::Refused(_)) = (&check.mapping, &check.status) else {
+        return Html::default();
+    };
+    let read_as = if let CheckStatus::Done(opened) = &check.status { opened.read_as.join(", ") } else { String::new() };
+    // A file with only standard names has nothing to correct.
+    if read_as.is_empty() && mapping.is_empty() && matches!(check.status, CheckStatus::Done(_)) {
+        return Html::default();
+    }
+    let onchange = check.remap.reform(|event: Event| event.target_unchecked_into::<HtmlInputElement>().value().into());
+    html! {
+        <div class="mapping">
+            if !read_as.is_empty() { <p class="small muted">{ app.text(&say!("Read as: {read_as}", "读取方式：{read_as}")) }</p> }
+            <label class="controls">
+                { app.text(&Text::new("Correct the mapping (--map)", "修改映射（--map）")) }
+                <input class="field" id="history-mapping" size="32" placeholder="got=result, result:MISS=nil"
+                    autocapitalize="off" spellcheck="false" value={mapping.clone()} {onchange} />
+            </label>
+        </div>
+    }
 }

@@ -9,7 +9,7 @@ mod tests;
 
 pub use key::Key;
 
-use faultline_history::{BadLine, History, KeyReport, Limits, Options, Reading, Suggestion, Verdict};
+use faultline_history::{BadLine, History, KeyReport, Limits, Mapping, Options, Reading, Suggestion, Verdict};
 use faultline_sim::show::Explained;
 use faultline_text::Text;
 use faultline_text::say;
@@ -43,6 +43,8 @@ pub struct Opened {
     pub reading: Reading,
     /// Its format, unless it came from a link, and its data type.
     pub detected: Text,
+    /// See [`History::read_as`]. Empty for a link.
+    pub read_as: Vec<String>,
     /// Never empty. Non-linearizable keys come first, ordered by their first violation, then undecided ones, then the
     /// rest.
     pub keys: Vec<Key>,
@@ -94,6 +96,17 @@ pub fn format(history: &History, is_gzip: bool) -> Text {
 /// Reads and checks a history. Without a `reading`, the options are detected. `progress` receives the number of
 /// configurations explored.
 pub fn open(source: Source, reading: Option<Reading>, progress: &dyn Fn(u64)) -> Result<Opened, Text> {
+    open_with(source, reading, "", progress)
+}
+
+/// Like [`open`], with the text of a [`Mapping`].
+pub fn open_with(
+    source: Source,
+    reading: Option<Reading>,
+    mapping: &str,
+    progress: &dyn Fn(u64),
+) -> Result<Opened, Text> {
+    let mapping = Mapping::parse(mapping).map_err(|why| say!("Mapping: {why}.", "映射：{why:#}。"))?;
     let (text, carried, is_gzip) = match source {
         Source::File(bytes) => {
             let is_gzip = file::is_gzip(&bytes);
@@ -102,7 +115,7 @@ pub fn open(source: Source, reading: Option<Reading>, progress: &dyn Fn(u64)) ->
         }
         Source::Link(packed) => link::read(&packed).map(|(text, reading)| (text, Some(reading), None))?,
     };
-    let history = read(text, &reading.or(carried).map(Options::from).unwrap_or_default())?;
+    let history = read(text, &reading.or(carried).map(Options::from).unwrap_or_default(), &mapping)?;
     let report = history.check(&LIMITS, progress);
     let explain = |key: &KeyReport| match key.verdict {
         Verdict::Violated { operation, .. } => Some(key.object.explain(operation)),
@@ -122,6 +135,7 @@ pub fn open(source: Source, reading: Option<Reading>, progress: &dyn Fn(u64)) ->
             }
             None => say!("Data type: {data_type}.", "数据类型：{data_type:#}。"),
         },
+        read_as: if is_gzip.is_some() { history.read_as.clone() } else { Vec::new() },
         keys,
         otherwise_violated: suggestion.as_ref().and_then(|suggestion| suggestion.violated_line),
         otherwise: suggestion.map(|Suggestion { reading, .. }| reading),
@@ -131,8 +145,8 @@ pub fn open(source: Source, reading: Option<Reading>, progress: &dyn Fn(u64)) ->
 }
 
 /// Reads a history, and rejects one that has nothing to check.
-fn read(text: String, options: &Options) -> Result<History, Text> {
-    let history = History::read(text, options)
+fn read(text: String, options: &Options, mapping: &Mapping) -> Result<History, Text> {
+    let history = History::read_with(text, options, mapping)
         .map_err(|BadLine { number, why }| say!("Line {number}: {why}.", "第 {number} 行：{}。", why.zh))?;
     if history.records == 0 {
         return Err(Text::new(

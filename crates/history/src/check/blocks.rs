@@ -49,6 +49,10 @@ pub(super) struct Blocks<'a> {
 impl<'a> Blocks<'a> {
     /// None if an append of nothing makes values ambiguous.
     pub fn of(object: &'a Object<'a>) -> Option<Blocks<'a>> {
+        // A failed comparison does not say which write it saw.
+        if object.has(|action| action.unexpected().is_some()) {
+            return None;
+        }
         let initial = object.operations.len() as u32;
         let mut written: IdMap<Value, Source> = IdMap::default();
         let writes = object.operations.iter().zip(0..).filter_map(|(it, index)| Some((it.action.written()?, index)));

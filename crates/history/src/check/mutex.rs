@@ -17,6 +17,8 @@ pub(super) enum Owner {
 pub(super) enum Step {
     Acquire(Owner, Option<i64>),
     Release(Owner),
+    FindHeld,
+    FindNotHeldBy(Value),
 }
 
 pub(super) struct Mutex;
@@ -31,6 +33,8 @@ pub(super) fn model(object: &Object) -> Model<Mutex> {
             Action::Acquire { token } => {
                 Step::Acquire(owner, (token != Value::NIL).then(|| object.history.integer(token)))
             }
+            Action::FailedAcquire => Step::FindHeld,
+            Action::FailedRelease => Step::FindNotHeldBy(operation.process),
             _ => Step::Release(owner),
         })
     })
@@ -53,7 +57,13 @@ impl search::Object for Mutex {
             (Step::Release(owner), Some(holder)) if holder == owner || holder == Owner::Renumbered => {
                 Some((None, latest))
             }
+            (Step::FindHeld, Some(_)) => Some((holder, latest)),
+            (Step::FindNotHeldBy(process), _) if holder != Some(Owner::Process(process)) => Some((holder, latest)),
             _ => None,
         }
+    }
+
+    fn is_read(&self, step: &Step) -> bool {
+        matches!(step, Step::FindHeld | Step::FindNotHeldBy(_))
     }
 }

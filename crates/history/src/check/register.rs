@@ -22,6 +22,7 @@ pub(super) enum Content {
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) struct Step {
     expected: Option<Content>,
+    unexpected: Option<Content>,
     effect: Effect,
     /// The version afterwards, if the response has it.
     version: Option<u32>,
@@ -38,6 +39,8 @@ pub(super) struct Register<'a> {
     history: &'a History,
     initial: Value,
     is_versioned: bool,
+    /// Whether a compare-and-set has failed, which any write may explain.
+    has_failed_comparison: bool,
     /// The values that a read or a compare-and-set expects, each with whether an indeterminate compare-and-set does.
     expected: IdMap<Value, bool>,
     /// The contents of these values, sorted; none without appends.
@@ -47,7 +50,7 @@ pub(super) struct Register<'a> {
 pub(super) fn model<'a>(object: &Object<'a>) -> Model<Register<'a>> {
     let (history, mut expected) = (object.history, IdMap::<Value, bool>::default());
     for operation in object.operations.iter().filter(|it| it.is_completed() || !it.action.is_read()) {
-        if let Some(value) = operation.action.expected() {
+        if let Some(value) = operation.action.expected().or(operation.action.unexpected()) {
             *expected.entry(value).or_default() |= !operation.is_completed();
         }
     }
@@ -57,9 +60,10 @@ pub(super) fn model<'a>(object: &Object<'a>) -> Model<Register<'a>> {
         contents
     });
     let is_versioned = object.specification() == Specification::Versioned;
+    let has_failed_comparison = object.has(|action| action.unexpected().is_some());
     Model::new(
         object,
-        Register { history, initial: object.initial, is_versioned, expected, observed },
+        Register { history, initial: object.initial, is_versioned, has_failed_comparison, expected, observed },
         Register::step_of,
     )
 }
@@ -71,9 +75,13 @@ impl Register<'_> {
             (_, written) => written.map_or(Effect::None, |value| Effect::Write(self.content(value))),
         };
         let version = self.history.text(operation.version).map(|text| text.parse().unwrap_or(u32::MAX));
-        let is_needed = operation.is_completed() || self.is_versioned || effect != Effect::Write(Content::Unobserved);
+        let is_needed = operation.is_completed()
+            || self.is_versioned
+            || self.has_failed_comparison
+            || effect != Effect::Write(Content::Unobserved);
         is_needed.then(|| Step {
             expected: operation.action.expected().map(|value| self.content(value)),
+            unexpected: operation.action.unexpected().map(|value| self.content(value)),
             effect,
             version,
         })
@@ -125,7 +133,7 @@ impl search::Object for Register<'_> {
     fn step(&self, &(content, version): &Self::State, step: &Step) -> Option<Self::State> {
         let version = version + u32::from(self.is_versioned && step.effect != Effect::None);
         let is_possible = step.expected.is_none_or(|it| it == content) && step.version.is_none_or(|it| it == version);
-        is_possible.then(|| match step.effect {
+        (is_possible && step.unexpected != Some(content)).then(|| match step.effect {
             Effect::None => (content, version),
             Effect::Write(written) => (written, version),
             Effect::Append(value) => (self.appended(content, value), version),
@@ -139,6 +147,9 @@ impl search::Object for Register<'_> {
     fn helps(&self, &(before, _): &Self::State, &(after, version): &Self::State, next: &Step) -> bool {
         if self.is_versioned {
             return next.version.is_none_or(|reported| version <= reported);
+        }
+        if let Some(unexpected) = next.unexpected {
+            return before == unexpected;
         }
         let leads_on = match after {
             Content::Unobserved => false,

@@ -20,7 +20,7 @@ impl<'a> Growing<'a> {
         let (mut adds, mut reads) = (IdMap::default(), Vec::new());
         for (operation, index) in object.operations.iter().zip(0..) {
             match operation.action {
-                Action::Add(element) if adds.insert(element, index).is_none() => {}
+                Action::Add(element) | Action::AddNew(element) if adds.insert(element, index).is_none() => {}
                 Action::Members(set) => reads.push((index, object.history.members(set))),
                 _ => return None,
             }
@@ -72,11 +72,15 @@ impl search::Object for Set<'_> {
 
     fn step(&self, set: &Rc<[Value]>, action: &Action) -> Option<Rc<[Value]>> {
         match *action {
-            Action::Add(element) if set.binary_search(&element).is_err() => {
+            Action::AddNew(element) if set.binary_search(&element).is_ok() => None,
+            Action::RemovePresent(element) if set.binary_search(&element).is_err() => None,
+            Action::Add(element) | Action::AddNew(element) if set.binary_search(&element).is_err() => {
                 let (before, after) = set.split_at(set.partition_point(|other| *other < element));
                 Some([before, &[element], after].concat().into())
             }
-            Action::Remove(element) => Some(set.iter().copied().filter(|other| *other != element).collect()),
+            Action::Remove(element) | Action::RemovePresent(element) => {
+                Some(set.iter().copied().filter(|other| *other != element).collect())
+            }
             Action::Contains(element, is_in) if set.binary_search(&element).is_ok() != is_in => None,
             Action::Members(members) if self.0.members(members) != &**set => None,
             _ => Some(set.clone()),
@@ -93,6 +97,8 @@ impl search::Object for Set<'_> {
         let changed = larger[smaller.iter().zip(larger.iter()).take_while(|(one, other)| one == other).count()];
         match *next {
             Action::Contains(element, is_in) => element == changed && is_in == (after.len() > before.len()),
+            Action::AddNew(element) => element == changed && after.len() < before.len(),
+            Action::RemovePresent(element) => element == changed && after.len() > before.len(),
             Action::Members(members) => {
                 self.0.members(members).binary_search(&changed).is_ok() == (after.len() > before.len())
             }

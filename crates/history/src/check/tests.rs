@@ -1,6 +1,7 @@
 use super::*;
 use crate::testing::{Kind, Workload};
 use crate::{Action, Options, Specification};
+use faultline_sim::fingerprint::mix;
 use std::collections::HashSet;
 
 const LIMITS: Limits = Limits { configurations: 1_000_000, bytes: 1 << 28, threads: 2, decides_all: false };
@@ -53,12 +54,19 @@ impl Reference {
             Action::Release => {
                 next.text = (self.text == owner || self.text.as_deref() == Some("anyone")).then_some(None)?
             }
-            Action::Add(element) => {
+            Action::FailedCompareAndSet { expected, .. } => agrees = text(expected) != self.text,
+            Action::FailedAcquire => agrees = self.text.is_some(),
+            Action::FailedRelease => agrees = self.text != text(operation.process),
+            Action::Add(element) | Action::AddNew(element) => {
+                agrees = operation.action == Action::Add(element) || !self.elements.contains(&element);
                 next.elements.push(element);
                 next.elements.sort_unstable();
                 next.elements.dedup();
             }
-            Action::Remove(element) => next.elements.retain(|other| *other != element),
+            Action::Remove(element) | Action::RemovePresent(element) => {
+                agrees = operation.action == Action::Remove(element) || self.elements.contains(&element);
+                next.elements.retain(|other| *other != element);
+            }
             Action::Contains(element, is_in) => agrees = self.elements.contains(&element) == is_in,
             Action::Members(set) => agrees = history.members(set) == self.elements,
             Action::Enqueue(element) => next.elements.push(element),
@@ -101,6 +109,21 @@ fn assert_is_linearization(object: &Object, order: &[u32], text: &str) {
     assert!(last.is_some(), "{text}");
 }
 
+fn assert_agrees_with_brute_force(report: &Report, text: &str) {
+    for KeyReport { object, verdict } in &report.keys {
+        match verdict {
+            Verdict::Linearizable(order) => assert_is_linearization(object, order, text),
+            Verdict::Violated { operation, is_first } => {
+                let step = object.operations[*operation].returned;
+                assert!(!by_brute_force(object, step, report.configurations > 0), "{text}");
+                assert!(*is_first && by_brute_force(object, step - 1, false), "{text}");
+                assert!(object.explain(*operation).says.en.ends_with('.'));
+            }
+            Verdict::Undecided(_) | Verdict::Unfinished => panic!("{text}"),
+        }
+    }
+}
+
 /// Compares verdicts, first violations and linearizations with brute force. Returns how many were searched for.
 fn compare(kind: Kind, functions: &'static [&'static str], values: Option<u64>) -> u64 {
     let seeds = std::env::var("FAULTLINE_SEEDS").map_or(400, |seeds| seeds.parse().unwrap());
@@ -118,18 +141,7 @@ fn compare(kind: Kind, functions: &'static [&'static str], values: Option<u64>) 
         let report = history.check(&Limits { decides_all: true, ..LIMITS }, &|_| {});
         searched += u64::from(report.configurations > 0);
         violated += u64::from(report.violation().is_some());
-        for KeyReport { object, verdict } in &report.keys {
-            match verdict {
-                Verdict::Linearizable(order) => assert_is_linearization(object, order, &text),
-                Verdict::Violated { operation, is_first } => {
-                    let step = object.operations[*operation].returned;
-                    assert!(!by_brute_force(object, step, report.configurations > 0), "{text}");
-                    assert!(*is_first && by_brute_force(object, step - 1, false), "{text}");
-                    assert!(object.explain(*operation).says.en.ends_with('.'));
-                }
-                Verdict::Undecided(_) | Verdict::Unfinished => panic!("{text}"),
-            }
-        }
+        assert_agrees_with_brute_force(&report, &text);
     }
     assert!(violated > seeds / 40 && violated < seeds * 9 / 10, "{violated} of {seeds} are violated");
     searched
@@ -254,5 +266,36 @@ fn every_suffix_of_a_correct_history_is_linearizable() {
         for excerpt in (0..100).map(|start| read(&lines[start..].join("\n"))).filter(|history| history.is_excerpt) {
             assert_eq!(excerpt.check(&LIMITS, &|_| {}).is_linearizable(), Some(true), "{}", excerpt.text);
         }
+    }
+}
+
+#[test]
+fn results_of_true_and_false_agree_with_brute_force() {
+    let register =
+        ["write,1,", "write,2,", "write,3,", "cas,[1 2],true", "cas,[1 3],false", "cas,[2 1],false", "read,,2"];
+    let appends = ["append,a,", "write,a,", "delete,,", "cas,[a b],false", "cas,[aa b],false", "read,,aa"];
+    let mutex = ["acquire,,true", "acquire,,false", "release,,true", "release,,false"];
+    let set = ["add,x,true", "add,x,false", "add,x,", "remove,x,true", "remove,x,false", "remove,x,"];
+    for rows in [&register[..], &appends, &mutex, &set] {
+        let mut violated = 0;
+        for seed in 0..1_000u64 {
+            let row = |index: u64| {
+                let draw = |salt: u64, count: u64| (mix(seed << 16 | index << 4 | salt) % count) as usize;
+                let (start, status) = (3 * index as usize + draw(0, 3), ["ok", "ok", "timeout"][draw(1, 3)]);
+                format!(
+                    "{},{},{start},{},{status}\n",
+                    index % 3,
+                    rows[draw(2, rows.len() as u64)],
+                    start + 1 + draw(3, 6)
+                )
+            };
+            let text =
+                format!("client,op,value,result,start,end,status\n{}", String::from_iter((0..3 + seed % 5).map(row)));
+            let history = read(&text);
+            let report = history.check(&Limits { decides_all: true, ..LIMITS }, &|_| {});
+            violated += u64::from(report.violation().is_some());
+            assert_agrees_with_brute_force(&report, &text);
+        }
+        assert!((50..950).contains(&violated), "{violated} are violated");
     }
 }

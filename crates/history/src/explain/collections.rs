@@ -11,6 +11,8 @@ pub(super) fn explain_set(case: &Case) -> Option<Explanation> {
     let has = |element: Value| match case.violating.action {
         Action::Members(set) => Some(history.members(set).binary_search(&element).is_ok()),
         Action::Contains(asked, is_in) => (asked == element).then_some(is_in),
+        Action::AddNew(added) => (added == element).then_some(false),
+        Action::RemovePresent(removed) => (removed == element).then_some(true),
         _ => None,
     };
     let saw = |element, is_in| match (history.short(element), is_in) {
@@ -53,8 +55,8 @@ pub(super) fn explain_set(case: &Case) -> Option<Explanation> {
 /// The element that an operation adds or removes, and whether it adds it.
 fn update(operation: &Operation) -> Option<(Value, bool)> {
     match operation.action {
-        Action::Add(element) => Some((element, true)),
-        Action::Remove(element) => Some((element, false)),
+        Action::Add(element) | Action::AddNew(element) => Some((element, true)),
+        Action::Remove(element) | Action::RemovePresent(element) => Some((element, false)),
         _ => None,
     }
 }
@@ -63,7 +65,7 @@ fn update(operation: &Operation) -> Option<(Value, bool)> {
 fn shown(case: &Case, operation: &Operation) -> Vec<Value> {
     match operation.action {
         Action::Members(set) => case.object.history.members(set).to_vec(),
-        Action::Contains(element, true) => vec![element],
+        Action::Contains(element, true) | Action::RemovePresent(element) => vec![element],
         _ => Vec::new(),
     }
 }

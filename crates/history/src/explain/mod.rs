@@ -12,7 +12,7 @@ mod words;
 
 pub use suggestion::Suggestion;
 
-use crate::{Object, Operation, Specification};
+use crate::{Object, Operation, Specification, Syntax};
 use faultline_text::{Text, say};
 
 /// Why an operation cannot be linearized.
@@ -98,10 +98,12 @@ impl<'a> Case<'a> {
     fn blame(&self, observation: Text, failed: &Operation) -> Explanation {
         let (who, label) = (self.client(failed), self.object.label(failed).0);
         let line = self.object.history.line_number(failed.response);
+        let is_jepsen = matches!(self.object.history.format.syntax, Syntax::Edn | Syntax::Text | Syntax::Log);
+        let (fail, info) = if is_jepsen { (":fail", ":info") } else { ("“fail”", "“timeout”") };
         let says = say!(
-            "{observation}, which {who}'s “{label}” would explain, but line {line} records it as :fail. If that was a \
-             timeout, record it as :info.",
-            "{observation:#}，这可以由{who:#}的“{label:#}”解释，但第 {line} 行把它记为 :fail。如果那是超时，应记为 :info。"
+            "{observation}, which {who}'s “{label}” would explain, but line {line} records it as {fail}. If that was a \
+             timeout, record it as {info}.",
+            "{observation:#}，这可以由{who:#}的“{label:#}”解释，但第 {line} 行把它记为 {fail}。如果那是超时，应记为 {info}。"
         );
         Explanation { failed: Some(*failed), ..Explanation::new(says, []) }
     }

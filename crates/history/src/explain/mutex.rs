@@ -7,11 +7,25 @@ use faultline_text::say;
 
 pub(super) fn explain(case: &Case) -> Option<Explanation> {
     let me = case.me();
+    match case.violating.action {
+        Action::FailedAcquire => {
+            let says =
+                say!("{me} was refused the lock, but no client held it.", "没有客户端持有锁，{me:#}却加锁失败了。");
+            return Some(Explanation::new(says, []));
+        }
+        Action::FailedRelease => {
+            let says =
+                say!("{me} held the lock, but its release returned false.", "{me:#}持有锁，解锁却返回了 false。");
+            return Some(Explanation::new(says, holder(case).map(|(index, _)| index)));
+        }
+        _ => {}
+    }
     let Action::Acquire { .. } = case.violating.action else {
         let Some((index, holder)) = holder(case).filter(|(_, holder)| holder.process != case.violating.process) else {
             let says = say!("{me} released the lock without holding it.", "{me:#}没有持有锁，却释放成功了。");
             let failed = case.failed().find(|it| it.process == case.violating.process && it.action != Action::Release);
-            let last = case.earlier().rfind(|(_, other)| other.process == case.violating.process);
+            let last =
+                case.earlier().rfind(|(_, other)| other.process == case.violating.process && !other.action.is_read());
             let failed = failed.filter(|failed| last.is_none_or(|(_, last)| last.called < failed.called));
             let saw = say!("{me} released the lock", "{me:#}释放了锁");
             let is_free = last.is_none_or(|(_, last)| last.action == Action::Release);
@@ -51,7 +65,7 @@ fn holder<'a>(case: &Case<'a>) -> Option<(usize, &'a Operation)> {
     for (index, other) in case.others() {
         match other.action {
             Action::Acquire { .. } if other.returned < case.violating.returned => _ = held.insert(other.process, index),
-            Action::Acquire { .. } => {}
+            Action::Acquire { .. } | Action::FailedAcquire | Action::FailedRelease => {}
             // A process may release what it took under an earlier number.
             _ if held.remove(&other.process).is_none() => held.clear(),
             _ => {}

@@ -13,12 +13,24 @@ const WORK_MAX: u64 = 1_000_000;
 const BYTES_MAX: usize = 64 << 20;
 
 pub(super) fn explain(case: &Case) -> Explanation {
-    if let Some(explanation) = failed_write(case).or_else(|| appends::explain(case)) {
+    if let Some(explanation) = failed_comparison(case).or_else(|| failed_write(case)).or_else(|| appends::explain(case))
+    {
         return explanation;
     }
     let found = contradiction(&Register { case, work: Cell::new(0) });
     let conflicting = found.excluded_by.iter().map(|index| *index as usize);
     Explanation { possible: found.possible, ..Explanation::new(found.says, conflicting) }
+}
+
+fn failed_comparison(case: &Case) -> Option<Explanation> {
+    let expected = case.violating.action.unexpected()?;
+    let shows = |other: &Operation| other.action.written().or(other.found()) == Some(expected);
+    let (me, value) = (case.me(), case.object.history.short(expected));
+    let says = say!(
+        "{me}'s compare-and-set returned false, but the register held the expected value, {value}.",
+        "{me:#}的 CAS 返回了 false，但寄存器的值正是预期的 {value}。"
+    );
+    Some(Explanation::new(says, case.earlier().rfind(|(_, other)| shows(other)).map(|(index, _)| index)))
 }
 
 /// A failed write of the value that was found, if it is the value's only source or the latest write. A compare-and-set

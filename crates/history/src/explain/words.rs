@@ -15,7 +15,10 @@ impl Object<'_> {
         let value = match operation.action {
             Action::Read(_) | Action::Members(_) | Action::Dequeue(_) if !is_completed => String::new(),
             Action::Delete | Action::Release | Action::Acquire { token: Value::NIL } => String::new(),
-            Action::CompareAndSet { expected, new } => format!("{}→{}", history.short(expected), history.short(new)),
+            Action::FailedAcquire | Action::FailedRelease => String::new(),
+            Action::CompareAndSet { expected, new } | Action::FailedCompareAndSet { expected, new } => {
+                format!("{}→{}", history.short(expected), history.short(new))
+            }
             Action::Increment { by, result: Value::NIL } => history.short(by),
             Action::Increment { by, result } => format!("{} → {}", history.short(by), history.short(result)),
             Action::Contains(element, is_in) if is_completed => format!("{} → {is_in}", history.short(element)),
@@ -25,7 +28,9 @@ impl Object<'_> {
             | Action::Append(value)
             | Action::Acquire { token: value }
             | Action::Add(value)
+            | Action::AddNew(value)
             | Action::Remove(value)
+            | Action::RemovePresent(value)
             | Action::Contains(value, _)
             | Action::Enqueue(value)
             | Action::Dequeue(value) => history.short(value),
@@ -40,8 +45,11 @@ impl Object<'_> {
             Action::Increment { .. } => Text::new("add", "加"),
             Action::Acquire { .. } => Text::new("acquire", "加锁"),
             Action::Release => Text::new("release", "解锁"),
-            Action::Add(_) => Text::new("add", "添加"),
-            Action::Remove(_) => Text::new("remove", "删除"),
+            Action::FailedCompareAndSet { .. } => Text::new("failed CAS", "CAS 失败"),
+            Action::FailedAcquire => Text::new("failed acquire", "加锁失败"),
+            Action::FailedRelease => Text::new("failed release", "解锁失败"),
+            Action::Add(_) | Action::AddNew(_) => Text::new("add", "添加"),
+            Action::Remove(_) | Action::RemovePresent(_) => Text::new("remove", "删除"),
             Action::Contains(..) => Text::new("contains", "查询"),
             Action::Enqueue(_) => Text::new("enqueue", "入队"),
             Action::Dequeue(_) => Text::new("dequeue", "出队"),
@@ -78,8 +86,8 @@ impl Object<'_> {
             Action::Increment { by, .. } => state.count = state.count.wrapping_add(history.integer(by)),
             Action::Acquire { .. } => state.text = Some(history.client(operation.process)),
             Action::Release => state.text = None,
-            Action::Add(element) => _ = state.set.insert(element),
-            Action::Remove(element) => _ = state.set.remove(&element),
+            Action::Add(element) | Action::AddNew(element) => _ = state.set.insert(element),
+            Action::Remove(element) | Action::RemovePresent(element) => _ = state.set.remove(&element),
             Action::Enqueue(element) => state.queue.push_back(element),
             Action::Dequeue(_) => _ = state.queue.pop_front(),
             action => {

@@ -37,9 +37,11 @@ impl Shape {
         use Function::*;
         let (functions, names): (&[Function], _) = match self.specification {
             Specification::Register | Specification::KeyValue => {
-                (&[Read, Write, CompareAndSet, Append, Delete], "read, write, cas, append, delete")
+                (&[Read, Write, WriteIfAbsent, CompareAndSet, Append, Delete], "read, write, cas, append, delete")
             }
-            Specification::Versioned => (&[Read, Write, CompareAndSet, Append], "read, write, cas, append"),
+            Specification::Versioned => {
+                (&[Read, Write, WriteIfAbsent, CompareAndSet, Append], "read, write, cas, append")
+            }
             Specification::Counter => (&[Read, Add, Increment, Decrement], "read, add, incr, decr"),
             Specification::Set => (&[Read, Add, Remove, Delete, Contains], "read, add, remove, contains"),
             Specification::Mutex => (&[Acquire, Release], "acquire, release"),
@@ -59,6 +61,7 @@ impl Shape {
         let action = match (function, self.specification) {
             (Function::Read, Specification::Set) => Action::Members(values.intern_set(Vec::new())),
             (Function::Read, _) => Action::Read(Value::NIL),
+            (Function::WriteIfAbsent, _) => Action::CompareAndSet { expected: Value::NIL, new: intern(argument) },
             (Function::Write, _) => Action::Write(intern(argument)),
             (Function::Remove, _) | (Function::Delete, Specification::Set) => Action::Remove(intern(argument)),
             (Function::Delete, _) => Action::Delete,
@@ -76,8 +79,8 @@ impl Shape {
             (Function::Contains, _) => Action::Contains(intern(argument), false),
             (Function::Acquire, _) if *argument != Edn::Nil && argument.integer().is_none() => {
                 let ambiguous = Text::new(
-                    "could be a lock's name or its owner: put the name in :key, and the owner in :process",
-                    "可能是锁名，也可能是持有者：请把锁名写在 :key 里，把持有者写在 :process 里",
+                    "could be a lock's name or its owner: record the name as the key, and the owner as the process",
+                    "可能是锁名，也可能是持有者：请把锁名记为 key，把持有者记为 process",
                 );
                 return Err(about(&argument.shown(), ambiguous));
             }
@@ -140,7 +143,10 @@ impl Shape {
             Action::Contains(element, _) => {
                 let result = answer.result.as_ref().unwrap_or(value.two().map_or(value, |(_, result)| result));
                 let neither = || about(&result.shown(), Text::new("is neither true nor false", "应为 true 或 false"));
-                Action::Contains(element, result.boolean().ok_or_else(neither)?)
+                Action::Contains(
+                    element,
+                    result.flag().filter(|_| answer.result.is_some()).or(result.boolean()).ok_or_else(neither)?,
+                )
             }
             Action::Members(_) => {
                 let members = if *value == Edn::Nil { Some(&[][..]) } else { value.members() };
@@ -161,7 +167,7 @@ impl Shape {
         let omits_key = event.key.is_none() && matches!(value.two(), Some((Edn::Nil, _)));
         match self.specification {
             Specification::Register => match (&event.key, misfit(function, value)) {
-                (Some(key), _) => Err(about(&format!(":key {}", key.shown()), HAS_KEYS)),
+                (Some(key), _) => Err(about(&format!("key {}", key.shown()), HAS_KEYS)),
                 (None, Some(why)) => Err(about(&value.shown(), why)),
                 (None, None) => Ok((&Edn::Nil, value)),
             },

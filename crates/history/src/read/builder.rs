@@ -1,20 +1,40 @@
 //! Pairs invocations with their completions, and collects the operations of a history.
 
 use super::actions::Shape;
+use super::consistency::Consistency;
 use super::edn::Edn;
-use super::event::{Completion, Entry, Event, Period, missing};
+use super::event::{Entry, Event, Function, Period};
+use super::mapping::{ABSENT, Mapping};
 use super::nemesis::Nemesis;
-use super::{Format, Layout, Problem, Syntax, line_number, steps};
+use super::outcome::{self, Completion};
+use super::record::Field;
+use super::survey::Survey;
+use super::{Cause, Format, Layout, Problem, Syntax, line_number, steps};
 use crate::values::Values;
-use crate::{Action, History, Nil, Operation, Options, Reading, Span, Specification, Value};
+use crate::{Action, History, Operation, Options, Reading, Span, Specification, Value};
 use faultline_check::IdMap;
 use faultline_check::linearizable::search::NEVER;
 use faultline_text::{Text, say};
 use std::sync::OnceLock;
 
+/// A longer result is a value, whatever words it has. The second limit applies where appends build the values.
+const WORD_BYTES_MAX: usize = 80;
+const APPENDED_BYTES_MAX: usize = 16;
+
+fn of_value(span: Span) -> impl Fn(Text) -> Problem {
+    move |why| Problem { offset: span.start, why, cause: Cause::Value }
+}
+
 pub(super) struct Builder<'a> {
     text: &'a str,
     shape: Shape,
+    pub survey: Survey<'a>,
+    consistency: Consistency,
+    /// Whether a bare status of `false` is taken for a condition that did not hold, and whether that has happened.
+    is_false_a_result: bool,
+    has_false_result: bool,
+    /// Whether an operation without a condition has that status, which shows that it stands for an error.
+    has_false_error: bool,
     values: Values,
     operations: Vec<Operation>,
     /// For each operation, whether it failed.
@@ -35,10 +55,15 @@ pub(super) struct Builder<'a> {
 }
 
 impl<'a> Builder<'a> {
-    pub fn new(text: &'a str, shape: Shape) -> Builder<'a> {
+    pub fn new(text: &'a str, shape: Shape, mapping: &'a Mapping) -> Builder<'a> {
         Builder {
             text,
             shape,
+            survey: Survey::new(mapping),
+            consistency: Consistency::default(),
+            is_false_a_result: true,
+            has_false_result: false,
+            has_false_error: false,
             values: Values::default(),
             operations: Vec::new(),
             has_failed: Vec::new(),
@@ -54,6 +79,18 @@ impl<'a> Builder<'a> {
         }
     }
 
+    pub fn with_false_as_error(self) -> Builder<'a> {
+        Builder { is_false_a_result: false, ..self }
+    }
+
+    pub fn has_misread_false(&self) -> bool {
+        self.has_false_result && self.has_false_error
+    }
+
+    pub fn check(&mut self, entry: &Entry, time: Option<Edn>) -> Result<(), Problem> {
+        self.consistency.check(entry, time)
+    }
+
     /// An error if the entry's function belongs to another data type.
     pub fn supports(&self, entry: &Entry) -> Result<(), Text> {
         let (Entry::Invocation { event, .. }
@@ -65,34 +102,97 @@ impl<'a> Builder<'a> {
         event.function.as_ref().map_or(Ok(()), |(function, name)| self.shape.supports(*function, name))
     }
 
-    pub fn add(&mut self, entry: Entry<'a>) -> Result<(), Text> {
+    pub fn add(&mut self, entry: Entry<'a>) -> Result<(), Problem> {
         self.records += usize::from(!matches!(entry, Entry::Nemesis { .. }));
-        match entry {
-            Entry::Nemesis { function, period: Some(period) } => self.timed_faults.push((function, period)),
-            Entry::Nemesis { function, period: None } => self.nemesis.observe(&function, self.step),
-            Entry::Invocation { process, event } => self.invoke(&process, event)?,
-            Entry::Completion { process, event, completion } => self.complete(&process, &event, completion)?,
-            Entry::Operation { process, invocation, response, completion, period } => {
-                if process.is_none() && self.shape.specification == Specification::Mutex {
-                    return Err(Text::new(
-                        "a mutex needs the client of each operation",
-                        "互斥锁的每个操作都要注明客户端",
-                    ));
+        let span = match entry {
+            Entry::Nemesis { function, period } => {
+                match period {
+                    Some(period) => self.timed_faults.push((function, period)),
+                    None => self.nemesis.observe(&function, self.step),
                 }
-                let process =
-                    self.values.intern(Some(&process.unwrap_or_else(|| self.operations.len().to_string().into())));
-                let index = self.push(process, &invocation, 0)?;
-                self.periods.push((period.0, period.1.filter(|_| completion != Completion::Info)));
-                self.respond(index, &invocation, &response, completion)?;
+                return Ok(());
             }
-        }
+            Entry::Invocation { process, event } => {
+                let span = event.span;
+                self.check_argument(&event);
+                self.invoke(&process, event).map_err(of_value(span)).map(|()| span)?
+            }
+            Entry::Completion { process, event } => {
+                let span = event.span;
+                self.complete(&process, event).map(|()| span)?
+            }
+            Entry::Operation { process, invocation, response, period } => {
+                self.add_operation(process.as_deref(), &invocation, response, period).map(|()| invocation.span)?
+            }
+        };
         if self.periods.is_empty() || self.periods.len() == self.operations.len() {
             return Ok(());
         }
-        Err(Text::new(
+        Err(of_value(span)(Text::new(
             "some records have a start time and some do not: give one to all of them, or to none",
             "有的记录有开始时间，有的没有：请全部给出，或全部省略",
-        ))
+        )))
+    }
+
+    fn add_operation(
+        &mut self,
+        process: Option<&str>,
+        call: &Event<'a>,
+        answer: Event<'a>,
+        period: Period,
+    ) -> Result<(), Problem> {
+        if process.is_none() && self.shape.specification == Specification::Mutex {
+            let why = Text::new("a mutex needs the client of each operation", "互斥锁的每个操作都要注明客户端");
+            return Err(of_value(call.span)(why));
+        }
+        self.check_argument(call);
+        let (answer, completion) = self.completion(call, answer)?;
+        let process = self.values.intern(Some(process.unwrap_or(&self.operations.len().to_string())));
+        let index = self.push(process, call, 0).map_err(of_value(call.span))?;
+        self.periods.push((period.0, period.1.filter(|_| completion != Completion::Info)));
+        self.respond(index, call, &answer, completion).map_err(of_value(call.span))
+    }
+
+    /// An update without an argument may have it in a field that is not understood.
+    fn check_argument(&mut self, call: &Event) {
+        let is_update = call.function.as_ref().is_some_and(|(function, _)| function.arity() > 0);
+        if is_update && call.value == Edn::Nil {
+            self.survey.suspect(call.span, Field::Value);
+        }
+    }
+
+    /// The response with its result as its value, and how its operation ended.
+    fn completion(&mut self, call: &Event, answer: Event<'a>) -> Result<(Event<'a>, Completion), Problem> {
+        let Some((function, _)) = call.function else { return Ok((answer, Completion::Info)) };
+        let (answer, mapping) = (answer.responding_to(function), self.survey.mapping);
+        let (completion, result) = outcome::completion(function, (call, &answer), mapping, self.is_false_a_result)
+            .map_err(|why| Problem::at(answer.span, why))?;
+        if let Some(result) = result.filter(|_| !matches!(completion, Completion::Ok | Completion::True)) {
+            self.survey.note(Field::Result, &result.shown(), completion.word());
+        }
+        if answer.signals.is_not_ok && answer.signals.error.is_none() && !answer.signals.has_no_end {
+            self.has_false_result |= completion == Completion::False;
+            self.has_false_error |= completion == Completion::Info;
+            self.survey.note(Field::Type, "false", completion.word());
+        }
+        if completion != Completion::Ok || !matches!(function, Function::Read | Function::Dequeue) {
+            return Ok((answer, completion));
+        }
+        if answer.result.is_none() && answer.value.text().is_none_or(|text| ["", "0"].contains(&&*text)) {
+            self.survey.suspect(answer.span, Field::Result);
+        }
+        match (answer.has_value, mapping.word(Field::Result, ABSENT)) {
+            (true, _) => Ok((answer, completion)),
+            (false, Some(_)) => Ok((answer, Completion::Info)),
+            (false, None) => {
+                let rest = self.survey.candidates(Field::Result).unwrap_or(say!(
+                    ": if that means that it found nothing, write --map result:{ABSENT}=nil; to leave such reads out, \
+                     --map result:{ABSENT}=timeout",
+                    "：如果这表示没有读到值，请写 --map result:{ABSENT}=nil；如果要忽略这类读操作，请写 --map result:{ABSENT}=timeout"
+                ));
+                Err(Problem::at(answer.span, say!("this read has no result{rest}", "这个读操作没有结果{rest:#}")))
+            }
+        }
     }
 
     fn invoke(&mut self, name: &str, event: Event<'a>) -> Result<(), Text> {
@@ -111,27 +211,31 @@ impl<'a> Builder<'a> {
         Ok(())
     }
 
-    fn complete(&mut self, name: &str, event: &Event<'a>, completion: Completion) -> Result<(), Text> {
-        let process = self.values.intern(Some(name));
+    fn complete(&mut self, name: &str, event: Event<'a>) -> Result<(), Problem> {
+        let (process, problem) = (self.values.intern(Some(name)), of_value(event.span));
         let (index, call) = match self.processes.insert(process, None) {
             Some(Some(pending)) => pending,
-            Some(None) => return Err(without_invocation(name)),
-            None => return self.add_orphan(process, event, completion),
+            Some(None) => return Err(problem(without_invocation(name))),
+            None => {
+                let (event, completion) = self.completion(&event.clone(), event)?;
+                return self.add_orphan(process, &event, completion).map_err(problem);
+            }
         };
         if let (Some((asked, called)), Some((function, answered))) = (&call.function, &event.function)
             && asked != function
         {
             let since = line_number(self.text, call.span.start as usize);
-            return Err(say!(
+            return Err(problem(say!(
                 "the response “{answered}” does not match “{called}” on line {since}",
                 "第 {since} 行调用的是“{called}”，响应却是“{answered}”"
-            ));
+            )));
         }
+        let (event, completion) = self.completion(&call, event)?;
         if completion != Completion::Info {
             self.step += 1;
             self.operations[index].returned = self.step;
         }
-        self.respond(index, &call, event, completion)
+        self.respond(index, &call, &event, completion).map_err(problem)
     }
 
     /// Adds an operation that was invoked before an excerpt. It is indeterminate, because it may have taken effect and been
@@ -140,14 +244,17 @@ impl<'a> Builder<'a> {
         self.first_orphan.get_or_insert((event.span, process));
         match (self.push(process, event, 0), completion) {
             (Err(why), Completion::Ok) => return Err(why),
-            (Ok(index), Completion::Fail) => self.operations[index].action = Action::Read(Value::NIL),
+            (Ok(index), Completion::Fail | Completion::False | Completion::NotFound) => {
+                self.operations[index].action = Action::Read(Value::NIL)
+            }
             _ => {}
         }
         Ok(())
     }
 
     fn push(&mut self, process: Value, event: &Event, called: u32) -> Result<usize, Text> {
-        let (function, _) = event.function.as_ref().ok_or_else(|| missing(":f"))?;
+        let (function, _) =
+            event.function.as_ref().ok_or(Text::new("the operation's name is missing", "缺少操作名"))?;
         let (key, action) = self.shape.invocation(*function, event, &mut self.values)?;
         let (invocation, response) = (event.span, event.span);
         self.operations.push(Operation {
@@ -166,18 +273,66 @@ impl<'a> Builder<'a> {
 
     fn respond(&mut self, index: usize, call: &Event, answer: &Event, completion: Completion) -> Result<(), Text> {
         let operation = &mut self.operations[index];
-        self.has_failed[index] = completion == Completion::Fail;
         if completion != Completion::Info {
             operation.response = answer.span;
         }
-        if completion == Completion::Ok {
-            let line = || line_number(self.text, call.span.start as usize);
-            let value = self.shape.respond(operation, (call, answer), &mut self.values, line)?;
-            if operation.action.is_read() && matches!(value, Edn::Sequence(_)) {
-                self.lists.insert(operation.key, ());
+        match completion {
+            Completion::Ok | Completion::True => {
+                let line = || line_number(self.text, call.span.start as usize);
+                let value = self.shape.respond(operation, (call, answer), &mut self.values, line)?;
+                if operation.action.is_read() && matches!(value, Edn::Sequence(_)) {
+                    self.lists.insert(operation.key, ());
+                }
+                if completion == Completion::True {
+                    operation.action = operation.action.confirmed();
+                }
             }
+            Completion::False | Completion::NotFound => {
+                let observation = operation.action.denied(completion == Completion::NotFound);
+                (operation.action, self.has_failed[index]) =
+                    (observation.unwrap_or(operation.action), observation.is_none());
+            }
+            Completion::Fail => self.has_failed[index] = true,
+            Completion::Info => {}
         }
         Ok(())
+    }
+
+    /// Reinterprets the results of reads that no operation has written and that say "not found", or name an error.
+    fn resolve_words(&mut self, initial: Option<&str>) {
+        let stored = |operation: &Operation| match operation.action {
+            Action::Append(value) | Action::Enqueue(value) => Some(value),
+            action => action.written(),
+        };
+        let mut meanings: IdMap<Value, Option<Completion>> =
+            self.operations.iter().filter_map(stored).map(|it| (it, None)).collect();
+        let has_appends = self.operations.iter().any(|operation| matches!(operation.action, Action::Append(_)));
+        for (operation, has_failed) in self.operations.iter_mut().zip(&mut self.has_failed) {
+            let (Action::Read(value) | Action::Dequeue(value)) = &mut operation.action else { continue };
+            let Some(text) = self.values.text(*value).filter(|text| Some(*text) != initial) else { continue };
+            // Appends can spell anything, and a number is more likely a wrong value than an HTTP status.
+            let is_word = || {
+                text.len() <= WORD_BYTES_MAX
+                    && text.parse::<i64>().is_err()
+                    && !(has_appends && text.len() > APPENDED_BYTES_MAX)
+            };
+            match *meanings.entry(*value).or_insert_with(|| is_word().then(|| Completion::of(text)).flatten()) {
+                Some(Completion::NotFound) => {
+                    self.survey.note(Field::Result, text, "nil");
+                    *value = Value::NIL;
+                }
+                Some(meaning @ (Completion::Fail | Completion::Info)) => {
+                    self.survey.note(Field::Result, text, meaning.word());
+                    match operation.action {
+                        Action::Dequeue(_) if meaning == Completion::Info => {
+                            (operation.action, operation.returned) = (Action::Dequeue(Value::NIL), NEVER)
+                        }
+                        _ => *has_failed = true,
+                    }
+                }
+                _ => {}
+            }
+        }
     }
 
     /// The history, without its text.
@@ -198,11 +353,13 @@ impl<'a> Builder<'a> {
                 return Err(Problem::at(span, why));
             }
         }
+        self.survey.check(self.consistency.has_keys || self.operations.iter().any(|it| it.key != Value::NIL))?;
         let is_timed = !self.periods.is_empty();
         let faults = match is_timed {
-            true => steps::number(&mut self.operations, &self.periods, self.timed_faults),
-            false => self.nemesis.faults(),
+            true => steps::number(&mut self.operations, &self.periods, std::mem::take(&mut self.timed_faults)),
+            false => std::mem::take(&mut self.nemesis).faults(),
         };
+        self.resolve_words(given.as_ref().and_then(Option::as_deref));
         let extends_list = |it: &Operation| matches!(it.action, Action::Append(_)) && self.lists.contains_key(&it.key);
         let appends_to_lists = self.operations.iter().any(extends_list);
         let mut has_failed = self.has_failed.into_iter();
@@ -213,6 +370,7 @@ impl<'a> Builder<'a> {
             format: Format { syntax, layout: if is_timed { Layout::Operations } else { Layout::Events } },
             reading: Reading { specification, initial: None, nil: options.nil },
             faults,
+            read_as: self.survey.summary(),
             records: self.records,
             nil_reads: 0,
             skipped_lines: 0,
@@ -239,56 +397,4 @@ impl<'a> Builder<'a> {
 
 fn without_invocation(process: &str) -> Text {
     say!("process {process} has a response without an invocation", "进程 {process} 的响应没有对应的调用")
-}
-
-impl History {
-    /// Counts the reads of nil and applies their meaning. An empty list is nil too.
-    fn resolve_nil(&mut self) {
-        let is_nil_read =
-            |it: &Operation| it.action == Action::Read(Value::NIL) && it.is_completed() && it.version == Value::NIL;
-        self.nil_reads = self.operations.iter().filter(|operation| is_nil_read(operation)).count();
-        if self.reading.nil == Nil::Unknown {
-            self.operations.retain(|operation| !is_nil_read(operation));
-        }
-        let Some(empty) = self.values.find("[]").filter(|_| self.appends_to_lists) else { return };
-        let nil = |value: Value| if value == empty { Value::NIL } else { value };
-        for operation in &mut self.operations {
-            operation.action = match operation.action {
-                Action::Read(value) => Action::Read(nil(value)),
-                Action::Write(value) => Action::Write(nil(value)),
-                Action::CompareAndSet { expected, new } => {
-                    Action::CompareAndSet { expected: nil(expected), new: nil(new) }
-                }
-                other => other,
-            };
-        }
-    }
-
-    /// Unless the initial value is given, it is nil, or `""` in a store that returns that for a missing key.
-    fn set_initial(&mut self, given: Option<Option<String>>) {
-        let starts_empty = || {
-            let empty = self.values.find("").filter(|_| self.reading.specification.is_plain_register())?;
-            let is_found = |value| self.operations.iter().any(|operation| operation.found() == Some(value));
-            let is_written = self.operations.iter().chain(&self.failed).any(|it| it.action.written() == Some(empty));
-            (is_found(empty) && !is_written && !is_found(Value::NIL) && !self.is_excerpt).then(String::new)
-        };
-        let initial = given.unwrap_or_else(starts_empty).filter(|initial| !self.appends_to_lists || initial != "[]");
-        self.initial = self.values.intern(initial.as_deref());
-        self.reading.initial = initial;
-        // Such a store also returns it for a deleted key.
-        if self.text(self.initial) == Some("") && self.nil_reads == 0 {
-            let deletes = self.operations.iter_mut().filter(|operation| operation.action == Action::Delete);
-            deletes.for_each(|operation| operation.action = Action::Write(self.initial));
-        }
-    }
-
-    fn group(&mut self) {
-        let [mut operations, mut failed] = [&mut self.operations, &mut self.failed].map(std::mem::take);
-        for list in [&mut operations, &mut failed] {
-            list.sort_unstable_by_key(|operation| {
-                (self.object_of(operation), operation.called, operation.response.start)
-            });
-        }
-        (self.operations, self.failed) = (operations, failed);
-    }
 }

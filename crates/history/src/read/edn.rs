@@ -66,6 +66,13 @@ impl<'a> Edn<'a> {
         [true, false].into_iter().find(|value| name.eq_ignore_ascii_case(if *value { "true" } else { "false" }))
     }
 
+    /// A boolean, or a number or word that stands for one.
+    pub fn flag(&self) -> Option<bool> {
+        let is =
+            |words: [&str; 2]| self.name().is_some_and(|name| words.iter().any(|it| name.eq_ignore_ascii_case(it)));
+        self.boolean().or(is(["1", "yes"]).then_some(true)).or(is(["0", "no"]).then_some(false))
+    }
+
     /// Looks up a key in a map, ignoring its case.
     pub fn get(&self, name: &str) -> Option<&Edn<'a>> {
         let Edn::Map(pairs) = self else { return None };

@@ -24,6 +24,7 @@ pub fn translate(record: &mut Record) -> Result<(), Text> {
     let (function, key, value) = operation(request, response).ok_or(UNSUPPORTED)?;
     let has_error = ["Error", "ClientError"].iter().any(|name| !is_zero(response.get(name)));
     record.take(Field::Result);
+    record.is_jepsen = true;
     record.set(Field::Type, Edn::Word(if has_error { "info" } else { "ok" }.into()));
     record.set(Field::Function, Edn::Word(function.into()));
     record.set(Field::Key, key);

@@ -30,6 +30,10 @@ impl Nemesis {
     /// Records a function that the nemesis logged after a step. It logs each one twice: invocation and completion.
     pub fn observe(&mut self, function: &str, step: u32) {
         let words: Vec<&str> = function.split(['-', '_']).collect();
+        // It only measures, as `check-clock-offsets` does.
+        if words[0] == "check" {
+            return;
+        }
         let rest = |word| words.iter().filter(|other| **other != word).copied().collect::<Vec<_>>().join("-");
         let is_restart = self.has_killed && function == "start";
         let remedy = REMEDIES.iter().find(|(word, _)| words.contains(word) && (*word != "start" || is_restart));

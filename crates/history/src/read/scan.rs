@@ -2,8 +2,9 @@
 //! array or in a log.
 
 use super::edn::{Edn, Reader};
+use super::names::Part;
 use super::record::{Field, Record};
-use super::{EXAMPLE, Item, Problem, Syntax, about, json, line_number, log};
+use super::{Item, Problem, Syntax, about, json, line_number, log};
 use crate::Span;
 use faultline_text::{Text, say};
 
@@ -122,10 +123,13 @@ impl<'a> Scanner<'a> {
     /// Moves into the array of `{"history": [{…`, if that is what follows.
     fn enter_wrapper(&mut self) -> bool {
         let head = &self.rest.as_bytes()[..self.rest.len().min(WRAPPER_BYTES_MAX)];
-        let array = ["\"history\"", "\"operations\"", "\"ops\"", "\"events\""].iter().find_map(|name| {
-            let end = head.windows(name.len()).position(|window| window == name.as_bytes())? + name.len();
-            Some(self.rest[end..].trim_start().strip_prefix(':')?.trim_start()).filter(|it| self.opens_collection(it))
-        });
+        let array = ["\"history\"", "\"operations\"", "\"ops\"", "\"events\"", "\"records\"", "\"entries\""]
+            .iter()
+            .find_map(|name| {
+                let end = head.windows(name.len()).position(|window| window == name.as_bytes())? + name.len();
+                Some(self.rest[end..].trim_start().strip_prefix(':')?.trim_start())
+                    .filter(|it| self.opens_collection(it))
+            });
         let Some(array) = array else { return false };
         self.enclosing = Some(Enclosing { start: self.span(array).start as usize, close: ']', is_wrapped: true });
         self.rest = &array[1..];
@@ -154,15 +158,15 @@ impl<'a> Scanner<'a> {
 
     /// Parses the next EDN or JSON form as a record.
     fn form(&mut self) -> Result<Item<'a>, Text> {
-        let (record, syntax) = self.record(self.rest)?;
-        self.rest = &self.text[record.span.end as usize..];
+        let (span, entries, syntax) = self.entries(self.rest)?;
+        self.rest = &self.text[span.end as usize..];
         let is_on_lines = syntax == Syntax::Json && self.enclosing.is_none();
         self.syntax.get_or_insert(if is_on_lines { Syntax::JsonLines } else { syntax });
-        Ok(Item::Record(record))
+        Ok(Item::Entries(span, entries, syntax))
     }
 
-    /// The record at the start of a part of the text.
-    fn record(&self, text: &'a str) -> Result<(Record<'a>, Syntax), Text> {
+    /// The map at the start of a part of the text.
+    fn entries(&self, text: &'a str) -> Result<(Span, Vec<(Edn<'a>, Edn<'a>)>, Syntax), Text> {
         let ((form, length), syntax) = if json::starts_object(text) {
             (json::value(text)?, Syntax::Json)
         } else {
@@ -171,19 +175,21 @@ impl<'a> Scanner<'a> {
         };
         // Unwrap `#jepsen.history.Op{…}`.
         match if let Edn::Tagged(_, map) = form { *map } else { form } {
-            Edn::Map(entries) => Ok((Record::of(self.span(&text[..length]), entries), syntax)),
-            other => Err(not_an_operation(&other.shown())),
+            Edn::Map(entries) => Ok((self.span(&text[..length]), entries, syntax)),
+            other => Err(not_an_operation(&other.shown(), self.syntax.unwrap_or(syntax))),
         }
     }
 
     /// Parses a log line as a record, if it is one.
     fn logged_map(&mut self, text: &'a str) -> Option<Item<'a>> {
-        let (record, _) = self.record(Some(text).filter(|text| starts_map(text))?).ok()?;
-        let has = |field| record.get(field).is_some();
+        let (span, entries, syntax) = self.entries(Some(text).filter(|text| starts_map(text))?).ok()?;
+        let has = |field| {
+            entries.iter().any(|(name, _)| name.name().and_then(|it| Field::named(it, Part::Whole)) == Some(field))
+        };
         let is_operation = has(Field::Process) && has(Field::Function) && (has(Field::Type) || has(Field::Start));
         is_operation.then(|| {
             self.syntax.get_or_insert(Syntax::Log);
-            Item::Record(record)
+            Item::Entries(span, entries, syntax)
         })
     }
 
@@ -200,6 +206,7 @@ impl<'a> Scanner<'a> {
             return Err(Text::new("the function is missing, for example :read", "缺少操作名，例如 :read"));
         }
         let mut record = Record::new(self.span(line));
+        record.is_jepsen = true;
         for (field, word) in [(Field::Process, process), (Field::Type, kind), (Field::Function, function)] {
             record.set(field, Edn::Word(word.into()));
         }
@@ -214,8 +221,9 @@ impl<'a> Scanner<'a> {
     }
 }
 
-pub fn not_an_operation(text: &str) -> Text {
-    about(text, say!("is not an operation: expected {EXAMPLE}", "不是有效的操作，格式应为 {EXAMPLE}"))
+pub fn not_an_operation(text: &str, syntax: Syntax) -> Text {
+    let expectation = syntax.expectation();
+    about(text, say!("is not an operation{expectation}", "不是有效的操作{expectation:#}"))
 }
 
 /// Whether a text starts with a map, possibly with a tag.

@@ -1,8 +1,11 @@
 //! The records of a table with a header row: CSV with any usual delimiter, cells copied from a spreadsheet, or Markdown.
 
 use super::edn::{Edn, Reader};
-use super::record::{Field, Record};
-use super::{Item, Problem};
+use super::mapping::Mapping;
+use super::names::Part;
+use super::record::Field;
+use super::survey::field_named;
+use super::{Item, Problem, Syntax};
 use crate::Span;
 use csv::{ReaderBuilder, StringRecord, Trim};
 use faultline_text::{Text, say};
@@ -17,11 +20,11 @@ pub(super) struct Header {
     /// Where the line begins.
     start: usize,
     delimiter: u8,
-    columns: Vec<Option<Field>>,
+    columns: Vec<(String, Option<Field>)>,
 }
 
 impl Header {
-    pub fn find(text: &str) -> Option<Header> {
+    pub fn find(text: &str, mapping: &Mapping) -> Option<Header> {
         let lines =
             text.split_inclusive('\n').scan(0, |end, line| Some((std::mem::replace(end, *end + line.len()), line)));
         let mut lines = lines.take(HEADER_LINE_MAX).filter(|(_, line)| line.len() <= HEADER_BYTES_MAX);
@@ -31,11 +34,13 @@ impl Header {
             }
             b",;\t|".iter().find_map(|delimiter| {
                 let names = reader(line, *delimiter).into_records().next()?.ok()?;
-                let columns: Vec<_> = names.iter().map(|name| Field::named(name).map(|(field, _)| field)).collect();
-                let is_named = [Field::Function, Field::Type].iter().any(|field| columns.contains(&Some(*field)));
+                let column = |name: &str| (name.to_owned(), field_named(name, 0, Part::Whole, mapping).0);
+                let columns: Vec<_> = names.iter().map(column).collect();
+                let fields = || columns.iter().filter_map(|(_, field)| *field);
+                let is_named = fields().any(|field| matches!(field, Field::Function | Field::Type | Field::Start));
                 // A row of Jepsen's text format has the same words as a header, after its process number.
                 let is_data = names.iter().any(|name| name.parse::<u64>().is_ok());
-                let is_header = is_named && !is_data && columns.iter().flatten().count() >= 3;
+                let is_header = is_named && !is_data && fields().count() >= 2 && fields().count() + columns.len() >= 6;
                 is_header.then_some(Header { start, delimiter: *delimiter, columns })
             })
         })
@@ -65,7 +70,7 @@ impl Header {
         }))
     }
 
-    fn item<'a>(&self, row: &StringRecord, span: Span) -> Result<Item<'a>, Text> {
+    fn item<'a>(&'a self, row: &StringRecord, span: Span) -> Result<Item<'a>, Text> {
         if row.iter().filter(|cell| !cell.is_empty()).count() < 2 {
             return Ok(Item::Other(span));
         }
@@ -76,17 +81,16 @@ impl Header {
                 "这一行有 {cells} 个单元格，表头却只有 {columns} 列：含分隔符的值要加引号"
             ));
         }
-        let mut record = Record::new(span);
-        for (field, cell) in self.columns.iter().zip(row) {
-            match *field {
-                Some(field) if cell.is_empty() && field != Field::Expected => {}
-                Some(field) if record.get(field).is_some() => {}
-                Some(field @ (Field::Start | Field::End)) => record.set(field, value(&self.plain_number(cell))),
-                Some(field) => record.set(field, value(cell)),
-                None => {}
-            }
-        }
-        Ok(Item::Record(record))
+        let entry = |((name, field), cell): (&'a (String, Option<Field>), &str)| {
+            let is_time = matches!(field, Some(Field::Start | Field::End | Field::Time));
+            (Edn::Quoted(name.into()), if is_time { value(&self.plain_number(cell)) } else { value(cell) })
+        };
+        let filled = self.columns.iter().zip(row).filter(|(_, cell)| !cell.is_empty());
+        Ok(Item::Entries(span, filled.map(entry).collect(), Syntax::Csv))
+    }
+
+    pub fn has(&self, wanted: Field) -> bool {
+        self.columns.iter().any(|(_, field)| *field == Some(wanted))
     }
 
     /// A number without thousands separators, and with a decimal point. Locales that write a decimal comma separate

@@ -1,3 +1,5 @@
+mod harnesses;
+
 use super::*;
 use crate::testing::{Kind, Workload};
 use crate::{Fault, Limits, Nil};
@@ -228,7 +230,7 @@ fn transactional_workloads_are_named() {
         ("0 :invoke :read nil\n0 :ok :read {0 10, 1 -10}", "bank"),
     ] {
         let (_, sentence) = error(text, None);
-        assert!(sentence.contains(&format!("the {workload} workload; check it with Elle")), "{text}: {sentence}");
+        assert!(sentence.contains(&format!("the {workload} workload; check it with ")), "{text}: {sentence}");
     }
 }
 

@@ -41,9 +41,12 @@ pub(super) fn refuse_balances(history: &History) -> Result<(), Problem> {
 }
 
 fn message(workload: &str, tag: &str) -> Text {
+    let checker = match workload {
+        "bank" => Text::new("Jepsen's jepsen.tests.bank", "Jepsen 的 jepsen.tests.bank"),
+        _ => say!("Elle ({ELLE}) or Jepsen's own checker", "Elle（{ELLE}）或 Jepsen 自带的检查器"),
+    };
     say!(
-        "transactions{tag} are not supported, and this is the {workload} workload; check it with Elle ({ELLE}) or Jepsen's \
-         own checker",
-        "不支持事务{tag}，而这是 {workload} 负载；请用 Elle（{ELLE}）或 Jepsen 自带的检查器"
+        "transactions{tag} are not supported, and this is the {workload} workload; check it with {checker}",
+        "不支持事务{tag}，而这是 {workload} 负载；请使用 {checker:#}"
     )
 }
