@@ -27,8 +27,7 @@ impl Presentation {
         let event = (0..moment.event).rfind(|event| moment.trace.event(*event).node == moment.step().node)?;
         let handler = Moment { event, ..*moment };
         handler.effects().iter().find(|effect| effect.kind == StepKind::Write(record))?;
-        let change = self.declared(&handler, nodes)?;
-        Some(say!("After fsync: {change}", "刷盘后：{change:#}"))
+        self.declared(&handler, nodes)
     }
 
     /// The sentence for the latest handler of the event's node.
