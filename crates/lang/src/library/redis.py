@@ -20,6 +20,8 @@ class Redis(Node):
 
     def set(self, key, value, nx=False, px=None):
         self._check_writable()
+        if px is not None and px <= ms(0):
+            raise Failed("ERR invalid expire time in 'set' command")
         if nx and key in self.data:
             return False
         self.data[key] = value
@@ -31,6 +33,12 @@ class Redis(Node):
     def incr(self, key, by=1, px=None):
         self._check_writable()
         value = self.data.get(key, 0)
+        try:
+            # Redis stores strings, and counts those that are an integer's usual form.
+            if isinstance(value, str) and str(int(value)) == value:
+                value = int(value)
+        except ValueError:
+            pass
         if not isinstance(value, int):
             raise Failed("ERR value is not an integer")
         if px is not None and key not in self.data:
@@ -57,10 +65,10 @@ class Redis(Node):
         return self.expires[key] - now() if key in self.expires else None
 
     def delete_if(self, key, value):
-        return self.get(key) == value and self.delete(key)
+        return str(self.get(key)) == str(value) and self.delete(key)
 
     def expire_if(self, key, value, px):
-        return self.get(key) == value and self.pexpire(key, px)
+        return str(self.get(key)) == str(value) and self.pexpire(key, px)
 
     @action
     def failover(self):

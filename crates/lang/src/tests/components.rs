@@ -104,6 +104,22 @@ self.out += [redis.delete_if('k', 'a'), redis.delete('k'), redis.incr('n'), redi
 }
 
 #[test]
+fn redis_treats_an_integer_and_its_string_alike() {
+    let body = "self.out = [redis.incr('five'), redis.incr('n'), redis.delete_if('n', '1')]";
+    let network = Network::of(&with_main(body, "redis = Redis(data={'five': '5'})")).finished();
+    assert_eq!(network.field("a.out"), "[6, 1, True]");
+}
+
+#[test]
+fn redis_rejects_a_zero_ttl_and_a_counter_that_is_no_integer() {
+    for command in ["set('k', 1, px=ms(0))", "incr('word')", "incr('padded')"] {
+        let body = format!("try:\n    self.out = redis.{command}\nexcept Failed:\n    self.out = 'rejected'");
+        let network = Network::of(&with_main(&body, "redis = Redis(data={'word': 'x', 'padded': '05'})")).finished();
+        assert_eq!(network.field("a.out"), "'rejected'", "{command}");
+    }
+}
+
+#[test]
 fn redis_keys_expire_without_being_read() {
     let body = "
 redis.set('long', 1, px=seconds(9))
