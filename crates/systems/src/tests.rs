@@ -5,7 +5,7 @@ use faultline_protocol::{Expected, Family, Protocol, Value};
 use faultline_scenario::program::copy;
 use faultline_testkit::{Catalogue, Run, Scenario, runs};
 
-const TOPIC_LINES_MAX: usize = 200;
+const TOPIC_LINES_MAX: usize = 220;
 const INCIDENT_LINES_MAX: usize = 100;
 
 pub fn check_description(program: &'static [&dyn Protocol], description: &Description) {

@@ -44,15 +44,22 @@ class Broker(Node):
     hw = durable(0)  # High watermark: the offsets below it are committed
     state = durable({"version": 0, "epoch": 0, "leader": 1, "isr": IDS})
     proposed = durable(set())  # A larger ISR, not yet confirmed: the HW waits for it
+    wiped = durable(None)  # Once the disk has failed, the messages that were on it
     leo = {}  # Each follower's log end offset
     latest = {}  # Each sender's newest request, which ends its older ones
 
     def main(self):
         self.follow(self.state["epoch"], self.state["leader"], wait=False)
         self.shrink_isr(wait=False)
-        while True:
-            sleep(seconds(2))
+        sleep(seconds(2))
+        while self.wiped is None:
             controller.heartbeat(self.state["version"], wait=False)
+            sleep(seconds(2))
+
+    @action
+    def lose_disk(self):  # A broker without a disk stops serving and fetching
+        if self.wiped is None:
+            self.wiped, self.log, self.hw = self.messages(), [], 0
 
     def produce(self, message):
         epoch = self.require_leader(self.state["epoch"])
@@ -70,7 +77,8 @@ class Broker(Node):
             return None, 0  # The follower's log has diverged
         follower = sender().number
         self.leo[follower] = max(offset, self.leo.get(follower, 0))
-        if follower not in self.state["isr"] and offset == len(self.log):
+        epoch_start = sum(written < epoch for written, _ in self.log)
+        if follower not in self.state["isr"] and offset >= max(self.hw, epoch_start):
             self.proposed |= self.state["isr"] | {follower}
             controller.alter_partition(self.state, self.proposed, wait=False)
         self.advance_hw()
@@ -101,11 +109,11 @@ class Broker(Node):
                 controller.alter_partition(self.state, in_sync, wait=False)
 
     def follow(self, epoch, leader):
-        while self.state["epoch"] == epoch and leader not in (None, self.number):
+        while self.serves(epoch) and leader not in (None, self.number):
             source, last = NODE[leader], self.log[-1][0] if self.log else None
             try:
                 records, hw = source.fetch(epoch, len(self.log), last, timeout=LIMIT)
-                if self.state["epoch"] != epoch:
+                if not self.serves(epoch):
                     return
                 if records is None:
                     self.log.pop()
@@ -132,8 +140,12 @@ class Broker(Node):
             raise Failed("NotLeaderOrFollower")
         return epoch
 
+    def serves(self, epoch):
+        return self.state["epoch"] == epoch and self.wiped is None
+
     def leads(self, epoch=0):
-        return self.state["leader"] == self.number and self.state["epoch"] >= epoch
+        elected = self.state["leader"] == self.number and self.state["epoch"] >= epoch
+        return elected and self.wiped is None
 
     def messages(self):
         return [message for _, message in self.log]
@@ -178,8 +190,10 @@ producer, consumers = Producer(), many(Consumer, int(CONSUMER))
 brokers, controller = many(Broker, REPLICAS), Controller()
 NODE = {i: brokers[i - 1] for i in IDS}
 
-def lost(messages):  # Missing from the elected leader's log
+def lost(messages):  # Missing from the elected leader's log, or from every log
     logs = [b.messages() for b in brokers if b.leads(controller.state["epoch"])]
+    if not controller.state["leader"]:
+        logs = [[message for broker in brokers for message in broker.messages()]]
     return [m for m in messages for log in logs if m not in log]
 
 @always
@@ -191,7 +205,8 @@ def no_loss():  # With acks=0, a message that has not arrived may still be in fl
 @always
 def two_replicas():
     """acks=all writes have at least 2 replicas"""
-    counts = [sum(m in b.messages() for b in brokers) for m in producer.sent]
+    written = [broker.wiped or broker.messages() for broker in brokers]
+    counts = [sum(message in log for log in written) for message in producer.sent]
     return ACKS != "all" or all(count >= 2 for count in counts)
 
 @always
