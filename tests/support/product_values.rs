@@ -26,6 +26,13 @@ const SETTINGS: &[(&str, &str)] = &[
     ("cache-beside-database?ttl=7d", "a week-long TTL"),
     ("cache-under-load?ttl=1d&jitter=10&lock-ttl=2min&timeout=60s&retries=3", "a day-long TTL; three retries"),
     ("redis-lock?lease=1d", "a daily job's lock"),
+    ("redis-lock?lease=7d&work=2d&request-timeout=5min", "a weekly job's lock"),
+    ("saga?saga-timeout=7d", "an order that waits for a payment"),
+    ("2pc?lock-wait=1d&vote-timeout=2h", "a batch job's transaction"),
+    ("raft?election=5min&heartbeat=2min", "a cluster that is paused in a debugger"),
+    ("leader-follower?timeout=10min&read-wait=2h", "a reporting client"),
+    ("kafka-replication?max-lag=1h", "Kafka: replica.lag.time.max.ms, raised for a slow link"),
+    ("redis-sentinel?down-after=1d", "Sentinel: automatic failover is meant to be rare"),
 ];
 
 #[test]

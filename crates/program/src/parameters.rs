@@ -1,12 +1,12 @@
 //! A program's parameters as a protocol's.
 
 use crate::names;
-use faultline_lang::{Argument, ParameterKind as Declared, excerpt, limits};
+use faultline_lang::{Argument, ParameterKind as Declared, excerpt};
 use faultline_protocol::card::literal;
 use faultline_protocol::parameter::Choice;
 use faultline_protocol::setting::{Setting, off, on, time};
 use faultline_protocol::{Parameter, ParameterKind, Value, Values};
-use faultline_sim::time::Span;
+use faultline_sim::time::{Span, TIME_MAX_MICROS};
 use faultline_text::say;
 
 const HELP_MAX: usize = 200;
@@ -27,8 +27,8 @@ pub fn parameter(declared: &faultline_lang::Parameter) -> Parameter {
             ParameterKind::Number { minimum: *range.start(), maximum: *range.end(), default: *default }
         }
         Declared::Duration(micros) => ParameterKind::Time {
-            minimum: Span::micros((*micros).min(1_000)),
-            maximum: Span::micros((micros * 10).clamp(Span::seconds(600).as_micros(), limits::DURATION_MICROS as u64)),
+            minimum: Span::micros((*micros).min(1)),
+            maximum: Span::micros((*micros).max(TIME_MAX_MICROS)),
             default: Span::micros(*micros),
         },
         Declared::Choice(words) => ParameterKind::Choice(words.iter().map(choice).collect::<Vec<_>>().leak()),

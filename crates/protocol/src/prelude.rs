@@ -7,7 +7,7 @@ pub use super::entry::{Change, Claims, Entry, Expectation, Expectations, Expecte
 pub use super::parameter::{Choice, Choices, Parameter};
 pub use super::protocol::{Argument, ArgumentKind, ArrowLabel, Family, Intervention, Moment, Protocol, Term, term};
 pub use super::setting::Settings as _;
-pub use super::setting::{Setting, choice, either, mistakes, number, off, on, time, unless, word, wrong};
+pub use super::setting::{DURATION_MAX, Setting, choice, either, mistakes, number, off, on, time, unless, word, wrong};
 pub use crate::{settings, terms};
 #[doc(hidden)]
 pub use faultline_check::deprecated::property::*;

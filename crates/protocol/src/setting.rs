@@ -16,6 +16,9 @@ pub struct Setting<T> {
     read: fn(Value, &ParameterKind) -> Option<T>,
 }
 
+/// The upper bound of a timeout, a lease or an interval.
+pub const DURATION_MAX: Span = Span::days(10);
+
 /// The source shown for a default that cites none.
 const DEFAULT_SOURCE: (&str, &str) = ("Faultline's default", "Faultline 默认值");
 

@@ -120,7 +120,7 @@ settings! {
         slow_factor: u32 = number("slow-factor", 2..=100, 5)
             .named("Slowdown factor", "耗时倍数")
             .help("Multiplies the slow provider's service time.", "慢节点的处理耗时是其他节点的几倍。"),
-        timeout: Span = time("timeout", Span::millis(1)..=HOUR, Span::seconds(1))
+        timeout: Span = time("timeout", Span::millis(1)..=DURATION_MAX, Span::seconds(1))
             .named("Timeout", "超时")
             .help("How long a balancer waits for a provider's reply.", "负载均衡器等待提供者响应的最长时间。")
             .source("Dubbo: timeout, 1,000 ms", "Dubbo：timeout，1,000 ms"),
@@ -131,7 +131,7 @@ settings! {
                 "单个请求的最大尝试次数，每次尝试都换一个提供者。",
             )
             .source("Dubbo: retries, 2 in addition to the first attempt", "Dubbo：retries 默认 2，即首次之后再试 2 次"),
-        check_every: Span = time("check-every", Span::millis(1)..=HOUR, Span::seconds(2))
+        check_every: Span = time("check-every", Span::millis(1)..=DURATION_MAX, Span::seconds(2))
             .named("Health check interval", "检查间隔")
             .help(
                 "How often a balancer checks the health of every provider.",
@@ -156,7 +156,7 @@ settings! {
                 "nginx: max_fails, 1; Envoy: consecutive_5xx, 5",
                 "nginx：max_fails 默认 1；Envoy：consecutive_5xx 默认 5",
             ),
-        fail_timeout: Span = time("fail-timeout", Span::millis(1)..=HOUR, Span::seconds(10))
+        fail_timeout: Span = time("fail-timeout", Span::millis(1)..=DURATION_MAX, Span::seconds(10))
             .named("Fail timeout", "摘除时长")
             .help(
                 "How long a failed provider stays marked down. An outlier's ejection time grows with each ejection.",
@@ -175,7 +175,7 @@ settings! {
             )
             .source("Envoy: max_ejection_percent, 10", "Envoy：max_ejection_percent 默认 10"),
         /// Zero if providers do not warm up.
-        warm_up: Span = time("warm-up", Span::ZERO..=HOUR, Span::ZERO)
+        warm_up: Span = time("warm-up", Span::ZERO..=DURATION_MAX, Span::ZERO)
             .named("Warm-up", "预热")
             .help(
                 "How long a provider's weight takes to ramp from 1 to its full value after startup; 0 disables warm-up.",

@@ -22,7 +22,7 @@ settings! {
         is_cached: bool = on("cached")
             .named("Warm cache", "缓存已预热")
             .help("Whether the cache starts with the price 100.", "开始时缓存里是否已有价格 100。"),
-        ttl: Span = time("ttl", Span::seconds(1)..=Span::days(10), Span::seconds(60))
+        ttl: Span = time("ttl", Span::seconds(1)..=DURATION_MAX, Span::seconds(60))
             .named("TTL", "过期时间")
             .help("Rounded up to whole seconds.", "缓存的过期时间，向上取整到秒。"),
         readers: u8 = number("readers", 0..=3, 1)
@@ -49,11 +49,11 @@ settings! {
                 "As soon as the write is acknowledged, the user reads the price again via the first reader.",
                 "写入成功后，用户立即通过第一个读服务读一次。",
             ),
-        second_delete: Span = time("second-delete", Span::millis(1)..=HOUR, Span::millis(500))
+        second_delete: Span = time("second-delete", Span::millis(1)..=DURATION_MAX, Span::millis(500))
             .named("Second delete delay", "第二次删除的延迟")
             .help("How long delayed double delete waits after the commit before it deletes the key again.", "延迟双删：提交之后等多久再删一次。")
             .source("common advice ranges from 500 ms to 5 s", "常见的建议值从 500 毫秒到 5 秒不等"),
-        timeout: Span = time("timeout", Span::ZERO..=Span::seconds(60), Span::millis(200))
+        timeout: Span = time("timeout", Span::ZERO..=DURATION_MAX, Span::millis(200))
             .named("Cache timeout", "缓存操作超时")
             .help(
                 "A cache write that times out is retried with double the timeout. 0 means no timeout.",
@@ -69,7 +69,7 @@ settings! {
                 "remote markers and invalidation from the replica's log: Nishtala 2013, §5",
                 "remote marker、根据从库 binlog 删除缓存：Nishtala 2013, §5",
             ),
-        lag: Span = time("lag", Span::millis(1)..=HOUR, Span::millis(100))
+        lag: Span = time("lag", Span::millis(1)..=DURATION_MAX, Span::millis(100))
             .named("Replication lag", "主从延迟")
             .help("How long a commit takes to reach the replica.", "一次提交同步到从库所需的时间。"),
         sharing: Sharing = choice("shared-loads")

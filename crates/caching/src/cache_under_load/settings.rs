@@ -56,7 +56,7 @@ settings! {
                 "A broken link requests the same missing ID repeatedly; an attacker generates random IDs.",
                 "失效链接会反复请求同一个 ID，攻击者则会随机生成 ID。",
             ),
-        ttl: Span = time("ttl", Span::millis(10)..=Span::days(10), Span::seconds(60))
+        ttl: Span = time("ttl", Span::millis(10)..=DURATION_MAX, Span::seconds(60))
             .named("TTL", "过期时间")
             .help("T: how long a loaded row stays in the cache.", "即 T，回填数据在缓存中的保留时长。"),
         warm: Span = time("warm", Span::ZERO..=HOUR, Span::millis(50))
@@ -71,7 +71,7 @@ settings! {
                 "The maximum random jitter added to or subtracted from each TTL.",
                 "各键 TTL 的最大随机偏移（可正可负）。",
             ),
-        lock_ttl: Span = time("lock-ttl", Span::ZERO..=HOUR, Span::seconds(10))
+        lock_ttl: Span = time("lock-ttl", Span::ZERO..=DURATION_MAX, Span::seconds(10))
             .named("Lock TTL", "锁的过期时间")
             .help("0 means no expiry.", "设为 0 则永不过期。")
             .source("Nishtala 2013: one lease per key every 10 s", "Nishtala 2013：每个键 10 秒只发一个租约"),
@@ -79,7 +79,7 @@ settings! {
             .named("Early refresh β (%)", "提前刷新的 β（%）")
             .help("A higher β means earlier refreshes and fewer concurrent cache fills.", "β 越大，刷新越早，并发回源越少。")
             .cited("Vattani 2015"),
-        empty_ttl: Span = time("empty-ttl", Span::ZERO..=Span::days(1), Span::ZERO)
+        empty_ttl: Span = time("empty-ttl", Span::ZERO..=DURATION_MAX, Span::ZERO)
             .named("Negative cache TTL", "空值的过期时间")
             .help("How long a null result is cached. 0 disables negative caching.", "设为 0 则不缓存空值。"),
         filter_for: u32 = number("filter", 0..=100_000, 0)
@@ -107,7 +107,7 @@ settings! {
                 "Excess queries are queued. At 20 ms per query, 40 connections serve 2,000 queries per second.",
                 "超出连接数的查询需要排队。40 个连接、每次查询 20 毫秒时，处理能力为 2000 QPS。",
             ),
-        timeout: Span = time("timeout", Span::millis(10)..=Span::seconds(120), Span::seconds(1))
+        timeout: Span = time("timeout", Span::millis(10)..=DURATION_MAX, Span::seconds(1))
             .named("Timeout", "超时时间")
             .help(
                 "Applies to both client reads and the instances' database queries.",

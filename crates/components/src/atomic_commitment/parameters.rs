@@ -40,13 +40,12 @@ pub const ROWS: Setting<u16> = number("rows", 1..=ROWS_MAX as u32, 2)
     );
 
 /// The client's timeout. Each protocol gives the source of its default.
-pub const ANSWER_TIMEOUT: Setting<Span> =
-    time("answer-timeout", Span::millis(1)..=Span::seconds(3_600), Span::seconds(60))
-        .named("Client timeout", "客户端超时")
-        .help(
-            "How long the client waits for a response before it queries the order's result.",
-            "客户端等待响应的时间，超时后主动查询订单结果。",
-        );
+pub const ANSWER_TIMEOUT: Setting<Span> = time("answer-timeout", Span::millis(1)..=DURATION_MAX, Span::seconds(60))
+    .named("Client timeout", "客户端超时")
+    .help(
+        "How long the client waits for a response before it queries the order's result.",
+        "客户端等待响应的时间，超时后主动查询订单结果。",
+    );
 
 /// The database that rejects every order.
 pub const REFUSE: Setting<Refuser> = choice("refuse")

@@ -15,15 +15,14 @@ pub const FSYNC: Setting<Span> = time("fsync", Span::micros(1)..=Span::seconds(1
     .source("typical flush time of a data-centre SSD: 0.5 to 2 ms", "数据中心 SSD 单次刷盘的耗时：0.5 到 2 ms");
 
 /// A client's think time.
-pub const INTERVAL: Setting<Span> = time("interval", Span::micros(1)..=Span::seconds(60), Span::millis(100))
-    .named("Request interval", "请求间隔")
-    .help(
+pub const INTERVAL: Setting<Span> =
+    time("interval", Span::micros(1)..=DURATION_MAX, Span::millis(100)).named("Request interval", "请求间隔").help(
         "How long a client waits after a response before it sends its next request.",
         "客户端收到响应后，隔多久发送下一个请求。",
     );
 
 /// A client's request timeout.
-pub const PATIENCE: Setting<Span> = time("client-timeout", Span::millis(1)..=Span::seconds(60), Span::millis(500))
+pub const PATIENCE: Setting<Span> = time("client-timeout", Span::millis(1)..=DURATION_MAX, Span::millis(500))
     .named("Client timeout", "客户端超时")
     .help(
         "How long a client waits for a response before it retries on another server.",

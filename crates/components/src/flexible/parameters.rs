@@ -23,13 +23,13 @@ pub const REFUSE: Setting<Refuser> = shared::REFUSE.help(
 );
 
 /// How long a caller waits.
-pub const CALL_TIMEOUT: Setting<Span> = time("call-timeout", Span::millis(1)..=Span::seconds(3_600), Span::seconds(3))
+pub const CALL_TIMEOUT: Setting<Span> = time("call-timeout", Span::millis(1)..=DURATION_MAX, Span::seconds(3))
     .named("Call timeout", "调用超时")
     .help("How long a caller waits for a response.", "调用方等待响应的时间。")
     .source("dtm: RequestTimeout, 3 s", "dtm：RequestTimeout，3 s");
 
 /// The retry interval.
-pub const RETRY: Setting<Span> = time("retry", Span::millis(1)..=Span::seconds(3_600), Span::seconds(1))
+pub const RETRY: Setting<Span> = time("retry", Span::millis(1)..=DURATION_MAX, Span::seconds(1))
     .named("Retry interval", "重试间隔")
     .help(
         "The delay between retries of an unacknowledged call. There is no retry limit.",

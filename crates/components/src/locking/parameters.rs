@@ -19,13 +19,13 @@ pub const TURNS: Setting<u32> = number("turns", 1..=1_000, 1)
     .source("arbitrary default", "自行设定的默认值");
 
 /// The length of the critical section.
-pub const WORK: Setting<Span> = time("work", Span::ZERO..=Span::seconds(3_600), Span::seconds(1))
+pub const WORK: Setting<Span> = time("work", Span::ZERO..=DURATION_MAX, Span::seconds(1))
     .named("Work time", "业务耗时")
     .help("Time from acquiring the lock to writing.", "从加锁成功到写入的耗时。")
     .source("well below the lease", "远短于租期");
 
 /// The maximum think time.
-pub const THINK: Setting<Span> = time("think", Span::ZERO..=Span::seconds(3_600), Span::millis(10))
+pub const THINK: Setting<Span> = time("think", Span::ZERO..=DURATION_MAX, Span::millis(10))
     .named("Think time", "请求间隔")
     .help("Maximum random delay before each round.", "每轮加锁前随机等待的上限。")
     .source("short, to cause contention", "取小值以制造竞争");
@@ -88,7 +88,7 @@ pub const APPEND_ONLY: Setting<Persistence> = choice("append-only")
     .source("redis.conf: appendonly no; appendfsync everysec", "redis.conf：appendonly no；appendfsync everysec");
 
 /// The maximum retry delay.
-pub const RETRY: Setting<Span> = time("retry", Span::millis(1)..=Span::seconds(3_600), Span::millis(200))
+pub const RETRY: Setting<Span> = time("retry", Span::millis(1)..=DURATION_MAX, Span::millis(200))
     .named("Polling interval", "轮询间隔")
     .help("Maximum random delay before a retry.", "加锁失败后随机等待的上限。")
     .source("antirez/redlock-rb: DefaultRetryDelay, 200 ms", "antirez/redlock-rb：DefaultRetryDelay，200 ms");

@@ -7,8 +7,8 @@ use faultline_protocol::prelude::*;
 
 pub use shared::{AT_ONCE, FSYNC, LATENCY, LATENCY_MODEL, LatencyModel, ORDERS, ROWS};
 
-/// The upper bound of duration parameters.
-pub const TIME_MAX: Span = Span::seconds(100_000);
+#[deprecated = "use `faultline_protocol::setting::DURATION_MAX`"]
+pub const TIME_MAX: Span = DURATION_MAX;
 
 /// The service that refuses orders.
 pub const REFUSE: Setting<Refuser> = choice("refuse")
@@ -32,7 +32,7 @@ pub const ON_REFUSAL: Setting<Refusal> = choice("on-refusal")
     );
 
 /// The client's response timeout.
-pub const ANSWER_TIMEOUT: Setting<Span> = time("answer-timeout", Span::millis(1)..=TIME_MAX, Span::seconds(5))
+pub const ANSWER_TIMEOUT: Setting<Span> = time("answer-timeout", Span::millis(1)..=DURATION_MAX, Span::seconds(5))
     .named("Response timeout", "响应超时")
     .help(
         "How long the client waits for a response before retrying with the same order ID.",
@@ -41,7 +41,7 @@ pub const ANSWER_TIMEOUT: Setting<Span> = time("answer-timeout", Span::millis(1)
     .source("a typical RPC timeout: 5 s", "服务间调用的常见超时：5 s");
 
 /// A generic broker's redelivery timeout.
-pub const REDELIVER: Setting<Span> = time("redeliver", Span::millis(10)..=TIME_MAX, Span::seconds(30))
+pub const REDELIVER: Setting<Span> = time("redeliver", Span::millis(10)..=DURATION_MAX, Span::seconds(30))
     .named("Redelivery timeout", "重投间隔")
     .help(
         "How long the broker waits for an acknowledgement before redelivering.",

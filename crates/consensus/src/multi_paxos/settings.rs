@@ -39,17 +39,17 @@ settings! {
             .help("The number of reads by a separate client.", "另一个客户端读取计数器的次数。"),
         interval: Span = shared::INTERVAL,
         patience: Span = shared::PATIENCE,
-        beat: Span = time("heartbeat", Span::millis(1)..=Span::seconds(60), Span::millis(100))
+        beat: Span = time("heartbeat", Span::millis(1)..=DURATION_MAX, Span::millis(100))
             .named("Heartbeat interval", "心跳间隔")
             .help("How often the leader sends a heartbeat.", "Leader 发送心跳的间隔。"),
-        election: Span = time("election", Span::millis(1)..=Span::seconds(60), Span::millis(200))
+        election: Span = time("election", Span::millis(1)..=DURATION_MAX, Span::millis(200))
             .named("Election timeout", "选举超时")
             .help(
                 "The minimum time without hearing from a leader before a server starts an election.",
                 "未收到 Leader 消息时，服务器发起选举前的最短等待时间。",
             )
             .source("two heartbeat intervals", "两个心跳间隔"),
-        spread: Span = time("spread", Span::ZERO..=Span::seconds(60), Span::millis(100))
+        spread: Span = time("spread", Span::ZERO..=DURATION_MAX, Span::millis(100))
             .named("Election jitter", "选举超时抖动")
             .help(
                 "The maximum random delay added to each election timeout, so that servers rarely start elections at the same time.",
@@ -67,7 +67,7 @@ settings! {
             .named("Read mode", "读取方式")
             .help("How the leader avoids stale reads.", "Leader 如何避免读到旧值。")
             .cited("Chandra, Griesemer, Redstone 2007: Paxos Made Live, §5.2"),
-        lease: Span = time("lease", Span::ZERO..=Span::seconds(60), Span::seconds(1))
+        lease: Span = time("lease", Span::ZERO..=DURATION_MAX, Span::seconds(1))
             .named("Lease duration", "租约")
             .help(
                 "For lease reads: how long followers refuse to elect another leader after a heartbeat. The leader treats its lease as valid for only 90% of this time.",

@@ -26,14 +26,14 @@ settings! {
             .named("Retry strategy", "重试策略")
             .help("Which proposers start a new round after a rejection, and when.", "提案被拒绝后，由哪些提议者重试，以及何时重试。")
             .cited("Lamport, Paxos Made Simple, 2001, §2.4"),
-        timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(3_600), Span::millis(100))
+        timeout: Span = time("timeout", Span::millis(1)..=DURATION_MAX, Span::millis(100))
             .named("Timeout", "超时时间")
             .help(
                 "How long a proposer waits for a quorum before it starts a new round. It retransmits once before that.",
                 "提议者等待 Quorum 响应的时间。等待期间会重发一次请求，超时后开始新一轮。",
             )
             .source("about five round trips", "约五次往返"),
-        back_off: Span = time("back-off", Span::millis(1)..=Span::seconds(60), Span::millis(100))
+        back_off: Span = time("back-off", Span::millis(1)..=DURATION_MAX, Span::millis(100))
             .named("Backoff", "退避时间")
             .help(
                 "The maximum random delay before a new round. It doubles each round, up to 16 times this value.",

@@ -36,21 +36,21 @@ settings! {
             .help("How many times a second client reads the counter.", "另一个客户端读取计数器的次数。"),
         interval: Span = shared::INTERVAL,
         patience: Span = shared::PATIENCE,
-        election: Span = time("election", Span::millis(1)..=Span::seconds(60), Span::millis(150))
+        election: Span = time("election", Span::millis(1)..=DURATION_MAX, Span::millis(150))
             .named("Election timeout", "选举超时")
             .help(
                 "The minimum time that a follower waits to hear from a leader before it starts an election.",
                 "Follower 收不到 Leader 的消息时，发起选举前的最短等待时间。",
             )
             .cited("Ongaro, Ousterhout 2014, §9.3: 150 to 300 ms; etcd: --election-timeout"),
-        spread: Span = time("spread", Span::ZERO..=Span::seconds(60), Span::millis(150))
+        spread: Span = time("spread", Span::ZERO..=DURATION_MAX, Span::millis(150))
             .named("Election timeout jitter", "选举超时随机范围")
             .help(
                 "The maximum random time added to each election timeout, which makes split votes rare.",
                 "选举超时随机增量的上限，用于降低选票被瓜分的概率。",
             )
             .cited("Ongaro, Ousterhout 2014: Raft, extended version, §5.2"),
-        beat: Span = time("heartbeat", Span::millis(1)..=Span::seconds(60), Span::millis(50))
+        beat: Span = time("heartbeat", Span::millis(1)..=DURATION_MAX, Span::millis(50))
             .named("Heartbeat interval", "心跳间隔")
             .help("The time between the leader's heartbeats.", "Leader 发送心跳的间隔。")
             .source("a third of the election timeout; etcd: --heartbeat-interval", "选举超时的三分之一；etcd：--heartbeat-interval"),
@@ -108,7 +108,7 @@ settings! {
                 "客户端发起读请求时首先访问的服务器。设置后 Follower 也可处理读请求，但要先向 Leader 获取 ReadIndex。0 表示只由 Leader 处理。",
             )
             .cited("Ongaro 2014, §6.4"),
-        lease: Span = time("lease", Span::ZERO..=Span::seconds(60), Span::millis(135))
+        lease: Span = time("lease", Span::ZERO..=DURATION_MAX, Span::millis(135))
             .named("Leader lease", "Leader 租约")
             .help(
                 "How long the leader may serve reads locally, measured from when it sent the last heartbeat acknowledged by a majority. The lease must expire before another leader can be elected.",

@@ -13,7 +13,7 @@ settings! {
     pub struct Settings {
         clients: u8 = shared::CLIENTS,
         turns: u32 = shared::TURNS,
-        lease: Span = time("lease", Span::millis(1)..=Span::days(1), Span::seconds(30))
+        lease: Span = time("lease", Span::millis(1)..=DURATION_MAX, Span::seconds(30))
             .named("Lease", "租期")
             .help(
                 "The key's TTL (exptime), rounded up to whole seconds.",
@@ -79,7 +79,7 @@ settings! {
                 "twemproxy with auto_eject_hosts: server_failure_limit, 2",
                 "twemproxy 开启 auto_eject_hosts 时：server_failure_limit，2",
             ),
-        ejected_for: Span = time("ejected", Span::millis(1)..=Span::seconds(3_600), Span::seconds(30))
+        ejected_for: Span = time("ejected", Span::millis(1)..=DURATION_MAX, Span::seconds(30))
             .named("Ejection duration", "摘除时长")
             .help(
                 "How long a client waits before retrying an ejected server.",
@@ -90,7 +90,7 @@ settings! {
                 "twemproxy 开启 auto_eject_hosts 时：server_retry_timeout，30,000 ms",
             ),
         retry: Span = shared::RETRY,
-        request_timeout: Span = time("request-timeout", Span::millis(1)..=Span::seconds(60), Span::millis(2_500))
+        request_timeout: Span = time("request-timeout", Span::millis(1)..=DURATION_MAX, Span::millis(2_500))
             .named("Request timeout", "请求超时")
             .help("How long a client waits for a response.", "客户端等待响应的最长时间。")
             .source(

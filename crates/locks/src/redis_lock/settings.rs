@@ -23,7 +23,7 @@ settings! {
                 "原生：SET NX PX 加轮询。Redisson：可重入锁，订阅释放通知。",
             )
             .source("Redis documentation: Distributed locks", "Redis 文档：Distributed locks"),
-        lease: Span = time("lease", Span::millis(1)..=Span::days(1), Span::seconds(30))
+        lease: Span = time("lease", Span::millis(1)..=DURATION_MAX, Span::seconds(30))
             .named("Lease (TTL)", "租期（TTL）")
             .help(
                 "Time until the lock expires unless renewed.",
@@ -124,7 +124,7 @@ settings! {
             "Plain Redis lock only. The maximum random delay before a retry.",
             "仅适用于原生实现。重试前的最大随机等待时间。",
         ),
-        request_timeout: Span = time("request-timeout", Span::millis(1)..=Span::seconds(60), Span::seconds(3))
+        request_timeout: Span = time("request-timeout", Span::millis(1)..=DURATION_MAX, Span::seconds(3))
             .named("Request timeout", "请求超时")
             .help("How long a client waits for a response.", "等待响应的最长时间。")
             .source("Redisson: timeout, 3,000 ms", "Redisson：timeout，3,000 ms"),

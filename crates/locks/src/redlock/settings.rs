@@ -19,7 +19,7 @@ settings! {
                 "相互独立、互不复制的主节点数。在过半节点上加锁成功才算持锁。",
             )
             .source("Redis documentation, Distributed locks: N = 5", "Redis 文档 Distributed locks：N = 5"),
-        lease: Span = time("lease", Span::millis(1)..=Span::days(1), Span::seconds(30))
+        lease: Span = time("lease", Span::millis(1)..=DURATION_MAX, Span::seconds(30))
             .named("Lease (TTL)", "租期（TTL）")
             .help(
                 "The lock expires on each instance after this time.",
@@ -136,7 +136,7 @@ settings! {
                 "Redis documentation, Distributed locks: instances on different machines",
                 "Redis 文档 Distributed locks：各节点在不同机器上",
             ),
-        request_timeout: Span = time("request-timeout", Span::millis(1)..=Span::seconds(60), Span::millis(50))
+        request_timeout: Span = time("request-timeout", Span::millis(1)..=DURATION_MAX, Span::millis(50))
             .named("Request timeout", "请求超时")
             .help(
                 "How long a client waits for the instances. It should be far below the TTL.",

@@ -39,7 +39,7 @@ settings! {
                 "节点名是否带客户端的 GUID，以便 create 响应丢失后找回节点。不带 GUID 时，客户端会再创建一个节点，排在原节点之后。",
             )
             .source("Curator: withProtection; LockInternals", "Curator：withProtection；LockInternals"),
-        session: Span = time("session", Span::millis(1)..=Span::seconds(3_600), Span::seconds(60))
+        session: Span = time("session", Span::millis(1)..=DURATION_MAX, Span::seconds(60))
             .named("Requested session timeout", "申请的会话超时")
             .help(
                 "The server clamps the timeout to the range 2–20 ticks, which is 4–40 s with a 2 s tick.",
@@ -97,7 +97,7 @@ settings! {
                 "ZooKeeper documentation, Programmer's Guide: any client that the ACL permits can delete a znode",
                 "ZooKeeper 文档 Programmer's Guide：ACL 允许的任何客户端都能删除节点",
             ),
-        request_timeout: Span = time("request-timeout", Span::millis(1)..=Span::seconds(60), Span::seconds(3))
+        request_timeout: Span = time("request-timeout", Span::millis(1)..=DURATION_MAX, Span::seconds(3))
             .named("Storage timeout", "存储超时")
             .help(
                 "How long a client waits for Storage before retrying a write. ZooKeeper requests fail only on \

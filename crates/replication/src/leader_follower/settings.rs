@@ -9,8 +9,6 @@ use faultline_sim::time::TIME_MAX_MICROS;
 #[doc(hidden)]
 pub use crate::deprecated::leader_follower_settings::*;
 
-const MINUTE: Span = Span::seconds(60);
-
 settings! {
     pub struct Settings {
         way: SyncMode = choice("way")
@@ -29,12 +27,12 @@ settings! {
         followers: u8 = number("followers", 1..=8, 2)
             .named("Replicas", "从库数量")
             .help("The primary waits for only one ACK, as with rpl_semi_sync_source_wait_for_replica_count=1.", "只需一个从库的 ACK，相当于 rpl_semi_sync_source_wait_for_replica_count=1。"),
-        apply: Span = time("apply", Span::micros(10)..=MINUTE, Span::millis(1))
+        apply: Span = time("apply", Span::micros(10)..=DURATION_MAX, Span::millis(1))
             .named("Apply time", "回放耗时")
             .help(
                 "How long a replica takes to apply each write. Writes are applied serially.", "从库串行回放时，每次写入的回放耗时。",
             ),
-        read_wait: Span = time("read-wait", Span::millis(1)..=Span::seconds(3_600), Span::seconds(10))
+        read_wait: Span = time("read-wait", Span::millis(1)..=DURATION_MAX, Span::seconds(10))
             .named("Read wait timeout", "等待位点超时")
             .help(
                 "If the replica has not reached a read's log position within this time, the read is forwarded to the primary.", "读请求等待位点超过这个时长，就转发给主库。",
@@ -58,7 +56,7 @@ settings! {
             .help(
                 "Whether a monitor replaces an unresponsive primary, and whether the old primary is fenced.", "主库失联后是否由监控节点切换，以及是否隔离旧主库。",
             ),
-        patience: Span = time("failover-after", Span::millis(30)..=Span::seconds(600), Span::seconds(3))
+        patience: Span = time("failover-after", Span::millis(30)..=DURATION_MAX, Span::seconds(3))
             .named("Failure-detection timeout", "故障检测超时")
             .help(
                 "How long the monitor waits for a heartbeat. The heartbeat interval is a third of this timeout, and the lease is 90% of it.", "监控节点超过该时长未收到心跳，就发起主从切换。心跳间隔是该时长的 1/3，租约是该时长的 90%。",
@@ -80,7 +78,7 @@ settings! {
         writes: u8 = number("writes", 0..=100, 50)
             .named("Write ratio (%)", "写请求占比（%）")
             .help("The percentage of writes in the random load.", "随机负载中写请求的百分比。"),
-        timeout: Span = time("timeout", Span::millis(1)..=MINUTE, Span::millis(100))
+        timeout: Span = time("timeout", Span::millis(1)..=DURATION_MAX, Span::millis(100))
             .named("Client timeout", "客户端超时")
             .help("How long a client waits for a response.", "客户端等待响应的时长。"),
         latency_model: LatencyModel = LATENCY_MODEL,

@@ -32,7 +32,7 @@ settings! {
                 "States are resent until acknowledged. An operation is sent once.",
                 "状态会持续重发，直到对方确认。操作只发送一次。",
             ),
-        interval: Span = time("interval", Span::millis(20)..=Span::seconds(60), Span::millis(100))
+        interval: Span = time("interval", Span::millis(20)..=DURATION_MAX, Span::millis(100))
             .named("Sync interval", "同步间隔")
             .help("How often a replica sends or resends its state.", "副本隔多久发送或重发一次状态。"),
         latency: Span = LATENCY,

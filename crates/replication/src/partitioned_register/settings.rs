@@ -21,7 +21,7 @@ settings! {
             .help(
                 "For the quorum strategies: how many replicas must respond to a write (W) and to a read (R). R + W > N for every option.", "多数派策略中，写（W）和读（R）各需等待几个副本响应。所有选项都满足 R + W > N。",
             ),
-        lease: Span = time("lease", Span::millis(1)..=Span::seconds(60), Span::seconds(1))
+        lease: Span = time("lease", Span::millis(1)..=DURATION_MAX, Span::seconds(1))
             .named("Lease duration", "租约时长")
             .help(
                 "How long a follower promises not to vote for another server. The leader uses only 90% of this time, to allow for clock drift.", "租约期内，Follower 不给其他节点投票。Leader 只使用租约时长的 90%，为时钟漂移留出余量。",
@@ -34,7 +34,7 @@ settings! {
             .help(
                 "For the random workload: the number of requests per client, sent 15 ms apart. A request is skipped if the previous one is still pending.", "随机读写时每个客户端发送的请求数。请求间隔为 15 ms；若上一个请求尚未返回，则跳过本次请求。",
             ),
-        timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(60), Span::millis(100))
+        timeout: Span = time("timeout", Span::millis(1)..=DURATION_MAX, Span::millis(100))
             .named("Client timeout", "客户端超时")
             .help("How long a client waits for a response.", "客户端等待响应的时长。"),
         latency_model: LatencyModel = LATENCY_MODEL,

@@ -81,7 +81,7 @@ settings! {
             .named("Read repair", "读修复")
             .help("Whether a read repairs stale replicas, and whether it does so before or after responding.", "读请求发现副本落后时，何时把最新值写回该副本。")
             .source("Cassandra read repair: BLOCKING is the default", "Cassandra read repair：默认为 BLOCKING"),
-        hint_window: Span = time("hint-window", Span::ZERO..=Span::days(10), Span::seconds(10))
+        hint_window: Span = time("hint-window", Span::ZERO..=DURATION_MAX, Span::seconds(10))
             .named("Hint window", "hint 窗口")
             .help(
                 "A coordinator stops storing hints for a replica that has been down this long. 0 disables hints.",
@@ -91,14 +91,14 @@ settings! {
                 "Cassandra hints: max_hint_window is 3 hours, shortened here",
                 "Cassandra hints：max_hint_window 默认 3 小时，这里缩短了",
             ),
-        gc_grace: Span = time("gc-grace", Span::ZERO..=Span::days(10), Span::seconds(20))
+        gc_grace: Span = time("gc-grace", Span::ZERO..=DURATION_MAX, Span::seconds(20))
             .named("Tombstone grace period", "墓碑保留期")
             .help("Tombstones are purged after this time. Hints expire at the same age.", "墓碑的保留时长，到期即清除。hint 的有效期与之相同。")
             .source(
                 "Cassandra repair: gc_grace_seconds is 10 days, shortened here",
                 "Cassandra repair：gc_grace_seconds 默认 10 天，这里缩短了",
             ),
-        repair_every: Span = time("repair-every", Span::ZERO..=Span::days(10), Span::ZERO)
+        repair_every: Span = time("repair-every", Span::ZERO..=DURATION_MAX, Span::ZERO)
             .named("Repair interval", "反熵修复周期")
             .help(
                 "Replica 1 runs an anti-entropy repair at this interval, three times in total. 0 means manual repair only.",
@@ -112,7 +112,7 @@ settings! {
             .named("“Not found” response", "空响应的处理")
             .help("Whether an empty response counts towards R.", "空响应是否计入 R。")
             .source("Riak KV: notfound_ok is true by default", "Riak KV：notfound_ok 默认为 true"),
-        timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(60), Span::millis(100))
+        timeout: Span = time("timeout", Span::millis(1)..=DURATION_MAX, Span::millis(100))
             .named("Request timeout", "请求超时")
             .help(
                 "The client's timeout. A coordinator waits 40% of this time for replicas, then another 40% for fallback nodes.",

@@ -25,13 +25,13 @@ settings! {
         attempts: u8 = number("attempts", 1..=10, 3)
             .named("Attempts", "尝试次数")
             .help("The client gives up after this many timeouts or errors.", "超时或出错达到这个次数，客户端就放弃。"),
-        timeout: Span = time("timeout", Span::millis(200)..=Span::seconds(600), Span::seconds(1))
+        timeout: Span = time("timeout", Span::millis(200)..=DURATION_MAX, Span::seconds(1))
             .named("Request timeout", "请求超时")
             .help(
                 "How long the client waits for a response. After a 409 or 500, backoff starts at twice this value.",
                 "客户端等待响应的时长。收到 409 或 500 后按指数退避重试，初始间隔为该时长的两倍。",
             ),
-        lease: Span = time("lease", Span::millis(1)..=Span::days(1), Span::seconds(2))
+        lease: Span = time("lease", Span::millis(1)..=DURATION_MAX, Span::seconds(2))
             .named("Claim lease", "占位租约")
             .help(
                 "After this time another request may take over the claim. In Redis it is the TTL of the in-progress \

@@ -60,7 +60,7 @@ settings! {
         threads: u32 = number("threads", 1..=64, 4)
             .named("Threads", "线程数")
             .help("How many steps an instance processes concurrently.", "每个实例能同时处理的步骤数。"),
-        work: Span = time("work", Span::millis(1)..=Span::seconds(60), Span::millis(10))
+        work: Span = time("work", Span::millis(1)..=DURATION_MAX, Span::millis(10))
             .named("Processing time", "处理耗时")
             .help(
                 "How long an update takes. An insert takes three times as long, a delete half as long.",
@@ -112,14 +112,14 @@ settings! {
                 "Apache Kafka: enable.idempotence, on by default in the Java client; off by default in librdkafka",
                 "Apache Kafka：enable.idempotence，Java 客户端默认开启；librdkafka 默认关闭",
             ),
-        session: Span = time("session", Span::seconds(6)..=Span::seconds(1_800), Span::seconds(45))
+        session: Span = time("session", Span::seconds(6)..=DURATION_MAX, Span::seconds(45))
             .named("Session timeout", "会话超时")
             .help(
                 "With Kafka: a consumer loses its partitions after this long without a heartbeat.",
                 "使用 Kafka 时，消费者超过该时长没有心跳，分区就会被收回。",
             )
             .cited("Apache Kafka: session.timeout.ms"),
-        heartbeat: Span = time("heartbeat", Span::millis(500)..=Span::seconds(600), Span::seconds(3))
+        heartbeat: Span = time("heartbeat", Span::millis(500)..=DURATION_MAX, Span::seconds(3))
             .named("Heartbeat interval", "心跳间隔")
             .help(
                 "With Kafka: how often a consumer sends a heartbeat, which is also how it learns of a rebalance.",

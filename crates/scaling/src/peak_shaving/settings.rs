@@ -37,7 +37,7 @@ settings! {
         chance: Chance = choice("random")
             .named("Randomness", "随机因素")
             .help("Which time intervals follow an exponential distribution.", "指定服从指数分布的时间间隔。"),
-        timeout: Span = time("timeout", Span::millis(20)..=Span::seconds(3_600), Span::seconds(3))
+        timeout: Span = time("timeout", Span::millis(20)..=DURATION_MAX, Span::seconds(3))
             .named("Client timeout", "客户端超时")
             .help("How long a buyer waits for the result of one attempt.", "买家等待单次请求结果的最长时间。"),
         retries: u8 = number("retries", 0..=5, 2)

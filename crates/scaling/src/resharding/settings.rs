@@ -43,13 +43,13 @@ settings! {
         speed: u32 = number("speed", 1..=100_000, 100)
             .named("Backfill rate (rows/s)", "每秒复制行数")
             .help("Determines how long a batch is in flight.", "影响每批数据的传输耗时。"),
-        lag: Span = time("lag", Span::ZERO..=Span::seconds(60), Span::millis(5))
+        lag: Span = time("lag", Span::ZERO..=DURATION_MAX, Span::millis(5))
             .named("Replication lag at cutover", "切换时的同步延迟")
             .help(
                 "How long the new shard takes to catch up if changes are still pending when writes stop.",
                 "停写后，新分片追平剩余增量数据所需的时间。",
             ),
-        switch_timeout: Span = time("switch-timeout", Span::millis(1)..=Span::seconds(3_600), Span::seconds(30))
+        switch_timeout: Span = time("switch-timeout", Span::millis(1)..=DURATION_MAX, Span::seconds(30))
             .named("Cutover timeout", "切换超时")
             .help("The cutover is aborted if writes are blocked this long.", "停写超过这个时长，就放弃切换。")
             .cited("Vitess, SwitchTraffic: --timeout"),

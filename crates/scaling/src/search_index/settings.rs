@@ -30,7 +30,7 @@ settings! {
             .named("Refresh", "刷新方式")
             .help("When a write becomes searchable.", "写入的内容什么时候能搜到。")
             .cited("Elasticsearch refresh parameter"),
-        refresh_interval: Span = time("refresh-interval", Span::millis(100)..=Span::seconds(3_600), Span::seconds(1))
+        refresh_interval: Span = time("refresh-interval", Span::millis(100)..=DURATION_MAX, Span::seconds(1))
             .named("Refresh interval", "刷新间隔")
             .help("The time between periodic refreshes.", "两次定时刷新之间的时间。")
             .cited("Elasticsearch index settings: index.refresh_interval"),
@@ -40,7 +40,7 @@ settings! {
         ] })
             .named("Result source", "列表数据来源")
             .help("Where the application reads the displayed results from.", "应用展示搜索结果时使用的数据源。"),
-        lag: Span = time("lag", Span::millis(1)..=Span::seconds(10), Span::millis(50))
+        lag: Span = time("lag", Span::millis(1)..=DURATION_MAX, Span::millis(50))
             .named("Replication lag", "同步延迟")
             .help("How long a commit takes to reach the indexer.", "事务提交后，变更多久才到达同步程序。"),
         workers: u8 = number("workers", 1..=4, 1)
@@ -55,7 +55,7 @@ settings! {
         ] })
             .named("Delete mode", "删除方式")
             .help("A soft-deleted document is kept, but filtered out of searches.", "打了标记的文档仍然保留，搜索时过滤掉。"),
-        gc_deletes: Span = time("gc-deletes", Span::seconds(1)..=Span::days(1), Span::seconds(60))
+        gc_deletes: Span = time("gc-deletes", Span::seconds(1)..=DURATION_MAX, Span::seconds(60))
             .named("Tombstone retention", "墓碑保留时间")
             .help("How long the index keeps a deleted document's version.", "文档删除后，它的版本号保留多久。")
             .cited("Elasticsearch Delete API: index.gc_deletes"),

@@ -42,7 +42,7 @@ settings! {
                 "每 100 次首次调用允许的重试次数。预算从零开始，最多累积 10 次。",
             )
             .cited("Google SRE, Handling Overload"),
-        timeout: Span = time("timeout", Span::millis(10)..=Span::seconds(600), Span::seconds(1))
+        timeout: Span = time("timeout", Span::millis(10)..=DURATION_MAX, Span::seconds(1))
             .named("Call timeout", "调用超时")
             .help("How long a service waits for one attempt.", "服务每次调用下游的超时时间。")
             .source("Dubbo: timeout=1000", "Dubbo：timeout=1000"),
@@ -55,7 +55,7 @@ settings! {
                 "Decreasing: the last service uses the call timeout, and each caller's timeout covers all of its callee's attempts.",
                 "逐层递减：最后一层使用“调用超时”的值，其余各层的超时时间都能覆盖下一层的全部重试。",
             ),
-        back_off: Span = time("back-off", Span::ZERO..=Span::seconds(60), Span::ZERO)
+        back_off: Span = time("back-off", Span::ZERO..=DURATION_MAX, Span::ZERO)
             .named("Backoff", "退避时间")
             .help("The delay before the first retry. It doubles with each retry, up to five times.", "首次重试前的等待时间，之后逐次翻倍，最多翻倍五次。")
             .source("Dubbo retries immediately", "Dubbo 会立即重试"),
@@ -115,7 +115,7 @@ settings! {
                 "Random: inter-arrival times and database service times are exponentially distributed, as in M/M/1.",
                 "随机：请求间隔和数据库耗时都服从指数分布，即 M/M/1。",
             ),
-        patience: Span = time("patience", Span::millis(10)..=Span::seconds(600), Span::seconds(4))
+        patience: Span = time("patience", Span::millis(10)..=DURATION_MAX, Span::seconds(4))
             .named("Client timeout", "客户端超时")
             .help("How long a user waits for a response.", "用户等待响应的最长时间。"),
         errors: u32 = number("errors", 0..=1_000, 0)

@@ -33,7 +33,7 @@ settings! {
         ] })
             .named("Arrivals", "到达方式")
             .help("With random arrivals, you can load-test at any scale.", "选择随机到达后，可按任意规模压测。"),
-        timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(60), Span::millis(100))
+        timeout: Span = time("timeout", Span::millis(1)..=DURATION_MAX, Span::millis(100))
             .named("Timeout", "请求超时")
             .help("How long the client waits for an ID.", "客户端等待 ID 的最长时间。"),
         remembers: bool = either("last-time", const { &[

@@ -25,8 +25,6 @@ pub const NUMBERS_OF_A_USER: u32 = 100;
 /// Sequence numbers from here on belong to an attacker's requests.
 pub const FOREIGN_FROM: u32 = 90;
 
-const HOUR: Span = Span::seconds(3_600);
-
 settings! {
     /// The parameters, in form order.
     pub struct Settings {
@@ -101,7 +99,7 @@ settings! {
         clicks: u32 = number("clicks", 0..=CLICKS_MAX, 3)
             .named("Requests per user", "每个用户的请求数")
             .help("How many items each user adds to the session after logging in.", "每个用户登录后添加商品的次数。"),
-        think: Span = time("think", Span::millis(1)..=HOUR, Span::seconds(7))
+        think: Span = time("think", Span::millis(1)..=DURATION_MAX, Span::seconds(7))
             .named("Think time", "思考时间")
             .help("The time between a response and the user's next request.", "从收到响应到发出下一个请求的时间。")
             .source("TPC-W: mean think time of 7 s", "TPC-W：平均思考时间 7 s"),
@@ -124,7 +122,7 @@ settings! {
                 "When users log out: never, after their last request, or while that request is in flight.",
                 "用户何时登出：从不、最后一个请求之后，或该请求处理期间。",
             ),
-        work: Span = time("work", Span::ZERO..=Span::seconds(10), Span::millis(20))
+        work: Span = time("work", Span::ZERO..=DURATION_MAX, Span::millis(20))
             .named("Processing time", "业务耗时")
             .help(
                 "The time between a request reading the session and writing it back.",
@@ -136,7 +134,7 @@ settings! {
                 "The size of each item in the session, before it is encoded in a token.",
                 "放进会话的每件商品占多少字节（编码成令牌之前）。",
             ),
-        time_out: Span = time("time-out", Span::seconds(1)..=Span::days(10), Span::seconds(1_800))
+        time_out: Span = time("time-out", Span::seconds(1)..=DURATION_MAX, Span::seconds(1_800))
             .named("Session timeout", "会话超时")
             .help(
                 "A session expires after this much idle time. A token is reissued with every response and has the \
@@ -147,7 +145,7 @@ settings! {
                 "Tomcat: session-timeout 30 min; Spring Session: 1800 s",
                 "Tomcat：session-timeout 30 分钟；Spring Session：1800 s",
             ),
-        store_wait: Span = time("store-wait", Span::millis(1)..=Span::seconds(600), Span::seconds(2))
+        store_wait: Span = time("store-wait", Span::millis(1)..=DURATION_MAX, Span::seconds(2))
             .named("Redis timeout", "Redis 超时")
             .help(
                 "How long a server waits for Redis before the request fails.",

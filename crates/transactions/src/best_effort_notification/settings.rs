@@ -38,7 +38,7 @@ settings! {
                 "WeChat Pay, Payment notification: 15 s to 6 h, 24 h 4 min in total, confirmed by status 200 or 204; Alipay, Asynchronous notification: 4 min to 15 h, 8 attempts in total, confirmed by the body “success”",
                 "微信支付《支付通知》：间隔 15 s 到 6 h，共 24 h 4 min，状态码 200 或 204 即确认；支付宝《异步通知》：间隔 4 min 到 15 h，共 8 次，响应内容为 success 才算确认",
             ),
-        answer_wait: Span = time("answer-wait", Span::millis(1)..=Span::seconds(600), Span::seconds(5))
+        answer_wait: Span = time("answer-wait", Span::millis(1)..=DURATION_MAX, Span::seconds(5))
             .named("Response timeout", "响应超时")
             .help(
                 "How long an attempt waits for a response before it counts as failed.",
@@ -65,7 +65,7 @@ settings! {
                 "每条通知在处理成功之前失败的次数。失败时不修改数据，返回状态码 500。",
             )
             .source("none", "无"),
-        work: Span = time("work", Span::ZERO..=Span::seconds(600), Span::ZERO)
+        work: Span = time("work", Span::ZERO..=DURATION_MAX, Span::ZERO)
             .named("Processing time", "接收方业务耗时")
             .help(
                 "The delay between the receiver's local transaction and its response.",
@@ -73,7 +73,7 @@ settings! {
             )
             .source("0: the receiver responds immediately", "0：立即响应"),
         /// The reconciliation interval; zero for never.
-        reconcile: Span = time("reconcile", Span::ZERO..=Span::seconds(500_000), Span::ZERO)
+        reconcile: Span = time("reconcile", Span::ZERO..=DURATION_MAX, Span::ZERO)
             .named("Reconciliation interval", "对账间隔")
             .help(
                 "How often the receiver queries the sender for committed orders; 0s disables reconciliation.",

@@ -59,7 +59,7 @@ settings! {
                 "中继是否锁定读取的行，让其他中继跳过（FOR UPDATE SKIP LOCKED）。",
             )
             .cited("MySQL 8, PostgreSQL 9.5: SELECT … FOR UPDATE SKIP LOCKED"),
-        poll_interval: Span = time("poll-interval", Span::millis(10)..=shared::TIME_MAX, Span::seconds(1))
+        poll_interval: Span = time("poll-interval", Span::millis(10)..=DURATION_MAX, Span::seconds(1))
             .named("Poll interval", "轮询间隔")
             .help("How often a relay polls the outbox.", "中继每隔多久查询一次消息表。")
             .source(
@@ -80,14 +80,14 @@ settings! {
                 "on, to detect lost messages; Debezium's outbox has no callbacks",
                 "默认开启，以便发现消息丢失；Debezium 的 outbox 没有回执",
             ),
-        rescan: Span = time("rescan", Span::millis(10)..=shared::TIME_MAX, Span::seconds(10))
+        rescan: Span = time("rescan", Span::millis(10)..=DURATION_MAX, Span::seconds(10))
             .named("Rescan interval", "重新扫表间隔")
             .help(
                 "How long to wait for a callback before resending a message.",
                 "等待回执的时长，超时则重发消息。",
             )
             .source("same as dtm's branch retry: RetryInterval, 10 s", "与 dtm 的分支重试间隔相同：RetryInterval，10 s"),
-        publish_retry: Span = time("publish-retry", Span::millis(10)..=shared::TIME_MAX, Span::seconds(3))
+        publish_retry: Span = time("publish-retry", Span::millis(10)..=DURATION_MAX, Span::seconds(3))
             .named("Publish timeout", "发送超时")
             .help(
                 "How long a relay waits for the broker's acknowledgement before resending.",
@@ -95,7 +95,7 @@ settings! {
             )
             .source("RocketMQ producer: sendMsgTimeout, 3 s", "RocketMQ 生产者：sendMsgTimeout，3 s"),
         redeliver: Span = shared::REDELIVER,
-        work: Span = time("work", Span::ZERO..=Span::seconds(600), Span::ZERO)
+        work: Span = time("work", Span::ZERO..=DURATION_MAX, Span::ZERO)
             .named("Transaction duration", "本地事务时长")
             .help(
                 "The mean time from assigning the row ID to the commit. Each order takes a random time between zero and twice this value.",

@@ -95,7 +95,7 @@ settings! {
                 "Richardson 2018, §4.3: non-compensatable steps come after the pivot",
                 "Richardson 2018，§4.3：无法补偿的步骤排在关键步骤之后",
             ),
-        saga_timeout: Span = time("saga-timeout", Span::millis(1)..=Span::seconds(7_200), Span::seconds(1_800))
+        saga_timeout: Span = time("saga-timeout", Span::millis(1)..=DURATION_MAX, Span::seconds(1_800))
             .named("Saga timeout", "Saga 超时")
             .help(
                 "How long the orchestrator waits for the saga to complete before it starts compensating, even if a step’s outcome is unknown.",

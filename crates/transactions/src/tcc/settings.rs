@@ -37,7 +37,7 @@ settings! {
                 "Seata and dtm let several coordinators share a database instead",
                 "Seata 与 dtm 则让多个协调者共享一个数据库",
             ),
-        global_timeout: Span = time("global-timeout", Span::millis(1)..=Span::seconds(3_600), Span::seconds(60))
+        global_timeout: Span = time("global-timeout", Span::millis(1)..=DURATION_MAX, Span::seconds(60))
             .named("Global timeout", "全局超时")
             .help(
                 "How long the initiator has to finish before the coordinator rolls the order back.",
@@ -50,7 +50,7 @@ settings! {
         call_timeout: Span = flexible::CALL_TIMEOUT,
         retry: Span = flexible::RETRY,
         doubling: bool = flexible::BACK_OFF,
-        take_over: Span = time("take-over", Span::millis(1)..=Span::seconds(3_600), Span::seconds(130))
+        take_over: Span = time("take-over", Span::millis(1)..=DURATION_MAX, Span::seconds(130))
             .named("Takeover timeout", "接管超时")
             .help(
                 "How long an order may be idle before the standby takes it over.",

@@ -8,7 +8,6 @@ use faultline_components::business::Business;
 use faultline_protocol::prelude::*;
 
 const TIMEOUT_MIN: Span = Span::millis(1);
-const TIMEOUT_MAX: Span = Span::seconds(3_600);
 
 settings! {
     /// The settings of one run, in display order.
@@ -43,14 +42,14 @@ settings! {
                 "possible because phase 1 takes no locks; in Skeen 1981 a yes vote is binding",
                 "阶段 1 不加锁，参与者才可能在投赞成票后拒绝执行；Skeen 1981 中赞成票不可撤回",
             ),
-        phase_timeout: Span = time("phase-timeout", TIMEOUT_MIN..=TIMEOUT_MAX, Span::seconds(3))
+        phase_timeout: Span = time("phase-timeout", TIMEOUT_MIN..=DURATION_MAX, Span::seconds(3))
             .named("Phase timeout", "阶段超时")
             .help(
                 "How long the coordinator waits in each phase (for votes, then for acks) before aborting. A backup coordinator uses the same timeout.",
                 "协调者等待全部投票或全部 ack 的超时时间，超时则回滚。新协调者等待响应时也使用该值。",
             )
             .source("arbitrary: no product has a default", "自定义值：没有可参考的产品默认值"),
-        participant_timeout: Span = time("participant-timeout", TIMEOUT_MIN..=TIMEOUT_MAX, Span::seconds(6))
+        participant_timeout: Span = time("participant-timeout", TIMEOUT_MIN..=DURATION_MAX, Span::seconds(6))
             .named("Participant timeout", "参与者超时")
             .help(
                 "How long a participant waits for the coordinator's next message. It must exceed the phase timeout \
@@ -82,7 +81,7 @@ settings! {
                 "回滚所需的 PREABORT 状态数据库个数（Va）。设为 0 则自动取最小值，保证与任意提交 Quorum 相交。",
             )
             .cited("Skeen 1982: Vc + Va > N"),
-        decision_retry: Span = time("decision-retry", TIMEOUT_MIN..=TIMEOUT_MAX, Span::seconds(1))
+        decision_retry: Span = time("decision-retry", TIMEOUT_MIN..=DURATION_MAX, Span::seconds(1))
             .named("Decision retry interval", "决定的重发间隔")
             .help(
                 "How often the coordinator resends an unacknowledged decision, and how often a restarted node \

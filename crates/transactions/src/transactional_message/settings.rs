@@ -46,21 +46,21 @@ settings! {
                 "RocketMQ documentation: UNKNOW while undecided; dtm: QueryPrepared inserts the row",
                 "RocketMQ 文档：结果未定时返回 UNKNOW；dtm：QueryPrepared 会插入墓碑记录",
             ),
-        immunity: Span = time("immunity", Span::millis(1)..=shared::TIME_MAX, Span::seconds(6))
+        immunity: Span = time("immunity", Span::millis(1)..=DURATION_MAX, Span::seconds(6))
             .named("Immunity time", "首次回查时间")
             .help(
                 "The minimum age of a half message before its first check-back.",
                 "从半消息写入到首次回查的最短时间。",
             )
             .cited("RocketMQ BrokerConfig: transactionTimeOut, 6 s"),
-        message_immunity: Span = time("message-immunity", Span::ZERO..=shared::TIME_MAX, Span::ZERO)
+        message_immunity: Span = time("message-immunity", Span::ZERO..=DURATION_MAX, Span::ZERO)
             .named("Per-message immunity time", "单条消息的首次回查时间")
             .help(
                 "A per-message override of the broker's immunity time; 0 leaves it unset. Scans during this period count towards the check-back limit. After this period, the broker rejects the producer's commit and relies on a check-back instead.",
                 "按消息设置，优先于 Broker 的首次回查时间；0 表示不设置。此期间的扫描也计入回查次数；到期后，Broker 会拒绝生产者主动提交，只能等待回查。",
             )
             .cited("RocketMQ 5: CHECK_IMMUNITY_TIME_IN_SECONDS"),
-        check_interval: Span = time("check-interval", Span::millis(10)..=shared::TIME_MAX, Span::seconds(30))
+        check_interval: Span = time("check-interval", Span::millis(10)..=DURATION_MAX, Span::seconds(30))
             .named("Check interval", "回查间隔")
             .help("How often the broker scans its half messages.", "消息队列每隔多久扫描一次半消息。")
             .source(
@@ -96,7 +96,7 @@ settings! {
              that a live consumer never finishes is redelivered after 15 min (consumeTimeout)",
             "30 s：RocketMQ 消费者的拉取请求超时后重新拉取（CONSUMER_TIMEOUT_MILLIS_WHEN_SUSPEND）。如果消费者在线却一直没有处理完消息，15 分钟后才会重投（consumeTimeout）",
         ),
-        work: Span = time("work", Span::ZERO..=Span::seconds(3_600), Span::ZERO)
+        work: Span = time("work", Span::ZERO..=DURATION_MAX, Span::ZERO)
             .named("Transaction duration", "本地事务时长")
             .help("How long a local transaction stays open.", "本地事务从开始到提交的时长。")
             .source("0: a commit takes one disk write", "0：提交只需一次刷盘的时间"),

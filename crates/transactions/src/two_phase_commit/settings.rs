@@ -55,25 +55,25 @@ settings! {
                 "Mohan, Lindsay, Obermarck 1986; in XA the transaction manager asks instead",
                 "Mohan、Lindsay、Obermarck 1986；XA 中由事务管理器查询",
             ),
-        vote_timeout: Span = time("vote-timeout", Span::millis(1)..=Span::seconds(3_600), Span::seconds(60))
+        vote_timeout: Span = time("vote-timeout", Span::millis(1)..=DURATION_MAX, Span::seconds(60))
             .named("Vote timeout", "投票超时")
             .help(
                 "How long the coordinator waits for all votes before it aborts.",
                 "协调者等待全部投票的时间，超时则回滚。",
             )
             .cited("Seata: DEFAULT_GLOBAL_TRANSACTION_TIMEOUT, 60 s"),
-        decision_retry: Span = time("decision-retry", Span::millis(1)..=Span::seconds(3_600), Span::seconds(1))
+        decision_retry: Span = time("decision-retry", Span::millis(1)..=DURATION_MAX, Span::seconds(1))
             .named("Decision retry interval", "决定重发间隔")
             .help(
                 "How often the coordinator resends an unacknowledged decision.",
                 "协调者每隔多久重发一次未被确认的决定。",
             )
             .source("Seata: committingRetryPeriod, 1 s, with no retry limit", "Seata：committingRetryPeriod，1 s，不限次数"),
-        inquiry_retry: Span = time("inquiry-retry", Span::millis(1)..=Span::seconds(3_600), Span::seconds(1))
+        inquiry_retry: Span = time("inquiry-retry", Span::millis(1)..=DURATION_MAX, Span::seconds(1))
             .named("Inquiry interval", "询问间隔")
             .help("How often an in-doubt participant asks for the decision.", "结果未知的参与者每隔多久询问一次决定。")
             .source("same as the decision retry interval: Seata, 1 s", "与决定重发间隔相同：Seata，1 s"),
-        lock_wait: Span = time("lock-wait", Span::millis(1)..=Span::seconds(3_600), Span::seconds(50))
+        lock_wait: Span = time("lock-wait", Span::millis(1)..=DURATION_MAX, Span::seconds(50))
             .named("Lock wait timeout", "锁等待超时")
             .help(
                 "How long an order waits for a row lock before the database votes no.",
