@@ -8,6 +8,8 @@ use super::{Item, Problem, Syntax, about, json, line_number, log};
 use crate::Span;
 use faultline_text::{Text, say};
 
+type Entries<'a> = Vec<(Edn<'a>, Edn<'a>)>;
+
 /// A pasted log may start in the middle of a message, but not of a longer one than this.
 const LOG_LINE_MAX: usize = 2_000;
 /// How far into a JSON object its array of operations may begin, in bytes.
@@ -166,7 +168,7 @@ impl<'a> Scanner<'a> {
     }
 
     /// The map at the start of a part of the text.
-    fn entries(&self, text: &'a str) -> Result<(Span, Vec<(Edn<'a>, Edn<'a>)>, Syntax), Text> {
+    fn entries(&self, text: &'a str) -> Result<(Span, Entries<'a>, Syntax), Text> {
         let ((form, length), syntax) = if json::starts_object(text) {
             (json::value(text)?, Syntax::Json)
         } else {

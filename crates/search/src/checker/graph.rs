@@ -222,8 +222,10 @@ impl Graph {
 mod tests {
     use super::*;
 
-    /// Each state has its pending properties, its deadlines, and its targets with the deadlines that they change.
-    fn graph(states: &[(Properties, DeadlineSet, &[(StateId, DeadlineSet)])]) -> Graph {
+    /// A state's pending properties, its deadlines, and its targets with the deadlines that they change.
+    type State<'a> = (Properties, DeadlineSet, &'a [(StateId, DeadlineSet)]);
+
+    fn graph(states: &[State]) -> Graph {
         let mut graph = Graph::default();
         for (fingerprint, &(pending, deadlines, _)) in (0..).zip(states) {
             let visit = Visit { fingerprint, zone: 0, faults_left: 0, deadlines, pending, may_be_covered: true };
