@@ -158,7 +158,8 @@ impl search::Object for Register<'_> {
         };
         match next.expected {
             Some(expected) => expected != before && (expected == after || leads_on),
-            None => leads_on && matches!(next.effect, Effect::Append(_)),
+            // An unobserved value can also explain a failed comparison after the append.
+            None => (leads_on || self.has_failed_comparison) && matches!(next.effect, Effect::Append(_)),
         }
     }
 }
