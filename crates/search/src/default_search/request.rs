@@ -19,8 +19,8 @@ use serde::{Deserialize, Serialize};
 pub const STEPS_DEFAULT: u64 = 2_000_000;
 /// *Search longer* multiplies the budget by this.
 const LONGER_FACTOR: u64 = 8;
-/// The model checker's budget, for every four steps of the timed runs' budget.
-const WORK_PER_FOUR_STEPS: u64 = 11;
+/// The model checker's budget, for each step of the timed runs' budget.
+const WORK_PER_STEP: u64 = 3;
 const MEMORY_BYTES_DEFAULT: u64 = 512 * 1024 * 1024;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -99,7 +99,7 @@ pub struct Options {
 
 impl Options {
     pub fn of(request: &Request) -> Options {
-        let work_max = request.steps_max.saturating_mul(WORK_PER_FOUR_STEPS) / 4;
+        let work_max = request.steps_max.saturating_mul(WORK_PER_STEP);
         let checker = Limits { work_max, states_max: u32::MAX.into(), memory_bytes_max: MEMORY_BYTES_DEFAULT };
         Options { faults: None, looks_beyond: request.only.is_none(), checks_reachability: false, checker }
     }
