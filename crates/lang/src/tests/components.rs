@@ -115,7 +115,7 @@ fn redis_rejects_a_zero_ttl_and_a_counter_that_is_no_integer() {
     for command in ["set('k', 1, px=ms(0))", "incr('word')", "incr('padded')"] {
         let body = format!("try:\n    self.out = redis.{command}\nexcept Failed:\n    self.out = 'rejected'");
         let network = Network::of(&with_main(&body, "redis = Redis(data={'word': 'x', 'padded': '05'})")).finished();
-        assert_eq!(network.field("a.out"), "'rejected'", "{command}");
+        assert_eq!(network.field("a.out"), "rejected", "{command}");
     }
 }
 

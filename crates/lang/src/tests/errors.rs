@@ -52,7 +52,7 @@ fn mistakes_in_the_examples() {
             LOCK.replace("px=LEASE", "ex=LEASE"),
             "9:25 Unexpected argument “ex”. The signature is set(key, value, nx, px).",
         ),
-        (LOCK.replace("px=LEASE", "px=10"), "9:25 “+” does not apply to time and int. Write durations as seconds"),
+        (LOCK.replace("px=LEASE", "px=10"), "9:25 Cannot compare int with duration. Write durations as seconds"),
     ]);
 }
 
