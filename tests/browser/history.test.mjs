@@ -78,6 +78,24 @@ test("on a phone the search leads there, and another first value is offered and 
   await visit.close();
 });
 
+test("a file with an unknown field is refused until the reader maps it", async () => {
+  const visit = await laboratory(browser, site, "1/history", phone);
+  const { page } = visit;
+  const records = [
+    { client: 1, op: "write", value: 1, start: 1, end: 2 },
+    { client: 2, op: "read", snapshot: 2, start: 3, end: 4 },
+  ];
+  await choose(page, records.map((record) => JSON.stringify(record)).join("\n"));
+  await says(page, "snapshot=result");
+  await page.getByLabel("Correct the mapping").tap();
+  await page.keyboard.type("snapshot=result\n");
+  await says(page, "Not linearizable.");
+  await page.getByText("Read as: snapshot=result").waitFor();
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "it scrolls sideways");
+  visit.assertQuiet();
+  await visit.close();
+});
+
 test("10,000 operations open at the wrong answer, and a finger moves through them", async () => {
   const visit = await laboratory(browser, site, "1/history", phone);
   const { page } = visit;

@@ -10,7 +10,18 @@ import { visiting } from "../lib/search.mjs";
 // Each uses its whole budget. The consensus protocols have the most expensive steps.
 const scenarios = ["raft", "multi-paxos-slow-clock", "partitioned-register-slow-clock", "redis-lock-flush-all"];
 // Correct programs, whose searches include the model checker.
-const programs = ["cache.py?set-nx=on", "oversell.py?for-update=on", "pay.py?send-key=on", "lock.py?fencing=on", "outbox.py?outbox=on", "commit.py"];
+const programs = [
+  "cache.py?set-nx=on",
+  "oversell.py?for-update=on",
+  "pay.py?send-key=on",
+  "lock.py?fencing=on",
+  "outbox.py?outbox=on",
+  "consumer.py?inbox=on",
+  "failover.py?confirm=on",
+  "quorum.py?overlap=on",
+  "paxos.py?majority=on",
+  "commit.py",
+];
 
 for (const scenario of varied([...scenarios, ...programs])) {
   test(`the default search in the page: ${scenario}`, async (context) => {
