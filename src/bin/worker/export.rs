@@ -8,6 +8,7 @@ use faultline::export::film::{GifEncoder, GifLayout};
 use faultline::export::history::{self, Source};
 use faultline::export::wire::{ExportStatus, Order, Report, Work};
 use faultline::export::{Export, Form};
+use faultline::history::Reading;
 use faultline::protocols::CATALOGUE;
 use faultline::say;
 use faultline::scenario::catalogue::Catalogue;
