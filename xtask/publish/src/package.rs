@@ -11,7 +11,7 @@ use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-const BYTES_MAX: usize = 25_000_000;
+const BYTES_MAX: usize = 35_000_000;
 /// The archive's only top-level folder.
 const FOLDER: &str = "faultline";
 const LEFT_OUT: [&str; 3] = ["card.png", "oembed.json", "sitemap.xml"];
