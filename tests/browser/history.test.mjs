@@ -147,7 +147,7 @@ test("examples, pasted text and gzip are checked, and the page says what it dete
   await says(page, /^Linearizable.Format: CSV, one record per operation/);
   await field.fill((await field.inputValue()).replace("24,,timeout", "24,28,fail"));
   await button(page, "Check the text").click();
-  await page.locator(".told-first", { hasText: "line 4 records it as :fail" }).waitFor();
+  await page.locator(".told-first", { hasText: "line 4 records it as “fail”" }).waitFor();
 
   await page.evaluate((text) => navigator.clipboard.writeText(text), `My run:\n${operation(0, "enqueue", 1)}${operation(1, "dequeue", 2)}`);
   await page.locator("h1").click();
