@@ -102,17 +102,16 @@ pub fn completion<'e, 'a>(
     if let Some(stated @ (False | NotFound | Fail | Info)) = stated {
         return Result::Ok((stated, None));
     }
-    // An update's `found` and `ok` are often the zero values of a structure that all responses share.
-    match (function, applied, found) {
-        (Function::Read | Function::Dequeue, Some(false), _) | (Function::Read | Function::Dequeue, _, Some(false))
-            if found.is_some()
-                || answer.value.text().is_none_or(|text| ["", "0"].contains(&&*text))
-                    && function == Function::Dequeue =>
-        {
+    // All responses often share one structure, so an update's `found` and a read's `applied` may be only zero values.
+    let is_empty_queue = function == Function::Dequeue
+        && applied == Some(false)
+        && answer.value.text().is_none_or(|text| ["", "0"].contains(&&*text));
+    match (function, applied) {
+        (Function::Read | Function::Dequeue, _) if found.map_or(is_empty_queue, |found| !found) => {
             return Result::Ok((NotFound, None));
         }
-        (Function::Read | Function::Dequeue | Function::Contains, ..) => return Result::Ok((Ok, None)),
-        (_, Some(applied), _) if function.has_condition() => {
+        (Function::Read | Function::Dequeue | Function::Contains, _) => return Result::Ok((Ok, None)),
+        (_, Some(applied)) if function.has_condition() => {
             return Result::Ok((if applied { True } else { False }, None));
         }
         _ => {}

@@ -91,6 +91,14 @@ fn a_failed_write_did_not_happen_and_one_that_timed_out_may_have() {
 }
 
 #[test]
+fn the_zero_values_of_a_shared_response_structure_are_no_outcomes() {
+    let put = "'op': 'put', 'key': 'k', 'value': 'a', 'exists': false, 'swapped': false";
+    let get = |exists| format!("'op': 'get', 'key': 'k', 'result': 'a', 'exists': {exists}, 'swapped': false");
+    assert_violated_at(&sequence(&[put, &get(true)]), None);
+    assert_violated_at(&sequence(&[put, &get(false)]), Some(2));
+}
+
+#[test]
 fn an_explicit_false_is_an_observation() {
     for outcome in
         ["'result': false", "'output': {'ok': false}", "'swapped': false", "'ok': false", "'error': 'value mismatch'"]
