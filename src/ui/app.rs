@@ -19,6 +19,7 @@ use super::presenting::Presenting;
 use super::sharing::{Sharing, import};
 use super::{chunks, environment, history, shop};
 use faultline::state::exploring::command::Command;
+use faultline::state::exploring::inquiry::SearchPhase;
 use faultline::state::shared::Shared;
 use faultline::state::{Action, Browser, Place, State, address, words};
 use gloo::events::EventListener;
@@ -176,11 +177,16 @@ fn use_url_sync(state: &Shared<State>) {
         if has(|before, now| before.visits != now.visits) && !state.frame.embedded {
             *pending.borrow_mut() = None;
             environment::write_fragment(&address::of(state), true);
-        } else if !moved || pending.borrow().is_none() {
+        } else if !(moved || is_searching(state)) || pending.borrow().is_none() {
             let delay_ms = if moved { URL_DELAY_SEEKING_MS } else { URL_DELAY_MS };
             write_url_debounced(pending.clone(), latest.clone(), environment::fragment(), delay_ms);
         }
     });
+}
+
+/// A search reports its progress so often that the state is never stable.
+fn is_searching(state: &State) -> bool {
+    state.inquiry.as_ref().is_some_and(|inquiry| inquiry.course == SearchPhase::UnderWay)
 }
 
 /// Writes the URL once the state has been stable for `delay_ms`. While seeking it polls, because resetting a timer on
@@ -195,7 +201,7 @@ fn write_url_debounced(pending: PendingWrite, latest: Latest, fragment: String, 
         let Some(state) = state.filter(|_| environment::fragment() == fragment && VISITS_PENDING.get() == 0) else {
             return;
         };
-        if state.bench.playing || awaited.is_some_and(|awaited| awaited == state) {
+        if state.bench.playing || is_searching(&state) || awaited.is_some_and(|awaited| awaited == state) {
             environment::write_fragment(&address::of(&state), false);
         } else {
             write_url_debounced(pending, latest, fragment, URL_DELAY_SEEKING_MS);

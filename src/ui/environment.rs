@@ -199,6 +199,11 @@ pub fn focus(id: &str) {
     }
 }
 
+/// Focuses an element that an action has just added.
+pub fn focus_when_rendered(id: &'static str) {
+    gloo::timers::callback::Timeout::new(0, move || focus(id)).forget();
+}
+
 /// Scrolls to an element and focuses it.
 pub fn go_to(id: &str) {
     if let Some(element) = element(id) {

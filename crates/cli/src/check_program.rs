@@ -5,6 +5,7 @@ use super::{Failure, verdicts};
 use faultline_check::PropertyKind;
 use faultline_check::search::{self, End, Finding, Identity, Outcome, Path, Report};
 use faultline_scenario::Scenario;
+use faultline_scenario::assumed::in_force;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
@@ -46,8 +47,7 @@ pub(super) fn check(
     let report = search.report();
     if bounds.json {
         report.verdicts.rows.iter().for_each(|row| correct(&mut result, row, catalogue));
-        let at_most =
-            scenario.protocol.assumptions(&scenario.values, &scenario.protocol.topology(&scenario.values)).faults;
+        let at_most = in_force(&scenario, &scenario.protocol.topology(&scenario.values)).faults;
         let mut object = json!({
             "protocol": scenario.protocol.id(),
             "timers": "timed",

@@ -19,6 +19,7 @@ pub(super) fn explore(options: &Options, catalogue: Catalogue, out: &mut dyn Wri
         from: link.at.filter(|_| options.from.is_some()),
         properties: properties.collect::<Result<_, Failure>>()?,
         steps_max: options.steps.unwrap_or(STEPS_DEFAULT),
+        keeps_going: options.keeps_going,
         ..Request::of(&link)
     };
     let (memory, start) = (Memory::watch(), Instant::now());

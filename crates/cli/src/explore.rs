@@ -27,6 +27,7 @@ pub(super) struct Options<'a> {
     pub at_most: Option<u8>,
     method: Method,
     pub steps: Option<u64>,
+    pub keeps_going: bool,
     requires_complete: bool,
     pub json: bool,
 }
@@ -69,6 +70,8 @@ pub(super) fn command() -> Command {
             options::option("from", "LINK", "Start from this run, at its `t=`; replaces the scenario"),
             options::option("by", "METHOD", "Use this method instead of the default search").value_parser(methods),
             options::number_option("steps", 1, STEPS_MAX, steps),
+            options::flag("keep-going", "After a counterexample, go on for the other properties, as the page does")
+                .conflicts_with_all(["faults", "at-most", "by"]),
             options::require_complete(),
             options::json(),
         ])
@@ -76,7 +79,7 @@ pub(super) fn command() -> Command {
             &format!(
                 "The default search is the page's: every kind of fault inside the assumptions, against all properties. Timed runs\n\
                  come first, then the model checker. Each property is violated (✗), verified (✓), without a violation found (○)\n\
-                 or not checked (!). The search stops at a violation of the headline property, or of the first `--property`.\n\
+                 or not checked (!). It stops at a violation of the headline property or the first `--property`, unless `--keep-going`.\n\
                  Exits with 1 if a property is violated. What fails only beyond the assumptions is listed, and changes no exit code.\n\n\
                  `--faults`, `--at-most` or `--by faults` select an exhaustive search of the chosen faults (by default crashes and\n\
                  dropped messages) after the link's `t=`, against safety properties unless others are named. It stops\n\
@@ -112,6 +115,7 @@ impl<'a> Options<'a> {
                 None if arguments.contains_id("faults") || arguments.contains_id("at-most") => Method::Faults,
                 None => Method::Default,
             },
+            keeps_going: arguments.get_flag("keep-going"),
             requires_complete: arguments.get_flag("require-complete"),
             steps: arguments.number("steps"),
             json: arguments.get_flag("json"),

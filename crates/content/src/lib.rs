@@ -8,6 +8,7 @@
 mod chapters;
 mod document;
 mod index;
+mod limits;
 mod programs;
 mod scenarios;
 #[cfg(test)]
@@ -47,11 +48,12 @@ pub fn build_catalogue() {
     report(|| publish(&[vec![own_folder()], dependency_folders()].concat()));
 }
 
-/// Compiles `subjects.rs`, `topics.rs`, `paragraphs.rs` and `references.rs` from the content of the whole catalogue.
+/// Compiles `subjects.rs`, `limits.rs`, `topics.rs`, `paragraphs.rs` and `references.rs` from the content of the whole catalogue.
 pub fn build_index() {
     report(|| {
         let tree = Tree::read(&dependency_folders())?;
         emit("subjects.rs", &index::subjects(&tree)?)?;
+        emit("limits.rs", &limits::compile(&tree)?)?;
         emit("topics.rs", &index::topics(&tree)?)?;
         emit("paragraphs.rs", &index::paragraphs(&tree)?)?;
         emit("references.rs", &index::references(&tree)?)

@@ -5,8 +5,15 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const FILES: [&str; 6] =
-    ["contents.toml", "program.toml", "references.toml", "scenarios.toml", "search.toml", "subjects.toml"];
+const FILES: [&str; 7] = [
+    "contents.toml",
+    "limits.toml",
+    "program.toml",
+    "references.toml",
+    "scenarios.toml",
+    "search.toml",
+    "subjects.toml",
+];
 const CHAPTER_SUFFIX: &str = ".chapter.toml";
 
 pub struct Tree {

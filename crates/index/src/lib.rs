@@ -1,6 +1,7 @@
 //! Indexes over the catalogue: the subjects of the front page, search words, full-text lookup and cited sources.
 
 pub mod front;
+pub mod limits;
 pub mod lookup;
 pub mod references;
 pub mod subjects;

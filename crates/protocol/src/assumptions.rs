@@ -25,7 +25,7 @@ pub struct Assumptions {
     pub delay_max: Option<Span>,
     pub clocks: Clocks,
     /// The keys of the protocol's own faults that it does not tolerate, such as a lost disk or an operator's intervention.
-    pub excluded: &'static [&'static str],
+    pub excluded: Vec<&'static str>,
     /// What justifies `stops` and `clocks`. Empty if they have their defaults.
     pub source: &'static str,
 }
@@ -49,7 +49,7 @@ impl Default for Assumptions {
             pause_max: None,
             delay_max: None,
             clocks: Clocks::Unreliable,
-            excluded: &[],
+            excluded: Vec::new(),
             source: "",
         }
     }
@@ -64,6 +64,6 @@ impl Assumptions {
 
     #[must_use]
     pub fn excluding(self, excluded: &'static [&'static str]) -> Assumptions {
-        Assumptions { excluded, ..self }
+        Assumptions { excluded: excluded.to_vec(), ..self }
     }
 }

@@ -1,6 +1,7 @@
 //! Which faults lie beyond a scenario's assumptions, and both in words.
 
 use crate::Scenario;
+use crate::assumed::in_force;
 use crate::words::{Words, span};
 use faultline_protocol::{Assumptions, Clocks};
 use faultline_sim::disk::STALL;
@@ -94,12 +95,12 @@ impl Breach {
 /// The scenario's assumptions, in one or two sentences.
 pub fn statement(scenario: &Scenario) -> Text {
     let topology = scenario.protocol.topology(&scenario.values);
-    stated(&scenario.protocol.assumptions(&scenario.values, &topology), scenario, &topology)
+    stated(&in_force(scenario, &topology), scenario, &topology)
 }
 
 /// These assumptions, in one or two sentences.
 pub fn stated(assumptions: &Assumptions, scenario: &Scenario, topology: &Topology) -> Text {
-    let Assumptions { faults, excluded, source, .. } = *assumptions;
+    let Assumptions { faults, ref excluded, source, .. } = *assumptions;
     let count = counted(faults.into(), "fault");
     let count = match (faults, scenario.faults.is_empty()) {
         (0, true) => return Text::new("Assumes no faults.", "假设没有故障。"),

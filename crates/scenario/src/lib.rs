@@ -1,6 +1,7 @@
 //! Scenarios, their links and their runs.
 
 pub mod alias;
+pub mod assumed;
 pub mod assumptions;
 pub mod beat;
 pub mod catalogue;
@@ -54,6 +55,8 @@ pub struct Scenario {
     pub schedule: Option<Schedule>,
     /// The headline property. It survives edits and does not affect the run.
     pub about: Option<About>,
+    /// The user's changes to the protocol's assumptions. They affect searches, but not the run.
+    pub assumed: Vec<assumed::Assumed>,
 }
 
 /// The headline property of a catalogue scenario or a link.
@@ -90,6 +93,7 @@ impl Scenario {
             until: UNTIL_DEFAULT,
             schedule: None,
             about: None,
+            assumed: Vec::new(),
         }
     }
 

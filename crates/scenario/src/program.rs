@@ -85,9 +85,10 @@ pub fn copy(scenario: &Scenario) -> Option<Scenario> {
     Some(Scenario { until: scenario.until, schedule: scenario.schedule.clone(), ..copied })
 }
 
-/// A scenario of an edited program, with the seed, the changed parameters and the faults that still apply.
+/// A scenario of an edited program, with the seed, the changed parameters and assumptions, and the faults that still apply.
 pub fn carried(from: &Scenario, to: &'static dyn Protocol) -> Scenario {
-    let mut scenario = Scenario { seed: from.seed, until: from.until, ..Scenario::of(to) };
+    let mut scenario =
+        Scenario { seed: from.seed, until: from.until, assumed: from.assumed.clone(), ..Scenario::of(to) };
     for old in from.protocol.parameters() {
         let changed = from.values.get(old.key).filter(|value| *value != old.default());
         if let Some((value, new)) = changed.zip(to.parameters().iter().find(|new| new.key == old.key))

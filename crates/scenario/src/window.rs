@@ -7,6 +7,7 @@
 use super::Scenario;
 use super::durations::Durations;
 use super::run::{IncrementalRun, Run};
+use super::untriggered::untriggered;
 use super::words::{Words, exactly, span};
 use faultline_check::Verdict;
 use faultline_sim::driver::Limits;
@@ -228,7 +229,9 @@ pub fn told(run: &Run) -> Option<Text> {
             ));
         }
     }
-    let Some(next) = next(run) else {
+    // What is due next matters only while a verdict waits for it.
+    let is_pending = run.verdicts.iter().any(|judged| matches!(judged.verdict, Verdict::NotYet { .. }));
+    let Some(next) = next(run).filter(|_| is_pending || untriggered(run).next().is_some()) else {
         return Some(say!("Simulated for {window}; the system is still active.", "已模拟 {window}，系统仍在运行。"));
     };
     Some(say!("Simulated for {window}. Next: {next}.", "已模拟 {window}。接下来：{next:#}。"))

@@ -14,6 +14,7 @@ pub mod fault_injection;
 pub mod follow_up;
 mod injection;
 pub mod load_test;
+pub mod markdown;
 pub mod model_check;
 pub mod mutation;
 pub mod random_walk;

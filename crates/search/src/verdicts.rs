@@ -59,6 +59,7 @@ pub struct Verdicts {
 }
 
 pub const ASSUMPTIONS: Text = Text::new("Assumptions", "假设");
+pub const NOT_MODELLED: Text = Text::new("Not modelled", "未建模");
 pub const NOT_CHECKED: Text = Text::new("Not checked", "未检查");
 pub const BEYOND: Text = Text::new("Beyond its assumptions", "超出假设的情况");
 
@@ -125,7 +126,7 @@ impl Row {
     }
 
     pub(crate) fn not_checked(property: &Property, why: &Text) -> Row {
-        Row::new(property, Verdict::NotChecked, say!("not checked: {why}", "未检查：{why:#}"), false)
+        Row::new(property, Verdict::NotChecked, not_checked(why), false)
     }
 
     pub(crate) fn never_reached(property: &Property) -> Row {
@@ -144,8 +145,13 @@ impl Row {
         if let Some(Warning { line, .. }) = warnings.iter().find(applies)
             && matches!(self.verdict, Verdict::Verified | Verdict::NoViolationFound)
         {
-            *self = Row::not_checked(property, &say!("line {line} has a warning", "第 {line} 行有警告"));
+            self.withdraw(&say!("line {line} has a warning", "第 {line} 行有警告"));
         }
+    }
+
+    /// Turns the row into one that is not checked.
+    pub(crate) fn withdraw(&mut self, why: &Text) {
+        *self = Row::titled(self.property.clone(), self.title.clone(), Verdict::NotChecked, not_checked(why), false);
     }
 
     /// A reachability property. A user's says that the model does something useful, so it must be reached. The catalogue's
@@ -176,11 +182,8 @@ impl Verdicts {
                 "the program has no @always or @eventually property",
                 "该程序没有 @always 或 @eventually 性质",
             );
-            let (title, detail) = (
-                Text::new("The design's guarantees", "设计应满足的性质"),
-                say!("not checked: {why}", "未检查：{why:#}"),
-            );
-            rows.push(Row::titled(String::new(), title, Verdict::NotChecked, detail, false));
+            let title = Text::new("The design's guarantees", "设计应满足的性质");
+            rows.push(Row::titled(String::new(), title, Verdict::NotChecked, not_checked(&why), false));
         }
         Verdicts { rows, left_out, warnings, ..Verdicts::default() }
     }
@@ -193,10 +196,40 @@ impl Verdicts {
         self.rows.iter().any(|row| row.verdict == Verdict::Violated)
     }
 
+    /// The worst verdict, in a few words.
+    pub fn headline(&self, scenario: &Scenario) -> (Verdict, Text) {
+        let count = |verdict| self.rows.iter().filter(|row| row.verdict == verdict).count();
+        let properties = |count| if count == 1 { "1 property".to_owned() } else { format!("{count} properties") };
+        // A situation that a catalogue protocol never gets into is no gap in the proof.
+        let is_situation =
+            |row: &Row| scenario.property(&row.property).is_ok_and(|it| it.kind == PropertyKind::Sometimes);
+        let is_verified = self.rows.iter().all(|row| row.verdict == Verdict::Verified || is_situation(row));
+        match (count(Verdict::Violated), count(Verdict::NotChecked)) {
+            (0, 0) if is_verified => {
+                (Verdict::Verified, Text::new("Verified under the assumptions", "在假设范围内已验证"))
+            }
+            (0, 0) => {
+                (Verdict::NoViolationFound, Text::new("No violation found; not exhaustive", "未发现违反（未穷尽）"))
+            }
+            (0, count) => {
+                let properties = properties(count);
+                (Verdict::NotChecked, say!("{properties} not checked", "{count} 条性质未检查"))
+            }
+            (count, _) => {
+                let properties = properties(count);
+                (Verdict::Violated, say!("{properties} violated", "{count} 条性质不成立"))
+            }
+        }
+    }
+
     /// Whether every property was checked as far as planned.
     pub fn is_complete(&self) -> bool {
         self.rows.iter().all(|row| row.is_complete)
     }
+}
+
+fn not_checked(why: &Text) -> Text {
+    say!("not checked: {why}", "未检查：{why:#}")
 }
 
 /// The titles of the scenario's properties that have no row.

@@ -7,6 +7,7 @@ use super::shared::Shared;
 use super::{PlayerState, Section, Speed, Theme, Unfolded, choosing, presenting};
 use faultline_picture::axis::Scale;
 use faultline_protocol::{Protocol, Value};
+use faultline_scenario::assumed::Assumed;
 use faultline_scenario::run::{Run, Scene};
 use faultline_shop::Design;
 use faultline_sim::fault::Fault;
@@ -59,7 +60,7 @@ pub enum Action {
     Explore(Command),
     /// Lists the possible next events, or picks one.
     Choose(choosing::Command),
-    /// Shows the run of an edited program, from [`crate::program::rerun`], and drops the searches of the old one.
+    /// Shows the run of an edited program, from [`crate::program::rerun`], which only the default search follows.
     Rerun(Shared<PlayerState>),
     /// Opens an earlier run again.
     Reopen(Shared<Run>),
@@ -142,4 +143,6 @@ pub enum Change {
     Until(Span),
     /// The same seed and faults under another protocol.
     Protocol(&'static dyn Protocol),
+    /// Changes one of the assumptions under which the design is searched.
+    Assume(Assumed),
 }

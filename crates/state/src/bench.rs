@@ -16,6 +16,7 @@ use faultline_scenario::next::Before;
 use faultline_scenario::replay::Replay;
 use faultline_scenario::run::{Run, SNAPSHOT_EVERY_EVENTS, Scene};
 use faultline_scenario::side_by_side::carry;
+use faultline_sim::fault::Fault;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
@@ -91,6 +92,8 @@ pub struct PlayerState {
     pub has_settings: bool,
     /// The user's own run, while a counterexample is shown.
     pub beside: Option<Shared<SavedRun>>,
+    /// The faults that the run has from a counterexample that the user kept.
+    pub kept: Vec<Fault>,
     pub playing: bool,
     /// Whether playback passes the current event too fast for its narration to be read.
     pub passes: bool,
@@ -146,6 +149,7 @@ impl PlayerState {
             compared: None,
             has_settings: false,
             beside: None,
+            kept: Vec::new(),
             playing: false,
             passes: false,
             speed: Speed::NORMAL,
@@ -321,8 +325,8 @@ impl PlayerState {
     /// A run's time axis, shared with any run beside it.
     fn axis_of(&self, run: &Run, scale: Scale) -> Shared<Axis> {
         match &self.beside {
-            Some(beside) => beside.axis_with(run, scale),
-            None => Shared::new(Axis::of(run, scale)),
+            Some(beside) if beside.is_compared => beside.axis_with(run, scale),
+            _ => Shared::new(Axis::of(run, scale)),
         }
     }
 

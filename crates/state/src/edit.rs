@@ -2,11 +2,11 @@
 
 use super::Change;
 use faultline_protocol::{Parameter, ParameterKind, Protocol, Value};
-use faultline_scenario::Scenario;
 use faultline_scenario::run::Run;
 use faultline_scenario::side_by_side::carry;
 use faultline_scenario::window::long_enough;
 use faultline_scenario::words::{Words, span};
+use faultline_scenario::{Scenario, assumed};
 use faultline_sim::fault::{FAULTS_MAX, Fault};
 use faultline_text::Text;
 use faultline_text::say;
@@ -69,6 +69,10 @@ pub fn edit(run: &Run, change: &Change) -> Result<Edited, Text> {
             scenario.until = *until;
             let until = span(*until);
             say!("Run until {until}", "运行到 {until}")
+        }
+        Change::Assume(assumed) => {
+            scenario.assumed = assumed::with(before, assumed.clone());
+            Text::new("Assumptions changed", "已修改假设")
         }
         Change::Protocol(protocol) => {
             scenario = carry(run, *protocol).scenario;

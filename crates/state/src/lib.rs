@@ -44,6 +44,7 @@ use faultline_scenario::run::Run;
 use faultline_scenario::talk::Talk;
 use faultline_shop::Design;
 use faultline_text::{Language, Text};
+use faultline_worker::work::Task;
 use presenting::Presented;
 use shared::Shared;
 use std::rc::Rc;
@@ -213,6 +214,13 @@ pub struct State {
     pub still: bool,
     /// Whether the app is in an iframe.
     pub framed: bool,
+}
+
+impl State {
+    /// The latest search, if it is the default search. Its result is open beside the run.
+    pub fn default_search(&self) -> Option<&Shared<Inquiry>> {
+        self.inquiry.as_ref().filter(|inquiry| matches!(inquiry.asked.task, Task::DefaultSearch(_)))
+    }
 }
 
 /// The browser environment at startup; see the fields of [`State`].

@@ -1,7 +1,7 @@
 //! Playhead movement: by event, by key event, and after an edit.
 
 use super::action::Move;
-use super::verdict::{decided_at, outcome};
+use super::verdict::{decided_at, fails, outcome};
 use faultline_scenario::run::Run;
 use faultline_scenario::side_by_side::first_different_step;
 use faultline_sim::time::Instant;
@@ -67,7 +67,9 @@ pub fn telling(old: &Run, new: &Run) -> EventIndex {
 /// The edited run's headline verdict, if it changed.
 pub fn news(old: &Run, new: &Run) -> Option<&'static Text> {
     let verdict = |run: &Run| run.asked().map(|judged| outcome(run, judged).1);
-    verdict(new).filter(|new_verdict| verdict(old) != Some(new_verdict))
+    // Once nothing fails, the headline may move on to an unrelated property.
+    let (was, is) = (old.asked()?, new.asked()?);
+    verdict(new).filter(|says| verdict(old) != Some(says) && (was.property.id == is.property.id || fails(is)))
 }
 
 /// The playhead after a parameter or seed change: the same time, or the end of a shorter run.

@@ -126,14 +126,14 @@ mod tests {
     }
 
     #[test]
-    fn a_rerun_rests_on_the_decisive_event_without_the_old_search_and_history() {
+    fn a_rerun_rests_on_the_decisive_event_and_is_searched_again_without_the_old_history() {
         let state = page(PATH).after(Action::Change(Change::Seed(7))).unwrap().after(Action::Go(0)).unwrap();
         let search = Box::new(SubmittedTask::default_search(&state.bench, None));
         let state = state.after(Action::Explore(Command::Ask(search))).unwrap();
         let State { bench, inquiry, .. } = state.after(append_comment(&state)).unwrap();
         assert!(text_of(&bench.run.scenario).ends_with("# edited\n"));
         assert_eq!((bench.run.scenario.seed, bench.cursor), (7, bench.run.story().decisive));
-        assert!(inquiry.is_none() && !bench.history.is_edited());
+        assert!(inquiry.is_some_and(|it| it.asked.scenario == bench.run.scenario) && !bench.history.is_edited());
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use super::action::{Action, Move};
 use super::bench::{EARLIER_MAX, PlayerState, Popover, Preview};
 use super::edit::{Edited, edit};
-use super::exploring::command;
+use super::exploring::{command, design};
 use super::history::UndoEntry;
 use super::presenting::{self, Command as Present};
 use super::selection::Selection;
@@ -24,10 +24,19 @@ impl State {
             return None;
         }
         let mut state = self.clone();
-        if !action.moves_only() {
-            state.acts += 1;
+        if action.moves_only() {
+            state.act(action);
+            return Some(state);
+        }
+        state.acts += 1;
+        // The conditions keep the code of searches out of the initial load.
+        if state.bench.beside.is_some() || !state.bench.kept.is_empty() {
+            design::prepare(&mut state, &action);
         }
         state.act(action);
+        if state.inquiry.is_some() {
+            design::search_again(&mut state);
+        }
         Some(state)
     }
 
@@ -143,7 +152,10 @@ impl State {
             Action::Choose(command) => choosing::act(self, command),
             Action::Undo => self.undo_or_redo(false),
             Action::Redo => self.undo_or_redo(true),
-            Action::Rerun(rerun) => (*bench, self.inquiry, self.strip) = ((*rerun).clone(), None, None),
+            Action::Rerun(rerun) => {
+                (*bench, self.strip) = ((*rerun).clone(), None);
+                self.inquiry = self.default_search().cloned();
+            }
             Action::Reopen(run) => {
                 self.visits += 1;
                 let past = self.past(Text::new("Open an earlier run", "打开之前的运行"));

@@ -1,5 +1,6 @@
 //! A catalogue scenario under other settings. Its question stays on screen, with a note of what was changed.
 
+use super::PlayerState;
 use super::address::CATALOGUE;
 use super::edit::setting;
 use faultline_protocol::Entry;
@@ -7,6 +8,25 @@ use faultline_scenario::node_map::NodeMap;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::run::Run;
 use faultline_text::{Text, say};
+
+/// The question above a run. If it does not cover the changed settings, it stays with a note of them.
+pub fn heading(bench: &PlayerState) -> (Text, Option<Text>) {
+    if let Some(saved) = &bench.beside {
+        return saved.heading.clone();
+    }
+    match variation(bench).filter(|_| bench.asks().is_none()) {
+        Some((entry, changed)) => {
+            (entry.question.clone(), Some(say!("With changes: {changed}", "已改动：{changed:#}")))
+        }
+        None => (bench.title(), None),
+    }
+}
+
+/// The catalogue scenario that the run repeats under other settings, and those settings.
+pub fn variation(bench: &PlayerState) -> Option<(&'static Entry, Text)> {
+    let entry = bench.entry.filter(|_| bench.written().is_none() && bench.beside.is_none())?.0;
+    Some((entry, changed_settings(entry, &bench.run)?))
+}
 
 /// The settings and the seed in which a run differs from a catalogue scenario. None if there are none, or if the run lacks
 /// one of the scenario's faults.

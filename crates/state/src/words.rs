@@ -41,6 +41,7 @@ words! {
     ASK: "Ask", "提问";
     SOMETHING_ELSE: "Other faults…", "其他故障…";
     DRAW_FAULT: "Draw a fault on the diagram…", "在图上拖动以注入故障…";
+    SEARCH_WITHOUT_FAULTS: "Search without the run's own faults", "去掉本次运行自带的故障再搜索";
     SEARCH_OTHERWISE: "Other searches…", "其他搜索方式…";
     SIDE_BY_SIDE: "Side by side…", "并排对比…";
     SETTINGS: "Settings", "参数";

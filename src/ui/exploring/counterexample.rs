@@ -1,12 +1,13 @@
-//! An opened counterexample: its added faults and cause, the user's run below it on the same axis, and the buttons to
-//! keep or discard it.
+//! An opened counterexample: its cause and added faults, its buttons, and the user's run for comparison.
 
+use super::next_steps::fix_button;
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use crate::ui::faults::targets::FLOW_ID;
+use crate::ui::icon::{self, icon};
 use crate::ui::views::flow::Flow;
 use crate::ui::views::{ViewContext, use_scene};
-use faultline::search::verdicts::Row;
+use faultline::say;
 use faultline::sim::trace::EventIndex;
 use faultline::state::Action;
 use faultline::state::exploring::beside::{SavedRun, differences};
@@ -16,60 +17,68 @@ use faultline::state::shared::Shared;
 use faultline::text::Text;
 use yew::prelude::*;
 
-const HEAD_ID: &str = "found-run";
+pub const CAUSE_ID: &str = "found-run";
 
-pub fn above(app: &AppContext) -> Html {
-    html! { <Header app={app.clone()} /> }
-}
-
-pub fn beneath(app: &AppContext) -> Html {
-    html! { <OriginalRun app={app.clone()} /> }
-}
-
-/// The counterexample's cause and added faults. Takes focus when it opens.
+/// The counterexample's cause and added faults, in place of the answer.
 #[component]
-fn Header(AppProps { app }: &AppProps) -> Html {
-    let Some(beside) = &app.state.bench.beside else { return Html::default() };
-    use_effect_with(beside.clone(), |_| {
-        environment::focus(HEAD_ID);
-        // The focused element is about to be removed, unless typing in a program closes the counterexample.
-        || {
-            if !environment::is_typing(gloo::utils::document().active_element().map(Into::into)) {
-                environment::focus(FLOW_ID);
-            }
+pub fn Cause(AppProps { app }: &AppProps) -> Html {
+    // The other searches are below the run, so the page must scroll back to it.
+    let takes_focus = app.state.default_search().is_none();
+    use_effect_with(app.state.bench.run.clone(), move |_| {
+        if takes_focus {
+            environment::focus(CAUSE_ID);
         }
     });
-    let keep = app.dispatcher.on(|_: MouseEvent| Action::Explore(Command::Keep));
-    let back = app.dispatcher.on(|_: MouseEvent| Action::Explore(Command::Return));
-    let translate = |en, zh| app.text(&Text::new(en, zh));
+    let Some(saved) = &app.state.bench.beside else { return Html::default() };
+    let (label, why) = (app.text(&Text::new("Counterexample", "反例")), &saved.why);
     html! {
-        <section class="trial" id={HEAD_ID} tabindex="-1" aria-label={translate("Counterexample", "反例")}>
-            <p class="why">{ app.text(&beside.why) }</p>
+        <section class="trial" id={CAUSE_ID} tabindex="-1" aria-label={label.clone()}>
+            <p class="why"><b>{ label }</b>{ " " }{ app.text(&say!("{why}.", "{why:#}。")) }</p>
             <ul class="added">
-                { for differences(beside, &app.state.bench.run).into_iter().map(|(what, event)| html! {
+                { for differences(saved, &app.state.bench.run).into_iter().map(|(what, event)| html! {
                     <li>{ difference(app, &what, event) }</li>
                 }) }
                 if let Some(threshold) = threshold(app) { <li class="threshold">{ app.text(threshold) }</li> }
             </ul>
-            <p class="ways">
-                <button type="button" class="button" id="keep-found" onclick={keep}>{ translate("Keep", "保留") }</button>
-                <button type="button" class="button" id="leave-found" onclick={back}>
-                    { translate("Back to your run", "回到你的运行") }{ " " }<kbd>{ "Esc" }</kbd>
-                </button>
-            </p>
         </section>
     }
 }
 
-/// How long the faults on the screen must last, unless the user has edited them.
-fn threshold(app: &AppContext) -> Option<&Text> {
-    let (inquiry, shown) = (app.state.inquiry.as_ref()?, &app.state.bench.run.scenario);
-    let is_shown = |row: &&Row| {
-        let opening = row.counterexample.as_ref().and_then(|found| inquiry.opening_of(found));
-        opening.is_some_and(|opening| opening.scenario.faults == shown.faults)
+/// They replace the fault chips and the suggestions.
+#[component]
+pub fn CounterexampleActions(AppProps { app }: &AppProps) -> Html {
+    let is_compared = app.state.bench.beside.as_ref().is_some_and(|saved| saved.is_compared);
+    let compare = app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Compare(!is_compared)));
+    let end_with = |command: Command| {
+        app.dispatcher.on(move |_: MouseEvent| {
+            // The button goes away.
+            environment::focus(FLOW_ID);
+            Action::Explore(command.clone())
+        })
     };
-    let rows = inquiry.answer.as_ref()?.verdicts()?.rows.iter();
-    rows.filter(|row| row.threshold.is_some()).find(is_shown)?.threshold.as_ref()
+    let translate = |en, zh| app.text(&Text::new(en, zh));
+    let back = translate("Back to your run", "回到你的运行");
+    html! {
+        <div class="counterexample-actions">
+            <button class="button" id="leave-found" aria-label={back.clone()} onclick={end_with(Command::Return)}>
+                { icon(icon::BACK) }<span>{ back }</span>
+            </button>
+            <button class="button" id="compare-found" aria-pressed={is_compared.to_string()} onclick={compare}
+                title={translate("Show your run below the counterexample", "在反例下方显示你的运行")}>
+                { translate("Compare", "对比") }
+            </button>
+            <button class="button" id="keep-found" onclick={end_with(Command::Keep)}>
+                { translate("Keep as your run", "保留为当前运行") }
+            </button>
+            { fix_button(app, "fix-counterexample") }
+        </div>
+    }
+}
+
+/// How long the faults of the counterexample on the screen must last.
+fn threshold(app: &AppContext) -> Option<&Text> {
+    let property = app.state.bench.run.asked()?.property;
+    app.state.inquiry.as_ref()?.answer.as_ref()?.verdicts()?.row(property.id)?.threshold.as_ref()
 }
 
 /// Clicking a fault seeks to the event at which it is injected.
@@ -82,7 +91,7 @@ fn difference(app: &AppContext, what: &Text, event: Option<EventIndex>) -> Html 
 
 /// The user's run, read-only.
 #[component]
-fn OriginalRun(AppProps { app }: &AppProps) -> Html {
+pub fn OriginalRun(AppProps { app }: &AppProps) -> Html {
     let bench = &app.state.bench;
     let Some(beside) = &bench.beside else { return Html::default() };
     let title = app.text(&Text::new("Your run", "你的运行"));

@@ -1,86 +1,115 @@
-//! The default search's result: a summary, the verdicts, the counterexample, and a collapsed coverage table.
+//! The default search's result, beside the run: its progress, the verdicts, their scope and the next steps.
 
-use super::button::start_search;
-use super::result::{ask_again, draw_counterexample, unreached};
-use super::{mutation, parameter_sweep, verdicts};
-use crate::ui::context::AppContext;
-use faultline::protocols::{Parameter, ParameterKind};
-use faultline::say;
-use faultline::scenario::Scenario;
-use faultline::search::default_search::{Coverage, PropertyResult, Report};
-use faultline::search::sweep::{Dimension, default_axes};
-use faultline::state::exploring::inquiry::Inquiry;
+use super::next_steps::next_steps;
+use super::scope::scope;
+use super::verdicts::{self, sign};
+use crate::ui::context::{AppContext, AppProps};
+use crate::ui::environment;
+use crate::ui::icon::{self, icon};
+use faultline::scenario::work::TaskResult;
+use faultline::search::default_search::Report;
+use faultline::search::{Verdict, Verdicts};
+use faultline::state::exploring::command::Command;
+use faultline::state::exploring::inquiry::{Inquiry, SearchPhase, Trigger};
+use faultline::state::{Action, Change, words};
 use faultline::text::Text;
+use std::borrow::Cow;
 use yew::prelude::*;
 
-pub fn report(app: &AppContext, inquiry: &Inquiry, report: &Report) -> Html {
-    let line = inquiry.said().unwrap_or_else(|| report.summary.clone());
-    let is_violated = report.has_violation();
-    let headline = report.coverage.properties.first().map(|headline| headline.result);
+pub const PANEL_ID: &str = "result";
+const BUTTON_ID: &str = "show-result";
+const TITLE: Text = Text::new("Verdicts", "搜索结论");
+
+/// The latest report and the verdicts that it justifies.
+pub fn reported(inquiry: &Inquiry) -> Option<(&Report, Cow<'_, Verdicts>)> {
+    let Some(TaskResult::Searched(report)) = &inquiry.answer else { return None };
+    let verdicts = match inquiry.course {
+        SearchPhase::UnderWay | SearchPhase::Answered => Cow::Borrowed(&report.verdicts),
+        SearchPhase::Stopped | SearchPhase::Lost => Cow::Owned(report.verdicts_when_cancelled()),
+    };
+    Some((report, verdicts))
+}
+
+/// The worst verdict, once it is known, and the status in a few words.
+fn status(inquiry: &Inquiry) -> (Option<Verdict>, Text) {
+    let Some((report, verdicts)) = reported(inquiry) else {
+        return (None, inquiry.said().unwrap_or(Text::new("Starting the search…", "正在启动搜索…")));
+    };
+    let (verdict, headline) = verdicts.headline(&inquiry.asked.scenario);
+    match inquiry.course {
+        SearchPhase::UnderWay => (Some(verdict).filter(|it| *it == Verdict::Violated), report.summary.clone()),
+        SearchPhase::Lost => (Some(verdict), inquiry.said().unwrap_or(headline)),
+        SearchPhase::Answered | SearchPhase::Stopped => (Some(verdict), headline),
+    }
+}
+
+#[component]
+pub fn ResultPanel(AppProps { app }: &AppProps) -> Html {
+    let inquiry = app.state.default_search();
+    use_effect_with(inquiry.filter(|it| it.trigger == Trigger::User).map(|it| it.number), |requested| {
+        if requested.is_some() {
+            environment::focus(PANEL_ID);
+        }
+    });
+    let Some(inquiry) = inquiry else { return Html::default() };
+    let ((verdict, status), reported, is_running) = (status(inquiry), reported(inquiry), inquiry.is_under_way());
+    let percent = reported.as_ref().map_or(0, |(report, _)| report.percent_spent);
+    let close = app.dispatcher.on(|_: MouseEvent| {
+        environment::focus_when_rendered("default-search");
+        Action::Explore(Command::CloseResult)
+    });
+    html! {
+        <section class="result explore" id={PANEL_ID} tabindex="-1" aria-label={app.text(&TITLE)} aria-busy={is_running.to_string()}>
+            <div class="dialog-head">
+                <h2 data-verdict={verdict.map(Verdict::word)}>{ sign(verdict) }<span class="outcome">{ app.text(&status) }</span></h2>
+                <button class="quiet" id="close-result" aria-label={app.text(&words::CLOSE)} onclick={close}>{ icon(icon::CLOSE) }</button>
+            </div>
+            <progress max="100" value={percent.to_string()} hidden={!is_running}
+                aria-label={app.text(&Text::new("Search budget used", "已用的搜索预算"))} />
+            <div class="result-body" tabindex="0" role="group" aria-label={app.text(&TITLE)}>
+                if let Some((report, verdicts)) = &reported {
+                    { untriggered(app, report) }
+                    { verdicts::table(app, verdicts, is_running) }
+                }
+                { scope(app, inquiry) }
+            </div>
+            { next_steps(app, inquiry) }
+        </section>
+    }
+}
+
+fn untriggered(app: &AppContext, report: &Report) -> Html {
+    let onclick = app.dispatcher.on(|_: MouseEvent| Action::Change(Change::Faults(Vec::new())));
+    html! {
+        if let Some(warning) = &report.untriggered {
+            <p class="warning">
+                { app.text(warning) }{ " " }
+                <button class="button" {onclick}>{ app.text(&words::SEARCH_WITHOUT_FAULTS) }</button>
+            </p>
+        }
+    }
+}
+
+/// The search's button while its result is open. On a narrow screen it switches between the result and the run.
+#[component]
+pub fn ShowResult(AppProps { app }: &AppProps) -> Html {
+    let Some(inquiry) = app.state.default_search() else { return Html::default() };
+    let verdict = status(inquiry).0;
+    let show = |shows: bool| {
+        app.dispatcher.on(move |_: MouseEvent| {
+            environment::focus_when_rendered(if shows { PANEL_ID } else { BUTTON_ID });
+            Action::Explore(Command::ShowResult(shows))
+        })
+    };
+    let run = match app.state.bench.beside {
+        Some(_) => Text::new("Show the counterexample", "查看反例"),
+        None => Text::new("Show the run", "查看运行"),
+    };
     html! {
         <>
-            <p class={classes!("outcome", is_violated.then_some("broken"))}>{ app.text(&line) }</p>
-            if !inquiry.is_under_way() {
-                { verdicts::table(app, inquiry, &report.verdicts) }
-                if let Some(answer) = &report.answer { { draw_counterexample(app, inquiry, &answer.run) } }
-                if let Some(longer) = inquiry.longer() {
-                    { ask_again(app, longer, "search-longer", &Text::new("Search longer", "加大预算再搜索")) }
-                }
-                if !is_violated && inquiry.asked.scenario.own_source().is_some() {
-                    <p>{ mutation::button(app, "mutate-next") }</p>
-                }
-                { verdicts::scope(app, inquiry, &report.verdicts) }
-                if matches!(headline, Some(PropertyResult::NoViolationFound | PropertyResult::Undecided)) {
-                    { other_timeouts(app, &inquiry.asked.scenario) }
-                }
-                { unreached(app, &report.coverage.unreached) }
-                { coverage(app, &report.coverage) }
-            }
+            <button class="button explore" id={BUTTON_ID} data-verdict={verdict.map(Verdict::word)} aria-controls={PANEL_ID}
+                onclick={show(true)}>{ sign(verdict) }{ app.text(&TITLE) }</button>
+            <button class="button" id="hide-result" onclick={show(false)}>{ app.text(&run) }</button>
         </>
-    }
-}
-
-/// One timeout can mask another, so a negative result names those that it depends on.
-fn other_timeouts(app: &AppContext, scenario: &Scenario) -> Html {
-    let setting = |dimension| {
-        let Dimension::Parameter(parameter @ Parameter { kind: ParameterKind::Time { .. }, .. }) = dimension else {
-            return None;
-        };
-        let (name, value) = (&parameter.name, scenario.values.get(parameter.key)?);
-        Some(say!("“{name}” = {value}", "“{name:#}” = {value}"))
-    };
-    let axes = default_axes(scenario);
-    let settings = axes.iter().filter_map(|axis| setting(axis.dimension(scenario).ok()?));
-    let Some(settings) = settings.reduce(|one, other| say!("{one} and {other}", "{one:#}、{other:#}")) else {
-        return Html::default();
-    };
-    let caveat = say!(
-        "This result applies only to {settings}. Other values may expose a violation.",
-        "该结果仅适用于{settings:#}。换成其他取值仍可能出现反例。"
-    );
-    html! {
-        <p class="go">
-            { app.text(&caveat) }
-            <button class="button first" id="sweep-next" onclick={start_search(app, parameter_sweep::asked)}>
-                { app.text(&parameter_sweep::TITLE) }
-            </button>
-        </p>
-    }
-}
-
-fn coverage(app: &AppContext, coverage: &Coverage) -> Html {
-    let row = |(label, value): &(Text, Text)| {
-        html! { <tr><th scope="row">{ app.text(label) }</th><td>{ app.text(value) }</td></tr> }
-    };
-    html! {
-        <details class="coverage">
-            <summary>{ app.text(&Coverage::TITLE) }</summary>
-            { for coverage.sections().iter().map(|(heading, rows)| html! {
-                <table class="judged">
-                    <caption>{ app.text(heading) }</caption>
-                    <tbody>{ for rows.iter().map(row) }</tbody>
-                </table>
-            }) }
-        </details>
     }
 }

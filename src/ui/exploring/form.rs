@@ -13,6 +13,7 @@ use faultline::search::model_check;
 use faultline::sim::fault_kind::FaultKind;
 use faultline::state::address::CATALOGUE;
 use faultline::state::exploring::command::Command;
+use faultline::state::exploring::design::own_run;
 use faultline::state::exploring::inquiry::SubmittedTask;
 use faultline::state::{Action, PlayerState};
 use faultline::text::Text;
@@ -51,7 +52,7 @@ const SEEDS: u32 = 1_000;
 /// playhead if wanted. Random walks come first where they suit.
 pub fn asked(bench: &PlayerState, from_here: bool) -> SubmittedTask {
     let from = (from_here && bench.cursor > 0).then(|| bench.at());
-    let link = Link { at: from, ..Link::of(bench.run.scenario.clone()) };
+    let link = Link { at: from, ..Link::of(own_run(bench).0.scenario.clone()) };
     let question = SearchRequest { walks_first: true, ..SearchRequest::of(&link) };
     SubmittedTask { from, ..SubmittedTask::about(bench, |_| Task::SearchFaults(question)) }
 }

@@ -24,7 +24,7 @@ pub fn safeguards(app: &AppContext, inquiry: &Inquiry, report: &Report) -> Html 
     html! {
         <div class="safeguards" aria-busy={inquiry.is_under_way().to_string()}>
             <p class="outcome">{ app.text(&report.summary()) }</p>
-            if let Some(original) = doubtful { { verdicts::table(app, inquiry, original) } }
+            if let Some(original) = doubtful { { verdicts::table(app, original, false) } }
             for (heading, safeguards) in report.groups() {
                 <h3>{ app.text(&heading) }</h3>
                 <ul>{ for safeguards.into_iter().map(|safeguard| item(app, safeguard)) }</ul>

@@ -23,7 +23,8 @@ const ANSWER_ID: &str = "explore-answer";
 
 #[component]
 pub fn Explore(AppProps { app }: &AppProps) -> Html {
-    let inquiry = app.state.inquiry.as_ref();
+    // The default search has its result beside the run.
+    let inquiry = app.state.inquiry.as_ref().filter(|_| app.state.default_search().is_none());
     let begun = inquiry.filter(|inquiry| inquiry.is_under_way()).map(|inquiry| inquiry.number);
     use_effect_with(begun, |begun| {
         if begun.is_some() && !environment::has_focus_in(PANEL_ID) {
@@ -31,7 +32,7 @@ pub fn Explore(AppProps { app }: &AppProps) -> Html {
         }
     });
     let of_mistake = inquiry.is_some_and(|inquiry| inquiry.asked.mistake.is_some());
-    let is_advanced = |task: &Task| !matches!(task, Task::DefaultSearch(_) | Task::Sweep(_) | Task::Mutate(_));
+    let is_advanced = |task: &Task| !matches!(task, Task::Sweep(_) | Task::Mutate(_));
     let shows_form = inquiry.is_none_or(|inquiry| is_advanced(&inquiry.asked.task));
     html! {
         <div class="explore" id={PANEL_ID}>

@@ -1,22 +1,22 @@
 //! The progress and the result of a search: a counterexample with its faults and cause, or the coverage.
 
-use super::default_search::report;
+use super::counterexample::CAUSE_ID;
 use super::load_test::load;
 use super::mutation::safeguards;
 use super::parameter_sweep::grid;
 use super::seed_sweep::survey;
 use super::verdicts;
 use crate::ui::context::AppContext;
+use crate::ui::environment;
 use faultline::say;
-use faultline::scenario::link::Link;
 use faultline::scenario::words::instant;
 use faultline::scenario::work::{Task, TaskResult};
 use faultline::search::default_search::Coverage;
 use faultline::search::fault_injection::{Break, in_words};
 use faultline::search::seed_sweep::advice;
 use faultline::state::Action;
-use faultline::state::address::CATALOGUE;
 use faultline::state::exploring::command::Command;
+use faultline::state::exploring::design::own_run;
 use faultline::state::exploring::inquiry::{Inquiry, SearchPhase, SubmittedTask};
 use faultline::text::Text;
 use faultline::text::grouped;
@@ -24,7 +24,6 @@ use yew::prelude::*;
 
 pub fn answer(app: &AppContext, inquiry: &Inquiry) -> Html {
     let result = match (&inquiry.asked.task, &inquiry.answer) {
-        (_, Some(TaskResult::Searched(searched))) => report(app, inquiry, searched),
         (Task::Sweep(request), Some(TaskResult::Swept(swept))) => grid(app, inquiry, request, swept),
         (_, Some(TaskResult::Mutated(mutated))) => safeguards(app, inquiry, mutated),
         _ => advanced(app, inquiry),
@@ -43,9 +42,9 @@ fn advanced(app: &AppContext, inquiry: &Inquiry) -> Html {
             if let Some(summary) = inquiry.said() {
                 <p class={classes!("outcome", broken.map(|_| "broken"))}>{ app.text(&summary) }</p>
             }
-            if let Some(verdicts) = verdicts { { verdicts::table(app, inquiry, verdicts) } }
+            if let Some(verdicts) = verdicts { { verdicts::table(app, verdicts, false) } }
             if let Some(found) = found { { draw_counterexample(app, inquiry, found) } }
-            if let Some(verdicts) = verdicts { { verdicts::scope(app, inquiry, verdicts) } }
+            if let Some(verdicts) = verdicts { { verdicts::caveats(app, verdicts) } { verdicts::assumptions(app, verdicts) } { verdicts::beyond(app, verdicts) } }
             if let Some(more) = inquiry.one_more() {
                 { ask_again(app, more, "explore-more", &Text::new("Allow one more fault", "再多允许一个故障")) }
             }
@@ -122,8 +121,7 @@ fn question(app: &AppContext, inquiry: &Inquiry) -> Html {
 
 /// A warning if the run has been changed since the search.
 fn stale(app: &AppContext, inquiry: &Inquiry) -> Html {
-    let bench = &app.state.bench;
-    let own = bench.beside.as_ref().map_or(&bench.run, |beside| &beside.run);
+    let (own, _) = own_run(&app.state.bench);
     let warning =
         Text::new("This result is for a different run than the one shown.", "该结果来自另一次运行，而非当前运行。");
     html! {
@@ -190,11 +188,11 @@ fn figures(app: &AppContext, figures: &[(Text, String)]) -> Html {
 }
 
 /// A counterexample: its faults, its cause, and the link that opens it.
-pub fn draw_counterexample(app: &AppContext, inquiry: &Inquiry, found: &Break) -> Html {
+fn draw_counterexample(app: &AppContext, inquiry: &Inquiry, found: &Break) -> Html {
     let faults = in_words(&found.added, &inquiry.asked.scenario);
     let verdicts = inquiry.answer.as_ref().and_then(TaskResult::verdicts);
     let threshold = verdicts.and_then(|verdicts| verdicts.row(&found.property)?.threshold.as_ref());
-    let open = Text::new("Open next to your run", "与当前运行并排打开");
+    let open = Text::new("Show the counterexample", "查看反例");
     html! {
         <>
             if !faults.is_empty() {
@@ -204,36 +202,30 @@ pub fn draw_counterexample(app: &AppContext, inquiry: &Inquiry, found: &Break) -
             }
             if let Some(threshold) = threshold { <p class="threshold">{ app.text(threshold) }</p> }
             <p class="why">{ app.text(&found.why) }</p>
-            <p>{ counterexample_link(app, inquiry, found, "button first", &open) }</p>
+            <p>{ counterexample_link(app, found, "button first", app.text(&open).into()) }</p>
         </>
     }
 }
 
-/// A link that opens a counterexample next to the user's run.
-pub fn counterexample_link(
-    app: &AppContext,
-    inquiry: &Inquiry,
-    found: &Break,
-    class: &'static str,
-    label: &Text,
-) -> Html {
-    let (Some(link), Some(opening)) = (found.opening(CATALOGUE), inquiry.opening_of(found)) else {
-        return Html::default();
-    };
-    let link = Link { entry: inquiry.asked.entry.map(|entry| entry.0), ..link };
-    let dispatcher = app.dispatcher.clone();
+/// A link that shows a counterexample in place of the user's run.
+pub fn counterexample_link(app: &AppContext, found: &Break, class: &'static str, label: Html) -> Html {
+    let href = format!("#{}&about={}", found.link, found.property);
+    let (dispatcher, found) = (app.dispatcher.clone(), found.clone());
     let onclick = Callback::from(move |event: MouseEvent| {
         // With a modifier key, let the browser open the link in a new tab or window.
-        if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
+        if !(event.ctrl_key() || event.meta_key() || event.shift_key())
+            && let Some(opening) = dispatcher.state().inquiry.as_ref().and_then(|inquiry| inquiry.opening_of(&found))
+        {
             event.prevent_default();
-            dispatcher.emit(Action::Explore(Command::Open(Box::new(opening.clone()))));
+            dispatcher.emit(Action::Explore(Command::Open(Box::new(opening))));
+            environment::focus_when_rendered(CAUSE_ID);
         }
     });
-    html! { <a {class} href={link.fragment()} {onclick}>{ app.text(label) }</a> }
+    html! { <a {class} {href} {onclick}>{ label }</a> }
 }
 
 /// A button that repeats a search with a larger budget.
-pub fn ask_again(app: &AppContext, asked: SubmittedTask, id: &'static str, label: &Text) -> Html {
+fn ask_again(app: &AppContext, asked: SubmittedTask, id: &'static str, label: &Text) -> Html {
     let onclick = app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Ask(Box::new(asked.clone()))));
     html! { <p><button type="button" class="button" {id} {onclick}>{ app.text(label) }</button></p> }
 }

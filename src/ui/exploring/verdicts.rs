@@ -1,4 +1,4 @@
-//! The verdicts of any search: one row for each property, then the assumptions and what was not checked.
+//! The verdicts of any search: one row for each property, what qualifies them, and what lies beyond the assumptions.
 
 use super::result::counterexample_link;
 use crate::ui::context::AppContext;
@@ -6,19 +6,32 @@ use faultline::say;
 use faultline::scenario::program::Warning;
 use faultline::search::verdicts::{BEYOND, Beyond, NOT_CHECKED, Row};
 use faultline::search::{Verdict, Verdicts};
-use faultline::state::exploring::inquiry::Inquiry;
+use faultline::state::verdict::fails;
 use faultline::text::Text;
 use yew::prelude::*;
 
-pub fn table(app: &AppContext, inquiry: &Inquiry, verdicts: &Verdicts) -> Html {
-    let row = |Row { verdict, title, detail, counterexample, .. }: &Row| {
-        let detail = match counterexample {
-            Some(found) => counterexample_link(app, inquiry, found, "", detail),
-            None => html! { { app.text(detail) } },
+/// The ID of the property whose violation is in the picture.
+pub fn shown_violation(app: &AppContext) -> Option<&'static str> {
+    app.state.bench.run.asked().filter(|asked| fails(asked)).map(|asked| asked.property.id)
+}
+
+/// While the search `is_running`, only its counterexamples are final.
+pub fn table(app: &AppContext, verdicts: &Verdicts, is_running: bool) -> Html {
+    let shown = shown_violation(app);
+    let row = |Row { property, verdict, title, detail, counterexample, .. }: &Row| {
+        let verdict = Some(*verdict).filter(|_| counterexample.is_some() || !is_running);
+        let detail = match (counterexample, verdict) {
+            (Some(found), _) => {
+                let why = &found.why;
+                counterexample_link(app, found, "", app.text(&say!("{detail}: {why}", "{detail:#}：{why:#}")).into())
+            }
+            (None, Some(_)) => app.text(detail).into(),
+            (None, None) => app.text(&Text::new("searching…", "正在搜索…")).into(),
         };
+        let is_shown = counterexample.is_some() && shown == Some(property);
         html! {
-            <tr data-verdict={verdict.word()}>
-                <th scope="row">{ sign(*verdict) }{ app.text(title) }</th>
+            <tr data-verdict={verdict.map_or("pending", Verdict::word)} aria-current={is_shown.then_some("true")}>
+                <th scope="row">{ sign(verdict) }{ app.text(title) }</th>
                 <td>{ detail }</td>
             </tr>
         }
@@ -37,27 +50,36 @@ pub fn table(app: &AppContext, inquiry: &Inquiry, verdicts: &Verdicts) -> Html {
     }
 }
 
-fn sign(verdict: Verdict) -> Html {
-    html! { <span class="sign" aria-hidden="true">{ verdict.sign() }</span> }
+pub fn sign(verdict: Option<Verdict>) -> Html {
+    html! { <span class="sign" aria-hidden="true">{ verdict.map_or("…", Verdict::sign) }</span> }
 }
 
-pub fn scope(app: &AppContext, inquiry: &Inquiry, verdicts: &Verdicts) -> Html {
-    let Verdicts { assumptions, beyond, left_out, notes, .. } = verdicts;
-    let link = |Beyond { sentence, counterexample }: &Beyond| {
-        html! { <li>{ counterexample_link(app, inquiry, counterexample, "", sentence) }</li> }
-    };
+/// What the search has left out, and its notes.
+pub fn caveats(app: &AppContext, verdicts: &Verdicts) -> Html {
     let not_checked = |what: &Text| {
         let (line, verdict) = (say!("{NOT_CHECKED}: {what}.", "{NOT_CHECKED:#}：{what:#}。"), Verdict::NotChecked);
-        html! { <p class="left-out" data-verdict={verdict.word()}>{ sign(verdict) }{ app.text(&line) }</p> }
+        html! { <p class="left-out" data-verdict={verdict.word()}>{ sign(Some(verdict)) }{ app.text(&line) }</p> }
     };
     html! {
         <>
-            { for left_out.iter().map(not_checked) }
-            { for assumptions.iter().chain(notes).map(|text| html! { <p class="assumed small">{ app.text(text) }</p> }) }
-            if !beyond.is_empty() {
-                <h3>{ app.text(&BEYOND) }</h3>
-                <ul class="beyond">{ for beyond.iter().map(link) }</ul>
-            }
+            { for verdicts.left_out.iter().map(not_checked) }
+            { for verdicts.notes.iter().map(|note| html! { <p class="note small">{ app.text(note) }</p> }) }
         </>
+    }
+}
+
+pub fn assumptions(app: &AppContext, verdicts: &Verdicts) -> Html {
+    html! { if let Some(text) = &verdicts.assumptions { <p class="assumed small">{ app.text(text) }</p> } }
+}
+
+pub fn beyond(app: &AppContext, verdicts: &Verdicts) -> Html {
+    let link = |Beyond { sentence, counterexample }: &Beyond| {
+        html! { <li>{ counterexample_link(app, counterexample, "", app.text(sentence).into()) }</li> }
+    };
+    html! {
+        if !verdicts.beyond.is_empty() {
+            <h3>{ app.text(&BEYOND) }</h3>
+            <ul class="beyond">{ for verdicts.beyond.iter().map(link) }</ul>
+        }
     }
 }

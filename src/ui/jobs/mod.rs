@@ -54,14 +54,11 @@ pub fn use_jobs(app: &AppContext) {
     {
         let runner = runner.clone();
         let state = &app.state;
-        // Editing a program drops its search, which must then be cancelled.
-        let asked = state.inquiry.is_some() || state.strip.is_some() || bench.run.scenario.own_source().is_some();
         // Call nothing in a lazily loaded chunk until a search is requested.
-        let current = if asked { under_way(state).cloned() } else { None };
-        use_effect_with(current.as_ref().map(|inquiry| inquiry.number), move |_| match current {
-            Some(inquiry) => runner.work(inquiry.number, inquiry.asked.task.clone()),
-            None if asked => runner.cancel_task(),
-            None => {}
+        let current = if state.inquiry.is_some() || state.strip.is_some() { under_way(state).cloned() } else { None };
+        use_effect_with(current.as_ref().map(|inquiry| inquiry.number), move |_| {
+            let running = current.map(|inquiry| runner.search(&inquiry));
+            move || drop(running)
         });
     }
     // The scene is needed wherever the playhead is, including during a drag.

@@ -9,7 +9,10 @@ use crate::ui::environment;
 use faultline::scenario::Scenario;
 use faultline::scenario::program::{Error, PATH, Warning, all_errors, carried, compile_in, warnings};
 use faultline::scenario::window::long_enough;
+use faultline::state::Action;
 use faultline::state::address::CATALOGUE;
+use faultline::state::exploring::command::Command;
+use faultline::state::exploring::design::without_counterexample;
 use faultline::state::program::{fixed, rerun, text_of};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
@@ -93,7 +96,7 @@ pub struct Workspace {
     /// The scenario on screen, or the one just dispatched.
     running: Scenario,
     /// The last scenario that typing did not produce. Faults are carried from it, so that an intermediate text, such as
-    /// one with a half-renamed node, loses none.
+    /// one with a half-renamed node, loses none. It has none from a counterexample.
     base: Scenario,
     timer: Option<Timeout>,
     listeners: Option<[EventListener; 2]>,
@@ -150,7 +153,7 @@ impl Workspace {
         if let Some(text) =
             example.map(|example| example.text(app.language())).filter(|text| *text != self.document.text)
         {
-            self.show(app, Document::of_text(&text), self.running.clone());
+            self.show(app, Document::of_text(&text), self.base.clone());
         }
     }
 
@@ -271,15 +274,20 @@ impl Component for Workspace {
     fn changed(&mut self, context: &Context<Workspace>, before: &AppProps) -> bool {
         let app = &context.props().app;
         let run = &app.state.bench.run;
-        if *run != before.app.state.bench.run && run.scenario != self.running {
+        let is_changed = run.scenario != self.running || run.scenario.assumed != self.running.assumed;
+        if *run != before.app.state.bench.run && is_changed {
             let previous = std::mem::replace(&mut self.running, run.scenario.clone());
-            self.base = run.scenario.clone();
+            self.base = without_counterexample(&app.state.bench);
             if text_of(&previous) != text_of(&run.scenario) {
                 self.replaced = Some((self.document.clone(), previous));
                 self.show(app, Document::of_link(&run.scenario), run.scenario.clone());
             } else if self.is_current {
                 self.diagnose();
             }
+        }
+        // The result leads to the run, whichever tab it has covered.
+        if app.state.default_search().is_some_and(|search| search.is_in_front) {
+            self.shows_program = false;
         }
         if app.language() != before.app.language() {
             self.translate(app);
@@ -321,7 +329,10 @@ impl Component for Workspace {
                 self.undo(app);
                 editor::focus();
             }
-            Message::ShowProgram(shows) => (self.shows_program, self.help) = (shows, None),
+            Message::ShowProgram(shows) => {
+                (self.shows_program, self.help) = (shows, None);
+                app.dispatcher.emit(Action::Explore(Command::ShowResult(false)));
+            }
             Message::ShowHelp(page) => {
                 self.help = page;
                 if page.is_none() {

@@ -11,7 +11,6 @@ use faultline::state::selection::Selection;
 use faultline::state::verdict::{self, PropertyStatus};
 use faultline::state::{Action, Section, words};
 use faultline::text::{Language, Text};
-use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 /// One verdict of the whole run. A click goes to the event that decides it; a violation is dashed until the playhead is there.
@@ -31,8 +30,7 @@ pub fn headline(ctx: &ViewContext) -> Html {
     let dispatcher = ctx.dispatcher.clone();
     let list_all = Callback::from(move |_: MouseEvent| {
         dispatcher.emit(Action::Open(Some(Section::Modelled)));
-        // The list is rendered first.
-        Timeout::new(0, || environment::focus(VERDICT_LIST_ID)).forget();
+        environment::focus_when_rendered(VERDICT_LIST_ID);
     });
     let more = (more > 0).then(|| {
         let text = ctx.text(&further_failures(more));

@@ -4,6 +4,7 @@ use super::sanitize::Sanitized;
 use super::{
     BYTES_MAX, KEYS, Link, Picture, Range, SECTION_BYTES_MAX, SECTIONS_MAX, Theme, VERSION, beside, faults_of,
 };
+use crate::assumed::{self, Assumed};
 use crate::catalogue::Catalogue;
 use crate::notation::{FAULTS, Notation, is_fault_key};
 use crate::parsing::{ParseError, Piece, Read, is_near, listed, nearest};
@@ -114,12 +115,12 @@ fn read_version(path: Piece) -> Read<Piece> {
     ))
 }
 
-/// Parses the query. Faults are parsed last, because parameters determine which nodes exist.
+/// Parses the query. Faults and assumptions are parsed last, because parameters determine which nodes exist.
 fn read_query(link: &mut Link, query: Piece, catalogue: Catalogue) -> Read<()> {
     let protocol = link.scenario.protocol;
     let mut seen: Vec<&str> = Vec::new();
     let mut faults: Vec<(Piece, Piece)> = Vec::new();
-    let (mut no_faults, mut order) = (false, None);
+    let (mut no_faults, mut order, mut assumptions) = (false, None, Vec::new());
     for part in query.pieces('&') {
         if part.text().is_empty() {
             continue;
@@ -156,6 +157,7 @@ fn read_query(link: &mut Link, query: Piece, catalogue: Catalogue) -> Read<()> {
             }
             None if name == program::CODE && protocol.id() == program::ID => {}
             None if name == "order" => order = Some(value),
+            None if name.starts_with(assumed::PREFIX) => assumptions.push((key, value)),
             None => read_option(link, part, (key, value), catalogue)?,
         }
     }
@@ -169,6 +171,10 @@ fn read_query(link: &mut Link, query: Piece, catalogue: Catalogue) -> Read<()> {
         link.scenario.faults = read.collect::<Read<Vec<_>>>()?;
     } else if let Some(entry) = link.entry {
         link.scenario.faults = faults_of(entry, &notation);
+    }
+    for (key, value) in assumptions {
+        let assumed = Assumed::read(key, value, &link.scenario, &topology)?;
+        link.scenario.assumed.push(assumed);
     }
     if let Some(order) = order {
         link.scenario.schedule = Some(notation.read_schedule(order)?);

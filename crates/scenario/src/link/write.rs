@@ -124,5 +124,6 @@ impl Link {
         if let Some(schedule) = &scenario.schedule {
             parts.push(format!("order={}", notation.write_schedule(schedule)));
         }
+        parts.extend(scenario.assumed.iter().map(|assumed| assumed.write(scenario, &topology)));
     }
 }

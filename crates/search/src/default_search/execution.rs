@@ -12,6 +12,7 @@ use faultline_check::Property;
 use faultline_check::PropertyKind;
 use faultline_protocol::Assumptions;
 use faultline_scenario::Scenario;
+use faultline_scenario::assumed::in_force;
 use faultline_scenario::assumptions::{Breach, breach};
 use faultline_scenario::durations::Durations;
 use faultline_sim::driver::{Driver, Limits};
@@ -68,7 +69,7 @@ pub(super) struct Setup {
 impl Setup {
     pub fn new(scenario: Scenario, properties: Vec<&'static Property>, request: &Request, options: &Options) -> Setup {
         let topology = scenario.protocol.topology(&scenario.values);
-        let mut assumptions = scenario.protocol.assumptions(&scenario.values, &topology);
+        let mut assumptions = in_force(&scenario, &topology);
         if let Some(only) = request.only {
             (assumptions.pause_max, assumptions.delay_max) = (Some(only.longest), Some(only.longest));
         }
@@ -180,7 +181,7 @@ fn admit(chosen: &Budget, assumptions: &mut Assumptions) -> Budget {
     assumptions.clients.retain(is_unnamed);
     assumptions.reliable.retain(is_unnamed);
     if faults.iter().any(|allowance| allowance.kind == FaultKind::Intervention) {
-        assumptions.excluded = &[];
+        assumptions.excluded.clear();
     }
     Budget::new(faults, chosen.in_all())
 }

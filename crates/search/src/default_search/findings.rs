@@ -63,12 +63,16 @@ impl Findings {
     }
 
     /// Whether the question has its answer: the headline property is violated, or, if it was already, the worst other one.
-    pub fn are_enough(&self, setup: &Setup) -> bool {
+    /// A search that `keeps_going` needs a violation of each.
+    pub fn are_enough(&self, setup: &Setup, keeps_going: bool) -> bool {
         let all =
             || setup.properties.iter().zip(&self.0).filter(|(property, _)| property.kind != PropertyKind::Sometimes);
         // A program that stops with an error in its own run is not worth searching.
         if all().any(|(property, finding)| property.id == NO_ERRORS && finding.is_violated_already()) {
             return true;
+        }
+        if keeps_going {
+            return all().all(|(_, finding)| finding.counterexample.is_some());
         }
         let others = || all().filter(|(_, finding)| !finding.is_violated_already());
         let has_data = others().any(|(property, _)| setup.is_about_data(property));

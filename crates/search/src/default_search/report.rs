@@ -40,6 +40,8 @@ pub struct Report {
     pub status: Status,
     pub runs: u64,
     pub steps: u64,
+    /// How much of its budget the search has used.
+    pub percent_spent: u8,
     /// The answer in one line.
     pub summary: Text,
     /// What the scenario violates without a further fault.
@@ -75,6 +77,15 @@ impl Report {
 
     pub fn counterexamples(&self) -> impl Iterator<Item = &Counterexample> {
         self.already.iter().chain(&self.answer).chain(&self.others)
+    }
+
+    /// The verdicts of a search that was cancelled. Only its counterexamples are conclusive.
+    pub fn verdicts_when_cancelled(&self) -> Verdicts {
+        let mut verdicts = self.verdicts.clone();
+        for row in verdicts.rows.iter_mut().filter(|row| row.counterexample.is_none()) {
+            row.withdraw(&Text::new("the search was cancelled", "搜索已取消"));
+        }
+        verdicts
     }
 
     /// The line for a search that the user has cancelled.
@@ -116,6 +127,7 @@ impl Search {
             status,
             runs,
             steps,
+            percent_spent: self.percent_spent(),
             summary,
             already,
             answer,

@@ -36,6 +36,8 @@ pub struct Request {
     /// Whether two faults may be added to a run, or only one.
     pub pairs: bool,
     pub steps_max: u64,
+    /// Whether the search goes on for the other properties once the headline property is violated.
+    pub keeps_going: bool,
 }
 
 /// Faults of one kind that last at most this long.
@@ -115,6 +117,7 @@ impl Request {
             only: None,
             pairs: true,
             steps_max: STEPS_DEFAULT,
+            keeps_going: false,
         }
     }
 

@@ -160,7 +160,13 @@ impl Search {
     }
 
     fn notes(&self) -> Vec<Text> {
-        let Some(checker) = &self.checker else { return Vec::new() };
+        let Some(checker) = &self.checker else {
+            let pairs_only = Text::new(
+                "The model checker does not apply here, so no run had more than two added faults.",
+                "这里无法使用模型检查，因此每次运行最多只注入了两个故障。",
+            );
+            return Vec::from_iter((self.setup.budget.in_all() > 2).then_some(pairs_only));
+        };
         let has_proof = checker.results().iter().any(|conclusion| conclusion.proof.is_some());
         let limit = match checker.statistics().end {
             Some(End::Limit(limit)) => Some(say!("The model checker stopped: {limit}.", "模型检查已停止：{limit:#}。")),

@@ -311,7 +311,7 @@ impl Search {
     }
 
     fn update_status(&mut self) {
-        if self.findings.are_enough(&self.setup) {
+        if self.findings.are_enough(&self.setup, self.request.keeps_going) {
             self.status = Status::Found;
         }
     }

@@ -2,6 +2,7 @@
 
 mod comparison;
 
+use super::exploring::inquiry::{self, SubmittedTask};
 use super::shared::Shared;
 use super::{Browser, EntryHandle, Place, PlayerState, Section, State, Theme, beginning, presenting};
 use faultline_scenario::catalogue::{Catalogue, Listed};
@@ -24,6 +25,9 @@ const COMPARISON: &str = "1/compare/";
 
 /// The history checker's address; a short packed history may follow it.
 pub const HISTORY: &str = "1/history/";
+
+/// The value of `view` that starts the default search.
+pub const SEARCH: &str = "search";
 
 /// The scenario that runs on the front page.
 pub fn opening() -> Listed {
@@ -283,6 +287,13 @@ fn open(state: &mut State, link: Link) {
         }
         None => begin(state),
     }
+    if state.default_search().is_some() {
+        state.inquiry = None;
+    }
+    let may_search = !state.frame.embedded && !state.frame.read_only && link.scenario.schedule.is_none();
+    if may_search && link.view.iter().any(|key| key == SEARCH) {
+        inquiry::begin(state, SubmittedTask::default_search(&state.bench, None));
+    }
 }
 
 /// Seeks within an embed's current run without recomputing it.
@@ -324,7 +335,9 @@ pub fn of(state: &State) -> String {
             }
             let paused = bench.touched && !bench.playing;
             let at = paused.then(|| bench.at()).filter(|_| bench.cursor > 0);
-            Link { at, ..link_of(state) }.to_string()
+            let mut link = Link { at, ..link_of(state) };
+            link.view.extend(state.default_search().map(|_| SEARCH.to_owned()));
+            link.to_string()
         }
     }
 }

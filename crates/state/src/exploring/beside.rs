@@ -1,21 +1,23 @@
-//! A counterexample shown beside the user's run, on a shared time axis. It can be played and edited like any other run.
+//! A counterexample shown in place of the user's run, which is saved meanwhile and can be compared with it.
 
-use super::inquiry::{Inquiry, SearchPhase};
-use crate::history::{History, UndoEntry};
+use super::inquiry::{Inquiry, SearchPhase, Trigger};
+use crate::history::UndoEntry;
 use crate::shared::Shared;
-use crate::verdict::decided_at;
-use crate::{EntryHandle, Place, Section, State, address, beginning};
+use crate::variation::heading;
+use crate::verdict::fails;
+use crate::{EntryHandle, Place, State, address, beginning};
 use faultline_check::{Property, Verdict};
 use faultline_picture::axis::{Axis, Scale};
-use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
 use faultline_scenario::words::Words;
+use faultline_scenario::{About, Scenario};
 use faultline_search::fault_injection::Break;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
 use faultline_text::say;
+use faultline_worker::work::TaskResult;
 use std::rc::Rc;
 
 #[doc(hidden)]
@@ -25,15 +27,18 @@ pub use crate::deprecated::exploring_beside::*;
 #[derive(Clone)]
 pub struct SavedRun {
     pub run: Shared<Run>,
-    entry: Option<EntryHandle>,
+    pub(super) entry: Option<EntryHandle>,
     event: EventIndex,
     at: Instant,
-    history: History,
-    section: Option<Section>,
+    touched: bool,
     /// The URL fragment meanwhile: a counterexample gets its own only once it is kept.
     pub address: Rc<str>,
+    /// The question and its note, which stay above the counterexample.
+    pub heading: (Text, Option<Text>),
     /// The reason for the violation.
     pub why: Text,
+    /// Whether the run is drawn under the counterexample.
+    pub is_compared: bool,
 }
 
 impl SavedRun {
@@ -51,6 +56,22 @@ pub struct Opening {
     pub property: &'static Property,
 }
 
+impl Opening {
+    /// Its run, about the violated property, and without the user's faults that the added ones keep from triggering.
+    pub fn run(&self) -> Shared<Run> {
+        let run = beginning::begin(Scenario { about: Some(About::only(self.property.id)), ..self.scenario.clone() });
+        without_untriggered(&run).unwrap_or(run)
+    }
+}
+
+/// The same run without the faults that never trigger in it, if it has any.
+pub(super) fn without_untriggered(run: &Run) -> Option<Shared<Run>> {
+    let numbered = (0..).zip(&run.scenario.faults);
+    let faults: Vec<_> = numbered.filter(|(index, _)| run.trace.applied(*index)).map(|(_, it)| it.clone()).collect();
+    let has_some = faults.len() < run.scenario.faults.len() && !beginning::is_begun(run);
+    has_some.then(|| beginning::begin(Scenario { faults, ..run.scenario.clone() }))
+}
+
 impl Inquiry {
     /// The first counterexample found.
     pub fn opening(&self) -> Option<Opening> {
@@ -63,70 +84,79 @@ impl Inquiry {
         let entry = self.asked.entry.filter(|_| self.asked.mistake.is_none());
         Some(Opening { scenario: link.scenario, entry, property: self.property(&found.property)? })
     }
+
+    /// The counterexample that opens by itself. The default search does not wait for its other properties.
+    pub(super) fn answering(&self) -> Option<&Break> {
+        let is_over = self.course == SearchPhase::Answered;
+        let Some(TaskResult::Searched(report)) = &self.answer else { return self.found().filter(|_| is_over) };
+        // Every property of a user's program is part of its question.
+        let is_own = is_over && self.asked.scenario.own_source().is_some() && !self.run.verdicts.iter().any(fails);
+        let first = || report.verdicts.rows.iter().find_map(|row| row.counterexample.as_ref()).filter(|_| is_own);
+        self.found().or_else(first).filter(|_| self.trigger != Trigger::FaultEdit)
+    }
 }
 
 /// Opens a new counterexample, unless the user has moved on since starting the search.
 pub fn open_answer(state: &mut State) {
     let Some(inquiry) = state.inquiry.clone() else { return };
     let bench = &state.bench;
-    let waited =
-        state.place == Place::Scenario && bench.run == inquiry.run && !bench.playing && bench.popover.is_none();
-    if inquiry.course == SearchPhase::Answered
-        && waited
-        && let (Some(opening), Some(said)) = (inquiry.opening(), inquiry.said())
+    let is_idle = !bench.playing && bench.popover.is_none() && bench.choosing.is_none();
+    if state.place == Place::Scenario
+        && bench.run == inquiry.run
+        && is_idle
+        && let Some(opening) = inquiry.answering().and_then(|found| inquiry.opening_of(found))
     {
         open(state, opening);
-        state.say(said);
+        inquiry.said().into_iter().for_each(|said| state.say(said));
     }
 }
 
-/// Shows a counterexample, paused at the violation, with its fault list open.
+/// Shows a counterexample, paused at its decisive event.
 pub fn open(state: &mut State, opening: Opening) {
     let address = address::of(state).into();
-    let bench = &mut state.bench;
-    let run = beginning::begin(opening.scenario);
-    let judged = run.verdicts.iter().find(|judged| judged.property.id == opening.property.id);
-    let is_told =
-        run.scenario.own_source().is_some() && run.asked().is_some_and(|it| it.property.id == opening.property.id);
-    let event = if is_told { run.story().decisive } else { judged.map_or(0, |judged| decided_at(&run, judged)) };
-    let why = match judged.map(|judged| &judged.verdict) {
+    let (bench, run) = (&mut state.bench, opening.run());
+    let why = match run.asked().map(|judged| &judged.verdict) {
         Some(Verdict::Violated { why, .. } | Verdict::NotYet { why }) => why.clone(),
         _ => opening.property.title.clone(),
     };
-    let said = why.clone();
-    let beside = match &bench.beside {
-        Some(beside) => SavedRun { why, ..(**beside).clone() },
-        None => SavedRun {
-            run: bench.run.clone(),
-            entry: bench.entry,
-            event: bench.cursor,
-            at: bench.at(),
-            history: bench.history.clone(),
-            section: bench.section,
-            address,
-            why,
-        },
-    };
+    let mut saved = bench.beside.as_deref().cloned().unwrap_or_else(|| SavedRun {
+        run: bench.run.clone(),
+        entry: bench.entry,
+        event: bench.cursor,
+        at: bench.at(),
+        touched: bench.touched,
+        address,
+        heading: heading(bench),
+        why: Text::NONE,
+        is_compared: false,
+    });
+    if saved.run.scenario.values != run.scenario.values {
+        // The search has switched on a mistake, which the question is not about.
+        saved.heading = (run.scenario.protocol.name(), None);
+    }
     bench.touch();
-    bench.playing = false;
-    bench.beside = Some(Shared::new(beside));
+    bench.beside = Some(Shared::new(SavedRun { why: why.clone(), ..saved }));
     bench.entry = opening.entry;
-    bench.history = History::default();
-    bench.close_drawer();
-    // A program takes the room that the list would need.
-    bench.section = run.scenario.own_source().is_none().then_some(Section::Faults);
     bench.replace_run(run);
-    bench.seek(event);
-    state.say(said);
+    bench.rest();
+    state.say(say!("Counterexample: {why}", "反例：{why:#}"));
+}
+
+/// Draws the user's run under the counterexample, or hides it.
+pub(super) fn compare(state: &mut State, is_compared: bool) {
+    let bench = &mut state.bench;
+    bench.beside = bench.beside.as_deref().map(|saved| Shared::new(SavedRun { is_compared, ..saved.clone() }));
+    bench.rescale(bench.axis.scale());
 }
 
 /// Makes the counterexample the user's run; undo restores the previous one.
 pub fn keep(state: &mut State) {
     let bench = &mut state.bench;
     let Some(beside) = bench.beside.take() else { return };
+    let added = (0..).zip(&bench.run.scenario.faults).filter(|(index, _)| is_new(Some(&beside), &bench.run, *index));
+    bench.kept.extend(added.map(|(_, fault)| fault.clone()));
     let scenario = beside.run.scenario.clone();
     let edit = Text::new("Keep the counterexample", "保留反例");
-    bench.history = beside.history.clone();
     bench.history.edited(UndoEntry { scenario, at: beside.at, event: beside.event, edit });
     bench.remember(&beside.run);
     bench.rescale(bench.axis.scale());
@@ -141,13 +171,12 @@ pub fn leave(state: &mut State) {
     bench.touch();
     bench.playing = false;
     bench.entry = beside.entry;
-    bench.history = beside.history.clone();
-    bench.section = beside.section;
     // The worker keeps only its latest run.
     let elsewhere = beside.run.is_elsewhere();
     bench.replace_run(if elsewhere { beginning::begin(beside.run.scenario.clone()) } else { beside.run.clone() });
     bench.seek(beside.event);
-    state.notify(Text::new("Back to your run", "已回到你的运行"));
+    bench.touched = beside.touched;
+    state.say(Text::new("Back to your run", "已回到你的运行"));
 }
 
 /// Whether a fault of the current run is absent from the user's run.

@@ -21,8 +21,14 @@ pub enum Command {
     Stop,
     /// Closes the strip under the scrubber.
     CloseStrip,
-    /// Opens a counterexample beside the user's run.
+    /// Shows a counterexample in place of the user's run.
     Open(Box<Opening>),
+    /// Draws the user's run under the counterexample, or hides it.
+    Compare(bool),
+    /// On a narrow screen, shows the default search's result or the run.
+    ShowResult(bool),
+    /// Closes the default search's result, after which edits are no longer searched.
+    CloseResult,
     /// Keeps the counterexample as the user's run.
     Keep,
     /// Returns to the user's run.
@@ -39,7 +45,9 @@ pub fn changes_nothing(state: &State, command: &Command) -> bool {
         Command::CloseStrip => state.strip.is_none(),
         // An overlay is closed first.
         Command::Return => state.bench.beside.is_none() || state.help,
-        Command::Keep => state.bench.beside.is_none(),
+        Command::ShowResult(shows) => state.default_search().is_none_or(|it| !it.is_in_front && !shows),
+        Command::CloseResult => state.default_search().is_none(),
+        Command::Keep | Command::Compare(_) => state.bench.beside.is_none(),
     }
 }
 
@@ -48,8 +56,10 @@ pub fn act(state: &mut State, command: Command) {
     match command {
         Command::Ask(asked) => inquiry::begin(state, *asked),
         Command::Hear { answer, done, took_micros, .. } => {
+            let has_answer = |state: &State| state.inquiry.as_ref().is_some_and(|it| it.answering().is_some());
+            let had_answer = has_answer(state);
             inquiry::hear(state, *answer, done, took_micros);
-            if done {
+            if !had_answer && has_answer(state) {
                 beside::open_answer(state);
             }
         }
@@ -61,7 +71,16 @@ pub fn act(state: &mut State, command: Command) {
             }
             state.strip = None;
         }
-        Command::Open(opening) => beside::open(state, *opening),
+        Command::Open(opening) => {
+            inquiry::bring_to_front(state, false);
+            beside::open(state, *opening);
+        }
+        Command::Compare(is_compared) => beside::compare(state, is_compared),
+        Command::ShowResult(shows) => inquiry::bring_to_front(state, shows),
+        Command::CloseResult => {
+            beside::leave(state);
+            state.inquiry = None;
+        }
         Command::Keep => beside::keep(state),
         Command::Return => beside::leave(state),
     }

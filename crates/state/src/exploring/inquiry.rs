@@ -1,5 +1,7 @@
 //! A search request and its progress.
 
+use super::fixes::{Fix, next_fix};
+use super::{beside, design};
 use crate::shared::Shared;
 use crate::{EntryHandle, Place, PlayerState, Section, State};
 use faultline_check::Property;
@@ -43,6 +45,16 @@ pub enum SearchPhase {
     Lost,
 }
 
+/// What started a search.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Trigger {
+    User,
+    /// A change of the settings, the assumptions or the program.
+    DesignEdit,
+    /// A change of the run's faults. The user is watching its effect, so no counterexample opens by itself.
+    FaultEdit,
+}
+
 /// A running or finished search.
 #[derive(Clone)]
 pub struct Inquiry {
@@ -56,6 +68,11 @@ pub struct Inquiry {
     pub answer: Option<TaskResult>,
     /// Elapsed wall-clock time.
     pub took_micros: u64,
+    pub trigger: Trigger,
+    /// Whether a screen without room for both shows the result rather than the run.
+    pub is_in_front: bool,
+    /// For each property that the default search has violated, its ID and the next fix, if one is known.
+    fixes: Vec<(String, Option<Fix>)>,
 }
 
 impl SubmittedTask {
@@ -64,16 +81,16 @@ impl SubmittedTask {
         matches!(self.task, Task::Reach(..))
     }
 
-    /// A task about the run on the screen.
+    /// A task about the user's own run.
     pub fn about(bench: &PlayerState, task: impl FnOnce(&Link) -> Task) -> SubmittedTask {
-        let scenario = bench.run.scenario.clone();
-        let task = task(&Link { entry: bench.entry.map(|entry| entry.0), ..Link::of(scenario.clone()) });
-        SubmittedTask { task, scenario, from: None, entry: bench.entry, mistake: None }
+        let (Run { scenario, .. }, entry) = design::own_run(bench);
+        let task = task(&Link { entry: entry.map(|entry| entry.0), ..Link::of(scenario.clone()) });
+        SubmittedTask { task, scenario: scenario.clone(), from: None, entry, mistake: None }
     }
 
-    /// The default search of the current run, optionally only after an instant.
+    /// The default search of the user's own run for every property, optionally only after an instant.
     pub fn default_search(bench: &PlayerState, from: Option<Instant>) -> SubmittedTask {
-        let task = |link: &Link| Task::DefaultSearch(Request { from, ..Request::of(link) });
+        let task = |link: &Link| Task::DefaultSearch(Request { from, keeps_going: true, ..Request::of(link) });
         SubmittedTask { from, ..SubmittedTask::about(bench, task) }
     }
 }
@@ -92,6 +109,13 @@ impl Inquiry {
             TaskResult::Searched(report) => Some(&report.headline_violation()?.run),
             _ => None,
         }
+    }
+
+    /// The next fix for this property, or else for the first violated one that has a fix.
+    pub fn fix(&self, property: Option<&str>) -> Option<&Fix> {
+        let fix_of = |id: &str| self.fixes.iter().find(|(known, _)| known == id)?.1.as_ref();
+        let rows = &self.answer.as_ref()?.verdicts()?.rows;
+        property.and_then(fix_of).or_else(|| rows.iter().find_map(|row| fix_of(&row.property)))
     }
 
     /// The first violated property.
@@ -175,7 +199,7 @@ impl Inquiry {
                 say!("{already}{covered}", "{}{}", already.zh, covered.zh)
             }
             (TaskResult::Checked(account), None) => account.sentence.clone(),
-            (TaskResult::Searched(report), _) => report.summary.clone(),
+            (TaskResult::Searched(report), _) => report.verdicts.headline(&self.asked.scenario).1,
             (TaskResult::Swept(grid), _) => grid.summary(),
             (TaskResult::Mutated(report), _) => report.summary(),
             (TaskResult::Sampled(survey), _) => survey.sentence(),
@@ -188,7 +212,7 @@ impl Inquiry {
         }
     }
 
-    /// The default search with a larger budget, if this one has run out of it without finding a violation.
+    /// The default search with a larger budget, if this one has run out of it.
     pub fn longer(&self) -> Option<SubmittedTask> {
         let (Task::DefaultSearch(request), TaskResult::Searched(report)) = (&self.asked.task, self.answer.as_ref()?)
         else {
@@ -254,24 +278,43 @@ fn stopped(answer: &TaskResult) -> Text {
 
 /// Starts a search and cancels any running one. The strip and the panel each keep their own result.
 pub fn begin(state: &mut State, asked: SubmittedTask) {
-    stop(state);
     // A search from the front page continues on the scenario's page.
     if state.place == Place::Front {
         state.place = Place::Scenario;
         state.visits += 1;
     }
-    let numbers = [&state.inquiry, &state.strip].into_iter().flatten().map(|inquiry| inquiry.number);
-    let number = numbers.max().map_or(0, |number| number.wrapping_add(1));
-    let for_strip = asked.is_for_strip();
-    let run = state.bench.run.clone();
-    let inquiry = Inquiry { number, asked, run, course: SearchPhase::UnderWay, answer: None, took_micros: 0 };
-    if for_strip {
-        state.strip = Some(Shared::new(inquiry));
-    } else {
-        state.bench.touch();
-        state.bench.playing = false;
-        state.bench.section = Some(Section::Explore);
-        state.inquiry = Some(Shared::new(inquiry));
+    if !asked.is_for_strip() {
+        beside::leave(state);
+        let bench = &mut state.bench;
+        bench.leave();
+        if bench.playing {
+            bench.pause();
+        }
+        match asked.task {
+            Task::DefaultSearch(_) => bench.close_drawer(),
+            _ => bench.section = Some(Section::Explore),
+        }
+    }
+    start(state, asked, Trigger::User, true);
+}
+
+pub(super) fn start(state: &mut State, asked: SubmittedTask, trigger: Trigger, is_in_front: bool) {
+    if under_way(state).is_some_and(|running| running.asked.is_for_strip() != asked.is_for_strip()) {
+        stop(state);
+    }
+    // The count of actions keeps it apart from a search that has been closed.
+    let numbers = [&state.inquiry, &state.strip].into_iter().flatten().map(|inquiry| inquiry.number.wrapping_add(1));
+    let number = numbers.fold(state.acts, u32::max);
+    let (run, course, fixes) = (state.bench.run.clone(), SearchPhase::UnderWay, Vec::new());
+    put(state, Inquiry { number, asked, run, course, answer: None, took_micros: 0, trigger, is_in_front, fixes });
+}
+
+/// Chooses between the default search's result and the run, where only one fits.
+pub(super) fn bring_to_front(state: &mut State, is_in_front: bool) {
+    let Some(inquiry) = state.default_search() else { return };
+    state.inquiry = Some(Shared::new(Inquiry { is_in_front, ..(**inquiry).clone() }));
+    if is_in_front {
+        state.bench.close_drawer();
     }
 }
 
@@ -284,7 +327,16 @@ pub fn under_way(state: &State) -> Option<&Shared<Inquiry>> {
 pub fn hear(state: &mut State, answer: TaskResult, done: bool, took_micros: u64) {
     let Some(inquiry) = under_way(state) else { return };
     let course = if done { SearchPhase::Answered } else { SearchPhase::UnderWay };
-    let inquiry = Inquiry { course, answer: Some(answer), took_micros, ..(**inquiry).clone() };
+    let mut inquiry = Inquiry { course, took_micros, ..(**inquiry).clone() };
+    if let TaskResult::Searched(report) = &answer {
+        for found in report.verdicts.rows.iter().filter_map(|row| row.counterexample.as_ref()) {
+            if inquiry.fixes.iter().all(|(property, _)| *property != found.property) {
+                let fix = inquiry.opening_of(found).and_then(|opening| next_fix(&opening, &state.bench.history));
+                inquiry.fixes.push((found.property.clone(), fix));
+            }
+        }
+    }
+    inquiry.answer = Some(answer);
     put(state, inquiry);
 }
 

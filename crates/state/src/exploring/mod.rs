@@ -1,5 +1,9 @@
-//! Searches for violations: their progress, and a counterexample shown beside the user's run.
+//! Searches for violations: their progress, their counterexamples, and the loop of finding, fixing and searching again.
 
 pub mod beside;
 pub mod command;
+pub mod design;
+pub mod fixes;
 pub mod inquiry;
+#[cfg(test)]
+mod tests;

@@ -14,6 +14,7 @@ use faultline::search::share::Share;
 use faultline::sim::driver::Limits;
 use faultline::sim::trace::EventIndex;
 use faultline::state::address::CATALOGUE;
+use faultline::state::exploring::inquiry::{Inquiry, Trigger};
 use faultline::worker::merge::Part;
 use gloo::timers::callback::Timeout;
 use pool::WorkerPool;
@@ -28,6 +29,8 @@ const ACTIONS_PER_CLOCK_CHECK: u32 = 200;
 /// A worker that is silent for this long during a task is presumed dead. It reports ten times a second, but the device
 /// may be busy, and the worker must be downloaded first.
 const WATCHDOG_MILLIS: u32 = 60_000;
+/// The pause after an edit before the design is searched again, since typing makes many edits.
+const EDIT_DELAY_MILLIS: u32 = 400;
 
 pub enum JobEvent {
     /// A finished run, with its wall-clock time.
@@ -43,6 +46,18 @@ pub enum JobEvent {
 /// Runs one long simulation and one task at a time. A new request supersedes the previous one of its kind.
 #[derive(Clone)]
 pub struct JobRunner(Rc<RefCell<State>>);
+
+/// Cancels its search when dropped.
+pub struct RunningSearch {
+    runner: JobRunner,
+    _start: Timeout,
+}
+
+impl Drop for RunningSearch {
+    fn drop(&mut self) {
+        self.runner.cancel_task();
+    }
+}
 
 struct State {
     on_event: Callback<JobEvent>,
@@ -123,6 +138,13 @@ impl JobRunner {
         if let Executor::Slices(next) = &mut state.executor {
             *next = None;
         }
+    }
+
+    /// Runs a search until the result is dropped.
+    pub fn search(&self, inquiry: &Inquiry) -> RunningSearch {
+        let (runner, number, task) = (self.clone(), inquiry.number, inquiry.asked.task.clone());
+        let delay_millis = if inquiry.trigger == Trigger::User { 0 } else { EDIT_DELAY_MILLIS };
+        RunningSearch { runner: self.clone(), _start: Timeout::new(delay_millis, move || runner.work(number, task)) }
     }
 
     /// Starts a task, replacing the current one.

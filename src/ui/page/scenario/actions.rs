@@ -4,6 +4,8 @@ use super::drawer::Drawer;
 use super::suggestions::Suggestions;
 use crate::ui::context::AppContext;
 use crate::ui::environment;
+use crate::ui::exploring::counterexample::CounterexampleActions;
+use crate::ui::exploring::default_search::ShowResult;
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::icon::{self, icon};
 use faultline::say;
@@ -21,14 +23,20 @@ const CHIPS_MAX: usize = 2;
 const HINT: Text = Text::new("Click any node or arrow to add a fault", "点击节点或箭头即可注入故障");
 
 pub fn actions(app: &AppContext) -> Html {
-    let may_edit = !app.state.frame.read_only;
+    let (may_edit, is_counterexample) = (!app.state.frame.read_only, app.state.bench.beside.is_some());
     html! {
         <div class="actions">
-            { fault_chips(app) }
-            if may_edit {
-                <Suggestions app={app.clone()} />
+            if is_counterexample {
+                <CounterexampleActions app={app.clone()} />
+            } else {
+                { fault_chips(app) }
+                if may_edit { <Suggestions app={app.clone()} /> }
+            }
+            if app.state.default_search().is_some() {
+                <ShowResult app={app.clone()} />
+            } else if may_edit && !is_counterexample && app.state.bench.run.scenario.schedule.is_none() {
                 // A search places faults in time, which an interleaving does not have.
-                if app.state.bench.run.scenario.schedule.is_none() { { default_search(app) } }
+                { default_search(app) }
             }
             { for [Drawer::Actions, Drawer::Settings, Drawer::Legend].map(|drawer| drawer.button(app)) }
         </div>

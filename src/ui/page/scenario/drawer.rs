@@ -11,7 +11,6 @@ use crate::ui::player::transport::pace;
 use crate::ui::views::details::legend::Legend;
 use faultline::state::{Action, Section, words};
 use faultline::text::Text;
-use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 const DRAWER_ID: &str = "drawer";
@@ -29,13 +28,11 @@ impl Drawer {
     /// The open drawer, if any.
     pub fn open(app: &AppContext) -> Option<Drawer> {
         let bench = &app.state.bench;
-        // A counterexample opens with its fault list, but a phone needs that space for the two diagrams.
-        let is_crowded = app.breakpoint.is_phone() && bench.beside.is_some() && bench.section == Some(Section::Faults);
         match () {
             () if bench.choosing.is_some() => Some(Drawer::NextEvents),
             () if bench.sheet => Some(Drawer::Actions),
             () if bench.legend => Some(Drawer::Legend),
-            () if bench.section.is_some_and(Section::is_settings) && !is_crowded => Some(Drawer::Settings),
+            () if bench.section.is_some_and(Section::is_settings) => Some(Drawer::Settings),
             () => None,
         }
     }
@@ -56,9 +53,7 @@ impl Drawer {
             Drawer::Settings => Action::Open(open.then_some(Section::Parameters)),
             Drawer::Legend => Action::Legend(open),
         });
-        let id = if open { DRAWER_ID } else { self.label().0 };
-        // Wait until it has rendered.
-        Timeout::new(0, move || environment::focus(id)).forget();
+        environment::focus_when_rendered(if open { DRAWER_ID } else { self.label().0 });
     }
 
     pub fn button(self, app: &AppContext) -> Html {
@@ -103,12 +98,10 @@ impl Drawer {
     }
 }
 
+/// The protocol's own settings come first, unless the list of faults was asked for.
 fn settings(app: &AppContext) -> Html {
-    html! {
-        <>
-            { content(app, Section::Faults) }
-            { content(app, Section::Parameters) }
-            { pace(app) }
-        </>
-    }
+    let (faults, parameters) = (content(app, Section::Faults), content(app, Section::Parameters));
+    let is_about_faults = app.state.bench.section == Some(Section::Faults);
+    let sections = if is_about_faults { [faults, parameters] } else { [parameters, faults] };
+    html! { <>{ for sections }{ pace(app) }</> }
 }

@@ -2,6 +2,7 @@
 
 use super::summary::{figures, summary, untriggered_faults};
 use crate::ui::context::{AppContext, AppProps};
+use crate::ui::exploring::counterexample::Cause;
 use crate::ui::icon::{self, icon};
 use crate::ui::page::subjects::chapter;
 use crate::ui::views::verdicts::headline;
@@ -12,7 +13,7 @@ use faultline::scenario::settings::non_default;
 use faultline::scenario::window::left_open;
 use faultline::scenario::words::span;
 use faultline::sim::time::Span;
-use faultline::state::variation::changed_settings;
+use faultline::state::variation::{heading, variation};
 use faultline::state::{PlayerState, beginning, words};
 use faultline::text::Text;
 use yew::prelude::*;
@@ -22,19 +23,15 @@ const WHOLE_ANSWER: Text = Text::new("Show the full answer", "展开完整答案
 /// An embed has only the question and the verdicts: the post around it gives the answer.
 pub fn header(app: &AppContext) -> Html {
     let bench = &app.state.bench;
-    // A question that does not cover the changed settings stays, with a note.
-    let (title, note) = match variation(bench).filter(|_| bench.asks().is_none()) {
-        Some((entry, changed)) => {
-            (entry.question.clone(), Some(say!("With changes: {changed}", "已改动：{changed:#}")))
-        }
-        None => (bench.title(), None),
-    };
+    let (title, note) = heading(bench);
     html! {
         <div class="opening">
             <div class="lead">
                 <h1 class="question">{ app.text(&title) }</h1>
                 if let Some(note) = note { <p class="muted small variation">{ app.text(&note) }</p> }
-                if !app.state.frame.embedded {
+                if bench.beside.is_some() {
+                    <Cause app={app.clone()} />
+                } else if !app.state.frame.embedded {
                     <AnswerBox app={app.clone()} />
                     { caveats(app) }
                 }
@@ -42,12 +39,6 @@ pub fn header(app: &AppContext) -> Html {
             { headline(&app.view_context()) }
         </div>
     }
-}
-
-/// The catalogue scenario that the run repeats under other settings, and those settings.
-fn variation(bench: &PlayerState) -> Option<(&'static Entry, Text)> {
-    let entry = bench.entry.filter(|_| bench.written().is_none() && bench.beside.is_none())?.0;
-    Some((entry, changed_settings(entry, &bench.run)?))
 }
 
 /// The answer with the link to its chapter. A phone shows two lines of it until it is expanded.

@@ -11,7 +11,8 @@ mod summary;
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::deferred::{Content, Deferred};
 use crate::ui::embedding;
-use crate::ui::exploring::counterexample;
+use crate::ui::exploring::counterexample::OriginalRun;
+use crate::ui::exploring::default_search::ResultPanel;
 use crate::ui::faults::popover::Popover;
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::player::caption::caption;
@@ -29,6 +30,7 @@ use faultline::scenario::link::Picture;
 use faultline::state::words;
 use header::header;
 use sections::sections;
+pub use suggestions::SECTION_ID;
 use yew::prelude::*;
 
 #[component]
@@ -60,13 +62,16 @@ fn with_source(app: &AppContext) -> Html {
 
 /// The part of the page above the fold. The playground adds its own classes and `panes` to the grid.
 pub fn screen(app: &AppContext, class: Classes, panes: Html) -> Html {
-    let drawer = Drawer::open(app);
+    let (drawer, search) = (Drawer::open(app), app.state.default_search());
+    let result = search.map(|search| if search.is_in_front { "with-result result-in-front" } else { "with-result" });
+    let panel = |app: &AppContext| html! { <ResultPanel app={app.clone()} /> };
     html! {
-        <div class={classes!("screen", drawer.map(|_| "with-drawer"), class)}>
+        <div class={classes!("screen", drawer.map(|_| "with-drawer"), result, class)}>
             <Deferred content={Content::Full(app.clone(), header)} />
             { panes }
             { stage(app) }
             <Deferred content={Content::Static(app.clone(), actions)} />
+            if search.is_some() { <Deferred content={Content::Static(app.clone(), panel)} /> }
             if let Some(drawer) = drawer { { drawer.draw(app) } }
         </div>
     }
@@ -104,15 +109,14 @@ fn stage(app: &AppContext) -> Html {
     }
 }
 
-/// The picture. A counterexample is shown above the user's own run.
+/// The picture. A counterexample can be compared with the user's own run below it.
 fn picture(app: &AppContext) -> Html {
     let state = &app.state;
     let breaking = state.bench.breaking;
-    let found = state.bench.beside.is_some();
-    let has_room = !found && (!state.frame.embedded || state.frame.only == Some(Picture::Panel));
+    let is_compared = state.bench.beside.as_ref().is_some_and(|saved| saved.is_compared);
+    let has_room = !is_compared && (!state.frame.embedded || state.frame.only == Some(Picture::Panel));
     html! {
         <div class="stage-body">
-            if found { <Deferred content={Content::Static(app.clone(), counterexample::above)} /> }
             <div id={FLOW_ID} class={classes!("flow", breaking.then_some("breaking"))} tabindex="0" role="group"
                 aria-label={app.text(&words::FLOW)} aria-describedby="flow-keys"
                 onkeydown={keys::on_flow(app)}>
@@ -120,7 +124,7 @@ fn picture(app: &AppContext) -> Html {
             </div>
             if has_room { <Companion app={app.clone()} /> }
             <p id="flow-keys" class="unseen">{ app.text(&words::FLOW_HINT) }</p>
-            if found { { counterexample::beneath(app) } }
+            if is_compared { <OriginalRun app={app.clone()} /> }
         </div>
     }
 }

@@ -1,4 +1,4 @@
-//! The sections below the run: two collapsible groups, each with a summary, and above them an open search or
+//! The sections below the run: two collapsible groups, each with a summary, and above them the other searches or a
 //! comparison. Only one section is open at a time, because a link names one.
 
 use super::suggestions::SECTION_ID;

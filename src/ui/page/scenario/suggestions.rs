@@ -218,8 +218,7 @@ fn section_button(app: &AppContext, section: Section, name: &Text) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| {
         dispatcher.emit(Action::Sheet(false));
         dispatcher.emit(Action::Open((!open).then_some(section)));
-        // Wait until it has rendered.
-        Timeout::new(0, || environment::focus(SECTION_ID)).forget();
+        environment::focus_when_rendered(SECTION_ID);
     });
     html! {
         <button class="row muted" id={format!("open-{}", section.key())} aria-expanded={open.to_string()} {onclick}>

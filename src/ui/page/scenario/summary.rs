@@ -51,9 +51,9 @@ fn Summary(SummaryProps { run, before, language }: &SummaryProps) -> Html {
     let cause = run.asked().and_then(|asked| match &asked.verdict {
         Verdict::Violated { at, why } => {
             let at = instant(run.trace.event(*at).at);
-            Some(say!("At {at}: {why}", "{at} 时：{why:#}"))
+            Some(say!("At {at}: {why}.", "{at} 时：{why:#}。"))
         }
-        Verdict::NotYet { why } => Some(why.clone()),
+        Verdict::NotYet { why } => Some(say!("At the end: {why}.", "运行结束时：{why:#}。")),
         Verdict::Holds | Verdict::NotSeen => None,
     });
     html! {

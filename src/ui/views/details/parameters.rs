@@ -40,11 +40,6 @@ pub fn Parameters(props: &ViewProps) -> Html {
     html! {
         <form class="parameters" onsubmit={Callback::from(|event: SubmitEvent| event.prevent_default())}>
             <fieldset disabled={ctx.read_only}>
-                <legend>{ ctx.text(&Text::new("This run", "本次运行")) }</legend>
-                { seed_field(ctx, &draft_state) }
-                { until_field(ctx, &draft_state) }
-            </fieldset>
-            <fieldset disabled={ctx.read_only}>
                 <legend>{ ctx.text(&protocol.name()) }</legend>
                 { for plain.map(|parameter| parameter_field(ctx, &draft_state, parameter)) }
             </fieldset>
@@ -58,6 +53,11 @@ pub fn Parameters(props: &ViewProps) -> Html {
                     { for with_mistakes.iter().map(|parameter| parameter_field(ctx, &draft_state, parameter)) }
                 </fieldset>
             }
+            <fieldset disabled={ctx.read_only}>
+                <legend>{ ctx.text(&Text::new("This run", "本次运行")) }</legend>
+                { seed_field(ctx, &draft_state) }
+                { until_field(ctx, &draft_state) }
+            </fieldset>
         </form>
     }
 }

@@ -1,0 +1,176 @@
+//! A user's changes to a protocol's assumptions, and their notation in links: `assume.faults=1`.
+
+use crate::Scenario;
+use crate::parsing::{Piece, Read, listed};
+use faultline_protocol::{Assumptions, Clocks};
+use faultline_sim::time::Span;
+use faultline_sim::topology::Topology;
+use faultline_text::{Text, say};
+use std::mem::discriminant;
+
+/// What the keys begin with. No parameter's key has a dot, so none can collide.
+pub(crate) const PREFIX: &str = "assume.";
+const KEYS: [&str; 7] = ["faults", "stops", "reliable", "max-pause", "max-delay", "clocks", "also"];
+const NONE: &str = "none";
+/// The limit of the fault counts, as in a program's `assume`.
+pub const FAULTS_MAX: u8 = 9;
+pub const CLOCKS: [(&str, Clocks); 3] = [
+    ("unreliable", Clocks::Unreliable),
+    ("bounded-drift", Clocks::BoundedDrift),
+    ("synchronized", Clocks::Synchronized),
+];
+
+/// A new value for one field of [`Assumptions`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Assumed {
+    Faults(u8),
+    Stops(u8),
+    /// By name, so that the nodes survive a change of the topology.
+    Reliable(Vec<&'static str>),
+    PauseMax(Option<Span>),
+    DelayMax(Option<Span>),
+    Clocks(Clocks),
+    /// The keys of excluded faults that are injected after all.
+    Also(Vec<&'static str>),
+}
+
+/// The protocol's assumptions with the scenario's changes.
+pub fn in_force(scenario: &Scenario, topology: &Topology) -> Assumptions {
+    let mut assumptions = scenario.protocol.assumptions(&scenario.values, topology);
+    scenario.assumed.iter().for_each(|assumed| assumed.apply(&mut assumptions, topology));
+    assumptions
+}
+
+/// The scenario's changes with one more. A value that the protocol assumes anyway is no change.
+pub fn with(scenario: &Scenario, new: Assumed) -> Vec<Assumed> {
+    let topology = scenario.protocol.topology(&scenario.values);
+    let usual = scenario.protocol.assumptions(&scenario.values, &topology);
+    let mut changed = usual.clone();
+    new.apply(&mut changed, &topology);
+    let is_change = Assumptions { source: usual.source, ..changed } != usual;
+    let others = scenario.assumed.iter().filter(|old| discriminant(*old) != discriminant(&new));
+    others.cloned().chain(is_change.then(|| new.clone())).collect()
+}
+
+impl Assumed {
+    fn apply(&self, assumptions: &mut Assumptions, topology: &Topology) {
+        match self {
+            Assumed::Faults(faults) => assumptions.faults = *faults,
+            // The protocol's source justifies only its own values of these two.
+            Assumed::Stops(stops) => (assumptions.stops, assumptions.source) = (*stops, ""),
+            Assumed::Clocks(clocks) => (assumptions.clocks, assumptions.source) = (*clocks, ""),
+            Assumed::Reliable(names) => {
+                assumptions.reliable = names.iter().filter_map(|name| topology.named(name)).collect();
+            }
+            Assumed::PauseMax(most) => assumptions.pause_max = *most,
+            Assumed::DelayMax(most) => assumptions.delay_max = *most,
+            Assumed::Also(keys) => assumptions.excluded.retain(|key| !keys.contains(key)),
+        }
+    }
+
+    pub(crate) fn read(key: Piece, value: Piece, scenario: &Scenario, topology: &Topology) -> Read<Assumed> {
+        let count = || value.number(0, FAULTS_MAX.into()).map(|count| count as u8);
+        let limit = || if value.text() == NONE { Ok(None) } else { value.time().map(Some) };
+        let nodes: Vec<&str> = topology.nodes.iter().map(|node| node.name).collect();
+        let faults: Vec<&str> = scenario.protocol.interventions().iter().map(|fault| fault.key).collect();
+        Ok(match key.after(PREFIX.len()).text() {
+            "faults" => Assumed::Faults(count()?),
+            "stops" => Assumed::Stops(count()?),
+            "reliable" => Assumed::Reliable(read_list(value, &nodes)?),
+            "max-pause" => Assumed::PauseMax(limit()?),
+            "max-delay" => Assumed::DelayMax(limit()?),
+            "clocks" => Assumed::Clocks(CLOCKS[position(value, &CLOCKS.map(|(word, _)| word))?].1),
+            "also" => Assumed::Also(read_list(value, &faults)?),
+            _ => {
+                let keys = listed(KEYS);
+                return Err(key.bad(
+                    Text::new("unknown assumption", "没有这项假设"),
+                    say!("After “{PREFIX}”, write one of: {keys}", "“{PREFIX}”之后的可选值：{keys:#}"),
+                ));
+            }
+        })
+    }
+
+    /// As `key=value`, without the nodes and faults that no longer exist.
+    pub(crate) fn write(&self, scenario: &Scenario, topology: &Topology) -> String {
+        let limit = |most: &Option<Span>| most.map_or(NONE.to_owned(), |most| most.to_string());
+        let list = |names: &[&str], exists: &dyn Fn(&str) -> bool| {
+            let names: Vec<&str> = names.iter().copied().filter(|name| exists(name)).collect();
+            if names.is_empty() { NONE.to_owned() } else { names.join(",") }
+        };
+        let is_fault = |key: &str| scenario.protocol.interventions().iter().any(|fault| fault.key == key);
+        let (key, value) = match self {
+            Assumed::Faults(faults) => ("faults", faults.to_string()),
+            Assumed::Stops(stops) => ("stops", stops.to_string()),
+            Assumed::Reliable(names) => ("reliable", list(names, &|name| topology.named(name).is_some())),
+            Assumed::PauseMax(most) => ("max-pause", limit(most)),
+            Assumed::DelayMax(most) => ("max-delay", limit(most)),
+            Assumed::Clocks(clocks) => {
+                ("clocks", CLOCKS.iter().filter(|(_, known)| known == clocks).map(|(word, _)| *word).collect())
+            }
+            Assumed::Also(keys) => ("also", list(keys, &is_fault)),
+        };
+        format!("{PREFIX}{key}={value}")
+    }
+}
+
+fn position(value: Piece, words: &[&str]) -> Read<usize> {
+    words.iter().position(|word| *word == value.text()).ok_or_else(|| {
+        let words = listed(words.iter().copied().chain(words.is_empty().then_some(NONE)));
+        value.bad(Text::new("invalid value", "取值无效"), say!("Expected one of: {words}", "可选值：{words:#}"))
+    })
+}
+
+/// Some of the known words, in their order.
+fn read_list(value: Piece, known: &[&'static str]) -> Read<Vec<&'static str>> {
+    let mut is_named = vec![false; known.len()];
+    for word in value.pieces(',').filter(|_| value.text() != NONE) {
+        is_named[position(word, known)?] = true;
+    }
+    Ok(known.iter().zip(is_named).filter_map(|(word, is_named)| is_named.then_some(*word)).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::assumptions::statement;
+    use crate::catalogue::Catalogue;
+    use crate::link::Link;
+
+    fn read(link: &str) -> Read<Link> {
+        Link::read(link, Catalogue(faultline_catalogue::CATALOGUE))
+    }
+
+    #[test]
+    fn a_link_carries_every_assumption() {
+        let text = "1/redis-lock?assume.faults=1&assume.stops=1&assume.reliable=c1,m&assume.max-pause=5s\
+                    &assume.max-delay=none&assume.clocks=synchronized&assume.also=flush-all";
+        let link = read(text).unwrap();
+        assert_eq!(link.to_string(), text);
+        let stated = statement(&link.scenario).en;
+        for clause in ["up to 1 fault", "1 crashed node may stay down", "at Client 1", "at most 5 s", "synchronized"] {
+            assert!(stated.contains(clause), "{stated}");
+        }
+        assert!(!stated.contains("FLUSHALL"), "{stated}");
+    }
+
+    #[test]
+    fn an_invalid_assumption_says_what_is_expected() {
+        for (query, expected) in [
+            ("assume.fault=1", "faults"),
+            ("assume.faults=10", "9"),
+            ("assume.reliable=db", "c1"),
+            ("assume.clocks=good", "synchronized"),
+            ("assume.faults=1&assume.faults=2", "duplicate"),
+        ] {
+            let sentence = read(&format!("1/redis-lock?{query}")).unwrap_err().sentence().en;
+            assert!(sentence.contains(expected), "{query}: {sentence}");
+        }
+    }
+
+    #[test]
+    fn restoring_the_usual_value_removes_the_change() {
+        let scenario = read("1/redis-lock?assume.faults=1&assume.stops=1").unwrap().scenario;
+        assert_eq!(with(&scenario, Assumed::Faults(2)), [Assumed::Stops(1)]);
+    }
+}

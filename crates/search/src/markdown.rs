@@ -1,0 +1,93 @@
+//! Verdicts as Markdown, for a design review.
+
+use crate::fault_injection::{Break, in_words};
+use crate::verdicts::{BEYOND, NOT_CHECKED, NOT_MODELLED, Row, Verdicts};
+use faultline_scenario::Scenario;
+use faultline_scenario::settings::non_default;
+use faultline_scenario::words::Words;
+use faultline_text::{Language, Text, say};
+
+pub struct Review<'a> {
+    pub title: &'a Text,
+    /// The scenario that was searched, and its URL.
+    pub scenario: &'a Scenario,
+    pub url: &'a str,
+    pub verdicts: &'a Verdicts,
+    /// What the model leaves out.
+    pub limits: &'a [&'a Text],
+    pub counterexample_url: &'a dyn Fn(&Break) -> String,
+    pub language: Language,
+}
+
+impl Review<'_> {
+    pub fn to_markdown(&self) -> String {
+        let Verdicts { rows, assumptions, beyond, left_out, notes, warnings } = self.verdicts;
+        let header = Text::new("| Property | Verdict |\n| --- | --- |", "| 性质 | 结论 |\n| --- | --- |");
+        let table =
+            [header.in_language(self.language).to_owned()].into_iter().chain(rows.iter().map(|row| self.row(row)));
+        let mut blocks = vec![format!("### {}", self.link(self.title, self.url)), table.collect::<Vec<_>>().join("\n")];
+
+        let warnings = warnings.iter().map(|warning| {
+            let (line, message) = (warning.line, &warning.message);
+            say!("Line {line}: {message}", "第 {line} 行：{message:#}")
+        });
+        let left_out = left_out.iter().map(|what| say!("{NOT_CHECKED}: {what}.", "{NOT_CHECKED:#}：{what:#}。"));
+        let design = non_default(self.scenario).into_iter().chain(self.own_faults());
+        let sentences = warnings.chain(left_out).chain(design).chain(assumptions.iter().chain(notes).cloned());
+        blocks.extend(sentences.map(|sentence| self.text(&sentence)));
+
+        let beyond = beyond.iter().map(|it| self.link(&it.sentence, &(self.counterexample_url)(&it.counterexample)));
+        blocks.extend(self.list(&BEYOND, beyond));
+        blocks.extend(self.list(&NOT_MODELLED, self.limits.iter().map(|limit| self.text(limit))));
+        blocks.join("\n\n") + "\n"
+    }
+
+    fn own_faults(&self) -> Option<Text> {
+        let Scenario { protocol, values, faults, .. } = self.scenario;
+        let topology = protocol.topology(values);
+        let words = Words::new(*protocol, &topology);
+        let all = faults.iter().map(|fault| words.fault(fault)).reduce(join)?;
+        Some(say!("The run's own faults: {all}.", "本次运行自带的故障：{all:#}。"))
+    }
+
+    fn row(&self, Row { title, verdict, detail, counterexample, threshold, .. }: &Row) -> String {
+        let verdict_cell = match counterexample {
+            None => self.text(detail),
+            Some(found) => {
+                let why = &found.why;
+                let faults = in_words(&found.added, self.scenario).into_iter().reduce(join);
+                let faults = faults.map_or(Text::NONE, |faults| say!(" Faults: {faults}.", "故障：{faults:#}。"));
+                let threshold = threshold.as_ref().map_or(Text::NONE, |it| say!(" {it}", "{it:#}"));
+                let cause = say!(": {why}.{faults}{threshold}", "：{why:#}。{faults:#}{threshold:#}");
+                self.link(detail, &(self.counterexample_url)(found)) + &self.text(&cause)
+            }
+        };
+        format!("| {} {} | {verdict_cell} |", verdict.sign(), self.text(title))
+    }
+
+    fn list(&self, heading: &Text, items: impl Iterator<Item = String>) -> Option<String> {
+        let items: String = items.map(|item| format!("\n- {item}")).collect();
+        (!items.is_empty()).then(|| format!("**{}**\n{items}", self.text(heading)))
+    }
+
+    fn link(&self, label: &Text, url: &str) -> String {
+        let encode = |url: String, mark: char| url.replace(mark, &format!("%{:02X}", mark as u8));
+        format!("[{}]({})", self.text(label), "()<>| ".chars().fold(url.to_owned(), encode))
+    }
+
+    /// Titles and values may come from a user's program, so nothing in them may act as markup.
+    fn text(&self, text: &Text) -> String {
+        let mut escaped = String::new();
+        for letter in text.in_language(self.language).chars() {
+            if "\\`*_[]<>|&~$#".contains(letter) {
+                escaped.push('\\');
+            }
+            escaped.push(if letter.is_control() { ' ' } else { letter });
+        }
+        escaped
+    }
+}
+
+fn join(all: Text, next: Text) -> Text {
+    say!("{all}; {next}", "{all:#}；{next:#}")
+}

@@ -1,0 +1,112 @@
+//! The buttons under the verdicts: apply the next fix, search longer, or take the result elsewhere.
+
+use super::default_search::{PANEL_ID, reported};
+use super::verdicts::shown_violation;
+use crate::ui::context::AppContext;
+use crate::ui::environment;
+use crate::ui::icon::{self, icon};
+use crate::ui::sharing::clipboard;
+use faultline::protocols::limits::limits_of;
+use faultline::say;
+use faultline::scenario::link::Link;
+use faultline::search::fault_injection::Break;
+use faultline::search::markdown::Review;
+use faultline::state::Action;
+use faultline::state::address::SEARCH;
+use faultline::state::exploring::command::Command;
+use faultline::state::exploring::fixes::Fix;
+use faultline::state::exploring::inquiry::{Inquiry, SearchPhase, SubmittedTask};
+use faultline::state::variation::heading;
+use faultline::text::Text;
+use yew::prelude::*;
+
+pub fn next_steps(app: &AppContext, inquiry: &Inquiry) -> Html {
+    let button = |id: &'static str, label: Text, onclick: Callback<MouseEvent>| {
+        html! { <button class="button" {id} {onclick}>{ app.text(&label) }</button> }
+    };
+    let ask = |asked: SubmittedTask| app.dispatcher.on(move |_| Action::Explore(Command::Ask(Box::new(asked.clone()))));
+    let search = match inquiry.course {
+        SearchPhase::UnderWay => Some(button(
+            "search-stop",
+            Text::new("Cancel", "取消"),
+            app.dispatcher.on(|_| Action::Explore(Command::Stop)),
+        )),
+        SearchPhase::Answered => inquiry
+            .longer()
+            .map(|longer| button("search-longer", Text::new("Search longer", "加大预算再搜索"), ask(longer))),
+        SearchPhase::Stopped | SearchPhase::Lost => {
+            Some(button("search-again", Text::new("Search again", "重新搜索"), ask(inquiry.asked.clone())))
+        }
+    };
+    html! {
+        <div class="next-steps">
+            { fix_button(app, "next-fix") }
+            { search }
+            if !inquiry.is_under_way() && inquiry.answer.is_some() { { copy_button(app) } }
+        </div>
+    }
+}
+
+/// Applies the next fix, which is then searched. If it is not for the violation in the picture, it says what it is for.
+pub fn fix_button(app: &AppContext, id: &'static str) -> Html {
+    let (inquiry, shown) = (app.state.default_search(), shown_violation(app));
+    let Some((inquiry, fix)) = inquiry.and_then(|inquiry| Some((inquiry, inquiry.fix(shown)?))) else {
+        return Html::default();
+    };
+    let Fix { property, name, change } = fix.clone();
+    let purpose = inquiry.property(property).filter(|_| shown != Some(property)).map(|property| {
+        let title = &property.title;
+        app.text(&say!("For “{title}”", "针对“{title:#}”"))
+    });
+    let (label, dispatcher) = (app.text(&name), app.dispatcher.clone());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        dispatcher.emit(Action::Try(name.clone(), change.clone()));
+        dispatcher.emit(Action::Explore(Command::ShowResult(true)));
+        environment::focus_when_rendered(PANEL_ID);
+    });
+    html! {
+        <button class="button fix" {id} {onclick} title={app.text(&Text::new("Apply this fix and search again", "应用这个修复并重新搜索"))}>
+            { icon(icon::FIX) }<span>{ label }if let Some(purpose) = purpose { <small>{ purpose }</small> }</span>
+        </button>
+    }
+}
+
+fn copy_button(app: &AppContext) -> Html {
+    let current = app.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let Some(text) = markdown(&current.now()) else { return };
+        let copied = current.dispatcher.on(|is_copied| {
+            Action::Say(match is_copied {
+                true => Text::new("Copied the verdicts as Markdown", "已将结论复制为 Markdown"),
+                false => Text::new("The browser refused access to the clipboard", "浏览器拒绝访问剪贴板"),
+            })
+        });
+        clipboard::copy(text, copied);
+    });
+    html! { <button class="button" id="copy-verdicts" {onclick}>{ app.text(&Text::new("Copy as Markdown", "复制为 Markdown")) }</button> }
+}
+
+fn markdown(app: &AppContext) -> Option<String> {
+    let inquiry = app.state.default_search()?;
+    let (_, verdicts) = reported(inquiry)?;
+    let SubmittedTask { scenario, entry, .. } = &inquiry.asked;
+    let url = |link: Link| environment::base_url() + &link.fragment();
+    let counterexample_url = |found: &Break| {
+        let run = inquiry.opening_of(found).map(|opening| opening.run());
+        run.map_or_else(String::new, |run| url(Link::of(run.scenario.clone()).sharing(&run, None)))
+    };
+    let design =
+        Link { entry: entry.map(|entry| entry.0), view: vec![SEARCH.to_owned()], ..Link::of(scenario.clone()) };
+    let matters = |limit: &&Text| verdicts.rows.iter().any(|row| limits_of(scenario, &row.property).contains(limit));
+    let limits: Vec<&Text> = scenario.protocol.not_modelled().iter().filter(matters).collect();
+    let review = Review {
+        title: &heading(&app.state.bench).0,
+        scenario,
+        url: &url(design),
+        verdicts: &verdicts,
+        limits: &limits,
+        counterexample_url: &counterexample_url,
+        language: app.language(),
+    };
+    Some(review.to_markdown())
+}
