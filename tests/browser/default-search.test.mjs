@@ -5,10 +5,10 @@ import assert from "node:assert/strict";
 import AxeBuilder from "@axe-core/playwright";
 import { faultline } from "./lib/command.mjs";
 import { address, press, question, section } from "./lib/laboratory.mjs";
-import { answered, found, visiting } from "./lib/search.mjs";
+import { concluded, found, rows, visiting } from "./lib/search.mjs";
 
 const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
-const violations = async (page) => (await new AxeBuilder({ page }).include("#explore").analyze()).violations.map(({ id }) => id);
+const violations = async (page, area) => (await new AxeBuilder({ page }).include(area).analyze()).violations.map(({ id }) => id);
 
 /** For each row of the sweep, the cells in which this kind of fault is enough for a violation. */
 async function swept(page, kind) {
@@ -20,18 +20,21 @@ async function swept(page, kind) {
 
 test("after the run has ended the search still covers all of it, and says what the command line says", async () => {
   const link = "1/idempotent-request?way=charge-first";
-  const { sentence } = JSON.parse((await faultline("explore", link, "--json")).output);
+  const { verdicts } = JSON.parse((await faultline("explore", link, "--json", "--keep-going")).output);
   await visiting(link, async (page) => {
     await press(page, "End");
     await page.locator("#default-search").click();
     const trial = await found(page);
-    assert.equal(await trial.locator(".added li").count(), 1);
-    await page.locator("#leave-found").click();
-    assert.equal(await answered(page), sentence.en);
-    assert.match(sentence.en, /charged twice/);
+    assert.equal(await trial.locator(".added li:not(.threshold)").count(), 1);
+    await concluded(page);
+    const shown = await page.locator("#result .verdict-table tr").evaluateAll((all) => all.map((row) => row.dataset.verdict));
+    assert.deepEqual(shown, verdicts.map(({ verdict }) => verdict));
 
+    await page.locator("#leave-found").click();
+    await page.locator("#other-searches").click();
     await page.locator("#search-from-playhead").click();
-    await page.locator("#explore-answer .outcome", { hasText: /^No violation .* with faults after/ }).waitFor();
+    await page.locator("#result p", { hasText: /^Faults are added only after/ }).waitFor();
+    assert.match(await concluded(page), /^No violation found/);
   });
 });
 
@@ -45,34 +48,30 @@ test("a liveness property is searched too", async () => {
 test("a run that violates a property says so first", async () => {
   await visiting("1/cache-beside-database-late-fill", async (page) => {
     await page.locator("#default-search").click();
-    assert.match(await answered(page), /^This run already violates a property\./);
+    assert.match(await rows(page, "violated").first().innerText(), /converges[^]*violated without an added fault/);
   });
 });
 
-test("semi-sync without a fallback: the negative result is incomplete, and offers other timeouts", async () => {
+test("semi-sync without a fallback: no loss is found, and other timeouts are offered", async () => {
   await visiting("1/leader-follower-semi-sync?unconfirmed=wait", async (page) => {
     await page.locator("#default-search").click();
-    assert.match(await answered(page), /^Incomplete: no violation of “A failover loses no acknowledged write”/);
+    await concluded(page);
+    assert.match(await rows(page, "no-violation-found").first().innerText(), /A failover loses no acknowledged write/);
     assert.ok(await page.locator(".coverage table").first().isHidden());
     await page.locator(".coverage summary").click();
     assert.match(await page.locator(".coverage").innerText(), /partitions[^]*Time range[^]*Not covered/);
-    assert.deepEqual(await violations(page), []);
+    assert.deepEqual(await violations(page, "#result"), []);
     await page.locator("#sweep-next").click();
     await page.locator(".swept table").waitFor();
   }, phone);
 });
 
 test("semi-sync: no client timeout is safe, and a crash is enough if it exceeds the semi-sync timeout", async () => {
-  await visiting("1/leader-follower-semi-sync", async (page) => {
-    await page.locator("#default-search").click();
-    await found(page);
-    await page.locator("#leave-found").click();
-    assert.match(await answered(page), /^Counterexample found\. The failover lost an acknowledged write/);
-
+  await visiting("1/leader-follower-semi-sync?view=explore", async (page) => {
     await page.locator("#sweep").click();
     assert.deepEqual(await swept(page, "crash"), ["xx..", "xxx.", "xxx.", "xxxx"]);
     assert.equal(await page.locator(".swept .violated").count(), 16);
-    assert.deepEqual(await violations(page), []);
+    assert.deepEqual(await violations(page, "#explore"), []);
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
     await page.locator(".swept .violated a").last().click();
     await address(page, /timeout=20s/);
@@ -87,8 +86,7 @@ test("an idempotency key in Redis: the words lead to the design, and the search 
     await question(page).filter({ hasText: "the response is lost" }).waitFor();
     await page.locator("#default-search").click();
     await found(page);
-    await page.locator("#leave-found").click();
-    assert.match(await answered(page), /^Counterexample found\. The customer was charged twice/);
+    assert.match(await page.locator(".verdict-line").innerText(), /The customer was charged twice/);
   });
 });
 

@@ -1,4 +1,4 @@
-// What a search finds opens beside the visitor's run: played as any run is, its new faults marked, kept or left.
+// What a search finds opens in place of the visitor's run: played as any run is, compared, kept or left.
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
@@ -9,7 +9,7 @@ const broken = "1/2pc?mistake=prepared-timeout-commit&t=0ms";
 const faults = (page) => page.locator(".faults .fault .notation:not(#new-fault)");
 const isViolated = (page) => page.locator(".opening .glyph.violated").waitFor();
 
-test("a break opens beside the run that was asked about, at the step that breaks, with its faults as lines", async () => {
+test("a counterexample opens at its violation with its faults, and can be compared with the run that was searched", async () => {
   await visiting(`${broken}&view=explore`, async (page) => {
     const before = await address(page, /mistake/);
     await page.locator("#explore-start").click();
@@ -18,12 +18,16 @@ test("a break opens beside the run that was asked about, at the step that breaks
     assert.ok((await trial.locator(".why").innerText()).length > 10, "why, in a sentence");
     const added = await trial.locator(".added li").count();
     assert.ok(added > 0, "the new faults in words");
-    assert.equal(await faults(page).count(), added, "each is a line that can be edited");
-    assert.equal(await page.locator(".faults .fault .muted", { hasText: "+" }).count(), added + 1, "and marked as new");
-    assert.equal(await page.locator(".flow svg.paper").count(), 2, "both runs are drawn");
-    assert.ok(Number(await page.locator("#scrubber").inputValue()) > 0, "the pen stands where it breaks");
     assert.equal(await page.evaluate(() => document.activeElement.id), "found-run");
     assert.match(await page.locator("#speech").innerText(), /is violated/);
+    assert.equal(await page.locator(".flow svg.paper").count(), 1);
+    await page.locator("#compare-found").click();
+    await page.locator(".flow.theirs svg.paper").waitFor();
+    await section(page, "faults");
+    await faults(page).first().waitFor();
+    assert.equal(await faults(page).count(), added, "each is a line that can be edited");
+    assert.equal(await page.locator(".faults .fault .muted", { hasText: "+" }).count(), added + 1, "and marked as new");
+    assert.ok(Number(await page.locator("#scrubber").inputValue()) > 0, "the pen stands where it breaks");
     assert.equal(await address(page, /mistake/), before, "a run that is only looked at is no page");
   });
 });
@@ -39,13 +43,12 @@ test("Escape goes back to the run as it was left; opening it again and keeping i
     assert.equal(await page.locator(".opening .glyph.violated").count(), 0);
 
     // The answer still stands there.
-    await page.locator("#explore-answer").getByRole("link", { name: "Open next to your run" }).click();
+    await page.locator("#explore-answer").getByRole("link", { name: "Show the counterexample" }).click();
     await found(page);
     await page.locator("#keep-found").click();
     await page.locator(".trial").waitFor({ state: "detached" });
     await isViolated(page);
-    const kept = await address(page, /view=faults/);
-    assert.match(kept, /(crash|drop)=/);
+    await address(page, /(crash|drop)=/);
     await page.locator("#flow").focus();
     await page.keyboard.press("u");
     assert.equal(await page.locator(".opening .glyph.violated").count(), 0, "undoing leads back");
@@ -57,18 +60,18 @@ test("Escape goes back to the run as it was left; opening it again and keeping i
   });
 });
 
-test("a found run is edited as any run is, and left with all that was done to it", async () => {
+test("editing a counterexample's faults keeps it, and undo leads back through it", async () => {
   await visiting(`${broken}&view=explore`, async (page) => {
     await page.locator("#explore-start").click();
     await found(page);
-    const count = await faults(page).count();
-    await page.getByRole("button", { name: /^Remove 1$/ }).click();
-    await page.waitForFunction((count) => document.querySelectorAll(".faults .fault .notation:not(#new-fault)").length === count - 1, count);
-    assert.equal(await page.locator(".opening .glyph.violated").count(), 0, "no fault can be left out");
-    await page.locator("#leave-found").click();
-    await page.locator("#explore-start").waitFor();
     await section(page, "faults");
-    assert.equal(await faults(page).count(), 0);
+    await page.getByRole("button", { name: /^Remove 1$/ }).click();
+    await page.locator(".trial").waitFor({ state: "detached" });
+    assert.equal(await page.locator(".opening .glyph.violated").count(), 0, "no fault can be left out");
+    await page.locator("#undo").click();
+    await isViolated(page);
+    await page.locator("#undo").click();
+    await faults(page).first().waitFor({ state: "detached" });
   });
 });
 
@@ -81,7 +84,7 @@ test("whoever goes on meanwhile is not interrupted: the answer waits in its sect
       document.querySelector(".to-break button.row").click();
     });
     await page.locator("#explore-stop:disabled").waitFor();
-    await page.locator("#explore-answer").getByRole("link", { name: "Open next to your run" }).waitFor();
+    await page.locator("#explore-answer").getByRole("link", { name: "Show the counterexample" }).waitFor();
     assert.equal(await page.locator(".trial").count(), 0);
   });
 });
@@ -92,7 +95,7 @@ test("the gallery: one press shows the shortest way in which a mistake breaks", 
       await page.locator("#explore-mistake-prepared-timeout-commit").click();
       const trial = await found(page);
       assert.ok((await trial.locator(".added li").count()) > 1, "the mistake and the faults that bring it out");
-      await trial.getByRole("button", { name }).click();
+      await page.getByRole("button", { name }).click();
       await section(page, "explore");
       await page.locator(".gallery .found .why").waitFor();
     }, { locale });
@@ -128,11 +131,12 @@ test("a mistake that needs no fault opens like any other, and is said to be enou
   }
 });
 
-test("on a phone, both runs are there and nothing scrolls sideways", async () => {
+test("on a phone, both runs can be compared and nothing scrolls sideways", async () => {
   await visiting(`${broken}&view=explore`, async (page) => {
     await page.locator("#explore-start").click();
     await found(page);
-    assert.equal(await page.locator(".flow svg.paper").count(), 2);
+    await page.locator("#compare-found").click();
+    await page.locator(".flow.theirs svg.paper").waitFor();
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);
     assert.ok(wide <= 360, `the page is ${wide} px wide`);
     await page.locator("#leave-found").click();

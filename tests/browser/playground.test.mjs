@@ -42,7 +42,7 @@ test("the bar leads to the first example, with the program beside its run", asyn
   }, desk);
 });
 
-test("a counterexample marks the failed line, and typing keeps its fault and the focus", async () => {
+test("a counterexample marks the failed line, and typing drops its fault, keeps the focus and searches again", async () => {
   await visiting("1/own", async (page) => {
     await page.locator("#default-search").click();
     await found(page);
@@ -54,16 +54,18 @@ test("a counterexample marks the failed line, and typing keeps its fault and the
     await page.keyboard.type("?");
     assert.match(await text(page), /# why\?$/);
     assert.equal(await page.locator("dialog[open]").count(), 0);
-    assert.equal(await page.locator(".fault-chip").count(), 1);
+    assert.doesNotMatch(await address(page, /code=/), /(drop|delay|crash|pause)=/);
+    await found(page);
+    await page.keyboard.type("!");
+    assert.match(await text(page), /# why\?!$/);
     await page.getByRole("checkbox", { name: "SEND_KEY" }).check();
     await page.locator(".opening .glyph.violated").waitFor({ state: "detached" });
   }, desk);
 });
 
 test("an intermediate text loses no fault", async () => {
-  await visiting("1/own", async (page) => {
-    await page.locator("#default-search").click();
-    await found(page);
+  await visiting("1/own?drop=bank:charge-reply:api", async (page) => {
+    await editor(page).waitFor();
     const source = await text(page);
     await edit(page, () => source.replace(/\b(client|api|bank|db)\b/g, "$1x"));
     await page.locator(".fault-chip").waitFor({ state: "detached" });

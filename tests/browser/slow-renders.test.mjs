@@ -16,7 +16,7 @@ test("a counterexample opens, closes and is kept although renders are interrupte
     await page.keyboard.press("Escape");
     await page.locator(".trial").waitFor({ state: "detached" });
     await page.waitForFunction(isAtStart, true);
-    await page.getByRole("link", { name: "Open next to your run" }).click();
+    await page.getByRole("link", { name: "Show the counterexample" }).click();
     await page.locator("#keep-found").click();
-    assert.match(await address(page, /view=faults/), /(crash|drop)=/);
+    assert.match(await address(page, /(crash|drop)=/), /about=/);
   }, { clock: slowRenders }));

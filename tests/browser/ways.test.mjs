@@ -29,7 +29,7 @@ test("every order: the page covers as many states as the command line, and says 
   });
 });
 
-test("every order: what is found opens beside the visitor's run", async () => {
+test("every order: what is found opens in place of the visitor's run", async () => {
   await visiting("1/3pc?participants=2&t=0ms&view=explore", async (page) => {
     await by(page, "orders");
     await page.locator("#explore-number").selectOption({ label: "1 fault" });

@@ -3,7 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { laboratory } from "./lib/laboratory.mjs";
-import { answered } from "./lib/search.mjs";
+import { answered, concluded } from "./lib/search.mjs";
 import { serve } from "./lib/server.mjs";
 import { browser } from "./lib/stage.mjs";
 
@@ -27,13 +27,11 @@ async function onOwnSite(link, story, options = {}) {
 async function search(page, kind = "default") {
   if (kind === "default") {
     await page.locator("#default-search").click();
-  } else {
-    await page.locator("#explore-number").selectOption({ label: "1 fault" });
-    await page.locator(`input[value=${kind}]`).check();
-    await page.locator("#explore-start").click();
+    return concluded(page);
   }
-  await page.locator("#leave-found, #explore-stop:disabled").first().waitFor({ timeout: 120_000 });
-  if (await page.locator("#leave-found").isVisible()) await page.locator("#leave-found").click();
+  await page.locator("#explore-number").selectOption({ label: "1 fault" });
+  await page.locator(`input[value=${kind}]`).check();
+  await page.locator("#explore-start").click();
   return answered(page);
 }
 

@@ -7,7 +7,6 @@
 use super::Scenario;
 use super::durations::Durations;
 use super::run::{IncrementalRun, Run};
-use super::untriggered::untriggered;
 use super::words::{Words, exactly, span};
 use faultline_check::Verdict;
 use faultline_sim::driver::Limits;
@@ -229,9 +228,7 @@ pub fn told(run: &Run) -> Option<Text> {
             ));
         }
     }
-    // What is due next matters only while a verdict waits for it.
-    let is_pending = run.verdicts.iter().any(|judged| matches!(judged.verdict, Verdict::NotYet { .. }));
-    let Some(next) = next(run).filter(|_| is_pending || untriggered(run).next().is_some()) else {
+    let Some(next) = next(run) else {
         return Some(say!("Simulated for {window}; the system is still active.", "已模拟 {window}，系统仍在运行。"));
     };
     Some(say!("Simulated for {window}. Next: {next}.", "已模拟 {window}。接下来：{next:#}。"))
@@ -242,7 +239,8 @@ pub fn left_open(run: &Run) -> Option<Text> {
     run.asked().filter(|asked| matches!(asked.verdict, Verdict::NotYet { .. })).and_then(|_| told(run))
 }
 
-/// The next timer or fault after the horizon. A timer that has fired before ranks last.
+/// The next timer or fault after the horizon. A timer that has fired before counts only while a verdict is pending, and
+/// then ranks last. A program's timers have no names that its author would know.
 fn next(run: &Run) -> Option<Text> {
     let (trace, topology) = (&run.trace, &run.topology);
     let horizon = Instant::START + run.scenario.until;
@@ -267,7 +265,9 @@ fn next(run: &Run) -> Option<Text> {
         }
     }
     let is_down = |node| trace.stretches.iter().any(|s| (s.node, &s.what, s.to) == (node, &StretchKind::Down, None));
-    let timers = set.iter().filter(|((node, ..), _)| !is_down(*node)).map(|(key, timer)| {
+    let is_pending = run.verdicts.iter().any(|judged| matches!(judged.verdict, Verdict::NotYet { .. }));
+    let is_told = |key| run.scenario.protocol.source().is_none() && (is_pending || !fired.contains(key));
+    let timers = set.iter().filter(|(key, _)| !is_down(key.0) && is_told(*key)).map(|(key, timer)| {
         let timer = trace.local(*timer);
         let event = words.action(&Scheduled::Fires { node: key.0, kind: key.1, subject: key.2 });
         (fired.contains(key), timer.due, with_time(event, timer.due))

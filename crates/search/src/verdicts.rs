@@ -111,8 +111,8 @@ impl Row {
 
     pub(crate) fn violated(property: &Property, counterexample: Option<Break>) -> Row {
         let detail = match &counterexample {
-            Some(found) if !found.is_new() => Text::new("violated without an added fault", "未注入额外故障即被违反"),
-            _ => Text::new("violated", "被违反"),
+            Some(found) if !found.is_new() => Text::new("violated without an added fault", "不注入额外故障也不成立"),
+            _ => Text::new("violated", "不成立"),
         };
         Row { counterexample, ..Row::new(property, Verdict::Violated, detail, true) }
     }

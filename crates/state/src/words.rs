@@ -116,7 +116,7 @@ words! {
     HOLDS_UNTESTED: "holds, but a fault never triggered", "成立，但有故障未触发";
     INCONCLUSIVE: "Inconclusive: a fault never triggered", "无法下结论：有故障未触发";
     INCOMPLETE: "No verdict yet: the run is incomplete", "尚无结论：运行未完成";
-    VIOLATED: "violated", "被违反";
+    VIOLATED: "violated", "不成立";
     NOT_BROKEN_YET: "not violated yet", "尚未被违反";
     NOT_YET: "pending", "尚未达成";
     NOT_BY_THE_END: "not met by the end of the run", "运行结束前未达成";

@@ -107,7 +107,7 @@ pub fn ShowResult(AppProps { app }: &AppProps) -> Html {
     };
     html! {
         <>
-            <button class="button explore" id={BUTTON_ID} data-verdict={verdict.map(Verdict::word)} aria-controls={PANEL_ID}
+            <button class="button" id={BUTTON_ID} data-verdict={verdict.map(Verdict::word)} aria-controls={PANEL_ID}
                 onclick={show(true)}>{ sign(verdict) }{ app.text(&TITLE) }</button>
             <button class="button" id="hide-result" onclick={show(false)}>{ app.text(&run) }</button>
         </>

@@ -24,8 +24,16 @@ export async function answered(page) {
   return page.locator("#explore-answer .outcome").innerText();
 }
 
-/** What was found, on the screen beside the visitor's run. */
+/** The cause of the counterexample on the screen. */
 export async function found(page) {
-  await page.locator(".trial").waitFor({ timeout: 120_000 });
+  await page.locator(".trial").waitFor({ state: "attached", timeout: 120_000 });
   return page.locator(".trial");
 }
+
+/** The headline of the default search's result, once it has ended. */
+export async function concluded(page) {
+  return page.locator("#result[aria-busy=false] .outcome").innerText({ timeout: 120_000 });
+}
+
+/** The default search's rows with this verdict. */
+export const rows = (page, verdict) => page.locator(`#result tr[data-verdict=${verdict}]`);

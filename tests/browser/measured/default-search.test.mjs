@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { varied } from "../lib/benchmark.mjs";
 import { faultline } from "../lib/command.mjs";
 import { exampleLink } from "../lib/program.mjs";
-import { visiting } from "../lib/search.mjs";
+import { concluded, visiting } from "../lib/search.mjs";
 
 // Each uses its whole budget. The consensus protocols have the most expensive steps.
 const scenarios = ["raft", "multi-paxos-slow-clock", "partitioned-register-slow-clock", "redis-lock-flush-all"];
@@ -26,13 +26,14 @@ const programs = [
 for (const scenario of varied([...scenarios, ...programs])) {
   test(`the default search in the page: ${scenario}`, async (context) => {
     const link = programs.includes(scenario) ? await exampleLink(scenario) : `1/${scenario}?faults=none&t=0ms`;
-    const native = JSON.parse((await faultline("explore", link, "--json")).output);
+    const native = JSON.parse((await faultline("explore", link, "--json", "--keep-going")).output);
     await visiting(link, async (page) => {
       const begun = Date.now();
       await page.locator("#default-search").click();
-      await page.locator("#explore-answer .coverage, .trial").waitFor({ timeout: 120_000 });
+      await concluded(page);
       context.diagnostic(`${native.runs} runs, ${((Date.now() - begun) / 1000).toFixed(1)} s`);
-      assert.equal(await page.locator("#speech").innerText(), native.sentence.en);
+      const shown = await page.locator("#result .verdict-table td").allInnerTexts();
+      assert.deepEqual(shown.map((cell, row) => cell.slice(0, native.verdicts[row].detail.en.length)), native.verdicts.map(({ detail }) => detail.en));
     });
   });
 }

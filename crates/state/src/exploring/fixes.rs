@@ -1,4 +1,4 @@
-//! The next fix for a violated property: a change that is known to help with it, and that stops this counterexample.
+//! The next fix for a violated property: a change that is known to help with it.
 
 use super::beside::Opening;
 use crate::address::CATALOGUE;
@@ -26,35 +26,39 @@ pub struct Fix {
     pub change: Change,
 }
 
+/// Prefers a fix that stops the counterexample. One that the user's scenario suggests may also be the first of two steps.
 /// A fix that `history` has tried already is not offered again, so that two alternatives do not take turns.
 pub(super) fn next_fix(counterexample: &Opening, history: &History) -> Option<Fix> {
     let (run, property) = (counterexample.run(), counterexample.property.id);
-    let helps = |(name, change): &(Text, Change)| {
-        let is_stopped = |after: Shared<Run>| {
-            let judged = after.verdicts.iter().find(|judged| judged.property.id == property);
-            judged.is_some_and(|judged| !fails(judged)) && !beginning::is_begun(&after)
-        };
-        !history.has(name) && edited(&run, change).is_some_and(is_stopped)
-    };
-    let mut settings =
-        run.scenario.protocol.parameters().iter().filter_map(|it| own_remedy(&run.scenario, it, property));
-    let suggested = || {
-        let mut scenarios: Vec<Listed> = CATALOGUE.entries_in(run.scenario.protocol).collect();
-        if let Some(own) =
-            scenarios.iter().position(|it| counterexample.entry.is_some_and(|own| own.0.id == it.entry.id))
-        {
-            scenarios[..=own].rotate_right(1);
+    let protocol = run.scenario.protocol;
+    let own = counterexample.entry.map_or(&[][..], |entry| entry.0.suggestions);
+    let all = CATALOGUE.entries_in(protocol).flat_map(|listed| listed.entry.suggestions);
+    let mut suggestions: Vec<&Suggestion> = Vec::new();
+    for suggestion in own.iter().chain(all) {
+        if !history.has(&suggestion.name) && suggestions.iter().all(|known| known.name != suggestion.name) {
+            suggestions.push(suggestion);
         }
-        scenarios.retain(|listed| matches!(listed.expected(property), Some(Expected::Violated | Expected::NotYet)));
-        let mut all =
-            scenarios.into_iter().flat_map(|listed| listed.entry.suggestions.iter().map(move |it| (listed, it)));
-        all.find_map(|(listed, suggestion)| {
-            let candidate = (suggestion.name.clone(), setting_of(&run, suggestion)?);
-            (helps(&candidate) && fixes_scenario(listed, suggestion, property)).then_some(candidate)
-        })
+    }
+
+    let as_fix = |suggestion: &Suggestion| {
+        Some(Fix { property, name: suggestion.name.clone(), change: setting_of(&run, suggestion)? })
     };
-    let (name, change) = settings.find(helps).or_else(suggested)?;
-    Some(Fix { property, name, change })
+    let stops_it = |fix: &Fix| {
+        let is_held = |after: &Run| after.verdicts.iter().any(|it| it.property.id == property && !fails(it));
+        edited(&run, &fix.change).is_some_and(|after| is_held(&after) && !beginning::is_begun(&after))
+    };
+    let is_known = |suggestion: &Suggestion| {
+        CATALOGUE.entries_in(protocol).any(|listed| fixes_scenario(listed, suggestion, property))
+    };
+    let remedies = protocol.parameters().iter().filter_map(|parameter| own_remedy(&run.scenario, parameter, property));
+    let remedies = remedies.map(|(name, change)| Fix { property, name, change });
+    let stopping = suggestions.iter().filter_map(|it| as_fix(it).filter(|fix| stops_it(fix) && is_known(it)));
+    let is_own = |suggestion: &&&Suggestion| own.iter().any(|it| it.name == suggestion.name);
+    let partial = suggestions
+        .iter()
+        .filter(is_own)
+        .filter_map(|it| as_fix(it).filter(|fix| edited(&run, &fix.change).is_some() && is_known(it)));
+    remedies.filter(stops_it).chain(stopping).chain(partial).next()
 }
 
 fn edited(run: &Run, change: &Change) -> Option<Shared<Run>> {
@@ -65,8 +69,12 @@ fn setting_of(run: &Run, suggestion: &Suggestion) -> Option<Change> {
     matches!(suggestion.change, Suggested::Parameter(..)).then(|| read(run, Instant::START, suggestion))?
 }
 
-/// Whether a suggestion makes the property hold in the scenario that lists it, under the same faults.
+/// Whether a scenario violates the property, and lists this suggestion, which makes it hold under the same faults.
 fn fixes_scenario(listed: Listed, suggestion: &Suggestion, property: &'static str) -> bool {
+    let is_listed = listed.entry.suggestions.iter().any(|it| it.name == suggestion.name);
+    if !is_listed || !matches!(listed.expected(property), Some(Expected::Violated | Expected::NotYet)) {
+        return false;
+    }
     let before = beginning::begin(Scenario { about: Some(About::only(property)), ..listed.scenario() });
     let after = setting_of(&before, suggestion).and_then(|change| edited(&before, &change));
     after.is_some_and(|after| by_effect(&before, &after) == Purpose::Fix)

@@ -29,14 +29,13 @@ pub fn header(app: &AppContext) -> Html {
             <div class="lead">
                 <h1 class="question">{ app.text(&title) }</h1>
                 if let Some(note) = note { <p class="muted small variation">{ app.text(&note) }</p> }
-                if bench.beside.is_some() {
-                    <Cause app={app.clone()} />
-                } else if !app.state.frame.embedded {
+                if !app.state.frame.embedded && bench.beside.is_none() {
                     <AnswerBox app={app.clone()} />
                     { caveats(app) }
                 }
             </div>
             { headline(&app.view_context()) }
+            if bench.beside.is_some() { <Cause app={app.clone()} /> }
         </div>
     }
 }
