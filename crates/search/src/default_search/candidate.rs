@@ -29,6 +29,8 @@ pub(super) struct Candidate {
     pub is_intermediate: bool,
     /// Lower ranks are tried first.
     pub rank: u32,
+    /// Whether it goes before the others of its rank, so that a small budget does not end before it.
+    pub is_promising: bool,
 }
 
 /// The entry of a fault list that ends this fault, if it takes one.

@@ -22,8 +22,7 @@ pub(super) struct Queue {
 impl Queue {
     fn push(&mut self, candidate: Candidate) {
         let same_rank = self.by_rank.entry(candidate.rank).or_default();
-        // Few faults get a postponed workload, and a small budget should not end before those runs.
-        if candidate.resumes.is_some() && !candidate.is_pair {
+        if candidate.is_promising {
             same_rank.push_front(candidate);
         } else {
             same_rank.push_back(candidate);

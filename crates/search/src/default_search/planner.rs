@@ -9,6 +9,7 @@ use super::target::Target;
 use faultline_scenario::assumptions::Breach;
 use faultline_scenario::durations::Durations;
 use faultline_sim::fault::Fault;
+use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::name::Moment;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{NodeId, StepKind};
@@ -18,6 +19,8 @@ use std::collections::BTreeSet;
 const UNRELATED_PENALTY: u32 = 2;
 /// And if it follows a postponed workload.
 const POSTPONED_PENALTY: u32 = 2;
+/// How many events from a violation on are the sites of a second fault.
+const SITES_AFTER_VIOLATION: usize = 2;
 
 /// Where and how long faults may be.
 #[derive(Clone, Copy)]
@@ -159,6 +162,22 @@ impl Planner {
         true
     }
 
+    /// A single fault that violates one property has often removed a safeguard of another, such as the second replica. So
+    /// the protocol's own faults, such as a lost disk, are tried right after that violation, with the best rank.
+    pub fn follow_violation(&mut self, setup: &Setup, first: &Candidate, execution: &Execution) {
+        let Some((_, at)) = execution.violated.first().filter(|_| !first.is_pair && self.scope.pairs) else { return };
+        let trace = execution.trace();
+        let mut sites = sites(trace, trace.steps.partition_point(|step| step.at < *at), trace.end());
+        sites.retain(Site::is_event);
+        sites.truncate(SITES_AFTER_VIOLATION);
+        let target = self.scope.target(setup, execution, &sites);
+        for kind in self.kinds.clone().into_iter().filter(|it| it.kind == FaultKind::Intervention) {
+            for (second, _) in target.faults(kind) {
+                self.push(setup, Candidate { rank: 0, is_promising: true, ..second.after(first, 0) });
+            }
+        }
+    }
+
     fn add_pairs(
         &mut self,
         setup: &Setup,
@@ -199,7 +218,7 @@ impl Scope {
 
 /// The other kinds differ little from one of these as a second fault, or matter only if they come first.
 fn is_second(source: Source) -> bool {
-    use faultline_sim::fault_kind::FaultKind::*;
+    use FaultKind::*;
     matches!(source.kind, Crash | Drop | Delay | Pause | Partition | Duplicate | Intervention | PowerLoss)
 }
 

@@ -114,6 +114,7 @@ impl Target<'_> {
             resumes: None,
             is_open,
             is_intermediate: false,
+            is_promising: false,
             rank,
         }
     }

@@ -1,11 +1,13 @@
 use super::*;
 use crate::fault_injection::{Break, SearchRequest};
-use crate::{Search as _, Verdicts};
+use crate::markdown::Review;
+use crate::{Search as _, Verdict, Verdicts};
 use faultline_catalogue::CATALOGUE;
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
 use faultline_sim::time::{Instant, Span};
+use faultline_text::{Language, Text};
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
@@ -96,6 +98,35 @@ fn lost_data_ranks_above_a_request_that_timed_out() {
 }
 
 #[test]
+fn a_search_that_keeps_going_has_a_verdict_for_every_property() {
+    let request = Request { steps_max: 200_000, ..request("redis-lock-watchdog") };
+    let verdict = |request: &Request| searched(request).verdicts.row("no-stale-write").map(|row| row.verdict);
+    assert_eq!(verdict(&request), Some(Verdict::NotChecked));
+    assert_eq!(verdict(&Request { keeps_going: true, ..request }), Some(Verdict::Violated));
+}
+
+#[test]
+fn a_review_links_its_counterexamples_and_keeps_text_from_acting_as_markup() {
+    let scenario = Link::read("redis-lock-pause?faults=none", KNOWN).unwrap().scenario;
+    let review = Review {
+        title: &Text::same("a | [b](c) <i>\n# d"),
+        scenario: &scenario,
+        url: "https://example.org/(x)",
+        verdicts: &searched(&request("redis-lock-pause?faults=none")).verdicts,
+        limits: &[&Text::same("Snapshots.")],
+        counterexample_url: &|found| format!("#{}", found.link),
+        language: Language::English,
+    };
+    let markdown = review.to_markdown();
+    assert!(markdown.starts_with(r"### [a \| \[b\](c) \<i\> \# d](https://example.org/%28x%29)"), "{markdown}");
+    let row = markdown.lines().find(|line| line.starts_with("| ✗ No stale write")).expect("a row");
+    assert!(row.contains("| [violated](#1/redis-lock?") && row.contains(" Faults: "), "{row}");
+    assert!(
+        markdown.contains("\n\nAssumes up to 2 faults") && markdown.ends_with("**Not modelled**\n\n- Snapshots.\n")
+    );
+}
+
+#[test]
 fn the_result_does_not_depend_on_the_slices() {
     let request = request("redis-lock-pause?faults=none");
     let mut search = begin(&request);
@@ -134,6 +165,14 @@ mod full {
         "raft-lease-slow-clock",
         "redis-sentinel-wait",
     ];
+
+    /// Kafka's design notes: a committed message survives only while one in-sync replica does.
+    #[test]
+    fn kafka_with_one_in_sync_replica_loses_a_message_with_its_disk() {
+        let report = searched(&request("kafka-replication-acks-all?min-isr=1"));
+        let found = report.headline_violation().unwrap_or_else(|| panic!("{}", report.summary));
+        assert!(found.run.added.iter().any(|fault| fault.ends_with("lose-disk")), "{:?}", found.run.added);
+    }
 
     /// What a scenario with one or two faults is known to violate: its headline property, or else any of the others.
     fn known_violations(listed: Listed) -> Vec<&'static str> {

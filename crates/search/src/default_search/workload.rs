@@ -51,6 +51,7 @@ impl Candidate {
             resumes: Some(resumes),
             ends: self.ends.max(later.last()?.at + lasting),
             is_open: false,
+            is_promising: true,
             ..*self
         })
     }
