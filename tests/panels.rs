@@ -61,7 +61,8 @@ fn texts(svg: &str) -> Vec<(&str, Area)> {
 /// The panel's layout defects in a run's resting frame.
 fn defects(run: &Run) -> Vec<String> {
     let rest = run.story().decisive;
-    let is_needed = |panel: &Panel| matches!(panel, Panel::Queue(_) | Panel::Ring(_) | Panel::Shards(_));
+    let is_needed =
+        |panel: &Panel| matches!(panel, Panel::Queue(_) | Panel::Ring(_) | Panel::Shards(_) | Panel::Views(_));
     let needs_panel = run.scene(rest).panels.iter().any(is_needed);
     let mut defects = Vec::new();
     for picture in [DESKTOP, PHONE] {
@@ -141,5 +142,35 @@ mod full {
             found.extend(defects.into_iter().map(|defect| format!("{}: {defect}", listed.entry.id)));
         }
         assert!(found.is_empty(), "{}", found.join("\n"));
+    }
+}
+
+#[test]
+fn each_rate_limiter_shows_its_mechanism_under_the_same_burst() {
+    for (id, title, reading) in [
+        ("rate-limiter-double-burst", "Fixed window", "2 / 2 full, 2 / 2 full, 0, 1 s, 2 s"),
+        ("rate-limiter-sliding-window", "Sliding window", "2 / 2 full"),
+        ("rate-limiter-token-bucket", "Token bucket", "0.2 tokens, capacity 2"),
+        ("rate-limiter-leaky-bucket", "Leaky bucket", "2 / 2 full"),
+    ] {
+        let all = descriptions(id);
+        let shows = |text: &String| text.contains(&format!("{title}, {reading}")) && text.contains("admitted");
+        assert!(all.iter().any(shows), "{id}: {all:#?}");
+        assert!(all.last().unwrap().contains("rejected"), "{id}");
+    }
+}
+
+#[test]
+fn a_breaker_goes_through_its_states() {
+    let current = |text: &String| Some(text.split_once(", current state")?.0.rsplit(", ").next()?.to_owned());
+    let mut states: Vec<String> = descriptions("circuit-breaker-outage").iter().filter_map(current).collect();
+    states.dedup();
+    assert_eq!(states, ["Closed", "Open", "Half-open", "Closed"]);
+}
+
+#[test]
+fn a_chapter_on_a_small_phone_has_room_for_the_views() {
+    for id in ["rate-limiter-token-bucket", "circuit-breaker-outage"] {
+        assert!(drawn(&run(id), (Orientation::Down, (286.0, 300.0)), Language::English, []).0.panel.is_some(), "{id}");
     }
 }

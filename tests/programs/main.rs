@@ -6,10 +6,12 @@ mod examples;
 mod links;
 mod mutation;
 mod outcomes;
+mod pictures;
 mod runs;
 mod searches;
 mod soundness;
 mod verdicts;
+mod views;
 mod warnings;
 
 use faultline::protocols::CATALOGUE;

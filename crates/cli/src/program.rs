@@ -122,7 +122,7 @@ pub(super) fn write_counterexample(
         next = scene.event + 1;
         writeln!(out, "    {:>10}  {}", scene.at.to_string(), scene.narration)?;
         let is_sync = matches!(run.trace.event(scene.event).kind, StepKind::Durable(_));
-        if let [Panel::Program(marks)] = &scene.panels[..]
+        if let [Panel::Program(marks), ..] = &scene.panels[..]
             && let Some(line) = marks.ran.last().filter(|_| !is_sync)
         {
             let text = source.text().lines().nth(usize::from(*line).saturating_sub(1)).unwrap_or_default();
@@ -138,7 +138,7 @@ pub(super) fn write_printed(run: &Run, out: &mut dyn Write) -> Result<(), Failur
         return Ok(());
     }
     for scene in run.scenes() {
-        let [Panel::Program(marks)] = &scene.panels[..] else { continue };
+        let [Panel::Program(marks), ..] = &scene.panels[..] else { continue };
         marks.printed.iter().try_for_each(|text| writeln!(out, "printed at event {}: {text}", scene.event))?;
     }
     Ok(())

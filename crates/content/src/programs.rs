@@ -89,27 +89,29 @@ impl Compiler {
     }
 
     fn node(&mut self, node: Node) -> Result<String> {
-        node.with_keys(&["title", "icon", "field", "status", "band", "alert"])?;
+        node.with_keys(&["title", "icon", "field", "status", "band", "alert", "voters"])?;
         self.scope = "Node".to_owned();
         let (title, icon) = (node.get("title")?.text()?, variant("Icon", &ICONS, node.get("icon")?)?);
         let fields = slice(node.items_of("field")?, |field| self.field(field))?;
         let [status, alert] = ["status", "alert"].map(|key| self.rules(node, key, &[], |_| Ok("()".to_owned())));
         let band =
             self.rules(node, "band", &["short", "kind"], |rule| variant("BandKind", &BANDS, rule.get("kind")?))?;
+        let voters = node.optional("voters").map_or(Ok(0), |voters| voters.number_in(1..=u8::MAX.into()))?;
         Ok(format!(
-            "NodeView {{ title: {title}, icon: {icon}, fields: {fields}, status: {}, band: {band}, alert: {} }}",
+            "NodeView {{ title: {title}, icon: {icon}, voters: {voters}, fields: {fields}, status: {}, band: {band}, \
+             alert: {} }}",
             status?, alert?
         ))
     }
 
     fn field(&mut self, node: Node) -> Result<String> {
-        let label = node.get("label")?.text()?;
+        let start = format!("{}, {}", node.get("label")?.text()?, self.condition(node, "when")?);
         if let Some(log) = node.optional("log") {
-            node.with_keys(&["label", "log"])?;
-            return Ok(format!("({label}, FieldView::Log(Query({})))", self.expression(log.str()?)));
+            node.with_keys(&["label", "when", "log"])?;
+            return Ok(format!("({start}, FieldView::Log(Query({})))", self.expression(log.str()?)));
         }
-        let text = self.template(node.with_keys(&["label", "text", "wrong"])?.get("text")?)?;
-        Ok(format!("({label}, FieldView::Text {{ text: {text}, wrong: {} }})", self.condition(node, "wrong")?))
+        let text = self.template(node.with_keys(&["label", "when", "text", "wrong"])?.get("text")?)?;
+        Ok(format!("({start}, FieldView::Text {{ text: {text}, wrong: {} }})", self.condition(node, "wrong")?))
     }
 
     fn message(&mut self, method: &str, node: Node) -> Result<String> {

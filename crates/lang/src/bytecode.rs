@@ -325,6 +325,7 @@ pub struct Module {
     /// The last one is the top level.
     pub(crate) functions: Vec<Function>,
     pub(crate) classes: Vec<Class>,
+    pub(crate) views: Vec<crate::view::Declaration>,
     pub(crate) references: Vec<Reference>,
     /// Where the program tests for equality or membership.
     pub(crate) comparisons: Vec<Location>,

@@ -57,8 +57,8 @@ impl Queries {
             error.at.line = error.at.line.saturating_sub(own_lines).div_ceil(2);
             error
         })?;
-        // They follow the program's own functions, of which the last is the top level.
-        Ok(Queries { system, first_function: module.functions.len() as u16 - 1 })
+        // They follow the program's own functions, and precede its views and its top level.
+        Ok(Queries { system, first_function: (module.functions.len() - module.views.len()) as u16 - 1 })
     }
 
     pub fn inspect<'a, 's>(&'a self, snapshot: &'a dyn Fn(u8) -> Snapshot<'s>) -> Inspector<'a, 's> {

@@ -21,6 +21,7 @@ mod syntax;
 mod system;
 #[cfg(test)]
 mod tests;
+mod view;
 
 pub use bytecode::{Module, Property, PropertyKind, Symbol};
 pub use compiler::errors;
@@ -36,7 +37,8 @@ pub use runtime::format::excerpt;
 pub use runtime::pack::Packed;
 pub use safeguard::{Weakening, weakenings};
 pub use syntax::lexer::normalize;
-pub use system::{Argument, Assumed, Field, NodeSpec, Parameter, ParameterKind, Snapshot, System};
+pub use system::{Argument, Assumed, Changes, Field, NodeSpec, Parameter, ParameterKind, Snapshot, System};
+pub use view::{View, ViewKind};
 
 /// The version of the language. It changes only if a released program would behave differently.
 pub const VERSION: u16 = 1;

@@ -18,6 +18,8 @@ pub const NODES: usize = 16;
 pub const PROPERTIES: usize = 31;
 pub const PARAMETERS: usize = 32;
 pub const ACTIONS: usize = 16;
+/// Declared under one set of parameter values.
+pub const VIEWS: usize = 4;
 /// In `assume`.
 pub const FAULTS: u8 = 9;
 /// Per event, per evaluation of a property, and for the top level. Copying, comparing or packing an element is a step.

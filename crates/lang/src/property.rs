@@ -28,13 +28,20 @@ pub(crate) struct Observer<'a, 's> {
     /// The fields of the nodes that have been read.
     nodes: Vec<(u8, Vec<Value>)>,
     /// Each field once, the latest last.
-    read: Vec<(u8, Symbol, Value)>,
+    pub read: Vec<(u8, Symbol, Value)>,
+    pub first_read: Option<(u8, Symbol)>,
     line: u16,
+    /// The time of a view. Only views can read one, and their lines do not count as reached.
+    now: Option<i64>,
 }
 
 impl<'a, 's> Observer<'a, 's> {
     pub fn new(system: &'a System, snapshot: &'a dyn Fn(u8) -> Snapshot<'s>, line: u16) -> Self {
-        Observer { system, snapshot, nodes: Vec::new(), read: Vec::new(), line }
+        Observer { system, snapshot, nodes: Vec::new(), read: Vec::new(), first_read: None, line, now: None }
+    }
+
+    pub fn of_view(system: &'a System, snapshot: &'a dyn Fn(u8) -> Snapshot<'s>, now: i64) -> Self {
+        Observer { now: Some(now), ..Observer::new(system, snapshot, 0) }
     }
 }
 
@@ -142,6 +149,7 @@ impl Host for Observer<'_, '_> {
             heap.spend_on_text(items + heap.own.text.len() - text)?;
         }
         let value = self.nodes[known].1[index];
+        self.first_read.get_or_insert((node, name));
         self.read.retain(|(owner, field, _)| (*owner, *field) != (node, name));
         self.read.push((node, name, value));
         Ok(value)
@@ -149,12 +157,20 @@ impl Host for Observer<'_, '_> {
 
     fn line(&mut self, line: u16) {
         self.line = line;
-        self.system.reach(line);
+        if self.now.is_none() {
+            self.system.reach(line);
+        }
     }
 
     fn trap(&mut self, _heap: &mut Heap, trap: Trap) -> Outcome<Option<Value>> {
-        if let Trap::Builtin("print", _) = trap {
-            return Ok(Some(Value::None));
+        match (trap, self.now) {
+            (Trap::Builtin("print", _), _) => return Ok(Some(Value::None)),
+            (Trap::Builtin("now", _), Some(now)) => return Ok(Some(Value::Time(now))),
+            (_, Some(_)) => fatal!(
+                "A view can only read fields and now(). It cannot send, wait or assign a field.",
+                "视图只能读取字段和 now()，不能发送消息、等待或给字段赋值。"
+            ),
+            (_, None) => {}
         }
         fatal!(
             "A property can only read fields, such as db.orders or redis.data. It cannot send, wait, read a clock or assign a field.",

@@ -47,6 +47,9 @@ impl Compiled {
         is_reserved: fn(&str) -> bool,
     ) -> Result<&'static Compiled, Box<Error>> {
         let Instance { system, kinds, .. } = instantiate(&source, &[], None)?;
+        if let Some(error) = system.wrong_views().into_iter().next() {
+            return Err(error.into());
+        }
         let System { module, parameters: declared, .. } = system;
         check_keys(&mut declared.iter().map(|it| (&*it.name, it.at)), &|key| {
             is_reserved(key) || matches!(key, "latency" | "fsync")

@@ -9,12 +9,14 @@ mod names;
 mod narration;
 mod node;
 mod parameters;
+mod past;
 mod payload;
 mod picture;
 mod program;
 mod properties;
 pub mod specification;
 pub mod trace;
+mod views;
 mod warnings;
 
 pub use faultline_lang::{Error, Location};

@@ -64,6 +64,8 @@ impl Kinds {
             let method = module.name(*method);
             let (name, gloss) = match description.and_then(|description| find(description.messages, method)) {
                 Some(view) => (view.name.clone(), view.gloss.clone()),
+                // Local methods are no messages. A description has all that are.
+                None if description.is_some() || (method == "main" && !module.source.contains(".main(")) => continue,
                 None => (literal(method), Text::new("A call of this method.", "对该方法的调用。")),
             };
             terms.extend([

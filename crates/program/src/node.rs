@@ -5,10 +5,11 @@
 
 use crate::description::render::Presentation;
 use crate::names::Kinds;
+use crate::past::Past;
 use crate::payload::{Hashing, Item, call_id};
 use crate::properties::at_limit;
 use faultline_lang::{
-    Argument, Call, Component, Event, Memory, Packed, Process, Report, Snapshot, Symbol, System, Task, Wait,
+    Argument, Call, Changes, Component, Event, Memory, Packed, Process, Report, Snapshot, Symbol, System, Task, Wait,
 };
 use faultline_sim::calls::CallId;
 use faultline_sim::clock::LocalTime;
@@ -59,13 +60,14 @@ pub struct ProgramNode {
     pub has_changed: bool,
     pub report: Option<Arc<Report>>,
     shown: OnceLock<Arc<[(String, String)]>>,
+    past: Option<Arc<Past>>,
 }
 
 impl ProgramNode {
     pub fn new(instance: Arc<Instance>, me: u8) -> ProgramNode {
         let (process, disk) =
             (Process::new(&instance.system, me), instance.system.nodes[usize::from(me)].initial_disk.clone());
-        let (unsynced, visible, syncing, report, shown) = Default::default();
+        let (unsynced, visible, syncing, report, shown, past) = Default::default();
         ProgramNode {
             instance,
             me,
@@ -79,6 +81,7 @@ impl ProgramNode {
             has_changed: true,
             report,
             shown,
+            past,
         }
     }
 
@@ -110,6 +113,13 @@ impl ProgramNode {
         self.shown.get_or_init(|| fields().map(|(name, value)| (name.to_owned(), value)).collect())
     }
 
+    /// What last changed in one of [`ProgramNode::shown`], if it is a dict.
+    pub fn changes(&self, index: usize) -> Option<&Changes> {
+        let field = self.system().nodes[usize::from(self.me)].fields.iter().filter(|it| it.is_shown).nth(index)?;
+        let past = self.past.as_ref().filter(|_| self.visible.is_some() || field.is_durable)?;
+        past.changes(self.system(), self.me).get(index).filter(|changes| !changes.is_empty())
+    }
+
     fn is_observed(&self) -> bool {
         self.system().nodes[usize::from(self.me)].fields.iter().any(|it| self.instance.observed.contains(&it.name))
     }
@@ -120,6 +130,10 @@ impl ProgramNode {
         self.visible = memory;
         if self.has_changed {
             self.shown.take();
+            // A catalogue program declares its cards.
+            if let Some(memory) = self.visible.as_ref().filter(|_| self.instance.presentation.is_none()) {
+                self.past = Some(Past::extended(self.past.take(), memory.clone()));
+            }
         }
     }
 

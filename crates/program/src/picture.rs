@@ -4,7 +4,7 @@ use crate::node::ProgramNode;
 use crate::payload::Item;
 use faultline_lang::{Body, Component, PropertyKind, System, Wait, excerpt, limits};
 use faultline_protocol::Moment;
-use faultline_protocol::card::{Band, BandKind, Card, Icon, MessageLabel, literal};
+use faultline_protocol::card::{Band, BandKind, Card, FieldValue, Icon, MessageLabel, literal};
 use faultline_sim::show::ProgramMarks;
 use faultline_sim::trace::{Message, NodeId, StepKind};
 use faultline_text::Text;
@@ -29,29 +29,50 @@ fn is_empty(value: &str) -> bool {
     matches!(value, "None" | "{}" | "[]" | "set()")
 }
 
-/// The call that the node waits for, or else its first field.
+/// A field's value, followed by what last changed in it if it is a dict: with the paths, and with the keys only.
+fn wordings(node: &ProgramNode, index: usize) -> Vec<String> {
+    let mut all = vec![node.shown()[index].1.clone()];
+    if let Some(changes) = node.changes(index).filter(|_| all[0].starts_with('{')) {
+        let join = |form: usize| changes.iter().map(|change| &*change[form]).collect::<Vec<_>>().join(", ");
+        all.extend([0, 1].map(join).into_iter().filter(|part| part.len() < node.shown()[index].1.len()));
+    }
+    all
+}
+
+/// The calls that the node waits for, or else its first field.
 fn band(node: &ProgramNode) -> Option<Band> {
     let band = |kind, label: &str, short: &str| {
         Band::new(kind, literal(excerpt(label, LABEL_MAX)), literal(excerpt(short, SHORT_MAX)))
     };
-    if let Some(task) = node.process.tasks().iter().rfind(|task| matches!(task.wait, Wait::Response { .. })) {
-        let call = node.system().awaited(&task.wait);
-        return Some(band(BandKind::Waiting, &call, call.rsplit('.').next().unwrap_or_default()));
+    let waiting = node.process.tasks().iter().filter(|task| matches!(task.wait, Wait::Response { .. }));
+    let calls: Vec<String> = waiting.map(|task| node.system().awaited(&task.wait)).collect();
+    if let Some(last) = calls.last() {
+        let others = calls.iter().filter(|call| *call != last).count();
+        let suffix = match (calls.len(), others) {
+            (1, _) => String::new(),
+            (count, 0) => format!(" ×{count}"),
+            (count, _) => format!(" +{}", count - 1),
+        };
+        let method = excerpt(last.rsplit('.').next().unwrap_or_default(), SHORT_MAX);
+        let [label, short] = [excerpt(last, LABEL_MAX), method].map(|call| literal(call + &suffix));
+        return Some(Band { tasks: calls.len() as u8, ..Band::new(BandKind::Waiting, label, short) });
     }
     let (name, value) = node.shown().first().filter(|(_, value)| !is_empty(value))?;
-    Some(band(BandKind::Value, &format!("{name} = {value}"), value))
+    let all = wordings(node, 0);
+    let fitting = |most: usize| all.iter().find(|it| it.chars().count() <= most).or(all.last()).unwrap_or(value);
+    let long = fitting(LABEL_MAX.saturating_sub(name.len() + 3));
+    let label = format!("{name}{} {long}", if long == value { " =" } else { ":" });
+    Some(band(BandKind::Value, &label, fitting(SHORT_MAX)))
 }
 
 pub fn card(node: &ProgramNode) -> Card {
-    let field = |card: Card, (name, value): &(String, String)| {
-        card.optional(literal(name), (!is_empty(value)).then(|| literal(value)))
+    let field = |card: Card, (index, (name, value)): (usize, &(String, String))| match wordings(node, index) {
+        all if all.len() > 1 => card.with(literal(name), FieldValue::Abridged(all.iter().map(literal).collect())),
+        _ => card.optional(literal(name), (!is_empty(value)).then(|| literal(value))),
     };
     let alert = node.process.error().map(|_| Text::new("Error", "出错"));
-    node.shown()
-        .iter()
-        .fold(Card::new(icon(node)), field)
-        .band(node.process.memory().and_then(|_| band(node)))
-        .alert(alert)
+    let card = node.shown().iter().enumerate().fold(Card::new(icon(node)), field);
+    card.band(node.process.memory().and_then(|_| band(node))).alert(alert)
 }
 
 /// A message in full and in short: `charge(order-1, 30)` and `charge`.

@@ -5,7 +5,7 @@ use crate::description::render::Presentation;
 use crate::description::{Description, find};
 use crate::node::{Instance, ProgramNode};
 use crate::parameters::{FSYNC, LATENCY};
-use crate::{about, names, narration, picture, properties};
+use crate::{about, names, narration, picture, properties, views};
 use faultline_check::Property;
 use faultline_check::measure::{Measure, measures};
 use faultline_components::timing::{LATENCY_MODEL, LatencyModel};
@@ -238,8 +238,14 @@ impl Protocol for Program {
         }
     }
 
-    fn panels(&self, moment: &Moment, _world: &World, _values: &Values) -> Vec<Panel> {
-        vec![Panel::Program(picture::marks(moment, &nodes(moment)))]
+    fn panels(&self, moment: &Moment, world: &World, _values: &Values) -> Vec<Panel> {
+        let nodes = nodes(moment);
+        let marks = Panel::Program(picture::marks(moment, &nodes));
+        let words = self.labels(&nodes[0].instance).map_or(&[][..], |labels| labels.description.words);
+        match views::views(&nodes, world, words) {
+            views if views.is_empty() => vec![marks],
+            views => vec![marks, Panel::Views(views)],
+        }
     }
 
     fn cards(&self, moment: &Moment, _world: &World, _values: &Values) -> Vec<Card> {

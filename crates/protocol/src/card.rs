@@ -26,6 +26,8 @@ pub struct Card {
     /// What the lifeline shows from this event on.
     pub band: Option<Band>,
     pub expiry: Option<Expiry>,
+    /// How many members of a quorum it stands for, if that tells which side of a partition is the minority.
+    pub voters: u8,
 }
 
 /// What kind of node a card shows.
@@ -61,6 +63,8 @@ pub enum FieldValue {
         first: u32,
         cells: Vec<Option<LogCell>>,
     },
+    /// A value, followed by ever shorter excerpts. A card shows the first that fits.
+    Abridged(Vec<Text>),
 }
 
 /// One entry of a log on a card.
@@ -81,6 +85,8 @@ pub struct Band {
     pub label: Text,
     /// For a short band or a phone: "Client 1".
     pub short: Text,
+    /// How many concurrent tasks it stands for. Each has a bar.
+    pub tasks: u8,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -109,7 +115,7 @@ pub struct Expiry {
 
 impl Band {
     pub fn new(kind: BandKind, label: Text, short: Text) -> Band {
-        Band { kind, label, short }
+        Band { kind, label, short, tasks: 1 }
     }
 }
 

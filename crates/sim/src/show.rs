@@ -4,11 +4,13 @@ mod history;
 mod logs;
 mod shards;
 mod timeline;
+mod views;
 
 pub use history::{Contradiction, Effect, Explained, History, Operation};
 pub use logs::{EntryState, Epoch, LogEntry, Logs, Place, Quorum, QuorumOn, ServerLog};
 pub use shards::{RowState, ShardRows, Shards};
 pub use timeline::{Service, TimedRequest, Timeline};
+pub use views::{Backlog, Bucket, Figure, MachineState, TimeWindow, View};
 
 #[doc(hidden)]
 pub use crate::deprecated::show::*;
@@ -80,6 +82,7 @@ pub enum Panel {
     History(History),
     Shards(Shards),
     Program(ProgramMarks),
+    Views(Vec<View>),
 }
 
 /// The lines of a program's source that matter at one event.

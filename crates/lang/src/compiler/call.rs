@@ -2,6 +2,7 @@
 
 use super::Compiler;
 use super::scope::Definition;
+use super::view::VIEW_AT_TOP_LEVEL;
 use crate::bytecode::{Op, Site};
 use crate::error::{Error, Location, Result};
 use crate::runtime::arguments::Arguments;
@@ -194,6 +195,7 @@ impl Compiler<'_> {
                 "param(…) 需在顶层单独写一行，如 RETRIES = param(3)。"
             ),
             ("assume", _) if self.body.class.is_some() => return Err(Error::new(at, ASSUME_AT_TOP_LEVEL)),
+            _ if name.starts_with("show_") => return Err(Error::new(at, VIEW_AT_TOP_LEVEL)),
             ("many", first) => {
                 match first.and_then(|form| if let Form::Name(class) = form { self.lookup(class) } else { None }) {
                     Some(Definition::Class(class)) => return self.construct(class, true, &arguments[1..], at),

@@ -10,6 +10,7 @@ mod pattern;
 pub(crate) mod scope;
 mod statement;
 mod types;
+mod view;
 
 use crate::bytecode::Module;
 use crate::error::{Error, Location, Result, in_order};
@@ -134,7 +135,13 @@ pub fn errors(source: &str) -> Vec<Error> {
         Err(error) => return vec![*error],
     };
     match is_runnable.then(|| System::unchecked(Arc::new(module), &[])) {
-        Some(Ok(system)) => errors.extend(system.wrong_references()),
+        Some(Ok(system)) => {
+            errors.extend(system.wrong_references());
+            // A view may call a function that could not be compiled.
+            if errors.is_empty() {
+                errors = system.wrong_views();
+            }
+        }
         // Otherwise it may only follow from a function that could not be compiled.
         Some(Err(error)) if errors.is_empty() => errors.push(*error),
         _ => {}

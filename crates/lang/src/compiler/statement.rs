@@ -40,7 +40,7 @@ impl<'a> Compiler<'a> {
                 fail!(target.at, "Add “=” and an initial value.", "请补上“=”和初始值。")
             }
             StatementKind::Match { subject, cases } => self.match_statement(subject, cases)?,
-            StatementKind::Expression(value) => self.expression(value).map(|()| self.emit(&[Op::Pop]))?,
+            StatementKind::Expression(value) => self.view_or_effect(value)?,
             StatementKind::Assign { targets, value } => {
                 self.expression(value)?;
                 for (index, target) in targets.iter().enumerate() {

@@ -5,8 +5,10 @@ mod literals;
 mod properties;
 mod statements;
 
+use crate::bytecode::Module;
 use crate::compiler::Compilation;
 use crate::error::{Error, Location, in_order};
+use crate::syntax::ast::{Block, StatementKind};
 use faultline_text::Text;
 
 /// What the source alone shows. Runs show more: see [`System::observed_warnings`](crate::System::observed_warnings).
@@ -19,12 +21,30 @@ pub struct Lints {
 impl Lints {
     /// The source must compile.
     pub fn of(source: &str) -> Lints {
-        let (Compilation { block, .. }, mut warnings) = (Compilation::of(source), Vec::new());
+        let (Compilation { mut block, module, .. }, mut warnings) = (Compilation::of(source), Vec::new());
+        // A helper that only a view calls is in use. Otherwise a view neither causes nor hides a warning.
+        let mut unused = Vec::new();
+        definitions::check(&block, &mut unused);
+        remove_views(&mut block, &module);
         properties::check(&block, &mut warnings);
         statements::check(&block, &mut warnings);
-        definitions::check(&block, &mut warnings);
+        warnings.append(&mut unused);
         literals::check(&block, &mut warnings);
         Lints { warnings: in_order(warnings), flag_properties: properties::flags(&block) }
+    }
+}
+
+fn remove_views(block: &mut Block, module: &Module) {
+    for statement in block {
+        match &mut statement.kind {
+            StatementKind::If { branches, otherwise } => {
+                branches.iter_mut().for_each(|(_, body)| remove_views(body, module));
+                remove_views(otherwise, module);
+            }
+            StatementKind::Match { cases, .. } => cases.iter_mut().for_each(|it| remove_views(&mut it.body, module)),
+            kind if module.views.iter().any(|view| view.at == statement.at) => *kind = StatementKind::Pass,
+            _ => {}
+        }
     }
 }
 

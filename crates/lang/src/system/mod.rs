@@ -1,12 +1,14 @@
 //! A program after its top level has run: the nodes, their initial fields and the constants.
 
 mod assumptions;
+mod changes;
 mod components;
 mod naming;
 mod parameter;
 mod top_level;
 
 pub use assumptions::Assumed;
+pub use changes::Changes;
 pub use parameter::{Argument, Parameter, ParameterKind};
 
 use crate::bytecode::{Class, Module, NODE_ATTRIBUTES, Reference, Symbol};
@@ -43,7 +45,7 @@ pub struct System {
     /// The durations that the top level evaluated, and the default timeouts, in microseconds.
     pub durations: Vec<u64>,
     constants: Store,
-    globals: Vec<Value>,
+    pub(crate) globals: Vec<Value>,
     /// For each line, whether any run of this system has reached it, on any thread.
     reached: Vec<AtomicBool>,
     pub(crate) probes: Probes,

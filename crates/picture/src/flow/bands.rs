@@ -71,7 +71,13 @@ impl Flow {
             from: start.max(from),
             to: end.min(to),
             target: None,
-            shape: Shape::Band { node: span.node, kind: span.band.kind, opens: start >= from, closes: end <= to },
+            shape: Shape::Band {
+                node: span.node,
+                kind: span.band.kind,
+                opens: start >= from,
+                closes: end <= to,
+                tasks: span.band.tasks,
+            },
         };
         visible.map(mark).collect()
     }

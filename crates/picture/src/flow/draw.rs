@@ -36,6 +36,9 @@ pub struct Piece {
 const HATCH_PX: f64 = 10.0;
 const ZIGZAG_PX: f64 = 7.0;
 const CORNER_PX: f64 = 5.0;
+/// The bars of concurrent tasks lie behind each other, this far apart.
+const BAR_OFFSET_PX: f64 = 7.0;
+const BARS_MAX: u8 = 3;
 
 /// The class of an arrow, by the tone of its message.
 pub fn tone_class(tone: Tone) -> &'static str {
@@ -65,8 +68,17 @@ pub fn draw(sheet: &Sheet, mark: &Mark, layer: u32, drawn: &mut Vec<Drawn>) {
                 })],
             )
         }
-        Shape::Bar { node, kind } => ("band", painter.band(node, band_of(kind), (from, to), [false; 2])),
-        Shape::Band { node, kind, opens, closes } => ("band", painter.band(node, kind, (from, to), [opens, closes])),
+        Shape::Bar { node, kind } => {
+            ("band", painter.band(sheet.geometry.lane(node), band_of(kind), (from, to), [false; 2]))
+        }
+        Shape::Band { node, kind, opens, closes, tasks } => {
+            let mut pieces = Vec::new();
+            for task in (0..tasks.min(BARS_MAX)).rev() {
+                let lane = sheet.geometry.lane(node) - BAR_OFFSET_PX * f64::from(task);
+                pieces.extend(painter.band(lane, kind, (from, to), [opens, closes]));
+            }
+            ("band", pieces)
+        }
         Shape::Outage { node, opens, closes } => ("outage", painter.outage(node, (from, to), [opens, closes])),
         Shape::Arrow(ref arrow) => {
             let is_culprit = sheet.run.story().note.as_ref().is_some_and(|note| note.message == Some(arrow.message));
@@ -203,9 +215,9 @@ impl Painter<'_> {
         }
     }
 
-    fn band(&self, node: NodeId, kind: BandKind, (from, to): (f64, f64), ends: [bool; 2]) -> Vec<Piece> {
+    fn band(&self, lane: f64, kind: BandKind, (from, to): (f64, f64), ends: [bool; 2]) -> Vec<Piece> {
         let geometry = self.sheet.geometry;
-        let (lane, reach) = (geometry.lane(node), geometry.band_reach());
+        let reach = geometry.band_reach();
         // Neighbouring bands keep apart, and the pieces of one band overlap.
         let to = to + if ends[1] { -1.5 } else { 0.6 } / geometry.zoom;
         let class = label_class(kind).trim_start_matches("label ");

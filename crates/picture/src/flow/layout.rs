@@ -186,7 +186,8 @@ impl Layout {
             recap: recap.svg,
             past: marks(&[lasting, sheet.draw_entering(start), sheet.draw_arrows(start, split), points]),
             future: marks(&[ahead, sheet.draw_entering(split)]),
-            playhead: ruler::playhead(&self.geometry, scene.at),
+            playhead: ruler::playhead(&self.geometry, scene.at)
+                + &sheet.folded_at(scene.event).map_or_else(String::new, |it| super::unfolded::draw(sheet, it)),
             cards: cards::draw(sheet, self.cards, scene).concat(),
             panel: Painter::default().draw(self, sheet, scene).groups.concat(),
             playhead_px: (playhead - start) * zoom,

@@ -62,8 +62,8 @@ pub enum Shape {
     Line { node: NodeId, paused: bool },
     /// A condition that lasts, in a run without a story.
     Bar { node: NodeId, kind: ConditionKind },
-    /// A piece of a band, and whether the band starts and ends on it.
-    Band { node: NodeId, kind: BandKind, opens: bool, closes: bool },
+    /// A piece of a band, whether the band starts and ends on it, and how many concurrent tasks it stands for.
+    Band { node: NodeId, kind: BandKind, opens: bool, closes: bool, tasks: u8 },
     /// A piece of the hatching while a node is crashed or paused.
     Outage { node: NodeId, opens: bool, closes: bool },
     /// Folded messages between these lanes.

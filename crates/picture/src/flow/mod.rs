@@ -23,6 +23,7 @@ mod places;
 pub mod recap;
 pub mod ruler;
 pub mod sheet;
+pub mod unfolded;
 mod walls;
 mod wanted;
 pub mod words;

@@ -13,7 +13,7 @@ use faultline_protocol::card::BandKind;
 use faultline_scenario::run::Run;
 use faultline_sim::payload::Tone;
 use faultline_sim::sorted::sort_by;
-use faultline_sim::trace::{EventIndex, NodeId};
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::Language;
 
 /// The length of a page of labels, in pixels along the axis. Labels never cross a page's edges, so pages are placed
@@ -93,6 +93,12 @@ impl Sheet<'_> {
             draw::draw(self, mark, layer, &mut drawn);
         }
         drawn
+    }
+
+    /// The message that an event delivers, if it has no arrow.
+    pub fn folded_at(&self, event: EventIndex) -> Option<MessageIndex> {
+        let StepKind::Deliver(message) = self.run.trace.event(event).kind else { return None };
+        (self.flow.is_summary && self.run.story().is_folded(message)).then_some(message)
     }
 
     /// The number of label pages.

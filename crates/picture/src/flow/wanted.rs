@@ -48,17 +48,30 @@ impl Collector<'_> {
     pub fn messages(&mut self, marks: &[Mark]) {
         let (run, story) = (self.sheet.run, self.sheet.run.story());
         let first = self.wanted.len();
-        for mark in marks {
+        let mut counted = Vec::new();
+        for (index, mark) in marks.iter().enumerate() {
             let Shape::Arrow(arrow) = &mark.shape else { continue };
+            if counted.contains(&arrow.message) {
+                continue;
+            }
             let (message, Some(leg)) = (run.trace.message(arrow.message), arrow.legs.first()) else { continue };
             let event = run.trace.event_of(message.sent);
-            let texts = match story.arrows.get(arrow.message as usize) {
+            let mut texts = match story.arrows.get(arrow.message as usize) {
                 Some(own) if own.label.long == own.label.short => vec![self.text(&own.label.long)],
                 Some(own) => vec![self.text(&own.label.long), self.text(&own.label.short)],
                 None => {
                     vec![without_gloss(&term(run.scenario.protocol, message.name.kind, self.sheet.language)).to_owned()]
                 }
             };
+            let before = counted.len();
+            let together = marks[index + 1..].iter().take_while(|other| story.is_detailed && other.from == mark.from);
+            counted.extend(together.filter_map(|other| match &other.shape {
+                Shape::Arrow(other) if self.coincide(arrow, other) => Some(other.message),
+                _ => None,
+            }));
+            if counted.len() > before {
+                texts.iter_mut().for_each(|text| *text += &format!(" ×{}", counted.len() - before + 1));
+            }
             let mut near = self.wanted[first..].iter().rev().take_while(|other| mark.from - other.along <= FAN_PX);
             let twin = near.find(|other| other.texts == texts).map(|twin| twin.event);
             let is_culprit = story.note.as_ref().is_some_and(|note| note.message == Some(arrow.message));
@@ -83,6 +96,16 @@ impl Collector<'_> {
             let spot = Spot::Line { start, end };
             self.wanted.push(Wanted { event, target: mark.target, along, across, spot, texts, class, priority });
         }
+    }
+
+    /// Whether two arrows that leave together look like one. The one that causes the violation has its own colour.
+    fn coincide(&self, one: &Arrow, other: &Arrow) -> bool {
+        let story = self.sheet.run.story();
+        let look = |arrow: &Arrow| {
+            let is_culprit = story.note.as_ref().is_some_and(|note| note.message == Some(arrow.message));
+            (arrow.sender, is_culprit, story.arrows.get(arrow.message as usize).map(|own| &own.label.long))
+        };
+        look(one) == look(other) && one.legs == other.legs
     }
 
     /// What a fault did to a message: dropped, duplicated or delayed.

@@ -1,4 +1,5 @@
-//! The panel that is drawn together with the messages: a lock's queue, a hash ring, shards, or a ledger's conserved sum.
+//! The panel that is drawn together with the messages: a lock's queue, a hash ring, shards, a ledger's conserved sum, or
+//! the views that a program declares.
 
 mod canvas;
 mod painter;
@@ -6,6 +7,7 @@ mod queue;
 pub mod ring;
 mod shards;
 mod sum;
+mod views;
 
 pub use painter::{Drawing, Painter};
 
@@ -29,6 +31,15 @@ pub enum Kind {
         count: usize,
     },
     Sum,
+    Views {
+        count: usize,
+    },
+}
+
+const VIEW_ROW_PX: f64 = 70.0;
+
+fn views_per_row(width: f64) -> usize {
+    if width < 720.0 { 2 } else { 4 }
 }
 
 impl Kind {
@@ -47,6 +58,7 @@ impl Kind {
             Panel::Ring(_) => Some(Kind::Ring),
             Panel::Shards(shards) => Some(Kind::Shards { count: shards.shards.len() }),
             Panel::Ledger(ledger) => ledger.sum.as_ref().map(|_| Kind::Sum),
+            Panel::Views(views) => Some(Kind::Views { count: views.len() }),
             _ => None,
         })
     }
@@ -57,6 +69,7 @@ impl Kind {
             Kind::Ring => "ring",
             Kind::Shards { .. } => "shards",
             Kind::Sum => "sum",
+            Kind::Views { .. } => "views",
         }
     }
 }
@@ -85,6 +98,8 @@ impl Dock {
             Kind::Ring => (0.39 * height).clamp(150.0, 220.0).floor(),
             Kind::Shards { count } => shards::height(count, width),
             Kind::Sum => sum::HEIGHT_PX,
+            Kind::Views { count } if count > views_per_row(width) && height >= 400.0 => 2.0 * VIEW_ROW_PX,
+            Kind::Views { .. } => VIEW_ROW_PX,
         };
         let lanes = RULER_RIGHT_PX + run.topology.nodes.len() as f64 * LANE_GAP_PX_MIN + 4.0;
         let scenario = &run.scenario;

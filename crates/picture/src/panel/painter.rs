@@ -1,7 +1,7 @@
 //! Draws a run's panel in one scene.
 
 use super::canvas::{self, Canvas};
-use super::{Dock, Kind, queue, ring, shards, sum};
+use super::{Dock, Kind, queue, ring, shards, sum, views};
 use crate::flow::{Layout, Orientation, Sheet};
 use faultline_scenario::run::Scene;
 use faultline_sim::show::Panel;
@@ -37,6 +37,7 @@ impl Painter {
                 (Panel::Ring(ring), Kind::Ring) => self.ring.draw([&mut background, &mut canvas], area, ring, scene),
                 (Panel::Shards(shards), Kind::Shards { .. }) => shards::draw(&mut canvas, area, shards),
                 (Panel::Ledger(ledger), Kind::Sum) => sum::draw(&mut canvas, area, ledger.sum.as_ref()?),
+                (Panel::Views(all), Kind::Views { .. }) => views::draw(&mut canvas, area, all, scene),
                 _ => return None,
             }
             Some(())

@@ -100,7 +100,9 @@ pub struct ActionText {
 pub struct NodeView {
     pub title: Text,
     pub icon: Icon,
-    pub fields: &'static [(Text, FieldView)],
+    pub voters: u8,
+    /// Each with its label, and the condition under which the card has it.
+    pub fields: &'static [(Text, Option<Query>, FieldView)],
     pub status: &'static [Rule<()>],
     pub band: &'static [Rule<BandKind>],
     pub alert: &'static [Rule<()>],

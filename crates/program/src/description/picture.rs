@@ -1,7 +1,7 @@
 //! The cards, statuses and arrow labels that a description declares.
 
 use super::render::{Presentation, Renderer};
-use super::{FieldView, find};
+use super::{FieldView, Query, find};
 use crate::node::ProgramNode;
 use crate::payload::Item;
 use faultline_lang::{Body, Observed};
@@ -21,7 +21,8 @@ impl Presentation {
         let view = self.description.node(node.system(), node.me).filter(|_| node.process.error().is_none());
         let Some(view) = view else { return crate::picture::card(node) };
         renderer.inspector.bind_nodes(&[Some(node.me)]);
-        let field = |card: Card, (label, field): &(Text, FieldView)| match field {
+        let field = |card: Card, (label, when, field): &(Text, Option<Query>, FieldView)| match field {
+            _ if when.is_some_and(|condition| !renderer.is_true(condition)) => card,
             FieldView::Text { text, wrong: Some(wrong) } if renderer.is_true(*wrong) => {
                 card.with(label.clone(), FieldValue::Wrong(renderer.text(text)))
             }
@@ -33,7 +34,7 @@ impl Presentation {
                 card.log(label.clone(), cells.len() as u32, &|index| self.cell(&cells[index as usize - 1]))
             }
         };
-        let card = view.fields.iter().fold(Card::new(view.icon), field);
+        let card = view.fields.iter().fold(Card { voters: view.voters, ..Card::new(view.icon) }, field);
         let band = node.process.memory().and_then(|_| renderer.first(view.band));
         card.band(band.map(|(long, short, kind)| Band::new(kind, long, short)))
             .alert(renderer.first(view.alert).map(|(text, ..)| text))

@@ -128,7 +128,7 @@ fn database_card(view: &View, world: &World, log: &Log<Row>, settings: &Settings
     // The band shows both the record and the charge, so a mismatch is visible.
     let charged = card.band.clone();
     let band = |kind, keys: Text, short| match &charged {
-        Some(Band { kind, label, short }) => {
+        Some(Band { kind, label, short, .. }) => {
             Band::new(*kind, say!("{label}, {keys}", "{}，{}", label.zh, keys.zh), short.clone())
         }
         None if records_charges => Band::new(kind, say!("{keys}, no charge", "{}，未扣款", keys.zh), short),

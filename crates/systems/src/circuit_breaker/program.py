@@ -127,3 +127,13 @@ def fallback_fresh():
     """While the breaker is open, the fallback price is current"""
     in_use = FALLBACK and shop.state == "OPEN" and shop.cached is not None
     return not in_use or shop.cached == pricing.price
+
+
+if BREAKER:
+    show_states(
+        shop.state,
+        {"CLOSED": ["OPEN"], "OPEN": ["HALF_OPEN"], "HALF_OPEN": ["OPEN", "CLOSED"]},
+        notes={"CLOSED": "calls pass", "OPEN": "fail fast", "HALF_OPEN": "trial calls"},
+        title="Circuit breaker",
+    )
+show_queue(shop.busy, THREADS, title="Busy threads")

@@ -77,6 +77,8 @@ class RedisServer(Node):
             delay = self.token_bucket()
         else:
             delay = self.leaky_bucket()
+        if delay is not None and ALGORITHM != "sliding-window":
+            self.log.append(now() + delay)  # Only for the picture
         return delay, now()
 
     def get(self):
@@ -149,7 +151,7 @@ class Service(Node):
 
 class Client(Node):
     passed = 0
-    rejected = 0
+    rejected = []  # When each rejected request was sent
 
     def main(self):
         for index, at in enumerate(ARRIVALS[TRAFFIC]):
@@ -160,7 +162,7 @@ class Client(Node):
         if gateway.request(number, timeout=seconds(2)) == 200:
             self.passed += 1
         else:
-            self.rejected += 1
+            self.rejected.append(at)
 
 
 client = Client()
@@ -192,3 +194,33 @@ def no_double_burst():
 def no_lockout():
     """A counter left over from an earlier window never rejects a request"""
     return not redis.locked_out
+
+
+def admissions(until):
+    """When requests were admitted, including those still on their way to the service"""
+    arrived = list(service.admitted.values())
+    pending = [at for at in redis.log if at <= until]
+    for at in arrived:
+        if at in pending:
+            pending.remove(at)
+    return arrived + pending
+
+
+def tokens_at(time):
+    """What the script would find in the bucket"""
+    earned = max(ms(0), time - redis.refilled_at) * TOKEN // INTERVAL
+    return min(LIMIT * TOKEN, redis.tokens + earned)
+
+
+if ALGORITHM == "token-bucket":
+    show_bucket(tokens_at(now()), LIMIT * TOKEN, unit=TOKEN, title="Token bucket")
+elif ALGORITHM == "leaky-bucket":
+    show_queue(len([at for at in redis.log if at > now()]), LIMIT, title="Leaky bucket")
+show_window(
+    admissions(now()),
+    WINDOW,
+    limit=LIMIT if ALGORITHM.endswith("window") else None,
+    start=(redis.epoch or ms(0)) if ALGORITHM == "fixed-window" else None,
+    rejected=client.rejected,
+    title=ALGORITHM if ALGORITHM.endswith("window") else "Last second",
+)

@@ -118,7 +118,7 @@ class ZooKeeper(Node):  # `majority` stands for two of three servers, with the l
 
 
 class Provider(Node):
-    zone = "A"  # Also its name in the registry
+    zone = "A"  # Also its key in the registry; pictures show A as P1 and B as P2
     state = "stopped"
     starts = durable(0)
 

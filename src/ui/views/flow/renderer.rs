@@ -223,8 +223,13 @@ impl Renderer {
     /// Updates the playhead's time, the cards and the panel.
     fn show_scene(&mut self) {
         let (Some(ctx), Some(layout), Some(skeleton)) = (&self.ctx, &mut self.layout, &self.skeleton) else { return };
-        skeleton.playhead.set_inner_html(&ruler::playhead(&layout.picture.geometry, ctx.scene.at));
-        let cards = cards::draw(&layout.sheet(ctx), layout.picture.cards, &ctx.scene);
+        let (sheet, mut playhead) = (layout.sheet(ctx), ruler::playhead(&layout.picture.geometry, ctx.scene.at));
+        // During playback, heartbeats would flicker.
+        if let Some(message) = sheet.folded_at(ctx.scene.event).filter(|_| !ctx.playing) {
+            playhead += &faultline::picture::flow::unfolded::draw(&sheet, message);
+        }
+        skeleton.playhead.set_inner_html(&playhead);
+        let cards = cards::draw(&sheet, layout.picture.cards, &ctx.scene);
         update(&skeleton.heads, &mut self.cards, cards);
         if let Some(element) = &skeleton.panel {
             let panel = layout.panel(ctx);

@@ -7,9 +7,9 @@ use faultline_scenario::run::Scene;
 use faultline_sim::time::{Instant, Span};
 use faultline_text::{Language, Text};
 
-/// The widths of a log's cells: with their text, and with their term only.
+/// The widths of a log's cells: usually, and the least on a narrow card.
 const CELL_PX: f64 = 33.0;
-const NARROW_CELL_PX: f64 = 15.0;
+const NARROW_CELL_PX: f64 = 20.0;
 const INDEX_PX: f64 = 24.0;
 
 /// A field's value as text, for menus and screen readers.
@@ -17,6 +17,7 @@ pub fn value_text(value: &FieldValue, now: Instant) -> Text {
     match value {
         FieldValue::Absent => Text::same("–"),
         FieldValue::Text(text) | FieldValue::Wrong(text) => text.clone(),
+        FieldValue::Abridged(texts) => texts.first().cloned().unwrap_or(Text::NONE),
         FieldValue::Lease(lease) => literal(left(lease.ends, now).short()),
         FieldValue::Log { cells, .. } if cells.is_empty() => Text::new("empty", "空"),
         FieldValue::Log { first, cells } => {
@@ -70,8 +71,15 @@ impl Fields<'_> {
         let value = &self.fields[index].value;
         let is_changed = self.changed >> index & 1 == 1;
         let label = value_text(value, self.scene.at);
-        let label = label.in_language(self.language);
+        let mut label = label.in_language(self.language);
         match value {
+            FieldValue::Abridged(texts) => {
+                for text in texts {
+                    if style.width(label) > 1.2 * area.width {
+                        label = text.in_language(self.language);
+                    }
+                }
+            }
             FieldValue::Log { first, cells } if !cells.is_empty() => {
                 return self.log(text, (*first, cells), area, is_changed);
             }
@@ -99,14 +107,16 @@ impl Fields<'_> {
 
     /// The cells of a log. All cards show the same indices, so that their logs line up.
     fn log(&self, text: &mut String, (first, cells): (u32, &[Option<LogCell>]), mut area: Area, is_changed: bool) {
-        let ends = self.scene.cards.iter().flat_map(|card| &card.fields).filter_map(|field| match &field.value {
-            FieldValue::Log { first, cells } => Some(first + cells.len() as u32),
-            _ => None,
-        });
-        let end = ends.max().unwrap_or(first);
+        let (mut end, mut widest) = (first, 0.0);
+        for field in self.scene.cards.iter().flat_map(|card| &card.fields) {
+            if let FieldValue::Log { first, cells } = &field.value {
+                end = end.max(first + cells.len() as u32);
+                widest = cells.iter().flatten().map(|cell| Style::ID.width(&cell.text)).fold(widest, f64::max);
+            }
+        }
         let is_narrow = area.width < 3.0 * CELL_PX;
-        let pitch = if is_narrow { NARROW_CELL_PX } else { CELL_PX };
-        let mut start = end.saturating_sub((area.width / pitch) as u32).max(1);
+        let pitch = if is_narrow { (widest / 1.3 + 4.0).max(NARROW_CELL_PX) } else { CELL_PX };
+        let mut start = end.saturating_sub((area.width / pitch).max(1.0) as u32).max(1);
         // A log that does not show its beginning says at which index it starts.
         if start > 1 && !is_narrow {
             start = end.saturating_sub(((area.width - INDEX_PX) / pitch) as u32);
@@ -131,9 +141,8 @@ impl Fields<'_> {
             };
             let class = format!("cell term{}{}", cell.term % 3, if cell.is_committed { " committed" } else { "" });
             svg::rect(text, &class, area, 3.0);
-            let label = if is_narrow { cell.term.to_string() } else { cell.text.clone() };
             let (class, point) = (format!("{class} middle"), (area.x + area.width / 2.0, area.y + 12.5));
-            Style { class: &class, ..Style::ID }.write(text, point, &label, area.width - 2.0);
+            Style { class: &class, ..Style::ID }.write(text, point, &cell.text, area.width - 2.0);
         }
     }
 }

@@ -25,7 +25,7 @@ const HEADER_PX: f64 = 28.0;
 const ROW_PX: f64 = 20.0;
 const STACK_PX: f64 = 31.0;
 /// Where time runs down: the margin above the cards, and the height of name and status.
-const TOP_PX: f64 = 9.0;
+const TOP_PX: f64 = 11.0;
 const HEADER_DOWN_PX: f64 = 43.0;
 
 /// How much of a picture's length the cards take.
@@ -36,7 +36,7 @@ pub(crate) fn extent(geometry: &Geometry, along: f64) -> f64 {
         Orientation::Right => 168.0,
         Orientation::Down => {
             let fields = if geometry.lane_gap >= 68.0 && along >= 390.0 { 2.0 } else { 1.0 };
-            TOP_PX + HEADER_DOWN_PX + fields * STACK_PX + 8.0
+            TOP_PX + HEADER_DOWN_PX + fields * STACK_PX + 6.0
         }
     }
 }
@@ -124,7 +124,7 @@ impl CardPainter<'_> {
         let area = Area { x: lane - width / 2.0, y: TOP_PX, width, height: extent - TOP_PX - 5.0 };
         self.frame(text, area, area.x);
         let name = self.sheet.run.topology.display_name(self.node);
-        Style::NAME_ABOVE.write(text, (lane, area.y + 17.0), self.text(&name), width - 4.0);
+        Style::NAME_ABOVE.write(text, (lane, area.y + 17.5), self.text(&name), width - 4.0);
         let pill = Area { x: area.x + 2.0, y: area.y + 23.0, width: width - 4.0, height: 17.0 };
         self.pill(text, self.badge.class, self.text(&self.badge.word), pill);
         let count = ((area.height - HEADER_DOWN_PX) / STACK_PX) as usize;
@@ -133,7 +133,7 @@ impl CardPainter<'_> {
 
     /// The card's outline; hatched while the node does not run, and tagged while it is partitioned.
     fn frame(&self, text: &mut String, area: Area, tag_x: f64) {
-        let is_partitioned = status::is_partitioned(self.sheet.run, self.scene.event, self.node);
+        let is_partitioned = status::is_partitioned(self.sheet.run, self.scene, self.node);
         let class = if is_partitioned { "fault" } else { self.badge.class };
         svg::rect(text, &format!("card {class}"), area, 9.0);
         if self.badge.class == "fault" {
@@ -148,7 +148,7 @@ impl CardPainter<'_> {
         if is_partitioned {
             let word = Text::new("Partitioned", "已隔离");
             let width = (Style::PILL.width(self.text(&word)) + 10.0).min(area.width);
-            self.pill(text, "fault", self.text(&word), Area { x: tag_x, y: area.y - 9.0, width, height: 14.0 });
+            self.pill(text, "fault", self.text(&word), Area { x: tag_x, y: area.y - 11.0, width, height: 13.5 });
         }
     }
 

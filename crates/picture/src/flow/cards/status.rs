@@ -1,13 +1,13 @@
 //! A node's status: a fault outranks an alert, and an alert outranks the role's own word.
 
-use faultline_protocol::card::BandKind;
+use faultline_protocol::card::{BandKind, Card, Icon};
 use faultline_scenario::run::{Run, Scene};
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::Outcome;
 use faultline_sim::recorder::Status;
 use faultline_sim::show::StatusKind;
 use faultline_sim::time::Instant;
-use faultline_sim::trace::{EventIndex, NodeId, StepKind, StretchKind};
+use faultline_sim::trace::{NodeId, StepKind, StretchKind};
 use faultline_text::{Text, without_gloss};
 
 pub(super) struct Badge {
@@ -54,12 +54,17 @@ pub fn status(run: &Run, scene: &Scene, node: NodeId) -> Text {
     Badge::of(run, scene, node).word
 }
 
-/// Whether a node is on the smallest side of a partition after an event.
-pub(super) fn is_partitioned(run: &Run, event: EventIndex, node: NodeId) -> bool {
+/// Whether a node is on the minority side of a partition: the one with the fewest voters, then servers, then nodes.
+pub(super) fn is_partitioned(run: &Run, scene: &Scene, node: NodeId) -> bool {
+    let size = |group: &&Vec<NodeId>| {
+        let cards = group.iter().filter_map(|node| scene.cards.get(node.index()));
+        let weight = |card: &Card| usize::from(card.voters) << 16 | usize::from(card.icon != Icon::Client) << 8;
+        cards.map(weight).sum::<usize>() + group.len()
+    };
     run.scenario.faults.iter().zip(&run.trace.struck).any(|(fault, steps)| {
         let Fault::Partition { groups, .. } = fault else { return false };
-        let last = steps.iter().rfind(|step| run.trace.event_of(**step) <= event);
+        let last = steps.iter().rfind(|step| run.trace.event_of(**step) <= scene.event);
         last.is_some_and(|step| matches!(run.trace.steps[*step as usize].kind, StepKind::Strike(_)))
-            && groups.iter().min_by_key(|group| group.len()).is_some_and(|group| group.contains(&node))
+            && groups.iter().min_by_key(size).is_some_and(|group| group.contains(&node))
     })
 }

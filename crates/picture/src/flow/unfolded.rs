@@ -1,0 +1,46 @@
+//! A folded message that arrives at the playhead. The axis has no room for it, so its arrow lies along the playhead.
+
+use super::draw::tone_class;
+use super::lanes::{Area, Orientation};
+use super::place::{LABEL_HEIGHT_PX, label_width};
+use super::sheet::Sheet;
+use crate::path::Path;
+use crate::svg;
+use faultline_sim::trace::MessageIndex;
+
+/// How far before the playhead the arrow starts and ends, in pixels.
+const START_PX: f64 = 16.0;
+const END_PX: f64 = 5.0;
+
+/// Its arrow and its label, in the coordinates of the playhead.
+pub fn draw(sheet: &Sheet, index: MessageIndex) -> String {
+    let (geometry, message) = (sheet.geometry.from_origin(0.0).zoomed(1.0), sheet.run.trace.message(index));
+    let [from, to] = [message.name.from, message.name.to].map(|node| geometry.lane(node));
+    let side = if from < to { 1.0 } else { -1.0 };
+    let at = |before: f64, across: f64| {
+        let point = geometry.point(-before, across);
+        (point.x, point.y)
+    };
+    let tip = to - side * (geometry.band_reach() + 1.0);
+    let (mut shaft, mut head, back) = (Path::default(), Path::default(), tip - side * 9.0);
+    shaft.stroke(at(START_PX, from), at(END_PX + 1.0, back));
+    head.outline(&[at(END_PX, tip), at(END_PX + 4.6, back), at(END_PX - 2.6, back)]);
+    let (class, mut text) = (tone_class(message.payload.tone()), String::from("<g class=\"unfolded\">"));
+    svg::path(&mut text, &format!("{class} shaft"), shaft);
+    svg::path(&mut text, &format!("{class} tip"), head);
+
+    if let Some(arrow) = sheet.run.story().arrows.get(index as usize) {
+        let (words, class) = (arrow.label.short.in_language(sheet.language), class.replacen("arrow", "label", 1));
+        let (width, height) = (label_width(words, &class), LABEL_HEIGHT_PX);
+        // In the gap next to the receiver, where no lifeline covers it.
+        let across = to - side * geometry.lane_gap / 2.0;
+        let (x, y) = match geometry.orientation {
+            Orientation::Right => at(START_PX + width / 2.0, across),
+            Orientation::Down => at(START_PX + 4.0, across),
+        };
+        let area = Area { x: x - width / 2.0, y: y - height / 2.0, width, height };
+        svg::rect(&mut text, &class.replacen("label", "tag", 1), area, 5.0);
+        svg::words(&mut text, &class, x, y + 4.2, words);
+    }
+    text + "</g>"
+}
