@@ -29,12 +29,17 @@ fn is_empty(value: &str) -> bool {
     matches!(value, "None" | "{}" | "[]" | "set()")
 }
 
-/// A field's value, followed by what last changed in it if it is a dict: with the paths, and with the keys only.
+/// A field's value, followed by what last changed in it if it is a dict: with the paths, with the keys only, and the
+/// last entry alone.
 fn wordings(node: &ProgramNode, index: usize) -> Vec<String> {
     let mut all = vec![node.shown()[index].1.clone()];
     if let Some(changes) = node.changes(index).filter(|_| all[0].starts_with('{')) {
         let join = |form: usize| changes.iter().map(|change| &*change[form]).collect::<Vec<_>>().join(", ");
-        all.extend([0, 1].map(join).into_iter().filter(|part| part.len() < node.shown()[index].1.len()));
+        for part in [0, 1].map(join).into_iter().chain(changes.last().map(|[_, entry]| entry.clone())) {
+            if all.last().is_some_and(|longer| part.len() < longer.len()) {
+                all.push(part);
+            }
+        }
     }
     all
 }

@@ -1,7 +1,7 @@
 //! The labels of a page before placement: their texts, anchors and priorities.
 
 use super::lanes::Orientation;
-use super::marks::{Arrow, End, Mark, MarkKind, Shape, Target, struck_kind};
+use super::marks::{Arrow, End, Leg, Mark, MarkKind, Shape, Target, struck_kind};
 use super::note;
 use super::place::{Spot, Wanted};
 use super::sheet::Sheet;
@@ -28,6 +28,8 @@ pub(super) enum Priority {
 
 /// Arrows with the same label that leave this close to each other are one fan, in pixels along the axis.
 const FAN_PX: f64 = 24.0;
+/// Equal arrows whose ends are this close share a label that counts them.
+const COINCIDE_PX: f64 = 6.0;
 
 pub(super) struct Collector<'a> {
     pub sheet: &'a Sheet<'a>,
@@ -64,7 +66,9 @@ impl Collector<'_> {
                 }
             };
             let before = counted.len();
-            let together = marks[index + 1..].iter().take_while(|other| story.is_detailed && other.from == mark.from);
+            let together = marks[index + 1..]
+                .iter()
+                .take_while(|other| story.is_detailed && other.from - mark.from <= COINCIDE_PX);
             counted.extend(together.filter_map(|other| match &other.shape {
                 Shape::Arrow(other) if self.coincide(arrow, other) => Some(other.message),
                 _ => None,
@@ -103,9 +107,15 @@ impl Collector<'_> {
         let story = self.sheet.run.story();
         let look = |arrow: &Arrow| {
             let is_culprit = story.note.as_ref().is_some_and(|note| note.message == Some(arrow.message));
-            (arrow.sender, is_culprit, story.arrows.get(arrow.message as usize).map(|own| &own.label.long))
+            (
+                arrow.sender,
+                arrow.receiver,
+                is_culprit,
+                story.arrows.get(arrow.message as usize).map(|own| &own.label.long),
+            )
         };
-        look(one) == look(other) && one.legs == other.legs
+        let is_close = |one: &Leg, other: &Leg| one.end == other.end && (one.at - other.at).abs() <= COINCIDE_PX;
+        look(one) == look(other) && matches!((&one.legs[..], &other.legs[..]), ([one], [other]) if is_close(one, other))
     }
 
     /// What a fault did to a message: dropped, duplicated or delayed.

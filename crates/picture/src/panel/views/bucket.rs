@@ -65,7 +65,7 @@ fn coins(canvas: &mut Canvas, area: Area, held: f64, places: u32) {
         }
         circle("border", radius);
         if share > 0.0 {
-            circle("waiting", radius * share);
+            circle("item", radius * share);
         }
     }
 }
