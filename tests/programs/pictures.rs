@@ -77,7 +77,7 @@ fn a_log_cell_shows_its_entry_in_every_layout() {
             let picture = svg(&run, place, run.len() - 1);
             let cells = picture.split("<text class=\"cell").skip(1).filter_map(|it| it.split(['>', '<']).nth(1));
             let cells: Vec<&str> = cells.collect();
-            let is_entry = |cell: &&str| cell.parse::<u32>().is_err() && !cell.contains('…');
+            let is_entry = |cell: &&str| !cell.bytes().all(|it| it.is_ascii_digit()) && !cell.contains('…');
             assert!(cells.contains(&entry) && cells.iter().all(is_entry), "{id}, {place:?}: {cells:?}");
         }
     }

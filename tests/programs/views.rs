@@ -68,11 +68,13 @@ fn a_view_changes_no_run_no_verdict_and_no_warning() {
         let (run, verdicts) = (run_of(source, ""), verdicts_of(source, "", 20_000));
         let (protocol, values) = (run.scenario.protocol, &run.scenario.values);
         let program = protocol.source().unwrap();
-        let rows: Vec<_> = verdicts.rows.iter().map(|row| format!("{row:?}")).collect();
+        let rows: Vec<_> = verdicts.rows.iter().map(|row| (row.verdict, row.detail.clone())).collect();
         let warnings = program.warnings(&run.topology, run.scenario.until).len();
         (run.digest, rows, warnings, protocol.depends_on_clocks(values), program.durations(values))
     };
-    assert_eq!(outcome(&declaring(views)), outcome(SOURCE));
+    for source in [SOURCE.to_owned(), SOURCE.replace(">= 0", "<= 2").replace(" and server.state != 'broken'", "")] {
+        assert_eq!(outcome(&format!("{source}{views}\n")), outcome(&source));
+    }
 }
 
 #[test]

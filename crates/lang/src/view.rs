@@ -153,7 +153,13 @@ impl System {
             Stop::Uncaught(exception, at) => {
                 let has_none = observer.read.iter().any(|(.., value)| *value == Value::None);
                 is_transient = has_none || matches!(exception, Exception::Raised(_));
-                Err(heap.uncaught(exception, at))
+                let code = &self.module.functions[usize::from(declaration.function)].code;
+                let mut error = heap.uncaught(exception, at);
+                // A method or a helper may be right for the program, and wrong only for this view.
+                if code.iter().all(|instruction| instruction.at != error.at) {
+                    error.at = declaration.at;
+                }
+                Err(error)
             }
         };
         let field = observer
