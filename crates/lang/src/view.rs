@@ -1,5 +1,5 @@
-//! Declared views, such as `show_bucket(…)`. Their arguments are evaluated on the state that a picture shows, and never
-//! in a run or a search.
+//! Declared views, such as `show_bucket(…)`. Their arguments are evaluated on the state that a picture shows, and
+//! never in a run or a search.
 
 use crate::error::{Error, Location};
 use crate::inspect::Observed;

@@ -1,5 +1,5 @@
-//! The panel that is drawn together with the messages: a lock's queue, a hash ring, shards, a ledger's conserved sum, or
-//! the views that a program declares.
+//! The panel that is drawn together with the messages: a lock's queue, a hash ring, shards, a ledger's conserved
+//! sum, or the views that a program declares.
 
 mod canvas;
 mod painter;

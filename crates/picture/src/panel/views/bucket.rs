@@ -14,7 +14,7 @@ const COINS_MAX: f64 = 12.0;
 fn tokens(amount: i64, unit: i64) -> String {
     let tenths = i128::from(amount) * 10 / i128::from(unit);
     let (sign, whole, rest) =
-        (if tenths < 0 { "-" } else { "" }, (tenths / 10).abs() as u64, (tenths % 10).abs() as u8);
+        (if tenths < 0 { "-" } else { "" }, (tenths / 10).unsigned_abs() as u64, (tenths % 10).unsigned_abs() as u8);
     if rest == 0 { format!("{sign}{whole}") } else { format!("{sign}{whole}.{rest}") }
 }
 
