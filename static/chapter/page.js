@@ -17,6 +17,12 @@ export const press = (buttons, pressed) => buttons.forEach((button) => (button.a
 /** Scrolls this window alone: `scrollIntoView` would move the post around a frame too. */
 export const scrollToTopOf = (element) => scrollBy({ top: element.getBoundingClientRect().top });
 
+/** Scrolls the least that brings an element into view. If it is taller than the window, its end stays in view. */
+export function reveal(element) {
+  const { top, bottom } = element.getBoundingClientRect();
+  scrollBy({ top: Math.max(Math.min(top, 0), bottom - innerHeight) });
+}
+
 /** Does something once, when an element first comes into view. */
 export function onceSeen(element, act) {
   const observer = new IntersectionObserver((entries) => {

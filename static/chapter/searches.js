@@ -1,10 +1,10 @@
 // The stages that this browser computes: the table, the searches, the task.
 
 import { address, all, language, onceSeen, press, scrollToTopOf } from "./page.js";
-import { showCoverage } from "./coverage.js";
+import { showCoverage, showVerdicts } from "./coverage.js";
 import { ask, orderOf, tell } from "./worker.js";
 
-const signOf = ({ failed, broken, inconclusive }) => (broken ? "broken" : failed || inconclusive ? "" : "held");
+const signOf = ({ failed, broken, inconclusive }) => (broken ? "broken" : failed || inconclusive ? "" : "unrefuted");
 const instantOf = (link) => new URLSearchParams(link.split("?")[1]).get("t");
 
 /** Shows the run that a search has found, where it breaks; without a link, none. */
@@ -48,17 +48,26 @@ export function search(stage) {
   const tried = stage.querySelector(".tried");
   for (const searching of all(stage, ".searching")) {
     const button = searching.querySelector("button");
+    const bar = searching.querySelector("progress");
     button.onclick = async () => {
       button.disabled = true;
       tried.replaceChildren();
       showFinding(stage, null);
       tell(searching);
-      const outcome = await ask(orderOf(searching), ({ link, faults, picture, progress }) => {
+      bar.hidden = false;
+      const outcome = await ask(orderOf(searching), (report) => {
+        if (report.progress) {
+          bar.value = report.progress.percent;
+          return tell(searching, { headline: report.progress.sentence });
+        }
+        const { link, faults, picture, progress } = report.tried;
         const run = { href: address(link), title: faults[language], innerHTML: picture };
         tried.append(Object.assign(document.createElement("a"), run));
         tell(searching, { headline: progress });
       });
+      bar.hidden = true;
       tell(searching, outcome, signOf(outcome));
+      showVerdicts(searching, outcome);
       showCoverage(searching, outcome.coverage);
       showFinding(stage, outcome.link);
       searching.classList.toggle("done", !outcome.failed);

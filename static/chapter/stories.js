@@ -1,16 +1,17 @@
 // The stages that tell a run: how it goes, the guess, the cure.
 
 import { recall, remember } from "./memory.js";
-import { all, press, scrollToTopOf } from "./page.js";
+import { all, press, reveal, scrollToTopOf } from "./page.js";
 
 /** Leads through the sentences of a stage, and then to the next stage. Gives what goes to a sentence by its place. */
-export function story(stage) {
-  const steps = all(stage, ".steps > li");
+export function story(stage, isRemembered = true) {
   const run = stage.querySelector("fault-line");
   const [next, count, back] = ["next", "count", "back"].map((name) => stage.querySelector(`[data-${name}]`));
   const following = stage.parentNode.querySelector(`#${stage.id} + section`);
-  let here;
+  const summary = stage.querySelector(".summary");
+  let steps, here;
   function show(place) {
+    steps = all(stage, ".steps:not([inert]) > li");
     here = place;
     const coming = steps[here + 1];
     steps.forEach((step, at) => (step.ariaCurrent = at === here ? "step" : null));
@@ -25,18 +26,21 @@ export function story(stage) {
     show(place);
     run.step(Number(run.dataset.step));
     stage.querySelector(".go [role=status]").textContent = steps[here].firstChild.textContent;
-    remember(stage.id, here);
+    reveal(stage.querySelector(".scene"));
+    if (isRemembered) remember(stage.id, here);
   }
   next.onclick = () => {
     if (steps[here + 1]) return go(here + 1);
     following.tabIndex = -1;
     following.focus({ preventScroll: true });
-    scrollToTopOf(following);
+    // On a phone the reader has not seen the summary yet.
+    scrollToTopOf(summary?.getBoundingClientRect().bottom > innerHeight ? summary : following);
   };
   back.onclick = () => go(here - 1);
-  steps.forEach((step, place) => (step.onclick = () => go(place)));
+  for (const step of all(stage, ".steps > li")) step.onclick = () => go(steps.indexOf(step));
+  show(0);
   const left = Number(recall(stage.id));
-  show(steps[left] ? left : 0);
+  if (steps[left]) show(left);
   return go;
 }
 
@@ -54,23 +58,24 @@ export function guess(stage) {
     remember("option", options.indexOf(option));
     go(option ? 1 : 0);
     (option ? stage.querySelector("[data-next]") : options[0]).focus({ preventScroll: true });
-    if (stage.getBoundingClientRect().top < 0) scrollToTopOf(stage);
   }
   options.forEach((option) => (option.onclick = () => choose(option)));
   stage.querySelector("[data-again]").onclick = () => choose(undefined);
   show(options[Number(recall("option") ?? -1)]);
 }
 
-/** The same run with the cure and without. */
+/** The same run with the cure and without. Each opens on its deciding step, also when the reader comes back. */
 export function cure(stage) {
   const run = stage.querySelector("fault-line");
   const ways = all(stage, "[data-link]");
-  for (const way of ways) {
+  const lists = all(stage, ".steps");
+  const go = story(stage, false);
+  ways.forEach((way, chosen) => {
     way.onclick = () => {
       press(ways, way);
-      run.dataset.step = way.dataset.step;
+      lists.forEach((list, at) => (list.inert = at !== chosen));
       run.load(way.dataset.link);
-      run.step(Number(way.dataset.step));
+      go(Number(lists[chosen].dataset.opens));
     };
-  }
+  });
 }

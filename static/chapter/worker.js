@@ -23,16 +23,16 @@ function start() {
   });
 }
 
-async function carryOut(order, onTried) {
+async function carryOut(order, onReport) {
   let worker;
   try {
     worker = await (started ??= start());
     return await new Promise((resolve, reject) => {
       worker.onerror = reject;
       worker.onmessage = ({ data }) => {
-        const { tried, outcome, refused } = JSON.parse(new TextDecoder().decode(data[1]));
-        if (tried) onTried(tried);
-        else resolve(outcome ?? { failed: true, headline: refused });
+        const { outcome, refused, ...interim } = JSON.parse(new TextDecoder().decode(data[1]));
+        if (outcome || refused) resolve(outcome ?? { failed: true, headline: refused });
+        else onReport?.(interim);
       };
       worker.postMessage([CHAPTER_HEADER, new TextEncoder().encode(JSON.stringify(order))]);
     });
@@ -46,9 +46,9 @@ async function carryOut(order, onTried) {
 export const orderOf = (element) => JSON.parse(element.dataset.order);
 
 /** Gives an order's outcome; where there is none, `failed` and a headline that says why. */
-export const ask = (order, onTried) => (last = last.then(() => carryOut(order, onTried)));
+export const ask = (order, onReport) => (last = last.then(() => carryOut(order, onReport)));
 
-/** Writes an outcome into an element, behind a sign: "held" or "broken". Without one, that it is being computed. */
+/** Writes an outcome into an element, behind a sign: "held", "unrefuted" or "broken". Without one, that it is being computed. */
 export function tell(within, { headline = WORKING, detail } = {}, sign = "") {
   Object.assign(within.querySelector(".headline"), { className: `headline ${sign}`, textContent: headline[language] });
   within.querySelector(".detail").textContent = detail?.[language];

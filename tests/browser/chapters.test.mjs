@@ -23,7 +23,7 @@ const chapter = (id, options) => open(browser, `${site.url}learn/${id}/`, option
 const phone = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
 
 /** The words of the step that a run is at. */
-const here = (page, stage) => page.locator(`#${stage} .steps [aria-current=step]`).innerText();
+const here = (page, stage) => page.locator(`#${stage} .steps:not([inert]) [aria-current=step]`).innerText();
 const frame = (page, stage) => page.frameLocator(`#${stage} fault-line >> iframe`);
 /** Waits until the run of a stage is drawn up to the step that the chapter is at. */
 async function drawn(page, stage) {
@@ -83,10 +83,20 @@ test("steps lead the run, the run decides the guess, and the cure mends the tear
   await tears(page, "guess").waitFor();
   await page.getByRole("button", { name: "How do you fix it?" }).click();
 
+  await drawn(page, "cure");
+  assert.match(await here(page, "cure"), /rejects the write/);
   await frame(page, "cure").getByText(/token 2/).filter({ visible: true }).first().waitFor();
   assert.equal(await tears(page, "cure").count(), 0);
+  await page.locator("#cure [data-next]").click();
+  assert.match(await here(page, "cure"), /data is intact/);
+  await drawn(page, "cure");
   await page.getByRole("button", { name: "Without tokens" }).click();
+  assert.match(await here(page, "cure"), /overwrites Client 2's data/);
+  await drawn(page, "cure");
   await tears(page, "cure").waitFor();
+  await page.getByRole("button", { name: "With tokens" }).click();
+  assert.match(await here(page, "cure"), /rejects the write/);
+  await drawn(page, "cure");
   visit.assertQuiet();
   await visit.close();
 });
@@ -144,7 +154,13 @@ test("the search runs in the browser, draws what it tries, and shows what it fin
   await ask.tap();
   await headline(page, "search", "check the connection");
   await ask.tap();
+  await page.locator("#search progress[value]:visible").waitFor();
   await page.locator("#search .searching.done .coverage").waitFor({ timeout: 120_000 });
+  assert.equal(await page.locator("#search progress:visible").count(), 0);
+  const verdicts = await page.locator("#search .verdict-lines li").allTextContents();
+  assert.ok(verdicts.length === 4 && verdicts.every((line) => /^[✗✓○!]\w/.test(line)), String(verdicts));
+  assert.match(verdicts[0], /No stale write/);
+  assert.match(await page.getByRole("link", { name: "Search for other faults" }).getAttribute("href"), /#1\/redis-lock.*&search$/);
   assert.match(await page.locator("#search .coverage").textContent(), /crashes.*pauses.*Not covered/);
   const links = await page.locator(".tried a:has(path)").evaluateAll((all) => all.map(({ href }) => href));
   assert.ok(new Set(links).size >= 20 && links.every((link) => /(crash|drop|delay|pause|cut|twice|do|power|oneway|slow|jump|rate)=/.test(link)), String(links));

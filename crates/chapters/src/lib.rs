@@ -80,8 +80,9 @@ pub struct Fix {
     /// The labels of the variants without and with the fix.
     pub without: Text,
     pub with: Text,
-    /// Shown at its decisive event, or at the time that the link names.
     pub run: &'static str,
+    /// The first is the event at which the fix takes effect.
+    pub steps: &'static [Step],
     /// Whether both variants are valid designs, so that neither is marked as right or wrong.
     pub is_trade_off: bool,
 }

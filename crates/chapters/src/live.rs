@@ -14,7 +14,7 @@ use faultline_scenario::untriggered::{untriggered, warning};
 use faultline_scenario::window::told;
 use faultline_scenario::words::Words;
 use faultline_search::Search as _;
-use faultline_search::default_search::{self, Coverage, Request};
+use faultline_search::default_search::{self, Counterexample, Coverage, Request};
 use faultline_search::fault_injection::{self, Account, Break, SearchRequest, SearchStatus, in_words};
 use faultline_search::verdicts::{ASSUMPTIONS, BEYOND, Beyond, NOT_CHECKED, Row, Verdicts};
 use faultline_sim::driver::Limits;
@@ -33,6 +33,9 @@ pub const PICTURES_MAX: u64 = 36;
 /// How often in its budget the default search looks whether it has a violation beyond the assumptions.
 const LOOKS_BEYOND: u64 = 16;
 
+/// The model checker's progress is reported once in this many states.
+const STATES_PER_REPORT: u64 = 10_000;
+
 /// A thumbnail has room for this many events.
 const DRAWN_EVENTS_MAX: u32 = 600;
 
@@ -50,11 +53,16 @@ pub enum Order<'a> {
     Judge { task: Search<'a>, barred: Vec<&'a str>, link: &'a str },
 }
 
-/// A response from the worker. All but `Tried` are final.
+/// A response from the worker. All but `Tried` and `Progress` are final.
 #[derive(Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Report {
     Tried(StartedRun),
+    /// How much of its budget the default search has used.
+    Progress {
+        percent: u64,
+        sentence: Text,
+    },
     Outcome(Outcome),
     /// The request is invalid.
     Refused(Text),
@@ -84,8 +92,25 @@ pub struct Outcome {
     pub runs: u64,
     /// Whether the result must not reassure: the search was cut off, or it found only lesser violations.
     pub inconclusive: bool,
+    /// The default search's verdict on each property, the chapter's own first.
+    pub verdicts: Vec<VerdictLine>,
     /// What the default search covered: its title, and its [`sections`].
     pub coverage: Option<(Text, Vec<Section>)>,
+}
+
+/// A [`Row`] as a chapter shows it.
+#[derive(Serialize)]
+pub struct VerdictLine {
+    verdict: &'static str,
+    sign: &'static str,
+    title: Text,
+    detail: Text,
+}
+
+impl VerdictLine {
+    fn of(Row { verdict, title, detail, .. }: &Row) -> VerdictLine {
+        VerdictLine { verdict: verdict.word(), sign: verdict.sign(), title: title.clone(), detail: detail.clone() }
+    }
 }
 
 type Section = (Text, Vec<(Text, Text)>);
@@ -94,9 +119,7 @@ type Section = (Text, Vec<(Text, Text)>);
 pub fn answer(order: &str, catalogue: Catalogue, post: &mut dyn FnMut(String)) {
     let mut report = |report: Report| post(serde_json::to_string(&report).expect("a report is plain data"));
     let outcome = match serde_json::from_str(order) {
-        Ok(Order::Search { search, draw_every }) => {
-            search.outcome(catalogue, draw_every, &mut |tried| report(Report::Tried(tried)))
-        }
+        Ok(Order::Search { search, draw_every }) => search.reporting(catalogue, draw_every, &mut report),
         Ok(Order::Judge { task, barred, link }) => judge(task, &barred, link, catalogue),
         Err(_) => return report(Report::Refused(Text::new("Please reload the page.", "请重新加载页面。"))),
     };
@@ -106,8 +129,16 @@ pub fn answer(order: &str, catalogue: Catalogue, post: &mut dyn FnMut(String)) {
 impl Search<'_> {
     /// The whole search; see [`Order::Search`].
     pub fn outcome(&self, catalogue: Catalogue, draw_every: u64, draw: &mut dyn FnMut(StartedRun)) -> Read<Outcome> {
+        self.reporting(catalogue, draw_every, &mut |report| {
+            if let Report::Tried(tried) = report {
+                draw(tried);
+            }
+        })
+    }
+
+    fn reporting(&self, catalogue: Catalogue, draw_every: u64, post: &mut dyn FnMut(Report)) -> Read<Outcome> {
         if self.faults.is_empty() {
-            return self.by_default_search(catalogue, draw_every > 0, draw);
+            return self.by_default_search(catalogue, draw_every > 0, post);
         }
         let question = SearchRequest {
             properties: vec![self.property.to_owned()],
@@ -121,7 +152,8 @@ impl Search<'_> {
             if draw_every > 0 && search.runs() >= drawn + draw_every {
                 drawn = search.runs();
                 let progress = search.progress();
-                draw(StartedRun::of(&search.ask().scenario, &progress.trying, progress.sentence(search.ask(), 0)));
+                let sentence = progress.sentence(search.ask(), 0);
+                post(Report::Tried(StartedRun::of(&search.ask().scenario, &progress.trying, sentence)));
             }
         }
         Ok(Outcome::of(&search))
@@ -129,14 +161,20 @@ impl Search<'_> {
 
     /// Its length is not known in advance, so ever fewer of its runs are drawn. A chapter may be about what its protocol does
     /// not tolerate, such as a coordinator that stays down, so a violation beyond the assumptions soon ends it too.
-    fn by_default_search(&self, catalogue: Catalogue, draws: bool, draw: &mut dyn FnMut(StartedRun)) -> Read<Outcome> {
+    fn by_default_search(&self, catalogue: Catalogue, draws: bool, post: &mut dyn FnMut(Report)) -> Read<Outcome> {
         let request = Request::of(&asking(self.run, self.property, catalogue)?);
         let mut search = default_search::Search::new(&request, catalogue)?;
         let beyond = |verdicts: &Verdicts| {
             verdicts.beyond.iter().find(|beyond| beyond.counterexample.property == self.property).cloned()
         };
         let (mut pictures, mut next, mut looks) = (0, 0, 1);
+        let mut reported = None;
         while !search.go_on(1) {
+            let percent = (search.steps() * 100 / request.steps_max).min(100);
+            let reached = (percent, search.statistics().map(|checker| checker.states / STATES_PER_REPORT));
+            if reported.replace(reached) != Some(reached) {
+                post(Report::Progress { percent, sentence: search.report().summary });
+            }
             if search.steps() >= looks * (request.steps_max / LOOKS_BEYOND) {
                 looks += 1;
                 if beyond(&search.verdicts()).is_some() {
@@ -145,39 +183,41 @@ impl Search<'_> {
             }
             if draws && pictures < PICTURES_MAX && search.runs() >= next {
                 (pictures, next) = (pictures + 1, search.runs() + search.runs() / 4 + 1);
-                draw(StartedRun::of(search.scenario(), search.latest(), search.report().summary));
+                post(Report::Tried(StartedRun::of(search.scenario(), search.latest(), search.report().summary)));
             }
         }
         let report = search.report();
-        let inside = report.answer.as_ref().or(report.already.first()).map(|found| &found.run);
+        let inside = report.answer.as_ref().or(report.already.first());
         let beyond = beyond(&report.verdicts).filter(|_| inside.is_none());
-        let shown = inside.or(beyond.as_ref().map(|beyond| &beyond.counterexample));
-        let headline =
-            beyond.as_ref().map(|Beyond { sentence, .. }| say!("{BEYOND}: {sentence}", "{BEYOND:#}：{}", sentence.zh));
+        let (shown, headline) = match (inside, &beyond) {
+            (Some(Counterexample { run, violation, .. }), _) => {
+                (Some(run), say!("Counterexample found. {violation}.", "找到反例：{violation:#}。"))
+            }
+            (None, Some(Beyond { counterexample, sentence })) => {
+                (Some(counterexample), say!("{BEYOND}: {sentence}", "{BEYOND:#}：{sentence:#}"))
+            }
+            (None, None) => (None, report.summary.clone()),
+        };
         Ok(Outcome {
             broken: shown.is_some(),
-            headline: headline.unwrap_or_else(|| report.summary.clone()),
+            headline,
             detail: shown.map_or(Text::NONE, |found| explained(found, search.scenario())),
             link: shown.map(|found| found.link.clone()),
             runs: report.runs,
             inconclusive: !report.is_complete() || report.has_violation(),
+            verdicts: report.verdicts.rows.iter().map(VerdictLine::of).collect(),
             coverage: Some((Coverage::TITLE, sections(&report))),
         })
     }
 }
 
-/// The verdicts and their scope, then the coverage of the timed runs.
+/// The scope of the verdicts, then the coverage of the timed runs.
 fn sections(report: &default_search::Report) -> Vec<Section> {
-    let Verdicts { rows, assumptions, beyond, left_out, notes, .. } = &report.verdicts;
-    let row = |Row { verdict, title, detail, .. }: &Row| {
-        let sign = verdict.sign();
-        (say!("{sign} {title}", "{sign} {}", title.zh), detail.clone())
-    };
+    let Verdicts { assumptions, beyond, left_out, notes, .. } = &report.verdicts;
     let scope = (assumptions.iter().chain(notes).map(|text| (ASSUMPTIONS, text.clone())))
         .chain(beyond.iter().map(|found| (BEYOND, found.sentence.clone())))
         .chain(left_out.iter().map(|what| (NOT_CHECKED, what.clone())));
-    let verdicts = (Text::new("Properties", "性质"), rows.iter().map(row).chain(scope).collect());
-    [verdicts].into_iter().chain(report.coverage.sections()).collect()
+    [(Text::new("Scope", "适用范围"), scope.collect())].into_iter().chain(report.coverage.sections()).collect()
 }
 
 impl StartedRun {
@@ -215,12 +255,22 @@ impl Outcome {
                 link: None,
                 runs,
                 inconclusive: !is_decided,
+                verdicts: Vec::new(),
                 coverage: None,
             };
         };
         let (broken, detail) = (&says.broken, explained(&found, &ask.scenario));
         let headline = say!("Found in run {grouped}. {broken}", "第 {grouped} 次运行找到反例：{}", broken.zh);
-        Outcome { broken: true, headline, detail, link: Some(found.link), runs, inconclusive: false, coverage: None }
+        Outcome {
+            broken: true,
+            headline,
+            detail,
+            link: Some(found.link),
+            runs,
+            inconclusive: false,
+            verdicts: Vec::new(),
+            coverage: None,
+        }
     }
 }
 
@@ -299,5 +349,14 @@ pub fn judge(task: Search, barred: &[&str], link: &str, catalogue: Catalogue) ->
         (None, None) => detail,
     };
     let link = link.sharing(&run, Some(run.trace.event(at).at)).to_string();
-    Ok(Outcome { broken: solved, headline, detail, link: Some(link), runs: 1, inconclusive: false, coverage: None })
+    Ok(Outcome {
+        broken: solved,
+        headline,
+        detail,
+        link: Some(link),
+        runs: 1,
+        inconclusive: false,
+        verdicts: Vec::new(),
+        coverage: None,
+    })
 }

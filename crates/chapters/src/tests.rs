@@ -9,6 +9,8 @@ use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
 use faultline_search::default_search::{self, Request};
+use faultline_sim::trace::StepKind;
+use std::ops::RangeInclusive;
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
@@ -25,9 +27,9 @@ fn ends<'a>(run: &'a Run, property: &str) -> &'a Verdict {
     &judged.unwrap_or_else(|| panic!("no property {property}")).verdict
 }
 
-fn checked_run(story: &Story) -> Run {
+fn checked_run(story: &Story, lengths: RangeInclusive<usize>) -> Run {
     let run = run(story.run);
-    assert!((3..=7).contains(&story.steps.len()), "{}: {} steps", story.run, story.steps.len());
+    assert!(lengths.contains(&story.steps.len()), "{}: {} steps", story.run, story.steps.len());
     assert!(story.steps.is_sorted_by_key(|step| step.event), "{}: the steps go back", story.run);
     let last = story.steps.last().expect("steps");
     assert!(last.event < run.len(), "{}: there is no event {}", story.run, last.event);
@@ -38,8 +40,7 @@ fn checked_run(story: &Story) -> Run {
 fn every_chapter_matches_its_runs() {
     for chapter in CHAPTERS {
         let id = chapter.id;
-        let calm = checked_run(&chapter.calm);
-        assert!(chapter.calm.steps.len() >= 5, "{id}: the normal run has five steps at least");
+        let calm = checked_run(&chapter.calm, 5..=7);
         let broken: Vec<&str> = calm
             .verdicts
             .iter()
@@ -49,7 +50,7 @@ fn every_chapter_matches_its_runs() {
         assert!(broken.is_empty(), "{id}: the calm run breaks {broken:?}");
 
         let (property, expected) = chapter.guess.shown_by;
-        let told = checked_run(&chapter.guess.story);
+        let told = checked_run(&chapter.guess.story, 3..=7);
         assert_eq!(ends(&told, property).word(), expected.word(), "{id}: the guess");
         if let Verdict::Violated { at, .. } = ends(&told, property) {
             let steps = chapter.guess.story.steps;
@@ -57,12 +58,30 @@ fn every_chapter_matches_its_runs() {
             assert!(steps.iter().any(|step| step.event >= *at), "{id}: the steps end before event {at}");
         }
         assert!(chapter.guess.right < chapter.guess.options.len(), "{id}");
-        assert_eq!(
-            ends(&run(chapter.cure.run), property).word(),
-            "holds",
-            "{id}: the fix does not restore the property"
-        );
+
+        let fixed = checked_run(&Story { run: chapter.cure.run, steps: chapter.cure.steps }, 2..=4);
+        assert_eq!(ends(&fixed, property).word(), "holds", "{id}: the fix does not restore the property");
     }
+}
+
+#[test]
+fn the_message_of_every_step_is_drawn() {
+    let mut hidden = Vec::new();
+    for Chapter { id, calm, guess, cure, .. } in CHAPTERS {
+        for (link, steps) in [(calm.run, calm.steps), (guess.story.run, guess.story.steps), (cure.run, cure.steps)] {
+            let run = run(link);
+            let story = run.story();
+            for Step { event, words, .. } in steps {
+                if let StepKind::Deliver(message) | StepKind::Lose(message, _) = run.trace.event(*event).kind
+                    && story.is_detailed
+                    && story.is_folded(message)
+                {
+                    hidden.push(format!("{id}: {words}"));
+                }
+            }
+        }
+    }
+    assert!(hidden.is_empty(), "the picture folds the messages of these steps:\n{}", hidden.join("\n"));
 }
 
 fn outcome(search: Search) -> Outcome {
@@ -144,8 +163,13 @@ fn a_search_streams_valid_runs_and_then_its_outcome() {
         reports
     };
     let search = Search { run: "1/redis-lock-pause?faults=none", property: "no-stale-write", faults: "", at_most: 0 };
-    let mut tried = reports(&serde_json::to_string(&Order::Search { search, draw_every: 1 }).expect("plain data"));
-    let outcome = tried.pop().expect("an outcome")["outcome"].take();
+    let mut all = reports(&serde_json::to_string(&Order::Search { search, draw_every: 1 }).expect("plain data"));
+    let outcome = all.pop().expect("an outcome")["outcome"].take();
+    let (progress, tried): (Vec<_>, Vec<_>) = all.into_iter().partition(|report| report["progress"].is_object());
+    let percents: Vec<_> = progress.iter().map(|report| report["progress"]["percent"].as_u64()).collect();
+    assert!(percents[0] == Some(0) && percents.is_sorted(), "{percents:?}");
+    let first = &outcome["verdicts"][0];
+    assert!(first["sign"] == "✗" && first["verdict"] == "violated", "{first}");
     assert!(outcome["broken"] == true && outcome["coverage"][1].is_array(), "{outcome}");
     assert!((10..=PICTURES_MAX).contains(&(tried.len() as u64)), "{}", tried.len());
     for report in tried {

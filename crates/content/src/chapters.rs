@@ -89,11 +89,12 @@ fn guess(tree: &Tree, node: Node) -> Result<String> {
 }
 
 fn cure(tree: &Tree, node: Node) -> Result<String> {
-    node.with_keys(&["title", "words", "without", "with", "run", "trade-off"])?;
+    node.with_keys(&["title", "words", "without", "with", "run", "step", "trade-off"])?;
     Ok(format!(
-        "Fix {{ {}, run: {}, is_trade_off: {} }}",
+        "Fix {{ {}, run: {}, steps: {}.steps, is_trade_off: {} }}",
         node.texts(&["title", "words", "without", "with"])?,
         tree.link(node.get("run")?)?,
+        story(tree, node)?,
         node.optional("trade-off").map_or(Ok(false), Node::boolean)?
     ))
 }

@@ -105,7 +105,7 @@ for (const [path, options, heading] of [["learn/redis-lock/", {}, /You lock with
       assert.match(await page.locator("h1").innerText(), heading);
       await page.frameLocator("#calm fault-line >> iframe").locator("svg.paper").first().waitFor();
       await page.locator("#search button").first().click();
-      await page.locator("#search .headline:is(.held, .broken)").first().waitFor();
+      await page.locator("#search .verdict-lines li").first().waitFor();
     }, options));
 }
 

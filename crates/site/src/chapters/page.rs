@@ -15,6 +15,15 @@ pub(super) struct Page<'a> {
     pub edition: Edition,
 }
 
+/// The text of a stage with a run.
+pub(super) struct StageText {
+    pub title: String,
+    /// On a phone, a story's captions and buttons share one screen with the title and the picture.
+    pub telling: Markup,
+    /// What need not fit on that screen.
+    pub afterword: Option<Markup>,
+}
+
 impl Page<'_> {
     pub fn words(&self, text: &Text) -> String {
         self.edition.words(text)
@@ -31,15 +40,19 @@ impl Page<'_> {
     }
 
     /// Text beside the run that it describes, embedded as `framed` with the playhead at `event`.
-    pub fn stage(&self, staged: &Staged, title: &str, content: &Markup, framed: &Link, event: EventIndex) -> Markup {
+    pub fn stage(&self, staged: &Staged, text: &StageText, framed: &Link, event: EventIndex) -> Markup {
+        let StageText { title, telling, afterword } = text;
         let [source, whole] = [framed, &framed.clone().unframed()].map(|link| self.address(&link.to_string()));
         html! {
-            section.with-run id=(staged.id) data-nodes=(staged.run.topology.nodes.len()) {
-                h2 { (title) }
-                fault-line src=(source) theme="host" data-step=(event + 1) {
-                    a href=(whole) { img src={ (staged.id) ".svg" } loading="lazy" alt=(title); }
+            section id=(staged.id) data-nodes=(staged.run.topology.nodes.len()) {
+                div.scene {
+                    h2 { (title) }
+                    fault-line src=(source) theme="host" data-step=(event + 1) {
+                        a href=(whole) { img src={ (staged.id) ".svg" } loading="lazy" alt=(title); }
+                    }
+                    div.telling { (telling) }
                 }
-                div.telling { (content) }
+                @if let Some(afterword) = afterword { div.afterword { (afterword) } }
             }
         }
     }

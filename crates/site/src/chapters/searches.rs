@@ -1,6 +1,6 @@
 //! The stages that the reader's browser computes: the table, the searches and the task.
 
-use super::page::Page;
+use super::page::{Page, StageText};
 use faultline_chapters::live::{Order, Outcome, PICTURES_MAX};
 use faultline_chapters::{Search, Table};
 use faultline_scenario::assumptions::statement;
@@ -27,6 +27,10 @@ impl Page<'_> {
         html! { div.finding hidden { a.onward.small { (open) } } }
     }
 
+    fn progress_bar(&self) -> Markup {
+        html! { progress max="100" aria-label=(self.say("Search progress", "搜索进度")) hidden {} }
+    }
+
     pub(super) fn table(&self, table: &Table) -> Markup {
         let (broken, held) = (self.say("can happen", "会发生"), self.say("none found", "未发现"));
         let press =
@@ -49,7 +53,7 @@ impl Page<'_> {
                 h2 { (self.words(&table.title)) }
                 div {
                     p.prose { (self.words(&table.words)) " " span.scripted { (press) } }
-                    table data-broken=(broken) data-held=(held) {
+                    table data-broken=(broken) data-unrefuted=(held) {
                         thead { tr { td {} @for (name, _) in table.columns.iter() { th scope="col" { (self.words(name)) } } } }
                         tbody { (rows) }
                     }
@@ -63,15 +67,15 @@ impl Page<'_> {
         let further = self.chapter.further.as_ref().zip(self.runs.further.as_ref());
         let each = self.say("Each thumbnail is one run that the search tried.", "每张缩略图对应搜索过程中的一次运行。");
         html! {
-            section.with-run id="search" data-nodes=(self.runs.cure.run.topology.nodes.len()) {
+            section id="search" data-nodes=(self.runs.cure.run.topology.nodes.len()) {
                 h2 { (self.say("Can it still go wrong?", "还会出错吗？")) }
                 div.scripted { div.tried {} p.small.muted { (each) } (self.finding()) }
                 div.telling {
                     (self.default_search())
                     @if let Some(((name, search), outcome)) = further { (self.searching(name, *search, outcome)) }
                     p {
-                        a.onward.small href={ (self.address(self.chapter.search.run)) "&view=explore" } {
-                            (self.say("Search with other faults", "搜索其他故障"))
+                        a.onward.small href={ (self.address(self.chapter.search.run)) "&search" } {
+                            (self.say("Search for other faults in the simulator", "在模拟器中搜索其他故障"))
                         }
                     }
                 }
@@ -85,8 +89,9 @@ impl Page<'_> {
         html! {
             div.searching data-order=(json(&Order::Search { search, draw_every: 1 })) {
                 p.go.scripted { button.button.first { (self.say("Search for a counterexample", "搜索反例")) } }
-                p.small.muted { (self.words(&statement(&self.runs.searched))) }
+                (self.progress_bar())
                 (status())
+                p.small.muted { (self.words(&statement(&self.runs.searched))) }
                 noscript {
                     p { (self.say("The search needs JavaScript, or the command line:", "搜索需要 JavaScript，或使用命令行：")) }
                     p.small { code { "faultline explore '" (search.run) "' --property " (search.property) } }
@@ -101,6 +106,7 @@ impl Page<'_> {
         html! {
             div.searching data-order=(json(&order)) {
                 p.go.scripted { button.button.first { (self.words(name)) } }
+                (self.progress_bar())
                 (status())
                 noscript {
                     p { b { (self.words(name)) } }
@@ -119,7 +125,7 @@ impl Page<'_> {
             "也可以点击图中的生命线或箭头，自己注入故障。",
         );
         let (send, copied) = (self.say("Share your solution", "分享你的解法"), self.say("Link copied", "链接已复制"));
-        let content = html! {
+        let telling = html! {
             p.narration { (self.words(&task.asks)) }
             ul.options {
                 @for (attempt, link) in task.attempts.iter().zip(&self.runs.attempts) {
@@ -135,6 +141,7 @@ impl Page<'_> {
                 }
             }
         };
-        self.stage(staged, &self.say("Your turn", "轮到你了"), &content, &staged.link, 0)
+        let text = StageText { title: self.say("Your turn", "轮到你了"), telling, afterword: None };
+        self.stage(staged, &text, &staged.link, 0)
     }
 }

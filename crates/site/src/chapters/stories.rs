@@ -1,35 +1,46 @@
 //! The stages that narrate a run: the normal case, the guess and the fix.
 
-use super::page::Page;
+use super::page::{Page, StageText};
 use super::runs::Staged;
-use faultline_chapters::Story;
+use faultline_chapters::Step;
+use faultline_check::Verdict;
 use faultline_scenario::link::Link;
-use faultline_sim::trace::EventIndex;
 use faultline_text::{Text, say};
 use maud::{Markup, html};
 
 impl Page<'_> {
     pub(super) fn calm(&self) -> Markup {
-        let (staged, story) = (&self.runs.calm, &self.chapter.calm);
-        let content = self.steps(story, &html! {}, &self.say("What can go wrong?", "哪里会出错？"));
-        self.stage(staged, &self.say("Normal case", "正常流程"), &content, &staged.bare(), story.steps[0].event)
+        let (staged, steps) = (&self.runs.calm, self.chapter.calm.steps);
+        let telling = html! {
+            ol.steps { (self.captions(steps, &html! {})) }
+            (self.step_bar(&self.say("What can go wrong?", "哪里会出错？")))
+        };
+        let text = StageText { title: self.say("Normal case", "正常流程"), telling, afterword: None };
+        self.stage(staged, &text, &staged.bare(), steps[0].event)
     }
 
-    /// The steps of a story, what goes `beneath` them, and the button that leads through them and then `onward`.
-    fn steps(&self, story: &Story, beneath: &Markup, onward: &str) -> Markup {
-        let next = self.say("Next step", "下一步");
+    /// A list item for each step. The `conclusion` follows the last caption.
+    fn captions(&self, steps: &[Step], conclusion: &Markup) -> Markup {
         html! {
-            ol.steps {
-                @for step in story.steps.iter() {
-                    @let button = step.button.as_ref().map_or_else(|| next.clone(), |button| self.words(button));
-                    li data-step=(step.event + 1) data-button=(button) {
-                        (self.words(&step.words))
-                    }
+            @for (place, step) in steps.iter().enumerate() {
+                @let button = step.button.as_ref().map_or_else(|| self.next_step(), |button| self.words(button));
+                li data-step=(step.event + 1) data-button=(button) {
+                    (self.words(&step.words))
+                    @if place + 1 == steps.len() { (conclusion) }
                 }
             }
-            (beneath)
+        }
+    }
+
+    fn next_step(&self) -> String {
+        self.say("Next step", "下一步")
+    }
+
+    /// The buttons that lead through the steps, and then `onward`.
+    fn step_bar(&self, onward: &str) -> Markup {
+        html! {
             p.go.scripted {
-                button.button.first data-next=(onward) { (next) }
+                button.button.first data-next=(onward) { (self.next_step()) }
                 " "
                 span.small.muted data-count {}
                 button.quiet data-back { (self.say("Back", "上一步")) }
@@ -52,7 +63,7 @@ impl Page<'_> {
             false => self.say("How do you fix it?", "怎么解决？"),
         };
         let because = html! { p.because { b {} (self.words(&guess.because)) } };
-        let content = html! {
+        let telling = html! {
             div.undecided {
                 p.narration { (self.words(&guess.question)) }
                 ul.options {
@@ -62,45 +73,66 @@ impl Page<'_> {
                 }
             }
             div.decided {
-                p.guessed.small.scripted {
-                    span.muted { (self.say("Your guess", "你的猜测")) }
-                    " "
-                    span data-guess {}
-                    " "
-                    button.quiet data-again { (self.say("Guess again", "重新猜")) }
-                }
-                (self.steps(&guess.story, &because, &onward))
+                ol.steps { (self.captions(guess.story.steps, &because)) }
+                (self.step_bar(&onward))
             }
         };
-        let title = self.say("What do you think?", "你猜会怎样？");
-        self.stage(staged, &title, &content, &staged.bare(), guess.story.steps[0].event)
+        let guessed = html! {
+            p.decided.guessed.small.scripted {
+                span.muted { (self.say("Your guess", "你的猜测")) }
+                " "
+                span data-guess {}
+                " "
+                button.quiet data-again { (self.say("Guess again", "重新猜")) }
+            }
+        };
+        let text =
+            StageText {
+                title: self.say("What do you think?", "你猜会怎样？"), telling, afterword: Some(guessed)
+            };
+        self.stage(staged, &text, &staged.bare(), guess.story.steps[0].event)
+    }
+
+    /// The place of the step that decides the guess: the first that shows the violation, or else the last.
+    fn deciding_step(&self) -> usize {
+        let steps = self.chapter.guess.story.steps;
+        let violation = self.runs.guess.run.asked().and_then(|judged| match judged.verdict {
+            Verdict::Violated { at, .. } => steps.iter().position(|step| step.event >= at),
+            Verdict::Holds | Verdict::NotSeen | Verdict::NotYet { .. } => None,
+        });
+        violation.unwrap_or(steps.len() - 1)
     }
 
     pub(super) fn cure(&self) -> Markup {
         let (cure, fixed) = (&self.chapter.cure, &self.runs.cure);
-        let variant = |staged: &Staged, event: EventIndex, words: &Text, is_fixed: bool| {
+        let variant = |staged: &Staged, words: &Text, is_fixed: bool| {
             let link = Link { only: fixed.bare().only, ..staged.bare() };
             html! {
                 li {
                     button.button.held[is_fixed && !cure.is_trade_off].broken[!is_fixed && !cure.is_trade_off]
-                        data-link=(link) data-step=(event + 1) aria-pressed=(is_fixed) { (self.words(words)) }
+                        data-link=(link) aria-pressed=(is_fixed) { (self.words(words)) }
                 }
             }
         };
-        let broken = self.chapter.guess.story.steps.last().map_or(0, |step| step.event);
-        let end = fixed.link.at.map_or_else(|| fixed.run.story().decisive, |at| fixed.run.trace.event_at(at));
-        let content = html! {
-            p { (self.words(&cure.words)) }
-            ul.options {
-                (variant(&self.runs.guess, broken, &cure.without, false))
-                (variant(fixed, end, &cure.with, true))
+        let telling = html! {
+            ul.options { (variant(&self.runs.guess, &cure.without, false)) (variant(fixed, &cure.with, true)) }
+            div.variant-steps {
+                ol.steps.scripted data-opens=(self.deciding_step()) inert {
+                    (self.captions(self.chapter.guess.story.steps, &html! {}))
+                }
+                ol.steps data-opens="0" { (self.captions(cure.steps, &html! {})) }
             }
+            (self.step_bar(&self.say("Can it still go wrong?", "还会出错吗？")))
+        };
+        let summary = html! {
+            p.summary { (self.words(&cure.words)) }
             p {
                 a.onward.small href=(self.address(&fixed.link.clone().unframed().to_string())) {
                     (self.say("Open this run in the simulator", "在模拟器中打开这次运行"))
                 }
             }
         };
-        self.stage(fixed, &self.words(&cure.title), &content, &fixed.bare(), end)
+        let text = StageText { title: self.words(&cure.title), telling, afterword: Some(summary) };
+        self.stage(fixed, &text, &fixed.bare(), cure.steps[0].event)
     }
 }
