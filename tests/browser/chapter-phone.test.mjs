@@ -17,7 +17,8 @@ let browser;
 /** @type {Awaited<ReturnType<typeof serve>>} */
 let site;
 before(async () => {
-  [browser, site] = await Promise.all([launch(), serve()]);
+  // The chapter sizes its pictures, so the app in their frames can be an empty page.
+  [browser, site] = await Promise.all([launch(), serve({ files: { "/": "" } })]);
 });
 after(async () => {
   await browser?.close();
@@ -101,10 +102,8 @@ for (const [language, folder] of [["English", ""], ["Chinese", "zh/"]]) {
   test(`every ${language} caption is on the screen with its button and its picture`, async () => {
     const ids = await readdir(join(dist, "learn"));
     assert.ok(ids.length >= 13, `only ${ids.length} chapters`);
-    const visit = await open(browser, `${site.url}fault-line.js`, { viewport, isMobile: true, hasTouch: true });
+    const visit = await open(browser, site.url, { viewport, isMobile: true, hasTouch: true });
     const { page } = visit;
-    // The chapter sizes its pictures, so their frames can stay empty.
-    await page.route(site.url, (route) => route.fulfill({ contentType: "text/html", body: "" }));
     const problems = [];
     for (const id of ids) {
       await page.goto(`${site.url}learn/${id}/${folder}`);
