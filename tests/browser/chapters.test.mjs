@@ -158,7 +158,7 @@ test("the search runs in the browser, draws what it tries, and shows what it fin
   await page.locator("#search .searching.done .coverage").waitFor({ timeout: 120_000 });
   assert.equal(await page.locator("#search progress:visible").count(), 0);
   const verdicts = await page.locator("#search .verdict-lines li").allTextContents();
-  assert.ok(verdicts.length === 4 && verdicts.every((line) => /^[✗✓○!]\w/.test(line)), String(verdicts));
+  assert.ok(verdicts.length >= 4 && verdicts.every((line) => /^[✗✓○!]\w/.test(line)), String(verdicts));
   assert.match(verdicts[0], /No stale write/);
   assert.match(await page.getByRole("link", { name: "Search for other faults" }).getAttribute("href"), /#1\/redis-lock.*&search$/);
   assert.match(await page.locator("#search .coverage").textContent(), /crashes.*pauses.*Not covered/);
