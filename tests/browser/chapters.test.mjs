@@ -160,7 +160,7 @@ test("the search runs in the browser, draws what it tries, and shows what it fin
   const verdicts = await page.locator("#search .verdict-lines li").allTextContents();
   assert.ok(verdicts.length >= 4 && verdicts.every((line) => /^[✗✓○!]\w/.test(line)), String(verdicts));
   assert.match(verdicts[0], /No stale write/);
-  assert.match(await page.getByRole("link", { name: "Search for other faults" }).getAttribute("href"), /#1\/redis-lock.*&search$/);
+  assert.match(await page.getByRole("link", { name: "Search for other faults" }).getAttribute("href"), /#1\/redis-lock.*&view=search$/);
   assert.match(await page.locator("#search .coverage").textContent(), /crashes.*pauses.*Not covered/);
   const links = await page.locator(".tried a:has(path)").evaluateAll((all) => all.map(({ href }) => href));
   assert.ok(new Set(links).size >= 20 && links.every((link) => /(crash|drop|delay|pause|cut|twice|do|power|oneway|slow|jump|rate)=/.test(link)), String(links));

@@ -33,9 +33,6 @@ pub const PICTURES_MAX: u64 = 36;
 /// How often in its budget the default search looks whether it has a violation beyond the assumptions.
 const LOOKS_BEYOND: u64 = 16;
 
-/// The model checker's progress is reported once in this many states.
-const STATES_PER_REPORT: u64 = 10_000;
-
 /// A thumbnail has room for this many events.
 const DRAWN_EVENTS_MAX: u32 = 600;
 
@@ -60,7 +57,7 @@ pub enum Report {
     Tried(StartedRun),
     /// How much of its budget the default search has used.
     Progress {
-        percent: u64,
+        percent: u8,
         sentence: Text,
     },
     Outcome(Outcome),
@@ -170,9 +167,8 @@ impl Search<'_> {
         let (mut pictures, mut next, mut looks) = (0, 0, 1);
         let mut reported = None;
         while !search.go_on(1) {
-            let percent = (search.steps() * 100 / request.steps_max).min(100);
-            let reached = (percent, search.statistics().map(|checker| checker.states / STATES_PER_REPORT));
-            if reported.replace(reached) != Some(reached) {
+            let percent = search.percent_spent();
+            if reported.replace(percent) != Some(percent) {
                 post(Report::Progress { percent, sentence: search.report().summary });
             }
             if search.steps() >= looks * (request.steps_max / LOOKS_BEYOND) {

@@ -96,7 +96,7 @@ impl Search {
     }
 
     /// How much of the budget is used, in percent. A search may end before it has used all of it.
-    pub(super) fn percent_spent(&self) -> u8 {
+    pub fn percent_spent(&self) -> u8 {
         let timed = self.steps_max().saturating_mul(STEP_COST);
         let budget = if self.is_checkable { timed.max(self.work_max()) } else { timed };
         (self.work().saturating_mul(100) / budget.max(1)).min(100) as u8
