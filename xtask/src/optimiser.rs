@@ -25,6 +25,8 @@ const PAGE_PASSES: &[&str] = &[
     "--skip-pass=merge-similar-functions",
     "--skip-pass=local-cse",
     "--skip-pass=code-folding",
+    // A large function that is inlined into its only caller no longer lies beside the functions that resemble it.
+    "--one-caller-inline-max-function-size=60",
     "-Oz",
     "--flatten",
     "--rereloop",
@@ -32,8 +34,9 @@ const PAGE_PASSES: &[&str] = &[
     "-Oz",
     "--reorder-functions-by-name",
 ];
-/// LLVM has optimised the worker for speed already. `-O3` would make it 4 % smaller, and takes minutes.
-const WORKER_PASSES: &[&str] = &["-O1"];
+/// LLVM has optimised the worker for speed already. `-O3` would make it 4 % smaller, and takes minutes. Sorting by name
+/// puts similar functions side by side, where they compress better.
+const WORKER_PASSES: &[&str] = &["-O1", "--reorder-functions-by-name"];
 
 /// Optimises the page's main module for size.
 pub fn optimise_page(module: &Path) -> Outcome {

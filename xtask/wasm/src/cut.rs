@@ -6,7 +6,7 @@
 
 use crate::graph::{LOADER, slots};
 use crate::plan::Plan;
-use crate::{data, sections};
+use crate::{data, names, pack, sections};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use walrus::ir::{BinaryOp, Value};
@@ -86,7 +86,7 @@ pub fn split(
             };
             // Parsing the other functions for every chunk would take most of the time.
             let mut module = parse(&sections::with_bodies(bytes, contents.belongs)?)?;
-            data::keep(&mut module, places, |piece| plan.contains_piece(chunk, piece), false)?;
+            data::keep(&mut module, places, |piece| plan.contains_piece(chunk, piece))?;
             write_chunk(module, &contents, &mut exports, goal)
         })
         .collect::<Result<Vec<_>, String>>()?;
@@ -97,9 +97,14 @@ pub fn split(
     }
     let kept = old_slots.into_iter().filter(|(_, id)| plan.fills(None, *id));
     refill(&mut main_module, table, &kept.collect())?;
-    data::keep(&mut main_module, places, |piece| plan.keeps(piece), true)?;
+    let image = data::take_main(&mut main_module, places, |piece| !plan.keeps(piece))?;
     exports.add_to(&mut main_module, &numbers)?;
     passes::gc::run(&mut main_module);
+    pack::pack(&mut main_module, &image)?;
+    // wasm-opt sorts the functions by name, and then removes the names.
+    for function in main_module.funcs.iter_mut() {
+        function.name = function.name.as_deref().map(names::sortable);
+    }
     Ok(Split { main_module: main_module.emit_wasm(), chunks })
 }
 
@@ -107,8 +112,8 @@ fn to_i32(number: u64) -> Result<i32, String> {
     i32::try_from(number).map_err(|error| error.to_string())
 }
 
-/// Adds a function that takes a slot and loads its chunk if the slot is empty. Each chunk's slots are contiguous, in
-/// chunk order from `first_slot`.
+/// Adds a function that takes a slot, loads its chunk if the slot is empty, and returns the slot, so that a stub has its
+/// number only once. Each chunk's slots are contiguous, in chunk order from `first_slot`.
 fn add_slot_loader(
     main_module: &mut Module,
     table: TableId,
@@ -123,7 +128,7 @@ fn add_slot_loader(
         ends.push(to_i32(end)?);
     }
     let slot = main_module.locals.add(ValType::I32);
-    let mut builder = FunctionBuilder::new(&mut main_module.types, &[ValType::I32], &[]);
+    let mut builder = FunctionBuilder::new(&mut main_module.types, &[ValType::I32], &[ValType::I32]);
     let mut body = builder.func_body();
     body.local_get(slot).table_get(table).ref_is_null();
     body.if_else(
@@ -134,6 +139,7 @@ fn add_slot_loader(
         },
         |_| {},
     );
+    body.local_get(slot);
     Ok(main_module.funcs.add_local(builder.local_func(vec![slot])))
 }
 
@@ -162,6 +168,9 @@ impl Stubs {
         let arguments: Vec<_> = takes.iter().map(|takes| module.locals.add(*takes)).collect();
         let mut builder = FunctionBuilder::new(&mut module.types, &takes, &returns);
         let mut body = builder.func_body();
+        for argument in &arguments {
+            body.local_get(*argument);
+        }
         match self.goal {
             Goal::Size => {
                 body.i32_const(slot).call(self.slot_loader);
@@ -172,14 +181,12 @@ impl Stubs {
                 body.block(None, |load| {
                     let end = load.id();
                     load.global_get(loaded).br_if(end);
-                    load.i32_const(slot).call(self.slot_loader).i32_const(1).global_set(loaded);
+                    load.i32_const(slot).call(self.slot_loader).drop().i32_const(1).global_set(loaded);
                 });
+                body.i32_const(slot);
             }
         }
-        for argument in &arguments {
-            body.local_get(*argument);
-        }
-        body.i32_const(slot).call_indirect(ty, self.table);
+        body.call_indirect(ty, self.table);
         module.funcs.get_mut(id).kind = FunctionKind::Local(builder.local_func(arguments));
     }
 }
@@ -211,7 +218,7 @@ fn write_chunk(mut chunk: Module, contents: &Contents, exports: &mut Exports, go
     import_all(&mut chunk, &|number| (contents.belongs)(number) || foreign.contains(&number));
     let ids: BTreeMap<usize, FunctionId> =
         chunk.funcs.iter().map(|function| (function.id().index(), function.id())).collect();
-    let takes_slot = chunk.types.add(&[ValType::I32], &[]);
+    let takes_slot = chunk.types.add(&[ValType::I32], &[ValType::I32]);
     let (slot_loader, _) = chunk.add_import_func(MAIN_MODULE, "", takes_slot);
     let mut stubs = Stubs { table, slot_loader, goal, loaded: BTreeMap::new() };
     for (slot, (number, home)) in &contents.foreign {

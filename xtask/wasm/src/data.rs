@@ -8,46 +8,59 @@ use walrus::{ConstExpr, DataKind, Module};
 /// Gaps of up to this many bytes are kept, because a new segment's header would cost as much.
 const GAP: usize = 8;
 
-/// Keeps only the wanted pieces of data and, if `loose`, the bytes that belong to no piece.
-pub fn keep(
-    module: &mut Module,
-    places: &[Range<u32>],
-    wanted: impl Fn(Piece) -> bool,
-    loose: bool,
-) -> Result<(), String> {
-    let segments: Vec<_> = module.data.iter().map(walrus::Data::id).collect();
-    for id in segments {
-        let segment = module.data.get(id);
-        let DataKind::Active { memory, offset: ConstExpr::Value(Value::I32(start)) } = segment.kind else {
-            return Err("a data segment has no constant address.".to_owned());
-        };
-        let start = start as u32;
-        let mut kept = vec![loose; segment.value.len()];
-        let end = start + segment.value.len() as u32;
-        let first = places.partition_point(|place| place.end <= start);
-        for (piece, place) in places.iter().enumerate().skip(first).take_while(|(_, place)| place.start < end) {
-            let bytes = place.start.max(start) - start..place.end.min(end) - start;
-            kept[bytes.start as usize..bytes.end as usize].fill(wanted(piece));
-        }
-        let runs: Vec<(u32, Vec<u8>)> =
-            runs(&kept).into_iter().map(|run| (start + run.start as u32, segment.value[run].to_vec())).collect();
-        module.memories.get_mut(memory).data_segments.remove(&id);
-        module.data.delete(id);
-        for (start, bytes) in runs {
-            let offset = ConstExpr::Value(Value::I32(start as i32));
-            let segment = module.data.add(DataKind::Active { memory, offset }, bytes);
-            module.memories.get_mut(memory).data_segments.insert(segment);
-        }
+/// Reduces a chunk's data to the wanted pieces.
+pub fn keep(module: &mut Module, places: &[Range<u32>], wanted: impl Fn(Piece) -> bool) -> Result<(), String> {
+    let memory = module.get_memory_id().map_err(|error| error.to_string())?;
+    let image = take(module)?;
+    let mut kept = vec![false; image.len()];
+    for (_, place) in initialised(places, &image).filter(|(piece, _)| wanted(*piece)) {
+        kept[place].fill(true);
+    }
+    for run in runs(&kept, GAP) {
+        let offset = ConstExpr::Value(Value::I32(run.start as i32));
+        let segment = module.data.add(DataKind::Active { memory, offset }, image[run].to_vec());
+        module.memories.get_mut(memory).data_segments.insert(segment);
     }
     Ok(())
 }
 
-/// The ranges of kept bytes, with small gaps merged.
-fn runs(kept: &[bool]) -> Vec<Range<usize>> {
+/// Removes the main module's data segments, and returns its initial memory without the pieces that have `moved`.
+pub fn take_main(module: &mut Module, places: &[Range<u32>], moved: impl Fn(Piece) -> bool) -> Result<Vec<u8>, String> {
+    let mut image = take(module)?;
+    let gone: Vec<_> = initialised(places, &image).filter(|(piece, _)| moved(*piece)).collect();
+    gone.into_iter().for_each(|(_, place)| image[place].fill(0));
+    Ok(image)
+}
+
+/// Removes the data segments, and returns the memory that they would fill.
+fn take(module: &mut Module) -> Result<Vec<u8>, String> {
+    let mut image = Vec::new();
+    for id in module.data.iter().map(walrus::Data::id).collect::<Vec<_>>() {
+        let segment = module.data.get(id);
+        let DataKind::Active { memory, offset: ConstExpr::Value(Value::I32(start)) } = segment.kind else {
+            return Err("a data segment has no constant address.".to_owned());
+        };
+        let (start, end) = (start as usize, start as usize + segment.value.len());
+        image.resize(image.len().max(end), 0);
+        image[start..end].copy_from_slice(&segment.value);
+        module.memories.get_mut(memory).data_segments.remove(&id);
+        module.data.delete(id);
+    }
+    Ok(image)
+}
+
+/// The pieces with their ranges in an image. Those beyond its end are all zeros.
+fn initialised(places: &[Range<u32>], image: &[u8]) -> impl Iterator<Item = (Piece, Range<usize>)> {
+    let clamped = |address: u32| image.len().min(address as usize);
+    places.iter().map(move |place| clamped(place.start)..clamped(place.end)).enumerate()
+}
+
+/// The ranges of kept bytes, with gaps of up to `gap` bytes merged.
+pub fn runs(kept: &[bool], gap: usize) -> Vec<Range<usize>> {
     let mut runs: Vec<Range<usize>> = Vec::new();
     for (at, _) in kept.iter().enumerate().filter(|(_, kept)| **kept) {
         match runs.last_mut() {
-            Some(run) if at - run.end <= GAP => run.end = at + 1,
+            Some(run) if at - run.end <= gap => run.end = at + 1,
             _ => runs.push(at..at + 1),
         }
     }
@@ -65,6 +78,6 @@ mod tests {
         kept.push(true);
         kept.extend(vec![false; GAP + 1]);
         kept.push(true);
-        assert_eq!(runs(&kept), [0..GAP + 4, 2 * GAP + 5..2 * GAP + 6]);
+        assert_eq!(runs(&kept, GAP), [0..GAP + 4, 2 * GAP + 5..2 * GAP + 6]);
     }
 }

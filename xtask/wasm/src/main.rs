@@ -14,6 +14,7 @@ mod data;
 mod glue;
 mod graph;
 mod names;
+mod pack;
 mod plan;
 mod record;
 mod references;
@@ -85,8 +86,7 @@ fn split(path: &str, script: &str, linked: &str, list: &str, folder: &str, goal:
         let needs: String = plan.needs[number].iter().map(|needed| format!("+{needed}")).collect();
         println!("{number} {} {} {needs}", plan.chunks[number], chunk.len());
     }
-    // wasm-opt sorts the page's functions by name, and then removes the names.
-    write(path, if goal == Goal::Size { split.main_module } else { sections::without_names(&split.main_module)? })
+    write(path, split.main_module)
 }
 
 fn watch(path: &str) -> Result<(), String> {

@@ -51,6 +51,21 @@ pub fn stable(name: &str) -> String {
     stable + rest
 }
 
+/// A name by which similar functions sort side by side: the instantiations of a generic function, and the implementations
+/// of a trait's method.
+pub fn sortable(name: &str) -> String {
+    let stable = stable(name);
+    let mut depth = 0;
+    let outside = stable.split_inclusive(['<', '>']).filter(|piece| {
+        // The first bracket of `<Type as Trait>::method` encloses no generic argument.
+        let is_outside = depth <= i32::from(stable.starts_with('<'));
+        depth += i32::from(piece.ends_with('<')) - i32::from(piece.ends_with('>'));
+        is_outside
+    });
+    let generic: String = outside.collect();
+    format!("{} {name}", generic.split_once(" as ").map_or(&*generic, |(_, method)| method))
+}
+
 /// Yew's generic wrappers and their methods, which are attributed to the component that they render.
 const YEW_WRAPPERS: [(&str, &str); 3] = [
     ("<yew::html::component::lifecycle::CompStateInner<", "::view"),
@@ -135,7 +150,14 @@ fn folders(name: &str) -> impl Iterator<Item = (&str, &str)> {
 
 #[cfg(test)]
 mod tests {
-    use super::{is_in, modules, protocol, shared_folder, stable};
+    use super::{is_in, modules, protocol, shared_folder, sortable, stable};
+
+    #[test]
+    fn implementations_of_a_method_sort_together() {
+        let mut names = ["<a::A<u8> as t::T>::f", "<a::A<u8> as t::T>::g", "<b::B as t::T>::f", "<b::B as t::T>::g"];
+        names.sort_by_key(|name| sortable(name));
+        assert_eq!(names.map(|name| &name[name.len() - 1..]), ["f", "f", "g", "g"]);
+    }
 
     #[test]
     fn stable_names_have_no_hashes_or_numbers() {
