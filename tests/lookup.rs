@@ -1,16 +1,22 @@
 //! Full-text search of the catalogue, in both languages.
 
 use faultline::protocols::CATALOGUE;
+use faultline::protocols::subjects::numbered;
 use faultline::protocols::topics::topics;
 use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::lookup::{Coverage, Field, Lookup};
+use faultline::scenario::lookup::{Coverage, Field, Indexer, Lookup, language_of};
 use faultline::text::Language;
+use std::ops::ControlFlow;
 use std::sync::LazyLock;
 
 static LOOKUP: LazyLock<Lookup> = LazyLock::new(|| Lookup::of(Catalogue(CATALOGUE)));
 
 fn found(query: &str) -> Vec<&'static str> {
     LOOKUP.find(query).into_iter().map(|listed| listed.entry.id).collect()
+}
+
+fn chapters(query: &str) -> Vec<String> {
+    LOOKUP.search(query).chapters(language_of(query)).iter().filter_map(|chapter| chapter.subject.chapter()).collect()
 }
 
 #[track_caller]
@@ -109,11 +115,11 @@ fn every_match_has_an_excerpt_with_the_words_marked() {
     {
         let results = LOOKUP.search(query);
         assert!(!results.matches.is_empty(), "{query}");
-        for (hit, language) in
-            results.matches.iter().zip([Language::English, Language::SimplifiedChinese].iter().cycle())
-        {
-            let reasons = results.reasons(hit, *language);
-            let pieces = reasons.iter().flat_map(|reason| reason.excerpt.pieces());
+        for hit in &results.matches {
+            let reasons =
+                [Language::English, Language::SimplifiedChinese].map(|language| results.reasons(hit, language));
+            let reasons = reasons.iter().flatten();
+            let pieces = reasons.flat_map(|reason| reason.excerpt.pieces());
             let marks: Vec<&str> = pieces.filter(|(_, is_marked)| *is_marked).map(|(text, _)| text).collect();
             assert!(marks.iter().any(|mark| marked.contains(mark) || mark.contains(marked)), "{query}: {marks:?}");
         }
@@ -137,7 +143,9 @@ fn a_related_word_is_a_match_only_where_a_text_has_it() {
             let results = LOOKUP.search(word);
             assert!(topic.scenarios.iter().all(|id| found(word).contains(id)), "{word}");
             for hit in &results.matches {
-                let reasons = results.reasons(hit, Language::English);
+                let reasons =
+                    [Language::English, Language::SimplifiedChinese].map(|language| results.reasons(hit, language));
+                let reasons: Vec<_> = reasons.into_iter().flatten().collect();
                 assert!(reasons.iter().any(|reason| !reason.excerpt.marks.is_empty()), "{word}");
                 assert!(!reasons.iter().any(|reason| matches!(reason.field, Field::NotModelled)), "{word}");
             }
@@ -191,8 +199,121 @@ fn the_best_match_leads_to_its_chapter() {
         ("Redis 哨兵", "redis-sentinel"),
         ("Sentinel", "redis-sentinel"),
     ] {
-        let results = LOOKUP.search(query);
-        let subject = results.matches.first().and_then(|hit| results.subject(hit));
-        assert_eq!(subject.and_then(|subject| subject.chapter()).as_deref(), Some(chapter), "{query}");
+        assert_eq!(chapters(query).first().map(String::as_str), Some(chapter), "{query}");
     }
+}
+
+#[test]
+fn a_chapter_title_comes_first_with_its_answer() {
+    for (_, subject) in numbered() {
+        let Some(id) = subject.chapter() else { continue };
+        let chapter = faultline::chapters::CHAPTERS.iter().find(|chapter| chapter.id == id).unwrap();
+        for language in [Language::English, Language::SimplifiedChinese] {
+            let title = subject.name.in_language(language);
+            let found = LOOKUP.search(title).chapters(language);
+            let first = found.first().map(|first| (&*first.title.text, &*first.answer.text));
+            assert_eq!(first, Some((title, chapter.answer.in_language(language))));
+        }
+    }
+}
+
+#[test]
+fn a_part_of_a_title_or_a_question_around_one_finds_the_chapter() {
+    for (query, chapter) in [
+        ("重复消费", "consumer-offsets"),
+        ("kafka 重复消费", "consumer-offsets"),
+        ("缓存雪崩", "cache-stampede"),
+        ("分布式事务有哪些方案", "which-scheme"),
+        ("distributed transactions", "which-scheme"),
+        ("分布式锁", "redis-or-zookeeper"),
+        ("kafka消息丢失", "message-loss"),
+        ("seata 全局锁", "seata-at"),
+        ("令牌桶和漏桶的区别", "rate-limiting"),
+        ("token bucket vs leaky bucket", "rate-limiting"),
+        ("zookeeper session expires", "zookeeper-lock"),
+    ] {
+        assert_eq!(chapters(query).first().map(String::as_str), Some(chapter), "{query}");
+    }
+}
+
+#[test]
+fn a_product_name_beside_a_phrase_is_an_exact_match() {
+    for query in ["kafka消息丢失", "seata 全局锁", "redis脑裂", "kafka message loss", "seata global lock"] {
+        assert_eq!(LOOKUP.search(query).coverage, Coverage::Exact, "{query}");
+    }
+}
+
+#[test]
+fn excerpts_are_in_the_language_of_the_reader() {
+    let is_english_prose = |text: &str| [" the ", " is ", " and "].iter().any(|word| text.contains(word));
+    for query in ["mysql", "mysql 幻读", "redis", "hash", "timeout", "lease", "宕机", "主从切换", "令牌桶和漏桶的区别"]
+    {
+        let results = LOOKUP.search(query);
+        for hit in results.matches.iter().chain(&results.related) {
+            for reason in results.reasons(hit, Language::English) {
+                let text = reason.excerpt.text;
+                assert!(language_of(&text) == Language::English || query.contains(&text), "{query}: {text}");
+            }
+            for reason in results.reasons(hit, Language::SimplifiedChinese) {
+                let text = reason.excerpt.text;
+                assert!(language_of(&text) != Language::English || !is_english_prose(&text), "{query}: {text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn notes_on_settings_are_not_quoted_for_a_question_that_prose_answers() {
+    for query in ["令牌桶和漏桶的区别", "token bucket vs leaky bucket"] {
+        let results = LOOKUP.search(query);
+        assert!(results.matches.len() > 1, "{query}");
+        for reason in results.matches.iter().flat_map(|hit| results.reasons(hit, language_of(query))) {
+            assert!(!matches!(reason.field, Field::Setting), "{query}: {}", reason.excerpt.text);
+        }
+    }
+}
+
+#[test]
+fn no_excerpt_of_a_setting_doubles_a_full_stop() {
+    let keys = CATALOGUE.iter().flat_map(|protocol| protocol.parameters()).map(|parameter| parameter.key);
+    for query in keys.chain(["ngx_http_limit_req_module"]).collect::<std::collections::BTreeSet<_>>() {
+        let results = LOOKUP.search(query);
+        for reason in results.matches.iter().take(5).flat_map(|hit| results.reasons(hit, Language::SimplifiedChinese)) {
+            assert!(!reason.excerpt.text.contains("。。"), "{}", reason.excerpt.text);
+        }
+    }
+}
+
+#[test]
+fn an_order_timeout_leads_to_the_payment_race_but_is_not_called_covered() {
+    for query in ["订单超时自动取消", "订单超时未支付怎么处理", "30分钟未支付自动取消", "how to cancel unpaid orders"]
+    {
+        assert_top_result(query, "peak-shaving-paid-and-closed");
+        assert!(matches!(LOOKUP.search(query).coverage, Coverage::Uncovered(_)), "{query}");
+    }
+}
+
+#[test]
+fn nothing_is_recommended_for_a_subject_that_no_scenario_comes_close_to() {
+    for (query, subject) in [("间隙锁 死锁", "间隙锁"), ("mysql 幻读", "幻读"), ("gap lock deadlock", "gap lock")]
+    {
+        assert_eq!(LOOKUP.search(query).coverage, Coverage::Uncovered(subject.to_owned()));
+        assert!(found(query).is_empty() && chapters(query).is_empty(), "{query}");
+    }
+    let summary = LOOKUP.search("redlock submarine").summary();
+    assert_eq!(summary.en, "No scenario mentions “submarine”. These match only the other words:");
+    assert!(chapters("redlock submarine").is_empty());
+}
+
+#[test]
+fn an_index_built_in_steps_finds_the_same() {
+    let (mut indexer, mut steps) = (Indexer::new(Catalogue(CATALOGUE)), 0);
+    let lookup = loop {
+        match indexer.step() {
+            ControlFlow::Continue(next) => (indexer, steps) = (next, steps + 1),
+            ControlFlow::Break(lookup) => break lookup,
+        }
+    };
+    assert!(steps > 20, "only {steps} steps");
+    assert!(lookup.find("redis 锁过期").iter().map(|listed| listed.entry.id).eq(found("redis 锁过期")));
 }

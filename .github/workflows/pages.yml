@@ -48,6 +48,7 @@ jobs:
       - run: cargo xtask build --base "$BASE"
         env:
           BASE: ${{ steps.pages.outputs.base_url }}
+          FAULTLINE_SOURCE: ${{ github.server_url }}/${{ github.repository }}/tree/${{ github.sha }}
       - uses: actions/upload-pages-artifact@v3
         with:
           path: dist

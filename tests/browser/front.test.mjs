@@ -58,10 +58,69 @@ test("the first screen says what this is, shows a finished run, and has one call
     assert.equal(filled, 1);
     await page.locator("#try").click();
     await page.locator("#scrubber").waitFor();
-    await address(page, /^#1\/redis-lock-pause($|[?])/);
+    await address(page, /^#1\/redis-lock-calm[?]/);
     visit.assertQuiet();
     await visit.close();
   }
+});
+
+test("the lock to break is intact until the first suggested fault breaks it", async () => {
+  const visit = await laboratory(browser, site, "");
+  const { page } = visit;
+  await page.locator("#try").click();
+  await page.locator(".opening .glyph.holds").first().waitFor();
+  assert.equal(await page.locator(".opening .glyph.violated").count(), 0);
+  await page.locator(".suggestions button").first().click();
+  await page.locator(".opening .glyph.violated").first().waitFor();
+  visit.assertQuiet();
+  await visit.close();
+});
+
+test("the playground is one click from the front page and from a run, whose bar stays on one line", async () => {
+  for (const options of [desk, phone, { ...phone, locale: "en", viewport: { width: 390, height: 844 } }]) {
+    const visit = await laboratory(browser, site, "", options);
+    const { page } = visit;
+    assert.match(await page.locator(".pitch p").innerText(), /^Models .*counterexamples|模型.*反例/);
+    assert.match(await page.locator(".tiles .write b").innerText(), /own design|自己的设计/);
+    await page.locator("#try").click();
+    const link = page.locator(".bar > .write");
+    await link.waitFor();
+    assert.ok((await page.locator(".bar").boundingBox()).height < 60);
+    await link.click();
+    await address(page, /^#1\/own/);
+    await link.waitFor({ state: "detached" });
+    visit.assertQuiet();
+    await visit.close();
+  }
+});
+
+test("a search shows the chapter with its answer above the scenarios", async () => {
+  const visit = await laboratory(browser, site, "", phone);
+  const { page } = visit;
+  await page.locator("#search").fill("重复消费");
+  const card = page.locator(".contents > div > :first-child.to-chapter");
+  assert.match(await card.getAttribute("href"), /learn\/consumer-offsets\/zh\/$/);
+  assert.equal(await card.locator("b mark").innerText(), "重复消费");
+  assert.match(await card.locator(".short-answer").innerText(), /幂等/);
+  await page.locator("#search").fill("间隙锁 死锁");
+  await page.locator(".contents .none", { hasText: "没有专门讲“间隙锁”的场景" }).waitFor();
+  assert.equal(await page.locator(".contents a:visible").count(), 0);
+  visit.assertQuiet();
+  await visit.close();
+});
+
+test("the first keystroke of a search does not wait for the index", async () => {
+  const visit = await laboratory(browser, site, "");
+  const { page } = visit;
+  await page.locator("#scenarios").waitFor();
+  const tasks = await page.locator("#search").evaluate(async (field) => {
+    Object.assign(field, { value: "redis" }).dispatchEvent(new InputEvent("input", { bubbles: true }));
+    let count = 0;
+    for (; !document.querySelector(".entry"); count += 1) await new Promise((resolve) => setTimeout(resolve));
+    return count;
+  });
+  assert.ok(tasks > 10, `only ${tasks} other tasks ran meanwhile`);
+  await visit.close();
 });
 
 test("the switch shows the same pause with fencing, at rest and on the front page", async () => {
@@ -198,14 +257,19 @@ test("whoever comes back goes on where they were, and finds unfolded what was", 
   assert.match(await page.locator("#go-on").innerText(), /接着读：2PC/);
   await runsOf(page, "Redis 锁").tap();
   await below(page).nth(1).tap();
-  const link = await address(page, /redis-lock-/);
+  await address(page, /redis-lock-/);
   await page.goto(site.url);
   const on = page.locator("#go-on", { hasText: "接着读：Redis 锁" });
   await on.waitFor();
   assert.equal(await page.locator("li.here .name").innerText(), "Redis 锁");
   assert.equal(await page.locator("li.read .name").allInnerTexts().then(String), "2PC");
   await on.tap();
-  assert.equal((await address(page, /redis-lock-/)).split("?")[0], link.split("?")[0]);
+  await page.waitForURL(/learn\/redis-lock\/zh\//);
+  // The chapter is resumed even after another subject's scenario.
+  await page.goto(`${site.url}#1/2pc-all-yes`);
+  await page.waitForFunction(() => localStorage.getItem("faultline.opened").endsWith("2pc-all-yes"));
+  await page.goto(site.url);
+  assert.match(await on.getAttribute("href"), /learn\/redis-lock\/zh\/#continue$/);
   visit.assertQuiet();
   await visit.close();
 });

@@ -13,7 +13,7 @@ pub fn dist() -> PathBuf {
 /// Builds the release site into `dist/`. The site map and oEmbed need `base`, the site's URL.
 pub fn build(base: Option<&str>) -> Outcome {
     say("Building the release site");
-    both(|| tools::compile(&[Program::WasmTool, Program::Publish]), compile_release)?;
+    both(|| tools::compile(&[Program::WasmTool, Program::Manual, Program::Publish]), compile_release)?;
     assemble_release(Profile::Dev, base)
 }
 
@@ -40,6 +40,7 @@ pub fn assemble_release(tools: Profile, base: Option<&str>) -> Outcome {
 pub fn assemble_development(tools: Profile, folder: &Path) -> Outcome {
     bundle::stage(Mode::Development, tools, folder)?;
     finish::finish(folder, Mode::Development, tools, None)?;
+    finish::write_manual(folder, tools)?;
     run(Program::Faultline.command(tools).arg("pages").arg(folder).args(["--only", "index"]))
 }
 

@@ -1,19 +1,22 @@
 //! The steps after bundling, for both `cargo xtask` and Trunk, which calls them as a hook.
 //!
-//! - A release is split into chunks (`split.rs`), optimised (`optimiser.rs`) and given its static pages (`xtask/publish`).
+//! - A release is split into chunks (`split.rs`), optimised (`optimiser.rs`) and given its static pages (`xtask/publish`)
+//!   and the manual (`xtask/manual`).
 //! - The worker's files move into a folder named after their content, so that a browser never pairs the page with a cached
 //!   worker of an earlier build.
 //! - Scripts, styles and the page lose their comments.
 
 use crate::bundle::Mode;
-use crate::process::{Outcome, both, run, say, target};
+use crate::process::{Outcome, both, root, run, say, target};
 use crate::split::WORKER_LOADER;
 use crate::tools::{self, Profile, Program};
-use crate::{files, minify, optimiser, split};
+use crate::{files, minify, optimiser, source, split};
 use std::env;
 use std::path::{Path, PathBuf};
 
 const WORKER_FILES: [&str; 3] = ["worker.js", "worker_bg.wasm", WORKER_LOADER];
+/// Where `index.html` has the URL of the source code.
+const SOURCE_META: &str = "id=\"faultline-source\" content=";
 /// How the names of hand-written scripts begin.
 const SCRIPTS: [&str; 3] = ["boot-", "fault-line.js", "sw.js"];
 
@@ -26,7 +29,7 @@ pub fn trunk_hook() -> Outcome {
         files::replace(&staging.join("index.html"), "<meta name=\"faultline-pages\" content=\"\" />", "")?;
         return finish(&staging, Mode::Development, Profile::Dev, None);
     }
-    tools::compile(&[Program::WasmTool, Program::Publish])?;
+    tools::compile(&[Program::WasmTool, Program::Manual, Program::Publish])?;
     finish(&staging, Mode::Release, Profile::Dev, env::var("FAULTLINE_BASE").ok().as_deref())
 }
 
@@ -43,6 +46,9 @@ pub fn finish(staging: &Path, mode: Mode, tools: Profile, base: Option<&str>) ->
         })?;
     }
     name_worker(staging, &worker)?;
+    if let Some(url) = source::url()? {
+        files::replace(&staging.join("index.html"), &format!("{SOURCE_META}\"\""), &format!("{SOURCE_META}\"{url}\""))?;
+    }
     for name in files::names(staging)? {
         let minify = match name.as_str() {
             "index.html" => minify::page,
@@ -59,7 +65,13 @@ pub fn finish(staging: &Path, mode: Mode, tools: Profile, base: Option<&str>) ->
     say("Writing the chapters, a page and a card for every scenario, and the single-file page");
     let mut publish = Program::Publish.command(tools);
     publish.args([staging, &target().join("cards"), &split::unsplit_folder()]);
-    run(publish.args(base.into_iter().flat_map(|base| ["--base", base])))
+    run(publish.args(base.into_iter().flat_map(|base| ["--base", base])))?;
+    // After the offline cache's list is written, which leaves it out as it does the chapters.
+    write_manual(staging, tools)
+}
+
+pub fn write_manual(site: &Path, tools: Profile) -> Outcome {
+    run(Program::Manual.command(tools).arg(root()).arg(site).args(source::url()?))
 }
 
 /// The worker's files name each other by relative URLs, so they can move together.

@@ -15,6 +15,7 @@ mod record;
 mod serve;
 mod server;
 mod servers;
+mod source;
 mod split;
 mod tally;
 mod test;
@@ -28,6 +29,7 @@ cargo xtask serve [--port <number>] [--open]
     Builds the development site, serves it on this machine, and rebuilds it when a source changes.
 cargo xtask build [--base <URL>]
     Builds the release site into dist/. With the site's URL it adds absolute links, a site map and oEmbed.
+    Set FAULTLINE_SOURCE to the source code's URL, and the front page and the manual link to it.
 cargo xtask package
     Builds the release site and packs it into target/faultline-site.zip, to be unpacked into any static site.
 cargo xtask test
@@ -63,6 +65,8 @@ fn main() -> ExitCode {
 }
 
 fn dispatch(arguments: &[&str]) -> Outcome {
+    // A wrong URL is reported now, not at the end of a build.
+    source::url()?;
     match arguments {
         ["serve", options @ ..] => serve::serve(options),
         ["build"] => build::build(None),

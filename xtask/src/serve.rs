@@ -10,7 +10,8 @@ use std::thread;
 use std::time::{Duration, Instant, SystemTime};
 
 const PORT_PREFERRED: u16 = 8080;
-const WATCHED: [&str; 5] = ["src", "crates", "static", "index.html", "Cargo.toml"];
+const WATCHED: [&str; 9] =
+    ["src", "crates", "static", "index.html", "Cargo.toml", "docs", "README.md", "README.zh-CN.md", "CONTRIBUTING.md"];
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 pub fn serve(options: &[&str]) -> Outcome {
@@ -42,7 +43,10 @@ pub fn serve(options: &[&str]) -> Outcome {
 }
 
 fn rebuild(server: &Server) -> Outcome {
-    both(|| tools::compile(&[Program::Faultline, Program::WasmTool]), || bundle::compile(Mode::Development))?;
+    both(
+        || tools::compile(&[Program::Faultline, Program::WasmTool, Program::Manual]),
+        || bundle::compile(Mode::Development),
+    )?;
     server.replace_site(|folder| build::assemble_development(Profile::Dev, folder))
 }
 

@@ -13,6 +13,8 @@ pub enum Program {
     Faultline,
     /// Generates bindings and splits the page (`xtask/wasm`).
     WasmTool,
+    /// Renders the manual (`xtask/manual`).
+    Manual,
     /// Writes the static pages and the archive (`xtask/publish`).
     Publish,
 }
@@ -52,6 +54,7 @@ impl Program {
         match self {
             Program::Faultline => "faultline",
             Program::WasmTool => "wasm-tool",
+            Program::Manual => "manual",
             Program::Publish => "publish",
         }
     }

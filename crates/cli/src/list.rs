@@ -4,10 +4,10 @@ use super::options;
 use super::{FINE, Failure, UNEXPECTED, help};
 use clap::{Arg, ArgAction, Command};
 use faultline_export::json::text;
-use faultline_index::lookup::{Coverage, Field, Hit, Lookup, Reason};
+use faultline_index::lookup::{Chapter, Coverage, Field, Hit, Lookup, Reason, language_of};
 use faultline_protocol::Expected;
 use faultline_scenario::catalogue::{Catalogue, Listed};
-use faultline_text::Language;
+use faultline_text::Text;
 use serde_json::{Value, json};
 use std::io::Write;
 
@@ -20,9 +20,9 @@ pub(super) fn command() -> Command {
         .arg(options::json())
         .after_help(help::notes(
             "A search covers questions, answers, chapters and settings, including the products' own setting names. It prints the\n\
-             scenarios that match every word, best first, and where each one matched. If there are none, it prints the closest\n\
-             ones and exits with 1. With `--json`, each result has `match` (`exact`, `scattered`, `corrected` or `related`) and\n\
-             `reasons`.",
+             best chapters, then the scenarios that match every word, best first, and where each one matched. If there are none,\n\
+             it prints the closest ones and exits with 1. A query in Chinese is answered in Chinese. With `--json`, it prints only\n\
+             the scenarios, each with `match` (`exact`, `scattered`, `corrected` or `related`) and `reasons`.",
             &[("List every scenario", "list"), ("Find scenarios about an expired Redis lock", "list redis 锁过期")],
         ))
 }
@@ -52,7 +52,9 @@ pub(super) fn find(catalogue: Catalogue, words: &str, as_json: bool, out: &mut d
     let results = lookup.search(words);
     let (matches, related) = (&results.matches, &results.related);
     let code = if matches.is_empty() { UNEXPECTED } else { FINE };
-    let reasons = |hit: &Hit| results.reasons(hit, Language::English);
+    let language = language_of(words);
+    let say = |text: &Text| text.in_language(language).to_owned();
+    let reasons = |hit: &Hit| results.reasons(hit, language);
     if as_json {
         let kind = match results.coverage {
             Coverage::Scattered => "scattered",
@@ -70,23 +72,34 @@ pub(super) fn find(catalogue: Catalogue, words: &str, as_json: bool, out: &mut d
         writeln!(out, "[\n{}\n]", entries.collect::<Vec<_>>().join(",\n"))?;
         return Ok(code);
     }
+    let colon = say(&Text::new(": ", "："));
+    let chapters = results.chapters(language);
+    for (index, Chapter { subject, answer, .. }) in chapters.iter().enumerate() {
+        let (label, id) = (say(&Field::Chapter(subject).label()), subject.chapter().unwrap_or_default());
+        writeln!(out, "{label}{colon}learn/{id}/")?;
+        if index == 0 {
+            writeln!(out, "    {}", answer.text)?;
+        }
+    }
+    if !chapters.is_empty() {
+        writeln!(out)?;
+    }
     if matches.is_empty() && related.is_empty() {
-        writeln!(out, "{} `faultline list` shows all scenarios.", results.summary())?;
+        let hint = Text::new(" `faultline list` shows all scenarios.", "`faultline list` 会列出全部场景。");
+        writeln!(out, "{}{}", say(&results.summary()), say(&hint))?;
     } else if results.coverage != Coverage::Exact {
-        writeln!(out, "{}", results.summary())?;
+        writeln!(out, "{}", say(&results.summary()))?;
     }
     let width = matches.iter().chain(related).map(|hit| hit.listed.entry.id.len()).max().unwrap_or(0);
     for (index, hit) in matches.iter().chain(related).enumerate() {
         if index > 0 && index == matches.len() {
-            writeln!(out, "\nRelated:")?;
+            writeln!(out, "\n{}", say(&Text::new("Related:", "相关场景：")))?;
         }
-        let entry = hit.listed.entry;
-        writeln!(out, "{:<width$}  {}", entry.id, entry.question)?;
-        for Reason { field, excerpt } in reasons(hit) {
-            // The line above already shows a match in the English question.
-            if !matches!(field, Field::Question) || excerpt.text != entry.question.en {
-                writeln!(out, "{:<width$}    {}: {}", "", field.label(), excerpt.text)?;
-            }
+        let (id, question) = (hit.listed.entry.id, say(&hit.listed.entry.question));
+        writeln!(out, "{id:<width$}  {question}")?;
+        // The line above already shows a match in the question.
+        for Reason { field, excerpt } in reasons(hit).into_iter().filter(|it| !matches!(it.field, Field::Question)) {
+            writeln!(out, "{:<width$}    {}{colon}{}", "", say(&field.label()), excerpt.text)?;
         }
     }
     Ok(code)

@@ -53,6 +53,13 @@ fn list_shows_match_reasons_and_related_results() {
 }
 
 #[test]
+fn list_starts_with_the_chapter_and_answers_in_the_language_of_the_query() {
+    let (code, out, _) = cli_with_catalogue(&["list", "重复消费"]);
+    assert!(code == FINE && out.lines().next().unwrap().ends_with("”：learn/consumer-offsets/"), "{out}");
+    assert!(!out.contains(" the "), "{out}");
+}
+
+#[test]
 fn run_exits_with_1_for_a_violation_that_the_catalogue_does_not_expect() {
     for (link, expected) in [
         ("1/redis-lock?work=40s&until=5min", UNEXPECTED),

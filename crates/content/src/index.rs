@@ -66,26 +66,30 @@ pub fn topics(tree: &Tree) -> Result<String> {
 }
 
 /// The paragraphs of the chapters that the search indexes, each with the scenario that shows it. Steps and tasks are left
-/// out: they only narrate a run, and every indexed text adds to the page's size.
+/// out: they only narrate a run, and every indexed text adds to the page's size. The thirty-second answer is marked, because
+/// the results show it.
 pub fn paragraphs(tree: &Tree) -> Result<String> {
     let chapters = list(tree.chapters(), |(id, node)| {
         let (guess, cure) = (node.get("guess")?, node.get("cure")?);
         let mut paragraphs = vec![
-            (guess.get("run")?, vec![node.get("question")?, node.get("begins")?]),
             (guess.get("run")?, vec![node.get("answer")?]),
+            (guess.get("run")?, vec![node.get("question")?, node.get("begins")?]),
             (cure.get("run")?, vec![cure.get("words")?]),
         ];
         for follow_up in node.items_of("follow-up")? {
             paragraphs.push((follow_up.get("scenario")?, vec![follow_up.get("question")?, follow_up.get("better")?]));
         }
-        list(paragraphs, |(run, texts)| {
+        list(paragraphs.into_iter().enumerate(), |(place, (run, texts))| {
+            let is_answer = place == 0;
             let scenario = run.str()?.trim_start_matches("1/").split('?').next().unwrap_or_default();
             let join = |language: &str, separator: &str| -> Result<String> {
                 let texts = texts.iter().map(|text| text.get(language)?.str());
                 Ok(texts.collect::<Result<Vec<_>>>()?.join(separator))
             };
             let (en, zh) = (join("en", " ")?, join("zh", "")?);
-            Ok(format!("Paragraph {{ chapter: {id:?}, scenario: {scenario:?}, en: {en:?}, zh: {zh:?} }}"))
+            Ok(format!(
+                "Paragraph {{ chapter: {id:?}, scenario: {scenario:?}, is_answer: {is_answer}, en: {en:?}, zh: {zh:?} }}"
+            ))
         })
     })?;
     Ok(format!("&[{chapters}]"))

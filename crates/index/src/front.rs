@@ -9,12 +9,18 @@ use faultline_text::say;
 pub const HEADLINE: [Text; 2] =
     [Text::new("See how distributed ", "看懂分布式系统"), Text::new("systems break.", "怎么出错")];
 pub const PITCH: Text = Text::new(
-    "Real protocols run in your browser. Crash a node, drop a message, and watch the data.",
-    "面试常问的分布式问题，在浏览器里真实跑一遍：让节点宕机、消息丢失，看数据会怎样。",
+    "Models of real protocols run in your browser. Crash a node, search for counterexamples, or check your own design.",
+    "面试常问的分布式问题，用模型在浏览器里跑一遍：让节点宕机、自动搜索反例，也能检查你自己的设计。",
 );
 pub const CALL_TO_ACTION: Text = Text::new("Break this lock yourself", "亲手试试这把锁");
-pub const FINE_PRINT: Text =
-    Text::new("Open source. No sign-up. Share any run as a link.", "开源，无需注册，每次运行都能通过链接分享。");
+/// Where the call to action leads: the lock without a fault, in a run that is long enough for its lease to expire.
+pub const INTACT_SCENARIO: &str = "redis-lock-calm";
+pub const INTACT_LINK: &str = "#1/redis-lock-calm?until=60s";
+pub const FINE_PRINT: Text = Text::new("No sign-up. Share any run as a link.", "无需注册，每次运行都能通过链接分享。");
+pub const MANUAL: Text = Text::new("Manual", "手册");
+/// The manual's folder in the site.
+pub const MANUAL_FOLDER: &str = "manual";
+pub const SOURCE: Text = Text::new("Source code", "源代码");
 pub const CLICK_HINT: Text = Text::new("Click a node to crash it", "点击节点，让它宕机");
 pub const REPLAY: Text = Text::new("Replay", "重放");
 
@@ -52,7 +58,11 @@ pub const HISTORY_INVITATION: Text = Text::new(
     "把 Jepsen、JSON 或 CSV 格式的历史文件拖到这里。检查在浏览器里完成，不会上传。",
 );
 pub const PLAYGROUND: Text = Text::new("Playground", "编写协议");
-pub const PLAYGROUND_INVITATION: Text = Text::new("Write your own protocol in Python.", "用 Python 编写自己的协议。");
+pub const CHECK_DESIGN: Text = Text::new("Check your own design", "检查你自己的设计");
+pub const PLAYGROUND_INVITATION: Text = Text::new(
+    "Write it in Python. The model checker looks for a counterexample.",
+    "用 Python 写出来，让模型检查器搜索反例。",
+);
 pub const CHOOSE_FILE: Text = Text::new("Choose a file", "选择文件");
 
 /// The placeholder of the search box.

@@ -7,7 +7,7 @@ pub struct Topic {
     pub words: &'static [&'static str],
     /// Related terms that these scenarios come closest to but do not cover. A search for one says so.
     pub related: &'static [&'static str],
-    /// Scenario IDs, most relevant first.
+    /// Scenario IDs, most relevant first. Empty if none comes close to the `related` terms.
     pub scenarios: &'static [&'static str],
 }
 

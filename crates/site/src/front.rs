@@ -16,14 +16,14 @@ use maud::{Markup, html};
 /// These follow from static/front.css.
 const SIZES: Sizes = Sizes { phone: (356.0, 420.0), desktop: (962.0, 440.0) };
 
-/// The page in both languages. static/boot.js decides which one is visible.
-pub(crate) fn frames(run: &Run) -> Markup {
+/// The page in both languages. static/boot.js decides which one is visible. `source` is the URL of the source code.
+pub(crate) fn frames(run: &Run, source: Option<&str>) -> Markup {
     html! {
         @for edition in EDITIONS {
             div.app.first-frame lang=(edition.tag) {
                 (bar(edition))
                 main.page.front {
-                    div.hero { (pitch(edition)) (live(run, edition)) }
+                    div.hero { (pitch(edition, source)) (live(run, edition)) }
                     (tiles(edition))
                     (contents(edition))
                     section.drop-zone {
@@ -57,13 +57,19 @@ fn bar(edition: Edition) -> Markup {
     }
 }
 
-fn pitch(edition: Edition) -> Markup {
+fn pitch(edition: Edition, source: Option<&str>) -> Markup {
     html! {
         div.pitch {
             h1.question { @for part in &texts::HEADLINE { span { (edition.words(part)) } } }
             p { (edition.words(&texts::PITCH)) }
-            a.button.first href={ (SCENARIOS) "/" (VARIANTS[0].id) "/" (edition.under) } { (edition.words(&texts::CALL_TO_ACTION)) }
-            small { (edition.words(&texts::FINE_PRINT)) }
+            a.button.first href={ (SCENARIOS) "/" (texts::INTACT_SCENARIO) "/" (edition.under) (texts::INTACT_LINK) } {
+                (edition.words(&texts::CALL_TO_ACTION))
+            }
+            small {
+                span { (edition.words(&texts::FINE_PRINT)) }
+                a href={ (texts::MANUAL_FOLDER) "/" (edition.under) } { (edition.words(&texts::MANUAL)) }
+                @if let Some(source) = source { a href=(source) { (edition.words(&texts::SOURCE)) } }
+            }
         }
     }
 }
@@ -99,8 +105,8 @@ fn tiles(edition: Edition) -> Markup {
             a.browse href={ "#" (anchor("topics", edition)) } data-jump="scenarios" {
                 (label(&texts::BROWSE, &texts::scenario_count()))
             }
+            a.write href={ "#" (program::PATH) } { (label(&texts::CHECK_DESIGN, &texts::PLAYGROUND_INVITATION)) }
             a.check href={ "#" (HISTORY) } { (label(&texts::CHECK_HISTORY, &texts::HISTORY_QUESTION)) }
-            a.write href={ "#" (program::PATH) } { (label(&texts::PLAYGROUND, &texts::PLAYGROUND_INVITATION)) }
         }
     }
 }

@@ -8,12 +8,14 @@ use std::fs;
 use std::path::Path;
 
 /// The name prefixes of the style sheets that lay out a first frame, in cascade order.
-const SHEETS: [&str; 8] = ["faultline-", "picture-", "run-", "views-", "charts-", "comparison-", "front-", "topics-"];
+const SHEETS: [&str; 9] =
+    ["faultline-", "picture-", "run-", "views-", "charts-", "comparison-", "catalogue-", "front-", "topics-"];
 
 /// The comments around the front page's first frame, by which a later call finds and replaces it.
 const FIRST_FRAME: (&str, &str) = ("    <!-- The first frame. -->\n", "    <!-- The page. -->\n");
 
 const CHUNKS: &str = "name=\"faultline-parts\" content=\"";
+const SOURCE: &str = "id=\"faultline-source\" content=\"";
 const BODY: &str = "<body>\n";
 
 /// The built page without a first frame.
@@ -37,6 +39,12 @@ impl Shell {
         let chunks: Vec<String> = listed[CHUNKS.len()..listed.len() - 1].split(' ').map(renamed).collect();
         let page = page.replace(listed, &format!("{CHUNKS}{}\"", chunks.join(" ")));
         Ok(Shell(page))
+    }
+
+    /// The URL of the source code, if the build was given one.
+    pub fn source(&self) -> Option<&str> {
+        let (url, _) = self.0.split_once(SOURCE)?.1.split_once('"')?;
+        Some(url).filter(|url| !url.is_empty())
     }
 
     pub fn front_page(&self, frames: &Markup) -> Result<String, Failure> {

@@ -107,7 +107,7 @@ impl<'a> Site<'a> {
     }
 
     fn front(&self, run: &Run) -> Result<usize, Failure> {
-        self.save(&[("index.html".to_owned(), self.shell.front_page(&front::frames(run))?)])
+        self.save(&[("index.html".to_owned(), self.shell.front_page(&front::frames(run, self.shell.source()))?)])
     }
 
     fn scenario(&self, listed: Listed, run: &Run) -> Result<usize, Failure> {

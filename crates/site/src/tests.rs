@@ -15,6 +15,7 @@ const INDEX: &str = r#"<!DOCTYPE html>
   <head>
     <title>Faultline</title>
     <meta name="description" content="The app." />
+    <meta name="faultline-source" id="faultline-source" content="" />
     <meta name="faultline-parts" content="linked locks/redis_lock+0" />
     <link rel="stylesheet" href="./faultline-0.css"/>
     <link rel="modulepreload" href="./page-0.js" />
@@ -33,7 +34,7 @@ impl Built {
         let folder = env::temp_dir().join(format!("faultline-site-{}-{test}", process::id()));
         fs::create_dir_all(&folder).unwrap();
         fs::write(folder.join("index.html"), INDEX).unwrap();
-        for sheet in ["faultline", "picture", "run", "views", "charts", "comparison", "front", "topics"] {
+        for sheet in ["faultline", "picture", "run", "views", "charts", "comparison", "catalogue", "front", "topics"] {
             fs::write(folder.join(format!("{sheet}-0.css")), format!("{sheet};")).unwrap();
         }
         Built(folder)
@@ -61,10 +62,21 @@ fn the_index_is_idempotent() {
     let index = built.read("index.html");
     assert_eq!(index.matches("class=\"app first-frame\"").count(), 2);
     assert!(index.contains("content=\"linked redis-lock+0\""), "{index}");
-    assert_eq!(built.read("first.css"), "faultline;picture;run;views;charts;comparison;front;topics;");
+    assert_eq!(built.read("first.css"), "faultline;picture;run;views;charts;comparison;catalogue;front;topics;");
     write_page(ALL, &built.0, "index").unwrap();
     assert_eq!(built.read("index.html"), index);
     assert_eq!(built.count("s") + built.count("learn"), 0);
+}
+
+#[test]
+fn the_front_page_links_to_the_source_only_if_its_url_is_known() {
+    let built = Built::new("source");
+    write_page(ALL, &built.0, "index").unwrap();
+    assert!(!built.read("index.html").contains("Source code"));
+    fs::write(built.0.join("index.html"), INDEX.replace("content=\"\"", "content=\"https://example.org/code\""))
+        .unwrap();
+    write_page(ALL, &built.0, "index").unwrap();
+    assert!(built.read("index.html").contains("<a href=\"https://example.org/code\">Source code</a>"));
 }
 
 #[test]

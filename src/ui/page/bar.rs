@@ -25,6 +25,7 @@ pub fn bar(app: &AppContext) -> Html {
         Place::Trouble { .. } => app.text(&words::BAD_LINK),
     };
     let has_run = matches!(state.place, Place::Front | Place::Scenario);
+    let leads_to_playground = !index.is_empty() && state.bench.run.scenario.own_source().is_none();
     let contents = format!("#{}", address::FRONT);
     let skip = Callback::from(|event: MouseEvent| {
         event.prevent_default();
@@ -39,6 +40,11 @@ pub fn bar(app: &AppContext) -> Html {
                 }
                 <a class="mark" href={contents.clone()}>{ app.text(&words::FAULTLINE) }</a>
                 if index.is_empty() { { sections(app) } } else { <span class="place">{ index }</span> }
+                if leads_to_playground {
+                    <a class="quiet write" href={format!("#{}", program::PATH)} title={app.text(&PLAYGROUND)}>
+                        { icon(icon::CODE) }<span>{ app.text(&PLAYGROUND) }</span>
+                    </a>
+                }
                 <a class="quiet" href={contents} onclick={search_click(app)}
                     aria-label={app.text(&words::SEARCH_SCENARIOS)} title={app.text(&words::SEARCH_SCENARIOS)}>
                     { icon(icon::SEARCH) }

@@ -3,9 +3,10 @@
 
 use super::contents::Contents;
 use super::subjects::{beginning, chapter};
-use super::visited::{CHAPTER, Visited};
+use super::visited::Visited;
 use crate::ui::context::AppContext;
 use crate::ui::deferred::{Content, Deferred};
+use crate::ui::environment;
 use crate::ui::faults::popover::Popover;
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::icon::{self, icon};
@@ -36,14 +37,23 @@ pub fn front(app: &AppContext, has_all_chunks: bool) -> Html {
 }
 
 fn pitch(app: &AppContext) -> Html {
+    // The build writes the source's URL, if it was given one.
+    let source = environment::element("faultline-source").and_then(|meta| meta.get_attribute("content"));
+    let links = [
+        (environment::page_of(texts::MANUAL_FOLDER, app.language()), texts::MANUAL),
+        (source.filter(|url| !url.is_empty()), texts::SOURCE),
+    ];
     html! {
         <div class="pitch">
             <h1 class="question">
                 { for texts::HEADLINE.iter().map(|part| html! { <span>{ app.text(part) }</span> }) }
             </h1>
             <p>{ app.text(&texts::PITCH) }</p>
-            <a class="button first" id="try" href={address::of_entry(VARIANTS[0].id)}>{ app.text(&texts::CALL_TO_ACTION) }</a>
-            <small>{ app.text(&texts::FINE_PRINT) }</small>
+            <a class="button first" id="try" href={texts::INTACT_LINK}>{ app.text(&texts::CALL_TO_ACTION) }</a>
+            <small>
+                <span>{ app.text(&texts::FINE_PRINT) }</span>
+                { for links.into_iter().filter_map(|(href, name)| Some(html! { <a href={href?}>{ app.text(&name) }</a> })) }
+            </small>
         </div>
     }
 }
@@ -89,16 +99,12 @@ fn play_button(app: &AppContext) -> Html {
     html! { <button class="button" id="play" {onclick}>{ icon(sign) }<span>{ app.text(&name) }</span></button> }
 }
 
-/// The URL and the label of what the user opened last, or of the first subject.
+/// The URL and the label of the chapter to go on with, or of the first subject.
 fn reading_position(language: Language) -> Option<(String, Text)> {
-    let visited = Visited::stored();
-    let Some((last, (_, subject))) = visited.last().zip(visited.last_subject()) else {
+    let Some((_, subject)) = Visited::stored().current_subject() else {
         return numbered().next().map(|(_, subject)| (beginning(subject, language), texts::start(subject)));
     };
-    let href = match last.starts_with(CHAPTER) {
-        true => chapter(subject, language).map_or_else(|| beginning(subject, language), |page| page + "#continue"),
-        false => address::of_entry(last),
-    };
+    let href = chapter(subject, language).map_or_else(|| beginning(subject, language), |page| page + "#continue");
     let name = &subject.name;
     Some((href, say!("Continue: {name}", "接着读：{name:#}")))
 }
@@ -115,8 +121,8 @@ fn tiles(app: &AppContext) -> Html {
             <a class="browse" href={format!("#{}", address::FRONT)} data-jump="scenarios">
                 { label(&texts::BROWSE, &texts::scenario_count()) }
             </a>
+            <a class="write" href={format!("#{}", program::PATH)}>{ label(&texts::CHECK_DESIGN, &texts::PLAYGROUND_INVITATION) }</a>
             <a class="check" href={format!("#{}", address::HISTORY)}>{ label(&texts::CHECK_HISTORY, &texts::HISTORY_QUESTION) }</a>
-            <a class="write" href={format!("#{}", program::PATH)}>{ label(&texts::PLAYGROUND, &texts::PLAYGROUND_INVITATION) }</a>
         </div>
     }
 }

@@ -28,7 +28,7 @@ pub fn jump_links(language: Language) -> Html {
 
 pub fn families(contents: &ContentsProps, visited: &Visited) -> Html {
     let translate = |text: &Text| text.in_language(contents.language).to_owned();
-    let here = visited.last_subject().map(|(number, _)| number);
+    let here = visited.current_subject().map(|(number, _)| number);
     let mut all = numbered();
     html! {
         { for SUBJECTS.iter().enumerate().map(|(index, group)| html! {

@@ -18,16 +18,15 @@ impl Visited {
         Visited(environment::stored(KEY).unwrap_or_default())
     }
 
-    pub fn last(&self) -> Option<&str> {
+    fn last(&self) -> Option<&str> {
         self.all().next_back()
     }
 
-    /// The subject of the last visited page, with its number.
-    pub fn last_subject(&self) -> Option<(usize, &'static Subject)> {
-        let last = self.last()?;
-        match last.strip_prefix(CHAPTER) {
+    /// The subject being studied, with its number: that of the last opened chapter, or else of the last visited page.
+    pub fn current_subject(&self) -> Option<(usize, &'static Subject)> {
+        match self.all().rev().find_map(|visited| visited.strip_prefix(CHAPTER)) {
             Some(id) => numbered().find(|(_, subject)| subject.chapter().as_deref() == Some(id)),
-            None => subject_of(last),
+            None => subject_of(self.last()?),
         }
     }
 

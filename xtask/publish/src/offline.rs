@@ -8,7 +8,8 @@ use std::path::{Path, PathBuf};
 
 const SERVICE_WORKER: &str = "sw.js";
 /// Top-level files that are left out of the list: they are cached separately or not used by the app.
-const EXCLUDED: [&str; 5] = [SERVICE_WORKER, "fault-line.js", "faultline.html", "index.html", "scriptless.css"];
+const EXCLUDED: [&str; 6] =
+    [SERVICE_WORKER, "fault-line.js", "faultline.html", "index.html", "manual.css", "scriptless.css"];
 
 /// The folders of the static scenario and chapter pages.
 const PAGES: [&str; 3] = ["s", "learn", "chapter"];

@@ -42,7 +42,7 @@ pub fn write(folder: &Path, unsplit: &Path) -> Outcome {
         &format!("{SCENARIO}\n<script>{script}</script>"),
     )?;
     scripts.push(hash(&script));
-    for sheet in ["faultline", "picture", "run", "views", "charts", "comparison", "front", "topics"] {
+    for sheet in ["faultline", "picture", "run", "views", "charts", "comparison", "catalogue", "front", "topics"] {
         let sheet = name(&format!("{sheet}-"), ".css")?;
         let style = inlinable(&read(&folder.join(&sheet))?, "style")?;
         let link = format!("<link rel=\"stylesheet\" href=\"./{sheet}\"/>");

@@ -1,10 +1,9 @@
 //! The part of a passage that shows why it matched.
 
 use super::index::Index;
-use super::passages::{Field, Passage};
 use super::query::{Query, Terms};
 use super::tokens::tokenize;
-use faultline_text::{HAN, Language};
+use faultline_text::HAN;
 use std::ops::Range;
 
 /// How many tokens an excerpt has before its first match, and in all. Chinese has twice as many: a token is one character.
@@ -19,22 +18,11 @@ pub struct Excerpt {
     pub marks: Vec<Range<usize>>,
 }
 
-/// A text's tokens, and the terms that each is part of.
-struct Located<'a> {
-    text: &'a str,
-    ranges: Vec<Range<usize>>,
-    terms: Vec<Terms>,
-}
-
-impl<'a> Located<'a> {
-    fn of(text: &'a str, query: &Query, index: &Index) -> Located<'a> {
-        let (mut ranges, mut sequence) = (Vec::new(), Vec::new());
-        tokenize(text, |range, key| {
-            ranges.push(range);
-            sequence.push(index.token(key));
-        });
-        Located { text, ranges, terms: query.locate(&sequence) }
-    }
+/// How much of a text is quoted.
+#[derive(Clone, Copy)]
+pub(super) enum Extent {
+    Whole,
+    AroundMatches,
 }
 
 /// How many of the `wanted` terms some tokens have.
@@ -43,12 +31,13 @@ fn count(tokens: &[Terms], wanted: Terms) -> u32 {
 }
 
 impl Excerpt {
-    pub(super) fn of(passage: &Passage, language: Language, query: &Query, index: &Index) -> Excerpt {
-        let required = query.select(|term| term.is_required);
-        let other = if language == Language::English { Language::SimplifiedChinese } else { Language::English };
-        let [own, other] = [language, other].map(|it| Located::of(passage.text.in_language(it), query, index));
-        let relevance = |it: &Located| (count(&it.terms, required), count(&it.terms, Terms::MAX).min(1));
-        let Located { text, ranges, terms } = if relevance(&other) > relevance(&own) { other } else { own };
+    pub(super) fn of(text: &str, extent: Extent, query: &Query, index: &Index) -> Excerpt {
+        let (mut ranges, mut sequence) = (Vec::new(), Vec::new());
+        tokenize(text, |range, key| {
+            ranges.push(range);
+            sequence.push(index.token(key));
+        });
+        let (terms, required) = (query.locate(&sequence), query.select(|term| term.is_required));
         // The parts of a compound are marked only where the compound itself is absent.
         let wanted = if count(&terms, required) > 0 { required } else { Terms::MAX };
 
@@ -58,9 +47,11 @@ impl Excerpt {
             start..terms.len().min(start + scale * LENGTH)
         };
         let windows = (0..terms.len()).filter(|token| terms[*token] & wanted != 0).map(window);
-        let shown = match passage.field {
-            Field::Question => 0..terms.len(),
-            _ => windows.rev().max_by_key(|it| count(&terms[it.clone()], wanted)).unwrap_or_else(|| window(0)),
+        let shown = match extent {
+            Extent::Whole => 0..terms.len(),
+            Extent::AroundMatches => {
+                windows.rev().max_by_key(|it| count(&terms[it.clone()], wanted)).unwrap_or_else(|| window(0))
+            }
         };
         let (start, before) = if shown.start == 0 { (0, "") } else { (ranges[shown.start].start, "…") };
         let (end, after) = if shown.end == terms.len() { (text.len(), "") } else { (ranges[shown.end - 1].end, "…") };

@@ -1,10 +1,10 @@
 //! The inverted index: which passages have a token, and each passage as a sequence of tokens.
 
-use super::passages::{Field, Passage, passages};
+use super::passages::{Field, Passage};
 use super::tokens::{joined, keys, tokenize};
 use super::vocabulary::{STOP_WORDS, SYNONYMS};
 use crate::topics::{Topic, topics};
-use faultline_scenario::catalogue::{Catalogue, Listed};
+use faultline_scenario::catalogue::Listed;
 use faultline_text::HAN;
 use std::collections::BTreeMap;
 
@@ -45,10 +45,8 @@ impl Phrase {
 }
 
 impl Index {
-    pub fn of(catalogue: Catalogue) -> Index {
-        let scenarios: Vec<Listed> = catalogue.entries().collect();
-        let passages = passages(catalogue, &scenarios);
-        let keywords = passages.iter().enumerate().filter(|(_, passage)| matches!(passage.field, Field::Keyword));
+    /// An index without passages.
+    pub fn new(scenarios: Vec<Listed>) -> Index {
         let related = topics().flat_map(|topic| topic.related.iter().map(move |word| (Phrase::of(word), topic)));
         let phrases = |list: &'static str| list.split_whitespace().map(Phrase::of).collect::<Vec<_>>();
         let mut index = Index {
@@ -57,42 +55,51 @@ impl Index {
             sequences: Vec::new(),
             words: BTreeMap::new(),
             postings: vec![Vec::new(); UNKNOWN + 1],
-            keywords: keywords.map(|(position, passage)| (joined(&passage.text.en), position)).collect(),
+            keywords: Vec::new(),
             related: related.collect(),
-            stop_words: phrases(STOP_WORDS),
+            stop_words: Vec::new(),
             is_stop_token: Vec::new(),
             synonyms: SYNONYMS.iter().copied().map(phrases).collect(),
         };
-        passages.into_iter().for_each(|passage| index.add(passage));
-        let mut is_stop_token = vec![false; index.postings.len()];
-        for word in &index.stop_words {
+        let stop_words = phrases(STOP_WORDS);
+        for word in &stop_words {
             if let [key] = &word.keys[..] {
-                is_stop_token[index.token(key)] = true;
+                let token = index.intern(key);
+                index.is_stop_token.resize(index.postings.len(), false);
+                index.is_stop_token[token] = true;
             }
         }
-        is_stop_token[UNKNOWN] = false;
-        Index { is_stop_token, ..index }
+        Index { stop_words, ..index }
     }
 
-    fn add(&mut self, passage: Passage) {
+    pub fn add(&mut self, passage: Passage) {
         let (position, mut sequence) = (self.passages.len(), Vec::new());
         self.append(&passage.text.en, position, &mut sequence);
         if passage.text.zh != passage.text.en {
             sequence.push(UNKNOWN);
             self.append(&passage.text.zh, position, &mut sequence);
         }
+        if matches!(passage.field, Field::Keyword) {
+            self.keywords.push((joined(&passage.text.en), position));
+        }
         self.sequences.push(sequence);
         self.passages.push(passage);
     }
 
+    /// A key's token, which is new if the key is.
+    fn intern(&mut self, key: &str) -> Token {
+        let mut token = self.token(key);
+        if token == UNKNOWN {
+            token = self.postings.len();
+            self.words.insert(key.to_owned(), token);
+            self.postings.push(Vec::new());
+        }
+        token
+    }
+
     fn append(&mut self, text: &str, passage: usize, sequence: &mut Vec<Token>) {
         tokenize(text, |_, key| {
-            let mut token = self.token(key);
-            if token == UNKNOWN {
-                token = self.postings.len();
-                self.words.insert(key.to_owned(), token);
-                self.postings.push(Vec::new());
-            }
+            let token = self.intern(key);
             if self.postings[token].last() != Some(&passage) {
                 self.postings[token].push(passage);
             }
@@ -117,7 +124,7 @@ impl Index {
     }
 
     pub fn is_stop(&self, token: Token) -> bool {
-        self.is_stop_token[token]
+        self.is_stop_token.get(token) == Some(&true)
     }
 
     /// The passages that have these tokens in a row.

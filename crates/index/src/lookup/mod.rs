@@ -1,8 +1,9 @@
 //! Full-text search over the catalogue, in English and Chinese.
 //!
 //! `tokens` splits and stems text, `passages` lists what is indexed, `index` is the inverted index, `query` turns what was
-//! typed into terms, `rank` orders the scenarios, and `excerpt` shows why one matched.
+//! typed into terms, `rank` orders the scenarios, `chapters` picks the chapters, and `excerpt` shows why one matched.
 
+mod chapters;
 mod excerpt;
 mod index;
 mod passages;
@@ -14,15 +15,27 @@ mod vocabulary;
 pub use excerpt::Excerpt;
 pub use passages::Field;
 
-use crate::subjects::{Subject, subject_of};
+use crate::subjects::Subject;
+use excerpt::Extent;
 use faultline_scenario::catalogue::{Catalogue, Listed};
-use faultline_text::{Language, Text, say};
+use faultline_text::{HAN, Language, Text, say};
 use index::Index;
+use passages::Passage;
 use query::Query;
+use std::ops::ControlFlow;
+
+/// How many passages one [`Indexer::step`] adds: a few milliseconds of work in a browser.
+const STEP_PASSAGES: usize = 200;
 
 /// A catalogue, indexed for search.
 pub struct Lookup {
     index: Index,
+}
+
+/// A [`Lookup`] in the making. It advances in steps, so that it does not block the UI thread.
+pub struct Indexer {
+    index: Index,
+    pending: Box<dyn Iterator<Item = Passage>>,
 }
 
 /// The results of a search.
@@ -39,7 +52,7 @@ pub struct Results<'a> {
 /// How well the catalogue covers a query.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Coverage {
-    /// A match has the words next to each other.
+    /// A match has the words next to each other, apart from those that name its protocol or a keyword.
     Exact,
     /// The matches have all words, but in separate places, where they may mean something else.
     Scattered,
@@ -66,9 +79,40 @@ pub struct Reason {
     pub excerpt: Excerpt,
 }
 
+/// A chapter in the results.
+pub struct Chapter {
+    pub subject: &'static Subject,
+    pub title: Excerpt,
+    /// Its whole thirty-second answer.
+    pub answer: Excerpt,
+}
+
+/// The language in which something is written: Chinese if it has a Chinese character.
+pub fn language_of(text: &str) -> Language {
+    if text.contains(|character| HAN.contains(&character)) { Language::SimplifiedChinese } else { Language::English }
+}
+
+impl Indexer {
+    pub fn new(catalogue: Catalogue) -> Indexer {
+        let scenarios: Vec<Listed> = catalogue.entries().collect();
+        let pending = Box::new(passages::passages(catalogue, scenarios.as_slice().into()));
+        Indexer { index: Index::new(scenarios), pending }
+    }
+
+    pub fn step(mut self) -> ControlFlow<Lookup, Indexer> {
+        for _ in 0..STEP_PASSAGES {
+            let Some(passage) = self.pending.next() else { return ControlFlow::Break(Lookup { index: self.index }) };
+            self.index.add(passage);
+        }
+        ControlFlow::Continue(self)
+    }
+}
+
 impl Lookup {
     pub fn of(catalogue: Catalogue) -> Lookup {
-        Lookup { index: Index::of(catalogue) }
+        let Indexer { mut index, pending } = Indexer::new(catalogue);
+        pending.for_each(|passage| index.add(passage));
+        Lookup { index }
     }
 
     /// Searches for what a user typed. A query without letters or digits finds nothing.
@@ -90,9 +134,9 @@ impl Results<'_> {
         let sentence = match &self.coverage {
             Coverage::Exact if count == 1 => Text::new("1 scenario matches.", "找到 1 个场景。"),
             Coverage::Exact => say!("{count} scenarios match.", "找到 {count} 个场景。"),
-            Coverage::Scattered => say!(
-                "No exact match for “{typed}”. These scenarios contain all of the words, but not as a phrase:",
-                "没有与“{typed}”完全匹配的场景。以下场景包含所有搜索词，但这些词分散在不同位置："
+            Coverage::Scattered => Text::new(
+                "These scenarios contain all of the words, but not as a phrase:",
+                "以下场景包含所有搜索词，但这些词分散在不同位置：",
             ),
             Coverage::Corrected(word) => say!(
                 "No exact match for “{word}”. These scenarios contain a similar word:",
@@ -108,26 +152,45 @@ impl Results<'_> {
             Coverage::Uncovered(name) => say!("No scenario covers “{name}”.", "没有专门讲“{name}”的场景。"),
         };
         match (count, self.related.len()) {
+            (0, 1..) if matches!(self.coverage, Coverage::Missing(_)) => {
+                say!("{sentence} These match only the other words:", "{}以下场景只包含其余的词：", sentence.zh)
+            }
             (0, 1) => say!("{sentence} The closest is:", "{}最接近的是：", sentence.zh),
             (0, 2..) => say!("{sentence} Closest matches:", "{}最接近的是：", sentence.zh),
             _ => sentence,
         }
     }
 
-    /// Why a scenario was found. An excerpt is in the other language if only that one has the words.
-    pub fn reasons(&self, hit: &Hit, language: Language) -> Vec<Reason> {
-        let reason = |passage: &usize| {
-            let passage = &self.index.passages[*passage];
-            Reason { field: passage.field, excerpt: Excerpt::of(passage, language, &self.query, self.index) }
+    /// The chapters to read, best first. A query that no scenario matches has none.
+    pub fn chapters(&self, language: Language) -> Vec<Chapter> {
+        if self.matches.is_empty() {
+            return Vec::new();
+        }
+        let whole = |text: &Text| Excerpt::of(text.in_language(language), Extent::Whole, &self.query, self.index);
+        let chapter = |subject: &'static Subject| {
+            Some(Chapter { subject, title: whole(&subject.name), answer: whole(&passages::answer_of(subject)?) })
         };
-        hit.reasons.iter().map(reason).collect()
+        chapters::chapters(self.index, &self.query, &self.matches).into_iter().filter_map(chapter).collect()
+    }
+
+    /// Why a scenario was found, in the reader's language: a passage that matched in the other one is quoted in translation.
+    pub fn reasons(&self, hit: &Hit, language: Language) -> Vec<Reason> {
+        let typed = tokens::joined(&self.query.typed);
+        // Keywords have no translation.
+        let is_readable = |Passage { field, text, .. }: &&Passage| {
+            !matches!(field, Field::Keyword)
+                || language_of(&text.en) == language
+                || typed.contains(&tokens::joined(&text.en))
+        };
+        let reason = |Passage { field, text, .. }: &Passage| {
+            let extent = if matches!(field, Field::Question) { Extent::Whole } else { Extent::AroundMatches };
+            Reason { field: *field, excerpt: Excerpt::of(text.in_language(language), extent, &self.query, self.index) }
+        };
+        hit.reasons.iter().map(|passage| &self.index.passages[*passage]).filter(is_readable).map(reason).collect()
     }
 
     /// The subject to read about a hit: that of the chapter that matched, or else the scenario's own.
     pub fn subject(&self, hit: &Hit) -> Option<&'static Subject> {
-        match hit.reasons.first().map(|passage| self.index.passages[*passage].field) {
-            Some(Field::Chapter(subject)) => Some(subject),
-            _ => subject_of(hit.listed.entry.id).map(|(_, subject)| subject),
-        }
+        self.index.subject_of(hit)
     }
 }

@@ -1,10 +1,11 @@
 //! The indexed passages: every searchable text, with the scenarios that it leads to.
 
 use crate::subjects::{Subject, numbered};
-use crate::topics::topics;
+use crate::topics::{Topic, topics};
 use faultline_protocol::{Parameter, ParameterKind, Protocol};
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_text::{Text, say};
+use std::rc::Rc;
 
 /// The weight of a text that applies to a scenario only because it applies to the whole protocol.
 pub const INHERITED: u32 = 1;
@@ -14,6 +15,8 @@ struct Paragraph {
     chapter: &'static str,
     /// The ID of the scenario that shows it, or of its protocol.
     scenario: &'static str,
+    /// Whether it is the thirty-second answer.
+    is_answer: bool,
     en: &'static str,
     zh: &'static str,
 }
@@ -74,6 +77,11 @@ impl Field {
         }
     }
 
+    /// Whether it is written to be read, unlike names and the notes on settings.
+    pub(super) fn is_prose(self) -> bool {
+        matches!(self, Field::Question | Field::Answer | Field::Chapter(_))
+    }
+
     /// Whether it describes the scenario itself. A match may combine any of these, but only one other passage: otherwise
     /// two unrelated settings would make every scenario of their protocol a match.
     pub(super) fn is_own(self) -> bool {
@@ -88,31 +96,41 @@ pub struct Passage {
     pub scenarios: Vec<(usize, u32)>,
 }
 
-/// All passages; `scenarios` are those of the catalogue.
-pub fn passages(catalogue: Catalogue, scenarios: &[Listed]) -> Vec<Passage> {
-    let mut passages = Passages { scenarios, all: Vec::new() };
-    for (position, Listed { entry, .. }) in scenarios.iter().enumerate() {
-        passages.add(Field::Question, entry.question.clone(), vec![(position, 10)]);
-        passages.add(Field::Answer, entry.answer.clone(), vec![(position, 6)]);
-        passages.add(Field::Id, Text::same(entry.id), vec![(position, 7)]);
-    }
-    for protocol in catalogue.protocols() {
-        passages.add_protocol(protocol);
-    }
-    for topic in topics() {
-        let named: Vec<_> = topic.scenarios.iter().filter_map(|id| Some((passages.index_of(id)?, 6))).collect();
-        for word in topic.words {
-            passages.add(Field::Keyword, Text::same(word), named.clone());
+/// All passages, made as they are asked for; `scenarios` are those of the catalogue.
+pub fn passages(catalogue: Catalogue, scenarios: Rc<[Listed]>) -> impl Iterator<Item = Passage> {
+    let sources = (0..scenarios.len())
+        .map(Source::Scenario)
+        .chain(catalogue.protocols().map(Source::Protocol))
+        .chain(topics().map(Source::Topic))
+        .chain(numbered().map(|(_, subject)| Source::Chapter(subject)));
+    sources.flat_map(move |source| {
+        let mut passages = Passages { scenarios: &scenarios, all: Vec::new() };
+        match source {
+            Source::Scenario(position) => passages.add_scenario(position),
+            Source::Protocol(protocol) => passages.add_protocol(protocol),
+            Source::Topic(topic) => passages.add_topic(topic),
+            Source::Chapter(subject) => passages.add_chapter(subject),
         }
-    }
-    let chapters: Vec<_> = numbered().filter_map(|(_, subject)| Some((subject.chapter()?, subject))).collect();
-    for Paragraph { chapter, scenario, en, zh } in PARAGRAPHS {
-        let subject = chapters.iter().find(|(id, _)| id == chapter);
-        if let (Some((_, subject)), Some(position)) = (subject, passages.index_of(scenario)) {
-            passages.add(Field::Chapter(subject), Text::new(en, zh), vec![(position, 5)]);
-        }
-    }
-    passages.all
+        passages.all
+    })
+}
+
+/// The thirty-second answer of a subject's chapter, if it has one.
+pub fn answer_of(subject: &Subject) -> Option<Text> {
+    paragraphs_of(subject).find(|paragraph| paragraph.is_answer).map(|answer| Text::new(answer.en, answer.zh))
+}
+
+fn paragraphs_of(subject: &Subject) -> impl Iterator<Item = &'static Paragraph> + use<> {
+    let id = subject.chapter();
+    PARAGRAPHS.iter().filter(move |paragraph| id.as_deref() == Some(paragraph.chapter))
+}
+
+enum Source {
+    /// By its index.
+    Scenario(usize),
+    Protocol(&'static dyn Protocol),
+    Topic(&'static Topic),
+    Chapter(&'static Subject),
 }
 
 struct Passages<'a> {
@@ -131,6 +149,30 @@ impl Passages<'_> {
     fn index_of(&self, id: &str) -> Option<usize> {
         let scenario = self.scenarios.iter().position(|listed| listed.entry.id == id);
         scenario.or_else(|| self.scenarios.iter().position(|listed| listed.protocol.id() == id))
+    }
+
+    fn add_scenario(&mut self, position: usize) {
+        let entry = self.scenarios[position].entry;
+        self.add(Field::Question, entry.question.clone(), vec![(position, 10)]);
+        self.add(Field::Answer, entry.answer.clone(), vec![(position, 6)]);
+        self.add(Field::Id, Text::same(entry.id), vec![(position, 7)]);
+    }
+
+    fn add_topic(&mut self, topic: &Topic) {
+        let named: Vec<_> = topic.scenarios.iter().filter_map(|id| Some((self.index_of(id)?, 6))).collect();
+        for word in topic.words {
+            self.add(Field::Keyword, Text::same(word), named.clone());
+        }
+    }
+
+    fn add_chapter(&mut self, subject: &'static Subject) {
+        for Paragraph { scenario, is_answer, en, zh, .. } in paragraphs_of(subject) {
+            let shown_by: Vec<_> = self.index_of(scenario).map(|position| (position, 5)).into_iter().collect();
+            if *is_answer {
+                self.add(Field::Chapter(subject), subject.name.clone(), shown_by.clone());
+            }
+            self.add(Field::Chapter(subject), Text::new(en, zh), shown_by);
+        }
     }
 
     fn add_protocol(&mut self, protocol: &'static dyn Protocol) {
@@ -159,7 +201,8 @@ impl Passages<'_> {
         for parameter in protocol.parameters() {
             let Parameter { key, name, help, source, kind } = parameter;
             let value = |it: &Listed| it.entry.parameters.iter().find(|(set, _)| set == key).map(|(_, value)| *value);
-            let text = say!("{name} ({key}): {source}. {help}", "{}（{key}）：{}。{}", name.zh, source.zh, help.zh);
+            let (en, zh) = (sentences(&help.en, &source.en, ". "), sentences(&help.zh, &source.zh, "。"));
+            let text = say!("{name} ({key}): {en}", "{}（{key}）：{zh}", name.zh);
             let scenarios = [weighted(3, &|it| value(it).is_some()), weighted(INHERITED, &|it| value(it).is_none())];
             self.add(Field::Setting, text, scenarios.concat());
             let ParameterKind::Choice(choices) = kind else { continue };
@@ -178,4 +221,12 @@ impl Passages<'_> {
 
 fn explained(name: &Text, explanation: &Text) -> Text {
     say!("{name}: {explanation}", "{}：{}", name.zh, explanation.zh)
+}
+
+/// Joins two texts, either of which may be empty or end in a full stop already.
+fn sentences(first: &str, second: &str, stop: &str) -> String {
+    if first.is_empty() || second.is_empty() {
+        return [first, second].concat();
+    }
+    [first.trim_end_matches(stop.trim()), second].join(stop)
 }

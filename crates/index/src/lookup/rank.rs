@@ -43,6 +43,8 @@ struct Candidate {
     scenario: usize,
     terms: Terms,
     is_phrase: bool,
+    /// The terms that name its protocol or one of its keywords.
+    named: Terms,
     score: u32,
     reasons: Vec<Link>,
 }
@@ -53,6 +55,8 @@ struct Ranker<'a> {
     required: Terms,
     /// By passage.
     evidence: Vec<Evidence>,
+    /// Whether some prose has all required terms.
+    is_in_prose: bool,
     /// By term: the rarer, the higher.
     rarities: Vec<u32>,
 }
@@ -78,22 +82,19 @@ impl<'a> Ranker<'a> {
             }
             rarities.push((2 * index.passages.len() / frequency.max(1)).max(2).ilog2());
         }
+        let mut is_in_prose = false;
         for (passage, evidence) in evidence.iter_mut().enumerate().filter(|(_, it)| it.terms & required != 0) {
             let sequence = &index.sequences[passage];
             if evidence.terms & required == required {
-                let mut adjacent = 0;
-                evidence.is_phrase = required.count_ones() == 1
-                    || query.locate(sequence).into_iter().zip(sequence).any(|(terms, token)| {
-                        adjacent = if terms != 0 || index.is_stop(*token) { adjacent | terms } else { 0 };
-                        adjacent & required == required
-                    });
+                evidence.is_phrase = has_phrase(index, query, passage, required);
+                is_in_prose |= index.passages[passage].field.is_prose();
             }
             if matches!(index.passages[passage].field, Field::Keyword | Field::Id) {
                 let mut tokens = query.locate(sequence).into_iter().zip(sequence);
                 evidence.is_named = tokens.all(|(terms, token)| terms & required != 0 || index.is_stop(*token));
             }
         }
-        Ranker { index, query, required, evidence, rarities }
+        Ranker { index, query, required, evidence, is_in_prose, rarities }
     }
 
     /// The total rarity of some terms.
@@ -119,7 +120,7 @@ impl<'a> Ranker<'a> {
             candidates.iter().partition(|candidate| candidate.terms & self.required == self.required);
         let mut matches = self.named_by_keyword(&candidates);
         let is_keyword = !matches.is_empty();
-        let is_exact = is_keyword || full.iter().any(|candidate| candidate.is_phrase);
+        let is_exact = is_keyword || full.iter().any(|candidate| self.is_exact(candidate));
         let (mut uncovered, mut related) = self.related_topic();
         if is_keyword {
             uncovered = None;
@@ -129,8 +130,8 @@ impl<'a> Ranker<'a> {
             extend(&mut related, left_out, FILLED_TO);
         }
         if let Some(name) = uncovered {
-            // The other words of a longer query may still lead somewhere.
-            if joined(&name) != joined(&self.query.typed) {
+            // The other words of a longer query may still lead somewhere, unless nothing comes close to its subject.
+            if joined(&name) != joined(&self.query.typed) && !related.is_empty() {
                 extend(&mut related, full.iter().chain(&partial).map(|it| self.explained(it)), FILLED_TO);
             }
             return (Coverage::Uncovered(name), Vec::new(), related);
@@ -153,6 +154,15 @@ impl<'a> Ranker<'a> {
             None => Coverage::Scattered,
         };
         (coverage, matches, related)
+    }
+
+    /// Whether a scenario has the query as a phrase. Names may stand apart: "seata global lock" asks for "global lock".
+    fn is_exact(&self, candidate: &Candidate) -> bool {
+        let rest = self.required & !candidate.named;
+        let has_rest = |link: &Link| {
+            self.evidence[link.passage].terms & rest == rest && has_phrase(self.index, self.query, link.passage, rest)
+        };
+        candidate.is_phrase || candidate.named != 0 && candidate.reasons.iter().any(has_rest)
     }
 
     /// The scenarios of the keyword that is the whole query, in their topic's order.
@@ -201,6 +211,7 @@ impl<'a> Ranker<'a> {
         }
         let linked = links.iter().enumerate().filter(|(_, links)| !links.is_empty());
         let mut candidates: Vec<Candidate> = linked.map(|(place, links)| self.candidate(place, links)).collect();
+        candidates.retain(|candidate| !candidate.reasons.is_empty());
         // An unknown compound is represented by its parts.
         let total = self.weigh(self.query.select(|term| !(term.is_compound && term.is_missing())));
         let is_full = |it: &Candidate| it.terms & self.required == self.required;
@@ -240,12 +251,19 @@ impl<'a> Ranker<'a> {
             let added = evidence(link).terms & !own;
             (self.weigh(added & self.required), evidence(link).is_phrase, link.weight, self.weigh(added))
         }));
+        let is_name = |link: &&Link| evidence(link).is_named || matches!(self.field(link.passage), Field::Protocol);
+        // The notes on a setting list many things. Words that are scattered over them explain nothing that prose has.
+        let is_worth_quoting = |link: &Link| {
+            !(self.is_in_prose && matches!(self.field(link.passage), Field::Setting)) || evidence(link).is_phrase
+        };
+        let quoted: Vec<Link> = usable.iter().copied().filter(is_worth_quoting).collect();
         Candidate {
             scenario,
+            named: usable.iter().filter(is_name).fold(0, |terms, link| terms | evidence(link).terms),
             terms: usable.iter().fold(0, |terms, link| terms | evidence(link).terms),
             is_phrase: usable.iter().any(|link| evidence(link).is_phrase),
             score: self.score(&usable),
-            reasons: self.reasons(&usable),
+            reasons: self.reasons(&quoted),
         }
     }
 
@@ -276,14 +294,14 @@ impl<'a> Ranker<'a> {
         score + phrase + named
     }
 
-    /// The fewest passages that show all required terms, or else the parts of them. Prose explains more than a keyword.
+    /// The fewest passages that show all required terms, or else the parts of them. A text explains more than a keyword.
     fn reasons(&self, links: &[Link]) -> Vec<Link> {
         let (mut reasons, mut unexplained) = (Vec::new(), Terms::MAX);
         loop {
             let relevance = |link: &&Link| {
                 let Evidence { terms, is_phrase, .. } = self.evidence[link.passage];
-                let is_prose = !matches!(self.field(link.passage), Field::Keyword | Field::Id);
-                (self.weigh(terms & unexplained & self.required), is_phrase, is_prose, link.weight)
+                let is_text = !matches!(self.field(link.passage), Field::Keyword | Field::Id);
+                (self.weigh(terms & unexplained & self.required), is_phrase, is_text, link.weight)
             };
             let useful = links.iter().filter(|link| self.evidence[link.passage].terms & unexplained != 0);
             let Some(best) = useful.max_by_key(relevance) else { return reasons };
@@ -291,6 +309,16 @@ impl<'a> Ranker<'a> {
             unexplained &= self.required & !self.evidence[best.passage].terms;
         }
     }
+}
+
+/// Whether a passage that has the `wanted` terms has them next to each other.
+fn has_phrase(index: &Index, query: &Query, passage: usize, wanted: Terms) -> bool {
+    let (sequence, mut adjacent) = (&index.sequences[passage], 0);
+    wanted.count_ones() <= 1
+        || query.locate(sequence).into_iter().zip(sequence).any(|(terms, token)| {
+            adjacent = if terms != 0 || index.is_stop(*token) { adjacent | terms } else { 0 };
+            adjacent & wanted == wanted
+        })
 }
 
 fn has(hits: &[Hit], hit: &Hit) -> bool {

@@ -1,6 +1,7 @@
 //! Scenario lists, with each scenario's question, thumbnail and verdict. Only the listed scenarios are simulated, one
-//! at a time between other work.
+//! at a time and in slices between other work.
 
+use crate::ui::environment::now_ms;
 use crate::ui::icon::glyph;
 use crate::ui::page::contents::ContentsProps;
 use crate::ui::page::thumbnail::thumbnail;
@@ -9,16 +10,20 @@ use faultline::protocols::Protocol;
 use faultline::protocols::subjects::subject_of;
 use faultline::say;
 use faultline::scenario::catalogue::Listed;
-use faultline::scenario::run::Run;
+use faultline::scenario::run::{IncrementalRun, Run};
+use faultline::sim::driver::Limits;
 use faultline::state::address::{self, CATALOGUE};
 use faultline::state::{Action, Unfolded, verdict, words};
 use faultline::text::{Language, Text};
-use gloo::timers::callback::Timeout;
+use gloo::timers::callback::Interval;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The pause between two simulations, which keeps the page responsive.
-const IDLE_MS: u32 = 40;
+/// The page simulates for one slice in every period, and otherwise stays responsive.
+const PERIOD_MS: u32 = 40;
+const SLICE_MS: f64 = 12.0;
+/// How many actions are simulated between two looks at the clock.
+const ACTIONS: u32 = 50;
 
 /// The thumbnail and the verdict of a listed scenario.
 #[derive(Clone, PartialEq)]
@@ -32,14 +37,13 @@ pub(super) struct RunSummary {
 }
 
 impl RunSummary {
-    fn of(listed: Listed) -> RunSummary {
-        let run = Run::of(listed.scenario());
+    fn of(listed: Listed, run: &Run) -> RunSummary {
         let asked = run.asked();
         let (status, property, word) = match asked {
             Some(judged) => (verdict::at_end(judged), judged.property.title.clone(), verdict::word(judged)),
             None => (verdict::PropertyStatus::Undecided, Text::same(""), Text::same("")),
         };
-        RunSummary { id: listed.entry.id, picture: Rc::new(Thumbnail::of(&run)), status, property, word }
+        RunSummary { id: listed.entry.id, picture: Rc::new(Thumbnail::of(run)), status, property, word }
     }
 }
 
@@ -59,9 +63,19 @@ pub(super) fn use_outcomes(shown: &[Listed]) -> Summaries {
         let known = known.clone();
         use_effect_with(next.map(|listed| listed.entry.id), move |_| {
             let waiting = next.map(|listed| {
-                Timeout::new(IDLE_MS, move || {
+                let mut simulation = None;
+                Interval::new(PERIOD_MS, move || {
+                    let deadline = now_ms() + SLICE_MS;
+                    let mut run =
+                        simulation.take().unwrap_or_else(|| IncrementalRun::new(listed.scenario(), Limits::default()));
+                    while !run.go_on(ACTIONS) {
+                        if now_ms() > deadline {
+                            simulation = Some(run);
+                            return;
+                        }
+                    }
                     let mut more = (**known).clone();
-                    more.push(RunSummary::of(listed));
+                    more.push(RunSummary::of(listed, &run.finish()));
                     known.set(Rc::new(more));
                 })
             });

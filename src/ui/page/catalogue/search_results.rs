@@ -1,28 +1,52 @@
-//! The results of a search: how well the catalogue covers the query, the chapters to read, and the scenarios with the
+//! The results of a search: the chapters to read, how well the catalogue covers the query, and the scenarios with the
 //! reason for each.
 
 use super::scenario_list::{entry, use_outcomes};
-use crate::ui::page::subjects::chapter;
+use crate::ui::page::subjects::beginning;
 use crate::ui::{history, shop};
 use faultline::say;
 use faultline::scenario::catalogue::Listed;
-use faultline::scenario::lookup::{Coverage, Excerpt, Field, Hit, Lookup, Reason, Results};
+use faultline::scenario::lookup::{Chapter, Coverage, Excerpt, Field, Hit, Indexer, Lookup, Reason};
 use faultline::state::address::CATALOGUE;
 use faultline::state::words;
 use faultline::text::{Language, Text};
+use gloo::timers::callback::Interval;
+use std::cell::RefCell;
+use std::ops::ControlFlow;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// Each listed scenario is simulated for its picture, so the list is limited.
 const SHOWN_MAX: usize = 30;
-/// How many of the best results link to their chapters.
-const CHAPTERS_MAX: usize = 3;
 
 const RELATED: Text = Text::new("Related", "相关场景");
+const SEARCHING: Text = Text::new("Searching…", "正在搜索…");
 
 thread_local! {
     /// Built for the first search, and kept when the field is cleared.
-    static LOOKUP: Rc<Lookup> = Rc::new(Lookup::of(CATALOGUE));
+    static LOOKUP: RefCell<Option<Rc<Lookup>>> = const { RefCell::new(None) };
+}
+
+/// The index, once it is built. It is built in steps, between which the field takes input.
+#[hook]
+fn use_lookup() -> Option<Rc<Lookup>> {
+    let lookup = LOOKUP.with_borrow(Clone::clone);
+    let rerender = use_force_update();
+    use_effect_with(lookup.is_some(), move |is_built| {
+        let steps = (!is_built).then(|| {
+            let mut indexer = Some(Indexer::new(CATALOGUE));
+            Interval::new(1, move || match indexer.take().map(Indexer::step) {
+                Some(ControlFlow::Continue(next)) => indexer = Some(next),
+                Some(ControlFlow::Break(lookup)) => {
+                    LOOKUP.set(Some(Rc::new(lookup)));
+                    rerender.force_update();
+                }
+                None => {}
+            })
+        });
+        move || drop(steps)
+    });
+    lookup
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -39,6 +63,7 @@ struct Row {
 }
 
 /// What is shown for a query. It is kept while the pictures arrive, each of which renders the list again.
+#[derive(Default)]
 struct Shown {
     heading: Html,
     matches: Vec<Row>,
@@ -49,7 +74,14 @@ struct Shown {
 #[component]
 pub fn SearchResults(props: &SearchResultsProps) -> Html {
     let language = props.language;
-    let shown = use_memo(props.clone(), |SearchResultsProps { language, query }| Shown::of(query, *language));
+    let lookup = use_lookup();
+    let shown = use_memo((props.clone(), lookup.is_some()), |(SearchResultsProps { query, .. }, _)| match &lookup {
+        Some(lookup) => Shown::of(lookup, query, language),
+        None => {
+            let heading = html! { <p class="summary muted">{ SEARCHING.in_language(language) }</p> };
+            Shown { heading, ..Shown::default() }
+        }
+    });
     let listed: Vec<Listed> = shown.matches.iter().chain(&shown.related).map(|row| row.listed).collect();
     let known = use_outcomes(&listed);
     let list = |rows: &[Row]| {
@@ -73,8 +105,7 @@ pub fn SearchResults(props: &SearchResultsProps) -> Html {
 }
 
 impl Shown {
-    fn of(query: &str, language: Language) -> Shown {
-        let lookup = LOOKUP.with(Rc::clone);
+    fn of(lookup: &Lookup, query: &str, language: Language) -> Shown {
         let results = lookup.search(query);
         let rows = |hits: &[Hit]| -> Vec<Row> {
             hits.iter().take(SHOWN_MAX).map(|hit| row(hit.listed, results.reasons(hit, language), language)).collect()
@@ -86,12 +117,12 @@ impl Shown {
         let class = if results.matches.is_empty() { "summary none" } else { "summary muted" };
         let heading = html! {
             <>
+                { for results.chapters(language).iter().map(|chapter| card(chapter, language)) }
                 if is_shop { { shop::search_link(language) } }
                 if is_history { { history::search_link(language) } }
                 if !(is_empty && (is_shop || is_history)) {
                     <p {class} role="status">{ summary.in_language(language) }</p>
                 }
-                { chapters(&results, language) }
             </>
         };
         let omitted = results.matches.len().saturating_sub(SHOWN_MAX);
@@ -99,25 +130,22 @@ impl Shown {
     }
 }
 
-/// Links to the chapters of the best results.
-fn chapters(results: &Results, language: Language) -> Html {
-    let translate = |text: &Text| text.in_language(language).to_owned();
-    let best = if results.matches.is_empty() { &results.related } else { &results.matches };
-    let (mut seen, mut links) = (Vec::new(), Vec::new());
-    for subject in best.iter().take(CHAPTERS_MAX).filter_map(|hit| results.subject(hit)) {
-        let Some(href) = chapter(subject, language).filter(|href| !seen.contains(href)) else { continue };
-        seen.push(href.clone());
-        let (name, colon, chapter) = (translate(&subject.name), translate(&words::COLON), translate(&words::CHAPTER));
-        links.push(html! { <a class="to-chapter" {href}><b>{ name }</b>{ colon }{ chapter }</a> });
+fn card(Chapter { subject, title, answer }: &Chapter, language: Language) -> Html {
+    html! {
+        <a class="to-chapter" href={beginning(subject, language)}>
+            <span class="drawing" data-picture={subject.picture}></span>
+            <b>{ marked(title) }<small>{ words::CHAPTER.in_language(language) }</small></b>
+            <span class="asks">{ subject.question.in_language(language) }</span>
+            <span class="short-answer">{ marked(answer) }</span>
+        </a>
     }
-    links.into_iter().collect()
 }
 
 /// A match in the question is marked in place; every other reason gets a line.
 fn row(listed: Listed, reasons: Vec<Reason>, language: Language) -> Row {
     let asked = listed.entry.question.in_language(language);
     let (in_question, others): (Vec<Reason>, Vec<Reason>) =
-        reasons.into_iter().partition(|reason| matches!(reason.field, Field::Question) && reason.excerpt.text == asked);
+        reasons.into_iter().partition(|reason| matches!(reason.field, Field::Question));
     let line = |Reason { field, excerpt }: &Reason| {
         let label = field.label().in_language(language).to_owned() + words::COLON.in_language(language);
         html! { <span class="reason small muted">{ label }{ marked(excerpt) }</span> }

@@ -1,0 +1,104 @@
+//! The document around an article: the head, the top bar and the navigation.
+
+use crate::Outcome;
+use crate::links::Links;
+use crate::markdown::Article;
+use crate::navigation::Navigation;
+use maud::{DOCTYPE, Markup, PreEscaped, html};
+use pulldown_cmark::HeadingLevel;
+
+const POLICY: &str = "default-src 'self'; img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'none'";
+/// The navigation's ID. No heading's anchor has a capital letter.
+const CONTENTS: &str = "Contents";
+
+/// The site's files whose names have a hash.
+pub struct Assets {
+    style_sheet: String,
+    icon: String,
+}
+
+impl Assets {
+    pub fn among(names: &[String]) -> Outcome<Assets> {
+        let find = |start: &str, end: &str| {
+            let name = names.iter().find(|name| name.starts_with(start) && name.ends_with(end));
+            name.cloned().ok_or_else(|| format!("The site has no {start}…{end}: it is not built."))
+        };
+        Ok(Assets { style_sheet: find("faultline-", ".css")?, icon: find("icon-", ".svg")? })
+    }
+}
+
+fn say(links: &Links, english: &'static str, chinese: &'static str) -> &'static str {
+    if links.page.is_chinese { chinese } else { english }
+}
+
+pub fn document(links: &Links, article: &Article, navigation: &Navigation, assets: &Assets) -> Markup {
+    let say = |english, chinese| say(links, english, chinese);
+    let title = article.headings.first().map_or(links.page.file, |heading| &heading.text);
+    html! {
+        (DOCTYPE)
+        html lang=(say("en", "zh-Hans")) {
+            head {
+                meta charset="utf-8";
+                meta http-equiv="Content-Security-Policy" content=(POLICY);
+                meta name="viewport" content="width=device-width, initial-scale=1";
+                meta name="color-scheme" content="light dark";
+                title {
+                    @if links.page.file != links.page.readme() { (title) " · " }
+                    (say("Faultline manual", "Faultline 手册"))
+                }
+                link rel="icon" href=(links.in_site(&assets.icon)) type="image/svg+xml";
+                link rel="stylesheet" href=(links.in_site(&assets.style_sheet));
+                link rel="stylesheet" href=(links.in_site("manual.css"));
+                // It applies the reader's theme.
+                script src=(links.in_site("chapter/first.js")) {}
+            }
+            body {
+                header.bar {
+                    a.mark href=(links.in_site("")) { "Faultline" }
+                    span.place { (say("Manual", "手册")) }
+                    a.quiet.to-contents href={ "#" (CONTENTS) } { (say("Contents", "目录")) }
+                    a.quiet.wide href=(links.in_site("#1/own")) { (say("Playground", "编写协议")) }
+                    @if let Some(source) = links.source { a.quiet.wide href=(source) { (say("Source code", "源代码")) } }
+                    @if let Some(other) = links.translation() {
+                        a.quiet href=[links.to_file(other.file)] lang=(say("zh-Hans", "en")) { (say("中文", "English")) }
+                    }
+                }
+                div.page.manual {
+                    main { (PreEscaped(&article.html)) }
+                    (contents(links, article, navigation))
+                }
+            }
+        }
+    }
+}
+
+/// Every page, and the sections of this one.
+fn contents(links: &Links, article: &Article, navigation: &Navigation) -> Markup {
+    let translation = links.translation();
+    let item = |name: &str, file: &str| {
+        // The Chinese README lists the English pages.
+        let is_current = file == links.page.file || translation.as_ref().is_some_and(|other| other.file == file);
+        let file = if is_current { links.page.file } else { file };
+        html! {
+            li {
+                a href=[links.to_file(file)] aria-current=[is_current.then_some("page")] { (name) }
+                @if is_current {
+                    ul {
+                        @for heading in article.headings.iter().filter(|heading| heading.level == HeadingLevel::H2) {
+                            li { a href={ "#" (heading.anchor) } { (heading.text) } }
+                        }
+                    }
+                }
+            }
+        }
+    };
+    html! {
+        nav id=(CONTENTS) aria-label=(say(links, "Contents", "目录")) {
+            ul { (item(say(links, "Overview", "概览"), links.page.readme())) }
+            @for group in &navigation.0 {
+                h2 { (group.title) }
+                ul { @for (name, file) in &group.pages { (item(name, file)) } }
+            }
+        }
+    }
+}

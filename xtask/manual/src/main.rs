@@ -1,0 +1,74 @@
+//! `manual <repository> <site> [<source URL>]` renders the README, `CONTRIBUTING.md` and `docs/` into `<site>/manual/`.
+
+mod layout;
+mod links;
+mod markdown;
+mod navigation;
+
+use layout::Assets;
+use links::{Links, Page};
+use navigation::Navigation;
+use std::path::Path;
+use std::process::ExitCode;
+use std::{env, fs, io};
+
+/// An error is a message for the person who runs the build.
+type Outcome<T = ()> = Result<T, String>;
+
+const FOLDER: &str = "manual";
+/// The files and folders of the repository that make up the manual.
+const SOURCES: [&str; 4] = [links::README, links::README_CHINESE, "CONTRIBUTING.md", "docs"];
+
+fn main() -> ExitCode {
+    let outcome = match &env::args().skip(1).collect::<Vec<_>>()[..] {
+        [repository, site] => write(repository.as_ref(), site.as_ref(), None),
+        [repository, site, source] => write(repository.as_ref(), site.as_ref(), Some(source)),
+        _ => Err("Usage: manual <repository> <site> [<source URL>]".to_owned()),
+    };
+    outcome.inspect_err(|message| eprintln!("manual: {message}")).map_or(ExitCode::FAILURE, |()| ExitCode::SUCCESS)
+}
+
+fn write(repository: &Path, site: &Path, source: Option<&str>) -> Outcome {
+    let files = SOURCES.iter().map(|name| files_in(repository, name)).collect::<Outcome<Vec<_>>>()?.concat();
+    let assets = Assets::among(&names_in(site)?)?;
+    let read = |file: &str| {
+        let path = repository.join(file);
+        fs::read_to_string(&path).map_err(|error| failed(&path, &error))
+    };
+    let save = |name: &str, content: &[u8]| {
+        let path = site.join(FOLDER).join(name);
+        let folder = path.parent().map_or(Ok(()), fs::create_dir_all);
+        folder.and_then(|()| fs::write(&path, content)).map_err(|error| failed(&path, &error))
+    };
+    for file in &files {
+        let Some(page) = Page::of(file) else {
+            let path = repository.join(file);
+            save(links::asset(file), &fs::read(&path).map_err(|error| failed(&path, &error))?)?;
+            continue;
+        };
+        let links = Links { page: &page, files: &files, source };
+        let navigation = Navigation::of(&read(page.readme())?);
+        let document = layout::document(&links, &markdown::render(&read(file)?, &links), &navigation, &assets);
+        save(&format!("{}index.html", page.folder()), document.0.as_bytes())?;
+    }
+    Ok(())
+}
+
+/// A file, or all files under a folder, by their paths in the repository.
+fn files_in(repository: &Path, name: &str) -> Outcome<Vec<String>> {
+    if !repository.join(name).is_dir() {
+        return Ok(vec![name.to_owned()]);
+    }
+    let names = names_in(&repository.join(name))?;
+    let inner = names.iter().filter(|inner| !inner.starts_with('.'));
+    Ok(inner.map(|inner| files_in(repository, &format!("{name}/{inner}"))).collect::<Outcome<Vec<_>>>()?.concat())
+}
+
+fn names_in(folder: &Path) -> Outcome<Vec<String>> {
+    let entries = fs::read_dir(folder).map_err(|error| failed(folder, &error))?;
+    Ok(entries.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned()).collect())
+}
+
+fn failed(path: &Path, error: &io::Error) -> String {
+    format!("{}: {error}.", path.display())
+}
