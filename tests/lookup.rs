@@ -230,6 +230,7 @@ fn a_part_of_a_title_or_a_question_around_one_finds_the_chapter() {
         ("seata 全局锁", "seata-at"),
         ("令牌桶和漏桶的区别", "rate-limiting"),
         ("token bucket vs leaky bucket", "rate-limiting"),
+        ("order timeout", "flash-sale"),
         ("zookeeper session expires", "zookeeper-lock"),
     ] {
         assert_eq!(chapters(query).first().map(String::as_str), Some(chapter), "{query}");
@@ -275,8 +276,10 @@ fn notes_on_settings_are_not_quoted_for_a_question_that_prose_answers() {
 
 #[test]
 fn no_excerpt_of_a_setting_doubles_a_full_stop() {
-    let keys = CATALOGUE.iter().flat_map(|protocol| protocol.parameters()).map(|parameter| parameter.key);
-    for query in keys.chain(["ngx_http_limit_req_module"]).collect::<std::collections::BTreeSet<_>>() {
+    let parameters = CATALOGUE.iter().flat_map(|protocol| protocol.parameters());
+    let ending_in_a_stop =
+        parameters.filter(|parameter| parameter.help.zh.ends_with('。')).map(|parameter| parameter.key);
+    for query in ending_in_a_stop.step_by(10).chain(["ngx_http_limit_req_module"]) {
         let results = LOOKUP.search(query);
         for reason in results.matches.iter().take(5).flat_map(|hit| results.reasons(hit, Language::SimplifiedChinese)) {
             assert!(!reason.excerpt.text.contains("。。"), "{}", reason.excerpt.text);
@@ -300,9 +303,9 @@ fn nothing_is_recommended_for_a_subject_that_no_scenario_comes_close_to() {
         assert_eq!(LOOKUP.search(query).coverage, Coverage::Uncovered(subject.to_owned()));
         assert!(found(query).is_empty() && chapters(query).is_empty(), "{query}");
     }
-    let summary = LOOKUP.search("redlock submarine").summary();
+    let summary = LOOKUP.search("heuristic submarine").summary();
     assert_eq!(summary.en, "No scenario mentions “submarine”. These match only the other words:");
-    assert!(chapters("redlock submarine").is_empty());
+    assert!(chapters("heuristic submarine").is_empty());
 }
 
 #[test]

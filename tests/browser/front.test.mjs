@@ -174,6 +174,21 @@ test("a history chosen on the front page is checked", async () => {
   await visit.close();
 });
 
+test("a file in the drop zone goes to the history checker, even if its fields are unknown", async () => {
+  const visit = await laboratory(browser, site, "");
+  const { page } = visit;
+  await page.locator("#scenarios").waitFor();
+  await page.locator(".drop-zone").evaluate((zone) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File(['{"who":1,"did":"put"}\n'], "log.jsonl"));
+    zone.dispatchEvent(new DragEvent("drop", { bubbles: true, cancelable: true, dataTransfer }));
+  });
+  await page.locator("#own-history").waitFor();
+  assert.doesNotMatch(await page.locator("body").innerText(), /recompress/);
+  visit.assertQuiet();
+  await visit.close();
+});
+
 for (const [name, act, result] of [
   ["a press on the switch", (page) => page.getByRole("button", { name: "With fencing" }).click(), "#redis-lock-pause-fenced[aria-pressed=true]"],
   ["a press on Replay", (page) => page.getByRole("button", { name: "Replay" }).click(), "#play:has-text('Pause')"],

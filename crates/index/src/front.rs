@@ -59,10 +59,8 @@ pub const HISTORY_INVITATION: Text = Text::new(
 );
 pub const PLAYGROUND: Text = Text::new("Playground", "编写协议");
 pub const CHECK_DESIGN: Text = Text::new("Check your own design", "检查你自己的设计");
-pub const PLAYGROUND_INVITATION: Text = Text::new(
-    "Write it in Python. The model checker looks for a counterexample.",
-    "用 Python 写出来，让模型检查器搜索反例。",
-);
+pub const PLAYGROUND_INVITATION: Text =
+    Text::new("Model-check a few dozen lines of Python.", "用 Python 建模，自动做模型检查。");
 pub const CHOOSE_FILE: Text = Text::new("Choose a file", "选择文件");
 
 /// The placeholder of the search box.

@@ -5,7 +5,7 @@ use super::index::Index;
 use super::passages::Field;
 use super::query::{Query, Terms};
 use super::tokens::keys;
-use crate::subjects::{Group, SUBJECTS, Subject};
+use crate::subjects::{Group, SUBJECTS, Subject, subject_of};
 use faultline_sim::sorted::sort_by_key;
 use faultline_text::Text;
 
@@ -28,10 +28,13 @@ enum Fit {
 pub fn chapters(index: &Index, query: &Query, matches: &[Hit]) -> Vec<&'static Subject> {
     let of_hits: Vec<&Subject> = matches.iter().filter_map(|hit| index.subject_of(hit)).collect();
     let rank = |subject: &Subject| of_hits.iter().position(|other| std::ptr::eq(*other, subject));
+    let is_keyword = index.keyword(&query.typed).is_some();
     let mut titled = Vec::new();
     for Group { title, subjects } in SUBJECTS {
         for subject in *subjects {
-            let own = fit(index, query, &subject.name).map(|fit| (fit, rank(subject)));
+            // A keyword means what its topic says: "order timeout" is not about "Ordering".
+            let own = fit(index, query, &subject.name).filter(|fit| *fit <= Fit::Longer || !is_keyword);
+            let own = own.map(|fit| (fit, rank(subject)));
             // A chapter that compares the protocols of its group also goes by the group's title.
             let compares = subject.protocol.is_none() && subject.comparison.is_some();
             let of_group = compares.then(|| Some((fit(index, query, title)?, subjects.iter().filter_map(rank).min())));
@@ -79,7 +82,7 @@ impl Index {
     pub(super) fn subject_of(&self, hit: &Hit) -> Option<&'static Subject> {
         match hit.reasons.first().map(|passage| self.passages[*passage].field) {
             Some(Field::Chapter(subject)) => Some(subject),
-            _ => crate::subjects::subject_of(hit.listed.entry.id).map(|(_, subject)| subject),
+            _ => subject_of(hit.listed.entry.id).map(|(_, subject)| subject),
         }
     }
 }

@@ -24,7 +24,7 @@ pub struct Index {
     /// For each token, the passages that have it.
     postings: Vec<Vec<usize>>,
     /// Each keyword without its spaces and punctuation, and its passage.
-    pub keywords: Vec<(String, usize)>,
+    keywords: Vec<(String, usize)>,
     /// The `related` words of all topics.
     pub related: Vec<(Phrase, &'static Topic)>,
     pub stop_words: Vec<Phrase>,
@@ -116,6 +116,12 @@ impl Index {
 
     pub fn tokens(&self, keys: &[String]) -> Vec<Token> {
         keys.iter().map(|key| self.token(key)).collect()
+    }
+
+    /// The passage of the keyword that is spelt like this, apart from case, spaces and punctuation.
+    pub fn keyword(&self, typed: &str) -> Option<usize> {
+        let typed = joined(typed);
+        self.keywords.iter().find(|(word, _)| *word == typed).map(|(_, passage)| *passage)
     }
 
     /// How many passages have a token.

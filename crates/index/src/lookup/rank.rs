@@ -167,13 +167,12 @@ impl<'a> Ranker<'a> {
 
     /// The scenarios of the keyword that is the whole query, in their topic's order.
     fn named_by_keyword(&self, candidates: &[Candidate]) -> Vec<Hit> {
-        let typed = joined(&self.query.typed);
-        let Some((_, keyword)) = self.index.keywords.iter().find(|(word, _)| *word == typed) else { return Vec::new() };
+        let Some(keyword) = self.index.keyword(&self.query.typed) else { return Vec::new() };
         let hit = |(scenario, _): &(usize, u32)| {
             let candidate = candidates.iter().find(|it| it.scenario == *scenario && it.is_phrase);
-            candidate.map_or_else(|| self.hit(*scenario, vec![*keyword]), |candidate| self.explained(candidate))
+            candidate.map_or_else(|| self.hit(*scenario, vec![keyword]), |candidate| self.explained(candidate))
         };
-        self.index.passages[*keyword].scenarios.iter().map(hit).collect()
+        self.index.passages[keyword].scenarios.iter().map(hit).collect()
     }
 
     /// The scenarios of the longest `related` word in the query; and that word as it was typed, unless a text has it.
