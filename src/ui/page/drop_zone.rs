@@ -1,5 +1,5 @@
-//! The front page's drop zone and the file chooser for histories. `sharing/import.rs` handles drops elsewhere on the
-//! page, where it has to guess what a file is.
+//! The front page's drop zone and the file chooser for histories. `sharing/import.rs` handles drops anywhere on the
+//! page.
 
 use crate::ui::history;
 use faultline::scenario::front::{CHECK_HISTORY, CHOOSE_FILE, HISTORY_INVITATION};
@@ -8,15 +8,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 pub fn drop_zone(language: Language) -> Html {
-    let ondrop = |event: DragEvent| {
-        if let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0)) {
-            event.prevent_default();
-            event.stop_propagation();
-            history::open_file(file);
-        }
-    };
     html! {
-        <section class="drop-zone" {ondrop}>
+        <section class="drop-zone">
             <h2>{ CHECK_HISTORY.in_language(language) }</h2>
             <p>{ HISTORY_INVITATION.in_language(language) }</p>
             { file_chooser(language, "button") }
