@@ -77,7 +77,7 @@ impl Field {
         }
     }
 
-    /// Whether it is written to be read, unlike names and the notes on settings.
+    /// Whether it is written to be read, unlike names and the descriptions of settings.
     pub(super) fn is_prose(self) -> bool {
         matches!(self, Field::Question | Field::Answer | Field::Chapter(_))
     }

@@ -251,7 +251,7 @@ impl<'a> Ranker<'a> {
             (self.weigh(added & self.required), evidence(link).is_phrase, link.weight, self.weigh(added))
         }));
         let is_name = |link: &&Link| evidence(link).is_named || matches!(self.field(link.passage), Field::Protocol);
-        // The notes on a setting list many things. Words that are scattered over them explain nothing that prose has.
+        // A setting's description lists many things. Words that are scattered over it explain nothing that prose has.
         let is_worth_quoting = |link: &Link| {
             !(self.is_in_prose && matches!(self.field(link.passage), Field::Setting)) || evidence(link).is_phrase
         };
