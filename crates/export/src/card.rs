@@ -72,7 +72,8 @@ fn flow(run: &Run, language: Language, wide: f64, high: f64) -> (String, f64) {
     let dock = |scale: f64| Dock::of(run, Orientation::Right, (wide / scale, high / scale));
     let above_px = dock(1.0).map_or(0.0, |dock| dock.flow.y) + RULER_RIGHT_PX;
     let scale = SCALE_MAX.min(high / (above_px + run.topology.nodes.len() as f64 * LANE_PX_MIN + 4.0));
-    let framing = Framing::resting(run, Orientation::Right, Dock::rest(dock(scale), (wide / scale, high / scale)));
+    let size = Dock::rest(dock(scale), (wide / scale, high / scale));
+    let framing = Framing::resting(run, Orientation::Right, size).with_faults(run);
     let (sheet, view) = (framing.sheet(run, language), framing.view(ColourScheme::Light, "", ""));
     (svg::write_in(&Layout { panel: dock(scale), ..view.layout(&sheet) }, &sheet, &view), scale)
 }

@@ -1,6 +1,7 @@
 //! Static SVG export. By default it shows the page's resting frame, which spans from the cause to the decisive event.
 
 use super::{EventRange, Export, too_long};
+use faultline_picture::flow::layout::resting_axis;
 use faultline_picture::flow::ruler::RULER_RIGHT_PX;
 use faultline_picture::flow::sheet::LEAD_PX;
 use faultline_picture::flow::{Layout, Sheet};
@@ -39,6 +40,14 @@ impl Framing {
         let framing =
             Framing { axis, flow, geometry, window: (start, start + camera.view), part: EventRange { first: 0, last } };
         framing.starting_at(run, start)
+    }
+
+    /// For a still picture of the resting frame: brings the faults that lead to a failure into view.
+    pub fn with_faults(self, run: &Run) -> Framing {
+        match resting_axis(run, &self.axis, &self.geometry, self.window.0) {
+            Some(axis) => Framing { flow: Flow::of(run, &axis), axis, ..self },
+            None => self,
+        }
     }
 
     fn starting_at(self, run: &Run, start: f64) -> Framing {
@@ -89,14 +98,15 @@ impl Framing {
 }
 
 pub(super) fn write(export: &Export) -> Result<String, Text> {
-    Ok(drawn(export, &Framing::for_export(export)?))
+    Ok(drawn(export, Framing::for_export(export)?))
 }
 
 pub(super) fn write_small(export: &Export) -> Result<String, Text> {
-    Ok(drawn(export, &Framing::of(export, Orientation::Down, SMALL_PX)?))
+    Ok(drawn(export, Framing::of(export, Orientation::Down, SMALL_PX)?))
 }
 
-fn drawn(export: &Export, framing: &Framing) -> String {
+fn drawn(export: &Export, framing: Framing) -> String {
+    let framing = if export.link.play.is_none() { framing.with_faults(export.run) } else { framing };
     let (sheet, title) = (framing.sheet(export.run, export.language), export.title());
     let view = framing.view(export.inks, &title, &export.address);
     svg::write_in(&with_panel(&sheet, &view), &sheet, &view)

@@ -4,11 +4,14 @@
 //! clamped, where `u` is the protocol's base latency. Each distance depends on one gap only, so an insertion moves
 //! nothing before it.
 
+mod framing;
+
 use super::repeat::Repeat;
 use faultline_scenario::run::Run;
 use faultline_sim::sorted::sort_by;
 use faultline_sim::time::{Instant, Span};
-use faultline_sim::trace::Ending;
+use faultline_sim::trace::{Ending, MessageIndex};
+use std::ops::Range;
 
 /// The length of one base latency.
 const UNIT_PX: f64 = 32.0;
@@ -55,6 +58,8 @@ pub struct Axis {
     pixels: Vec<f64>,
     /// A periodic interval that is collapsed, in a run without a story.
     repeat: Option<Repeat>,
+    /// The stretches that a resting frame leaves out, each between two neighbouring stations.
+    elided: Vec<Range<Instant>>,
 }
 
 impl Axis {
@@ -72,6 +77,7 @@ impl Axis {
             instants: vec![Instant::START],
             pixels: vec![0.0],
             repeat: None,
+            elided: Vec::new(),
         };
         for instant in instants {
             axis.push(instant);
@@ -201,7 +207,25 @@ impl Axis {
                 to_px: self.pixels[next],
                 lasting: self.instants[next].since(self.instants[next - 1]),
             })
-            .filter(|gap| self.scale == Scale::Folded && gap.lasting.as_micros() >= CUT_UNITS * self.unit_micros)
+            .filter(|gap| {
+                let is_long = self.scale == Scale::Folded && gap.lasting.as_micros() >= CUT_UNITS * self.unit_micros;
+                is_long || self.elision_at(self.instant(gap.from_px)).is_some()
+            })
+    }
+
+    /// The stretch around an instant that is left out, if there is one.
+    pub fn elision_at(&self, instant: Instant) -> Option<&Range<Instant>> {
+        self.elided.iter().find(|stretch| stretch.contains(&instant))
+    }
+
+    /// Whether a message has no arrow of its own: the story folds it, or it is sent in a stretch that is left out. One that
+    /// spans the whole stretch is drawn.
+    pub fn folds(&self, run: &Run, index: MessageIndex) -> bool {
+        let (message, at) = (run.trace.message(index), |step: &u32| run.trace.steps[*step as usize].at);
+        let is_elided = |stretch: &Range<Instant>| {
+            at(&message.sent) > stretch.start || message.ends.last().is_some_and(|end| at(end) < stretch.end)
+        };
+        run.story().is_folded(index) || self.elision_at(at(&message.sent)).is_some_and(is_elided)
     }
 
     /// The collapsed periodic interval, if any, with its start and end in pixels.

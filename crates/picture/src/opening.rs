@@ -6,12 +6,26 @@ use super::{Axis, Scale};
 use faultline_scenario::run::Run;
 use faultline_text::Language;
 
-/// The frame on which the page opens, in a picture of this width and height. It needs the page's style sheet.
+/// The frame on which the front page opens, in a picture of this width and height. It needs the page's style sheet.
 pub fn opening(run: &Run, language: Language, orientation: Orientation, size: (f64, f64)) -> String {
+    let (axis, layout) = lay_out(run, orientation, size);
+    draw(run, &axis, &layout, language)
+}
+
+/// The same for a scenario's page, which keeps the faults that lead to a failure in view.
+pub fn opening_with_faults(run: &Run, language: Language, orientation: Orientation, size: (f64, f64)) -> String {
+    let (axis, layout) = lay_out(run, orientation, size);
+    draw(run, &layout.resting_axis(run, &axis).unwrap_or(axis), &layout, language)
+}
+
+fn lay_out(run: &Run, orientation: Orientation, size: (f64, f64)) -> (Axis, Layout) {
     let axis = Axis::of(run, Scale::Folded);
-    let flow = Flow::of(run, &axis);
-    let layout = Layout::fit(run, &axis, &flow, orientation, size, 1.0);
-    let sheet = Sheet { run, axis: &axis, flow: &flow, geometry: layout.geometry, language };
+    let layout = Layout::fit(run, &axis, &Flow::of(run, &axis), orientation, size, 1.0);
+    (axis, layout)
+}
+
+fn draw(run: &Run, axis: &Axis, layout: &Layout, language: Language) -> String {
+    let sheet = Sheet { run, axis, flow: &Flow::of(run, axis), geometry: layout.geometry, language };
     let scene = run.scene(run.story().decisive);
     let layers = layout.still(&sheet, layout.camera.start(axis.px(scene.at)), &scene);
     let (width, height) = layout.size();

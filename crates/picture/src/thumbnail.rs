@@ -50,6 +50,7 @@ impl Thumbnail {
             lanes,
             origin: 0.0,
             zoom: 1.0,
+            past: f64::INFINITY,
             across: HEIGHT_PX,
             first_lane: MARGIN_PX,
             lane_gap: height / lanes.saturating_sub(1).max(1) as f64,

@@ -67,6 +67,8 @@ pub struct Geometry {
     /// The position of the first lane and the lane spacing, in pixels across.
     pub first_lane: f64,
     pub lane_gap: f64,
+    /// How much of the past is in view at most, in sheet pixels.
+    pub past: f64,
 }
 
 impl Geometry {
@@ -80,7 +82,7 @@ impl Geometry {
         let lane_gap = ((across - 4.0) / lanes.max(1) as f64).clamp(least, most).floor();
         let across = across.max(lane_gap * lanes as f64 + 4.0);
         let first_lane = ((across - lane_gap * lanes.saturating_sub(1) as f64) / 2.0).round();
-        Geometry { orientation, lanes, origin: 0.0, zoom: 1.0, across, first_lane, lane_gap }
+        Geometry { orientation, lanes, origin: 0.0, zoom: 1.0, across, first_lane, lane_gap, past: f64::INFINITY }
     }
 
     /// The same lanes with the axis drawn larger or smaller.

@@ -8,11 +8,14 @@ use super::lanes::{Area, Geometry, Orientation, Point};
 use super::recap::Recap;
 use super::ruler::{self, RULER_RIGHT_PX};
 use super::sheet::{LEAD_PX, Sheet};
-use crate::axis::Axis;
+use crate::axis::{Axis, Scale};
 use crate::panel::{Dock, Painter};
 use crate::path::written;
 use crate::svg;
 use faultline_scenario::run::{Run, Scene};
+
+/// A picture is narrow if less than this remains for the cards and the past, in pixels.
+const NARROW_PX: f64 = 500.0;
 
 /// Where the panel, the cards, the ruler and the lanes are in a picture, and which part of the axis is in view.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -63,11 +66,42 @@ impl Layout {
             Orientation::Down => (size.1, size.0),
         };
         let geometry = Geometry::fit(orientation, lanes, across, 0);
-        let cards = cards::extent(&geometry, along);
-        let (view, trail) = ((along - cards).max(1.0), flow.trail(orientation));
+        let trail = flow.trail(orientation);
+        // A narrow picture takes the room for its note from the cards.
+        let is_narrow = orientation == Orientation::Right && along - trail < NARROW_PX;
+        let cards = cards::extent(&geometry, if is_narrow { along - trail } else { along });
+        let view = (along - cards).max(1.0);
         let zoom = zoom(run, axis, orientation, view - trail) * closer;
         let camera = Camera::new(view / zoom, flow.length()).with_trail(trail / zoom);
-        Layout { geometry: geometry.zoomed(zoom), camera, cards, panel: None }
+        Layout { geometry: Geometry { zoom, past: view - trail, ..geometry }, camera, cards, panel: None }
+    }
+
+    /// The height that a run's picture needs at this width, with its panel.
+    pub fn height(run: &Run, orientation: Orientation, width: f64) -> f64 {
+        /// Enough for any panel to be shown.
+        const PANEL_PX: f64 = 240.0;
+        let lanes = run.topology.nodes.len();
+        let flow = match orientation {
+            Orientation::Right => {
+                // From a card with one field to one with three.
+                let lane = (420.0 / lanes as f64).clamp(58.0, 96.0).floor();
+                RULER_RIGHT_PX + lanes as f64 * lane + 4.0
+            }
+            Orientation::Down => {
+                let axis = Axis::of(run, Scale::Folded);
+                let cards = cards::extent(&Geometry::fit(orientation, lanes, width, 0), f64::MAX);
+                // The whole embed should still fit a phone's screen.
+                let past = (LEAD_PX + axis.px(run.trace.event(run.story().decisive).at)).clamp(220.0, 260.0);
+                (cards + past + Flow::of(run, &axis).trail(orientation)).ceil()
+            }
+        };
+        let with_panel = |height| flow + Dock::of(run, orientation, (width, height)).map_or(0.0, |dock| dock.flow.y);
+        with_panel(with_panel(flow + PANEL_PX))
+    }
+
+    /// The axis for the resting frame, if the faults that lead to a failure are out of view on `axis`. The layout suits both.
+    pub fn resting_axis(&self, run: &Run, axis: &Axis) -> Option<Axis> {
+        resting_axis(run, axis, &self.geometry, self.camera.start(axis.px(run.trace.event(run.story().decisive).at)))
     }
 
     /// The top left corner of the flow with its cards.
@@ -204,6 +238,13 @@ impl Layout {
         }
         layers
     }
+}
+
+/// Like [`Layout::resting_axis`], for a view that begins at `start` along the axis.
+pub fn resting_axis(run: &Run, axis: &Axis, geometry: &Geometry, start: f64) -> Option<Axis> {
+    // The first fault keeps room for its label, and does not count as scrolled out of view.
+    let margin = if geometry.orientation == Orientation::Right { 36.0 } else { 28.0 };
+    (start > -LEAD_PX).then(|| axis.framing(run, start + margin / geometry.zoom))?
 }
 
 fn translate(x: f64, y: f64) -> String {
