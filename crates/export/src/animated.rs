@@ -15,6 +15,10 @@ use std::fmt::Write;
 
 /// The most key steps in an animation.
 const STEPS_MAX: usize = 120;
+/// An animation cannot be paused or skipped, so it is brisker than the page: the longest move between key steps, and the
+/// longest pause at one, in milliseconds.
+const TRAVEL_MS_MAX: f64 = 500.0;
+const PAUSE_MS_MAX: f64 = 1_800.0;
 /// The narration's font size, line height and margin, in pixels.
 pub(super) const SENTENCE_PX: f64 = 15.0;
 const LINE_PX: f64 = 24.0;
@@ -60,21 +64,21 @@ impl Timeline {
         let zoom = sheet.geometry.zoom;
         let px = |event| (sheet.axis.px(run.trace.event(event).at) - framing.window.0) * zoom;
         let width = HEADS_RIGHT_PX + (framing.window.1 - framing.window.0) * zoom;
+        let travel_ms = |px: f64| (px / zoom / PX_PER_SECOND * 1_000.0).min(TRAVEL_MS_MAX);
         let (mut at_ms, mut event) = (0.0, part.first);
         let mut play =
             Timeline { playhead: vec![(0.0, px(event))], sentences: Vec::new(), events: vec![event], duration_ms: 0.0 };
         while event < part.last {
             let rest = run.story().next_step(event).filter(|rest| *rest <= part.last);
             let reached = rest.unwrap_or(part.last);
-            // The same speed along the axis as on the page, at any zoom.
-            at_ms += (px(reached) - px(event)) / zoom / PX_PER_SECOND * 1_000.0;
+            at_ms += travel_ms(px(reached) - px(event));
             play.playhead.push((at_ms, px(reached)));
             if rest.is_some() {
                 let sentence = run.scene(reached).narration;
                 let sentence = sentence.in_language(export.language);
                 play.sentences.push((at_ms, wrapped(sentence, width - 2.0 * MARGIN_PX, SENTENCE_PX)));
                 play.events.push(reached);
-                at_ms += rest_ms(run, reached, sentence);
+                at_ms += rest_ms(run, reached, sentence).min(PAUSE_MS_MAX);
                 play.playhead.push((at_ms, px(reached)));
             }
             if play.sentences.len() > STEPS_MAX {
@@ -84,7 +88,7 @@ impl Timeline {
         }
         // Reveal the rest of the canvas.
         let left = (framing.window.1 - framing.window.0) * zoom - px(event);
-        play.duration_ms = at_ms + left / zoom / PX_PER_SECOND * 1_000.0;
+        play.duration_ms = at_ms + travel_ms(left);
         Ok(play)
     }
 

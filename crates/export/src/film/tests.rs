@@ -46,6 +46,14 @@ fn the_playhead_advances_pauses_at_key_steps_and_ends_on_the_whole_run() {
 }
 
 #[test]
+fn a_gif_of_ten_key_steps_plays_in_under_twenty_five_seconds() {
+    for link in ["1/kafka-replication-isr-shrinks", "1/redis-lock-pause", "1/2pc-coordinator-dies"] {
+        let seconds = gif_of(link).unwrap().moments.last().unwrap().at_ms / 1_000.0;
+        assert!((5.0..25.0).contains(&seconds), "{link}: {seconds} s");
+    }
+}
+
+#[test]
 fn a_gif_has_every_frame_and_ends_on_the_rendered_picture() {
     let film = gif_of("1/2pc-all-yes").unwrap();
     let (width, lanes, sentence) = (film.width as usize, film.lanes, film.sentence);
