@@ -150,8 +150,16 @@ pub(super) fn missing(field: Field, syntax: Syntax, survey: &Survey) -> Text {
         (Field::Process, _) => Text::new("the client is missing", "缺少客户端"),
         _ => Text::new("the operation's name is missing", "缺少操作名"),
     };
-    let rest = survey.candidates(field).unwrap_or_else(|| syntax.expectation());
-    say!("{what}{rest}", "{what:#}{rest:#}")
+    let Some(candidates) = survey.candidates(field) else {
+        let expectation = syntax.expectation();
+        return say!("{what}{expectation}", "{what:#}{expectation:#}");
+    };
+    if syntax == Syntax::Edn {
+        return say!("{what}{candidates}", "{what:#}{candidates:#}");
+    }
+    let words = Field::WORDS.map(|(word, _)| word);
+    let (en, zh) = (words.join(", "), words.join("、"));
+    say!("{what}{candidates}. The accepted fields are {en}", "{what:#}{candidates:#}。可识别的字段有 {zh}")
 }
 
 fn signals(record: &mut Record, survey: &mut Survey) -> Result<Signals, Text> {

@@ -263,7 +263,13 @@ fn add_items<'a>(
 pub fn is_likely(text: &str) -> bool {
     let has = |words: &[&str]| words.iter().any(|word| text.contains(word));
     let has_period = has(&["\"start", "\"Call\"", "\"call", "\"invoke"]) && has(&["\"end", "\"Return\"", "\"return"]);
-    has(&[":invoke", "\"invoke\"", "jepsen."]) || has_period || Header::find(text, &Mapping::default()).is_some()
+    // JSON objects count whatever their fields are called: reading them says which names are accepted.
+    let object = text.trim_start().trim_start_matches('[').trim_start().strip_prefix('{');
+    let is_json = object.is_some_and(|fields| fields.trim_start().starts_with('"'));
+    has(&[":invoke", "\"invoke\"", "jepsen."])
+        || has_period
+        || is_json
+        || Header::find(text, &Mapping::default()).is_some()
 }
 
 /// Parses an option's EDN value into the text that is compared; none for nil.

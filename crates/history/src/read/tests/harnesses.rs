@@ -180,6 +180,18 @@ fn a_mapping_reaches_nested_fields_and_columns() {
 }
 
 #[test]
+fn json_with_unknown_field_names_is_a_history_and_its_error_lists_the_accepted_ones() {
+    let record = r#"{"who": 1, "what": "write", "t_a": 1, "t_b": 2}"#;
+    for text in [format!("{record}\n{record}"), format!("[\n  {record}\n]")] {
+        assert!(crate::is_likely(&text), "{text}");
+        let (_, sentence) = error(&text, None);
+        assert!(sentence.contains("(who, what, t_a, t_b)"), "{sentence}");
+        assert!(sentence.contains("The accepted fields are client, op, key, value, "), "{sentence}");
+    }
+    assert!(!crate::is_likely("<svg><style>a{\"b\"}</style></svg>"));
+}
+
+#[test]
 fn errors_speak_of_the_format_at_hand() {
     let events =
         "{'client': 0, 'event': 'call', 'op': 'get', 'ts': 5}\n{'client': 0, 'event': 'return', 'result': 1, 'ts': 4}";
