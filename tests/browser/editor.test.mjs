@@ -81,6 +81,13 @@ test("another program typed over a draft becomes a draft of its own", async () =
     await page.keyboard.type("# Other");
     await page.locator("#programs option", { hasText: "Other" }).waitFor({ state: "attached" });
     assert.equal(await page.locator("#programs option", { hasText: "Mine" }).count(), 1);
+    // The same if the old text is deleted first.
+    await page.keyboard.press("ControlOrMeta+a");
+    await page.keyboard.press("Delete");
+    await page.locator("#programs option", { hasText: "Other" }).waitFor({ state: "detached" });
+    await page.keyboard.type("# Third");
+    await page.locator("#programs option", { hasText: "Third" }).waitFor({ state: "attached" });
+    assert.equal(await page.locator("#programs option", { hasText: /Mine|Other/ }).count(), 2);
   }, desk);
 });
 

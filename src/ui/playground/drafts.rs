@@ -18,6 +18,8 @@ pub struct Draft {
     /// Its last version that compiled, as a link carries it.
     pub encoded: String,
     pub text: String,
+    /// While the text is empty: the version before it was deleted.
+    deleted: Option<Box<Draft>>,
 }
 
 fn key(created: u64) -> String {
@@ -46,17 +48,31 @@ impl Draft {
     pub fn read(created: u64) -> Option<Draft> {
         let value = environment::stored(&key(created))?;
         let (encoded, text) = value.split_once('\n')?;
-        Some(Draft { created, encoded: encoded.to_owned(), text: text.to_owned() })
+        Some(Draft { created, encoded: encoded.to_owned(), text: text.to_owned(), deleted: None })
     }
 
-    /// Stores the next version of `previous`, or a new draft. An empty text deletes it.
+    /// Stores the next version of `previous`, or a new draft. An empty text deletes it, unless another text follows: then
+    /// the user was replacing the program, and both are kept.
     pub fn write(previous: Option<&Draft>, encoded: &str, text: &str) -> Draft {
+        let is_empty = text.trim().is_empty();
+        let deleted = previous.and_then(|draft| draft.deleted.clone());
+        if let Some(replaced) = deleted.as_ref().filter(|deleted| !is_empty && deleted.text != text) {
+            replaced.store();
+            return Draft::write(None, encoded, text);
+        }
         // If another tab has edited the draft meanwhile, both versions are kept.
         let is_ours = |draft: &&Draft| Draft::read(draft.created).is_none_or(|stored| stored.text == draft.text);
-        let created = previous.filter(is_ours).map_or_else(|| Date::now() as u64, |draft| draft.created);
-        let value = (!text.trim().is_empty()).then(|| format!("{encoded}\n{text}"));
-        environment::store(&key(created), value.as_deref());
-        Draft { created, encoded: encoded.to_owned(), text: text.to_owned() }
+        let previous = previous.filter(is_ours);
+        let created = previous.map_or_else(|| Date::now() as u64, |draft| draft.created);
+        let deleted = deleted.or_else(|| previous.cloned().map(Box::new)).filter(|_| is_empty);
+        let draft = Draft { created, encoded: encoded.to_owned(), text: text.to_owned(), deleted };
+        draft.store();
+        draft
+    }
+
+    fn store(&self) {
+        let value = (!self.text.trim().is_empty()).then(|| format!("{}\n{}", self.encoded, self.text));
+        environment::store(&key(self.created), value.as_deref());
     }
 
     /// Whether storage was full or blocked when this version was written.
