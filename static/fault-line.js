@@ -1,6 +1,4 @@
-// A run of Faultline in a page of yours:
-//   <fault-line src="https://…/#1/2pc-coordinator-dies" height="480"><a href="…"><img src="….svg" alt="…"></a></fault-line>
-// docs/embedding.md is the reference. Host this file anywhere; it stores nothing.
+// Faultline's <fault-line> element: see docs/embedding.md.
 (() => {
   // A page may bring this file twice.
   if (customElements.get("fault-line")) return;
@@ -13,10 +11,10 @@
   const idle = () => ![...all].some((it) => it.playing || (it.waiting && it.asked));
   // What is ours stands apart from the host's styles; of the element itself these give way to any of theirs.
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync(`:host{display:block;position:relative;overflow:hidden;height:440px;background:light-dark(#F5F7F8,#0F161B)}
+  sheet.replaceSync(`:host{display:block;position:relative;overflow:hidden;height:var(--run-height,440px);background:light-dark(#F5F7F8,#0F161B)}
 :host([hidden]){display:none}
 iframe{position:absolute;inset:0;width:100%;height:100%;border:0;opacity:0}
-button{position:absolute;left:16px;bottom:8px;height:44px;padding:0 16px;font:15px system-ui;cursor:pointer;border:1px solid;border-radius:2px;background:CanvasText;color:Canvas}
+button{position:absolute;z-index:1;left:12px;bottom:6px;height:40px;padding:0 24px;font:600 15px system-ui;cursor:pointer;border:0;border-radius:24px;background:CanvasText;color:Canvas}
 span{display:inline-block;width:11px;height:13px;margin-right:10px;background:currentColor;clip-path:polygon(0 0,100% 50%,0 100%)}`);
   // The picture is the host's, in the place that is ours.
   const put = (it, style) => it && (it.style.cssText += `margin:0;border:0;padding:0;max-width:none;max-height:none;float:none;${style}`.replaceAll(";", "!important;"));
@@ -48,9 +46,9 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
         this.picture.append(document.createElement("slot"));
         this.root.append(this.picture, (this.sign = this.button()));
       }
-      // The picture as large as there is room; where that is too small to read, the beginning of it.
+      // The whole picture, as large as there is room.
       put(this.querySelector("a"), "position:absolute;inset:0 0 60px;overflow:hidden;");
-      put(this.querySelector("img"), "width:100%;min-width:640px;height:100%;object-fit:contain;object-position:left top;");
+      put(this.querySelector("img"), "width:100%;height:100%;object-fit:contain;");
       this.addEventListener("click", this);
       // The host may change its theme by a mark on anything around the run.
       this.marks = new MutationObserver(() => this.retheme());
@@ -196,8 +194,14 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
         this.waiting.forEach((order) => this.post(order));
         this.waiting = undefined;
         if (this.asked) this.show(true);
+        // The frame draws a poster that fits its size. Without controls, it is the host's to narrate and must not show the end.
+        else if (!/[?&]only=/.test(this.frame.src)) {
+          this.post({ do: "poster" });
+          this.frame.style.opacity = 1;
+        }
       } else if (this.waiting) return;
       else this.now = detail.link ?? this.now;
+      if (event === "size") this.style.setProperty("--run-height", `${detail.height}px`);
       if (event === "step") {
         // Only one that begins pauses the others: they go on reporting until they have heard of it.
         if (detail.playing && !this.playing) all.forEach((it) => it !== this && it.playing && it.pause());
@@ -241,7 +245,7 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
   }
 
   addEventListener("message", ({ source, origin, data }) => {
-    if (data?.faultline !== 1 || !["ready", "step", "beat", "verdict", "edit"].includes(data.event)) return;
+    if (data?.faultline !== 1 || !["ready", "step", "beat", "verdict", "edit", "size"].includes(data.event)) return;
     all.forEach((it) => it.frame?.contentWindow === source && it.origin === origin && it.hear(data));
   });
   // A link of the post with the run's name as its target leads the run.

@@ -52,7 +52,7 @@ pub fn App() -> Html {
     let state = reducer.0.clone();
     let now = use_mut_ref(|| state.clone());
     now.replace(state.clone());
-    let breakpoint = use_state_eq(environment::breakpoint);
+    let breakpoint = use_state_eq(|| environment::breakpoint(state.frame.embedded));
     let playhead = use_memo((), |()| Playhead::default());
     let dispatcher = Dispatcher::new(reducer.dispatcher(), now, (*playhead).clone());
 
@@ -64,8 +64,9 @@ pub fn App() -> Html {
                     let dispatcher = dispatcher.clone();
                     move |event| visit(dispatcher.clone(), environment::new_fragment(event))
                 }),
-                EventListener::new(&environment::window(), "resize", move |_| {
-                    breakpoint.set(environment::breakpoint())
+                EventListener::new(&environment::window(), "resize", {
+                    let dispatcher = dispatcher.clone();
+                    move |_| breakpoint.set(environment::breakpoint(dispatcher.state().frame.embedded))
                 }),
                 key_listener(dispatcher),
             ];

@@ -110,11 +110,12 @@ pub fn prefers_reduced_motion() -> bool {
     matches("(prefers-reduced-motion: reduce)")
 }
 
-pub fn breakpoint() -> Breakpoint {
+/// An embed has no margins, and keeps time running to the right in a blog's column.
+pub fn breakpoint(is_embedded: bool) -> Breakpoint {
     match () {
         () if matches("(min-width: 1200px)") => Breakpoint::Wide,
         () if matches("(min-width: 720px) and (max-height: 500px)") => Breakpoint::PhoneLandscape,
-        () if matches("(min-width: 720px)") => Breakpoint::Tablet,
+        () if matches(if is_embedded { "(min-width: 600px)" } else { "(min-width: 720px)" }) => Breakpoint::Tablet,
         () => Breakpoint::Phone,
     }
 }

@@ -75,10 +75,10 @@ test("an embed that nobody opens costs next to nothing, and keeps its height", a
     assert.ok(bytes <= unopenedMax, `${bytes} bytes, ${unopenedMax} at most`);
     const height = () => page.locator("#run").evaluate((run) => run.offsetHeight);
     assert.equal(await height(), 440);
-    // Within one screen the frame comes, behind the picture.
+    // Within one screen the frame comes and draws the poster.
     await page.evaluate(() => scrollTo(0, 1600));
     await heard(page, () => heard.some(({ name }) => name === "ready"));
-    assert.equal(await page.locator("#run iframe").evaluate((frame) => frame.inert && getComputedStyle(frame).opacity), "0");
+    assert.equal(await page.locator("#run iframe").evaluate((frame) => frame.inert && getComputedStyle(frame).opacity), "1");
     assert.equal(await page.evaluate(() => document.activeElement.tagName), "BODY");
     await page.locator("#run img").click();
     await shown(page, "run");

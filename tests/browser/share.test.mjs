@@ -252,11 +252,22 @@ test("a phone's own sheet comes first, where there is one", async () => {
   await visit.close();
 });
 
+test("the saved image has the screen's orientation", async () => {
+  for (const [options, isWide] of [[{}, true], [phone, false]]) {
+    const visit = await laboratory(browser, site, "1/redis-lock-pause", options);
+    await visit.page.locator("#share").click();
+    const image = visit.page.locator("dialog.sharing .sent img");
+    assert.equal(await image.evaluate((it) => it.decode().then(() => it.naturalWidth > it.naturalHeight)), isWide);
+    visit.assertQuiet();
+    await visit.close();
+  }
+});
+
 test("a plain frame is offered too", async () => {
   const visit = await laboratory(browser, site, dies, granted);
   await share(visit.page, "frame");
   const snippet = await copied(visit.page);
-  assert.match(snippet, /^<iframe title="[^"]+" loading="lazy" width="720" height="440" src="[^"]*embed=1[^"]*"><\/iframe>$/m);
+  assert.match(snippet, /^<iframe title="[^"]+" loading="lazy" width="100%" height="\d{3}" src="[^"]*embed=1[^"]*"><\/iframe>$/m);
   visit.assertQuiet();
   await visit.close();
 });

@@ -21,6 +21,8 @@ pub enum Order {
     /// Restores a reader's edit of the author's run after the embed was unloaded.
     Return(String),
     Theme(Theme),
+    /// Shows the resting frame until the next command that moves the playhead.
+    Poster,
 }
 
 /// Whether playback reached its end.
@@ -35,7 +37,7 @@ impl State {
     pub fn obey(&mut self, order: &Order) {
         match order {
             // The reply is sent elsewhere.
-            Order::Hello => {}
+            Order::Hello | Order::Poster => {}
             Order::Play(range) => self.play(*range),
             Order::Pause => self.bench.pause(),
             Order::Seek(at) => self.obey(&Order::SeekEvent(self.bench.run.trace.event_at(*at))),

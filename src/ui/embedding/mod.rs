@@ -3,7 +3,9 @@
 //! Only well-formed messages from the parent window are accepted. Events go only to that window, after its `hello`.
 
 mod controls;
+pub mod height;
 mod order;
+mod poster;
 mod report;
 pub mod seek_animation;
 
@@ -12,10 +14,14 @@ use super::environment::{is_framed, window};
 pub use controls::{full_page_link, restore_button, section};
 use faultline::scenario::Scenario;
 use faultline::scenario::link::Range;
+use faultline::scenario::run::Run;
 use faultline::state::embedding::{Order, has_played};
+use faultline::state::shared::Shared;
 use faultline::state::{Action, State, address, moving, verdict};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
+use height::PictureObserver;
+use poster::Poster;
 use report::Report;
 use seek_animation::SeekAnimation;
 use std::cell::RefCell;
@@ -27,6 +33,9 @@ use web_sys::MessageEvent;
 pub struct Embedding {
     /// The sender of the latest `hello`.
     host: Rc<RefCell<Option<Host>>>,
+    poster: Rc<Poster>,
+    /// The run whose picture is observed.
+    observed: Option<(Shared<Run>, Option<PictureObserver>)>,
     seek_animation: SeekAnimation,
     /// Restarts a looping run.
     restart: Option<Timeout>,
@@ -36,6 +45,8 @@ pub struct Embedding {
 /// The host page, and the state last reported to it.
 struct Host {
     origin: String,
+    /// The height that it was told last.
+    height: Option<u32>,
     reported: Reported,
 }
 
@@ -50,11 +61,14 @@ struct Reported {
 pub fn sync(embedding: &RefCell<Option<Embedding>>, app: &AppContext) {
     let mut embedding = embedding.borrow_mut();
     let embedding = embedding.get_or_insert_with(|| Embedding::begin(app));
-    if let Some(host) = &mut *embedding.host.borrow_mut() {
+    // To the host, the playhead has not moved for the poster.
+    let is_poster = embedding.poster.is_shown();
+    if let Some(host) = embedding.host.borrow_mut().as_mut().filter(|_| !is_poster) {
         host.report_changes(&app.state);
     }
+    embedding.observe(&app.state.bench.run);
     embedding.seek_animation.follow(&app.state.bench, &app.playhead);
-    if !(app.state.frame.repeats && has_played(&app.state)) || app.state.still {
+    if !(app.state.frame.repeats && has_played(&app.state)) || app.state.still || is_poster {
         embedding.restart = None;
     } else if embedding.restart.is_none() {
         let dispatcher = app.dispatcher.clone();
@@ -68,22 +82,45 @@ const LOOP_PAUSE_MS: u32 = 1_500;
 
 impl Embedding {
     fn begin(app: &AppContext) -> Embedding {
-        let host = Rc::new(RefCell::new(None));
-        let (dispatcher, host_handle) = (app.dispatcher.clone(), host.clone());
+        let (host, poster) = (Rc::new(RefCell::new(None)), Rc::new(Poster::default()));
+        let (dispatcher, host_handle, poster_handle) = (app.dispatcher.clone(), host.clone(), poster.clone());
         let listener = EventListener::new(&window(), "message", move |event| {
             let Some(event) = event.dyn_ref::<MessageEvent>().filter(|event| is_from_host(event)) else { return };
             match order::read(&event.data()) {
                 Some(Order::Hello) => {
-                    let mut host = Host { origin: event.origin(), reported: Reported::default() };
-                    host.report_changes(&dispatcher.state());
+                    let mut host = Host { origin: event.origin(), height: None, reported: Reported::default() };
+                    let state = dispatcher.state();
+                    host.report_changes(&state);
+                    host.report_height(&state.bench.run);
                     host_handle.replace(Some(host));
                 }
-                Some(order) => dispatcher.emit(Action::Obey(Rc::new(order))),
+                Some(Order::Poster) => poster_handle.show(&dispatcher),
+                Some(order) => {
+                    if !matches!(order, Order::Pause | Order::Theme(_)) {
+                        poster_handle.hide(&dispatcher);
+                    }
+                    dispatcher.emit(Action::Obey(Rc::new(order)));
+                }
                 // Not one of our messages.
                 None => {}
             }
         });
-        Embedding { host, seek_animation: SeekAnimation::default(), restart: None, _listener: listener }
+        let seek_animation = SeekAnimation::default();
+        Embedding { host, poster, observed: None, seek_animation, restart: None, _listener: listener }
+    }
+
+    /// Reports the height for a new run, and whenever its picture changes size.
+    fn observe(&mut self, run: &Shared<Run>) {
+        if self.observed.as_ref().is_some_and(|(observed, observer)| observed == run && observer.is_some()) {
+            return;
+        }
+        let (host, own) = (self.host.clone(), run.clone());
+        let observer = PictureObserver::new(move || {
+            if let Some(host) = &mut *host.borrow_mut() {
+                host.report_height(&own);
+            }
+        });
+        self.observed = Some((run.clone(), observer));
     }
 }
 
@@ -136,6 +173,15 @@ impl Host {
                 let (id, word) = (judged.property.id, judged.verdict.word());
                 self.post(Report::new("verdict").text("property", id).text("verdict", word));
             }
+        }
+    }
+
+    fn report_height(&mut self, run: &Run) {
+        // Rounding must not make the host and the embed resize each other forever.
+        let is_new = |height: &u32| self.height.is_none_or(|before| before.abs_diff(*height) > 2);
+        if let Some(height) = height::measured(run).filter(is_new) {
+            self.height = Some(height);
+            self.post(Report::new("size").number("height", height));
         }
     }
 

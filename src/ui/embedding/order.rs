@@ -22,6 +22,7 @@ pub fn read(data: &JsValue) -> Option<Order> {
     Some(match text(data, "do", 8)?.as_str() {
         "hello" => Order::Hello,
         "play" => Order::Play(range(data)?),
+        "poster" => Order::Poster,
         "pause" => Order::Pause,
         "seek" => Order::Seek(instant(data, "to")??),
         "step" => Order::SeekEvent(event(data)?),

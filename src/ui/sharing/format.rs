@@ -1,5 +1,7 @@
 //! The export formats, and their grouping in the share dialog.
 
+use crate::ui::environment;
+use crate::ui::views::Breakpoint;
 use faultline::text::Text;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -141,8 +143,8 @@ impl Format {
                 "图片中含有链接：将其拖到本页面即可重新打开该运行。",
             ),
             Format::Gif => Text::new(
-                "For chat and slides. Plays at the same speed as the simulation.",
-                "用于聊天和幻灯片，节奏与播放器一致。",
+                "For chat and slides. Pauses briefly at each key step.",
+                "用于聊天和幻灯片，在每个关键步骤稍作停留。",
             ),
             Format::Mermaid => Text::new(
                 "A sequence diagram as text, for documents that render Mermaid.",
@@ -170,8 +172,9 @@ impl Format {
     pub fn worker_format(self) -> Option<&'static str> {
         Some(match self {
             Format::Frame | Format::Gif | Format::Page => return None,
-            Format::Link => "small-svg",
-            Format::Markdown | Format::Embed | Format::Picture | Format::Png => "svg",
+            // The link's image has the orientation of the picture on screen.
+            Format::Link if environment::breakpoint(false) == Breakpoint::Phone => "small-svg",
+            Format::Link | Format::Markdown | Format::Embed | Format::Picture | Format::Png => "svg",
             Format::Animation => "animated-svg",
             Format::Mermaid => "mermaid",
             Format::ShiViz => "shiviz",

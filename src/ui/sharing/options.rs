@@ -171,7 +171,8 @@ fn height(app: &AppContext, handle: &SettingsHandle) -> Html {
         <label>
             <span>{ app.text(&Text::new("Height in pixels", "高度（像素）")) }</span>
             <input class="field" id="export-height" type="number" min={HEIGHT_PX_MIN.to_string()} max={HEIGHT_PX_MAX.to_string()}
-                step="20" value={handle.height.clone()} aria-invalid={invalid} {oninput} />
+                step="20" value={handle.height.clone()} placeholder={app.text(&Text::new("auto", "自动"))}
+                aria-invalid={invalid} {oninput} />
         </label>
     }
 }

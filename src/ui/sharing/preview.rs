@@ -50,7 +50,7 @@ fn shown(app: &AppContext, request: &RequestOrError, export: &Export) -> Html {
             { picture }
             if export.format.is_interactive() {
                 <LiveFrame key={snippet::frame_address(request)} title={request.title_in(app.language()).to_owned()}
-                    address={snippet::frame_address(request)} height_px={request.height_px} />
+                    address={snippet::frame_address(request)} height_px={request.frame_height_px} />
             }
         </>
     }

@@ -2,6 +2,7 @@
 
 use super::format::Format;
 use crate::ui::draft::time;
+use crate::ui::embedding::height;
 use crate::ui::environment;
 use faultline::say;
 use faultline::scenario::link::{self, Link, Range};
@@ -10,8 +11,7 @@ use faultline::state::bench::PlaybackState;
 use faultline::state::{Section, State, Theme, address};
 use faultline::text::{Language, Text};
 
-/// An embed's default height, which is also the element's, and its limits.
-pub const HEIGHT_PX: u32 = 440;
+/// The limits of an embed's height.
 pub const HEIGHT_PX_MIN: u32 = 320;
 pub const HEIGHT_PX_MAX: u32 = 1_200;
 
@@ -31,7 +31,7 @@ pub struct Settings {
     pub autoplay: bool,
     pub repeats: bool,
     pub view: Option<Section>,
-    /// The height of an embed, as it was typed.
+    /// The height of an embed, as it was typed. If it is empty, the embed is as tall as its run needs.
     pub height: String,
 }
 
@@ -54,7 +54,7 @@ impl Settings {
             autoplay: false,
             repeats: false,
             view: None,
-            height: HEIGHT_PX.to_string(),
+            height: String::new(),
         }
     }
 
@@ -68,9 +68,12 @@ impl Settings {
         if backwards { Err(BACKWARDS) } else { Ok(range) }
     }
 
-    pub fn height_px(&self) -> Result<u32, Text> {
+    pub fn height_px(&self) -> Result<Option<u32>, Text> {
+        if self.height.trim().is_empty() {
+            return Ok(None);
+        }
         let typed = self.height.trim().parse().ok();
-        typed.filter(|height| (HEIGHT_PX_MIN..=HEIGHT_PX_MAX).contains(height)).ok_or_else(|| {
+        typed.filter(|height| (HEIGHT_PX_MIN..=HEIGHT_PX_MAX).contains(height)).map(Some).ok_or_else(|| {
             say!(
                 "The height must be between {HEIGHT_PX_MIN} and {HEIGHT_PX_MAX}",
                 "高度须为 {HEIGHT_PX_MIN} 到 {HEIGHT_PX_MAX} 之间的数"
@@ -81,7 +84,9 @@ impl Settings {
     /// The export request for the current run.
     pub fn request(&self, state: &State) -> Result<ExportRequest, Text> {
         let range = self.range()?;
-        let height_px = if self.format.has(Setting::Height) { self.height_px()? } else { HEIGHT_PX };
+        let height_px = if self.format.has(Setting::Height) { self.height_px()? } else { None };
+        let fitting = || height::estimated(&state.bench.run, self.view.is_some());
+        let frame_height_px = if self.format.is_interactive() { height_px.unwrap_or_else(fitting) } else { 0 };
         let mut link = address::to_share(state, self.from_here && self.format.has(Setting::FromHere));
         link.play = (range != Range::default()).then_some(range);
         link.theme = self.theme;
@@ -109,6 +114,7 @@ impl Settings {
             drawn,
             page,
             height_px,
+            frame_height_px,
             title: state.bench.title(),
             name: name(state),
         })
@@ -158,8 +164,10 @@ pub struct ExportRequest {
     /// The scenario's static page, which has a link preview. `None` if the site has no such pages or the run has been
     /// edited.
     page: Option<String>,
-    /// The height of an embed.
-    pub height_px: u32,
+    /// The height that the user chose for an embed.
+    pub height_px: Option<u32>,
+    /// The height of the iframe, in a format that has one.
+    pub frame_height_px: u32,
     /// The run's question.
     pub title: Text,
     /// The file name without its extension.

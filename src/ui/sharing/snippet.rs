@@ -1,6 +1,6 @@
 //! HTML and Markdown snippets for posts. `docs/embedding.md` describes the attributes.
 
-use super::settings::{ExportRequest, HEIGHT_PX};
+use super::settings::ExportRequest;
 use crate::ui::environment;
 use faultline::scenario::link::{Link, Theme};
 use faultline::text::Language;
@@ -31,8 +31,8 @@ pub fn element(request: &ExportRequest, language: Language, (width, height): (u3
         };
         written.expect("writing to a String cannot fail");
     };
-    if request.height_px != HEIGHT_PX {
-        attribute("height", &request.height_px.to_string());
+    if let Some(height_px) = request.height_px {
+        attribute("height", &height_px.to_string());
     }
     if let Some(range) = request.link.play {
         let instant =
@@ -59,13 +59,13 @@ pub fn element(request: &ExportRequest, language: Language, (width, height): (u3
 }
 
 pub fn frame(request: &ExportRequest, language: Language) -> String {
-    plain_frame(&frame_address(request), request.title_in(language), request.height_px)
+    plain_frame(&frame_address(request), request.title_in(language), request.frame_height_px)
 }
 
 pub fn plain_frame(address: &str, title: &str, height_px: u32) -> String {
     let (address, title) = (escaped(address), escaped(title));
     format!(
-        "<iframe title=\"{title}\" loading=\"lazy\" width=\"720\" height=\"{height_px}\" src=\"{address}\"></iframe>\n"
+        "<iframe title=\"{title}\" loading=\"lazy\" width=\"100%\" height=\"{height_px}\" src=\"{address}\"></iframe>\n"
     )
 }
 
