@@ -4,7 +4,7 @@ use super::Flow;
 use super::camera::{Camera, FIT_MAX, NIB_PX};
 use super::cards;
 use super::draw::Drawn;
-use super::lanes::{Area, Geometry, Orientation, Point};
+use super::lanes::{Area, Geometry, LANE_GAP_PX_MIN, Orientation, Point};
 use super::recap::Recap;
 use super::ruler::{self, RULER_RIGHT_PX};
 use super::sheet::{LEAD_PX, Sheet};
@@ -47,7 +47,7 @@ impl Layout {
     /// Fits a run into a picture of this size, so that its resting frame shows as much before the decisive event as can be
     /// read. `closer` multiplies the zoom. With too many lanes the picture grows.
     pub fn fit(run: &Run, axis: &Axis, flow: &Flow, orientation: Orientation, size: (f64, f64), closer: f64) -> Layout {
-        let panel = Dock::of(run, orientation, size);
+        let panel = dock(run, orientation, size);
         Layout { panel, ..Layout::fit_flow(run, axis, flow, orientation, Dock::rest(panel, size), closer) }
     }
 
@@ -78,13 +78,13 @@ impl Layout {
 
     /// The height that a run's picture needs at this width, with its panel.
     pub fn height(run: &Run, orientation: Orientation, width: f64) -> f64 {
-        /// Enough for any panel to be shown.
-        const PANEL_PX: f64 = 240.0;
         let lanes = run.topology.nodes.len();
+        let panel = |height| dock(run, orientation, (width, height)).map_or(0.0, |dock| dock.flow.y);
         let flow = match orientation {
             Orientation::Right => {
-                // From a card with one field to one with three.
-                let lane = (420.0 / lanes as f64).clamp(58.0, 96.0).floor();
+                // From a card with one field to one with three. A tall panel leaves less for them.
+                let room = (520.0 - panel(f64::MAX)).min(420.0);
+                let lane = (room / lanes as f64).clamp(58.0, 96.0).floor();
                 RULER_RIGHT_PX + lanes as f64 * lane + 4.0
             }
             Orientation::Down => {
@@ -95,8 +95,8 @@ impl Layout {
                 (cards + past + Flow::of(run, &axis).trail(orientation)).ceil()
             }
         };
-        let with_panel = |height| flow + Dock::of(run, orientation, (width, height)).map_or(0.0, |dock| dock.flow.y);
-        with_panel(with_panel(flow + PANEL_PX))
+        // A panel may be smaller, or left out, in a picture of that height.
+        flow + panel(flow + panel(f64::MAX))
     }
 
     /// The axis for the resting frame, if the faults that lead to a failure are out of view on `axis`. The layout suits both.
@@ -238,6 +238,16 @@ impl Layout {
         }
         layers
     }
+}
+
+/// The room for a run's panel. One that would leave the flow too narrow beside it goes above it, as on a phone.
+fn dock(run: &Run, orientation: Orientation, size: (f64, f64)) -> Option<Dock> {
+    const FLOW_PX_MIN: f64 = 460.0;
+    let usual = Dock::of(run, orientation, size)?;
+    let is_crowded = usual.flow.x > 0.0 && size.0 - usual.flow.x < FLOW_PX_MIN;
+    let lanes = RULER_RIGHT_PX + run.topology.nodes.len() as f64 * LANE_GAP_PX_MIN + 4.0;
+    let above = is_crowded.then(|| Dock::of(run, Orientation::Down, size)).flatten();
+    Some(above.filter(|above| above.flow.y + lanes <= size.1).unwrap_or(usual))
 }
 
 /// Like [`Layout::resting_axis`], for a view that begins at `start` along the axis.
