@@ -6,7 +6,7 @@ use super::playhead::Playhead;
 use super::views::{Breakpoint, ViewContext};
 use faultline::scenario::run::Scene;
 use faultline::state::shared::Shared;
-use faultline::state::{Action, State};
+use faultline::state::{Action, Place, State};
 use faultline::text::{Language, Text};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -136,6 +136,7 @@ impl AppContext {
             selection: bench.selection.clone(),
             playing: bench.playing,
             bare: self.state.frame.only.is_some(),
+            frames_faults: self.state.place != Place::Front,
             choosing: bench.choosing.is_some(),
             breakpoint: self.breakpoint,
             language: self.state.language,

@@ -176,9 +176,12 @@ test("a ring is in sight with its legend and the messages", async () => {
   await visit.close();
 });
 
-test("a fault that has scrolled out of view is named above the lanes", async () => {
-  const visit = await laboratory(browser, site, "1/redis-lock-pause?t=41006ms", { ...phone, viewport: { width: 360, height: 640 } });
+test("a violation rests with its fault in view, which is named above the lanes once it has scrolled away", async () => {
+  const visit = await laboratory(browser, site, "1/redis-lock-pause", { ...phone, viewport: { width: 360, height: 740 } });
   const recap = visit.page.locator("#flow .recap text", { hasText: "此前：停顿 40 s（客户端 1）" });
+  for (const part of ["g.note", ".words text.fault"]) await visit.page.locator(`#flow ${part}`).waitFor();
+  assert.equal(await recap.count(), 0);
+  await visit.page.locator("#flow").press("End");
   await recap.waitFor();
   await visit.page.locator("#flow").press("Home");
   await recap.waitFor({ state: "detached" });

@@ -3,7 +3,6 @@
 use crate::svg;
 use faultline_picture::Orientation;
 use faultline_picture::letters::is_long;
-use faultline_picture::opening::opening;
 use faultline_scenario::run::Run;
 use faultline_scenario::words::instant;
 use faultline_text::Language;
@@ -13,14 +12,16 @@ use maud::{Markup, html};
 pub(crate) struct Sizes {
     pub phone: (f64, f64),
     pub desktop: (f64, f64),
+    /// One of [`faultline_picture::opening`], to match the app.
+    pub draw: fn(&Run, Language, Orientation, (f64, f64)) -> String,
 }
 
 /// The resting frame, once for phones and once for wider windows.
 pub(crate) fn flow(run: &Run, language: Language, sizes: &Sizes) -> Markup {
     html! {
         div.flow data-for="flow" {
-            div.sight.phone { (svg::inline(&opening(run, language, Orientation::Down, sizes.phone))) }
-            div.sight.desktop { (svg::inline(&opening(run, language, Orientation::Right, sizes.desktop))) }
+            div.sight.phone { (svg::inline(&(sizes.draw)(run, language, Orientation::Down, sizes.phone))) }
+            div.sight.desktop { (svg::inline(&(sizes.draw)(run, language, Orientation::Right, sizes.desktop))) }
         }
     }
 }

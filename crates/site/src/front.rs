@@ -14,7 +14,8 @@ use faultline_text::Text;
 use maud::{Markup, html};
 
 /// These follow from static/front.css.
-const SIZES: Sizes = Sizes { phone: (356.0, 420.0), desktop: (962.0, 440.0) };
+const SIZES: Sizes =
+    Sizes { phone: (356.0, 420.0), desktop: (962.0, 440.0), draw: faultline_picture::opening::opening };
 
 /// The page in both languages. static/boot.js decides which one is visible. `source` is the URL of the source code.
 pub(crate) fn frames(run: &Run, source: Option<&str>) -> Markup {

@@ -70,6 +70,8 @@ pub struct ViewContext {
     pub playing: bool,
     /// Whether this is an embed that shows only the picture.
     pub bare: bool,
+    /// Whether the resting frame brings earlier faults into view. The front page's first load does without that code.
+    pub frames_faults: bool,
     /// Whether the user is scheduling events manually, so that in-flight messages are numbered.
     pub choosing: bool,
     pub breakpoint: Breakpoint,

@@ -39,12 +39,13 @@ struct Group<'a> {
 }
 
 pub(super) fn folds(run: &Run, axis: &Axis) -> Vec<Fold> {
-    let (trace, story) = (&run.trace, run.story());
+    let trace = &run.trace;
     let stations: Vec<_> = axis.stations(0.0, axis.length()).collect();
     let sent = |message: &MessageIndex| trace.steps[trace.message(*message).sent as usize].at;
-    let folded: Vec<MessageIndex> = (0..trace.messages.len() as u32).filter(|index| story.is_folded(*index)).collect();
+    let folded: Vec<MessageIndex> = (0..trace.messages.len() as u32).filter(|index| axis.folds(run, *index)).collect();
     let mut folds = Vec::new();
-    for pair in stations.windows(2).filter(|pair| pair[1].1 - pair[0].1 >= STRETCH_PX_MIN) {
+    let is_elided = |start| axis.elision_at(start).is_some();
+    for pair in stations.windows(2).filter(|pair| pair[1].1 - pair[0].1 >= STRETCH_PX_MIN || is_elided(pair[0].0)) {
         let [(start, from), (end, to)] = [pair[0], pair[1]];
         let inside =
             &folded[folded.partition_point(|it| sent(it) < start)..folded.partition_point(|it| sent(it) < end)];
@@ -60,11 +61,18 @@ pub(super) fn folds(run: &Run, axis: &Axis) -> Vec<Fold> {
             labels,
         };
         let (from, to) = (from + 8.0, to - 8.0);
-        if groups.iter().filter(|group| !group.is_routine).count() > MARKS_MAX {
+        // What a resting frame leaves out is always counted.
+        let is_counted = is_elided(start) && !inside.is_empty();
+        if is_counted || groups.iter().filter(|group| !group.is_routine).count() > MARKS_MAX {
             let lanes = groups.iter().fold(groups[0].lanes, |lanes, group| widened(lanes, group.lanes));
             let (count, first) = (inside.len(), inside[0]);
             let all = Group { first, lanes, is_lost: false, responses: Vec::new(), ..groups[0] };
-            folds.push(fold(&all, vec![say!("{count} messages", "{count} 条消息")], (from, to)));
+            let label = if count == 1 {
+                say!("1 message", "1 条消息")
+            } else {
+                say!("{count} messages", "{count} 条消息")
+            };
+            folds.push(fold(&all, vec![label], (from, to)));
             continue;
         }
         groups.retain(|group| group.count > 1);

@@ -25,7 +25,7 @@ impl Flow {
     }
 
     fn unfolded(&self, run: &Run, axis: &Axis, index: MessageIndex) -> Option<Mark> {
-        if self.is_summary && run.story().is_folded(index) { None } else { self.arrow(run, axis, index) }
+        if self.is_summary && axis.folds(run, index) { None } else { self.arrow(run, axis, index) }
     }
 
     /// A message as an arrow; none in the folded tail.

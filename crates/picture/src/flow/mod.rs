@@ -321,7 +321,7 @@ impl Flow {
 fn has_visible_effect(run: &Run, axis: &Axis, event: EventIndex) -> bool {
     let (story, steps) = (run.story(), run.trace.steps_of(event));
     let at = steps[0].at;
-    let sends = steps.iter().any(|step| matches!(step.kind, StepKind::Send(message) if !story.is_folded(message)));
+    let sends = steps.iter().any(|step| matches!(step.kind, StepKind::Send(message) if !axis.folds(run, message)));
     let changes = || !story.changes_between(event.checked_sub(1), event).is_empty() && axis.nearest(axis.px(at)) == at;
     at > Instant::START && (sends || changes())
 }

@@ -76,7 +76,7 @@ pub(super) fn places(sheet: &Sheet, wanted: &Wanted, width: f64, height: f64) ->
                     let (left, top) = (right - width - 36.0 * f64::from(column), 2.0 + 8.0 * f64::from(row));
                     let (dx, dy) = (x - x.clamp(left, left + width), y - y.clamp(top, top + height));
                     let distance = dx.hypot(dy);
-                    if distance >= 15.0 {
+                    if distance >= 15.0 && (column == 0 || x - left <= geometry.past) {
                         add(left + half, top + height / 2.0, distance * 0.05 + f64::from(column) * 0.3);
                     }
                 }

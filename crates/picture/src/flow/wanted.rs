@@ -128,18 +128,24 @@ impl Collector<'_> {
             let mut faults = run.scenario.faults.iter();
             let delay =
                 faults.find(|fault| matches!(fault, Fault::Delay { message: name, .. } if *name == message.name));
-            match (leg.end, delay) {
-                (End::Lost(Loss::Dropped), _) => self.add(event, at, Spot::Beside, &MarkKind::Dropped.word(), kind),
-                (End::Lost(loss), _) if self.sheet.flow.first.get(&loss.into()) == Some(&arrow.message) => {
+            match leg.end {
+                End::Lost(Loss::Dropped) => self.add(event, at, Spot::Beside, &MarkKind::Dropped.word(), kind),
+                End::Lost(loss) if self.sheet.flow.first.get(&loss.into()) == Some(&arrow.message) => {
                     self.add(event, at, Spot::Beside, &MarkKind::from(loss).word(), ("label event", Priority::Timer));
                 }
-                (End::Delivered, _) if nth > 0 => self.add(event, at, Spot::Point, &MarkKind::Duplicated.word(), kind),
-                (End::Delivered, Some(delay)) => {
-                    let (start, end) = self.sheet.segment(arrow, leg);
-                    let sent = (arrow.sent, at.1);
-                    self.add(event, sent, Spot::Line { start, end }, &fault_label(run, delay), kind);
-                }
+                End::Delivered if nth > 0 => self.add(event, at, Spot::Point, &MarkKind::Duplicated.word(), kind),
                 _ => {}
+            }
+            if let Some(delay) = delay.filter(|_| nth == 0) {
+                let ((start, mut end), mut event) = (self.sheet.segment(arrow, leg), event);
+                // If it is still in flight in the resting frame, the label is on the part that is drawn there.
+                let resting = self.sheet.axis.px(run.trace.event(run.story().decisive).at);
+                if (arrow.sent..leg.at).contains(&resting) {
+                    let share = (resting - arrow.sent) / (leg.at - arrow.sent);
+                    (end.x, end.y) = (start.x + (end.x - start.x) * share, start.y + (end.y - start.y) * share);
+                    event = run.trace.event_of(message.sent);
+                }
+                self.add(event, (arrow.sent, at.1), Spot::Line { start, end }, &fault_label(run, delay), kind);
             }
         }
     }

@@ -17,7 +17,8 @@ use faultline_text::Text;
 use maud::{Markup, html};
 
 /// These follow from static/run.css, for a question and an answer of typical length.
-const SIZES: Sizes = Sizes { phone: (376.0, 480.0), desktop: (1390.0, 598.0) };
+const SIZES: Sizes =
+    Sizes { phone: (376.0, 480.0), desktop: (1390.0, 598.0), draw: faultline_picture::opening::opening_with_faults };
 const SIZES_BESIDE_SOURCE: Sizes = Sizes { desktop: (888.0, SIZES.desktop.1), ..SIZES };
 
 /// The first frame, laid out like `src/ui/page/scenario/mod.rs`. Readers without scripts see the exported picture and all verdicts

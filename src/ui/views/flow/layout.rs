@@ -24,6 +24,9 @@ struct Ghost {
 pub struct Layout {
     pub flow: Flow,
     pub picture: flow::Layout,
+    /// The resting frame's own axis, if it has one, and whether this is the layout of that frame.
+    resting_axis: Option<Axis>,
+    is_resting: bool,
     painter: Painter,
     ghost: Option<Ghost>,
     /// The pages whose labels have been placed.
@@ -33,18 +36,31 @@ pub struct Layout {
 }
 
 impl Layout {
-    pub fn of(ctx: &ViewContext, size: (f64, f64), zoom_factor: f64) -> Layout {
+    pub fn of(ctx: &ViewContext, size: (f64, f64), zoom_factor: f64, is_resting: bool) -> Layout {
         let orientation = if ctx.breakpoint == Breakpoint::Phone { Orientation::Down } else { Orientation::Right };
         let flow = Flow::of(&ctx.run, &ctx.axis);
         let picture = flow::Layout::fit(&ctx.run, &ctx.axis, &flow, orientation, size, zoom_factor);
-        Layout { flow, picture, painter: Painter::default(), ghost: None, pages: SortedMap::new(), placing: None }
+        let may_frame = ctx.frames_faults && zoom_factor <= 1.0;
+        let resting_axis = may_frame.then(|| picture.resting_axis(&ctx.run, &ctx.axis)).flatten();
+        let flow = resting_axis.as_ref().filter(|_| is_resting).map_or(flow, |axis| Flow::of(&ctx.run, axis));
+        let (painter, pages) = (Painter::default(), SortedMap::new());
+        Layout { flow, picture, resting_axis, is_resting, painter, ghost: None, pages, placing: None }
+    }
+
+    /// Whether it has the right axis for a playhead that rests on the decisive event, or for one that does not.
+    pub fn suits(&self, is_resting: bool) -> bool {
+        self.resting_axis.is_none() || self.is_resting == is_resting
+    }
+
+    fn axis<'a>(&'a self, ctx: &'a ViewContext) -> &'a Axis {
+        self.resting_axis.as_ref().filter(|_| self.is_resting).unwrap_or(&ctx.axis)
     }
 
     /// The ghost is the previewed run, or else the run before the last edit.
     pub fn update_ghost(&mut self, ctx: &ViewContext) {
         let ghost = ctx.preview.as_ref().or(ctx.ghost.as_ref());
         self.ghost = ghost.filter(|ghost| **ghost != ctx.run).map(|run| {
-            let axis = ctx.axis.extended(run);
+            let axis = self.axis(ctx).extended(run);
             let flow = Flow::of(run, &axis);
             Ghost { run: run.clone(), axis, flow }
         });
@@ -61,7 +77,7 @@ impl Layout {
     }
 
     pub fn sheet<'a>(&'a self, ctx: &'a ViewContext) -> Sheet<'a> {
-        let (run, axis, language) = (&*ctx.run, &*ctx.axis, ctx.language);
+        let (run, axis, language) = (&*ctx.run, self.axis(ctx), ctx.language);
         Sheet { run, axis, flow: &self.flow, geometry: self.picture.geometry, language }
     }
 

@@ -156,7 +156,7 @@ impl Renderer {
             |part: fn(&ViewContext, &ViewContext) -> bool| before.as_ref().is_some_and(|before| part(before, ctx));
         let same_canvas =
             same(|a, b| a.run == b.run && a.axis == b.axis && a.language == b.language && a.breakpoint == b.breakpoint);
-        if !same_canvas || self.layout.is_none() {
+        if !same_canvas || !self.is_laid_out() {
             if !is_at_cursor(ctx, self.playhead) {
                 // The playhead is about to move there.
                 self.playhead = px(ctx, ctx.cursor);
@@ -183,7 +183,19 @@ impl Renderer {
     /// Called once per frame during playback.
     pub fn set_playhead(&mut self, position: f64) {
         self.playhead = position;
+        if self.layout.is_some() && !self.is_laid_out() {
+            self.lay_out();
+        }
         self.sync();
+    }
+
+    fn is_resting(&self) -> bool {
+        let rests = |ctx: &ViewContext| ctx.cursor == ctx.run.story().decisive && self.playhead == px(ctx, ctx.cursor);
+        self.ctx.as_ref().is_some_and(|ctx| !ctx.playing && rests(ctx))
+    }
+
+    fn is_laid_out(&self) -> bool {
+        self.layout.as_ref().is_some_and(|layout| layout.suits(self.is_resting()))
     }
 
     /// Rebuilds everything, for a new run or a new size.
@@ -194,7 +206,7 @@ impl Renderer {
         if width < 1.0 || height < 1.0 {
             return;
         }
-        let layout = Layout::of(ctx, self.size, self.zoom_factor);
+        let layout = Layout::of(ctx, self.size, self.zoom_factor, self.is_resting());
         self.skeleton = skeleton::set_up(container, ctx, &layout, self.scale);
         self.layout = Some(layout);
         (self.moved, self.written, self.marked, self.announced) = (None, None, None, [None; 2]);
