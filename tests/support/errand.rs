@@ -280,6 +280,7 @@ impl Protocol for Errand {
                 seed: 7,
                 faults: &["pause=w3@after:write:noted.1+20ms"],
                 until: Span::seconds(5),
+                rests_on: None,
                 suggestions: &[],
                 expected: Expectations::of(&[Expectation {
                     property: "answered",
@@ -297,6 +298,7 @@ impl Protocol for Errand {
                 seed: 1,
                 faults: &["drop=a:ask.1:w1", "crash=w2@before:a:ask.1"],
                 until: Span::seconds(5),
+                rests_on: None,
                 suggestions: &[Suggestion {
                     name: Text::new("Restart w2", "重启 w2"),
                     change: Change::Fault("restart=w2@now"),
@@ -317,6 +319,7 @@ impl Protocol for Errand {
                 seed: 1,
                 faults: &["drop=a:ask.1:w1"],
                 until: Span::seconds(5),
+                rests_on: None,
                 suggestions: &[],
                 expected: Expectations::of(&[Expectation {
                     property: "answered",

@@ -51,10 +51,11 @@ struct Compiler<'a> {
 
 impl<'a> Compiler<'a> {
     fn scenario(&mut self, id: &str, node: Node<'a>) -> Result<String> {
-        node.with_keys(&["question", "answer", "run", "about", "suggest", "baseline", "expect"])?;
+        node.with_keys(&["question", "answer", "run", "about", "rests-on", "suggest", "baseline", "expect"])?;
         let (question, answer) = (node.get("question")?.text()?, node.get("answer")?.text()?);
         let about = self.property(node.get("about")?.str()?, node.get("about")?);
         let run = self.run(node.optional("run").map_or(Ok(Vec::new()), Node::query)?)?;
+        let rests_on = node.optional("rests-on").map(Node::str).transpose()?;
         let suggestions = list(node.items_of("suggest")?, |name| self.constant("suggestion", name.str()?, name))?;
         let baseline = match node.optional("baseline") {
             Some(name) if name.str()? == BASELINE_NONE => "&[]".to_owned(),
@@ -64,7 +65,7 @@ impl<'a> Compiler<'a> {
         let expected = self.expectations(node.entries_of("expect")?)?;
         Ok(format!(
             "Entry {{ id: {id:?}, question: {question}, answer: {answer}, about: {about}, {run} \
-             suggestions: &[{suggestions}], expected: Expectations::but({baseline}, &[{expected}]) }}"
+             rests_on: {rests_on:?}, suggestions: &[{suggestions}], expected: Expectations::but({baseline}, &[{expected}]) }}"
         ))
     }
 

@@ -22,6 +22,9 @@ pub struct Entry {
     pub faults: &'static [&'static str],
     /// The run's horizon.
     pub until: Span,
+    /// The name of the event that answers the question, where the run opens: `c1 receives value from s3`. Without one, that
+    /// event is derived from the run.
+    pub rests_on: Option<&'static str>,
     /// Suggested changes, offered below the diagram.
     pub suggestions: &'static [Suggestion],
     pub expected: Expectations,
@@ -38,6 +41,7 @@ impl Entry {
         seed: 1,
         faults: &[],
         until: Span::seconds(5),
+        rests_on: None,
         suggestions: &[],
         expected: Expectations::of(&[]),
     };

@@ -97,7 +97,8 @@ impl Listed {
     /// If the entry is invalid. Entries are not user input, and a test parses all of them.
     pub fn scenario(self) -> Scenario {
         let Listed { protocol, entry } = self;
-        let mut scenario = Scenario { seed: entry.seed, until: entry.until, ..Scenario::of(protocol) };
+        let mut scenario =
+            Scenario { seed: entry.seed, until: entry.until, origin: Some(self), ..Scenario::of(protocol) };
         for (key, value) in entry.parameters {
             let parameter = protocol.parameters().iter().find(|parameter| parameter.key == *key);
             let parameter = parameter.unwrap_or_else(|| panic!("{}: no parameter {key}", entry.id));

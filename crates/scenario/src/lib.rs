@@ -29,6 +29,7 @@ pub mod window;
 pub mod wire;
 pub mod words;
 
+use catalogue::Listed;
 use faultline_check::Property;
 use faultline_protocol::{Protocol, Value, Values};
 use faultline_sim::fault::Fault;
@@ -54,6 +55,8 @@ pub struct Scenario {
     pub schedule: Option<Schedule>,
     /// The headline property. It survives edits and does not affect the run.
     pub about: Option<About>,
+    /// The catalogue scenario that this one was edited from, which tells what a fix has changed. It does not affect the run.
+    pub origin: Option<Listed>,
 }
 
 /// The headline property of a catalogue scenario or a link.
@@ -90,6 +93,7 @@ impl Scenario {
             until: UNTIL_DEFAULT,
             schedule: None,
             about: None,
+            origin: None,
         }
     }
 

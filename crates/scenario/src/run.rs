@@ -143,6 +143,11 @@ impl Run {
         if has_original_faults || has_failed(&asked) { Some(asked) } else { worst().filter(has_failed).or(Some(asked)) }
     }
 
+    /// The headline property, if it is violated or still unmet at the end.
+    pub(super) fn failed(&self) -> Option<&PropertyVerdict> {
+        self.asked().filter(|asked| matches!(asked.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. }))
+    }
+
     /// A property's status just after an event, as a sentence. It does not reveal later events.
     pub fn says(&self, judged: &PropertyVerdict, event: EventIndex) -> &'static Text {
         let PropertyVerdict { property, turns, .. } = judged;

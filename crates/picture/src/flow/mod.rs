@@ -98,7 +98,7 @@ impl Flow {
             (trace.event(stretch.from).at, to, index as u32)
         }));
         let story = run.story();
-        let event = story.note.as_ref().filter(|note| note.is_violation).map(|_| story.decisive);
+        let event = story.note.as_ref().filter(|note| note.is_violation).map(|note| note.event);
         let broken = event.map(|event| Break { event, px: axis.px(trace.event(event).at) });
         let is_summary = story.is_detailed && axis.scale() == Scale::Folded;
         Flow {
@@ -309,7 +309,7 @@ impl Flow {
             add(axis.px(expiry.at), None, Shape::Timer { node: expiry.node });
         }
         if let Some(note) = &story.note {
-            let event = story.decisive;
+            let event = note.event;
             add(axis.px(trace.event(event).at), Some(Target::Event { node: note.node, event }), Shape::Break { event });
         }
         marks

@@ -1,9 +1,9 @@
 //! The events that a violation depends on, without the polls and retries that changed nothing.
 
 use super::key_steps::fault_events;
-use super::observation::{Observation, hash};
-use crate::run::{PropertyVerdict, Run};
-use faultline_check::{PropertyKind, Verdict};
+use super::observation::{Observation, hash, trigger};
+use crate::run::Run;
+use faultline_check::PropertyKind;
 use faultline_sim::node::Visibility;
 use faultline_sim::sorted::SortedSet;
 use faultline_sim::trace::{EventIndex, StepKind};
@@ -12,9 +12,7 @@ use faultline_sim::trace::{EventIndex, StepKind};
 /// Returns the decisive event, which for a liveness property is the last one that changes anything.
 #[inline(never)]
 pub(super) fn focus(run: &Run, observation: &mut Observation, mut decisive: EventIndex) -> EventIndex {
-    let has_failed =
-        |asked: &&PropertyVerdict| matches!(asked.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. });
-    let Some(asked) = run.asked().filter(has_failed) else { return decisive };
+    let Some(asked) = run.failed() else { return decisive };
     if asked.property.kind == PropertyKind::Eventually {
         let changes = observation.changes.iter().filter(|change| change.fields != 0).map(|change| change.event);
         decisive = changes.chain(fault_events(run)).filter(|event| *event <= decisive).max().unwrap_or(decisive);
@@ -65,18 +63,6 @@ pub(super) fn causes(run: &Run, observation: &Observation, last: EventIndex) -> 
         .filter(|event| is_past[*event as usize] && (*event == last || !is_idle_start(event)))
         .filter(is_cause)
         .collect()
-}
-
-/// The event that sent the message which this one delivers or loses, or that wrote the record which it syncs.
-fn trigger(run: &Run, event: EventIndex) -> Option<EventIndex> {
-    let trace = &run.trace;
-    match trace.event(event).kind {
-        StepKind::Deliver(message) | StepKind::Lose(message, _) => Some(trace.event_of(trace.message(message).sent)),
-        StepKind::Durable(record) => {
-            (0..event).rfind(|earlier| trace.steps_of(*earlier).iter().any(|step| step.kind == StepKind::Write(record)))
-        }
-        _ => None,
-    }
 }
 
 /// For each event, whether it is a seed or happens before one: on the same node, or through messages.

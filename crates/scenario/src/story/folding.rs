@@ -76,13 +76,21 @@ fn importance(run: &Run, observation: &Observation, story: &Story) -> Vec<Import
         let mut both = occurrence.iter().zip([REPEATS_MIN, WORKLOAD_MIN]);
         both.all(|((signature, nth), threshold)| *nth == 1 || counts.get(signature) < Some(&threshold))
     };
-    let own = occurrences.iter().zip(arrows).map(|(occurrence, arrow)| is_new(occurrence) && !arrow.label.is_routine);
+    // A run in which nothing goes wrong is there to show how the protocol works, so each routine exchange is drawn once.
+    let is_calm = run.scenario.faults.is_empty() && story.note.is_none();
+    let mut kinds = SortedSet::new();
+    let own = trace.messages.iter().zip(arrows).zip(&occurrences).map(|((message, arrow), occurrence)| {
+        let is_first_of_kind = kinds.insert(category(0, message.name.kind));
+        if arrow.label.is_routine { is_calm && is_first_of_kind } else { is_new(occurrence) }
+    });
     let mut seeds: Vec<Importance> =
         own.map(|is_new| if is_new { Importance::Informative } else { Importance::Repeat }).collect();
 
     let mut raise = |event: EventIndex, to: Importance| {
+        // The decisive event always has an arrow, if only a heartbeat.
+        let needs_arrow = event == story.decisive && observation.handled(event).is_none();
         let sends = trace.steps_of(event).iter().filter_map(|step| match step.kind {
-            StepKind::Send(message) if !arrows[message as usize].label.is_routine => Some(message),
+            StepKind::Send(message) if needs_arrow || !arrows[message as usize].label.is_routine => Some(message),
             StepKind::Lose(message, _) => Some(message),
             _ => None,
         });

@@ -1,13 +1,15 @@
 //! The story of a run, as pictures show it: labelled bands and arrows, the key steps and the decisive event.
 //!
-//! All of it is derived by replaying the run and comparing the nodes' state cards, so it works equally for a catalogue
-//! scenario, an edited one and a counterexample.
+//! It is derived by replaying the run and comparing the nodes' state cards, so it works equally for a catalogue scenario,
+//! an edited one and a counterexample. Only the decisive event can be declared.
 
 mod causes;
 mod folding;
 mod key_steps;
 mod observation;
+mod resting;
 
+use crate::catalogue::Listed;
 use crate::run::Run;
 use faultline_check::Verdict;
 use faultline_protocol::card::{Band, MessageLabel};
@@ -27,7 +29,7 @@ pub struct Story {
     pub is_detailed: bool,
     /// The key steps in ascending order; the decisive event is one of them.
     pub steps: Vec<EventIndex>,
-    /// The event that decides the headline property. The playhead rests there.
+    /// The event where the playhead rests: the failure, the effect of a fix, or the answer to the scenario's question.
     pub decisive: EventIndex,
     /// The first injected fault before the decisive event, or else the first key step.
     pub cause: EventIndex,
@@ -42,9 +44,11 @@ pub struct Story {
     pub changes: Vec<Change>,
 }
 
-/// The explanation of a failure, at the decisive event.
+/// The explanation of a failure.
 #[derive(Clone, Debug)]
 pub struct Note {
+    /// The decisive event, unless the scenario rests on a later one.
+    pub event: EventIndex,
     pub node: NodeId,
     /// The message whose arrival causes the failure.
     pub message: Option<MessageIndex>,
@@ -108,6 +112,13 @@ impl Story {
         if let Some(observation) = observation.as_mut().filter(|_| run.scenario.own_source().is_some()) {
             decisive = causes::focus(run, observation, decisive);
         }
+        let note = note(run, observation.as_ref(), decisive);
+        // The front page's scenarios are of this kind, so that it loads without the code for the others.
+        let is_plain = |it: Listed| it.entry.rests_on.is_none() && it.scenario().values == run.scenario.values;
+        if !run.scenario.origin.is_some_and(is_plain) {
+            let shows_failure = |event: &EventIndex| note.is_none() || *event > decisive;
+            decisive = resting::event(run).filter(shows_failure).unwrap_or(decisive);
+        }
         let steps = match &observation {
             Some(observation) => key_steps::select(run, observation, decisive),
             None => key_steps::from_trace(run, decisive),
@@ -117,7 +128,6 @@ impl Story {
         sort_by_key(&mut faults, |fault| *fault);
         let first_fault = faults.first().map(|(event, _)| *event).filter(|event| *event <= decisive);
         let cause = first_fault.or(steps.first().copied()).unwrap_or(decisive);
-        let note = note(run, observation.as_ref(), decisive);
         let story = Story { steps, decisive, cause, faults, note, ..Story::default() };
         let Some(observation) = observation else { return story };
         let folded = folding::folded(run, &observation, &story);
@@ -178,5 +188,5 @@ fn note(run: &Run, observation: Option<&Observation>, decisive: EventIndex) -> O
     let alerted = observation.and_then(|observation| observation.alert_at(decisive)).map(|alert| alert.node);
     let node = alerted.unwrap_or(acting);
     let message = observation.filter(|_| is_violation && node == acting).and_then(|seen| seen.handled(decisive));
-    Some(Note { node, message, is_violation, heading: &asked.property.says.broken, text })
+    Some(Note { event: decisive, node, message, is_violation, heading: &asked.property.says.broken, text })
 }

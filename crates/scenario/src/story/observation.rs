@@ -219,6 +219,18 @@ impl Observation {
     }
 }
 
+/// The event that sent the message which this one delivers or loses, or that wrote the record which it syncs.
+pub(super) fn trigger(run: &Run, event: EventIndex) -> Option<EventIndex> {
+    let trace = &run.trace;
+    match trace.event(event).kind {
+        StepKind::Deliver(message) | StepKind::Lose(message, _) => Some(trace.event_of(trace.message(message).sent)),
+        StepKind::Durable(record) => {
+            (0..event).rfind(|earlier| trace.steps_of(*earlier).iter().any(|step| step.kind == StepKind::Write(record)))
+        }
+        _ => None,
+    }
+}
+
 /// The protocol's term for a kind of message, without its gloss.
 fn term(run: &Run, kind: &'static str) -> Text {
     match run.scenario.protocol.terms().iter().find(|term| term.kind == kind) {

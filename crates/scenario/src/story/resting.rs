@@ -1,0 +1,138 @@
+//! Where a run rests if its own events cannot tell: on the event that its scenario names, or where a fix takes effect.
+
+use super::key_steps::fault_events;
+use super::observation::{category, trigger};
+use crate::Scenario;
+use crate::catalogue::{Listed, entries_of};
+use crate::node_map::NodeMap;
+use crate::run::{Run, Scene};
+use faultline_check::{PropertyKind, Verdict};
+use faultline_protocol::Values;
+use faultline_sim::driver::Limits;
+use faultline_sim::payload::Tone;
+use faultline_sim::sorted::SortedSet;
+use faultline_sim::trace::{EventIndex, StepKind};
+
+/// The longest runs that are compared. Finding a fix takes a second run, and may take the narration of both.
+const COMPARED_EVENTS_MAX: EventIndex = 1_500;
+/// How many network latencies a fix may shift an event by, with extra round trips or disk writes.
+const SHIFT_LATENCIES_MAX: u64 = 8;
+
+#[inline(never)]
+pub(super) fn event(run: &Run) -> Option<EventIndex> {
+    declared(run).or_else(|| Comparison::with_unfixed(run)?.fix())
+}
+
+/// The `rests-on` event of the scenario that this run is, however the user arrived at it and however long it runs.
+fn declared(run: &Run) -> Option<EventIndex> {
+    let scenario = &run.scenario;
+    let about = scenario.about.as_ref()?.property;
+    let is_this = |listed: &Listed| {
+        listed.entry.about == about
+            && listed.entry.faults.len() == scenario.faults.len()
+            && Scenario { until: scenario.until, ..listed.scenario() } == *scenario
+    };
+    let listed = scenario.origin.into_iter().chain(entries_of(scenario.protocol)).find(is_this)?;
+    run.find_event(listed.entry.rests_on?, 0)
+}
+
+/// The scenario with the settings of its origin, or else with the defaults. `None` if it has those already.
+fn unfixed(run: &Run) -> Option<Scenario> {
+    let (scenario, protocol) = (&run.scenario, run.scenario.protocol);
+    let origin = scenario.origin.filter(|origin| origin.protocol.id() == protocol.id());
+    let values = origin.map_or_else(|| Values::defaults(protocol.parameters()), |origin| origin.scenario().values);
+    // A fixed interleaving belongs to the settings that it was found with.
+    if values == scenario.values || scenario.schedule.is_some() {
+        return None;
+    }
+    let map = NodeMap { protocol, from: &run.topology, to: &protocol.topology(&values) };
+    let faults = scenario.faults.iter().filter_map(|fault| map.fault(fault)).collect();
+    Some(Scenario { values, faults, ..scenario.clone() })
+}
+
+/// A run that holds, beside the same run without its changed settings, which fails.
+struct Comparison<'a> {
+    fixed: &'a Run,
+    unfixed: Run,
+    failure: EventIndex,
+}
+
+impl<'a> Comparison<'a> {
+    fn with_unfixed(fixed: &'a Run) -> Option<Comparison<'a>> {
+        if fixed.len() > COMPARED_EVENTS_MAX || fixed.is_elsewhere() || fixed.failed().is_some() {
+            return None;
+        }
+        let unfixed = Run::within(unfixed(fixed)?, Limits { events_max: COMPARED_EVENTS_MAX, ..Limits::default() });
+        let failed = unfixed.failed()?;
+        let failure = match (failed.property.kind, &failed.verdict) {
+            // This saves the replay that a story takes.
+            (PropertyKind::Always, Verdict::Violated { at, .. }) => (*at).min(unfixed.len().checked_sub(1)?),
+            _ => unfixed.story().note.as_ref()?.event,
+        };
+        Some(Comparison { fixed, unfixed, failure })
+    }
+
+    /// The step towards the failure that now has another outcome. If it has the same, the fix repairs the damage afterwards.
+    /// If the fixed run has no such step, the fix is the last new thing that it does before the failure is due.
+    fn fix(&self) -> Option<EventIndex> {
+        let mut causes = std::iter::successors(Some(self.failure), |event| trigger(&self.unfixed, *event));
+        let step = causes.find_map(|cause| {
+            let twin = self.counterpart(cause)?;
+            // Narration says best whether two events have the same outcome.
+            let differs = self.fixed.scene(twin).narration.en != self.unfixed.scene(cause).narration.en;
+            // Disk writes look alike, so the event that caused this one tells more.
+            (differs || !matches!(self.kind(twin), StepKind::Durable(_))).then_some((cause, twin, differs))
+        });
+        if let Some((cause, twin, true)) = step {
+            return Some(if cause == self.failure { twin } else { self.effect(twin) });
+        }
+        let novelties = self.novelties();
+        let repair = step.and_then(|(_, twin, _)| novelties.iter().find(|event| **event > twin));
+        let due = self.unfixed.trace.event(self.failure).at;
+        let prevention = || novelties.iter().rfind(|event| self.fixed.trace.event(**event).at <= due);
+        repair.or_else(prevention).or(novelties.first()).map(|event| self.effect(*event))
+    }
+
+    /// From the first fault on, the first event of each kind that only the fixed run has. A lost message fixes nothing.
+    fn novelties(&self) -> Vec<EventIndex> {
+        let mut known = SortedSet::new();
+        let mut is_new = |scene: &Scene| known.insert(category(0, &scene.narration.en));
+        for scene in self.unfixed.scenes_in_words() {
+            is_new(&scene);
+        }
+        let first_fault = fault_events(self.fixed).into_iter().min().unwrap_or(0);
+        let events = self.fixed.scenes_in_words().filter(is_new).map(|scene| scene.event);
+        events.filter(|event| *event >= first_fault && !matches!(self.kind(*event), StepKind::Lose(..))).collect()
+    }
+
+    fn kind(&self, event: EventIndex) -> StepKind {
+        self.fixed.trace.event(event).kind
+    }
+
+    /// The event of the fixed run that has the same name as one of the unfixed run, at about the same time.
+    fn counterpart(&self, event: EventIndex) -> Option<EventIndex> {
+        let ([name, full_name], at) = (self.unfixed.event_names(event), self.unfixed.trace.event(event).at);
+        let shift_max = SHIFT_LATENCIES_MAX.saturating_mul(self.fixed.topology.base_latency.as_micros());
+        let rank = |other: EventIndex| {
+            let shift = self.fixed.trace.event(other).at.as_micros().abs_diff(at.as_micros());
+            let [own, own_full] = (shift <= shift_max).then(|| self.fixed.event_names(other))?;
+            (own == name).then_some((own_full != full_name, shift, other))
+        };
+        (0..self.fixed.len()).filter_map(rank).min().map(|(.., other)| other)
+    }
+
+    /// Where an event takes effect: if it only sends one request, then where that request is handled.
+    fn effect(&self, event: EventIndex) -> EventIndex {
+        let trace = &self.fixed.trace;
+        let handling = || {
+            let mut sent = trace.steps_of(event).iter().filter_map(|step| match step.kind {
+                StepKind::Send(message) => Some(trace.message(message)),
+                _ => None,
+            });
+            let request = sent.next().filter(|only| only.payload.tone() == Tone::Request && sent.next().is_none())?;
+            let end = trace.event_of(*request.ends.first()?);
+            matches!(self.kind(end), StepKind::Deliver(_)).then_some(end)
+        };
+        handling().unwrap_or(event)
+    }
+}

@@ -1,0 +1,68 @@
+//! The event on which a run opens.
+
+use faultline::protocols::CATALOGUE;
+use faultline::scenario::catalogue::Catalogue;
+use faultline::scenario::run::Run;
+use faultline::sim::trace::StepKind;
+
+fn run(link: &str) -> Run {
+    Run::of(faultline_testkit::scenario(Catalogue(CATALOGUE), link))
+}
+
+#[track_caller]
+fn assert_rests_on(link: &str, words: &str) {
+    let run = run(link);
+    let (story, event) = (run.story(), run.story().decisive);
+    let narration = run.scene(event).narration.en;
+    assert!(narration.contains(words), "{link}: {narration}");
+    assert!(story.is_step(event), "{link}");
+    if let StepKind::Deliver(message) = run.trace.event(event).kind {
+        assert!(!story.is_folded(message), "{link}");
+    }
+}
+
+#[test]
+fn a_fix_rests_where_it_takes_effect() {
+    for (link, words) in [
+        // The failing step has another outcome.
+        ("1/redis-lock-pause?fencing=on", "Storage rejects Client 1's write"),
+        ("1/cache-beside-database-late-fill?way=lease", "Cache rejects 100"),
+        // An earlier step does.
+        ("1/kafka-replication-isr-shrinks?min-isr=2&seed=2", "rejects the write"),
+        // The damage is repaired afterwards.
+        ("1/cache-beside-database-late-fill?way=delete-twice", "Cache deletes 100"),
+        // The failing step never comes.
+        ("1/circuit-breaker-cascade?breaker=on", "The breaker rejects the call"),
+        // Without a scenario, the defaults are the unfixed design.
+        ("1/redis-lock?fencing=on&think=0ms&pause=c1@before:write.1:r+40s", "Storage rejects"),
+    ] {
+        assert_rests_on(link, words);
+    }
+}
+
+#[test]
+fn a_declared_event_applies_while_the_run_is_the_scenarios() {
+    assert_rests_on("1/seata-at-global-lock", "finds the global lock taken");
+    assert_rests_on("1/seata-at-global-lock?until=1min", "finds the global lock taken");
+    assert_rests_on("1/quorum-store-failed-write", "Client reads x = 1");
+    // The read has not happened yet, or the run is another.
+    assert_rests_on("1/quorum-store-failed-write?until=1s", "Client gets an error");
+    assert_rests_on("1/quorum-store-failed-write?wait=3s", "Client gets an error");
+}
+
+#[test]
+fn a_violation_keeps_its_place_when_the_run_rests_after_it() {
+    let run = run("1/quorum-store-failed-write");
+    let (story, note) = (run.story(), run.story().note.as_ref().expect("a violation"));
+    assert!(run.scene(note.event).narration.en.contains("Client gets an error"));
+    assert!(note.event < story.decisive && story.is_step(note.event));
+}
+
+#[test]
+fn a_calm_run_draws_each_routine_exchange_once() {
+    let run = run("1/redis-sentinel-calm");
+    for kind in ["get_master_addr", "get_master_addr-reply", "ping", "ping-reply"] {
+        let messages = (0..).zip(&run.trace.messages).filter(|(_, message)| message.name.kind == kind);
+        assert_eq!(messages.filter(|(index, _)| !run.story().is_folded(*index)).count(), 1, "{kind}");
+    }
+}
