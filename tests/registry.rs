@@ -12,6 +12,7 @@ use faultline::sim::trace::StepKind;
 use faultline::text::Text;
 use faultline_testkit::is_blessing;
 use faultline_testkit::registry::{declarations, traces};
+use std::collections::BTreeMap;
 use std::fs;
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
@@ -19,6 +20,17 @@ const KNOWN: Catalogue = Catalogue(CATALOGUE);
 #[test]
 fn ids_are_unique_across_families() {
     declarations::ids_are_unique_and_can_be_typed(KNOWN);
+}
+
+/// Two protocols with one question means that it does not say which system it is about.
+#[test]
+fn no_two_scenarios_have_the_same_question() {
+    let mut asked = BTreeMap::new();
+    for listed in KNOWN.entries() {
+        for question in [&listed.entry.question.en, &listed.entry.question.zh] {
+            assert_eq!(asked.insert(question, listed.entry.id), None, "{}: {question}", listed.entry.id);
+        }
+    }
 }
 
 #[test]

@@ -2,8 +2,10 @@
 //! protocol is tested by being listed.
 
 pub mod declarations;
+pub mod stories;
 mod text;
 pub mod timing;
+pub mod titles;
 pub mod traces;
 pub mod verdicts;
 
@@ -19,6 +21,8 @@ macro_rules! registry_tests {
             declarations::scenario_links_round_trip,
             declarations::faults_use_canonical_syntax_and_have_descriptions,
             declarations::suggestions_are_valid,
+            titles::every_question_stands_alone,
+            stories::every_scenario_rests_on_its_declared_event,
             traces::every_kind_in_a_trace_has_a_term,
             traces::runs_are_deterministic,
             traces::measures_and_charts_survive_worker_transfer,
