@@ -34,7 +34,7 @@ fn a_fix_rests_where_it_takes_effect() {
         // The failing step never comes.
         ("1/circuit-breaker-cascade?breaker=on", "The breaker rejects the call"),
         // Without a scenario, the defaults are the unfixed design.
-        ("1/redis-lock?fencing=on&think=0ms&pause=c1@before:write.1:r+40s", "Storage rejects"),
+        ("1/redis-lock?fencing=on&think=0ms&pause=c1@before:write.1:r+40s&about=no-stale-write", "Storage rejects"),
     ] {
         assert_rests_on(link, words);
     }
@@ -45,16 +45,17 @@ fn a_declared_event_applies_while_the_run_is_the_scenarios() {
     assert_rests_on("1/seata-at-global-lock", "finds the global lock taken");
     assert_rests_on("1/seata-at-global-lock?until=1min", "finds the global lock taken");
     assert_rests_on("1/quorum-store-failed-write", "Client reads x = 1");
+    assert_rests_on("1/quorum-store-zombie", "Client reads x = 1");
     // The read has not happened yet, or the run is another.
-    assert_rests_on("1/quorum-store-failed-write?until=1s", "Client gets an error");
-    assert_rests_on("1/quorum-store-failed-write?wait=3s", "Client gets an error");
+    assert_rests_on("1/quorum-store-zombie?until=28s", "Replica 1 persists 1");
+    assert_rests_on("1/quorum-store-zombie?seed=2", "Replica 1 persists 1");
 }
 
 #[test]
 fn a_violation_keeps_its_place_when_the_run_rests_after_it() {
-    let run = run("1/quorum-store-failed-write");
+    let run = run("1/quorum-store-zombie");
     let (story, note) = (run.story(), run.story().note.as_ref().expect("a violation"));
-    assert!(run.scene(note.event).narration.en.contains("Client gets an error"));
+    assert!(run.scene(note.event).narration.en.contains("Replica 1 persists 1"));
     assert!(note.event < story.decisive && story.is_step(note.event));
 }
 

@@ -4,9 +4,9 @@ use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_text::Text;
 
 /// Openings of a question or its sentences that continue another scenario. "The same message arrives twice" does not.
-const OPENINGS: [&str; 4] = ["same ", "what about ", "and ", "but "];
+const OPENINGS: [&str; 5] = ["same ", "the same partition ", "what about ", "and ", "but "];
 /// Phrases that compare with another scenario, wherever they are.
-const PHRASES: [&str; 12] = [
+const PHRASES: [&str; 11] = [
     " now ",
     " this time ",
     " as before ",
@@ -16,7 +16,6 @@ const PHRASES: [&str; 12] = [
     " in the same way ",
     " the same crash ",
     " the same pause ",
-    " the same partition ",
     " the same failover ",
     " the same stall ",
 ];
