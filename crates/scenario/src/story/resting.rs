@@ -15,6 +15,8 @@ use faultline_sim::trace::{EventIndex, StepKind};
 
 /// The longest runs that are compared. Finding a fix takes a second run, and may take the narration of both.
 const COMPARED_EVENTS_MAX: EventIndex = 1_500;
+/// How many changed settings are undone one at a time. Each takes a run.
+const SINGLE_SETTINGS_MAX: usize = 3;
 /// How many network latencies a fix may shift an event by, with extra round trips or disk writes.
 const SHIFT_LATENCIES_MAX: u64 = 8;
 
@@ -36,18 +38,28 @@ fn declared(run: &Run) -> Option<EventIndex> {
     run.find_event(listed.entry.rests_on?, 0)
 }
 
-/// The scenario with the settings of its origin, or else with the defaults. `None` if it has those already.
-fn unfixed(run: &Run) -> Option<Scenario> {
+/// The scenario with each changed setting undone, and then with all of them. Changes are relative to its origin, or else to
+/// the defaults. Single settings come first, because an unrelated one would shift the events that are compared.
+fn unfixed_variants(run: &Run) -> Vec<Scenario> {
     let (scenario, protocol) = (&run.scenario, run.scenario.protocol);
     let origin = scenario.origin.filter(|origin| origin.protocol.id() == protocol.id());
-    let values = origin.map_or_else(|| Values::defaults(protocol.parameters()), |origin| origin.scenario().values);
-    // A fixed interleaving belongs to the settings that it was found with.
-    if values == scenario.values || scenario.schedule.is_some() {
-        return None;
+    let original = origin.map_or_else(|| Values::defaults(protocol.parameters()), |origin| origin.scenario().values);
+    let without = |key| {
+        let mut values = scenario.values.clone();
+        values.set(key, original.get(key)?);
+        (values != scenario.values && protocol.conflict(&values).is_none()).then_some(values)
+    };
+    let singles = protocol.parameters().iter().filter_map(|parameter| without(parameter.key));
+    let mut variants: Vec<Values> = singles.take(SINGLE_SETTINGS_MAX).collect();
+    if original != scenario.values && !variants.contains(&original) {
+        variants.push(original);
     }
-    let map = NodeMap { protocol, from: &run.topology, to: &protocol.topology(&values) };
-    let faults = scenario.faults.iter().filter_map(|fault| map.fault(fault)).collect();
-    Some(Scenario { values, faults, ..scenario.clone() })
+    let with = |values| {
+        let map = NodeMap { protocol, from: &run.topology, to: &protocol.topology(&values) };
+        let faults = scenario.faults.iter().filter_map(|fault| map.fault(fault)).collect();
+        Scenario { values, faults, ..scenario.clone() }
+    };
+    variants.into_iter().map(with).collect()
 }
 
 /// A run that holds, beside the same run without its changed settings, which fails.
@@ -59,10 +71,15 @@ struct Comparison<'a> {
 
 impl<'a> Comparison<'a> {
     fn with_unfixed(fixed: &'a Run) -> Option<Comparison<'a>> {
-        if fixed.len() > COMPARED_EVENTS_MAX || fixed.is_elsewhere() || fixed.failed().is_some() {
+        // A fixed interleaving belongs to the settings that it was found with.
+        let is_comparable =
+            fixed.len() <= COMPARED_EVENTS_MAX && !fixed.is_elsewhere() && fixed.scenario.schedule.is_none();
+        if !is_comparable || fixed.failed().is_some() {
             return None;
         }
-        let unfixed = Run::within(unfixed(fixed)?, Limits { events_max: COMPARED_EVENTS_MAX, ..Limits::default() });
+        let limits = Limits { events_max: COMPARED_EVENTS_MAX, ..Limits::default() };
+        let mut variants = unfixed_variants(fixed).into_iter().map(|scenario| Run::within(scenario, limits));
+        let unfixed = variants.find(|variant| variant.failed().is_some())?;
         let failed = unfixed.failed()?;
         let failure = match (failed.property.kind, &failed.verdict) {
             // This saves the replay that a story takes.
