@@ -30,6 +30,7 @@ pub mod window;
 pub mod wire;
 pub mod words;
 
+use catalogue::Listed;
 use faultline_check::Property;
 use faultline_protocol::{Protocol, Value, Values};
 use faultline_sim::fault::Fault;
@@ -57,6 +58,8 @@ pub struct Scenario {
     pub about: Option<About>,
     /// The user's changes to the protocol's assumptions. They affect searches, but not the run.
     pub assumed: Vec<assumed::Assumed>,
+    /// The catalogue scenario that this one was edited from, which tells what a fix has changed. It does not affect the run.
+    pub origin: Option<Listed>,
 }
 
 /// The headline property of a catalogue scenario or a link.
@@ -94,6 +97,7 @@ impl Scenario {
             schedule: None,
             about: None,
             assumed: Vec::new(),
+            origin: None,
         }
     }
 

@@ -82,7 +82,8 @@ impl Inquiry {
     pub fn opening_of(&self, found: &Break) -> Option<Opening> {
         let link = Link::read(&found.link, address::CATALOGUE).ok()?;
         let entry = self.asked.entry.filter(|_| self.asked.mistake.is_none());
-        Some(Opening { scenario: link.scenario, entry, property: self.property(&found.property)? })
+        let scenario = Scenario { origin: entry.and(self.asked.scenario.origin), ..link.scenario };
+        Some(Opening { scenario, entry, property: self.property(&found.property)? })
     }
 
     /// The counterexample that opens by itself. The default search does not wait for its other properties.
