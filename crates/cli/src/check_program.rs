@@ -47,7 +47,7 @@ pub(super) fn check(
     let report = search.report();
     if bounds.json {
         report.verdicts.rows.iter().for_each(|row| correct(&mut result, row, catalogue));
-        let at_most = in_force(&scenario, &scenario.protocol.topology(&scenario.values)).faults;
+        let at_most = in_force(scenario, &scenario.protocol.topology(&scenario.values)).faults;
         let mut object = json!({
             "protocol": scenario.protocol.id(),
             "timers": "timed",

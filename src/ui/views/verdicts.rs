@@ -40,7 +40,9 @@ pub fn headline(ctx: &ViewContext) -> Html {
         let event = verdict::decided_at(&ctx.run, also.judged);
         chip(ctx, "verdict-also", also, event)
     });
-    html! { <div class="verdict-row">{ chip(ctx, "verdict-line", asked, ctx.run.story().decisive) }{ also }{ more }</div> }
+    let story = ctx.run.story();
+    let event = story.note.as_ref().map_or(story.decisive, |note| note.event);
+    html! { <div class="verdict-row">{ chip(ctx, "verdict-line", asked, event) }{ also }{ more }</div> }
 }
 
 /// The ID of the list of all properties below the run.

@@ -142,7 +142,7 @@ fn protocols_declare_only_properties_faults_and_timeouts_that_they_have() {
         }
         let values = faultline_scenario::Scenario::of(*protocol).values;
         for key in protocol.assumptions(&values, &protocol.topology(&values)).excluded {
-            assert!(protocol.interventions().iter().any(|own| own.key == *key), "{}: {key}", protocol.id());
+            assert!(protocol.interventions().iter().any(|own| own.key == key), "{}: {key}", protocol.id());
         }
         for key in protocol.key_timeouts() {
             assert!(protocol.parameters().iter().any(|parameter| parameter.key == *key), "{}: {key}", protocol.id());

@@ -62,11 +62,11 @@ fn is_same(one: &Change, other: &Change) -> bool {
     if has_target { target(one) == target(other) } else { one == other }
 }
 
-/// The instant that `now` means in a suggested fault. A run rests on its decisive event, which is often the crash itself, so
+/// The instant that `now` means in a suggested fault. A failing run rests on its decisive event, which is often the crash itself, so
 /// there it means the instant by which the consequences have played out.
 pub fn suggested_at(run: &Run, playhead: EventIndex) -> Instant {
     match run.beats.last() {
-        _ if playhead != run.story().decisive => run.trace.event(playhead).at,
+        _ if playhead != run.story().decisive || run.story().note.is_none() => run.trace.event(playhead).at,
         Some(last) => run.trace.event(last.event).at,
         None => run.trace.end(),
     }

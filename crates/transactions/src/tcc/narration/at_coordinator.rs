@@ -204,8 +204,8 @@ impl Event<'_> {
         let (after, _) = self.moment.runs::<Coordinator>()?;
         Some(match after.announcing(transaction) {
             Some(_) => say!(
-                "{here} times out and takes over order {transaction:#}: the outcome is already decided, so only phase two remains",
-                "{here:#}等待超时，接管订单 {transaction:#}：已有决定，只需执行二阶段"
+                "{here} times out and takes over order {transaction:#}, and starts phase two at once",
+                "{here:#}等待超时，接管订单 {transaction:#}，随即开始二阶段"
             ),
             None => say!(
                 "{here} times out and takes over order {transaction:#}: no decision has been made, so {here} decides to roll back, and that decision is final",
