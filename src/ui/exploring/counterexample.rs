@@ -33,7 +33,7 @@ pub fn Cause(AppProps { app }: &AppProps) -> Html {
     let (label, why) = (app.text(&Text::new("Counterexample", "反例")), &saved.why);
     html! {
         <section class="trial" id={CAUSE_ID} tabindex="-1" aria-label={label.clone()}>
-            <p class="why"><b>{ label }</b>{ " " }{ app.text(&say!("{why}.", "{why:#}。")) }</p>
+            <p class="why"><b>{ label }{ app.text(&Text::new(": ", "：")) }</b>{ app.text(&say!("{why}.", "{why:#}。")) }</p>
             <ul class="added">
                 { for differences(saved, &app.state.bench.run).into_iter().map(|(what, event)| html! {
                     <li>{ difference(app, &what, event) }</li>

@@ -23,7 +23,11 @@ pub fn table(app: &AppContext, verdicts: &Verdicts, is_running: bool) -> Html {
         let detail = match (counterexample, verdict) {
             (Some(found), _) => {
                 let why = &found.why;
-                counterexample_link(app, found, "", app.text(&say!("{detail}: {why}", "{detail:#}：{why:#}")).into())
+                let label = match found.is_new() {
+                    true => say!("{detail}: {why}", "反例：{why:#}"),
+                    false => say!("{detail}: {why}", "{detail:#}：{why:#}"),
+                };
+                counterexample_link(app, found, "", app.text(&label).into())
             }
             (None, Some(_)) => app.text(detail).into(),
             (None, None) => app.text(&Text::new("searching…", "正在搜索…")).into(),

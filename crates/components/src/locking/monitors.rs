@@ -1,6 +1,6 @@
 //! The monitors of a distributed lock's properties.
 
-use super::resource::Written;
+use super::resource::{Resource, Written};
 use super::{Hold, Probe, Woken, clients};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -72,14 +72,34 @@ impl Grants {
 pub fn no_stale_write<P: Probe>() -> Box<dyn Monitor> {
     watching(Grants::default(), |grants, view| {
         grants.granted(P::granted(view));
+        // A power loss can take a write that was never acknowledged, and what is gone cannot be overwritten.
+        if view.step.kind == StepKind::Start
+            && let Some((resource, disk)) = view.node::<Resource<P::Recipe>>(view.step.node)
+        {
+            let [last, ..] = Resource::state(resource, disk).1.writers;
+            grants.newest = last.and_then(|hold| Some((*grants.places.get(&hold)?, hold)));
+        }
         let written = view.wrote().and_then(|record| record.get::<Written>());
         let Some((written, later)) = written.and_then(|written| Some((written, grants.write(written.hold)?))) else {
             return MonitorOutput::Unchanged;
         };
         let (earlier, later) = (number(written.hold.client), number(later.client));
+        let stored = view
+            .node::<Resource<P::Recipe>>(view.step.node)
+            .and_then(|(_, disk)| Resource::<P::Recipe>::state(None, disk).0);
+        let despite_fencing = match written.token {
+            None => Text::NONE,
+            Some(token) if stored == Some(token) => {
+                say!(": fencing token {token} was issued twice", "：fencing token {token} 被重复发放")
+            }
+            Some(token) => say!(
+                ": its fencing token, {token}, is not lower than the later holder's",
+                "：旧 fencing token {token} 并不比新的小"
+            ),
+        };
         MonitorOutput::Broken(say!(
-            "Client {earlier}, an earlier lock holder, overwrites Client {later}'s newer data",
-            "客户端 {later} 写入的新数据，被之前持锁的客户端 {earlier} 覆盖了"
+            "Client {earlier}, an earlier lock holder, overwrites Client {later}'s newer data{despite_fencing}",
+            "客户端 {later} 写入的新数据，被之前持锁的客户端 {earlier} 覆盖了{despite_fencing:#}"
         ))
     })
 }

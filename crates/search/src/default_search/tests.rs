@@ -106,6 +106,13 @@ fn a_search_that_keeps_going_has_a_verdict_for_every_property() {
 }
 
 #[test]
+fn a_restarted_redis_defeats_fencing_by_repeating_a_token() {
+    let report = searched(&request("redis-lock-pause?fencing=on"));
+    let found = report.headline_violation().unwrap_or_else(|| panic!("{}", report.summary));
+    assert!(found.run.why.en.ends_with("fencing token 1 was issued twice"), "{}", found.run.why);
+}
+
+#[test]
 fn a_review_links_its_counterexamples_and_keeps_text_from_acting_as_markup() {
     let scenario = Link::read("redis-lock-pause?faults=none", KNOWN).unwrap().scenario;
     let review = Review {

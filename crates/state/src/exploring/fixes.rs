@@ -9,7 +9,7 @@ use crate::history::History;
 use crate::shared::Shared;
 use crate::verdict::fails;
 use crate::{Change, beginning};
-use faultline_protocol::entry::{Change as Suggested, Expected, Suggestion};
+use faultline_protocol::entry::{Change as Suggested, Suggestion};
 use faultline_protocol::{Parameter, ParameterKind, Value};
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::run::Run;
@@ -71,11 +71,14 @@ fn setting_of(run: &Run, suggestion: &Suggestion) -> Option<Change> {
 
 /// Whether a scenario violates the property, and lists this suggestion, which makes it hold under the same faults.
 fn fixes_scenario(listed: Listed, suggestion: &Suggestion, property: &'static str) -> bool {
-    let is_listed = listed.entry.suggestions.iter().any(|it| it.name == suggestion.name);
-    if !is_listed || !matches!(listed.expected(property), Some(Expected::Violated | Expected::NotYet)) {
+    if listed.entry.suggestions.iter().all(|it| it.name != suggestion.name) {
         return false;
     }
+    // The page is built without the expected verdicts, so only a run tells.
     let before = beginning::begin(Scenario { about: Some(About::only(property)), ..listed.scenario() });
+    if !before.asked().is_some_and(|asked| asked.property.id == property && fails(asked)) {
+        return false;
+    }
     let after = setting_of(&before, suggestion).and_then(|change| edited(&before, &change));
     after.is_some_and(|after| by_effect(&before, &after) == Purpose::Fix)
 }

@@ -1,11 +1,13 @@
 //! The loop of finding, fixing and searching again, with real searches.
 
 use super::command::Command;
+use super::design::{own_run, without_counterexample};
 use super::inquiry::{SubmittedTask, Trigger};
 use crate::address::{self, CATALOGUE};
 use crate::program::rerun;
 use crate::{Action, Browser, Change, State, Theme};
 use faultline_scenario::assumed::Assumed;
+use faultline_scenario::link::Link;
 use faultline_scenario::program::{EXAMPLES, carried, compile};
 use faultline_search::Verdict;
 use faultline_search::share::Share;
@@ -80,14 +82,16 @@ fn undoing_a_fix_searches_the_old_design_again() {
 fn an_edited_program_is_searched_without_the_counterexample() {
     let state = charged_twice();
     let edited = compile(&format!("{}# edited\n", EXAMPLES[0].source)).unwrap();
-    let design = carried(&super::design::without_counterexample(&state.bench), edited);
+    let design = carried(&without_counterexample(&state.bench), edited);
     let state = state.after(rerun(&state.bench, design)).unwrap();
     assert!(state.bench.run.scenario.faults.is_empty() && is_searching_the_run(&state));
 }
 
 #[test]
 fn editing_a_counterexample_keeps_it_and_opens_no_other() {
-    let state = charged_twice().after(Action::Inject(Change::Remove(0))).unwrap();
+    let state = charged_twice();
+    let again = Change::Add(state.bench.run.scenario.faults.clone());
+    let state = state.after(Action::Inject(again)).unwrap();
     assert_eq!(state.default_search().unwrap().trigger, Trigger::FaultEdit);
     let state = search_until(state, |state| verdict(state, "charged-once") == Some(Verdict::Violated));
     assert!(state.bench.beside.is_none());
@@ -127,4 +131,43 @@ fn a_counterexample_is_about_its_own_property_and_has_no_idle_fault() {
     let run = &state.bench.run;
     assert_eq!(run.asked().unwrap().property.id, "writes-kept");
     assert_eq!(faultline_scenario::untriggered::untriggered(run).count(), 0);
+}
+
+mod full {
+    use super::*;
+
+    /// Applies the fixes that are offered for a property, and returns the final link and verdict.
+    fn fixed(link: &str, property: &str) -> (String, Option<Verdict>) {
+        let is_violated = |state: &State| verdict(state, property) == Some(Verdict::Violated);
+        let mut state = search_until(page(&format!("{link}&view=search")), is_violated);
+        assert!(is_violated(&state), "{link}");
+        while state.default_search().and_then(|it| it.fix(Some(property))).is_some_and(|fix| fix.property == property) {
+            state = search_until(apply_fix(&state, Some(property)).1, is_violated);
+        }
+        (Link::of(own_run(&state.bench).0.scenario.clone()).to_string(), verdict(&state, property))
+    }
+
+    /// The remedies are those of each product's documentation.
+    #[test]
+    fn the_offered_fixes_lead_to_the_known_remedy() {
+        for (link, property, remedies) in [
+            ("1/kafka-replication-acks-all?min-isr=1", "no-loss", &["min-isr=2"][..]),
+            ("1/redis-lock-watchdog?", "no-stale-write", &["fencing=on", "append-only=always"]),
+            ("1/redis-lock-pause?", "no-stale-write", &["fencing=on", "append-only=always"]),
+            ("1/redis-sentinel-min-replicas?", "no-lost-write", &["wait=1"]),
+            ("1/leader-follower-semi-sync?timeout=2s", "writes-kept", &["unconfirmed=wait"]),
+        ] {
+            let (fixed, verdict) = fixed(link, property);
+            assert!(remedies.iter().all(|remedy| fixed.contains(remedy)), "{fixed}");
+            assert_eq!(verdict, Some(Verdict::NoViolationFound), "{fixed}");
+        }
+    }
+
+    /// A delete or an update can always be lost, so only the TTL bounds staleness.
+    #[test]
+    fn no_fix_makes_cache_aside_converge_before_the_ttl() {
+        let (fixed, verdict) = fixed("1/cache-beside-database-late-fill?", "cache-agrees");
+        assert!(fixed.contains("way="), "{fixed}");
+        assert_eq!(verdict, Some(Verdict::Violated), "{fixed}");
+    }
 }

@@ -186,13 +186,16 @@ class TC(Node):  # transaction coordinator: the Seata server
 
 class Job(Node):
     seen = None
+    is_waiting = False
 
     def main(self):
         sleep(ms(9))  # just after Stock's local commit
+        self.is_waiting = True
         if OUTSIDE == "write":
             stock.restock(0, 5)
         else:
             self.seen = stock.select(0)
+        self.is_waiting = False
 
 
 tm = TM()
