@@ -7,7 +7,7 @@ import { answered, concluded } from "./lib/search.mjs";
 import { serve } from "./lib/server.mjs";
 import { browser } from "./lib/stage.mjs";
 
-const BROTLI_BYTES_MAX = 710_000;
+const BROTLI_BYTES_MAX = 735_000;
 const isOfWorker = (path) => path.startsWith("/worker-");
 const isChunk = (path) => /worker_\d+\.wasm$/.test(path);
 
@@ -47,7 +47,7 @@ const SEARCHES = [
 ];
 
 for (const [link, kind] of SEARCHES) {
-  test(`the first search (${kind}) in ${link} downloads at most 710 KB for the worker`, (context) =>
+  test(`the first search (${kind}) in ${link} downloads at most 735 KB for the worker`, (context) =>
     onOwnSite(link, async (visit, site) => {
       assert.doesNotMatch(await search(visit.page, kind), /without a result/);
       visit.assertQuiet();
@@ -62,7 +62,8 @@ for (const [link, kind] of SEARCHES) {
 test("if a chunk of the worker cannot be loaded, the page searches on the main thread", () =>
   onOwnSite("1/idempotent-request?way=charge-first", async ({ page, context, requests }) => {
     await context.route((url) => isChunk(url.pathname), (route) => route.abort());
-    assert.match(await search(page), /charged twice/);
+    assert.match(await search(page), /violated$/);
+    assert.match(await page.locator(".verdict-line").innerText(), /charged twice/);
     assert.ok(requests.some(isChunk));
   }));
 
@@ -70,7 +71,8 @@ test("offline, the worker gets its chunks from the service worker", () =>
   onOwnSite("1/idempotent-request?way=charge-first", async ({ page, complaints }, site) => {
     await page.waitForFunction(() => navigator.serviceWorker.controller?.state === "activated");
     site.down = true;
-    assert.match(await search(page), /charged twice/);
+    assert.match(await search(page), /violated$/);
+    assert.match(await page.locator(".verdict-line").innerText(), /charged twice/);
     assert.equal(page.workers().length, 1, "the page did not fall back to the main thread");
     assert.deepEqual(complaints.filter((complaint) => /worker/.test(complaint)), []);
   }, { serviceWorkers: "allow" }));

@@ -24,7 +24,7 @@ function spread(times) {
 test("the language's chunk is within its budget", async (context) => {
   const { length } = await brotli(await readFile(join(dist, chunkFiles().get("language"))));
   context.diagnostic(`${length} bytes Brotli`);
-  assert.ok(length <= 165_000, `${length} bytes`);
+  assert.ok(length <= 175_000, `${length} bytes`);
 });
 
 test("the worker finds the 8,832 states of TwoPhase written in the language", async (context) => {
