@@ -47,17 +47,21 @@ pub(super) fn next_fix(counterexample: &Opening, history: &History) -> Option<Fi
         let is_held = |after: &Run| after.verdicts.iter().any(|it| it.property.id == property && !fails(it));
         edited(&run, &fix.change).is_some_and(|after| is_held(&after) && !beginning::is_begun(&after))
     };
-    let is_known = |suggestion: &Suggestion| {
+    let is_known = |suggestion: &Suggestion, property| {
         CATALOGUE.entries_in(protocol).any(|listed| fixes_scenario(listed, suggestion, property))
     };
+    // One violation often causes another, as two lock holders cause a stale write.
+    let failing = || run.verdicts.iter().filter(|judged| fails(judged)).map(|judged| judged.property.id);
     let remedies = protocol.parameters().iter().filter_map(|parameter| own_remedy(&run.scenario, parameter, property));
     let remedies = remedies.map(|(name, change)| Fix { property, name, change });
-    let stopping = suggestions.iter().filter_map(|it| as_fix(it).filter(|fix| stops_it(fix) && is_known(it)));
+    let stopping = suggestions
+        .iter()
+        .filter_map(|it| as_fix(it).filter(|fix| stops_it(fix) && failing().any(|id| is_known(it, id))));
     let is_own = |suggestion: &&&Suggestion| own.iter().any(|it| it.name == suggestion.name);
     let partial = suggestions
         .iter()
         .filter(is_own)
-        .filter_map(|it| as_fix(it).filter(|fix| edited(&run, &fix.change).is_some() && is_known(it)));
+        .filter_map(|it| as_fix(it).filter(|fix| edited(&run, &fix.change).is_some() && is_known(it, property)));
     remedies.filter(stops_it).chain(stopping).chain(partial).next()
 }
 
