@@ -19,6 +19,9 @@ const scenarios = [...new Set(catalogue.map(({ protocol }) => protocol))].map(
   (protocol) => catalogue.find((scenario) => scenario.protocol === protocol && isViolated(scenario)).id,
 );
 
+/** The search must find each scenario's faults again, except where that takes long or needs a fault beyond the assumptions. */
+const KEEP_THEIR_FAULTS = /^(mq-transaction|redlock|redis-sentinel|zab|cloudflare)-/;
+
 /** The faults in a link. */
 const faultsOf = (link) => link.match(/\b(crash|power|restart|pause|cut|oneway|drop|twice|delay|slow|jump|rate|do)=[^&]+/g) ?? [];
 
@@ -83,7 +86,8 @@ for (const [index, file] of examples.entries()) {
 }
 
 for (const [index, id] of scenarios.entries()) {
-  test(`the loop in ${id}`, () => visiting(`1/${id}`, loop, index % 3 ? laptop : phone));
+  const link = KEEP_THEIR_FAULTS.test(id) ? `1/${id}` : `1/${id}?faults=none`;
+  test(`the loop in ${id}`, () => visiting(link, loop, index % 3 ? laptop : phone));
 }
 
 for (const [name, screen] of Object.entries({ laptop, phone })) {
