@@ -163,16 +163,23 @@ impl Planner {
     }
 
     /// A single fault that violates one property has often removed a safeguard of another, such as the second replica. So
-    /// the protocol's own faults, such as a lost disk, are tried right after that violation, with the best rank.
-    pub fn follow_violation(&mut self, setup: &Setup, first: &Candidate, execution: &Execution) {
+    /// the protocol's own faults, such as a lost disk, are tried right after that violation. A search that `keeps_going`
+    /// for the other properties also delays each kind of message in that run.
+    pub fn follow_violation(&mut self, setup: &Setup, first: &Candidate, execution: &Execution, keeps_going: bool) {
         let Some((_, at)) = execution.violated.first().filter(|_| !first.is_pair && self.scope.pairs) else { return };
         let trace = execution.trace();
-        let mut sites = sites(trace, trace.steps.partition_point(|step| step.at < *at), trace.end());
-        sites.retain(Site::is_event);
-        sites.truncate(SITES_AFTER_VIOLATION);
-        let target = self.scope.target(setup, execution, &sites);
-        for kind in self.kinds.clone().into_iter().filter(|it| it.kind == FaultKind::Intervention) {
-            for (second, _) in target.faults(kind) {
+        let mut next = sites(trace, trace.steps.partition_point(|step| step.at < *at), trace.end());
+        next.retain(Site::is_event);
+        next.truncate(SITES_AFTER_VIOLATION);
+        let mut all = sites(trace, first_affected_step(setup, first, execution), trace.end());
+        all.retain(|site| site.rank == 0);
+        for source in self.kinds.clone() {
+            let sites = match source.kind {
+                FaultKind::Intervention => &next,
+                FaultKind::Delay if keeps_going => &all,
+                _ => continue,
+            };
+            for (second, _) in self.scope.target(setup, execution, sites).faults(source) {
                 self.push(setup, Candidate { rank: 0, is_promising: true, ..second.after(first, 0) });
             }
         }

@@ -224,7 +224,7 @@ impl Search {
             return self.try_candidate(section, candidate);
         }
         let is_new = self.planner.learn(setup, section, &candidate, &run, &self.durations);
-        self.planner.follow_violation(setup, &candidate, &run);
+        self.planner.follow_violation(setup, &candidate, &run, self.request.keeps_going);
         steps += run.steps() + self.findings.examine(setup, scope, &candidate.faults, &run, is_new);
         *match section {
             Section::Singles => &mut self.spent.singles,

@@ -3,7 +3,6 @@
 use super::beside::Opening;
 use crate::address::CATALOGUE;
 use crate::breaking::offers::read;
-use crate::breaking::purpose::{Purpose, by_effect};
 use crate::edit::{edit, setting};
 use crate::history::History;
 use crate::shared::Shared;
@@ -43,10 +42,7 @@ pub(super) fn next_fix(counterexample: &Opening, history: &History) -> Option<Fi
     let as_fix = |suggestion: &Suggestion| {
         Some(Fix { property, name: suggestion.name.clone(), change: setting_of(&run, suggestion)? })
     };
-    let stops_it = |fix: &Fix| {
-        let is_held = |after: &Run| after.verdicts.iter().any(|it| it.property.id == property && !fails(it));
-        edited(&run, &fix.change).is_some_and(|after| is_held(&after) && !beginning::is_begun(&after))
-    };
+    let stops_it = |fix: &Fix| edited(&run, &fix.change).is_some_and(|after| holds(&after, property));
     let is_known = |suggestion: &Suggestion, property| {
         CATALOGUE.entries_in(protocol).any(|listed| fixes_scenario(listed, suggestion, property))
     };
@@ -69,11 +65,15 @@ fn edited(run: &Run, change: &Change) -> Option<Shared<Run>> {
     edit(run, change).ok().map(|edited| beginning::begin(edited.scenario))
 }
 
+fn holds(run: &Run, property: &str) -> bool {
+    !beginning::is_begun(run) && run.verdicts.iter().any(|judged| judged.property.id == property && !fails(judged))
+}
+
 fn setting_of(run: &Run, suggestion: &Suggestion) -> Option<Change> {
     matches!(suggestion.change, Suggested::Parameter(..)).then(|| read(run, Instant::START, suggestion))?
 }
 
-/// Whether a scenario violates the property, and lists this suggestion, which makes it hold under the same faults.
+/// Whether a scenario violates the property, and lists this suggestion, which makes it hold.
 fn fixes_scenario(listed: Listed, suggestion: &Suggestion, property: &'static str) -> bool {
     if listed.entry.suggestions.iter().all(|it| it.name != suggestion.name) {
         return false;
@@ -84,7 +84,12 @@ fn fixes_scenario(listed: Listed, suggestion: &Suggestion, property: &'static st
         return false;
     }
     let after = setting_of(&before, suggestion).and_then(|change| edited(&before, &change));
-    after.is_some_and(|after| by_effect(&before, &after) == Purpose::Fix)
+    // A later fault may wait for the very event that the fix prevents, such as an unsafe acknowledgement.
+    let meets_first_fault = |after: &Run| {
+        let faults = &after.scenario.faults;
+        faults.len() == before.scenario.faults.len() && (faults.is_empty() || after.trace.applied(0))
+    };
+    after.is_some_and(|after| holds(&after, property) && meets_first_fault(&after))
 }
 
 /// Removing a deliberate mistake, or flipping a switch of a user's program that is at its default.
