@@ -2,8 +2,8 @@
 
 use faultline::command::{self, BAD_INPUT, FINE};
 use faultline::protocols::CATALOGUE;
-use faultline::protocols::parts::balancing::algorithms::{EnvoyRing, Maglev, NginxRing, NginxSmooth, jump};
-use faultline::protocols::parts::balancing::{Balancer, Fleet, Provider, Request};
+use faultline::protocols::components::balancing::algorithms::{EnvoyRing, Maglev, NginxRing, NginxSmooth, jump};
+use faultline::protocols::components::balancing::{Balancer, Fleet, Provider, Request};
 use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::link::Link;
 use faultline::scenario::run::Run;

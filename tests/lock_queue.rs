@@ -1,7 +1,7 @@
 //! The lock queue panel, checked against the traces and verdicts of the same runs.
 
 use faultline::check::Verdict;
-use faultline::protocols::parts::locking::claim;
+use faultline::protocols::locks::components::locking::claim;
 use faultline::protocols::{CATALOGUE, Protocol};
 use faultline::scenario::catalogue::{Catalogue, Listed};
 use faultline::scenario::run::Run;

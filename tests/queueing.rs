@@ -1,7 +1,7 @@
 //! The load balancer and its algorithms, checked against closed-form results from queueing theory.
 
 use faultline::protocols::balancing::load_balancer::LoadBalancer;
-use faultline::protocols::parts::balancing::{Algorithm, Balancer, Fleet, Provider, Request, Settings};
+use faultline::protocols::components::balancing::{Algorithm, Balancer, Fleet, Provider, Request, Settings};
 use faultline::protocols::{Protocol, Value};
 use faultline::scenario::Scenario;
 use faultline::scenario::run::Run;

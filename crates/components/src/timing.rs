@@ -1,6 +1,14 @@
-//! Network and disk latency parameters, shared by all protocol families.
+//! Latency parameters and clock readings, shared by all protocol families.
 
 use faultline_protocol::prelude::*;
+use faultline_sim::clock::Clock;
+
+/// A node's clock at this step, including any clock faults so far.
+pub fn clock(view: &View, node: NodeId) -> Clock {
+    let changed = |(at, changed, _): &&(Instant, NodeId, Clock)| *changed == node && *at <= view.step.at;
+    let last = view.trace.clocks.iter().rev().find(changed);
+    last.map_or(Clock::default(), |(.., clock)| clock.clone())
+}
 
 /// How latencies are distributed.
 pub const LATENCY_MODEL: Setting<LatencyModel> = choice("latency-model")

@@ -1,6 +1,6 @@
 //! A measured comparison of the locks.
 
-use faultline_components::locking::claim;
+use crate::components::locking::claim;
 use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Trial};
 use faultline_protocol::prelude::*;
 

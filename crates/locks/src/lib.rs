@@ -4,6 +4,7 @@
 extern crate faultline_protocol as faultline;
 
 pub mod comparison;
+pub mod components;
 mod deprecated;
 pub mod memcached_lock;
 pub mod redis_lock;
@@ -19,8 +20,8 @@ faultline_protocol::family![
 
 #[cfg(test)]
 mod tests {
+    use crate::components::locking::claim::NO_STALE_WRITE;
     use faultline_check::Verdict;
-    use faultline_components::locking::claim::NO_STALE_WRITE;
     use faultline_protocol::prelude::*;
     use faultline_scenario::run::Run;
 

@@ -1,7 +1,7 @@
 //! Comparisons of replication strategies under the same partition.
 
+use crate::components::register::properties::LINEARIZABLE;
 use faultline_components::partition::MAJORITY_SERVED;
-use faultline_components::register::properties::LINEARIZABLE;
 use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Trial};
 use faultline_protocol::prelude::*;
 

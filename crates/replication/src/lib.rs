@@ -4,6 +4,7 @@
 extern crate faultline_protocol as faultline;
 
 pub mod comparison;
+pub mod components;
 mod deprecated;
 pub mod leader_follower;
 pub mod merging_replicas;

@@ -5,6 +5,7 @@ extern crate faultline_protocol as faultline;
 
 pub mod best_effort_notification;
 pub mod comparison;
+pub mod components;
 mod deprecated;
 pub mod local_message_table;
 pub mod saga;

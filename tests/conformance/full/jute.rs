@@ -3,8 +3,8 @@
 //! Source: `zookeeper.jute` and `ClientCnxn` of ZooKeeper 3.8.
 
 use super::process::Server;
-use faultline::protocols::parts::Word;
-use faultline::protocols::parts::zookeeper::{Answer, Event, EventKind, Request, SessionId, Stat, Zxid};
+use faultline::protocols::components::Word;
+use faultline::protocols::locks::components::zookeeper::{Answer, Event, EventKind, Request, SessionId, Stat, Zxid};
 use std::io::{self, Read, Write};
 use std::net::TcpStream;
 use std::thread::sleep;

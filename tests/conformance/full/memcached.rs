@@ -2,9 +2,11 @@
 
 use super::process::{Server, installed};
 use super::sequence::{Choices, Clock, assert_most_finished};
-use faultline::protocols::parts::Word;
-use faultline::protocols::parts::memcached::meta::{self, Lease};
-use faultline::protocols::parts::memcached::{Command, Memcached, RELATIVE_SECONDS_MAX, RUN_START_UNIX_SECONDS, Reply};
+use faultline::protocols::components::Word;
+use faultline::protocols::components::memcached::meta::{self, Lease};
+use faultline::protocols::components::memcached::{
+    Command, Memcached, RELATIVE_SECONDS_MAX, RUN_START_UNIX_SECONDS, Reply,
+};
 use faultline::sim::clock::{LocalTime, WallTime};
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Write};

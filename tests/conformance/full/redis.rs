@@ -3,12 +3,12 @@
 use super::process::{Folder, Server, installed};
 use super::resp::{Answer, Connection, matches_model, words};
 use super::sequence::{Choices, Clock, assert_most_finished};
-use faultline::protocols::parts::Word;
-use faultline::protocols::parts::redis::log::Persistence;
-use faultline::protocols::parts::redis::message::Message;
-use faultline::protocols::parts::redis::script::Script;
-use faultline::protocols::parts::redis::server::{Server as Role, Setup};
-use faultline::protocols::parts::redis::{Command, Entry, Reply};
+use faultline::protocols::components::Word;
+use faultline::protocols::components::redis::log::Persistence;
+use faultline::protocols::components::redis::message::Message;
+use faultline::protocols::components::redis::script::Script;
+use faultline::protocols::components::redis::server::{Server as Role, Setup};
+use faultline::protocols::components::redis::{Command, Entry, Reply};
 use faultline::sim::clock::{LocalTime, WallTime};
 use faultline::sim::node::{Node, look, process};
 use faultline::sim::role::{Effect, Now};

@@ -3,10 +3,12 @@
 use super::jute::{Response, Session};
 use super::process::{Folder, Server, installed, skip};
 use super::sequence::Choices;
-use faultline::protocols::parts::Word;
-use faultline::protocols::parts::zookeeper::message::{FromClient, Message, ToClient};
-use faultline::protocols::parts::zookeeper::server::{Server as Role, Setup};
-use faultline::protocols::parts::zookeeper::{Answer, CreateMode, Error, Event, Request, SessionId, Stat, TICK, Zxid};
+use faultline::protocols::components::Word;
+use faultline::protocols::locks::components::zookeeper::message::{FromClient, Message, ToClient};
+use faultline::protocols::locks::components::zookeeper::server::{Server as Role, Setup};
+use faultline::protocols::locks::components::zookeeper::{
+    Answer, CreateMode, Error, Event, Request, SessionId, Stat, TICK, Zxid,
+};
 use faultline::sim::clock::{LocalTime, WallTime};
 use faultline::sim::node::{Node, process};
 use faultline::sim::role::{Effect, Now};

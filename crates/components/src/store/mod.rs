@@ -6,7 +6,7 @@
 //! [subscriber](Message::Follow) receives each transaction once it is durable, in commit order.
 //!
 //! [`Tables`] executes transactions. [`Server`] is the role, for any protocol whose messages carry [`Message`]. For a
-//! participant in distributed transactions, which holds locks across messages, see [`database`](super::database).
+//! participant in distributed transactions, which holds locks across messages, see the `database` of the transaction protocols.
 
 mod server;
 #[cfg(test)]

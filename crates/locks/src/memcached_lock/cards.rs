@@ -3,9 +3,9 @@
 use super::recipe::AddState;
 use super::settings::Settings;
 use super::{MemcachedLock, servers};
-use faultline_components::locking::Probe;
-use faultline_components::locking::cards::{self, Grant};
-use faultline_components::locking::labels::{explained, owner};
+use crate::components::locking::Probe;
+use crate::components::locking::cards::{self, Grant};
+use crate::components::locking::labels::{explained, owner};
 use faultline_components::memcached::message::Message;
 use faultline_components::memcached::{Command, Reply};
 use faultline_protocol::prelude::*;

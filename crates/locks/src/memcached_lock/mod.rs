@@ -12,7 +12,7 @@
 //! same lock on different servers.
 //!
 //! **Where to read.** [`recipe`] acquires and releases the lock; [`servers`] selects a server. The shared client is
-//! [`locking::client`], and the server is [`parts::memcached`](faultline_components::memcached). With `fencing=on`,
+//! [`locking::client`], and the server is [`components::memcached`](faultline_components::memcached). With `fencing=on`,
 //! tokens come from [`locking::counter`].
 //!
 //! **Sources.** memcached's `doc/protocol.txt`. · twemproxy's README (ejecting servers). · M. Kleppmann, *How to do
@@ -27,10 +27,10 @@ pub mod settings;
 mod tests;
 mod words;
 
+use crate::components::locking::queue;
+use crate::components::locking::topology::{position, topology};
+use crate::components::locking::{self, Held, Hold, PROPERTIES, Probe, measures, parameters};
 use faultline_check::Measure;
-use faultline_components::locking::queue;
-use faultline_components::locking::topology::{position, topology};
-use faultline_components::locking::{self, Held, Hold, PROPERTIES, Probe, measures, parameters};
 use faultline_components::memcached::Command;
 use faultline_components::memcached::message::Message as Memcached;
 use faultline_components::memcached::server::{Server, Setup};

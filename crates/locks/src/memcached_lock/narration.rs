@@ -2,9 +2,9 @@
 
 use super::recipe::{AddState, Message};
 use super::settings::LOCK;
-use faultline_components::locking::message::Timer;
-use faultline_components::locking::stage::Stage;
-use faultline_components::locking::{Hold, narration};
+use crate::components::locking::message::Timer;
+use crate::components::locking::stage::Stage;
+use crate::components::locking::{Hold, narration};
 use faultline_components::memcached::message::Message as Memcached;
 use faultline_components::memcached::server::Server;
 use faultline_components::memcached::{Command, Reply};

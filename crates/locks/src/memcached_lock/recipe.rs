@@ -2,12 +2,12 @@
 
 use super::servers::Servers;
 use super::settings::{LOCK, Release, Settings};
+use crate::components::locking::Hold;
+use crate::components::locking::client::{ATTEMPTS_MAX, Turn, first_number};
+use crate::components::locking::message::{self, Timer as TimerOf};
+use crate::components::locking::recipe::{Load, Progress, Recipe};
+use crate::components::locking::stage::Until;
 use faultline_components::Word;
-use faultline_components::locking::Hold;
-use faultline_components::locking::client::{ATTEMPTS_MAX, Turn, first_number};
-use faultline_components::locking::message::{self, Timer as TimerOf};
-use faultline_components::locking::recipe::{Load, Progress, Recipe};
-use faultline_components::locking::stage::Until;
 use faultline_components::memcached::message::Message as Memcached;
 use faultline_components::memcached::{Command, Reply};
 use faultline_protocol::prelude::*;

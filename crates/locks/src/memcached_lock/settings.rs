@@ -1,7 +1,7 @@
 //! The protocol's parameters, with their defaults and sources.
 
+use crate::components::locking::{Hold, claim, parameters as shared};
 use faultline_components::Word;
-use faultline_components::locking::{Hold, claim, parameters as shared};
 use faultline_components::memcached::{Command, RELATIVE_SECONDS_MAX};
 use faultline_protocol::prelude::*;
 

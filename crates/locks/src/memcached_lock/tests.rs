@@ -3,9 +3,9 @@
 use super::servers::Servers;
 use super::settings::Settings;
 use super::*;
+use crate::components::locking::claim;
 use crate::tests::scenario;
 use faultline_check::Verdict;
-use faultline_components::locking::claim;
 use faultline_protocol::setting::Settings as _;
 use faultline_scenario::run::Run;
 use faultline_sim::clock::LocalTime;

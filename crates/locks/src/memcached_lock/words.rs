@@ -1,6 +1,6 @@
 //! The protocol's summary, scope and glossary.
 
-use faultline_components::locking::terms as locking;
+use crate::components::locking::terms as locking;
 use faultline_components::memcached::terms as memcached;
 use faultline_protocol::prelude::*;
 

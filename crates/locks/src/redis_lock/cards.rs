@@ -3,7 +3,7 @@
 use super::active_primary;
 use super::recipe::SingleInstance;
 use super::settings::{COUNTER, Settings};
-use faultline_components::locking::{cards, redis_cards};
+use crate::components::locking::{cards, redis_cards};
 use faultline_components::redis::Value;
 use faultline_protocol::prelude::*;
 

@@ -14,7 +14,7 @@
 //! counter is never lost.
 //!
 //! **Where to read.** [`recipe`] acquires, renews and releases the lock; [`settings`] has the parameters and builds the
-//! commands. The shared client is [`locking::client`], and the server is [`parts::redis`](faultline_components::redis).
+//! commands. The shared client is [`locking::client`], and the server is [`components::redis`](faultline_components::redis).
 //!
 //! **Sources.** Redis documentation, *Distributed Locks with Redis*, *SET*, *Replication*, *Persistence*. · Redisson
 //! documentation, *Locks and synchronizers*. · M. Kleppmann, *How to do distributed locking*, 2016.
@@ -27,11 +27,11 @@ pub mod settings;
 mod tests;
 mod words;
 
+use crate::components::locking::queue;
+use crate::components::locking::redis_key;
+use crate::components::locking::topology::{position, topology};
+use crate::components::locking::{self, Held, PROPERTIES, Probe, Woken, measures, parameters};
 use faultline_check::Measure;
-use faultline_components::locking::queue;
-use faultline_components::locking::redis_key;
-use faultline_components::locking::topology::{position, topology};
-use faultline_components::locking::{self, Held, PROPERTIES, Probe, Woken, measures, parameters};
 use faultline_components::redis::message::Message as Redis;
 use faultline_components::redis::server::{Server, Setup};
 use faultline_protocol::prelude::*;

@@ -1,12 +1,12 @@
 //! The client side of the Redis lock: acquisition, renewal and release.
 
 use super::settings::{CHANNEL, COUNTER, Settings};
+use crate::components::locking::Hold;
+use crate::components::locking::client::{ATTEMPTS_MAX, Turn, first_number};
+use crate::components::locking::message::{self, Timer as TimerOf};
+use crate::components::locking::recipe::{Load, Progress, Recipe};
+use crate::components::locking::redis_key::{renewed_after, whose};
 use faultline_components::Word;
-use faultline_components::locking::Hold;
-use faultline_components::locking::client::{ATTEMPTS_MAX, Turn, first_number};
-use faultline_components::locking::message::{self, Timer as TimerOf};
-use faultline_components::locking::recipe::{Load, Progress, Recipe};
-use faultline_components::locking::redis_key::{renewed_after, whose};
 use faultline_components::redis::message::Message as Redis;
 use faultline_components::redis::{Command, Failure, Reply};
 use faultline_protocol::prelude::*;

@@ -1,8 +1,8 @@
 //! The parameters, and the commands that they select.
 
+use crate::components::locking::redis_key::{self, LOCK, milliseconds};
+use crate::components::locking::{Hold, parameters as shared};
 use faultline_components::Word;
-use faultline_components::locking::redis_key::{self, LOCK, milliseconds};
-use faultline_components::locking::{Hold, parameters as shared};
 use faultline_components::redis::Command;
 use faultline_components::redis::log::Persistence;
 use faultline_components::redis::script::Script;

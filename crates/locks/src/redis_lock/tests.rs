@@ -1,7 +1,7 @@
 //! Redisson's watchdog during a network outage (`RenewalTask`, `RedisExecutor.isResendAllowed`).
 
+use crate::components::locking::claim::ONE_HOLDER;
 use crate::tests::run;
-use faultline_components::locking::claim::ONE_HOLDER;
 use faultline_scenario::run::Run;
 use faultline_testkit::holds;
 

@@ -1,6 +1,6 @@
 //! The summary, modelling notes and glossary.
 
-use faultline_components::locking::terms as locking;
+use crate::components::locking::terms as locking;
 use faultline_components::redis::terms as redis;
 use faultline_protocol::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use super::recipe::Majority;
 use super::settings::Settings;
-use faultline_components::locking::cards::{self, Grant};
-use faultline_components::locking::redis_cards;
+use crate::components::locking::cards::{self, Grant};
+use crate::components::locking::redis_cards;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::sort_by_key;
 use std::cmp::Reverse;

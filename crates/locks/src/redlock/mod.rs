@@ -15,7 +15,7 @@
 //! RedLock lacks: its owner IDs are random, and the instances share no counter.
 //!
 //! **Where to read.** [`recipe`] acquires and releases the lock; [`round`] counts the responses. The shared client is
-//! [`locking::client`], and the server is [`parts::redis`](faultline_components::redis). With `fencing=on`, tokens come
+//! [`locking::client`], and the server is [`components::redis`](faultline_components::redis). With `fencing=on`, tokens come
 //! from a separate node, [`locking::counter`].
 //!
 //! **Sources.** Redis documentation, *Distributed Locks with Redis*. · redlock-rb, `lib/redlock/client.rb`. · Redisson,
@@ -31,11 +31,11 @@ pub mod settings;
 mod tests;
 mod words;
 
+use crate::components::locking::queue;
+use crate::components::locking::redis_key;
+use crate::components::locking::topology::{position, topology};
+use crate::components::locking::{self, Held, Hold, PROPERTIES, Probe, measures, parameters};
 use faultline_check::Measure;
-use faultline_components::locking::queue;
-use faultline_components::locking::redis_key;
-use faultline_components::locking::topology::{position, topology};
-use faultline_components::locking::{self, Held, Hold, PROPERTIES, Probe, measures, parameters};
 use faultline_components::redis::message::Message as Redis;
 use faultline_components::redis::server::{Server, Setup};
 use faultline_protocol::prelude::*;

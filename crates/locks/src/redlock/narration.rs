@@ -1,11 +1,11 @@
 //! Narration of RedLock.
 
 use super::recipe::{Majority, Message, Timer};
-use faultline_components::locking::message::Timer as TimerOf;
-use faultline_components::locking::recipe::Recipe;
-use faultline_components::locking::redis_key::LOCK;
-use faultline_components::locking::stage::Stage;
-use faultline_components::locking::{Hold, narration};
+use crate::components::locking::message::Timer as TimerOf;
+use crate::components::locking::recipe::Recipe;
+use crate::components::locking::redis_key::LOCK;
+use crate::components::locking::stage::Stage;
+use crate::components::locking::{Hold, narration};
 use faultline_components::redis::message::{Message as Redis, Timer as ServerTimer};
 use faultline_components::redis::script::Script;
 use faultline_components::redis::server::Server;

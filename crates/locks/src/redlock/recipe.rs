@@ -2,11 +2,11 @@
 
 use super::round::Round;
 use super::settings::Settings;
-use faultline_components::locking::Hold;
-use faultline_components::locking::client::{Turn, first_number};
-use faultline_components::locking::message::{self, Timer as TimerOf};
-use faultline_components::locking::recipe::{Load, Progress, Recipe};
-use faultline_components::locking::redis_key::{acquire, release, renew, renewed_after, whose};
+use crate::components::locking::Hold;
+use crate::components::locking::client::{Turn, first_number};
+use crate::components::locking::message::{self, Timer as TimerOf};
+use crate::components::locking::recipe::{Load, Progress, Recipe};
+use crate::components::locking::redis_key::{acquire, release, renew, renewed_after, whose};
 use faultline_components::redis::message::Message as Redis;
 use faultline_components::redis::{Command, Reply};
 use faultline_protocol::prelude::*;

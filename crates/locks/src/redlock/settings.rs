@@ -1,6 +1,6 @@
 //! The parameters, and the quorum and validity time that follow from them.
 
-use faultline_components::locking::{claim, parameters as shared};
+use crate::components::locking::{claim, parameters as shared};
 use faultline_components::redis::log::Persistence;
 use faultline_protocol::prelude::*;
 

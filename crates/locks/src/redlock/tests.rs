@@ -2,9 +2,9 @@
 
 use super::round::Round;
 use super::*;
+use crate::components::locking::claim;
 use crate::tests::scenario;
 use faultline_check::Verdict;
-use faultline_components::locking::claim;
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
 use faultline_sim::fault::{Fault, Place};

@@ -1,7 +1,7 @@
 //! Message labels: ZooKeeper's client API and, folded unless they change a server's state, the packets of Zab.
 
-use faultline_components::zookeeper::message::{FromClient, Message, PeerMessage, ToClient};
-use faultline_components::zookeeper::{Request, Response, name, sequence};
+use crate::components::zookeeper::message::{FromClient, Message, PeerMessage, ToClient};
+use crate::components::zookeeper::{Request, Response, name, sequence};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::sort_by_key;
 

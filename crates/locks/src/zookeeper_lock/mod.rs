@@ -13,7 +13,7 @@
 //! orphan. Watching the *first* znode causes the herd effect.
 //!
 //! **Where to read.** [`recipe`] acquires and releases the lock; [`settings`] has the parameters. The shared client is
-//! [`locking::client`]; the servers and the client library are [`parts::zookeeper`](faultline_components::zookeeper).
+//! [`locking::client`]; the servers and the client library are [`components::zookeeper`](crate::components::zookeeper).
 //!
 //! **Sources.** ZooKeeper documentation (3.8), *Recipes: Locks*, *Programmer's Guide*. · P. Hunt et al., *ZooKeeper:
 //! Wait-free coordination for Internet-scale systems*, USENIX ATC 2010, §2.4. · Apache Curator, `LockInternals` and
@@ -28,16 +28,16 @@ pub mod settings;
 mod tests;
 mod words;
 
+use crate::components::locking::queue;
+use crate::components::locking::stage::Stage;
+use crate::components::locking::topology::{position, topology};
+use crate::components::locking::{self, Held, Hold, PROPERTIES, Probe, Woken, measures, parameters};
+use crate::components::zookeeper::message::{Message as ZooKeeper, ToClient};
+use crate::components::zookeeper::server::{Server, Setup};
+use crate::components::zookeeper::tree::Tree;
+use crate::components::zookeeper::{EventKind, name, sequence};
 use faultline_check::Measure;
 use faultline_components::Word;
-use faultline_components::locking::queue;
-use faultline_components::locking::stage::Stage;
-use faultline_components::locking::topology::{position, topology};
-use faultline_components::locking::{self, Held, Hold, PROPERTIES, Probe, Woken, measures, parameters};
-use faultline_components::zookeeper::message::{Message as ZooKeeper, ToClient};
-use faultline_components::zookeeper::server::{Server, Setup};
-use faultline_components::zookeeper::tree::Tree;
-use faultline_components::zookeeper::{EventKind, name, sequence};
 use faultline_protocol::ShownBy;
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;

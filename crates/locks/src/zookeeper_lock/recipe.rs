@@ -1,15 +1,15 @@
 //! The client's lock recipe: enqueue, watch the predecessor, release.
 
 use super::settings::{LOCK, Settings, in_order};
+use crate::components::locking::Hold;
+use crate::components::locking::client::Turn;
+use crate::components::locking::message;
+use crate::components::locking::recipe::{Load, Progress, Recipe};
+use crate::components::locking::stage::Stage;
+use crate::components::zookeeper::client::{Client as Library, ClientEvent, Timer as LibraryTimer};
+use crate::components::zookeeper::message::Message as ZooKeeper;
+use crate::components::zookeeper::{self, CreateMode, Error, Event, Response, Zxid};
 use faultline_components::Word;
-use faultline_components::locking::Hold;
-use faultline_components::locking::client::Turn;
-use faultline_components::locking::message;
-use faultline_components::locking::recipe::{Load, Progress, Recipe};
-use faultline_components::locking::stage::Stage;
-use faultline_components::zookeeper::client::{Client as Library, ClientEvent, Timer as LibraryTimer};
-use faultline_components::zookeeper::message::Message as ZooKeeper;
-use faultline_components::zookeeper::{self, CreateMode, Error, Event, Response, Zxid};
 use faultline_protocol::prelude::*;
 
 /// A message of this protocol.

@@ -1,8 +1,8 @@
 //! The protocol's parameters, with their defaults and sources.
 
+use crate::components::locking::{Hold, claim, parameters as shared};
+use crate::components::zookeeper::{SESSION_TICKS_MAX, SESSION_TICKS_MIN, TICK, sequence};
 use faultline_components::Word;
-use faultline_components::locking::{Hold, claim, parameters as shared};
-use faultline_components::zookeeper::{SESSION_TICKS_MAX, SESSION_TICKS_MIN, TICK, sequence};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::sort_by_key;
 

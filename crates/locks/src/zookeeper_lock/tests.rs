@@ -1,9 +1,10 @@
 //! Tests of handover cost, session expiry and fencing tokens.
 
 use super::recipe::Message;
+use crate::components::locking::resource;
+use crate::components::zookeeper;
 use crate::tests::scenario;
-use faultline_components::locking::resource;
-use faultline_components::{Word, zookeeper};
+use faultline_components::Word;
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
 

@@ -1,7 +1,7 @@
 //! The protocol's summary, scope and glossary.
 
-use faultline_components::locking::terms as locking;
-use faultline_components::zookeeper::terms as zookeeper;
+use crate::components::locking::terms as locking;
+use crate::components::zookeeper::terms as zookeeper;
 use faultline_protocol::prelude::*;
 
 pub(super) const SUMMARY: Text = Text::new(

@@ -6,10 +6,10 @@ use super::message::Message;
 use super::monitor::FailoverMonitor;
 use super::server::{Server, ServerState};
 use super::settings::{Failover, Settings, SyncMode};
+use crate::components::register::calls::listed;
+use crate::components::register::cards::{self, Clients, KEY, LOST_WRITE, assignment, named, value_band};
 use faultline_components::consensus::cards::heartbeat_label;
 use faultline_components::leading::{lease_expiry, running_lease};
-use faultline_components::register::calls::listed;
-use faultline_components::register::cards::{self, Clients, KEY, LOST_WRITE, assignment, named, value_band};
 use faultline_protocol::prelude::*;
 
 const TERM: Text = Text::new("term", "任期");

@@ -2,9 +2,9 @@
 
 use super::log::{LogPosition, Record, covers};
 use super::message::{ClientMessage, Message, Request, Timer};
+use crate::components::register::calls::{Call, Event, Reply, calls, events};
+use crate::components::register::{self, Verb};
 use faultline_check::measure::{Measure, Total, Unit};
-use faultline_components::register::calls::{Call, Event, Reply, calls, events};
-use faultline_components::register::{self, Verb};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
 use faultline_sim::sorted::{SortedMap, SortedSet};

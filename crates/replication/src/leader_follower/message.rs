@@ -1,8 +1,8 @@
 //! Messages and timers. Replication uses connections; other messages may be dropped or reordered.
 
 use super::log::{LogPosition, Write};
+use crate::components::register::{self, Keeps, Verb};
 use faultline_components::carries;
-use faultline_components::register::{self, Keeps, Verb};
 use faultline_protocol::prelude::*;
 
 /// A request from a client, or a response to it.

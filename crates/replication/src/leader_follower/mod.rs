@@ -42,8 +42,8 @@ pub mod settings;
 mod tests;
 mod words;
 
+use crate::components::register;
 use faultline_check::Measure;
-use faultline_components::register;
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::ShownBy;
 use faultline_sim::fault::Fault;

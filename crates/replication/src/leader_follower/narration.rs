@@ -7,7 +7,7 @@ use super::monitor::FailoverMonitor;
 use super::properties::value_text;
 use super::server::{Server, ServerState};
 use super::settings::{Failover, Mistake, Reads};
-use faultline_components::register::{self, Verb};
+use crate::components::register::{self, Verb};
 use faultline_protocol::prelude::*;
 
 pub(super) fn narrate(moment: &Moment) -> Option<Text> {

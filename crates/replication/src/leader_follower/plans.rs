@@ -1,8 +1,8 @@
 //! Client workloads. The scripts use read-write splitting: they write to s1 and read from replicas.
 
 use super::settings::Settings;
-use faultline_components::register::Verb::{Read, Write};
-use faultline_components::register::{Load, Plan, Planned, When};
+use crate::components::register::Verb::{Read, Write};
+use crate::components::register::{Load, Plan, Planned, When};
 use faultline_protocol::prelude::*;
 
 /// The interval of the standard load.

@@ -3,13 +3,13 @@
 use super::log::{FIRST_TERM, Log};
 use super::message::Message;
 use super::server::Server;
-use faultline_components::register::calls::{Event, Open, Reply};
-use faultline_components::register::{Verb, properties as register};
+use crate::components::register::calls::{Event, Open, Reply};
+use crate::components::register::{Verb, properties as register};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
 pub mod claim {
-    pub use faultline_components::register::properties::{AVAILABLE, LINEARIZABLE, MONOTONIC_READS, READ_YOUR_WRITES};
+    pub use crate::components::register::properties::{AVAILABLE, LINEARIZABLE, MONOTONIC_READS, READ_YOUR_WRITES};
     use faultline_protocol::prelude::*;
 
     pub const WRITES_KEPT: PropertySpec =

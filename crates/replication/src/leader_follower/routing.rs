@@ -3,7 +3,7 @@
 use super::message::{ClientMessage, Message, Request, Session, Timer};
 use super::server::{Server, ServerState};
 use super::settings::Reads;
-use faultline_components::register::Verb;
+use crate::components::register::Verb;
 use faultline_protocol::prelude::*;
 
 /// How long a client reads from the primary after a write, with `reads=leader-after-write`.

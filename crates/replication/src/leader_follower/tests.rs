@@ -3,8 +3,8 @@
 use super::measures::lost;
 use super::message::Message;
 use super::properties::claim::*;
+use crate::components::register::calls::{Call, Reply, calls};
 use crate::tests::scenario;
-use faultline_components::register::calls::{Call, Reply, calls};
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
 use faultline_sim::trace::Ending;

@@ -3,7 +3,7 @@
 use super::log::Record;
 use super::message::{ClientMessage, Message, Timer};
 use super::server::{LARGE_WRITE, REPORT};
-use faultline_components::register::{self, Verb};
+use crate::components::register::{self, Verb};
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(

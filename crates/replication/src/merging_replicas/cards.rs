@@ -8,8 +8,8 @@ use super::replica::{Disk, Replica};
 use super::settings::{Merge, Settings, identity_name};
 use super::state::{Counter, State};
 use super::value::{Object, Update, Value, listed};
-use faultline_components::causality::Dot;
-use faultline_components::register::cards::named;
+use crate::components::causality::Dot;
+use crate::components::register::cards::named;
 use faultline_protocol::prelude::*;
 
 pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {

@@ -4,7 +4,7 @@
 //! read it. It gives the properties the expected value, and tells a replica when to stop sending.
 
 use super::value::{Item, Object, Update, Value};
-use faultline_components::causality::{Dot, VersionVector};
+use crate::components::causality::{Dot, VersionVector};
 use faultline_protocol::prelude::*;
 
 #[doc(hidden)]

@@ -4,7 +4,7 @@ use super::history::{DottedUpdate, History};
 use super::settings::Settings;
 use super::state::State;
 use super::value::Update;
-use faultline_components::causality::VersionVector;
+use crate::components::causality::VersionVector;
 use faultline_protocol::prelude::*;
 
 /// A state with its causal history.

@@ -4,7 +4,7 @@ use super::replica::Replica;
 use super::settings::{Settings, display_name, identity_name};
 use super::state::{Counter, Stamped, State};
 use super::value::{Item, Name, Object, set_of};
-use faultline_components::causality::Siblings;
+use crate::components::causality::Siblings;
 use faultline_protocol::prelude::*;
 
 pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {

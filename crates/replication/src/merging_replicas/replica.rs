@@ -6,7 +6,7 @@ use super::history::History;
 use super::message::{Cause, Message, Record, Snapshot, Timer};
 use super::settings::{Merge, Mistake, Settings, Spread, next_identity};
 use super::value::{Item, Name, Update};
-use faultline_components::causality::VersionVector;
+use crate::components::causality::VersionVector;
 use faultline_protocol::prelude::*;
 
 /// The newest record, which replaces all before it.

@@ -2,7 +2,7 @@
 
 use super::settings::{Merge, Mistake, Settings};
 use super::value::{Item, Name, Object, STOCK, Update, Value, set_of};
-use faultline_components::causality::{Dot, Siblings, VersionVector};
+use crate::components::causality::{Dot, Siblings, VersionVector};
 use faultline_protocol::prelude::*;
 
 /// A G-Counter: each replica increments its own entry, and the value is their sum.

@@ -6,10 +6,10 @@ use super::message::{Message, Request};
 use super::properties::{StoredReplica, replicas};
 use super::replica::{Tag, Version, values};
 use super::settings::{S2, Settings, Strategy};
+use crate::components::register::Verb;
+use crate::components::register::calls::listed;
+use crate::components::register::cards::{self, Clients, KEY, assignment, named, value_band};
 use faultline_components::leading::{running_lease, with_leader_band};
-use faultline_components::register::Verb;
-use faultline_components::register::calls::listed;
-use faultline_components::register::cards::{self, Clients, KEY, assignment, named, value_band};
 use faultline_protocol::prelude::*;
 
 pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {

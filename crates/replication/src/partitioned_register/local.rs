@@ -6,7 +6,7 @@ use super::message::{Message, Request, Timer};
 use super::replica::{Disk, Replica, Tag, Version};
 use super::replicator::Replicator;
 use super::settings::{Settings, Strategy};
-use faultline_components::causality::VersionVector;
+use crate::components::causality::VersionVector;
 use faultline_protocol::prelude::*;
 
 #[derive(Clone, Serialize)]

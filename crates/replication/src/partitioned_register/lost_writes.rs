@@ -6,9 +6,9 @@
 
 use super::message::{Message, Request};
 use super::replica::{Content, Record, Version};
-use faultline_components::causality::{Dot, VersionVector};
-use faultline_components::register::calls::{Event, Reply};
-use faultline_components::register::{Verb, WriteOrder};
+use crate::components::causality::{Dot, VersionVector};
+use crate::components::register::calls::{Event, Reply};
+use crate::components::register::{Verb, WriteOrder};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use faultline_sim::trace::{Step, Trace};

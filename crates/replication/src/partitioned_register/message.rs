@@ -1,9 +1,9 @@
 //! Messages and timers.
 
 use super::replica::{Content, Tag, Version};
+use crate::components::causality::VersionVector;
+use crate::components::register::{self, Keeps, Verb};
 use faultline_components::carries;
-use faultline_components::causality::VersionVector;
-use faultline_components::register::{self, Keeps, Verb};
 use faultline_protocol::prelude::*;
 
 #[derive(Clone, Debug, Serialize, Named)]

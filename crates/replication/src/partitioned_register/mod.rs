@@ -45,8 +45,8 @@ pub mod settings;
 mod tests;
 mod words;
 
+use crate::components::register::{self, Client, properties::LINEARIZABLE};
 use faultline_check::Measure;
-use faultline_components::register::{self, Client, properties::LINEARIZABLE};
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::ShownBy;
 use faultline_sim::fault::Fault;

@@ -7,7 +7,7 @@ use super::properties::replicas;
 use super::replica::{Content, Record, Version, values};
 use super::settings::Mistake;
 use super::{lease, local, majority};
-use faultline_components::register::{self, calls::listed};
+use crate::components::register::{self, calls::listed};
 use faultline_protocol::prelude::*;
 use faultline_sim::trace::Loss;
 

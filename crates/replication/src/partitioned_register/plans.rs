@@ -1,8 +1,8 @@
 //! Client workloads. In the scripts, c1 writes 1 and c2 writes 2.
 
 use super::settings::{Clients, S1, S2, Settings};
-use faultline_components::register::Verb::{Read, Write};
-use faultline_components::register::{Load, Plan, Planned};
+use crate::components::register::Verb::{Read, Write};
+use crate::components::register::{Load, Plan, Planned};
 use faultline_protocol::prelude::*;
 
 /// The plans of c1 and c2.

@@ -5,8 +5,8 @@ use super::lost_writes::Writes;
 use super::message::Message;
 use super::replica::Disk;
 use super::{leader, lease, local, majority};
-use faultline_components::register::calls::listed;
-use faultline_components::register::properties::{available, linearizable};
+use crate::components::register::calls::listed;
+use crate::components::register::properties::{available, linearizable};
 use faultline_protocol::prelude::*;
 
 pub const CONVERGED: PropertySpec =

@@ -1,8 +1,8 @@
 //! A server's durable and in-memory replica state, shared by all strategies.
 
 use super::message::Request;
-use faultline_components::causality::Siblings;
-use faultline_components::register::calls::listed;
+use crate::components::causality::Siblings;
+use crate::components::register::calls::listed;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 

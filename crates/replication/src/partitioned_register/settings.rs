@@ -1,6 +1,6 @@
 //! Settings, node IDs and conflicts between settings.
 
-use faultline_components::register::properties::LINEARIZABLE;
+use crate::components::register::properties::LINEARIZABLE;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 

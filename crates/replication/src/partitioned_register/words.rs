@@ -2,8 +2,8 @@
 
 use super::message::{Message, Timer};
 use super::replica::Record;
-use faultline_components::causality::VersionVector;
-use faultline_components::register::{self, Verb};
+use crate::components::causality::VersionVector;
+use crate::components::register::{self, Verb};
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(

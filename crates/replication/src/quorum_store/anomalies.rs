@@ -3,8 +3,8 @@
 
 use super::disk::Record;
 use super::message::Message;
-use faultline_components::register::calls::{Event, Reply};
-use faultline_components::register::{Verb, WriteOrder};
+use crate::components::register::calls::{Event, Reply};
+use crate::components::register::{Verb, WriteOrder};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use faultline_sim::trace::{Step, Trace};

@@ -7,9 +7,9 @@ use super::plans;
 use super::server::Server;
 use super::settings::Settings;
 use super::versions::Versions;
-use faultline_components::register::Verb;
-use faultline_components::register::calls::listed;
-use faultline_components::register::cards::{self, Clients, KEY, assignment, named};
+use crate::components::register::Verb;
+use crate::components::register::calls::listed;
+use crate::components::register::cards::{self, Clients, KEY, assignment, named};
 use faultline_protocol::prelude::*;
 
 const TOMBSTONE: Text = Text::new("tombstone", "墓碑");

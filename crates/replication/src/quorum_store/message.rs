@@ -1,8 +1,9 @@
 //! Messages and timers.
 
 use super::versions::Versions;
-use faultline_components::causality::VersionVector;
-use faultline_components::{carries, register};
+use crate::components::causality::VersionVector;
+use crate::components::register;
+use faultline_components::carries;
 use faultline_protocol::prelude::*;
 
 #[doc(hidden)]

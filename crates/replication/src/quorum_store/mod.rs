@@ -34,10 +34,10 @@ mod tests;
 pub mod versions;
 mod words;
 
+use crate::components::register::properties::LINEARIZABLE;
+use crate::components::register::{self, Client};
 use delays::Delays;
 use faultline_check::Measure;
-use faultline_components::register::properties::LINEARIZABLE;
-use faultline_components::register::{self, Client};
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::ShownBy;
 use faultline_sim::fault::Fault;

@@ -7,7 +7,7 @@ use super::server::Server;
 use super::server::reads::Stage;
 use super::settings::Mistake;
 use super::versions::Versions;
-use faultline_components::register::Verb;
+use crate::components::register::Verb;
 use faultline_protocol::prelude::*;
 
 /// An event at a server that is up before and after it.

@@ -5,7 +5,7 @@ use super::message::Message;
 use super::server::Server;
 use super::settings::Settings;
 use super::versions::Versions;
-use faultline_components::register;
+use crate::components::register;
 use faultline_protocol::prelude::*;
 
 pub(super) fn panels(moment: &Moment, settings: &Settings) -> Vec<Panel> {

@@ -1,7 +1,7 @@
 //! Client workloads.
 
 use super::settings::Settings;
-use faultline_components::register::{Load, Plan, Planned, Verb};
+use crate::components::register::{Load, Plan, Planned, Verb};
 use faultline_protocol::prelude::*;
 
 /// The time of a script's first request.

@@ -3,7 +3,7 @@
 use super::delays::Delays;
 use super::plans::{Clients, JOINED};
 use super::properties::claim;
-use faultline_components::register::properties::LINEARIZABLE;
+use crate::components::register::properties::LINEARIZABLE;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 

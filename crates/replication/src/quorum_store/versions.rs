@@ -1,7 +1,7 @@
 //! A key's versions and their merge, which is commutative, associative and idempotent.
 
-use faultline_components::causality::{Siblings, VersionVector};
-use faultline_components::register::calls::listed;
+use crate::components::causality::{Siblings, VersionVector};
+use crate::components::register::calls::listed;
 use faultline_protocol::prelude::*;
 
 /// A value with its timestamp; without a value, a tombstone.

@@ -3,7 +3,7 @@
 use super::disk::Change;
 use super::message::{ClientMessage, Message, Timer};
 use super::server::{LOSE_DISK, RUN_REPAIR};
-use faultline_components::register::{self, Verb};
+use crate::components::register::{self, Verb};
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(

@@ -21,6 +21,7 @@
 mod cards;
 pub mod client;
 pub mod comparison;
+pub mod crc16;
 mod labels;
 mod map;
 mod measures;

@@ -1,6 +1,6 @@
 //! Redis Cluster rules: key hashing, and request routing during slot migration.
 
-use faultline_components::crc16::crc16;
+use super::crc16::crc16;
 
 const SLOTS: u32 = 16_384;
 

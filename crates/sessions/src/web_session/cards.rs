@@ -6,7 +6,7 @@ use super::properties::Store;
 use super::server::{DENIED, Keys, ReplicaRole, Server};
 use super::session::{Holds, Session, SessionId};
 use super::settings::{Routing, Settings, Storage};
-use faultline_components::locking::clock;
+use faultline_components::timing::clock;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 

@@ -6,17 +6,17 @@ use super::receiver::Receiver;
 use super::sender::Sender;
 use super::settings::{BROKER, NOTIFIER, RECEIVER_NODE, SENDER_NODE, Settings};
 use super::{Broker, in_hands};
-use faultline_components::broker::server::Server;
-use faultline_components::database::Transaction;
-use faultline_components::messaging::CLIENT;
-use faultline_components::messaging::cards::{
+use crate::components::database::Transaction;
+use crate::components::messaging::CLIENT;
+use crate::components::messaging::cards::{
     Committed, broker_card, broker_label, client_label, duplicate, event_label, receiver_card, sender_card,
 };
-use faultline_components::messaging::client::Client;
-use faultline_components::messaging::consumer::Inbox;
-use faultline_components::messaging::show::Look;
-use faultline_components::messaging::tables::Tables;
-use faultline_components::order_cards::{flagged, joined, listed, qualified};
+use crate::components::messaging::client::Client;
+use crate::components::messaging::consumer::Inbox;
+use crate::components::messaging::show::Look;
+use crate::components::messaging::tables::Tables;
+use crate::components::order_cards::{flagged, joined, listed, qualified};
+use faultline_components::broker::server::Server;
 use faultline_protocol::prelude::*;
 
 pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {

@@ -1,9 +1,9 @@
 //! Messages and timers.
 
+use crate::components::database::Transaction;
+use crate::components::messaging::{Event, client};
 use faultline_components::broker;
 use faultline_components::carries;
-use faultline_components::database::Transaction;
-use faultline_components::messaging::{Event, client};
 use faultline_protocol::prelude::*;
 
 /// Any message of this protocol.

@@ -5,11 +5,11 @@
 use super::message::{Message, Notice, NotifierTimer};
 use super::schedule::Schedule;
 use super::settings::{Mistake, RECEIVER_NODE, Settings};
+use crate::components::database::Transaction;
+use crate::components::messaging::Event;
+use crate::components::ranges::Ranges;
 use faultline_components::broker::Offset;
 use faultline_components::broker::message::Message as Brokered;
-use faultline_components::database::Transaction;
-use faultline_components::messaging::Event;
-use faultline_components::ranges::Ranges;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 

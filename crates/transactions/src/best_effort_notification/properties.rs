@@ -5,8 +5,9 @@ use super::message::{Message, Notice};
 use super::notifier::Notifier;
 use super::schedule::Schedule;
 use super::settings::NOTIFIER;
-use faultline_components::database::Transaction;
-use faultline_components::{flexible, messaging};
+use crate::components::database::Transaction;
+use crate::components::flexible;
+use crate::components::messaging;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 

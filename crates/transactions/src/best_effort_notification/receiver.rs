@@ -2,12 +2,12 @@
 
 use super::message::{Message, Notice, ReceiverTimer};
 use super::settings::{Mistake, NOTIFIER, SENDER_NODE, Settings};
-use faultline_components::business::Order;
-use faultline_components::database::Transaction;
-use faultline_components::flexible::Operation;
-use faultline_components::messaging::consumer::{Inbox, Row};
-use faultline_components::messaging::tables::{Record, Tables, VolatileState};
-use faultline_components::messaging::{Event, RECEIVER};
+use crate::components::business::Order;
+use crate::components::database::Transaction;
+use crate::components::flexible::Operation;
+use crate::components::messaging::consumer::{Inbox, Row};
+use crate::components::messaging::tables::{Record, Tables, VolatileState};
+use crate::components::messaging::{Event, RECEIVER};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 

@@ -3,12 +3,12 @@
 
 use super::message::{Message, Notice, Republish};
 use super::settings::{BROKER, PUBLISH_RETRY, Settings, TOPIC};
+use crate::components::business::Order;
+use crate::components::database::Transaction;
+use crate::components::flexible::Operation;
+use crate::components::messaging::tables::{Record, Tables, VolatileState};
+use crate::components::messaging::{CLIENT, Event, SENDER, client};
 use faultline_components::broker::message::Message as Brokered;
-use faultline_components::business::Order;
-use faultline_components::database::Transaction;
-use faultline_components::flexible::Operation;
-use faultline_components::messaging::tables::{Record, Tables, VolatileState};
-use faultline_components::messaging::{CLIENT, Event, SENDER, client};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 

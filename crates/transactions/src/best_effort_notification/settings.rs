@@ -2,10 +2,11 @@
 
 use super::properties;
 use super::schedule::Schedule;
+use crate::components::business::Business;
+use crate::components::flexible;
+use crate::components::messaging;
+use crate::components::messaging::parameters::{self as shared, LatencyModel};
 use faultline_components::broker::{self, Flush, Retry, Subscription};
-use faultline_components::business::Business;
-use faultline_components::messaging::parameters::{self as shared, LatencyModel};
-use faultline_components::{flexible, messaging};
 use faultline_protocol::prelude::*;
 
 /// The sender with its database.

@@ -1,9 +1,9 @@
 //! Notification tests: the published schedules, random faults and fault search.
 
 use super::BestEffortNotification;
+use crate::components::flexible::claim as flexible;
+use crate::components::messaging::claim as messaging;
 use crate::tests as trial;
-use faultline_components::flexible::claim as flexible;
-use faultline_components::messaging::claim as messaging;
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
 use proptest::prelude::*;

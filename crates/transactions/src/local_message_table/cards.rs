@@ -6,20 +6,20 @@ use super::relay::Relay;
 use super::sender::Sender;
 use super::settings::{Mistake, SENDER_NODE, Settings};
 use super::{Broker, Payments, in_hands};
-use faultline_components::broker::server::Server;
-use faultline_components::broker::{Body, Log};
-use faultline_components::business::Business;
-use faultline_components::database::Transaction;
-use faultline_components::flexible::{Posting, ServiceRows};
-use faultline_components::messaging::cards::{
+use crate::components::business::Business;
+use crate::components::database::Transaction;
+use crate::components::flexible::{Posting, ServiceRows};
+use crate::components::messaging::cards::{
     Committed, broker_card, broker_label, client_label, consumer_label, duplicate, receiver_card, sender_card,
 };
-use faultline_components::messaging::client::Client;
-use faultline_components::messaging::consumer::Inbox;
-use faultline_components::messaging::show::Look;
-use faultline_components::messaging::tables::Tables;
-use faultline_components::messaging::{CLIENT, Event};
-use faultline_components::order_cards::{flagged, joined, listed, qualified};
+use crate::components::messaging::client::Client;
+use crate::components::messaging::consumer::Inbox;
+use crate::components::messaging::show::Look;
+use crate::components::messaging::tables::Tables;
+use crate::components::messaging::{CLIENT, Event};
+use crate::components::order_cards::{flagged, joined, listed, qualified};
+use faultline_components::broker::server::Server;
+use faultline_components::broker::{Body, Log};
 use faultline_protocol::prelude::*;
 
 /// After this many failures in a row, a message counts as blocking those behind it.

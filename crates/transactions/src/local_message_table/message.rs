@@ -1,10 +1,10 @@
 //! Messages and timers.
 
 use super::outbox::RowId;
+use crate::components::database::Transaction;
+use crate::components::messaging::{Event, client, consumer};
 use faultline_components::broker;
 use faultline_components::carries;
-use faultline_components::database::Transaction;
-use faultline_components::messaging::{Event, client, consumer};
 use faultline_protocol::prelude::*;
 
 /// Any message of this protocol.

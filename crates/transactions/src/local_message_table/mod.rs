@@ -13,7 +13,7 @@
 //! back. Other failures are deliberate [mistakes](settings::Mistake).
 //!
 //! **Where to read.** [`sender`], [`relay`], and the receiver, which is shared:
-//! [`parts::messaging::consumer`](faultline_components::messaging::consumer). Then [`settings`] for the
+//! [`components::messaging::consumer`](crate::components::messaging::consumer). Then [`settings`] for the
 //! parameters.
 //!
 //! **Sources.** D. Pritchett, *BASE: An ACID Alternative*, ACM Queue 2008. · C. Richardson, *Microservices Patterns*,
@@ -32,15 +32,15 @@ pub mod settings;
 mod tests;
 mod words;
 
+use crate::components::database::Transaction;
+use crate::components::flexible::{self, ServiceRows};
+use crate::components::messaging::client::{self, Client};
+use crate::components::messaging::consumer::Receiver;
+use crate::components::messaging::show::{self, Look, Place};
+use crate::components::messaging::{self, CLIENT, Event, Service, parameters as shared};
+use crate::components::ranges::Ranges;
 use faultline_components::broker::server::Server;
 use faultline_components::broker::{self};
-use faultline_components::database::Transaction;
-use faultline_components::flexible::{self, ServiceRows};
-use faultline_components::messaging::client::{self, Client};
-use faultline_components::messaging::consumer::Receiver;
-use faultline_components::messaging::show::{self, Look, Place};
-use faultline_components::messaging::{self, CLIENT, Event, Service, parameters as shared};
-use faultline_components::ranges::Ranges;
 use faultline_protocol::prelude::*;
 use faultline_sim::trace;
 use message::Message;

@@ -5,13 +5,13 @@ use super::message::{Message, RelayTimer, SenderTimer, Table};
 use super::outbox::Change;
 use super::relay::Relay;
 use super::sender::Sender;
+use crate::components::business::Business;
+use crate::components::database::Transaction;
+use crate::components::messaging::client::{self};
+use crate::components::messaging::consumer::{self};
+use crate::components::messaging::tables::Record;
+use crate::components::messaging::{CLIENT, narration as shared};
 use faultline_components::broker::message::Message as Brokered;
-use faultline_components::business::Business;
-use faultline_components::database::Transaction;
-use faultline_components::messaging::client::{self};
-use faultline_components::messaging::consumer::{self};
-use faultline_components::messaging::tables::Record;
-use faultline_components::messaging::{CLIENT, narration as shared};
 use faultline_protocol::prelude::*;
 
 pub(super) fn narrate(moment: &Moment) -> Option<Text> {

@@ -1,8 +1,8 @@
 //! The outbox table.
 
-use faultline_components::database::Transaction;
-use faultline_components::messaging::Event;
-use faultline_components::ranges::Ranges;
+use crate::components::database::Transaction;
+use crate::components::messaging::Event;
+use crate::components::ranges::Ranges;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use std::collections::VecDeque;
@@ -158,7 +158,7 @@ impl Durable for Outbox {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use faultline_components::business::Order;
+    use crate::components::business::Order;
 
     fn event(number: u32) -> Event {
         Event { transaction: Transaction(number), order: Order { row: 0, units: 1 } }

@@ -4,9 +4,9 @@ use super::LocalMessageTable;
 use super::outbox::Status;
 use super::sender::Sender;
 use super::settings::SENDER_NODE;
-use faultline_components::database::{RowNumber, Transaction};
-use faultline_components::flexible::{self, Posting, Reader};
-use faultline_components::messaging;
+use crate::components::database::{RowNumber, Transaction};
+use crate::components::flexible::{self, Posting, Reader};
+use crate::components::messaging;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 

@@ -5,9 +5,9 @@
 use super::message::{Message, RelayTimer, Table};
 use super::outbox::RowId;
 use super::settings::{Mistake, Relaying, SENDER_NODE, Settings, Transport};
+use crate::components::database::Transaction;
+use crate::components::messaging::Event;
 use faultline_components::broker::{self, Body};
-use faultline_components::database::Transaction;
-use faultline_components::messaging::Event;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 

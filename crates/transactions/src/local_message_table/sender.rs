@@ -3,12 +3,12 @@
 use super::message::{Message, SenderTimer, Table};
 use super::outbox::{Change, Outbox, Row, RowId, Status};
 use super::settings::{Mistake, Relaying, Settings};
+use crate::components::business::Order;
+use crate::components::database::Transaction;
+use crate::components::flexible::Operation;
+use crate::components::messaging::tables::{Record, Tables, VolatileState};
+use crate::components::messaging::{CLIENT, Event, SENDER, client, consumer};
 use faultline_components::broker;
-use faultline_components::business::Order;
-use faultline_components::database::Transaction;
-use faultline_components::flexible::Operation;
-use faultline_components::messaging::tables::{Record, Tables, VolatileState};
-use faultline_components::messaging::{CLIENT, Event, SENDER, client, consumer};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 

@@ -2,11 +2,11 @@
 
 use super::message::Message;
 use super::properties;
+use crate::components::business::Business;
+use crate::components::flexible;
+use crate::components::messaging::parameters::{self as shared, LatencyModel};
+use crate::components::messaging::{self, Event, consumer};
 use faultline_components::broker::{self, Flush, Retry, Subscription};
-use faultline_components::business::Business;
-use faultline_components::flexible;
-use faultline_components::messaging::parameters::{self as shared, LatencyModel};
-use faultline_components::messaging::{self, Event, consumer};
 use faultline_protocol::prelude::*;
 
 /// The sender with its database.

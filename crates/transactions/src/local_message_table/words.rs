@@ -1,6 +1,6 @@
 //! Summary, model scope and glossary.
 
-use faultline_components::messaging::words;
+use crate::components::messaging::words;
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(

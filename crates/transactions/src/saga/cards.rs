@@ -7,12 +7,12 @@ use super::orchestrator::Orchestrator;
 use super::service::Service;
 use super::settings::{Settings, TextMessage};
 use super::store::Store;
-use faultline_components::business::Business;
-use faultline_components::database::Transaction;
-use faultline_components::flexible::books::{Anomaly, Operation};
-use faultline_components::flexible::cards::ServiceBooks;
-use faultline_components::messaging::show::Look;
-use faultline_components::order_cards::{applied, flagged, joined, listed, qualified, without_effect};
+use crate::components::business::Business;
+use crate::components::database::Transaction;
+use crate::components::flexible::books::{Anomaly, Operation};
+use crate::components::flexible::cards::ServiceBooks;
+use crate::components::messaging::show::Look;
+use crate::components::order_cards::{applied, flagged, joined, listed, qualified, without_effect};
 use faultline_protocol::prelude::*;
 
 pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Option<Vec<Card>> {

@@ -2,9 +2,9 @@
 
 use super::message::{Message, Timer};
 use super::settings::Settings;
-use faultline_components::business::Order;
-use faultline_components::database::Transaction;
-use faultline_components::orders::Orders;
+use crate::components::business::Order;
+use crate::components::database::Transaction;
+use crate::components::orders::Orders;
 use faultline_protocol::prelude::*;
 
 /// The client's volatile state.

@@ -1,7 +1,7 @@
 //! The orchestrator's log: each saga's progress and direction.
 
-use faultline_components::business::Order;
-use faultline_components::database::Transaction;
+use crate::components::business::Order;
+use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 

@@ -1,7 +1,7 @@
 //! The saga's messages and timers.
 
-use faultline_components::business::Order;
-use faultline_components::database::Transaction;
+use crate::components::business::Order;
+use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 
 /// A message. Orders and their results travel on connections, everything else in datagrams.

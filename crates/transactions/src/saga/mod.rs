@@ -12,7 +12,7 @@
 //!
 //! **Failure modes.** A step that timed out may have run, so it is compensated too. The compensation may then find
 //! nothing to undo (a *null compensation*), and the step may arrive after it (a *dangling action*). dtm's
-//! [barrier](faultline_components::flexible::barrier) handles both. A failed compensation is retried forever. There is
+//! [barrier](crate::components::flexible::barrier) handles both. A failed compensation is retried forever. There is
 //! no isolation, so dirty reads and lost updates are possible. The countermeasures are commutative updates, a *semantic
 //! lock* (a flag on the row until the saga ends) and rereading the value before restoring it.
 //!
@@ -36,10 +36,10 @@ pub mod store;
 mod tests;
 mod words;
 
+use crate::components::atomic_commitment::parameters::{TRANSACTION, is_participant};
+use crate::components::business::{Business, ROWS_MAX};
+use crate::components::flexible::{self, Account, Elsewhere, Site};
 use client::Client;
-use faultline_components::atomic_commitment::parameters::{TRANSACTION, is_participant};
-use faultline_components::business::{Business, ROWS_MAX};
-use faultline_components::flexible::{self, Account, Elsewhere, Site};
 use faultline_protocol::prelude::*;
 use faultline_sim::trace;
 use orchestrator::Orchestrator;

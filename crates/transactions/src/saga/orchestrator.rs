@@ -4,8 +4,8 @@
 use super::log::{Log, Record, SagaState};
 use super::message::{Message, Timer};
 use super::settings::{Mistake, Settings, TextMessage};
-use faultline_components::business::Order;
-use faultline_components::database::Transaction;
+use crate::components::business::Order;
+use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 

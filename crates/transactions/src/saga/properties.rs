@@ -3,10 +3,10 @@
 use super::client::Client;
 use super::message::Message;
 use super::service::Service;
-use faultline_components::atomic_commitment::NAMES;
-use faultline_components::database::Transaction;
-use faultline_components::flexible::books::Operation;
-use faultline_components::flexible::{self, Probe, Reader, ServiceRows, service_name};
+use crate::components::atomic_commitment::NAMES;
+use crate::components::database::Transaction;
+use crate::components::flexible::books::Operation;
+use crate::components::flexible::{self, Probe, Reader, ServiceRows, service_name};
 use faultline_protocol::prelude::*;
 use faultline_sim::bookkeeping;
 use faultline_sim::sorted::{SortedMap, SortedSet};

@@ -6,10 +6,10 @@
 use super::message::{Message, Timer};
 use super::settings::{Isolation, Settings, TextMessage};
 use super::store::{Event, Record, Store};
-use faultline_components::business::{Business, Order};
-use faultline_components::database::{Change, RowNumber, Schema, Transaction};
-use faultline_components::flexible::barrier::{self, BarrierDecision};
-use faultline_components::flexible::books::{Levels, Operation, Posting, Written};
+use crate::components::business::{Business, Order};
+use crate::components::database::{Change, RowNumber, Schema, Transaction};
+use crate::components::flexible::barrier::{self, BarrierDecision};
+use crate::components::flexible::books::{Levels, Operation, Posting, Written};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 

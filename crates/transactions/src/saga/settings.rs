@@ -1,12 +1,12 @@
 //! The saga's settings, with their defaults and sources.
 
-use crate::saga::properties;
-use faultline_components::atomic_commitment::{
+use crate::components::atomic_commitment::{
     CLIENT, COORDINATOR,
     parameters::{self as shared, LatencyModel, Refuser},
 };
-use faultline_components::business::Business;
-use faultline_components::flexible::{claim, parameters as flexible};
+use crate::components::business::Business;
+use crate::components::flexible::{claim, parameters as flexible};
+use crate::saga::properties;
 use faultline_protocol::prelude::*;
 
 settings! {

@@ -1,9 +1,9 @@
 //! A service's database: business data, the barrier table, before-images, semantic locks and the outbox.
 
-use faultline_components::business::Order;
-use faultline_components::database::{RowNumber, Transaction};
-use faultline_components::flexible::barrier::{self, Barrier};
-use faultline_components::flexible::books::{Levels, Operation, Posting, ServiceRows, Written};
+use crate::components::business::Order;
+use crate::components::database::{RowNumber, Transaction};
+use crate::components::flexible::barrier::{self, Barrier};
+use crate::components::flexible::books::{Levels, Operation, Posting, ServiceRows, Written};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 

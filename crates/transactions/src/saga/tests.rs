@@ -1,9 +1,9 @@
 //! Saga tests: message counts, step order, countermeasures and random faults.
 
 use super::Saga;
+use crate::components::flexible::claim;
 use crate::tests::{self as trial, count, verdict};
 use faultline_check::Verdict;
-use faultline_components::flexible::claim;
 use faultline_protocol::prelude::*;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::run::Run;

@@ -4,12 +4,12 @@
 use super::message::{Message, Timer};
 use super::settings::{Guard, Mistake, Settings};
 use super::table::{Record, Table};
-use faultline_components::atomic_commitment::CLIENT as INITIATOR;
-use faultline_components::business::{Business, Order};
-use faultline_components::database::{Change, Schema, Transaction};
-use faultline_components::flexible::barrier;
-use faultline_components::flexible::books::{Operation, Posting};
-use faultline_components::flexible::fence::{self, Response, Status};
+use crate::components::atomic_commitment::CLIENT as INITIATOR;
+use crate::components::business::{Business, Order};
+use crate::components::database::{Change, Schema, Transaction};
+use crate::components::flexible::barrier;
+use crate::components::flexible::books::{Operation, Posting};
+use crate::components::flexible::fence::{self, Response, Status};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 

@@ -7,13 +7,13 @@ use super::log::{Log, Record};
 use super::message::Message;
 use super::settings::{Guard, Mistake, Settings};
 use super::table::Table;
-use faultline_components::atomic_commitment::{CLIENT, participant_number, participants};
-use faultline_components::business::Business;
-use faultline_components::database::Transaction;
-use faultline_components::flexible::Operation;
-use faultline_components::flexible::cards::ServiceBooks;
-use faultline_components::messaging::show::Look;
-use faultline_components::order_cards::{Progress, acks, applied, decision, flagged, qualified, without_effect};
+use crate::components::atomic_commitment::{CLIENT, participant_number, participants};
+use crate::components::business::Business;
+use crate::components::database::Transaction;
+use crate::components::flexible::Operation;
+use crate::components::flexible::cards::ServiceBooks;
+use crate::components::messaging::show::Look;
+use crate::components::order_cards::{Progress, acks, applied, decision, flagged, qualified, without_effect};
 use faultline_protocol::prelude::*;
 
 pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {

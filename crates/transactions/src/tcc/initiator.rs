@@ -6,10 +6,10 @@
 
 use super::message::{Message, Timer};
 use super::settings::Settings;
-use faultline_components::atomic_commitment::participants as branches;
-use faultline_components::business::Order;
-use faultline_components::database::Transaction;
-use faultline_components::orders::{Orders, Tally};
+use crate::components::atomic_commitment::participants as branches;
+use crate::components::business::Order;
+use crate::components::database::Transaction;
+use crate::components::orders::{Orders, Tally};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 

@@ -1,8 +1,8 @@
 //! TCC's messages and timers.
 
 use super::log;
-use faultline_components::business::Order;
-use faultline_components::database::Transaction;
+use crate::components::business::Order;
+use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 
 /// A message. The initiator and the coordinators use connections; everything else uses datagrams.

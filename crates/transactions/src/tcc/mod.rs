@@ -11,8 +11,8 @@
 //!
 //! **Failure modes.** Calls can be dropped, duplicated and reordered, so all three must be idempotent. A Cancel without
 //! a Try (*empty rollback*) must succeed and be recorded. A Try after its Cancel (*suspension*, 悬挂) must be rejected,
-//! or its reservation leaks. Seata's [fence](faultline_components::flexible::fence) and dtm's
-//! [barrier](faultline_components::flexible::barrier) handle all three with a row written in the business transaction.
+//! or its reservation leaks. Seata's [fence](crate::components::flexible::fence) and dtm's
+//! [barrier](crate::components::flexible::barrier) handle all three with a row written in the business transaction.
 //!
 //! **Limits.** Reservations are the only isolation: an order can be refused because of a reservation that is later
 //! cancelled. If a Confirm fails permanently, nothing undoes the other branches.
@@ -35,14 +35,14 @@ pub mod table;
 mod tests;
 mod words;
 
+use crate::components::atomic_commitment::parameters::{TRANSACTION, is_participant};
+use crate::components::atomic_commitment::{NAMES, name, participant, participant_number};
+use crate::components::business::Business;
+use crate::components::database::Transaction;
+use crate::components::flexible::{self, Account, Probe, ServiceRows, Site};
 use branch::Branch;
 use coordinator::{Coordinator, Rank};
 use faultline_check::{Extent, Measure, measures};
-use faultline_components::atomic_commitment::parameters::{TRANSACTION, is_participant};
-use faultline_components::atomic_commitment::{NAMES, name, participant, participant_number};
-use faultline_components::business::Business;
-use faultline_components::database::Transaction;
-use faultline_components::flexible::{self, Account, Probe, ServiceRows, Site};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::{self, Ending, Trace};

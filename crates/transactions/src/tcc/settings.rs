@@ -1,12 +1,12 @@
 //! TCC's settings, with their defaults and sources.
 
-use faultline_components::atomic_commitment::{
+use crate::components::atomic_commitment::{
     COORDINATOR,
     parameters::{self as shared, LatencyModel, Refuser},
     participant,
 };
-use faultline_components::business::Business;
-use faultline_components::flexible::{claim, parameters as flexible};
+use crate::components::business::Business;
+use crate::components::flexible::{claim, parameters as flexible};
 use faultline_protocol::prelude::*;
 
 settings! {

@@ -1,9 +1,9 @@
 //! A branch's database: business data and the fence or barrier table.
 
-use faultline_components::database::Transaction;
-use faultline_components::flexible::barrier::{self, Barrier};
-use faultline_components::flexible::books::{Operation, Posting, ServiceRows};
-use faultline_components::flexible::fence::Status;
+use crate::components::database::Transaction;
+use crate::components::flexible::barrier::{self, Barrier};
+use crate::components::flexible::books::{Operation, Posting, ServiceRows};
+use crate::components::flexible::fence::Status;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 

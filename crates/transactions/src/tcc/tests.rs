@@ -1,10 +1,10 @@
 //! TCC tests: message counts, narration, retries and random faults.
 
 use super::TryConfirmCancel;
+use crate::components::atomic_commitment::CLIENT as INITIATOR;
+use crate::components::flexible::claim;
 use crate::tests::{self as trial, count, verdict};
 use faultline_check::Verdict;
-use faultline_components::atomic_commitment::CLIENT as INITIATOR;
-use faultline_components::flexible::claim;
 use faultline_protocol::prelude::*;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::run::Run;

@@ -6,12 +6,12 @@ use super::disk::CoordinatorDisk;
 use super::message::{Body, Message};
 use super::participant::Participant;
 use super::settings::Settings;
-use faultline_components::atomic_commitment::cards::{self as shared, Vote, database_card};
-use faultline_components::atomic_commitment::{COORDINATOR, participant_number};
-use faultline_components::business::{Business, Site};
-use faultline_components::database::Transaction;
-use faultline_components::messaging::show::Look;
-use faultline_components::order_cards::{Progress, acks, applied, decision, flagged, votes};
+use crate::components::atomic_commitment::cards::{self as shared, Vote, database_card};
+use crate::components::atomic_commitment::{COORDINATOR, participant_number};
+use crate::components::business::{Business, Site};
+use crate::components::database::Transaction;
+use crate::components::messaging::show::Look;
+use crate::components::order_cards::{Progress, acks, applied, decision, flagged, votes};
 use faultline_protocol::prelude::*;
 
 pub(super) fn sites<'a>(world: &'a World, business: &Business) -> Vec<Site<'a>> {

@@ -2,8 +2,8 @@
 
 use super::message::{Body, Message, Timer, TimerKind};
 use super::settings::Settings;
-use faultline_components::atomic_commitment::COORDINATOR;
-use faultline_components::orders::Orders;
+use crate::components::atomic_commitment::COORDINATOR;
+use crate::components::orders::Orders;
 use faultline_protocol::prelude::*;
 
 /// The client's volatile state.

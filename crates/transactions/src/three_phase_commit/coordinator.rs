@@ -5,9 +5,9 @@ use super::message::{Body, CoordinatorRecord, Message, Timer, TimerKind};
 use super::settings::{Mistake, Settings};
 use super::state::{Attempt, LocalState, Report};
 use super::termination::{NextStep, Termination};
-use faultline_components::atomic_commitment::{CLIENT, participants};
-use faultline_components::business::Order;
-use faultline_components::database::Transaction;
+use crate::components::atomic_commitment::{CLIENT, participants};
+use crate::components::business::Order;
+use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 

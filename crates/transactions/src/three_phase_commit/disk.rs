@@ -2,8 +2,8 @@
 
 use super::message::{CoordinatorRecord, ParticipantRecord};
 use super::state::LocalState;
-use faultline_components::business::Order;
-use faultline_components::database::{Record, Stored, Transaction};
+use crate::components::business::Order;
+use crate::components::database::{Record, Stored, Transaction};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 

@@ -4,9 +4,9 @@ use super::message::{Body, ParticipantRecord, TimerKind};
 use super::participant::Participant;
 use super::settings::Mistake;
 use super::state::{Attempt, LocalState};
-use faultline_components::atomic_commitment::COORDINATOR;
-use faultline_components::business::Business;
-use faultline_components::database::{self, Resumed, Schema, Transaction, TransactionState, Writing};
+use crate::components::atomic_commitment::COORDINATOR;
+use crate::components::business::Business;
+use crate::components::database::{self, Resumed, Schema, Transaction, TransactionState, Writing};
 use faultline_protocol::prelude::*;
 
 impl Participant {

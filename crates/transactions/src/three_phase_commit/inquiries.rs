@@ -5,8 +5,8 @@ use super::message::{Body, CoordinatorRecord, TimerKind};
 use super::settings::Mistake;
 use super::state::{Attempt, LocalState, Report};
 use super::termination::Termination;
-use faultline_components::atomic_commitment::CLIENT;
-use faultline_components::database::Transaction;
+use crate::components::atomic_commitment::CLIENT;
+use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 
 impl Coordinator {

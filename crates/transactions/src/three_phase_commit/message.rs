@@ -1,8 +1,8 @@
 //! The messages, log records and timers of 3PC.
 
 use super::state::{Attempt, LocalState, Report};
-use faultline_components::business::Order;
-use faultline_components::database::{self, Transaction};
+use crate::components::business::Order;
+use crate::components::database::{self, Transaction};
 use faultline_protocol::prelude::*;
 
 /// A message about one transaction.

@@ -50,9 +50,9 @@ mod words;
 #[cfg(test)]
 mod tests;
 
+use crate::components::atomic_commitment::nodes;
 use client::Client;
 use coordinator::Coordinator;
-use faultline_components::atomic_commitment::nodes;
 use faultline_protocol::prelude::*;
 use faultline_sim::trace;
 use participant::Participant;

@@ -6,9 +6,9 @@ use super::message::{Body, Message, ParticipantRecord, Timer, TimerKind};
 use super::settings::{Mistake, Settings, TerminationMode};
 use super::state::{Attempt, LocalState, Report};
 use super::termination::Termination;
-use faultline_components::atomic_commitment::COORDINATOR;
-use faultline_components::business::{Business, Order};
-use faultline_components::database::{Database, Schema, Transaction, TransactionState};
+use crate::components::atomic_commitment::COORDINATOR;
+use crate::components::business::{Business, Order};
+use crate::components::database::{Database, Schema, Transaction, TransactionState};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 

@@ -5,9 +5,9 @@ use super::client::Client;
 use super::message::{Body, CoordinatorRecord, Message, ParticipantRecord, Timer, TimerKind};
 use super::participant::Participant;
 use super::state::LocalState;
-use faultline_components::atomic_commitment::monitors::*;
-use faultline_components::atomic_commitment::{Probe, claim, title};
-use faultline_components::database::{Database, Record, Stored, Transaction};
+use crate::components::atomic_commitment::monitors::*;
+use crate::components::atomic_commitment::{Probe, claim, title};
+use crate::components::database::{Database, Record, Stored, Transaction};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 

@@ -2,9 +2,9 @@
 
 use super::properties::NOBODY_LAGS;
 use super::state::LocalState;
-use faultline_components::atomic_commitment::parameters::{self as shared, LatencyModel, Refuser};
-use faultline_components::atomic_commitment::{PARTICIPANTS_MAX, claim};
-use faultline_components::business::Business;
+use crate::components::atomic_commitment::parameters::{self as shared, LatencyModel, Refuser};
+use crate::components::atomic_commitment::{PARTICIPANTS_MAX, claim};
+use crate::components::business::Business;
 use faultline_protocol::prelude::*;
 
 const TIMEOUT_MIN: Span = Span::millis(1);

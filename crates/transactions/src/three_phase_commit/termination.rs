@@ -186,8 +186,8 @@ impl Termination {
 mod tests {
     use super::super::ThreePhaseCommit;
     use super::*;
+    use crate::components::atomic_commitment::participants;
     use LocalState::{Decided, PreAborted, PreCommitted, Ready};
-    use faultline_components::atomic_commitment::participants;
     use faultline_protocol::{Protocol, Value, Values};
 
     const UP: Report = Report { state: Ready, restarted: false, refuses: false };

@@ -5,8 +5,8 @@ use super::participant::{Participant, Site};
 use super::settings::{Mistake, TerminationMode};
 use super::state::{Attempt, LocalState, Report};
 use super::termination::{NextStep, Termination};
-use faultline_components::atomic_commitment::{COORDINATOR, participants};
-use faultline_components::database::Transaction;
+use crate::components::atomic_commitment::{COORDINATOR, participants};
+use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 
 impl Participant {

@@ -1,6 +1,6 @@
 //! The protocol's summary, scope and glossary.
 
-use faultline_components::atomic_commitment::parameters::{TRANSACTION, is_participant};
+use crate::components::atomic_commitment::parameters::{TRANSACTION, is_participant};
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(

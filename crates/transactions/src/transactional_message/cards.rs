@@ -5,17 +5,17 @@ use super::producer::Producer;
 use super::settings::Settings;
 use super::store::{Store, Verdicts};
 use super::{Broker, Payments, in_hands};
-use faultline_components::broker::server::Server;
-use faultline_components::business::Business;
-use faultline_components::database::Transaction;
-use faultline_components::messaging::cards::{
+use crate::components::business::Business;
+use crate::components::database::Transaction;
+use crate::components::messaging::cards::{
     Committed, broker_card, broker_label, client_label, consumer_label, duplicate, receiver_card, sender_card,
 };
-use faultline_components::messaging::client::Client;
-use faultline_components::messaging::show::Look;
-use faultline_components::messaging::tables::Tables;
-use faultline_components::messaging::{CLIENT, SENDER};
-use faultline_components::order_cards::{applied, flagged, listed, qualified};
+use crate::components::messaging::client::Client;
+use crate::components::messaging::show::Look;
+use crate::components::messaging::tables::Tables;
+use crate::components::messaging::{CLIENT, SENDER};
+use crate::components::order_cards::{applied, flagged, listed, qualified};
+use faultline_components::broker::server::Server;
 use faultline_protocol::prelude::*;
 
 pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {

@@ -14,7 +14,7 @@
 //! because any instance can be asked. Messages can be duplicated, and the receiver can't roll back the sender.
 //!
 //! **Where to read.** [`producer`], its database [`store`], and the broker's half-message handling,
-//! [`parts::broker::halves`](faultline_components::broker::halves). Then [`settings`].
+//! [`components::broker::halves`](faultline_components::broker::halves). Then [`settings`].
 //!
 //! **Sources.** Apache RocketMQ, documentation, *Transaction Message*; source of `TransactionalMessageServiceImpl`,
 //! `EndTransactionProcessor`, `BrokerConfig`. · dtm, documentation, *Two-phase messages*, and `barrier.go`
@@ -31,15 +31,15 @@ pub mod store;
 mod tests;
 mod words;
 
+use crate::components::database::Transaction;
+use crate::components::flexible::{self, ServiceRows};
+use crate::components::messaging::client::{self, Client};
+use crate::components::messaging::consumer::Receiver;
+use crate::components::messaging::show::{self, Look, Place};
+use crate::components::messaging::{self, CLIENT, Event, Service, parameters as shared};
+use crate::components::ranges::Ranges;
 use faultline_components::broker::server::Server;
 use faultline_components::broker::{self};
-use faultline_components::database::Transaction;
-use faultline_components::flexible::{self, ServiceRows};
-use faultline_components::messaging::client::{self, Client};
-use faultline_components::messaging::consumer::Receiver;
-use faultline_components::messaging::show::{self, Look, Place};
-use faultline_components::messaging::{self, CLIENT, Event, Service, parameters as shared};
-use faultline_components::ranges::Ranges;
 use faultline_protocol::prelude::*;
 use faultline_sim::trace;
 use message::Message;

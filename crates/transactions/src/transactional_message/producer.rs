@@ -5,11 +5,11 @@
 
 use super::message::{Database, Message, ProducerTimer};
 use super::settings::{BROKER_RETRIES, HEARTBEAT, Mistake, SEND_TIMEOUT, Settings, TOPIC};
+use crate::components::business::Order;
+use crate::components::database::Transaction;
+use crate::components::messaging::{CLIENT, Event, client};
 use faultline_components::broker::Offset;
 use faultline_components::broker::message::Message as Brokered;
-use faultline_components::business::Order;
-use faultline_components::database::Transaction;
-use faultline_components::messaging::{CLIENT, Event, client};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 

@@ -2,13 +2,14 @@
 
 use super::message::Message;
 use super::{Broker, TransactionalMessage};
+use crate::components::database::Transaction;
+use crate::components::flexible;
+use crate::components::messaging;
+use crate::components::messaging::Event;
+use crate::components::ranges::Ranges;
 use faultline_components::broker::Log;
 use faultline_components::broker::message::Message as Brokered;
 use faultline_components::broker::server::Server;
-use faultline_components::database::Transaction;
-use faultline_components::messaging::Event;
-use faultline_components::ranges::Ranges;
-use faultline_components::{flexible, messaging};
 use faultline_protocol::prelude::*;
 
 /// Half messages are invisible until they are committed.

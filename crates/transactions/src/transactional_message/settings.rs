@@ -1,11 +1,11 @@
 //! Parameters, their defaults and their sources.
 
 use super::properties;
+use crate::components::business::Business;
+use crate::components::flexible;
+use crate::components::messaging::parameters::{self as shared, LatencyModel};
+use crate::components::messaging::{self, consumer};
 use faultline_components::broker::{self, Checking, Flush, Retry, Subscription};
-use faultline_components::business::Business;
-use faultline_components::flexible;
-use faultline_components::messaging::parameters::{self as shared, LatencyModel};
-use faultline_components::messaging::{self, consumer};
 use faultline_protocol::prelude::*;
 
 /// The first producer.

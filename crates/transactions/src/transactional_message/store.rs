@@ -6,13 +6,13 @@
 
 use super::message::{Database, Message, Work};
 use super::settings::{Check, Settings};
+use crate::components::business::Order;
+use crate::components::database::Transaction;
+use crate::components::flexible::Operation;
+use crate::components::messaging::SENDER;
+use crate::components::messaging::tables::{Record, Tables, VolatileState};
+use crate::components::ranges::Ranges;
 use faultline_components::broker::Offset;
-use faultline_components::business::Order;
-use faultline_components::database::Transaction;
-use faultline_components::flexible::Operation;
-use faultline_components::messaging::SENDER;
-use faultline_components::messaging::tables::{Record, Tables, VolatileState};
-use faultline_components::ranges::Ranges;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 

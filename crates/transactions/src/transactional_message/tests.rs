@@ -1,11 +1,11 @@
 //! Transactional message tests: schedules, record order, random faults and fault search.
 
 use super::{TransactionalMessage, message::Message};
+use crate::components::flexible::claim as flexible;
+use crate::components::messaging::claim as messaging;
 use crate::tests as trial;
 use faultline_check::Verdict;
 use faultline_components::broker::message::Message as Brokered;
-use faultline_components::flexible::claim as flexible;
-use faultline_components::messaging::claim as messaging;
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
 use proptest::prelude::*;

@@ -6,9 +6,9 @@
 use super::log::{Log, Record};
 use super::message::{Message, Timer};
 use super::settings::{Mistake, Settings};
-use faultline_components::atomic_commitment::{CLIENT, participants};
-use faultline_components::business::Order;
-use faultline_components::database::Transaction;
+use crate::components::atomic_commitment::{CLIENT, participants};
+use crate::components::business::Order;
+use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 

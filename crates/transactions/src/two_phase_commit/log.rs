@@ -1,7 +1,7 @@
 //! The coordinator's log.
 
-use faultline_components::database::Transaction;
-use faultline_components::ranges::Ranges;
+use crate::components::database::Transaction;
+use crate::components::ranges::Ranges;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 

@@ -1,7 +1,7 @@
 //! The messages and timers of 2PC.
 
-use faultline_components::business::Order;
-use faultline_components::database::Transaction;
+use crate::components::business::Order;
+use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 
 /// A message. Orders and their results use connections; everything else is a datagram.

@@ -37,11 +37,11 @@ pub mod settings;
 mod tests;
 mod words;
 
+use crate::components::atomic_commitment::parameters::{TRANSACTION, is_participant};
+use crate::components::atomic_commitment::{self, COORDINATOR, PROPERTIES, Probe, nodes};
+use crate::components::database::{Database, Stored, Transaction};
 use client::Client;
 use coordinator::Coordinator;
-use faultline_components::atomic_commitment::parameters::{TRANSACTION, is_participant};
-use faultline_components::atomic_commitment::{self, COORDINATOR, PROPERTIES, Probe, nodes};
-use faultline_components::database::{Database, Stored, Transaction};
 use faultline_protocol::prelude::*;
 use faultline_sim::trace;
 use message::{Message, Timer};

@@ -5,9 +5,9 @@
 
 use super::message::{Message, Timer};
 use super::settings::{Mistake, Settings};
-use faultline_components::atomic_commitment::{CLIENT, COORDINATOR};
-use faultline_components::business::{Business, Order};
-use faultline_components::database::{Database, Resumed, Schema, Stored, Transaction, TransactionState, Writing};
+use crate::components::atomic_commitment::{CLIENT, COORDINATOR};
+use crate::components::business::{Business, Order};
+use crate::components::database::{Database, Resumed, Schema, Stored, Transaction, TransactionState, Writing};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 

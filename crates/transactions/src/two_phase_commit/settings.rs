@@ -1,10 +1,10 @@
 //! The settings of 2PC, with their defaults and sources.
 
-use faultline_components::atomic_commitment::{
+use crate::components::atomic_commitment::{
     claim,
     parameters::{self as shared, LatencyModel, Refuser},
 };
-use faultline_components::business::Business;
+use crate::components::business::Business;
 use faultline_protocol::prelude::*;
 
 settings! {

@@ -3,9 +3,9 @@
 use super::TwoPhaseCommit;
 use super::coordinator::Coordinator;
 use super::participant::Participant;
+use crate::components::atomic_commitment::{CLIENT, COORDINATOR, claim, participants};
 use crate::tests::{self as support, verdict};
 use faultline_check::Verdict;
-use faultline_components::atomic_commitment::{CLIENT, COORDINATOR, claim, participants};
 use faultline_protocol::prelude::*;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::notation::Notation;

@@ -43,5 +43,5 @@ pub static TERMS: &[Term] = terms![
     super::message::Message::TERMS,
     super::log::Record::TERMS,
     super::message::Timer::TERMS,
-    faultline_components::database::Record::TERMS
+    crate::components::database::Record::TERMS
 ];

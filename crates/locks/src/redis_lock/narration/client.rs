@@ -1,10 +1,10 @@
 //! Narration of events at clients, and of notifications and replication.
 
 use super::{Event, LockEvent};
+use crate::components::locking::recipe::Recipe;
+use crate::components::locking::redis_key::{LOCK, owner};
+use crate::components::locking::stage::{Holding, Stage, Timer as Common};
 use crate::redis_lock::recipe::Timer;
-use faultline_components::locking::recipe::Recipe;
-use faultline_components::locking::redis_key::{LOCK, owner};
-use faultline_components::locking::stage::{Holding, Stage, Timer as Common};
 use faultline_components::redis::Reply;
 use faultline_components::redis::message::Message as Redis;
 use faultline_protocol::prelude::*;

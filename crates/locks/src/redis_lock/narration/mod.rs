@@ -4,8 +4,8 @@ mod client;
 mod server;
 
 use super::recipe::SingleInstance;
-use faultline_components::locking::message::Timer;
-use faultline_components::locking::narration;
+use crate::components::locking::message::Timer;
+use crate::components::locking::narration;
 use faultline_components::redis::message::{Message as Redis, Timer as ServerTimer};
 use faultline_protocol::prelude::*;
 use std::ops::Deref;

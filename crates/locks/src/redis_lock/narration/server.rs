@@ -1,10 +1,10 @@
 //! Narration of commands, timers and faults at a Redis server.
 
 use super::{Event, LockEvent};
+use crate::components::locking::redis_key::LOCK;
+use crate::components::locking::stage::Stage;
+use crate::components::locking::{CLIENTS_MAX, Hold};
 use crate::redis_lock::recipe::Message;
-use faultline_components::locking::redis_key::LOCK;
-use faultline_components::locking::stage::Stage;
-use faultline_components::locking::{CLIENTS_MAX, Hold};
 use faultline_components::redis::message::Timer;
 use faultline_components::redis::script::Script;
 use faultline_components::redis::server::Server;

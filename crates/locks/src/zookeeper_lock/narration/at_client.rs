@@ -1,10 +1,10 @@
 //! Narration of client events.
 
 use super::{Event, format_timeout};
-use faultline_components::locking::stage::{Stage, Timer};
-use faultline_components::zookeeper::client::Timer as LibraryTimer;
-use faultline_components::zookeeper::message::ToClient;
-use faultline_components::zookeeper::{Error, Response, sequence};
+use crate::components::locking::stage::{Stage, Timer};
+use crate::components::zookeeper::client::Timer as LibraryTimer;
+use crate::components::zookeeper::message::ToClient;
+use crate::components::zookeeper::{Error, Response, sequence};
 use faultline_protocol::prelude::*;
 
 impl Event<'_> {

@@ -1,11 +1,11 @@
 //! Narration of client requests, server timers and faults.
 
 use super::{Event, format_timeout, number, queue};
+use crate::components::locking::Hold;
+use crate::components::locking::stage::Stage;
+use crate::components::zookeeper::message::{FromClient, Timer};
+use crate::components::zookeeper::{Request, sequence};
 use crate::zookeeper_lock::settings::LOCK;
-use faultline_components::locking::Hold;
-use faultline_components::locking::stage::Stage;
-use faultline_components::zookeeper::message::{FromClient, Timer};
-use faultline_components::zookeeper::{Request, sequence};
 use faultline_protocol::prelude::*;
 
 impl Event<'_> {

@@ -1,7 +1,7 @@
 //! Narration of election and Zab messages.
 
 use super::Event;
-use faultline_components::zookeeper::message::PeerMessage;
+use crate::components::zookeeper::message::PeerMessage;
 use faultline_protocol::prelude::*;
 
 impl Event<'_> {

@@ -6,12 +6,12 @@ mod between;
 
 use super::queue_in;
 use super::recipe::{Message, Queueing};
-use faultline_components::locking::message::Timer;
-use faultline_components::locking::narration;
-use faultline_components::locking::queue::Entry;
-use faultline_components::zookeeper::message::{Message as ZooKeeper, Timer as ServerTimer};
-use faultline_components::zookeeper::sequence;
-use faultline_components::zookeeper::server::Server;
+use crate::components::locking::message::Timer;
+use crate::components::locking::narration;
+use crate::components::locking::queue::Entry;
+use crate::components::zookeeper::message::{Message as ZooKeeper, Timer as ServerTimer};
+use crate::components::zookeeper::sequence;
+use crate::components::zookeeper::server::Server;
 use faultline_protocol::prelude::*;
 use faultline_sim::node::Node;
 use std::ops::Deref;

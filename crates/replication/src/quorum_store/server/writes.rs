@@ -5,7 +5,7 @@ use super::super::message::{ClientMessage, Message, RequestId, Timer};
 use super::super::settings::Mistake;
 use super::super::versions::{Cell, Versions};
 use super::{PendingRequest, Server};
-use faultline_components::causality::VersionVector;
+use crate::components::causality::VersionVector;
 use faultline_protocol::prelude::*;
 
 /// A write that some replica has not acknowledged.

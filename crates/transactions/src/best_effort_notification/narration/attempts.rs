@@ -3,7 +3,7 @@
 use super::Narrator;
 use crate::best_effort_notification::message::NotifierTimer;
 use crate::best_effort_notification::notifier::{self, Status};
-use faultline_components::database::Transaction;
+use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 
 impl Narrator<'_> {

@@ -6,12 +6,12 @@ use super::message::{Message, Notice, ReceiverTimer, Republish};
 use super::notifier::Notifier;
 use super::receiver::Receiver;
 use super::sender::{Row, Sender};
+use crate::components::business::Business;
+use crate::components::database::Transaction;
+use crate::components::messaging::client::{self};
+use crate::components::messaging::tables::Record;
+use crate::components::messaging::{CLIENT, Event, narration as shared};
 use faultline_components::broker::message::Message as Brokered;
-use faultline_components::business::Business;
-use faultline_components::database::Transaction;
-use faultline_components::messaging::client::{self};
-use faultline_components::messaging::tables::Record;
-use faultline_components::messaging::{CLIENT, Event, narration as shared};
 use faultline_protocol::prelude::*;
 
 pub(super) fn narrate(moment: &Moment) -> Option<Text> {

@@ -1,11 +1,11 @@
 //! Narration of events at the orchestrator.
 
 use super::Event;
+use crate::components::business::Business;
+use crate::components::database::Transaction;
 use crate::saga::log::{Record, SagaState};
 use crate::saga::message::Message;
 use crate::saga::orchestrator::Orchestrator;
-use faultline_components::business::Business;
-use faultline_components::database::Transaction;
 use faultline_protocol::prelude::*;
 
 impl Event<'_> {

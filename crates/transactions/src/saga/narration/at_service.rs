@@ -1,12 +1,12 @@
 //! Narration of events at a service.
 
 use super::Event;
+use crate::components::business::Business;
+use crate::components::database::Transaction;
+use crate::components::flexible::books::{Posting, Written};
 use crate::saga::message::Message;
 use crate::saga::service::Service;
 use crate::saga::store::Record;
-use faultline_components::business::Business;
-use faultline_components::database::Transaction;
-use faultline_components::flexible::books::{Posting, Written};
 use faultline_protocol::prelude::*;
 
 impl Event<'_> {

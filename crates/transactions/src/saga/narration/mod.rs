@@ -8,7 +8,7 @@ use super::message::{Message, Timer};
 use super::orchestrator::Orchestrator;
 use super::service::Service;
 use super::store;
-use faultline_components::database::Transaction;
+use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 
 /// The narration of an event; `None` falls back to the generic one.

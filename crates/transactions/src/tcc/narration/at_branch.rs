@@ -1,13 +1,13 @@
 //! Narration of events at a branch.
 
 use super::Event;
+use crate::components::atomic_commitment::participant_number;
+use crate::components::business::Business;
+use crate::components::database::Transaction;
+use crate::components::flexible::books::{Levels, Operation, Posting, Written};
 use crate::tcc::branch::Branch;
 use crate::tcc::message::Message;
 use crate::tcc::table::Record;
-use faultline_components::atomic_commitment::participant_number;
-use faultline_components::business::Business;
-use faultline_components::database::Transaction;
-use faultline_components::flexible::books::{Levels, Operation, Posting, Written};
 use faultline_protocol::prelude::*;
 
 impl Event<'_> {

@@ -1,11 +1,11 @@
 //! Narration of events at a coordinator.
 
 use super::Event;
+use crate::components::business::Business;
+use crate::components::database::Transaction;
 use crate::tcc::coordinator::{Coordinator, Rank};
 use crate::tcc::log::Record;
 use crate::tcc::message::Message;
-use faultline_components::business::Business;
-use faultline_components::database::Transaction;
 use faultline_protocol::prelude::*;
 
 impl Event<'_> {

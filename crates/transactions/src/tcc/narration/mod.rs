@@ -9,8 +9,8 @@ use super::initiator::{Initiator, Stage};
 use super::log::Log;
 use super::message::{Message, Timer};
 use super::table::{self, Table};
-use faultline_components::atomic_commitment::CLIENT as INITIATOR;
-use faultline_components::database::Transaction;
+use crate::components::atomic_commitment::CLIENT as INITIATOR;
+use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 
 /// The narration of an event; `None` falls back to the generic one.

@@ -11,9 +11,9 @@ use super::message::{Body, CoordinatorRecord, Message, ParticipantRecord, Timer,
 use super::participant::{Participant, Site};
 use super::settings::Settings;
 use super::state::LocalState;
-use faultline_components::atomic_commitment::{CLIENT, COORDINATOR, narration as shared, participant_number};
-use faultline_components::business::Business;
-use faultline_components::database::{Record, Transaction, TransactionState};
+use crate::components::atomic_commitment::{CLIENT, COORDINATOR, narration as shared, participant_number};
+use crate::components::business::Business;
+use crate::components::database::{Record, Transaction, TransactionState};
 use faultline_protocol::prelude::*;
 use faultline_sim::node::Node;
 use std::sync::Arc;

@@ -1,7 +1,7 @@
 //! Narration of the messages that a participant receives from a coordinator.
 
 use super::*;
-use faultline_components::order_cards::order_name;
+use crate::components::order_cards::order_name;
 
 impl Event<'_> {
     pub(super) fn can_commit(&self, transaction: Transaction) -> Option<Text> {

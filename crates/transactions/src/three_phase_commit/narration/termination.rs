@@ -1,7 +1,7 @@
 //! Narration of the termination protocol and of a participant's durable state changes.
 
 use super::*;
-use faultline_components::order_cards::applied;
+use crate::components::order_cards::applied;
 
 impl Event<'_> {
     pub(super) fn state_request(&self, from: &Text, transaction: Transaction, is_query: bool) -> Text {

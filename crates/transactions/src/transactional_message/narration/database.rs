@@ -1,9 +1,9 @@
 //! Narration of the producers' database and its responses.
 
 use super::Narrator;
+use crate::components::messaging::tables::Record;
 use crate::transactional_message::message::Database;
 use crate::transactional_message::store::{Row, Store};
-use faultline_components::messaging::tables::Record;
 use faultline_protocol::prelude::*;
 
 impl Narrator<'_> {

@@ -6,12 +6,12 @@ use super::message::{Message, ProducerTimer, Work};
 use super::producer::Producer;
 use super::store::Store;
 use super::{Broker, Payments};
+use crate::components::business::Business;
+use crate::components::database::Transaction;
+use crate::components::messaging::client::{self};
+use crate::components::messaging::{CLIENT, Event, narration as shared};
 use faultline_components::broker::message::{Message as Brokered, Timer as BrokerTimer};
 use faultline_components::broker::{self, End, Offset};
-use faultline_components::business::Business;
-use faultline_components::database::Transaction;
-use faultline_components::messaging::client::{self};
-use faultline_components::messaging::{CLIENT, Event, narration as shared};
 use faultline_protocol::prelude::*;
 
 pub(super) fn narrate(moment: &Moment) -> Option<Text> {

@@ -1,12 +1,12 @@
 //! Narration of events at the coordinator.
 
 use super::Event;
+use crate::components::atomic_commitment::narration as shared;
+use crate::components::business::Business;
+use crate::components::database::Transaction;
 use crate::two_phase_commit::coordinator::{Coordinator, Stage};
 use crate::two_phase_commit::log::Record;
 use crate::two_phase_commit::message::Message;
-use faultline_components::atomic_commitment::narration as shared;
-use faultline_components::business::Business;
-use faultline_components::database::Transaction;
 use faultline_protocol::prelude::*;
 
 impl Event<'_> {

@@ -1,11 +1,11 @@
 //! Narration of events at a participant.
 
 use super::Event;
+use crate::components::atomic_commitment::participant_number;
+use crate::components::business::Business;
+use crate::components::database::{Record, Stored, Transaction, TransactionState};
+use crate::components::order_cards::order_name;
 use crate::two_phase_commit::participant::Participant;
-use faultline_components::atomic_commitment::participant_number;
-use faultline_components::business::Business;
-use faultline_components::database::{Record, Stored, Transaction, TransactionState};
-use faultline_components::order_cards::order_name;
 use faultline_protocol::prelude::*;
 
 impl Event<'_> {

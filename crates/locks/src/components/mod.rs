@@ -1,0 +1,4 @@
+//! Components that only the locks share.
+
+pub mod locking;
+pub mod zookeeper;

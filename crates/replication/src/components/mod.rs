@@ -1,0 +1,4 @@
+//! Components that only the replication protocols share.
+
+pub mod causality;
+pub mod register;

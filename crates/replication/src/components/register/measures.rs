@@ -1,0 +1,39 @@
+//! Measures of a replicated register.
+
+use super::calls::{Call, calls};
+use super::{Keeps, Verb};
+use faultline_check::measure::{Measure, Total, Unit};
+use faultline_components::partition;
+use faultline_protocol::prelude::*;
+use faultline_sim::fault::Fault;
+use faultline_sim::trace::{Ending, Trace};
+
+/// The measures of a run. `lost` has the values of the acknowledged writes that it lost.
+pub fn measures<M: Keeps>(trace: &Trace, faults: &[Fault], ending: Ending, lost: &[u32]) -> Vec<Measure> {
+    let requests = timed(&calls::<M>(trace), trace, lost);
+    let mut measures =
+        partition::measures(&requests, partition::timeline(requests.clone(), trace, faults).as_ref(), ending);
+    let messages = Total::of(trace.messages.len() as u64);
+    measures.push(Measure::of("messages", Text::new("Messages sent", "发送的消息数"), Unit::Count, messages, ending));
+    measures
+}
+
+/// The run's requests around its first partition, if it has one.
+pub fn timeline<M: Keeps>(trace: &Trace, faults: &[Fault], lost: &[u32]) -> Option<Timeline> {
+    partition::timeline(timed(&calls::<M>(trace), trace, lost), trace, faults)
+}
+
+fn timed(calls: &[Call], trace: &Trace, lost: &[u32]) -> Vec<TimedRequest> {
+    let timed = |call: &Call| TimedRequest {
+        client: call.client,
+        writes: call.verb != Verb::Read,
+        called: call.called,
+        ended: call.ended.as_ref().map_or(trace.end(), |(at, _)| *at),
+        service: match (call.answered(), call.verb) {
+            (None, _) => Service::Failed,
+            (_, Verb::Write(value)) if lost.contains(&value) => Service::Lost,
+            _ => Service::Served,
+        },
+    };
+    calls.iter().map(timed).collect()
+}

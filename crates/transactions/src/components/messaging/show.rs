@@ -1,0 +1,81 @@
+//! Views of both databases, their message tables and the ledger.
+
+use super::consumer::Inbox;
+use super::tables::Tables;
+use super::{RECEIVER, SENDER};
+use crate::components::business::{Business, PRICE_YUAN};
+use crate::components::database::Transaction;
+use crate::components::flexible::{Account, Elsewhere, Site, panel};
+use faultline_protocol::prelude::*;
+
+/// Read access to a run's nodes: a monitor's view, or a world.
+pub trait Look {
+    /// The node's volatile state (none while it is down) and its disk, if it runs that role.
+    fn node<R: Role>(&self, node: NodeId) -> Option<(Option<&R>, &R::Durable)>;
+}
+
+impl Look for faultline_check::View<'_> {
+    fn node<R: Role>(&self, node: NodeId) -> Option<(Option<&R>, &R::Durable)> {
+        faultline_check::View::node(self, node)
+    }
+}
+
+impl Look for faultline_sim::world::World {
+    fn node<R: Role>(&self, node: NodeId) -> Option<(Option<&R>, &R::Durable)> {
+        faultline_sim::node::look(&**self.nodes().get(node.index())?)
+    }
+}
+
+/// A service's node, its volatile state (none while it is down) and its disk.
+pub struct Place<'a, T> {
+    pub node: NodeId,
+    pub working: Option<&'a Tables<T>>,
+    pub stored: &'a Tables<T>,
+}
+
+impl<'a, T> Place<'a, T> {
+    fn site(&self, business: &Business, number: u8) -> Site<'a> {
+        Site {
+            node: self.node,
+            schema: business.schema(number),
+            working: self.working.map(|tables| &tables.books),
+            stored: &self.stored.books,
+            journals: Vec::new(),
+        }
+    }
+}
+
+/// Both databases, and the value of the orders in flight.
+pub fn ledger<S, R>(
+    business: &Business,
+    sender: &Place<S>,
+    receiver: &Place<R>,
+    in_hands: impl Fn(Transaction) -> bool,
+) -> Panel {
+    let (stock, payments) = (&sender.stored, &receiver.stored);
+    let unapplied = stock.done.difference(&payments.done).map(Transaction).next();
+    let is_in_flight = unapplied.is_some_and(in_hands);
+    let missing_yuan = -(stock.books.net_change() * PRICE_YUAN + payments.books.net_change());
+    let elsewhere = Elsewhere {
+        name: Text::new("in flight", "在途资金"),
+        yuan: if is_in_flight { missing_yuan.max(0) } else { 0 },
+    };
+    let sites = [sender.site(business, SENDER), receiver.site(business, RECEIVER)];
+    panel(Account::Direct, &sites, vec![elsewhere], is_in_flight)
+}
+
+/// The receiver's dedup table as a queue.
+pub fn inbox(node: NodeId, inbox: &Inbox) -> Mailbox {
+    let letters = inbox.rows().map(|(transaction, is_rejected)| QueuedMessage {
+        name: transaction.to_string(),
+        state: match is_rejected {
+            true => Text::new("rejected, needs manual handling", "已拒绝，待人工处理"),
+            false => Text::new("processed", "已处理"),
+        },
+        mood: match is_rejected {
+            true => StatusKind::Decided(Outcome::Abort),
+            false => StatusKind::Decided(Outcome::Commit),
+        },
+    });
+    Mailbox { node, name: Text::new("Dedup table", "去重表"), letters: letters.collect() }
+}

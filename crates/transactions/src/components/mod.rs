@@ -1,0 +1,10 @@
+//! Components that only the transaction protocols share.
+
+pub mod atomic_commitment;
+pub mod business;
+pub mod database;
+pub mod flexible;
+pub mod messaging;
+pub mod order_cards;
+pub mod orders;
+pub mod ranges;
