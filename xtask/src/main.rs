@@ -48,7 +48,7 @@ cargo xtask bench [<file>…]
 cargo xtask new-protocol <family>/<name>
     Writes a small working protocol to start from (CONTRIBUTING.md).
 cargo xtask record
-    Checks the list of lazily loaded modules against initial loads in a browser (docs/decisions/0004-parts.md).
+    Checks the list of lazily loaded modules against initial loads in a browser (docs/decisions/0004-code-splitting.md).
 cargo xtask install
     Installs the WebAssembly target, wasm-opt and the browser tests' npm packages. It installs no system package.";
 

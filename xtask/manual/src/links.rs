@@ -7,7 +7,7 @@ pub const README_CHINESE: &str = "README.zh-CN.md";
 pub struct Page<'a> {
     /// Its path in the repository.
     pub file: &'a str,
-    /// What it has in common with its translation: `tour`, `decisions/0004-parts`. Empty for the README.
+    /// What it has in common with its translation: `tour`, `decisions/0004-code-splitting`. Empty for the README.
     name: String,
     pub is_chinese: bool,
 }
