@@ -9,6 +9,11 @@
 //!
 //! A liveness property must be true from some point on: once all faults have ended, it may be false neither where the run
 //! stops nor on any cycle. Every counterexample is [replayed](replay) as an ordinary timed run before it is reported.
+//!
+//! Once a run's faults are used up, independent actions of a program's nodes are explored in one order (ample sets).
+//!
+//! `tests/programs/outcomes.rs` checks that the checker reaches every outcome that the simulator does.
+//! `tests/programs/soundness.rs` compares all algorithms on generated programs, harmless rewrites and mutated examples.
 
 mod change;
 mod graph;
