@@ -1,4 +1,8 @@
 //! A scheduler that spreads work over animation frames. [`Frame::next`] is its policy.
+//!
+//! During playback, a frame either shows the next event or runs queued work that changes the document, since both
+//! together would not fit. During a drag, input goes first for a few frames, since tiles for a passed position would be
+//! wasted.
 
 use super::environment::now_ms;
 use faultline::sorted::SortedMap;

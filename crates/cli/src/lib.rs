@@ -85,7 +85,7 @@ fn program() -> Command {
              \n\
              Exit codes:\n\
              - 0: success\n\
-             - 1: a property is violated (in a search: inside the assumptions), a result differs from the expected one, or `list` finds nothing\n\
+             - 1: a property is violated (in a search: inside the assumptions), a result differs from the expected one, `linearizable` cannot decide, or `list` finds nothing\n\
              - 2: invalid input or an I/O error; the message is on standard error\n\
              - 3: a search with `--require-complete` found no violation, but stopped at a limit or left a property not checked",
             &[("Crash the coordinator of two-phase commit and print the trace", "run 2pc-coordinator-dies")],

@@ -7,17 +7,18 @@
 //! - `watch <module>` makes the module record which functions are called.
 //! - `record <module> <linked> <modules.txt> <called>` compares such a record with the list of modules.
 //!
-//! A chunk fills its slots of the function table and copies its constant data when it is loaded. It imports functions by
-//! table index, because thousands of names would add to the initial load. Mutable data stays in the main module, so loading
-//! a chunk twice is harmless. Panic locations are in `later`; an earlier panic is printed without one.
+//! A chunk fills its slots of the function table and copies its constant data when it is loaded. It imports functions
+//! by table index, because thousands of names would add to the initial load. Mutable data stays in the main module, so
+//! loading a chunk twice is harmless. Panic locations are in `later`; an earlier panic is printed without one.
 //!
-//! A small shared chunk is merged into `linked`. A catalogue program's link also loads `language` and all chunks but other
-//! programs', because the VM shares generic code with them.
+//! A small shared chunk is merged into `linked`. A catalogue program's link also loads `language` and all chunks but
+//! other programs', because the VM shares generic code with them.
 //!
-//! Only main modules go through `wasm-opt`: it does not make chunks smaller after compression. It sorts functions by names
-//! that put the implementations of a method side by side.
+//! Only main modules go through `wasm-opt`: it does not make chunks smaller after compression. It sorts functions by
+//! names that put the implementations of a method side by side.
 //!
-//! The worker's calls between chunks are in a search's inner loops, so with `--speed` a stub checks a flag instead of the table.
+//! The worker's calls between chunks are in a search's inner loops, so with `--speed` a stub checks a flag instead of
+//! the table.
 
 mod bindgen;
 mod boundaries;

@@ -43,7 +43,7 @@ pub const NOT_MODELLED: &[Text] = &[
         "The database's rows and idempotency keys: see “Idempotent request”.",
         "数据库里的记录和幂等键，见“接口幂等”。",
     ),
-    Text::new("Caches and cold starts: see “A cache under load”.", "缓存和重启后的冷启动，见“缓存击穿、穿透、雪崩”。"),
+    Text::new("Caches and cold starts: see “Cache under load”.", "缓存和重启后的冷启动，见“缓存击穿、穿透、雪崩”。"),
 ];
 
 pub const TERMS: &[Term] = terms![Message::TERMS, Timer::TERMS];

@@ -6,8 +6,8 @@
 //!
 //! A counterexample is shrunk and replayed as an ordinary scenario, so it has an ordinary link.
 //!
-//! Pruning by inactive timers is off if anything compares clock readings (`Definition::depends_on_clocks`), while a liveness
-//! property is pending, and while the budget allows a delay or a clock jump, whose sizes come from deadlines.
+//! Pruning by inactive timers is off if anything compares clock readings (`Definition::depends_on_clocks`), while a
+//! liveness property is pending, and while the budget allows a delay or a clock jump, whose sizes come from deadlines.
 
 mod branch;
 mod places;

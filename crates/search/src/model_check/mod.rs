@@ -1,10 +1,10 @@
 //! Model checking of a scenario: all interleavings within a fault budget. A counterexample is replayed as a timed run
 //! if faults alone can reproduce it, and otherwise as a schedule.
 //!
-//! The checker itself is in `faultline_check`. A step at one node runs once for each combination of that node, its message,
-//! the network's faults and the time; other states reuse the result. That helps least where time keeps advancing, as with
-//! Raft's heartbeats. The register models use `faultline_check::collapse` instead, which is faster because it has no
-//! timers, disks, faults or message names.
+//! The checker itself is in `faultline_check`. A step at one node runs once for each combination of that node, its
+//! message, the network's faults and the time; other states reuse the result. That helps least where time keeps
+//! advancing, as with Raft's heartbeats. The register models use `faultline_check::collapse` instead, which is faster
+//! because it has no timers, disks, faults or message names.
 
 mod report;
 mod request;
