@@ -24,7 +24,7 @@ pub struct Boundaries {
 }
 
 impl Boundaries {
-    pub fn read(text: &str) -> Result<Boundaries, String> {
+    pub fn parse(text: &str) -> Result<Boundaries, String> {
         let mut boundaries = Boundaries::default();
         let mut section = None;
         for line in text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#')) {
@@ -36,6 +36,7 @@ impl Boundaries {
                 (FRONT, _) => section = Some(&mut boundaries.front),
                 (LINKED, _) => section = Some(&mut boundaries.linked),
                 (LATER, _) => section = Some(&mut boundaries.later),
+                _ if line.starts_with('[') => return Err(format!("modules.txt: `{line}` is not a section.")),
                 (path, Some(section)) => section.push(path.to_owned()),
                 _ => return Err(format!("modules.txt: `{line}` comes before the first section.")),
             }
@@ -45,7 +46,7 @@ impl Boundaries {
     }
 
     /// Whether the front page's initial load does not need this function.
-    pub fn has(&self, name: &str) -> bool {
+    pub fn contains(&self, name: &str) -> bool {
         longest(&self.linked, name) + longest(&self.later, name) > 0
             || self.is_other_protocol(name)
             || names::is_debug(name)
@@ -68,11 +69,13 @@ impl Boundaries {
         names::protocol(name).is_some_and(|folder| !self.front.contains(&folder))
     }
 
-    /// The listed modules that no longer contain any function.
-    pub fn stale(&self, graph: &Graph) -> Vec<&str> {
+    /// The listed protocols and modules that contain no function.
+    pub fn unmatched(&self, graph: &Graph) -> Vec<&str> {
         let names = graph.all_names();
-        let is_stale = |path: &&String| !names.iter().any(|name| names::is_in(name, path));
-        self.linked.iter().chain(&self.later).filter(is_stale).map(String::as_str).collect()
+        let is_unmatched = |path: &&String| !names.iter().any(|name| names::is_in(name, path));
+        let is_unknown = |folder: &&String| !names.iter().any(|name| names::protocol(name).as_ref() == Some(folder));
+        let modules = self.linked.iter().chain(&self.later).filter(is_unmatched);
+        self.front.iter().filter(is_unknown).chain(modules).map(String::as_str).collect()
     }
 }
 
@@ -84,12 +87,13 @@ fn longest(paths: &[String], name: &str) -> usize {
 #[cfg(test)]
 mod tests {
     use super::Boundaries;
+    use crate::fixture::{LEASE, Program};
 
     #[test]
     fn every_function_of_a_listed_module_is_a_boundary() {
         let text = "# Why.\n[front]\nlocks/lease\n[linked]\na::b\na::c::d\n[later]\na::c\n";
-        let boundaries = Boundaries::read(text).expect("a valid list");
-        for (name, has, is_later) in [
+        let boundaries = Boundaries::parse(text).expect("a valid list");
+        for (name, is_boundary, is_later) in [
             ("a::b::make", true, false),
             ("<a::b::B as core::clone::Clone>::clone", true, false),
             ("<&mut a::c::C>::go::{closure}", true, true),
@@ -99,21 +103,39 @@ mod tests {
             ("<a::by::B as faultline_protocol::protocol::Protocol>::measures", true, false),
             ("core::ptr::drop_in_place::<a::c::C>", false, false),
         ] {
-            assert_eq!((boundaries.has(name), boundaries.is_later(name)), (has, is_later), "{name}");
+            assert_eq!((boundaries.contains(name), boundaries.is_later(name)), (is_boundary, is_later), "{name}");
         }
         let of = |protocol| {
             format!("<faultline_locks::{protocol}::Lock as faultline_protocol::protocol::Protocol>::entries")
         };
-        assert!(boundaries.has(&of("fencing")) && !boundaries.has(&of("lease")));
-        assert!(Boundaries::read("a\n[later]\n").is_err());
+        assert!(boundaries.contains(&of("fencing")) && !boundaries.contains(&of("lease")));
     }
 
     #[test]
     fn the_longest_path_decides_a_functions_feature() {
         let text = "[feature one]\na\n[feature two]\na::b\n[later]\na::c\n";
-        let boundaries = Boundaries::read(text).expect("a valid list");
+        let boundaries = Boundaries::parse(text).expect("a valid list");
         let names = ["a::go", "a::b::go", "a::c::go", "d::go"];
         assert_eq!(names.map(|name| boundaries.feature(name)), [Some("one"), Some("two"), None, None]);
         assert_eq!(names.map(|name| boundaries.is_later(name)), [true, true, true, false]);
+    }
+
+    #[test]
+    fn a_malformed_list_is_rejected_with_the_line_at_fault() {
+        for (text, message) in [
+            ("a::b\n[later]\n", "modules.txt: `a::b` comes before the first section."),
+            ("[front]\nlocks/lease\n[latter]\na::b\n", "modules.txt: `[latter]` is not a section."),
+            ("[later]\n[feature language\n", "modules.txt: `[feature language` is not a section."),
+        ] {
+            assert_eq!(Boundaries::parse(text).err().as_deref(), Some(message));
+        }
+    }
+
+    #[test]
+    fn lines_that_match_no_function_are_reported() {
+        let linked = Program::calling(&["a::b::go", LEASE]).function("a::b::go", &[]).function(LEASE, &[]).link();
+        let text = "[front]\nlocks/lease\nlocks/leas\n[linked]\na\nb\n[later]\na::b\na::c\n[feature f]\nd\n";
+        let boundaries = Boundaries::parse(text).expect("a valid list");
+        assert_eq!(boundaries.unmatched(&linked.graph()), ["locks/leas", "b", "a::c", "d"]);
     }
 }

@@ -50,7 +50,7 @@ pub fn split(
     bytes: &[u8],
     mut main_module: Module,
     plan: &Plan,
-    places: &[Range<u32>],
+    ranges: &[Range<u32>],
     goal: Goal,
 ) -> Result<Split, String> {
     let loader = main_module.exports.get_func(LOADER).map_err(|error| error.to_string())?;
@@ -59,17 +59,17 @@ pub fn split(
         .main_function_table()
         .map_err(|error| error.to_string())?
         .ok_or("the module has no function table.")?;
-    let whole_table = main_module.tables.get_mut(table);
-    let (first_slot, slot_count) = (whole_table.initial, plan.stubbed.len() as u64);
-    whole_table.initial += slot_count;
-    whole_table.maximum = whole_table.maximum.map(|maximum| maximum.max(first_slot + slot_count));
+    let function_table = main_module.tables.get_mut(table);
+    let (first_slot, slot_count) = (function_table.initial, plan.stubbed.len() as u64);
+    function_table.initial += slot_count;
+    function_table.maximum = function_table.maximum.map(|maximum| maximum.max(first_slot + slot_count));
     let stubbed: Vec<Vec<FunctionId>> = (0..plan.chunks.len())
         .map(|chunk| plan.stubbed.iter().copied().filter(|id| plan.chunk(*id) == Some(chunk)).collect())
         .collect();
     let new_slots: Vec<(u64, FunctionId)> = (first_slot..).zip(stubbed.concat()).collect();
     let slot_loader = add_slot_loader(&mut main_module, table, loader, first_slot, &stubbed)?;
     // Functions are identified by index, which is the same in every parse.
-    let numbers: BTreeMap<usize, FunctionId> =
+    let ids: BTreeMap<usize, FunctionId> =
         main_module.funcs.iter().map(|function| (function.id().index(), function.id())).collect();
 
     let mut exports = Exports::default();
@@ -79,14 +79,14 @@ pub fn split(
             let (own, foreign): (Vec<_>, Vec<_>) = new_slots.iter().partition(|(_, id)| plan.chunk(*id) == Some(chunk));
             let old = old_slots.iter().filter(|(_, id)| plan.fills(Some(chunk), **id)).map(|(slot, id)| (*slot, *id));
             let contents = Contents {
-                belongs: &|number| plan.chunk(numbers[&number]) == Some(chunk),
+                belongs: &|index| plan.chunk(ids[&index]) == Some(chunk),
                 filled: old.chain(own).map(|(slot, id)| (slot, id.index())).collect(),
                 foreign: foreign.into_iter().map(|(slot, id)| (slot, (id.index(), plan.chunk(id)))).collect(),
                 slot_loader: slot_loader.index(),
             };
             // Parsing the other functions for every chunk would take most of the time.
             let mut module = parse(&sections::with_bodies(bytes, contents.belongs)?)?;
-            data::keep(&mut module, places, |piece| plan.contains_piece(chunk, piece))?;
+            data::keep(&mut module, ranges, |object| plan.contains_object(chunk, object))?;
             write_chunk(module, &contents, &mut exports, goal)
         })
         .collect::<Result<Vec<_>, String>>()?;
@@ -96,9 +96,9 @@ pub fn split(
         stubs.replace(&mut main_module, id, to_i32(slot)?, plan.chunk(id));
     }
     let kept = old_slots.into_iter().filter(|(_, id)| plan.fills(None, *id));
-    refill(&mut main_module, table, &kept.collect())?;
-    let image = data::take_main(&mut main_module, places, |piece| !plan.keeps(piece))?;
-    exports.add_to(&mut main_module, &numbers)?;
+    set_elements(&mut main_module, table, &kept.collect())?;
+    let image = data::take_main(&mut main_module, ranges, |object| !plan.keeps(object))?;
+    exports.add_to(&mut main_module, &ids)?;
     passes::gc::run(&mut main_module);
     pack::pack(&mut main_module, &image)?;
     // wasm-opt sorts the functions by name, and then removes the names.
@@ -108,8 +108,8 @@ pub fn split(
     Ok(Split { main_module: main_module.emit_wasm(), chunks })
 }
 
-fn to_i32(number: u64) -> Result<i32, String> {
-    i32::try_from(number).map_err(|error| error.to_string())
+fn to_i32(slot: u64) -> Result<i32, String> {
+    i32::try_from(slot).map_err(|error| error.to_string())
 }
 
 /// Adds a function that takes a slot, loads its chunk if the slot is empty, and returns the slot, so that a stub has its
@@ -164,9 +164,9 @@ impl Stubs {
     /// Replaces a function's body with a stub that loads its chunk and calls through the slot.
     fn replace(&mut self, module: &mut Module, id: FunctionId, slot: i32, chunk: Option<usize>) {
         let ty = module.funcs.get(id).ty();
-        let (takes, returns) = (module.types.get(ty).params().to_vec(), module.types.get(ty).results().to_vec());
-        let arguments: Vec<_> = takes.iter().map(|takes| module.locals.add(*takes)).collect();
-        let mut builder = FunctionBuilder::new(&mut module.types, &takes, &returns);
+        let (params, results) = (module.types.get(ty).params().to_vec(), module.types.get(ty).results().to_vec());
+        let arguments: Vec<_> = params.iter().map(|param| module.locals.add(*param)).collect();
+        let mut builder = FunctionBuilder::new(&mut module.types, &params, &results);
         let mut body = builder.func_body();
         for argument in &arguments {
             body.local_get(*argument);
@@ -214,25 +214,25 @@ fn write_chunk(mut chunk: Module, contents: &Contents, exports: &mut Exports, go
     for export in chunk.exports.iter().map(walrus::Export::id).collect::<Vec<_>>() {
         chunk.exports.delete(export);
     }
-    let foreign: BTreeSet<usize> = contents.foreign.values().map(|(number, _)| *number).collect();
-    import_all(&mut chunk, &|number| (contents.belongs)(number) || foreign.contains(&number));
+    let foreign: BTreeSet<usize> = contents.foreign.values().map(|(index, _)| *index).collect();
+    import_all(&mut chunk, &|index| (contents.belongs)(index) || foreign.contains(&index));
     let ids: BTreeMap<usize, FunctionId> =
         chunk.funcs.iter().map(|function| (function.id().index(), function.id())).collect();
-    let takes_slot = chunk.types.add(&[ValType::I32], &[ValType::I32]);
-    let (slot_loader, _) = chunk.add_import_func(MAIN_MODULE, "", takes_slot);
+    let slot_loader_type = chunk.types.add(&[ValType::I32], &[ValType::I32]);
+    let (slot_loader, _) = chunk.add_import_func(MAIN_MODULE, "", slot_loader_type);
     let mut stubs = Stubs { table, slot_loader, goal, loaded: BTreeMap::new() };
-    for (slot, (number, home)) in &contents.foreign {
-        stubs.replace(&mut chunk, ids[number], to_i32(*slot)?, *home);
+    for (slot, (index, home)) in &contents.foreign {
+        stubs.replace(&mut chunk, ids[index], to_i32(*slot)?, *home);
     }
-    refill(&mut chunk, table, &contents.filled.iter().map(|(slot, number)| (*slot, ids[number])).collect())?;
+    set_elements(&mut chunk, table, &contents.filled.iter().map(|(slot, index)| (*slot, ids[index])).collect())?;
     // An import states only the minimum size; the main module owns the table.
     chunk.tables.get_mut(table).maximum = None;
     passes::gc::run(&mut chunk);
     for import in chunk.imports.iter_mut() {
         import.module = MAIN_MODULE.to_owned();
         import.name = match import.kind {
-            ImportKind::Function(id) if id == slot_loader => exports.place(contents.slot_loader),
-            ImportKind::Function(id) => exports.place(id.index()),
+            ImportKind::Function(id) if id == slot_loader => exports.position(contents.slot_loader),
+            ImportKind::Function(id) => exports.position(id.index()),
             ImportKind::Table(id) => exports.name(Shared::Table(id.index())),
             ImportKind::Memory(id) => exports.name(Shared::Memory(id.index())),
             ImportKind::Global(id) => exports.name(Shared::Global(id.index())),
@@ -264,7 +264,7 @@ fn import_all(chunk: &mut Module, belongs: &dyn Fn(usize) -> bool) {
 }
 
 /// Replaces the element segments, so that instantiation fills exactly these slots.
-fn refill(module: &mut Module, table: TableId, filled: &BTreeMap<u64, FunctionId>) -> Result<(), String> {
+fn set_elements(module: &mut Module, table: TableId, filled: &BTreeMap<u64, FunctionId>) -> Result<(), String> {
     for element in module.elements.iter().map(walrus::Element::id).collect::<Vec<_>>() {
         module.elements.delete(element);
     }
@@ -304,7 +304,7 @@ struct Exports {
 }
 
 impl Exports {
-    fn place(&mut self, function: usize) -> String {
+    fn position(&mut self, function: usize) -> String {
         let count = self.functions.len();
         self.functions.entry(function).or_insert(count).to_string()
     }
@@ -315,26 +315,26 @@ impl Exports {
     }
 
     fn add_to(self, main_module: &mut Module, functions: &BTreeMap<usize, FunctionId>) -> Result<(), String> {
-        let places: BTreeMap<usize, FunctionId> =
-            self.functions.iter().map(|(number, place)| (*place, functions[number])).collect();
-        let size = places.len() as u64;
+        let by_position: BTreeMap<usize, FunctionId> =
+            self.functions.iter().map(|(index, position)| (*position, functions[index])).collect();
+        let size = by_position.len() as u64;
         let table = main_module.tables.add_local(false, size, Some(size), RefType::FUNCREF);
         let all = ElementKind::Active { table, offset: ConstExpr::Value(Value::I32(0)) };
-        let all = main_module.elements.add(all, ElementItems::Functions(places.into_values().collect()));
+        let all = main_module.elements.add(all, ElementItems::Functions(by_position.into_values().collect()));
         main_module.tables.get_mut(table).elem_segments.insert(all);
         main_module.exports.add(FUNCTIONS, table);
         for (shared, name) in self.others {
             let item = match shared {
-                Shared::Table(number) => {
-                    let found = main_module.tables.iter().find(|table| table.id().index() == number);
+                Shared::Table(index) => {
+                    let found = main_module.tables.iter().find(|table| table.id().index() == index);
                     ExportItem::Table(found.ok_or("a table is missing.")?.id())
                 }
-                Shared::Memory(number) => {
-                    let found = main_module.memories.iter().find(|memory| memory.id().index() == number);
+                Shared::Memory(index) => {
+                    let found = main_module.memories.iter().find(|memory| memory.id().index() == index);
                     ExportItem::Memory(found.ok_or("a memory is missing.")?.id())
                 }
-                Shared::Global(number) => {
-                    let found = main_module.globals.iter().find(|global| global.id().index() == number);
+                Shared::Global(index) => {
+                    let found = main_module.globals.iter().find(|global| global.id().index() == index);
                     ExportItem::Global(found.ok_or("a global is missing.")?.id())
                 }
             };
@@ -343,3 +343,6 @@ impl Exports {
         Ok(())
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -1,6 +1,6 @@
 //! Splits data segments between the main module and the chunks.
 
-use crate::references::Piece;
+use crate::references::Object;
 use std::ops::Range;
 use walrus::ir::Value;
 use walrus::{ConstExpr, DataKind, Module};
@@ -8,13 +8,13 @@ use walrus::{ConstExpr, DataKind, Module};
 /// Gaps of up to this many bytes are kept, because a new segment's header would cost as much.
 const GAP: usize = 8;
 
-/// Reduces a chunk's data to the wanted pieces.
-pub fn keep(module: &mut Module, places: &[Range<u32>], wanted: impl Fn(Piece) -> bool) -> Result<(), String> {
+/// Reduces a chunk's data to the wanted objects.
+pub fn keep(module: &mut Module, ranges: &[Range<u32>], wanted: impl Fn(Object) -> bool) -> Result<(), String> {
     let memory = module.get_memory_id().map_err(|error| error.to_string())?;
     let image = take(module)?;
     let mut kept = vec![false; image.len()];
-    for (_, place) in initialised(places, &image).filter(|(piece, _)| wanted(*piece)) {
-        kept[place].fill(true);
+    for (_, range) in initialised(ranges, &image).filter(|(object, _)| wanted(*object)) {
+        kept[range].fill(true);
     }
     for run in runs(&kept, GAP) {
         let offset = ConstExpr::Value(Value::I32(run.start as i32));
@@ -24,11 +24,15 @@ pub fn keep(module: &mut Module, places: &[Range<u32>], wanted: impl Fn(Piece) -
     Ok(())
 }
 
-/// Removes the main module's data segments, and returns its initial memory without the pieces that have `moved`.
-pub fn take_main(module: &mut Module, places: &[Range<u32>], moved: impl Fn(Piece) -> bool) -> Result<Vec<u8>, String> {
+/// Removes the main module's data segments, and returns its initial memory without the objects that have `moved`.
+pub fn take_main(
+    module: &mut Module,
+    ranges: &[Range<u32>],
+    moved: impl Fn(Object) -> bool,
+) -> Result<Vec<u8>, String> {
     let mut image = take(module)?;
-    let gone: Vec<_> = initialised(places, &image).filter(|(piece, _)| moved(*piece)).collect();
-    gone.into_iter().for_each(|(_, place)| image[place].fill(0));
+    let gone: Vec<_> = initialised(ranges, &image).filter(|(object, _)| moved(*object)).collect();
+    gone.into_iter().for_each(|(_, range)| image[range].fill(0));
     Ok(image)
 }
 
@@ -49,10 +53,10 @@ fn take(module: &mut Module) -> Result<Vec<u8>, String> {
     Ok(image)
 }
 
-/// The pieces with their ranges in an image. Those beyond its end are all zeros.
-fn initialised(places: &[Range<u32>], image: &[u8]) -> impl Iterator<Item = (Piece, Range<usize>)> {
+/// The objects with their ranges in an image. Those beyond its end are all zeros.
+fn initialised(ranges: &[Range<u32>], image: &[u8]) -> impl Iterator<Item = (Object, Range<usize>)> {
     let clamped = |address: u32| image.len().min(address as usize);
-    places.iter().map(move |place| clamped(place.start)..clamped(place.end)).enumerate()
+    ranges.iter().map(move |range| clamped(range.start)..clamped(range.end)).enumerate()
 }
 
 /// The ranges of kept bytes, with gaps of up to `gap` bytes merged.

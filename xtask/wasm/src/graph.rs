@@ -1,23 +1,23 @@
 //! The reference graph of a module's functions and data.
 
 use crate::names;
-use crate::references::{Piece, References, Uses};
+use crate::references::{Object, References, Uses};
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use walrus::ir::{Const, Value, Visitor, dfs_in_order};
 use walrus::{ConstExpr, ElementItems, ElementKind, ExportItem, FunctionId, Module};
 
 /// Functions with fewer instructions are not worth a boundary: the stub would be as long.
-const SMALL: u64 = 12;
+const BOUNDARY_INSTRUCTIONS_MIN: u64 = 12;
 /// A small function may still be a boundary if it reaches this much data: a protocol's `entries` returns one address,
 /// with all its texts behind it.
-const MUCH_DATA_BYTES: usize = 256;
+const BOUNDARY_DATA_BYTES_MIN: usize = 256;
 
 /// The compiler merges identical functions and names the result after any of them, so the name of a short function says
 /// little about its module. Only protocols, which are reached through many short methods, take it at its word.
-const MAYBE_MERGED: u64 = 40;
+const UNMERGED_INSTRUCTIONS_MIN: u64 = 40;
 
 /// Slice copies are merged across all types of one size, so their names say nothing about their callers.
-const COPY: &str = "ConvertVec>::to_vec";
+const SLICE_COPY: &str = "ConvertVec>::to_vec";
 
 /// The exported function that loads a chunk synchronously, given its number.
 pub const LOADER: &str = "load_part";
@@ -25,7 +25,7 @@ pub const LOADER: &str = "load_part";
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Symbol {
     Function(FunctionId),
-    Piece(Piece),
+    Object(Object),
 }
 
 pub struct Graph {
@@ -34,15 +34,15 @@ pub struct Graph {
     /// Symbols that are always in the main module.
     roots: Vec<Symbol>,
     /// Address-taken functions, with the symbols that take their address.
-    addressed: HashMap<FunctionId, Vec<Symbol>>,
+    address_taken: HashMap<FunctionId, Vec<Symbol>>,
     /// Stable function names.
     names: HashMap<FunctionId, String>,
     /// Functions that are never boundaries.
     pinned: HashSet<FunctionId>,
-    /// The memory range of each piece. Mutable pieces are included, as roots.
-    pub places: Vec<std::ops::Range<u32>>,
+    /// The memory range of each object. Mutable objects are included, as roots.
+    pub ranges: Vec<std::ops::Range<u32>>,
     /// Data that is read only when a panic is printed.
-    pub panic_data: BTreeSet<Piece>,
+    pub panic_data: BTreeSet<Object>,
 }
 
 impl Graph {
@@ -56,63 +56,70 @@ impl Graph {
         let mut graph = Graph {
             uses: HashMap::new(),
             roots: Vec::new(),
-            addressed: HashMap::new(),
+            address_taken: HashMap::new(),
             names: HashMap::new(),
             pinned: HashSet::new(),
-            places: references.places,
+            ranges: references.ranges,
             panic_data: BTreeSet::new(),
         };
         for (id, function) in module.funcs.iter_local() {
-            let mut collector = Collector { places: &graph.places, callees: BTreeSet::new(), pieces: BTreeSet::new() };
+            let mut collector = Collector { ranges: &graph.ranges, callees: BTreeSet::new(), objects: BTreeSet::new() };
             dfs_in_order(&mut collector, function, function.entry_block());
-            let Collector { callees, pieces, .. } = collector;
+            let Collector { callees, objects, .. } = collector;
             let user = Symbol::Function(id);
             let name = module.funcs.get(id).name.as_deref().unwrap_or_default();
             graph.uses.entry(user).or_default().extend(callees.into_iter().map(Symbol::Function));
             match references.functions.get(names::without_suffix(name)) {
                 Some(uses) => graph.add(user, uses, &by_name),
                 // Without relocations, conservatively treat any constant that could be an address as one.
-                None => graph.uses.entry(user).or_default().extend(pieces.into_iter().map(Symbol::Piece)),
+                None => graph.uses.entry(user).or_default().extend(objects.into_iter().map(Symbol::Object)),
             }
             graph.names.insert(id, names::stable(name));
         }
-        for (piece, uses) in references.pieces.iter().enumerate() {
-            graph.add(Symbol::Piece(piece), uses, &by_name);
-            if !references.constant[piece] {
-                graph.roots.push(Symbol::Piece(piece));
+        for (object, uses) in references.objects.iter().enumerate() {
+            graph.add(Symbol::Object(object), uses, &by_name);
+            if !references.read_only[object] {
+                graph.roots.push(Symbol::Object(object));
             }
         }
         graph.separate_panic_data(&references.locations);
-        let limit = |id| if names::protocol(graph.name(id)).is_some() { SMALL } else { MAYBE_MERGED };
+        let limit = |id| {
+            if names::protocol(graph.name(id)).is_some() {
+                BOUNDARY_INSTRUCTIONS_MIN
+            } else {
+                UNMERGED_INSTRUCTIONS_MIN
+            }
+        };
         let small = module.funcs.iter_local().filter(|(id, function)| function.size() < limit(*id)).map(|(id, _)| id);
-        let pinned: Vec<FunctionId> = small.filter(|id| graph.data_bytes(*id) < MUCH_DATA_BYTES).collect();
+        let pinned: Vec<FunctionId> = small.filter(|id| graph.data_bytes(*id) < BOUNDARY_DATA_BYTES_MIN).collect();
         graph.pinned.extend(pinned);
-        let is_copy = |id: &FunctionId| module.funcs.get(*id).name.as_deref().is_some_and(|name| name.contains(COPY));
+        let is_copy =
+            |id: &FunctionId| module.funcs.get(*id).name.as_deref().is_some_and(|name| name.contains(SLICE_COPY));
         graph.pinned.extend(module.funcs.iter_local().map(|(id, _)| id).filter(is_copy));
-        graph.find_roots(module, &references.loose, &by_name)?;
+        graph.find_roots(module, &references.unowned, &by_name)?;
         Ok(graph)
     }
 
     fn add(&mut self, user: Symbol, uses: &Uses, by_name: &HashMap<&str, Vec<FunctionId>>) {
         let used = self.uses.entry(user).or_default();
-        used.extend(uses.pieces.iter().map(|piece| Symbol::Piece(*piece)));
+        used.extend(uses.objects.iter().map(|object| Symbol::Object(*object)));
         for id in uses.functions.iter().filter_map(|name| by_name.get(names::without_suffix(name))).flatten() {
             used.insert(Symbol::Function(*id));
-            self.addressed.entry(*id).or_default().push(user);
+            self.address_taken.entry(*id).or_default().push(user);
         }
     }
 
     /// Removes panic locations and their file names from the graph: many functions pass them on, but none reads them.
-    fn separate_panic_data(&mut self, locations: &BTreeSet<Piece>) {
-        self.panic_data = self.reach_pieces(locations.iter().copied().map(Symbol::Piece)).collect();
-        let is_location = |symbol: &Symbol| matches!(symbol, Symbol::Piece(piece) if locations.contains(piece));
+    fn separate_panic_data(&mut self, locations: &BTreeSet<Object>) {
+        self.panic_data = self.reach_objects(locations.iter().copied().map(Symbol::Object)).collect();
+        let is_location = |symbol: &Symbol| matches!(symbol, Symbol::Object(object) if locations.contains(object));
         self.uses.retain(|user, _| !is_location(user));
         for used in self.uses.values_mut() {
             used.retain(|symbol| !is_location(symbol));
             // The linker may have merged a string with a file name.
             for symbol in used.iter() {
-                if let Symbol::Piece(piece) = symbol {
-                    self.panic_data.remove(piece);
+                if let Symbol::Object(object) = symbol {
+                    self.panic_data.remove(object);
                 }
             }
         }
@@ -121,7 +128,7 @@ impl Graph {
     fn find_roots(
         &mut self,
         module: &Module,
-        loose: &Uses,
+        unowned: &Uses,
         by_name: &HashMap<&str, Vec<FunctionId>>,
     ) -> Result<(), String> {
         self.roots.extend(module.start.map(Symbol::Function));
@@ -131,10 +138,10 @@ impl Graph {
             }
         }
         // The users of these are unknown.
-        self.roots.extend(loose.pieces.iter().map(|piece| Symbol::Piece(*piece)));
-        let named = loose.functions.iter().filter_map(|name| by_name.get(names::without_suffix(name))).flatten();
+        self.roots.extend(unowned.objects.iter().map(|object| Symbol::Object(*object)));
+        let named = unowned.functions.iter().filter_map(|name| by_name.get(names::without_suffix(name))).flatten();
         self.roots.extend(named.map(|id| Symbol::Function(*id)));
-        let unreferenced = slots(module)?.into_values().filter(|id| !self.addressed.contains_key(id));
+        let unreferenced = slots(module)?.into_values().filter(|id| !self.address_taken.contains_key(id));
         self.roots.extend(unreferenced.map(Symbol::Function));
         // Roots are called from outside, and the loader must not itself need a chunk.
         self.pinned.extend(self.roots.iter().filter_map(Symbol::function));
@@ -160,12 +167,12 @@ impl Graph {
         self.uses.get(&symbol).into_iter().flatten().copied()
     }
 
-    /// These pieces and all that they transitively reference.
-    pub fn reach_pieces(&self, from: impl IntoIterator<Item = Symbol>) -> impl Iterator<Item = Piece> {
+    /// These objects and all that they transitively reference.
+    pub fn reach_objects(&self, from: impl IntoIterator<Item = Symbol>) -> impl Iterator<Item = Object> {
         let (mut reached, mut stack) = (BTreeSet::new(), from.into_iter().collect::<Vec<_>>());
         while let Some(symbol) = stack.pop() {
-            if let Symbol::Piece(piece) = symbol
-                && reached.insert(piece)
+            if let Symbol::Object(object) = symbol
+                && reached.insert(object)
             {
                 stack.extend(self.used_by(symbol));
             }
@@ -175,12 +182,12 @@ impl Graph {
 
     /// How much data a function refers to, directly and through other data.
     fn data_bytes(&self, id: FunctionId) -> usize {
-        self.reach_pieces(self.used_by(Symbol::Function(id))).map(|piece| self.places[piece].len()).sum()
+        self.reach_objects(self.used_by(Symbol::Function(id))).map(|object| self.ranges[object].len()).sum()
     }
 
     /// The symbols that take a function's address.
-    pub fn addressing(&self, id: FunctionId) -> &[Symbol] {
-        self.addressed.get(&id).map_or(&[], Vec::as_slice)
+    pub fn address_takers(&self, id: FunctionId) -> &[Symbol] {
+        self.address_taken.get(&id).map_or(&[], Vec::as_slice)
     }
 
     /// The symbols of the main module: those reachable from the roots without crossing a boundary.
@@ -220,7 +227,7 @@ impl Symbol {
     pub fn function(&self) -> Option<FunctionId> {
         match self {
             Symbol::Function(id) => Some(*id),
-            Symbol::Piece(_) => None,
+            Symbol::Object(_) => None,
         }
     }
 }
@@ -247,18 +254,18 @@ pub fn slots(module: &Module) -> Result<BTreeMap<u64, FunctionId>, String> {
     Ok(slots)
 }
 
-/// Collects a function's callees, and the pieces that its constants may point to.
+/// Collects a function's callees, and the objects that its constants may point to.
 struct Collector<'a> {
-    places: &'a [std::ops::Range<u32>],
+    ranges: &'a [std::ops::Range<u32>],
     callees: BTreeSet<FunctionId>,
-    pieces: BTreeSet<Piece>,
+    objects: BTreeSet<Object>,
 }
 
 impl Collector<'_> {
-    fn number(&mut self, number: u32) {
-        let after = self.places.partition_point(|place| place.start <= number);
-        if after > 0 && self.places[after - 1].contains(&number) {
-            self.pieces.insert(after - 1);
+    fn add_address(&mut self, address: u32) {
+        let after = self.ranges.partition_point(|range| range.start <= address);
+        if after > 0 && self.ranges[after - 1].contains(&address) {
+            self.objects.insert(after - 1);
         }
     }
 }
@@ -269,16 +276,19 @@ impl<'instructions> Visitor<'instructions> for Collector<'_> {
     }
 
     fn visit_const(&mut self, instruction: &Const) {
-        if let Value::I32(number) = instruction.value {
-            self.number(number as u32);
+        if let Value::I32(address) = instruction.value {
+            self.add_address(address as u32);
         }
     }
 
     fn visit_load(&mut self, instruction: &walrus::ir::Load) {
-        self.number(instruction.arg.offset as u32);
+        self.add_address(instruction.arg.offset as u32);
     }
 
     fn visit_store(&mut self, instruction: &walrus::ir::Store) {
-        self.number(instruction.arg.offset as u32);
+        self.add_address(instruction.arg.offset as u32);
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -11,6 +11,8 @@ mod bindgen;
 mod boundaries;
 mod cut;
 mod data;
+#[cfg(test)]
+mod fixture;
 mod glue;
 mod graph;
 mod names;
@@ -64,7 +66,7 @@ fn write(path: impl AsRef<Path>, bytes: impl AsRef<[u8]>) -> Result<(), String> 
 }
 
 fn read_boundaries(path: &str) -> Result<Boundaries, String> {
-    Boundaries::read(&String::from_utf8_lossy(&read(path)?))
+    Boundaries::parse(&String::from_utf8_lossy(&read(path)?))
 }
 
 fn split(path: &str, script: &str, linked: &str, list: &str, folder: &str, goal: Goal) -> Result<(), String> {
@@ -75,15 +77,15 @@ fn split(path: &str, script: &str, linked: &str, list: &str, folder: &str, goal:
     let module = cut::parse(&bytes)?;
     let graph = Graph::of(&module, References::read(&read(linked)?)?)?;
     let boundaries = read_boundaries(list)?;
-    for path in boundaries.stale(&graph) {
+    for path in boundaries.unmatched(&graph) {
         eprintln!("{list} lists {path}, but the module has no function from it.");
     }
     let plan = Plan::of(&module, &graph, &boundaries);
-    let split = cut::split(&sections::without_names(&bytes)?, module, &plan, &graph.places, goal)?;
+    let split = cut::split(&sections::without_names(&bytes)?, module, &plan, &graph.ranges, goal)?;
     std::fs::create_dir_all(folder).map_err(|error| format!("{folder}: {error}."))?;
     for (number, chunk) in split.chunks.iter().enumerate() {
         write(Path::new(folder).join(format!("{number}.wasm")), chunk)?;
-        let needs: String = plan.needs[number].iter().map(|needed| format!("+{needed}")).collect();
+        let needs: String = plan.dependencies[number].iter().map(|needed| format!("+{needed}")).collect();
         println!("{number} {} {} {needs}", plan.chunks[number], chunk.len());
     }
     write(path, split.main_module)
@@ -91,7 +93,7 @@ fn split(path: &str, script: &str, linked: &str, list: &str, folder: &str, goal:
 
 fn watch(path: &str) -> Result<(), String> {
     let mut module = cut::parse(&read(path)?)?;
-    record::watch(&mut module);
+    record::instrument(&mut module);
     write(path, module.emit_wasm())
 }
 
@@ -102,7 +104,7 @@ fn record(path: &str, linked: &str, boundaries: &str, recording: &str) -> Result
     let plan = Plan::of(&module, &graph, &boundaries);
     let recording = read(recording)?;
     let recording = String::from_utf8_lossy(&recording);
-    let recording = Recording::read(&recording);
+    let recording = Recording::parse(&recording);
     for line in record::missed(&module, &graph, &plan, &recording) {
         println!("{line}");
     }

@@ -41,7 +41,7 @@ pub fn stable(name: &str) -> String {
         let is_hash = |text: &str| text.len() > 8 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
         rest = match after.split_once(']') {
             Some((hash, after)) if rest[at..].starts_with('[') && is_hash(hash) => after,
-            _ if rest[at..].starts_with('#') => after.trim_start_matches(|letter: char| letter.is_ascii_digit()),
+            _ if rest[at..].starts_with('#') => after.trim_start_matches(|character: char| character.is_ascii_digit()),
             _ => {
                 stable.push('[');
                 after
@@ -56,10 +56,10 @@ pub fn stable(name: &str) -> String {
 pub fn sortable(name: &str) -> String {
     let stable = stable(name);
     let mut depth = 0;
-    let outside = stable.split_inclusive(['<', '>']).filter(|piece| {
+    let outside = stable.split_inclusive(['<', '>']).filter(|token| {
         // The first bracket of `<Type as Trait>::method` encloses no generic argument.
         let is_outside = depth <= i32::from(stable.starts_with('<'));
-        depth += i32::from(piece.ends_with('<')) - i32::from(piece.ends_with('>'));
+        depth += i32::from(token.ends_with('<')) - i32::from(token.ends_with('>'));
         is_outside
     });
     let generic: String = outside.collect();
@@ -80,8 +80,8 @@ fn own_path(name: &str) -> String {
     let name = YEW_WRAPPERS.iter().find_map(unwrapped).unwrap_or(name);
     let mut own_path = name.trim_start_matches(['<', '&', '[', '(']);
     own_path = ["mut ", "dyn "].iter().find_map(|word| own_path.strip_prefix(word)).unwrap_or(own_path);
-    let is_word = |letter: char| letter.is_ascii_alphanumeric() || "_:".contains(letter);
-    let (path, after) = own_path.split_at(own_path.find(|letter| !is_word(letter)).unwrap_or(own_path.len()));
+    let is_word = |character: char| character.is_ascii_alphanumeric() || "_:".contains(character);
+    let (path, after) = own_path.split_at(own_path.find(|character| !is_word(character)).unwrap_or(own_path.len()));
     // Generic arguments and the implemented trait are irrelevant.
     match after.rsplit_once(">::") {
         Some((_, function)) if after.starts_with([' ', '<', '>']) => format!("{path}::{function}"),
@@ -91,7 +91,7 @@ fn own_path(name: &str) -> String {
 
 /// Whether a function, or the type that it belongs to, is in that crate or module.
 pub fn is_in(name: &str, path: &str) -> bool {
-    let is_word = |letter: char| letter == '_' || letter.is_ascii_alphanumeric();
+    let is_word = |character: char| character == '_' || character.is_ascii_alphanumeric();
     own_path(name).strip_prefix(path).is_some_and(|after| !after.starts_with(is_word))
 }
 

@@ -12,7 +12,7 @@
 use crate::boundaries::Boundaries;
 use crate::graph::{Graph, Symbol};
 use crate::names;
-use crate::references::Piece;
+use crate::references::Object;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use walrus::{FunctionId, Module};
 
@@ -20,10 +20,10 @@ use walrus::{FunctionId, Module};
 const LINKED: usize = 0;
 pub const LATER: usize = 1;
 const LANGUAGE: usize = 2;
-const ALWAYS: [&str; 3] = ["linked", "later", "language"];
+const FIXED_CHUNKS: [&str; 3] = ["linked", "later", "language"];
 
 /// The only crate that calls the compiler and the VM.
-const PROGRAMS: &str = "faultline_program";
+const PROGRAM_CRATE: &str = "faultline_program";
 
 /// A shared chunk with fewer instructions is not worth a request, nor its entry in every page.
 const SHARED_INSTRUCTIONS_MIN: u64 = 4_000;
@@ -35,43 +35,43 @@ pub struct Plan {
     /// Chunk names, by number. A protocol's chunk is named after its folder.
     pub chunks: Vec<String>,
     /// The chunks that must be loaded before each chunk is used.
-    pub needs: Vec<BTreeSet<usize>>,
+    pub dependencies: Vec<BTreeSet<usize>>,
     functions: HashMap<FunctionId, usize>,
-    pieces: HashMap<Piece, BTreeSet<usize>>,
+    objects: HashMap<Object, BTreeSet<usize>>,
     /// Functions that are referenced from outside their chunk, and so need a stub.
     pub stubbed: BTreeSet<FunctionId>,
     /// Pairs of a stubbed function and a chunk that takes its address; `None` is the main module.
-    addressed: HashSet<(FunctionId, Option<usize>)>,
+    address_taken: HashSet<(FunctionId, Option<usize>)>,
 }
 
 impl Plan {
     pub fn of(module: &Module, graph: &Graph, boundaries: &Boundaries) -> Plan {
-        let main_module = graph.main_module(|name| boundaries.has(name));
-        let leaving =
+        let main_module = graph.main_module(|name| boundaries.contains(name));
+        let moved =
             module.funcs.iter_local().map(|(id, _)| id).filter(|id| !main_module.contains(&Symbol::Function(*id)));
         let users = Users::of(module, graph, boundaries);
         let home = |id: FunctionId| (id, users.home(Symbol::Function(id), graph.name(id)));
-        let mut functions: BTreeMap<FunctionId, String> = leaving.map(home).collect();
+        let mut functions: BTreeMap<FunctionId, String> = moved.map(home).collect();
         merge_small_shared(module, graph, &mut functions);
-        let pieces = pieces(graph, &main_module, &functions);
+        let objects = objects(graph, &main_module, &functions);
         let mut plan = Plan {
-            chunks: ALWAYS.map(str::to_owned).to_vec(),
-            needs: Vec::new(),
+            chunks: FIXED_CHUNKS.map(str::to_owned).to_vec(),
+            dependencies: Vec::new(),
             functions: HashMap::new(),
-            pieces: HashMap::new(),
+            objects: HashMap::new(),
             stubbed: BTreeSet::new(),
-            addressed: HashSet::new(),
+            address_taken: HashSet::new(),
         };
-        let named: BTreeSet<&String> = functions.values().chain(pieces.values().flatten()).collect();
-        plan.chunks.extend(named.into_iter().filter(|name| !ALWAYS.contains(&name.as_str())).cloned());
+        let named: BTreeSet<&String> = functions.values().chain(objects.values().flatten()).collect();
+        plan.chunks.extend(named.into_iter().filter(|name| !FIXED_CHUNKS.contains(&name.as_str())).cloned());
         let numbers: HashMap<&str, usize> =
             plan.chunks.iter().enumerate().map(|(chunk, name)| (&**name, chunk)).collect();
         plan.functions = functions.iter().map(|(id, name)| (*id, numbers[&**name])).collect();
         let numbered = |names: &BTreeSet<String>| names.iter().map(|name| numbers[&**name]).collect();
-        plan.pieces = pieces.iter().map(|(piece, names)| (*piece, numbered(names))).collect();
-        plan.pieces.extend(graph.panic_data.iter().map(|piece| (*piece, BTreeSet::from([LATER]))));
+        plan.objects = objects.iter().map(|(object, names)| (*object, numbered(names))).collect();
+        plan.objects.extend(graph.panic_data.iter().map(|object| (*object, BTreeSet::from([LATER]))));
         plan.find_stubs(graph);
-        plan.needs = plan.needs(graph);
+        plan.dependencies = plan.find_dependencies(graph);
         plan
     }
 
@@ -84,18 +84,18 @@ impl Plan {
                 self.stubbed.insert(id);
             }
         }
-        let mut addressed = HashSet::new();
-        for (id, user) in self.stubbed.iter().flat_map(|id| graph.addressing(*id).iter().map(|user| (*id, *user))) {
+        let mut address_taken = HashSet::new();
+        for (id, user) in self.stubbed.iter().flat_map(|id| graph.address_takers(*id).iter().map(|user| (*id, *user))) {
             let chunks = self.chunks_of(user);
-            addressed.extend(chunks.is_empty().then_some((id, None)));
-            addressed.extend(chunks.into_iter().map(|chunk| (id, Some(chunk))));
+            address_taken.extend(chunks.is_empty().then_some((id, None)));
+            address_taken.extend(chunks.into_iter().map(|chunk| (id, Some(chunk))));
         }
-        self.addressed = addressed;
+        self.address_taken = address_taken;
     }
 
     /// Each chunk's dependencies. Data must be loaded before its users; `later` and `language` have their own copies of what
     /// they share with protocols. Functions would load on demand, but a protocol should not block on shared code.
-    fn needs(&self, graph: &Graph) -> Vec<BTreeSet<usize>> {
+    fn find_dependencies(&self, graph: &Graph) -> Vec<BTreeSet<usize>> {
         let mut needs = vec![BTreeSet::from([LINKED]); self.chunks.len()];
         for (user, used) in graph.uses() {
             let homes = self.chunks_of(used);
@@ -131,7 +131,7 @@ impl Plan {
     fn chunks_of(&self, symbol: Symbol) -> BTreeSet<usize> {
         match symbol {
             Symbol::Function(id) => self.chunk(id).into_iter().collect(),
-            Symbol::Piece(piece) => self.pieces.get(&piece).cloned().unwrap_or_default(),
+            Symbol::Object(object) => self.objects.get(&object).cloned().unwrap_or_default(),
         }
     }
 
@@ -145,26 +145,26 @@ impl Plan {
 
     /// Whether a chunk, or the main module, fills a function's address slot, with the function or with a stub.
     pub fn fills(&self, chunk: Option<usize>, id: FunctionId) -> bool {
-        self.chunk(id) == chunk || self.addressed.contains(&(id, chunk))
+        self.chunk(id) == chunk || self.address_taken.contains(&(id, chunk))
     }
 
-    /// Whether a chunk contains a piece.
-    pub fn contains_piece(&self, chunk: usize, piece: Piece) -> bool {
-        self.pieces.get(&piece).is_some_and(|chunks| chunks.contains(&chunk))
+    /// Whether a chunk contains an object.
+    pub fn contains_object(&self, chunk: usize, object: Object) -> bool {
+        self.objects.get(&object).is_some_and(|chunks| chunks.contains(&chunk))
     }
 
-    /// Whether a piece stays in the main module.
-    pub fn keeps(&self, piece: Piece) -> bool {
-        !self.pieces.contains_key(&piece)
+    /// Whether an object stays in the main module.
+    pub fn keeps(&self, object: Object) -> bool {
+        !self.objects.contains_key(&object)
     }
 }
 
 /// The symbols that each kind of visit needs.
 struct Users {
     /// Needed for every protocol.
-    all: HashSet<Symbol>,
+    every_protocol: HashSet<Symbol>,
     /// Needed for each protocol, by folder.
-    each: BTreeMap<String, HashSet<Symbol>>,
+    protocols: BTreeMap<String, HashSet<Symbol>>,
     /// Needed for each feature.
     features: BTreeMap<String, HashSet<Symbol>>,
     /// Needed at any time, even if no program is ever compiled.
@@ -180,7 +180,7 @@ impl Users {
             }
         }
         let needs = |entry_points: Vec<Symbol>| graph.reach(entry_points, |name| boundaries.is_later(name));
-        let all = graph.main_module(|name| boundaries.is_later(name) || names::protocol(name).is_some());
+        let every_protocol = graph.main_module(|name| boundaries.is_later(name) || names::protocol(name).is_some());
         let mut features: BTreeMap<&str, Vec<Symbol>> = BTreeMap::new();
         for (id, _) in module.funcs.iter_local() {
             if let Some(feature) = boundaries.feature(graph.name(id)) {
@@ -190,38 +190,37 @@ impl Users {
         let feature_needs = |(feature, functions): (&str, Vec<Symbol>)| {
             let is_foreign = |name: &str| boundaries.is_later(name) && boundaries.feature(name) != Some(feature);
             // Following the catalogue would lead to every protocol.
-            (feature.to_owned(), graph.reach_beyond(all.clone(), functions, is_foreign))
+            (feature.to_owned(), graph.reach_beyond(every_protocol.clone(), functions, is_foreign))
         };
         Users {
             features: features.into_iter().map(feature_needs).collect(),
-            all,
-            each: entry_points.into_iter().map(|(folder, entry_points)| (folder, needs(entry_points))).collect(),
-            without_programs: graph.main_module(|name| names::is_in(name, PROGRAMS)),
+            every_protocol,
+            protocols: entry_points.into_iter().map(|(folder, entry_points)| (folder, needs(entry_points))).collect(),
+            without_programs: graph.main_module(|name| names::is_in(name, PROGRAM_CRATE)),
         }
     }
 
     /// The chunk for a symbol that leaves the main module.
     fn home(&self, symbol: Symbol, name: &str) -> String {
-        if self.all.contains(&symbol) {
-            return ALWAYS[LINKED].to_owned();
+        if self.every_protocol.contains(&symbol) {
+            return FIXED_CHUNKS[LINKED].to_owned();
         }
-        let users = self.each.iter().filter(|(_, needs)| needs.contains(&symbol)).map(|(user, _)| user.as_str());
+        let users = self.protocols.iter().filter(|(_, needs)| needs.contains(&symbol)).map(|(user, _)| user.as_str());
         // What a catalogue program calls may also be called by the language, which must not depend on that program's chunk.
-        let may_hold =
+        let may_own =
             |user: &&str| !user.starts_with(names::PROGRAMS) || names::protocol(name).as_deref() == Some(user);
-        let (users, programs): (Folders, Folders) = users.partition(may_hold);
-        let mut features = self
-            .features
-            .iter()
-            .filter(|(feature, needs)| needs.contains(&symbol) || *feature == ALWAYS[LANGUAGE] && !programs.is_empty());
+        let (users, programs): (Folders, Folders) = users.partition(may_own);
+        let mut features = self.features.iter().filter(|(feature, needs)| {
+            needs.contains(&symbol) || *feature == FIXED_CHUNKS[LANGUAGE] && !programs.is_empty()
+        });
         if let Some((feature, _)) = features.next() {
             let is_only_user = users.is_empty() && features.next().is_none();
-            return if is_only_user { feature.clone() } else { ALWAYS[LINKED].to_owned() };
+            return if is_only_user { feature.clone() } else { FIXED_CHUNKS[LINKED].to_owned() };
         }
         match users.len() {
-            0 if self.without_programs.contains(&symbol) => ALWAYS[LATER].to_owned(),
-            0 => ALWAYS[LANGUAGE].to_owned(),
-            _ => common(&users).or_else(|| names::shared_folder(name)).unwrap_or(ALWAYS[LINKED].to_owned()),
+            0 if self.without_programs.contains(&symbol) => FIXED_CHUNKS[LATER].to_owned(),
+            0 => FIXED_CHUNKS[LANGUAGE].to_owned(),
+            _ => common(&users).or_else(|| names::shared_folder(name)).unwrap_or(FIXED_CHUNKS[LINKED].to_owned()),
         }
     }
 }
@@ -234,13 +233,14 @@ fn merge_small_shared(module: &Module, graph: &Graph, functions: &mut BTreeMap<F
         *sizes.entry(chunk.clone()).or_default() += module.funcs.get(*id).kind.unwrap_local().size();
     }
     for chunk in functions.values_mut().filter(|chunk| is_shared(chunk) && sizes[*chunk] < SHARED_INSTRUCTIONS_MIN) {
-        *chunk = ALWAYS[LINKED].to_owned();
+        *chunk = FIXED_CHUNKS[LINKED].to_owned();
     }
-    let mut callers: Vec<FunctionId> = functions.keys().copied().filter(|id| functions[id] == ALWAYS[LINKED]).collect();
+    let mut callers: Vec<FunctionId> =
+        functions.keys().copied().filter(|id| functions[id] == FIXED_CHUNKS[LINKED]).collect();
     while let Some(caller) = callers.pop() {
         for id in graph.used_by(Symbol::Function(caller)).filter_map(|used| used.function()) {
             if let Some(chunk) = functions.get_mut(&id).filter(|chunk| is_shared(chunk)) {
-                *chunk = ALWAYS[LINKED].to_owned();
+                *chunk = FIXED_CHUNKS[LINKED].to_owned();
                 callers.push(id);
             }
         }
@@ -260,31 +260,34 @@ fn common(chunks: &Folders) -> Option<String> {
 
 /// Whether several protocols share a chunk.
 fn is_shared(chunk: &str) -> bool {
-    !ALWAYS.contains(&chunk) && (!chunk.contains('/') || chunk.starts_with(names::SHARED))
+    !FIXED_CHUNKS.contains(&chunk) && (!chunk.contains('/') || chunk.starts_with(names::SHARED))
 }
 
-/// The chunks of each piece that leaves the main module.
-fn pieces(
+/// The chunks of each object that leaves the main module.
+fn objects(
     graph: &Graph,
     main_module: &HashSet<Symbol>,
     functions: &BTreeMap<FunctionId, String>,
-) -> BTreeMap<Piece, BTreeSet<String>> {
+) -> BTreeMap<Object, BTreeSet<String>> {
     let mut owners: BTreeMap<&str, Vec<Symbol>> = BTreeMap::new();
     for (id, chunk) in functions {
         let used = graph.used_by(Symbol::Function(*id)).filter(|used| used.function().is_none());
         owners.entry(chunk).or_default().extend(used);
     }
-    let mut users: BTreeMap<Piece, Folders> = BTreeMap::new();
+    let mut users: BTreeMap<Object, Folders> = BTreeMap::new();
     for (owner, used) in owners {
-        for piece in graph.reach_pieces(used).filter(|piece| !main_module.contains(&Symbol::Piece(*piece))) {
-            users.entry(piece).or_default().insert(owner);
+        for object in graph.reach_objects(used).filter(|object| !main_module.contains(&Symbol::Object(*object))) {
+            users.entry(object).or_default().insert(owner);
         }
     }
     let of_functions: Folders = functions.values().map(String::as_str).collect();
     let homes = |users: &Folders| match common(users).filter(|chunk| of_functions.contains(chunk.as_str())) {
         Some(chunk) => BTreeSet::from([chunk]),
-        None if users.contains(ALWAYS[LINKED]) => BTreeSet::from([ALWAYS[LINKED].to_owned()]),
+        None if users.contains(FIXED_CHUNKS[LINKED]) => BTreeSet::from([FIXED_CHUNKS[LINKED].to_owned()]),
         None => users.iter().map(|user| (*user).to_owned()).collect(),
     };
-    users.iter().map(|(piece, users)| (*piece, homes(users))).collect()
+    users.iter().map(|(object, users)| (*object, homes(users))).collect()
 }
+
+#[cfg(test)]
+mod tests;

@@ -20,13 +20,13 @@ const LARGE_BYTES: u64 = 300;
 const INSTRUCTION_BYTES: u64 = 2;
 
 /// Makes every function set its flag on entry.
-pub fn watch(module: &mut Module) {
+pub fn instrument(module: &mut Module) {
     let functions: Vec<FunctionId> = module.funcs.iter_local().map(|(id, _)| id).collect();
     for id in functions {
-        let recording = module.globals.add_local(ValType::I32, true, false, ConstExpr::Value(Value::I32(0)));
-        module.exports.add(&format!("{CALLED}{}", id.index()), recording);
+        let flag = module.globals.add_local(ValType::I32, true, false, ConstExpr::Value(Value::I32(0)));
+        module.exports.add(&format!("{CALLED}{}", id.index()), flag);
         let mut body = module.funcs.get_mut(id).kind.unwrap_local_mut().builder_mut().func_body();
-        body.const_at(0, Value::I32(1)).instr_at(1, GlobalSet { global: recording });
+        body.const_at(0, Value::I32(1)).instr_at(1, GlobalSet { global: flag });
     }
 }
 
@@ -34,12 +34,12 @@ pub fn watch(module: &mut Module) {
 pub struct Recording<'a>(HashSet<&'a str>);
 
 impl Recording<'_> {
-    pub fn read(text: &str) -> Recording<'_> {
+    pub fn parse(text: &str) -> Recording<'_> {
         Recording(text.lines().collect())
     }
 
-    pub fn was_called(&self, place: &str, id: FunctionId) -> bool {
-        self.0.contains(format!("{place} {CALLED}{}", id.index()).as_str())
+    fn was_called(&self, tag: &str, id: FunctionId) -> bool {
+        self.0.contains(format!("{tag} {CALLED}{}", id.index()).as_str())
     }
 }
 
@@ -58,37 +58,38 @@ pub fn missed(module: &Module, graph: &Graph, plan: &Plan, recording: &Recording
 /// Modules that could be added to the list because the front page never calls them, each with its section and estimated
 /// saving, largest first.
 pub fn proposals(module: &Module, graph: &Graph, boundaries: &Boundaries, recording: &Recording) -> Vec<String> {
-    let mut boundary_names: HashSet<&str> = graph.all_names().into_iter().filter(|name| boundaries.has(name)).collect();
-    let weigh = |boundary_names: &HashSet<&str>| -> u64 {
+    let mut boundary_names: HashSet<&str> =
+        graph.all_names().into_iter().filter(|name| boundaries.contains(name)).collect();
+    let main_size = |boundary_names: &HashSet<&str>| -> u64 {
         let main_module = graph.main_module(|name| boundary_names.contains(name));
         main_module.iter().map(|symbol| bytes(module, graph, *symbol)).sum()
     };
     let mut lines = candidates(module, graph, recording);
-    let mut weight = weigh(&boundary_names);
+    let mut size = main_size(&boundary_names);
     let mut gains: Vec<(u64, String)> = lines.keys().map(|line| (u64::MAX, line.clone())).collect();
     let mut proposals = Vec::new();
     // Lazy greedy selection: a gain is recomputed only when it may be the best, since other choices rarely increase it.
     while let Some(best) =
-        (0..gains.len()).max_by_key(|place| gains[*place].0).filter(|place| gains[*place].0 >= LARGE_BYTES)
+        (0..gains.len()).max_by_key(|index| gains[*index].0).filter(|index| gains[*index].0 >= LARGE_BYTES)
     {
         let (known, line) = gains.swap_remove(best);
         let (section, names) = &lines[&line];
         let with: HashSet<&str> = boundary_names.iter().chain(names).copied().collect();
-        let gain = weight - weigh(&with).min(weight);
+        let gain = size - main_size(&with).min(size);
         if gain < known {
             gains.push((gain, line));
             continue;
         }
         proposals.push(format!("{section} {line} ({gain} bytes)"));
-        (boundary_names, weight) = (with, weight - gain);
+        (boundary_names, size) = (with, size - gain);
         lines.remove(&line);
     }
     proposals
 }
 
-pub fn bytes(module: &Module, graph: &Graph, symbol: Symbol) -> u64 {
+fn bytes(module: &Module, graph: &Graph, symbol: Symbol) -> u64 {
     match symbol {
-        Symbol::Piece(piece) => graph.places[piece].len() as u64,
+        Symbol::Object(object) => graph.ranges[object].len() as u64,
         Symbol::Function(id) => match &module.funcs.get(id).kind {
             walrus::FunctionKind::Local(function) => function.size() * INSTRUCTION_BYTES,
             _ => 0,
@@ -121,3 +122,6 @@ fn candidates<'a>(
     lines.retain(|line, _| !needed.contains(line));
     lines
 }
+
+#[cfg(test)]
+mod tests;

@@ -9,52 +9,52 @@ use wasmparser::{DataKind, KnownCustom, Linking, Name, Operator, Parser, Payload
 
 /// The prefix of read-only segments. Only these can move to a chunk, because loading a chunk twice initialises its data
 /// again.
-const CONSTANT: &str = ".rodata";
+const READ_ONLY: &str = ".rodata";
 
 /// The size of a panic location: the file name's address and length, the line and the column.
 const LOCATION_BYTES: usize = 16;
 /// The suffix of a location's file name. No other string in the program ends in a NUL.
 const LOCATION_FILE_END: &[u8] = b".rs\0";
 
-/// The index of a piece: a range of data that is referenced as a unit.
-pub type Piece = usize;
+/// The index of a data object: a range of memory that is referenced as a unit.
+pub type Object = usize;
 
-/// What a function or a piece of data refers to.
+/// What a function or a data object refers to.
 #[derive(Clone, Default)]
 pub struct Uses {
     /// Functions whose address is taken, by name.
     pub functions: BTreeSet<String>,
-    pub pieces: BTreeSet<Piece>,
+    pub objects: BTreeSet<Object>,
 }
 
 impl Uses {
     fn add(&mut self, target: &Target) {
         match target {
             Target::Function(name) => drop(self.functions.insert(name.clone())),
-            Target::Piece(piece) => drop(self.pieces.insert(*piece)),
+            Target::Object(object) => drop(self.objects.insert(*object)),
         }
     }
 }
 
 enum Target {
     Function(String),
-    Piece(Piece),
+    Object(Object),
 }
 
 /// The references within a module.
 pub struct References {
     /// By function name.
     pub functions: BTreeMap<String, Uses>,
-    /// By piece of data.
-    pub pieces: Vec<Uses>,
-    /// The memory range of each piece, sorted and disjoint.
-    pub places: Vec<Range<u32>>,
-    /// Which pieces are never written.
-    pub constant: Vec<bool>,
-    /// References from bytes that belong to no piece.
-    pub loose: Uses,
+    /// By data object.
+    pub objects: Vec<Uses>,
+    /// The memory range of each object, sorted and disjoint.
+    pub ranges: Vec<Range<u32>>,
+    /// Which objects are never written.
+    pub read_only: Vec<bool>,
+    /// References from bytes that belong to no object.
+    pub unowned: Uses,
     /// Panic locations.
-    pub locations: BTreeSet<Piece>,
+    pub locations: BTreeSet<Object>,
 }
 
 impl References {
@@ -76,8 +76,8 @@ struct Sections<'a> {
     segment_bytes: Vec<&'a [u8]>,
     segment_names: Vec<&'a str>,
     symbols: Vec<SymbolInfo<'a>>,
-    in_code: Vec<RelocationEntry>,
-    in_data: Vec<RelocationEntry>,
+    code_relocations: Vec<RelocationEntry>,
+    data_relocations: Vec<RelocationEntry>,
 }
 
 fn read(bytes: &[u8]) -> wasmparser::Result<Result<References, String>> {
@@ -143,8 +143,8 @@ fn read(bytes: &[u8]) -> wasmparser::Result<Result<References, String>> {
                 KnownCustom::Reloc(relocations) => {
                     let entries = relocations.entries().into_iter().collect::<wasmparser::Result<Vec<_>>>()?;
                     match section.name() {
-                        "reloc.CODE" => sections.in_code = entries,
-                        "reloc.DATA" => sections.in_data = entries,
+                        "reloc.CODE" => sections.code_relocations = entries,
+                        "reloc.DATA" => sections.data_relocations = entries,
                         _ => {}
                     }
                 }
@@ -158,43 +158,44 @@ fn read(bytes: &[u8]) -> wasmparser::Result<Result<References, String>> {
 
 impl Sections<'_> {
     fn references(&self) -> Result<References, String> {
-        if self.in_code.is_empty() || self.symbols.is_empty() {
+        if self.code_relocations.is_empty() || self.symbols.is_empty() {
             return Err("the linked module has no relocations.".to_owned());
         }
-        let places = self.places();
-        let constant = places.iter().map(|place| self.is_constant(place.start)).collect();
-        let numbers = (0..self.bodies.len()).map(|number| self.imported + number as u32);
-        let names = numbers.map(|number| self.name(number)).collect::<Result<Vec<_>, _>>()?;
+        let ranges = self.ranges();
+        let read_only = ranges.iter().map(|range| self.is_read_only(range.start)).collect();
+        let indices = (0..self.bodies.len()).map(|index| self.imported + index as u32);
+        let names = indices.map(|index| self.name(index)).collect::<Result<Vec<_>, _>>()?;
         let mut functions: BTreeMap<String, Uses> = names.iter().map(|name| (name.clone(), Uses::default())).collect();
-        let mut pieces = vec![Uses::default(); places.len()];
-        let mut loose = Uses::default();
-        for entry in &self.in_code {
-            let Some(target) = self.target(entry, &places)? else { continue };
-            let number = self.bodies.partition_point(|body| body.end <= entry.offset);
-            let name = names.get(number).ok_or("a relocation points past the code section.")?;
+        let mut objects = vec![Uses::default(); ranges.len()];
+        let mut unowned = Uses::default();
+        for entry in &self.code_relocations {
+            let Some(target) = self.target(entry, &ranges)? else { continue };
+            let index = self.bodies.partition_point(|body| body.end <= entry.offset);
+            let name = names.get(index).ok_or("a relocation points past the code section.")?;
             functions.entry(name.clone()).or_default().add(&target);
         }
-        for entry in &self.in_data {
-            let Some(target) = self.target(entry, &places)? else { continue };
+        for entry in &self.data_relocations {
+            let Some(target) = self.target(entry, &ranges)? else { continue };
             let address = self.segments.iter().find(|(_, bytes)| bytes.contains(&entry.offset));
             let address = address.map(|(start, bytes)| start + entry.offset - bytes.start);
-            match address.and_then(|address| piece_at(&places, address)) {
-                Some(piece) => pieces[piece].add(&target),
-                None => loose.add(&target),
+            match address.and_then(|address| object_at(&ranges, address)) {
+                Some(object) => objects[object].add(&target),
+                None => unowned.add(&target),
             }
         }
         let names_file =
-            |piece: &Piece| self.bytes(&places[*piece]).is_some_and(|name| name.ends_with(LOCATION_FILE_END));
-        let is_location =
-            |piece: &Piece| places[*piece].len() == LOCATION_BYTES && pieces[*piece].pieces.iter().any(names_file);
-        let locations = (0..places.len()).filter(is_location).collect();
-        Ok(References { functions, pieces, places, constant, loose, locations })
+            |object: &Object| self.bytes(&ranges[*object]).is_some_and(|name| name.ends_with(LOCATION_FILE_END));
+        let is_location = |object: &Object| {
+            ranges[*object].len() == LOCATION_BYTES && objects[*object].objects.iter().any(names_file)
+        };
+        let locations = (0..ranges.len()).filter(is_location).collect();
+        Ok(References { functions, objects, ranges, read_only, unowned, locations })
     }
 
     /// The initial contents of a memory range.
-    fn bytes(&self, place: &Range<u32>) -> Option<&[u8]> {
+    fn bytes(&self, range: &Range<u32>) -> Option<&[u8]> {
         self.segments.iter().zip(&self.segment_bytes).find_map(|((start, _), bytes)| {
-            bytes.get(place.start.checked_sub(*start)? as usize..(place.end - start) as usize)
+            bytes.get(range.start.checked_sub(*start)? as usize..(range.end - start) as usize)
         })
     }
 
@@ -203,35 +204,35 @@ impl Sections<'_> {
         Ok(rustc_demangle::try_demangle(name).map_or_else(|_| (*name).to_owned(), |name| name.to_string()))
     }
 
-    fn is_constant(&self, address: u32) -> bool {
+    fn is_read_only(&self, address: u32) -> bool {
         let contains = |(start, bytes): &(u32, Range<u32>)| (*start..start + bytes.len() as u32).contains(&address);
         let segment = self.segments.iter().position(contains);
-        segment.and_then(|segment| self.segment_names.get(segment)).is_some_and(|name| name.starts_with(CONSTANT))
+        segment.and_then(|segment| self.segment_names.get(segment)).is_some_and(|name| name.starts_with(READ_ONLY))
     }
 
     /// The ranges of the data symbols. Overlapping ones are joined, because the linker merges strings with a common
     /// suffix.
-    fn places(&self) -> Vec<Range<u32>> {
-        let mut places: Vec<Range<u32>> = self.symbols.iter().filter_map(|symbol| self.place(symbol)).collect();
-        places.sort_by_key(|place| (place.start, place.end));
+    fn ranges(&self) -> Vec<Range<u32>> {
+        let mut ranges: Vec<Range<u32>> = self.symbols.iter().filter_map(|symbol| self.range(symbol)).collect();
+        ranges.sort_by_key(|range| (range.start, range.end));
         let mut disjoint: Vec<Range<u32>> = Vec::new();
-        for place in places {
+        for range in ranges {
             match disjoint.last_mut() {
-                Some(last) if place.start < last.end => last.end = last.end.max(place.end),
-                _ => disjoint.push(place),
+                Some(last) if range.start < last.end => last.end = last.end.max(range.end),
+                _ => disjoint.push(range),
             }
         }
         disjoint
     }
 
-    fn place(&self, symbol: &SymbolInfo) -> Option<Range<u32>> {
+    fn range(&self, symbol: &SymbolInfo) -> Option<Range<u32>> {
         let SymbolInfo::Data { symbol: Some(data), .. } = symbol else { return None };
         let (start, _) = self.segments.get(data.index as usize)?;
         (data.size > 0).then(|| start + data.offset..start + data.offset + data.size)
     }
 
     /// A relocation's target; `None` unless it is the address of a function or of data.
-    fn target(&self, entry: &RelocationEntry, places: &[Range<u32>]) -> Result<Option<Target>, String> {
+    fn target(&self, entry: &RelocationEntry, ranges: &[Range<u32>]) -> Result<Option<Target>, String> {
         use wasmparser::RelocationType::*;
         let symbol = self.symbols.get(entry.index as usize);
         Ok(match (entry.ty, symbol) {
@@ -239,7 +240,7 @@ impl Sections<'_> {
                 Some(Target::Function(self.name(*index)?))
             }
             (MemoryAddrSleb | MemoryAddrLeb | MemoryAddrI32, Some(symbol)) => {
-                self.place(symbol).and_then(|place| piece_at(places, place.start)).map(Target::Piece)
+                self.range(symbol).and_then(|range| object_at(ranges, range.start)).map(Target::Object)
             }
             // Calls are read from the instructions, and the other kinds name nothing that can move.
             (FunctionIndexLeb | TypeIndexLeb | GlobalIndexLeb | TableNumberLeb, _) => None,
@@ -248,8 +249,11 @@ impl Sections<'_> {
     }
 }
 
-/// The piece that contains an address.
-fn piece_at(places: &[Range<u32>], address: u32) -> Option<Piece> {
-    let after = places.partition_point(|place| place.start <= address);
-    (after > 0 && places[after - 1].contains(&address)).then(|| after - 1)
+/// The object that contains an address.
+fn object_at(ranges: &[Range<u32>], address: u32) -> Option<Object> {
+    let after = ranges.partition_point(|range| range.start <= address);
+    (after > 0 && ranges[after - 1].contains(&address)).then(|| after - 1)
 }
+
+#[cfg(test)]
+mod tests;
