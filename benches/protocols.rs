@@ -5,7 +5,7 @@
 
 use faultline::check::model::Model;
 use faultline::check::search::Search;
-use faultline::check::worlds::TimerRule;
+use faultline::check::state_space::TimerRule;
 use faultline::protocols::CATALOGUE;
 use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::link::Link;
@@ -44,10 +44,10 @@ fn search(workload: usize, states: u32) {
     let properties = ids.filter(|id| property.is_none_or(|only| only == *id)).map(str::to_owned).collect();
     let mut request = CheckRequest { properties, faults: faults.to_owned(), timers, ..CheckRequest::of(&link) };
     (request.bounds.states_max, request.bounds.memory_bytes_max) = (states, u64::MAX);
-    let request = request.ask(Catalogue(CATALOGUE)).expect("a valid request");
+    let request = request.validate(Catalogue(CATALOGUE)).expect("a valid request");
     let start = Instant::now();
-    let report = Search::new(&request.worlds, request.options).run();
-    let (microseconds, tables) = (start.elapsed().as_micros(), request.worlds.shared_bytes());
+    let report = Search::new(&request.state_space, request.options).run();
+    let (microseconds, tables) = (start.elapsed().as_micros(), request.state_space.shared_bytes());
     assert_eq!(report.distinct, u64::from(states));
     println!("{} {microseconds} {} {tables}", report.generated, report.memory_bytes.saturating_sub(tables));
 }

@@ -7,7 +7,7 @@ pub mod protocols {
         pub use crate::protocols::locks::components::*;
         pub use crate::protocols::replication::components::*;
         pub use crate::protocols::scaling::resharding::crc16;
-        pub use crate::protocols::transactions::components::*;
+        pub use crate::protocols::transactions::components::{eventual as flexible, *};
     }
 }
 
@@ -64,12 +64,12 @@ pub mod scenario {
     #[deprecated = "moved to `faultline::search::share`"]
     pub mod share {
         pub use crate::search::share::*;
-        pub use crate::worker::merge::Part;
+        pub use crate::worker::merge::PartialResult;
     }
 
     #[deprecated = "moved to `faultline::shop`"]
     pub mod shop {
-        pub use crate::shop::{TierKind as Part, *};
+        pub use crate::shop::{TierKind as PartialResult, *};
     }
 
     #[deprecated = "moved to `faultline::search::sweep`"]

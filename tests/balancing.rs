@@ -188,13 +188,13 @@ fn an_algorithm_is_checked_only_against_its_guarantees() {
         ("algorithm=ip-hash", &["keys-stay"]),
     ] {
         let run = Run::of(link(&format!("1/load-balancer?{parameters}")).scenario);
-        let judged = run.verdicts.iter().map(|judged| judged.property.id);
-        let (some, all): (Vec<&str>, Vec<&str>) = judged.partition(|id| GUARANTEES.contains(id));
+        let result = run.verdicts.iter().map(|result| result.property.id);
+        let (some, all): (Vec<&str>, Vec<&str>) = result.partition(|id| GUARANTEES.contains(id));
         assert_eq!((some, all.len()), (guaranteed.to_vec(), 5), "{parameters}");
         // The wire format keeps each verdict with its property.
         let decoded = WireRun::of(&run).into_run(run.scenario.clone()).unwrap();
         let verdicts = |run: &Run| {
-            run.verdicts.iter().map(|judged| (judged.property.id, judged.verdict.clone())).collect::<Vec<_>>()
+            run.verdicts.iter().map(|result| (result.property.id, result.verdict.clone())).collect::<Vec<_>>()
         };
         assert_eq!(verdicts(&decoded), verdicts(&run), "{parameters}");
     }
@@ -217,7 +217,7 @@ fn searching_for_a_property_that_is_not_guaranteed_is_an_error() {
     let explored =
         fault_injection::SearchRequest { properties: properties(), ..fault_injection::SearchRequest::of(&asked) };
     let checked = model_check::CheckRequest { properties: properties(), ..model_check::CheckRequest::of(&asked) };
-    for bad in [explored.ask(Catalogue(CATALOGUE)).err(), checked.ask(Catalogue(CATALOGUE)).err()] {
+    for bad in [explored.parameters(Catalogue(CATALOGUE)).err(), checked.validate(Catalogue(CATALOGUE)).err()] {
         let sentence = bad.unwrap().sentence();
         assert!(sentence.en.contains(expected) && sentence.zh.contains("不保证该性质"), "{sentence}");
         assert!(sentence.en.contains("exact-cycles") && !sentence.en.contains("keys-stay"), "{sentence}");

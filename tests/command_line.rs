@@ -126,7 +126,7 @@ fn the_binary_returns_the_documented_exit_codes() {
     let (code, out, err) = program(&["run", "#1/2pc-all-yes", "--json"]);
     assert_eq!((code, err.as_str()), (Some(FINE), ""));
     let end: Value = serde_json::from_str(out.lines().last().unwrap()).unwrap();
-    let run = Run::of(catalogue().entry("2pc-all-yes").unwrap().scenario());
+    let run = Run::of(catalogue().find("2pc-all-yes").unwrap().scenario());
     assert_eq!(end["digest"], run.digest.to_string());
     assert_eq!(program(&["run", "1/2pc-all-yes?model=1&digest=00000000"]).0, Some(UNEXPECTED));
     let (code, out, err) = program(&["run", "1/2pc?crash=x@5ms"]);

@@ -50,18 +50,18 @@ fn every_metric_links_to_a_run_that_reproduces_it() {
     for comparison in COMPARISONS {
         let mut tabulation =
             Tabulation::new(comparison, 3, Share::WHOLE, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-        while !tabulation.go_on(10_000) {}
+        while !tabulation.advance(10_000) {}
         let compared = tabulation.table();
         assert_eq!(compared.cells.len(), compared.of as usize);
         for (index, trial) in comparison.trials.iter().enumerate() {
             for (strategy_index, strategy) in comparison.ways.iter().enumerate() {
                 for (load_index, load) in trial.loads.iter().enumerate() {
-                    let survey = compared.cell(comparison, index, strategy_index, load_index).expect("all are done");
+                    let results = compared.cell(comparison, index, strategy_index, load_index).expect("all are done");
                     for column in trial.columns {
-                        assert!(figure(survey, *column).is_some(), "{}: {column:?}", strategy.under(load));
+                        assert!(figure(results, *column).is_some(), "{}: {column:?}", strategy.under(load));
                     }
                     let first = trial.columns.iter().find_map(|column| match column {
-                        Column::Cost(id) => survey.costs.iter().find(|spread| spread.id == *id),
+                        Column::Cost(id) => results.costs.iter().find(|spread| spread.id == *id),
                         _ => None,
                     });
                     let Some((spread, seed)) = first.and_then(|spread| Some((spread, spread.median_seed?))) else {

@@ -175,7 +175,7 @@ fn protocol_index() -> String {
         page += &format!("\n## {}\n", family.title());
         for protocol in KNOWN.protocols().filter(|protocol| protocol.family() == family) {
             let (id, name, summary) = (protocol.id(), protocol.name(), protocol.summary());
-            let scenarios = KNOWN.entries().filter(|listed| listed.protocol.id() == id).count();
+            let scenarios = KNOWN.scenarios().filter(|listed| listed.protocol.id() == id).count();
             page += &format!("\n### {name}\n\n`1/{id}`, {scenarios} scenarios. {summary}\n\nNot modelled:\n\n");
             page.extend(protocol.not_modelled().iter().map(|omission| format!("- {omission}\n")));
         }

@@ -150,11 +150,11 @@ fn reaching_the_memory_limit_is_undecided() {
 #[expect(deprecated)]
 fn the_released_reader_still_works() {
     use faultline::check::jepsen::{self, Nil, Reading, Specification};
-    use faultline::check::linearizable::{Effort, Linearizability, judge};
+    use faultline::check::linearizable::{Effort, Linearizability, check};
     let text = fs::read_to_string(history("zero-at-first.log")).unwrap();
     let reading = Reading { specification: Specification::fitting(&text), initial: None, nil: Nil::Nothing };
     let recorded = jepsen::read(&text, reading.specification, reading.nil).unwrap();
-    let Linearizability::Not { operation } = judge(&reading.keys(), &recorded.history, 1_000).verdict else { panic!() };
+    let Linearizability::Not { operation } = check(&reading.keys(), &recorded.history, 1_000).verdict else { panic!() };
     assert_eq!(recorded.places[operation].answered.as_ref().unwrap().number, 14);
     let other = reading.otherwise(&text, &recorded, operation, &mut Effort::up_to(1_000));
     assert_eq!(other.unwrap().initial.as_deref(), Some("0"));

@@ -155,7 +155,7 @@ fn no_parameter_collides_with_a_tracking_parameter() {
 
 #[test]
 fn no_id_collides_with_the_talk_path() {
-    assert!(KNOWN.entry(talk::NAME).is_none() && KNOWN.protocol(talk::NAME).is_none());
+    assert!(KNOWN.find(talk::NAME).is_none() && KNOWN.protocol(talk::NAME).is_none());
 }
 
 fn corpus_path() -> PathBuf {
@@ -170,9 +170,9 @@ fn every_link_of_the_corpus_opens_and_replays() {
     let path = corpus_path();
     let mut corpus = fs::read_to_string(&path).unwrap_or_default();
     if faultline_testkit::is_blessing() {
-        for listed in KNOWN.entries() {
+        for listed in KNOWN.scenarios() {
             let run = Run::of(listed.scenario());
-            for link in [Link::of_entry(listed), Link::of(listed.scenario())] {
+            for link in [Link::of_scenario(listed), Link::of(listed.scenario())] {
                 let text = link.sharing(&run, None).to_string();
                 if !corpus.lines().any(|line| line.split(' ').next() == Some(&text)) {
                     corpus.push_str(&format!("{text} {}\n", run.digest));
@@ -196,7 +196,7 @@ fn every_link_of_the_corpus_opens_and_replays() {
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
-    let missing = KNOWN.entries().filter(|listed| !corpus.contains(&format!("1/{}?", listed.entry.id)));
+    let missing = KNOWN.scenarios().filter(|listed| !corpus.contains(&format!("1/{}?", listed.entry.id)));
     let missing: Vec<&str> = missing.map(|listed| listed.entry.id).collect();
     assert!(missing.is_empty(), "FAULTLINE_BLESS=1 adds {}", missing.join(", "));
 }

@@ -1,7 +1,7 @@
 //! The lock queue panel, checked against the traces and verdicts of the same runs.
 
 use faultline::check::Verdict;
-use faultline::protocols::locks::components::locking::claim;
+use faultline::protocols::locks::components::locking::property;
 use faultline::protocols::{CATALOGUE, Protocol};
 use faultline::scenario::catalogue::{Catalogue, Listed};
 use faultline::scenario::run::Run;
@@ -15,12 +15,12 @@ const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
 /// The scenarios of all lock protocols.
 fn locks() -> impl Iterator<Item = Listed> {
-    let guards = |protocol: &dyn Protocol| protocol.properties().iter().any(|it| it.id == claim::NO_STALE_WRITE.id);
-    KNOWN.entries().filter(move |listed| guards(listed.protocol))
+    let guards = |protocol: &dyn Protocol| protocol.properties().iter().any(|it| it.id == property::NO_STALE_WRITE.id);
+    KNOWN.scenarios().filter(move |listed| guards(listed.protocol))
 }
 
 fn run(id: &str) -> Run {
-    Run::of(KNOWN.entry(id).unwrap_or_else(|| panic!("no scenario {id}")).scenario())
+    Run::of(KNOWN.find(id).unwrap_or_else(|| panic!("no scenario {id}")).scenario())
 }
 
 fn queue(panels: &[Panel]) -> &Queue {
@@ -69,12 +69,12 @@ fn the_panel_matches_the_conditions_in_the_trace() {
             let holders = nodes_in(ConditionKind::Holds);
             assert_eq!(holders.is_empty(), holder(queue).is_none(), "{what}");
             assert!(holder(queue).is_none_or(|holder| holders.contains(&holder.node)), "{what}");
-            let believers = queue.believers.iter().map(|believer| believer.node).collect();
-            assert_eq!(nodes_in(ConditionKind::BelievesToHold), sorted(believers), "{what}");
+            let stale_holders = queue.believers.iter().map(|stale_holder| stale_holder.node).collect();
+            assert_eq!(nodes_in(ConditionKind::BelievesToHold), sorted(stale_holders), "{what}");
             let waiters = queue.waiters.iter().filter(|waiter| waiter.since.is_some()).map(|waiter| waiter.node);
             assert_eq!(nodes_in(ConditionKind::WaitsForLock), sorted(waiters.collect()), "{what}");
             let since = holder(queue).map(|holder| holder.since).into_iter();
-            let since = since.chain(queue.believers.iter().map(|believer| believer.since));
+            let since = since.chain(queue.believers.iter().map(|stale_holder| stale_holder.since));
             assert!(
                 since.chain(queue.waiters.iter().filter_map(|waiter| waiter.since)).all(|at| at <= scene.at),
                 "{what}"
@@ -88,7 +88,7 @@ fn a_stale_overwrite_is_marked_at_the_violation() {
     for listed in locks() {
         let run = Run::of(listed.scenario());
         let checked =
-            run.verdicts.iter().find(|checked| checked.property.id == claim::NO_STALE_WRITE.id).expect("a property");
+            run.verdicts.iter().find(|checked| checked.property.id == property::NO_STALE_WRITE.id).expect("a property");
         let broken: Option<Instant> = match &checked.verdict {
             Verdict::Violated { at, .. } => Some(run.trace.event(*at).at),
             _ => None,

@@ -119,7 +119,7 @@ fn every_match_has_an_excerpt_with_the_words_marked() {
             let reasons =
                 [Language::English, Language::SimplifiedChinese].map(|language| results.reasons(hit, language));
             let reasons = reasons.iter().flatten();
-            let pieces = reasons.flat_map(|reason| reason.excerpt.pieces());
+            let pieces = reasons.flat_map(|reason| reason.excerpt.spans());
             let marks: Vec<&str> = pieces.filter(|(_, is_marked)| *is_marked).map(|(text, _)| text).collect();
             assert!(marks.iter().any(|mark| marked.contains(mark) || mark.contains(marked)), "{query}: {marks:?}");
         }

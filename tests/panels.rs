@@ -1,8 +1,8 @@
 //! The panels that are drawn together with the messages, over the whole catalogue, at desktop and phone size.
 
-use faultline::picture::flow::{Area, Flow, Layout, Orientation, Sheet};
-use faultline::picture::letters;
+use faultline::picture::flow::{Area, Flow, FlowLayout, Layout, Orientation};
 use faultline::picture::panel::{Drawing, Painter};
+use faultline::picture::text_metrics;
 use faultline::picture::{Axis, Scale};
 use faultline::protocols::CATALOGUE;
 use faultline::scenario::catalogue::Catalogue;
@@ -15,7 +15,7 @@ const DESKTOP: (Orientation, (f64, f64)) = (Orientation::Right, (1_390.0, 620.0)
 const PHONE: (Orientation, (f64, f64)) = (Orientation::Down, (366.0, 430.0));
 
 fn run(id: &str) -> Run {
-    Run::of(KNOWN.entry(id).unwrap_or_else(|| panic!("no scenario {id}")).scenario())
+    Run::of(KNOWN.find(id).unwrap_or_else(|| panic!("no scenario {id}")).scenario())
 }
 
 /// The layout of a run, and its panel at some events.
@@ -28,9 +28,9 @@ fn drawn(
     let axis = Axis::of(run, Scale::Folded);
     let flow = Flow::of(run, &axis);
     let layout = Layout::fit(run, &axis, &flow, orientation, size, 1.0);
-    let sheet = Sheet { run, axis: &axis, flow: &flow, geometry: layout.geometry, language };
+    let flow_layout = FlowLayout { run, axis: &axis, flow: &flow, geometry: layout.geometry, language };
     let mut painter = Painter::default();
-    (layout, events.into_iter().map(|event| painter.draw(&layout, &sheet, &run.scene(event))).collect())
+    (layout, events.into_iter().map(|event| painter.draw(&layout, &flow_layout, &run.scene(event))).collect())
 }
 
 /// The panel's text after each event.
@@ -48,9 +48,9 @@ fn texts(svg: &str) -> Vec<(&str, Area)> {
         let has = |class: &str| attribute("class").unwrap().split(' ').any(|own| own == class);
         let sizes = [("tally", 22.0), ("tiny", 11.0), ("status", 11.0), ("small", 12.0)];
         let size = sizes.into_iter().find(|(class, _)| has(class)).map_or(13.0, |(_, size)| size);
-        let weight = if has("name") || has("status") || has("tally") { letters::BOLD } else { 1.0 };
+        let weight = if has("name") || has("status") || has("tally") { text_metrics::BOLD } else { 1.0 };
         let words = rest.split('<').next().unwrap();
-        let width = number("textLength").unwrap_or(letters::width(words) * weight * size / letters::LABEL_PX);
+        let width = number("textLength").unwrap_or(text_metrics::width(words) * weight * size / text_metrics::LABEL_PX);
         let before = [("middle", 0.5), ("end", 1.0)].into_iter().find(|(class, _)| has(class));
         let x = number("x").unwrap() - before.map_or(0.0, |(_, share)| share * width);
         (words, Area { x, y: number("y").unwrap() - 0.8 * size, width, height: size })
@@ -83,12 +83,12 @@ fn defects(run: &Run) -> Vec<String> {
             if texts.len() < 2 {
                 defect(format!("only {texts:?}"));
             }
-            for (place, (words, area)) in texts.iter().enumerate() {
+            for (index, (words, area)) in texts.iter().enumerate() {
                 let is_outside = area.x + area.width > room.width || area.y + area.height > room.height;
                 if words.contains('…') || area.x < 0.0 || area.y < 0.0 || is_outside {
                     defect(format!("“{words}” is cut"));
                 }
-                for (other, _) in texts[..place].iter().filter(|(_, other)| other.meets(area)) {
+                for (other, _) in texts[..index].iter().filter(|(_, other)| other.meets(area)) {
                     defect(format!("“{words}” overlaps “{other}”"));
                 }
             }
@@ -137,7 +137,7 @@ mod full {
     #[test]
     fn queues_rings_and_shards_are_whole_and_legible_in_the_resting_frame() {
         let mut found = Vec::new();
-        for listed in KNOWN.entries() {
+        for listed in KNOWN.scenarios() {
             let defects = defects(&Run::of(listed.scenario()));
             found.extend(defects.into_iter().map(|defect| format!("{}: {defect}", listed.entry.id)));
         }

@@ -1,7 +1,7 @@
 //! Every citation is in the list of references, and every reference is cited.
 
 use faultline::protocols::CATALOGUE;
-use faultline::protocols::references::{self, Reference, pieces};
+use faultline::protocols::references::{self, Reference, spans};
 use faultline::scenario::catalogue::Catalogue;
 use std::fmt::Write;
 use std::fs;
@@ -22,7 +22,7 @@ fn sources() -> Vec<(String, String)> {
             sources.push((format!("{} {}", protocol.id(), property.id), property.source.to_owned()));
         }
     }
-    for listed in KNOWN.entries() {
+    for listed in KNOWN.scenarios() {
         for expected in listed.entry.expected.iter() {
             sources.push((format!("{} {}", listed.entry.id, expected.property), expected.because.to_owned()));
         }
@@ -39,7 +39,7 @@ fn cites(source: &str) -> bool {
 
 #[test]
 fn every_citation_can_be_opened() {
-    let unknown = |source: &String| cites(source) && pieces(source).iter().all(|piece| piece.reference.is_none());
+    let unknown = |source: &String| cites(source) && spans(source).iter().all(|piece| piece.reference.is_none());
     let sources = sources();
     let unknown: Vec<String> = sources
         .iter()
@@ -54,15 +54,15 @@ fn every_citation_can_be_opened() {
 fn every_reference_is_cited_and_listed_once() {
     let sources = sources();
     let cited: Vec<&Reference> =
-        sources.iter().flat_map(|(_, source)| pieces(source)).filter_map(|piece| piece.reference).collect();
-    for (place, reference) in references::all().enumerate() {
+        sources.iter().flat_map(|(_, source)| spans(source)).filter_map(|piece| piece.reference).collect();
+    for (index, reference) in references::all().enumerate() {
         let title = reference.title;
         assert!(cited.contains(&reference), "{title} is never cited");
         assert!(reference.address.starts_with("https://"), "{title}");
         let moves = ["master", "main", "trunk", "unstable"].map(|branch| format!("/blob/{branch}/"));
         assert!(!moves.iter().any(|branch| reference.address.contains(branch)), "{title} names no version");
         assert!(
-            references::all().take(place).all(|other| other.address != reference.address),
+            references::all().take(index).all(|other| other.address != reference.address),
             "{title} is listed twice"
         );
     }
@@ -71,11 +71,11 @@ fn every_reference_is_cited_and_listed_once() {
 #[test]
 fn the_longest_reference_name_matches() {
     let text = "nginx, commit 52327e06: smooth; Ongaro 2014, §4.2; mynginx";
-    let found: Vec<(&str, bool)> = pieces(text).iter().map(|piece| (piece.text, piece.reference.is_some())).collect();
+    let found: Vec<(&str, bool)> = spans(text).iter().map(|piece| (piece.text, piece.reference.is_some())).collect();
     let expected =
         [("nginx, commit 52327e06", true), (": smooth; ", false), ("Ongaro 2014", true), (", §4.2; mynginx", false)];
     assert_eq!(found, expected);
-    assert!(pieces("").is_empty());
+    assert!(spans("").is_empty());
 }
 
 /// `FAULTLINE_BLESS=1` regenerates the list in docs/.

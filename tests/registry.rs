@@ -26,7 +26,7 @@ fn ids_are_unique_across_families() {
 #[test]
 fn no_two_scenarios_have_the_same_question() {
     let mut asked = BTreeMap::new();
-    for listed in KNOWN.entries() {
+    for listed in KNOWN.scenarios() {
         for question in [&listed.entry.question.en, &listed.entry.question.zh] {
             assert_eq!(asked.insert(question, listed.entry.id), None, "{}: {question}", listed.entry.id);
         }
@@ -35,7 +35,7 @@ fn no_two_scenarios_have_the_same_question() {
 
 #[test]
 fn suggested_protocols_exist() {
-    for listed in KNOWN.entries() {
+    for listed in KNOWN.scenarios() {
         for suggestion in listed.entry.suggestions {
             if let Change::Protocol(other) = suggestion.change {
                 assert!(KNOWN.protocol(other).is_some(), "{}: {other}", listed.entry.id);
@@ -48,7 +48,7 @@ fn suggested_protocols_exist() {
 fn every_golden_trace_has_a_scenario() {
     for file in fs::read_dir(traces::golden_folder()).unwrap() {
         let path = file.unwrap().path();
-        if KNOWN.entry(&path.file_stem().unwrap().to_string_lossy()).is_none() {
+        if KNOWN.find(&path.file_stem().unwrap().to_string_lossy()).is_none() {
             assert!(is_blessing(), "{}: no such scenario; FAULTLINE_BLESS=1 removes it", path.display());
             fs::remove_file(path).unwrap();
         }
@@ -79,7 +79,7 @@ mod full {
     #[test]
     fn a_setting_that_does_not_apply_changes_nothing() {
         let (mut checked, mut wrong) = (0, Vec::new());
-        for listed in KNOWN.entries() {
+        for listed in KNOWN.scenarios() {
             let (protocol, scenario) = (listed.protocol, listed.scenario());
             let mut changed = scenario.clone();
             for parameter in protocol.parameters().iter().filter(|known| !protocol.applies(&scenario.values, known.key))

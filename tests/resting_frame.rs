@@ -2,7 +2,7 @@
 
 use faultline::picture::flow::marks::Shape;
 use faultline::picture::flow::recap::Recap;
-use faultline::picture::flow::{Flow, Layout, Orientation, Sheet};
+use faultline::picture::flow::{Flow, FlowLayout, Layout, Orientation};
 use faultline::picture::panel::Kind;
 use faultline::picture::{Axis, Scale};
 use faultline::scenario::catalogue::Catalogue;
@@ -12,10 +12,10 @@ use faultline::sim::trace::MessageIndex;
 use faultline::text::Language;
 use std::sync::LazyLock;
 
-type Place = (Orientation, f64, f64);
+type Screen = (Orientation, f64, f64);
 
 /// The picture on a desktop, beside a program or a search result, in a blog's column and on a phone.
-const PLACES: [Place; 5] = [
+const SCREENS: [Screen; 5] = [
     (Orientation::Right, 1_316.0, 480.0),
     (Orientation::Right, 950.0, 480.0),
     (Orientation::Right, 800.0, 480.0),
@@ -45,7 +45,7 @@ fn fails_after_a_fault(run: &Run) -> bool {
 }
 
 static FAILURES: LazyLock<Vec<(&str, Run)>> = LazyLock::new(|| {
-    let runs = catalogue().entries().map(|listed| (listed.entry.id, Run::of(listed.scenario())));
+    let runs = catalogue().scenarios().map(|listed| (listed.entry.id, Run::of(listed.scenario())));
     runs.filter(|(_, run)| fails_after_a_fault(run)).collect()
 });
 
@@ -58,22 +58,22 @@ struct Frame<'a> {
 
 impl<'a> Frame<'a> {
     /// On the axis of playback.
-    fn playing(run: &'a Run, (orientation, width, height): Place) -> Frame<'a> {
+    fn playing(run: &'a Run, (orientation, width, height): Screen) -> Frame<'a> {
         let axis = Axis::of(run, Scale::Folded);
         let flow = Flow::of(run, &axis);
         let layout = Layout::fit(run, &axis, &flow, orientation, (width, height), 1.0);
         Frame { run, axis, flow, layout }
     }
 
-    fn resting(run: &'a Run, place: Place) -> Frame<'a> {
-        let frame = Frame::playing(run, place);
+    fn resting(run: &'a Run, screen: Screen) -> Frame<'a> {
+        let frame = Frame::playing(run, screen);
         let Some(axis) = frame.layout.resting_axis(run, &frame.axis) else { return frame };
         Frame { flow: Flow::of(run, &axis), axis, ..frame }
     }
 
-    fn sheet(&self) -> Sheet<'_> {
+    fn flow(&self) -> FlowLayout<'_> {
         let (run, geometry) = (self.run, self.layout.geometry);
-        Sheet { run, axis: &self.axis, flow: &self.flow, geometry, language: Language::English }
+        FlowLayout { run, axis: &self.axis, flow: &self.flow, geometry, language: Language::English }
     }
 
     fn window(&self) -> (f64, f64) {
@@ -83,11 +83,11 @@ impl<'a> Frame<'a> {
 
     /// Whether no fault has scrolled out of view.
     fn has_faults(&self) -> bool {
-        Recap::of(&self.layout, &self.sheet(), self.window().0, self.run.story().decisive).faults.is_empty()
+        Recap::of(&self.layout, &self.flow(), self.window().0, self.run.story().decisive).faults.is_empty()
     }
 
     fn has_faults_and_violation(&self) -> bool {
-        let labels = self.sheet().still_labels(self.run.story().decisive, self.window());
+        let labels = self.flow().still_labels(self.run.story().decisive, self.window());
         self.has_faults() && labels.iter().any(|label| label.points_at.is_some())
     }
 }
@@ -95,15 +95,15 @@ impl<'a> Frame<'a> {
 #[test]
 fn a_failed_scenario_shows_its_faults_and_its_violation_together() {
     let all = FAILURES.len();
-    for place in PLACES {
-        let playing = FAILURES.iter().filter(|(_, run)| Frame::playing(run, place).has_faults()).count();
-        let without = FAILURES.iter().filter(|(_, run)| !Frame::resting(run, place).has_faults_and_violation());
+    for screen in SCREENS {
+        let playing = FAILURES.iter().filter(|(_, run)| Frame::playing(run, screen).has_faults()).count();
+        let without = FAILURES.iter().filter(|(_, run)| !Frame::resting(run, screen).has_faults_and_violation());
         let without: Vec<&str> = without.map(|(id, _)| *id).collect();
         println!(
-            "{place:?}: {} of {all} at rest, {playing} on the axis of playback; not {without:?}",
+            "{screen:?}: {} of {all} at rest, {playing} on the axis of playback; not {without:?}",
             all - without.len()
         );
-        assert!(all > 100 && without.len() * 100 <= all, "{place:?}: {without:?}");
+        assert!(all > 100 && without.len() * 100 <= all, "{screen:?}: {without:?}");
     }
 }
 
@@ -112,11 +112,11 @@ fn a_counterexample_shows_and_names_its_faults() {
     for link in COUNTEREXAMPLES {
         let run = Run::of(Link::read(link, catalogue()).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario);
         assert!(fails_after_a_fault(&run), "{link}");
-        for place in PLACES {
-            let frame = Frame::resting(&run, place);
-            assert!(frame.has_faults_and_violation(), "{link}, {place:?}");
-            let labels = frame.sheet().still_labels(run.story().decisive, frame.window());
-            assert!(labels.iter().any(|label| label.class == "label fault"), "{link}, {place:?}");
+        for screen in SCREENS {
+            let frame = Frame::resting(&run, screen);
+            assert!(frame.has_faults_and_violation(), "{link}, {screen:?}");
+            let labels = frame.flow().still_labels(run.story().decisive, frame.window());
+            assert!(labels.iter().any(|label| label.class == "label fault"), "{link}, {screen:?}");
         }
     }
 }
@@ -124,25 +124,25 @@ fn a_counterexample_shows_and_names_its_faults() {
 #[test]
 fn what_is_left_out_is_marked_and_nothing_moves_from_the_violation_on() {
     let mut left_out = 0;
-    for ((id, run), place) in FAILURES.iter().flat_map(|failure| PLACES.map(|place| (failure, place))) {
-        let (playing, resting) = (Frame::playing(run, place), Frame::resting(run, place));
+    for ((id, run), screen) in FAILURES.iter().flat_map(|failure| SCREENS.map(|screen| (failure, screen))) {
+        let (playing, resting) = (Frame::playing(run, screen), Frame::resting(run, screen));
         let (trace, story) = (&run.trace, run.story());
         let places: Vec<f64> = (0..run.len()).map(|event| resting.axis.px(trace.event(event).at)).collect();
-        assert!(places.is_sorted(), "{id}, {place:?}");
+        assert!(places.is_sorted(), "{id}, {screen:?}");
         for event in story.decisive..run.len() {
-            assert_eq!(places[event as usize], playing.axis.px(trace.event(event).at), "{id}, {place:?}");
+            assert_eq!(places[event as usize], playing.axis.px(trace.event(event).at), "{id}, {screen:?}");
         }
         let (from, to) = resting.window();
         let marks = resting.flow.marks(run, &resting.axis, from, to);
         let is_left_out = |index: &MessageIndex| resting.axis.folds(run, *index) && !story.is_folded(*index);
         for index in (0..trace.messages.len() as MessageIndex).filter(is_left_out) {
-            assert_ne!(story.note.as_ref().and_then(|note| note.message), Some(index), "{id}, {place:?}");
+            assert_ne!(story.note.as_ref().and_then(|note| note.message), Some(index), "{id}, {screen:?}");
             let stretch = resting.axis.elision_at(trace.steps[trace.message(index).sent as usize].at).unwrap();
             let inside = resting.axis.px(stretch.start)..resting.axis.px(stretch.end);
             let shapes =
                 || marks.iter().filter(|mark| inside.contains(&mark.from.midpoint(mark.to))).map(|mark| &mark.shape);
-            assert!(shapes().any(|shape| matches!(shape, Shape::Gap { .. })), "{id}, {place:?}: no axis break");
-            assert!(shapes().any(|shape| matches!(shape, Shape::Fold { .. })), "{id}, {place:?}: no count");
+            assert!(shapes().any(|shape| matches!(shape, Shape::Gap { .. })), "{id}, {screen:?}: no axis break");
+            assert!(shapes().any(|shape| matches!(shape, Shape::Fold { .. })), "{id}, {screen:?}: no count");
             left_out += 1;
         }
     }

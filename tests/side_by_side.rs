@@ -8,8 +8,8 @@ use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::link::Link;
 use faultline::scenario::run::Run;
 use faultline::scenario::side_by_side::{carry, first_difference};
-use faultline::sim::fault::{Fault, Place};
-use faultline::sim::name::{MessageName, Moment};
+use faultline::sim::fault::{Fault, InjectionPoint};
+use faultline::sim::name::{Anchor, MessageName};
 use faultline::sim::time::Span;
 use faultline::sim::topology::Position;
 use faultline::sim::trace::{FaultIndex, NodeId, StepKind};
@@ -17,7 +17,7 @@ use faultline::sim::trace::{FaultIndex, NodeId, StepKind};
 const EVENTS_MAX: u32 = 3_000;
 
 fn run_of(id: &str) -> Run {
-    Run::of(Catalogue(CATALOGUE).entry(id).unwrap_or_else(|| panic!("no scenario {id}")).scenario())
+    Run::of(Catalogue(CATALOGUE).find(id).unwrap_or_else(|| panic!("no scenario {id}")).scenario())
 }
 
 fn cost(run: &Run, id: &str) -> Measure {
@@ -109,8 +109,8 @@ fn mapping_a_scenario_to_its_own_protocol_keeps_nodes_and_times() {
         for (fault, origin) in scenario.faults.iter().zip(&carried.origins) {
             let original = &run.scenario.faults[usize::from(*origin)];
             assert_eq!((fault.node(), fault.message()), (original.node(), original.message()), "{id}");
-            if let Some(place) = fault.place() {
-                assert!(matches!(place, Place::At(_)), "{id}: mapped faults have fixed times");
+            if let Some(place) = fault.injection_point() {
+                assert!(matches!(place, InjectionPoint::At(_)), "{id}: mapped faults have fixed times");
             }
         }
         for left in &carried.left_behind {
@@ -142,14 +142,14 @@ fn a_fault_after_a_step_maps_to_the_next_microsecond() {
     let vote = run.trace.messages.iter().find(|message| message.name.kind == "yes").expect("a participant votes yes");
     let at = run.trace.steps[vote.ends[0] as usize].at;
     for (place, carried_to) in [
-        (Place::Before(Moment::Receives(vote.name)), at),
-        (Place::After(Moment::Receives(vote.name)), at + Span::micros(1)),
+        (InjectionPoint::Before(Anchor::Receives(vote.name)), at),
+        (InjectionPoint::After(Anchor::Receives(vote.name)), at + Span::micros(1)),
     ] {
         let mut scenario = run.scenario.clone();
         scenario.faults.push(Fault::Crash { node: vote.name.to, place });
         let run = Run::of(scenario);
         let carried = carry(&run, run.scenario.protocol);
-        assert_eq!(carried.scenario.faults[0].place(), Some(Place::At(carried_to)));
+        assert_eq!(carried.scenario.faults[0].injection_point(), Some(InjectionPoint::At(carried_to)));
     }
 }
 
@@ -160,7 +160,7 @@ fn an_untriggered_fault_is_left_behind() {
     let never = MessageName { ordinal: 99, ..never };
     let node = never.from;
     let mut scenario: Scenario = run.scenario.clone();
-    let place = Place::After(Moment::Sends(never));
+    let place = InjectionPoint::After(Anchor::Sends(never));
     scenario.faults.push(Fault::Crash { node, place });
     let run = Run::of(scenario);
     assert!(!run.trace.steps.iter().any(|step| matches!(step.kind, StepKind::Strike(_))));

@@ -20,7 +20,7 @@ fn every_scenario_and_comparison_of_a_subject_exists() {
             None => assert!(subject.scenarios.is_empty(), "{name} lists scenarios of no protocol"),
         }
         for id in subject.scenarios {
-            let listed = KNOWN.entry(id).unwrap_or_else(|| panic!("{name}: no scenario {id}"));
+            let listed = KNOWN.find(id).unwrap_or_else(|| panic!("{name}: no scenario {id}"));
             assert_eq!(Some(listed.protocol.id()), subject.protocol, "{name}: {id} is of another protocol");
         }
         let is_known = |id| COMPARISONS.iter().any(|comparison| comparison.id == id);
@@ -46,7 +46,7 @@ fn every_protocol_and_comparison_belongs_to_a_subject() {
 
 #[test]
 fn every_scenario_belongs_to_a_subject() {
-    for listed in KNOWN.entries() {
+    for listed in KNOWN.scenarios() {
         let id = listed.entry.id;
         let (_, subject) = subject_of(id).unwrap_or_else(|| panic!("{id} has no subject"));
         assert_eq!(subject.protocol, Some(listed.protocol.id()), "{id} belongs to {}", subject.name);
@@ -61,7 +61,7 @@ fn every_scenario_belongs_to_a_subject() {
 fn the_front_page_shows_a_failure_and_its_fix() {
     assert_eq!(KNOWN.opening().map(|listed| listed.entry.id), Some(VARIANTS[0].id));
     let verdicts = VARIANTS.map(|variant| {
-        let run = Run::of(KNOWN.entry(variant.id).expect("a scenario of the catalogue").scenario());
+        let run = Run::of(KNOWN.find(variant.id).expect("a scenario of the catalogue").scenario());
         run.asked().map(|checked| (checked.property.id, checked.verdict.word()))
     });
     assert_eq!(verdicts, [Some(("no-stale-write", "violated")), Some(("no-stale-write", "holds"))]);
@@ -69,7 +69,7 @@ fn the_front_page_shows_a_failure_and_its_fix() {
 
 #[test]
 fn the_front_page_counts_the_catalogue() {
-    assert_eq!(SCENARIO_COUNT, KNOWN.entries().count());
+    assert_eq!(SCENARIO_COUNT, KNOWN.scenarios().count());
 }
 
 #[test]
@@ -138,7 +138,7 @@ fn the_first_scenario_of_a_subject_shows_what_its_question_asks() {
         let question = &subject.question.en;
         let found = ANSWERS.iter().find(|(asked, ..)| asked == question);
         let (_, fragment, property, verdict) = found.unwrap_or_else(|| panic!("“{question}” is not in ANSWERS"));
-        let listed = KNOWN.entry(subject.scenarios[0]).expect("a scenario of the catalogue");
+        let listed = KNOWN.find(subject.scenarios[0]).expect("a scenario of the catalogue");
         let parameters = listed.entry.parameters.iter().map(|(key, value)| format!("{key}={value}"));
         let parameters = parameters.chain([listed.entry.id.to_owned()]);
         let mut setup = parameters.chain(listed.entry.faults.iter().map(|fault| (*fault).to_owned()));

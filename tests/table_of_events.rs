@@ -14,7 +14,7 @@ const LANGUAGES: [Language; 2] = [Language::English, Language::SimplifiedChinese
 
 /// Every scenario's run, with its id.
 fn runs() -> impl Iterator<Item = (&'static str, Run)> {
-    let all = Catalogue(CATALOGUE).entries().map(|listed| (listed.entry.id, Run::of(listed.scenario())));
+    let all = Catalogue(CATALOGUE).scenarios().map(|listed| (listed.entry.id, Run::of(listed.scenario())));
     all.filter(|(_, run)| run.len() <= EVENTS_MAX)
 }
 
@@ -83,7 +83,7 @@ fn node_and_kind_filters_partition_the_events_in_order() {
 
 #[test]
 fn a_text_filter_finds_its_row_and_can_run_in_slices() {
-    let listed = Catalogue(CATALOGUE).entries().next().expect("the catalogue has a scenario");
+    let listed = Catalogue(CATALOGUE).scenarios().next().expect("the catalogue has a scenario");
     let run = Run::of(listed.scenario());
     for language in LANGUAGES {
         let table = Table::of(&run, language);

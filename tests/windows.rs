@@ -90,7 +90,7 @@ fn splits_all_nodes(run: &Run) -> bool {
 }
 
 fn failures(run: &Run) -> usize {
-    let fails = |judged: &&PropertyVerdict| matches!(judged.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. });
+    let fails = |result: &&PropertyVerdict| matches!(result.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. });
     run.verdicts.iter().filter(fails).count()
 }
 

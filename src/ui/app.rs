@@ -21,7 +21,7 @@ use super::{chunks, environment, history, shop};
 use faultline::state::exploring::command::Command;
 use faultline::state::exploring::inquiry::SearchPhase;
 use faultline::state::shared::Shared;
-use faultline::state::{Action, Browser, Place, State, address, words};
+use faultline::state::{Action, Browser, Route, State, address, words};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use std::cell::{Cell, RefCell};
@@ -84,7 +84,7 @@ pub fn App() -> Html {
     });
 
     let loaded = use_chunks(match state.place {
-        Place::Front => state.bench.playing,
+        Route::Front => state.bench.playing,
         // A run from outside the catalogue may need any chunk.
         _ => !state.bench.playing || state.bench.entry.is_none(),
     });
@@ -107,14 +107,14 @@ pub fn App() -> Html {
     let notice = use_notice(&app);
     let help = use_help(&app);
     let page = match &state.place {
-        Place::Front => front(&app, loaded == Loaded::All),
-        Place::Scenario => html! { <ScenarioPage app={app.clone()} /> },
-        Place::Comparison(comparison) => {
+        Route::Front => front(&app, loaded == Loaded::All),
+        Route::Scenario => html! { <ScenarioPage app={app.clone()} /> },
+        Route::Comparison(comparison) => {
             html! { <ComparisonPage app={app.clone()} comparison={*comparison} /> }
         }
-        Place::Shop(design) => shop::page(&app, design),
-        Place::History(packed) => history::page(&app, packed),
-        Place::Trouble { .. } => html! { <BadLinkPage app={app.clone()} /> },
+        Route::Shop(design) => shop::page(&app, design),
+        Route::History(packed) => history::page(&app, packed),
+        Route::Trouble { .. } => html! { <BadLinkPage app={app.clone()} /> },
     };
     if state.stage.is_some() {
         return html! { <Presenting {app} /> };
@@ -149,11 +149,11 @@ fn visit(dispatcher: Dispatcher, fragment: String) {
 fn title(state: &State) -> String {
     let name = words::FAULTLINE.in_language(state.language).to_owned();
     let question = match &state.place {
-        Place::Scenario => state.bench.title(),
-        Place::Comparison(comparison) => comparison.0.question.clone(),
-        Place::Shop(_) => faultline::shop::QUESTION,
-        Place::History(_) => history::QUESTION,
-        Place::Front | Place::Trouble { .. } => return name,
+        Route::Scenario => state.bench.title(),
+        Route::Comparison(comparison) => comparison.0.question.clone(),
+        Route::Shop(_) => faultline::shop::QUESTION,
+        Route::History(_) => history::QUESTION,
+        Route::Front | Route::Trouble { .. } => return name,
     };
     format!("{} · {name}", question.in_language(state.language))
 }

@@ -35,7 +35,7 @@ pub async fn load_for(fragment: &str) {
 
 /// The fallback that a stub calls when its chunk has not been loaded. `xtask/wasm` finds this export by name.
 #[wasm_bindgen]
-pub fn load_part(number: usize) {
+pub fn load_chunk(number: usize) {
     load_now(number, &wasm_bindgen::exports());
 }
 

@@ -6,7 +6,7 @@ use super::playhead::Playhead;
 use super::views::{Breakpoint, ViewContext};
 use faultline::scenario::run::Scene;
 use faultline::state::shared::Shared;
-use faultline::state::{Action, Place, State};
+use faultline::state::{Action, Route, State};
 use faultline::text::{Language, Text};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -68,14 +68,14 @@ impl Dispatcher {
     /// position would take much of a frame on a slow device.
     pub fn drag_to(&self, px: f64) {
         let now = self.now.borrow().clone();
-        let bench = &now.bench;
-        let event = bench.run.trace.event_at(bench.axis.nearest(px));
-        if !bench.is_calm() {
+        let player = &now.bench;
+        let event = player.run.trace.event_at(player.axis.nearest(px));
+        if !player.is_calm() {
             return self.emit(Action::Drag(event));
         }
-        let current = self.playhead.dragged_to().or((!bench.behind).then_some(bench.cursor));
+        let current = self.playhead.dragged_to().or((!player.behind).then_some(player.cursor));
         if current != Some(event) {
-            self.playhead.drag_to(event, bench.axis.px(bench.run.trace.event(event).at));
+            self.playhead.drag_to(event, player.axis.px(player.run.trace.event(event).at));
         }
     }
 
@@ -124,20 +124,20 @@ impl AppContext {
 
     /// The context for views of the current run.
     pub fn view_context(&self) -> ViewContext {
-        let bench = &self.state.bench;
+        let player = &self.state.bench;
         ViewContext {
-            run: bench.run.clone(),
-            axis: bench.axis.clone(),
-            scene: bench.scene.clone(),
-            cursor: bench.cursor,
-            ghost: bench.ghost.clone(),
-            preview: bench.preview.as_ref().map(|preview| preview.run.clone()),
-            compared: bench.compared.clone(),
-            selection: bench.selection.clone(),
-            playing: bench.playing,
+            run: player.run.clone(),
+            axis: player.axis.clone(),
+            scene: player.scene.clone(),
+            cursor: player.cursor,
+            ghost: player.ghost.clone(),
+            preview: player.preview.as_ref().map(|preview| preview.run.clone()),
+            compared: player.compared.clone(),
+            selection: player.selection.clone(),
+            playing: player.playing,
             bare: self.state.frame.only.is_some(),
-            frames_faults: self.state.place != Place::Front,
-            choosing: bench.choosing.is_some(),
+            frames_faults: self.state.place != Route::Front,
+            choosing: player.choosing.is_some(),
             breakpoint: self.breakpoint,
             language: self.state.language,
             read_only: self.state.frame.read_only,

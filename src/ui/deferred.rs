@@ -50,7 +50,8 @@ impl Content {
         match (self, other) {
             (Content::Full(_, this), Content::Full(_, other)) => std::ptr::fn_addr_eq(*this, *other),
             (Content::Static(app, this), Content::Static(before, other)) => {
-                std::ptr::fn_addr_eq(*this, *other) && app.state.bench.standing() == before.state.bench.standing()
+                std::ptr::fn_addr_eq(*this, *other)
+                    && app.state.bench.playback_state() == before.state.bench.playback_state()
             }
             (Content::View(_, this), Content::View(_, other)) => std::ptr::eq(*this, *other),
             (Content::Fragment(_, this, indices), Content::Fragment(_, other, other_indices)) => {

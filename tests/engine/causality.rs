@@ -30,8 +30,8 @@ impl Future {
         let [_, with] = runs;
         let mut future = Future(vec![NEVER; with.topology.nodes.len()]);
         let fault = &with.scenario.faults[usize::from(index)];
-        let Some(struck) = with.trace.struck[usize::from(index)].first() else { return future };
-        let begins = with.trace.steps[*struck as usize].at;
+        let Some(injected) = with.trace.struck[usize::from(index)].first() else { return future };
+        let begins = with.trace.steps[*injected as usize].at;
         if let Some(node) = fault.node() {
             future.reaches(node, begins);
         }
@@ -51,7 +51,7 @@ impl Future {
 
     /// The fault's direct effects on messages and connections.
     fn add_network_effects(&mut self, trace: &Trace, fault: &Fault, begins: Instant) {
-        let strikes = |from: NodeId, to: NodeId| match fault {
+        let injects = |from: NodeId, to: NodeId| match fault {
             Fault::Partition { groups, one_way, .. } => {
                 let side = |node: NodeId| groups.iter().position(|group| group.contains(&node));
                 let (from, to) = (side(from), side(to));
@@ -62,14 +62,14 @@ impl Future {
         };
         for message in &trace.messages {
             let name = message.name;
-            if fault.message() == Some(name) || strikes(name.from, name.to) {
+            if fault.message() == Some(name) || injects(name.from, name.to) {
                 for end in ends(trace, message).filter(|at| *at >= begins || fault.message().is_some()) {
                     self.reaches(name.to, end);
                 }
             }
         }
         for (node, peer, at) in disconnections(trace) {
-            if at >= begins && (strikes(node, peer) || strikes(peer, node)) {
+            if at >= begins && (injects(node, peer) || injects(peer, node)) {
                 self.reaches(node, at);
             }
         }

@@ -27,7 +27,7 @@ fn an_fsync_waits_until_the_stall_ends() {
         assert!(fsyncs(&run(&format!("1/2pc?{stall}&until=1s")), "p1").is_empty(), "{stall}");
         let resumed = run(&format!("1/2pc?{stall}&do=p1@500ms:resume-disk&until=1s"));
         assert_eq!(fsyncs(&resumed, "p1").first(), Some(&500), "{stall}");
-        assert!(resumed.verdicts.iter().all(|judged| judged.verdict.word() == "holds"), "{stall}");
+        assert!(resumed.verdicts.iter().all(|result| result.verdict.word() == "holds"), "{stall}");
     }
 }
 

@@ -1,8 +1,8 @@
 //! Handlers and effects: a fault can be injected between any two effects.
 
 use crate::puppet::{A, B, C, Do::*, On::*, after_send, at, before_send, first, own, stage};
-use faultline::sim::fault::{Fault, Place};
-use faultline::sim::name::Moment;
+use faultline::sim::fault::{Fault, InjectionPoint};
+use faultline::sim::name::Anchor;
 use faultline::sim::time::Span;
 use faultline::sim::trace::{Ending, StepKind};
 
@@ -10,14 +10,14 @@ use faultline::sim::trace::{Ending, StepKind};
 fn a_crash_falls_between_any_two_effects() {
     let script = || vec![(Start, vec![Send(B, "one"), Write("two"), Send(B, "three"), Write("four"), Send(C, "five")])];
     let places = [
-        Moment::Sends(first(A, "one", B)),
-        Moment::Writes(own(A, "two")),
-        Moment::Sends(first(A, "three", B)),
-        Moment::Writes(own(A, "four")),
-        Moment::Sends(first(A, "five", C)),
+        Anchor::Sends(first(A, "one", B)),
+        Anchor::Writes(own(A, "two")),
+        Anchor::Sends(first(A, "three", B)),
+        Anchor::Writes(own(A, "four")),
+        Anchor::Sends(first(A, "five", C)),
     ];
-    for (count, moment) in places.into_iter().enumerate() {
-        for (place, expected) in [(Place::Before(moment), count), (Place::After(moment), count + 1)] {
+    for (count, anchor) in places.into_iter().enumerate() {
+        for (place, expected) in [(InjectionPoint::Before(anchor), count), (InjectionPoint::After(anchor), count + 1)] {
             let played = stage(&[script(), vec![], vec![]]).fault(Fault::Crash { node: A, place }).run();
             let effects = played.trace.steps.iter().filter(|step| !step.kind.is_event()).count();
             assert_eq!(effects, expected, "{place:?}");
@@ -30,25 +30,25 @@ fn a_crash_falls_between_any_two_effects() {
 fn a_crash_before_or_after_an_event_falls_before_its_handler_or_before_its_first_effect() {
     let script = || vec![(Start, vec![Set("tick", Span::millis(3))]), (Fire("tick"), vec![Send(B, "ping")])];
     let answer = || vec![(Receive("ping"), vec![Write("heard"), Fsync, Send(A, "pong")])];
-    let fires = Moment::Fires(own(A, "tick"));
-    let gets = Moment::Receives(first(A, "ping", B));
-    let durable = Moment::Durable(own(B, "heard"));
+    let fires = Anchor::Fires(own(A, "tick"));
+    let gets = Anchor::Receives(first(A, "ping", B));
+    let durable = Anchor::Durable(own(B, "heard"));
     for (node, place, expected) in [
-        (A, Place::Before(fires), vec!["0ms a starts", "0ms a sets tick.0*1 for 3ms", "3ms a is struck by 0"]),
+        (A, InjectionPoint::Before(fires), vec!["0ms a starts", "0ms a sets tick.0*1 for 3ms", "3ms a is struck by 0"]),
         (
             A,
-            Place::After(fires),
+            InjectionPoint::After(fires),
             vec!["0ms a starts", "0ms a sets tick.0*1 for 3ms", "3ms a fires tick.0*1", "3ms a is struck by 0"],
         ),
         (
             B,
-            Place::Before(gets),
+            InjectionPoint::Before(gets),
             vec!["0ms b starts", "4ms b is struck by 0", "4ms b loses a:ping.0:b*1 (ReceiverDown)"],
         ),
-        (B, Place::After(gets), vec!["0ms b starts", "4ms b gets a:ping.0:b*1", "4ms b is struck by 0"]),
+        (B, InjectionPoint::After(gets), vec!["0ms b starts", "4ms b gets a:ping.0:b*1", "4ms b is struck by 0"]),
         (
             B,
-            Place::Before(durable),
+            InjectionPoint::Before(durable),
             vec![
                 "0ms b starts",
                 "4ms b gets a:ping.0:b*1",
@@ -59,7 +59,7 @@ fn a_crash_before_or_after_an_event_falls_before_its_handler_or_before_its_first
         ),
         (
             B,
-            Place::After(durable),
+            InjectionPoint::After(durable),
             vec![
                 "0ms b starts",
                 "4ms b gets a:ping.0:b*1",
@@ -109,7 +109,7 @@ fn nothing_is_durable_before_its_fsync_is_complete() {
 fn every_record_covered_by_an_fsync_is_an_anchor() {
     let script = || vec![(Start, vec![Write("one"), Write("two"), Fsync, Send(B, "done")])];
     for record in ["one", "two"] {
-        let place = Place::After(Moment::Durable(own(A, record)));
+        let place = InjectionPoint::After(Anchor::Durable(own(A, record)));
         let played = stage(&[script(), vec![]]).fault(Fault::Crash { node: A, place }).run();
         assert!(played.trace.applied(0), "{record}");
         assert_eq!(played.disk(A), ["one", "two"]);
@@ -140,8 +140,8 @@ fn a_power_loss_keeps_exactly_the_prefix() {
 #[test]
 fn an_fsync_after_a_restart_covers_nothing_from_before_the_crash() {
     let script = || vec![(Start, vec![Write("one"), Set("tick", Span::millis(20))]), (Fire("tick"), vec![Fsync])];
-    let crash = Fault::Crash { node: A, place: Place::After(Moment::Writes(own(A, "one"))) };
-    let place = Place::After(Moment::Durable(own(A, "one")));
+    let crash = Fault::Crash { node: A, place: InjectionPoint::After(Anchor::Writes(own(A, "one"))) };
+    let place = InjectionPoint::After(Anchor::Durable(own(A, "one")));
     let played = stage(&[script()])
         .fault(crash)
         .fault(Fault::Restart { node: A, place: at(1) })
@@ -269,10 +269,10 @@ fn a_fault_whose_target_never_occurs_did_not_apply() {
         Fault::Drop { message },
         Fault::Duplicate { message, after: Span::millis(1) },
         Fault::Delay { message, by: Span::millis(1) },
-        Fault::Crash { node: A, place: Place::After(Moment::Sends(message)) },
+        Fault::Crash { node: A, place: InjectionPoint::After(Anchor::Sends(message)) },
         Fault::Restart { node: A, place: at(5) },
         Fault::Intervention { node: A, place: at(5), key: "poke", arguments: vec![] },
-        Fault::Crash { node: A, place: Place::Before(Moment::Fires(own(A, "never"))) },
+        Fault::Crash { node: A, place: InjectionPoint::Before(Anchor::Fires(own(A, "never"))) },
         // No message has ordinal 2.
         Fault::Drop { message: faultline::sim::name::MessageName { ordinal: 2, ..first(A, "one", B) } },
     ];
@@ -296,8 +296,8 @@ fn a_fault_whose_target_never_occurs_did_not_apply() {
 #[test]
 fn a_dropped_message_triggers_no_receive_anchor() {
     let script = [vec![(Start, vec![Send(B, "one")])], vec![]];
-    let gets = Moment::Receives(first(A, "one", B));
-    for place in [Place::Before(gets), Place::After(gets)] {
+    let gets = Anchor::Receives(first(A, "one", B));
+    for place in [InjectionPoint::Before(gets), InjectionPoint::After(gets)] {
         let played = stage(&script)
             .fault(Fault::Drop { message: first(A, "one", B) })
             .fault(Fault::Crash { node: B, place })
@@ -312,9 +312,9 @@ fn faults_at_one_anchor_are_injected_in_list_order() {
     let place = before_send(A, "bye", B);
     let played =
         stage(&[script, vec![]]).fault(Fault::Crash { node: A, place }).fault(Fault::Restart { node: A, place }).run();
-    let strikes: Vec<StepKind> =
+    let injects: Vec<StepKind> =
         played.trace.steps.iter().map(|step| step.kind).filter(|kind| matches!(kind, StepKind::Strike(_))).collect();
-    assert_eq!(strikes, [StepKind::Strike(0), StepKind::Strike(1)]);
+    assert_eq!(injects, [StepKind::Strike(0), StepKind::Strike(1)]);
     assert_eq!(played.disk(A), ["one"]);
     assert!(played.lines().contains(&"0ms a sends a:hello.0:b*2".to_string()));
 }

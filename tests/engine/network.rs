@@ -357,11 +357,11 @@ proptest! {
                     // A restart or a disconnect starts a new incarnation. Earlier messages never arrive.
                     Disconnected(_) | Start if step.node == from || step.node == to => last = None,
                     Deliver(index) if step.node == to && played.trace.message(index).name.from == from => {
-                        let place = sent.iter().position(|other| *other == index).expect("it was sent");
+                        let position = sent.iter().position(|other| *other == index).expect("it was sent");
                         if let Some(last) = last {
-                            prop_assert_eq!(place, last + 1, "{:#?}", played.lines());
+                            prop_assert_eq!(position, last + 1, "{:#?}", played.lines());
                         }
-                        last = Some(place);
+                        last = Some(position);
                     }
                     _ => {}
                 }

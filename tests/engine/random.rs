@@ -29,11 +29,11 @@ proptest! {
     ) {
         let protocol = protocol(which);
         let scenario = with_faults(any_scenario(protocol, seed, &parameters), &faults as &[Picks]);
-        let judged = scenario.properties().count();
+        let result = scenario.properties().count();
         let (once, again) = (Run::within(scenario.clone(), LIMITS), Run::within(scenario, LIMITS));
         prop_assert_eq!(once.digest, again.digest);
         prop_assert_eq!(&once.trace.steps, &again.trace.steps);
-        prop_assert_eq!(once.verdicts.len(), judged);
+        prop_assert_eq!(once.verdicts.len(), result);
         let scene = once.scene(pick % once.len().max(1));
         prop_assert_eq!(scene.nodes.len(), once.topology.nodes.len());
     }

@@ -29,11 +29,11 @@ pub fn scenario(protocol: &'static dyn Protocol, parameters: &[(&str, &str)], fa
 
 #[test]
 fn every_lease_scenario_has_its_expected_verdicts() {
-    for listed in CATALOGUE.entries() {
+    for listed in CATALOGUE.scenarios() {
         let run = Run::of(listed.scenario());
         for expectation in listed.entry.expected.iter() {
-            let judged = run.verdicts.iter().find(|judged| judged.property.id == expectation.property);
-            let verdict = &judged.expect("a property").verdict;
+            let result = run.verdicts.iter().find(|result| result.property.id == expectation.property);
+            let verdict = &result.expect("a property").verdict;
             assert!(
                 listed.agrees(expectation.property, verdict),
                 "{}: {} {verdict:?}\n{}",
@@ -51,7 +51,7 @@ fn every_lease_scenario_has_its_expected_verdicts() {
 #[test]
 fn a_run_is_a_pure_function_of_its_scenario() {
     let steps = |run: &Run| -> Vec<Step> { run.trace.steps.clone() };
-    for listed in CATALOGUE.entries() {
+    for listed in CATALOGUE.scenarios() {
         let (once, again) = (Run::of(listed.scenario()), Run::of(listed.scenario()));
         assert_eq!(once.digest, again.digest);
         assert_eq!(steps(&once), steps(&again));

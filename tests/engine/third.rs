@@ -21,13 +21,13 @@ use proptest::prelude::*;
 use std::collections::BTreeSet;
 
 fn runs() -> impl Iterator<Item = Run> {
-    KNOWN.entries().map(|listed| Run::of(listed.scenario()))
+    KNOWN.scenarios().map(|listed| Run::of(listed.scenario()))
 }
 
 #[test]
 fn links_round_trip() {
-    for listed in KNOWN.entries() {
-        let link = Link::of_entry(listed);
+    for listed in KNOWN.scenarios() {
+        let link = Link::of_scenario(listed);
         let run = Run::of(listed.scenario());
         for link in [Link::of(listed.scenario()), link.clone(), link.sharing(&run, Some(run.trace.end()))] {
             let text = link.fragment();
@@ -67,7 +67,7 @@ fn diagrams_show_every_message_and_event() {
             assert_eq!(messages.len(), drawn, "{}", run.scenario.seed);
             assert!(marks.iter().all(|mark| mark.from.is_finite() && mark.from <= mark.to));
             // Only the run's main property gets the violation marker.
-            let is_broken = run.asked().is_some_and(|judged| judged.verdict.word() == "violated");
+            let is_broken = run.asked().is_some_and(|result| result.verdict.word() == "violated");
             assert_eq!(flow.breaks().is_empty(), !is_broken);
         }
         let thumbnail = Thumbnail::of(&run);

@@ -3,12 +3,12 @@
 use super::*;
 use faultline::check::model::{Model, Predicate, StateProperty};
 use faultline::check::search::Identity;
-use faultline::check::worlds::{Act, Allowance, Transition, WorldState};
+use faultline::check::state_space::{Act, Allowance, Transition, WorldState};
 use faultline::command::{self, BAD_INPUT, FINE, UNEXPECTED};
 use serde_json::Value;
 
 /// A model in which one of the named nodes may crash, once.
-fn worlds_with_one_crash(link: &str, property: &str, names: &[&str]) -> Worlds {
+fn space_with_one_crash(link: &str, property: &str, names: &[&str]) -> StateSpace {
     let scenario = Link::read(link, Catalogue(CATALOGUE)).unwrap().scenario;
     let topology = scenario.protocol.topology(&scenario.values);
     let crash = |name: &&str| {
@@ -17,11 +17,11 @@ fn worlds_with_one_crash(link: &str, property: &str, names: &[&str]) -> Worlds {
     };
     let budget = Budget::new(names.iter().map(crash).collect(), 1).unwrap();
     let properties = vec![scenario.property(property).unwrap()];
-    model_check::worlds(&scenario, properties, TimerRule::Patient, budget)
+    model_check::state_space(&scenario, properties, TimerRule::Patient, budget)
 }
 
 /// A model with atomic handlers: no node crashes between two effects of one handler.
-struct AtomicHandlers(Worlds);
+struct AtomicHandlers(StateSpace);
 
 impl Model for AtomicHandlers {
     type State = WorldState;
@@ -90,7 +90,7 @@ fn a_crash_between_two_sends_breaks_three_phase_commit() {
 #[test]
 fn one_crash_of_a_participant_breaks_nothing() {
     for (link, names) in [("1/3pc?participants=2", &["p1", "p2"][..]), ("1/3pc?participants=3", &["p1", "p2", "p3"])] {
-        let report = Search::new(&worlds_with_one_crash(link, "agreement", names), Options::default()).run();
+        let report = Search::new(&space_with_one_crash(link, "agreement", names), Options::default()).run();
         assert_eq!((report.end, report.findings[0].outcome.word()), (End::Complete, "holds"), "{link}");
     }
 }
@@ -100,9 +100,9 @@ fn one_crash_of_a_participant_breaks_nothing() {
 fn an_atomic_broadcast_is_safe() {
     for participants in [2, 3] {
         let link = format!("1/3pc?participants={participants}");
-        let worlds = worlds_with_one_crash(&link, "agreement", &["c"]);
-        assert!(Search::new(&worlds, Options::default()).run().findings[0].outcome.is_broken());
-        let report = Search::new(&AtomicHandlers(worlds), Options::default()).run();
+        let space = space_with_one_crash(&link, "agreement", &["c"]);
+        assert!(Search::new(&space, Options::default()).run().findings[0].outcome.is_broken());
+        let report = Search::new(&AtomicHandlers(space), Options::default()).run();
         assert_eq!((report.end, report.findings[0].outcome.word()), (End::Complete, "holds"), "{link}");
     }
 }
@@ -255,8 +255,8 @@ fn results_do_not_depend_on_the_thread_count() {
 fn count_states(link: &str, rule: TimerRule, faults: &[(FaultKind, u8)], options: Options) -> (u64, u64, u32) {
     let properties: Vec<_> =
         CATALOGUE.iter().flat_map(|protocol| protocol.properties()).map(|known| known.id).collect();
-    let (_, worlds) = worlds_of(link, &properties, rule, faults);
-    let report = Search::new(&worlds, options.clone()).run();
+    let (_, space) = state_space_of(link, &properties, rule, faults);
+    let report = Search::new(&space, options.clone()).run();
     assert!(!options.exact || report.identity == Identity::Exact);
     (report.distinct, report.generated, report.depth)
 }

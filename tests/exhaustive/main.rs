@@ -2,7 +2,7 @@
 
 mod atomic_commitment;
 mod early_answers;
-mod flexible;
+mod eventual;
 mod memo;
 mod partial_order;
 mod symmetry;
@@ -10,7 +10,7 @@ mod timers;
 
 use faultline::check::PropertyKind;
 use faultline::check::search::{End, Options, Outcome, Report, Search};
-use faultline::check::worlds::{Budget, TimerRule, Worlds};
+use faultline::check::state_space::{Budget, StateSpace, TimerRule};
 use faultline::protocols::CATALOGUE;
 use faultline::scenario::Scenario;
 use faultline::scenario::catalogue::Catalogue;
@@ -21,12 +21,17 @@ use faultline::sim::fault_kind::FaultKind;
 const NO_FAULTS: &[(FaultKind, u8)] = &[];
 
 /// The model of the protocol and parameters in a link.
-fn worlds_of(link: &str, properties: &[&str], rule: TimerRule, faults: &[(FaultKind, u8)]) -> (Scenario, Worlds) {
+fn state_space_of(
+    link: &str,
+    properties: &[&str],
+    rule: TimerRule,
+    faults: &[(FaultKind, u8)],
+) -> (Scenario, StateSpace) {
     let scenario = Link::read(link, Catalogue(CATALOGUE)).unwrap().scenario;
     let properties: Vec<_> = scenario.properties().filter(|property| properties.contains(&property.id)).collect();
     let budget = faults.iter().fold(Budget::default(), |budget, (allowed, number)| budget.with(*allowed, *number));
-    let worlds = model_check::worlds(&scenario, properties, rule, budget);
-    (scenario, worlds)
+    let space = model_check::state_space(&scenario, properties, rule, budget);
+    (scenario, space)
 }
 
 /// All properties except liveness (`eventually`).
@@ -38,9 +43,9 @@ fn non_liveness_properties(link: &str) -> Vec<&'static str> {
 
 /// Searches the whole state space.
 fn search(link: &str, properties: &[&str], rule: TimerRule, faults: &[(FaultKind, u8)], threads: usize) -> Report<()> {
-    let (_, worlds) = worlds_of(link, properties, rule, faults);
+    let (_, space) = state_space_of(link, properties, rule, faults);
     let options = Options { threads, states_max: 400_000, ..Options::default() };
-    Search::new(&worlds, options).run().without_states()
+    Search::new(&space, options).run().without_states()
 }
 
 /// Asserts that the property holds in all interleavings.
@@ -68,7 +73,7 @@ fn search_up_to(
     rule: TimerRule,
     faults: &[(FaultKind, u8)],
 ) -> Report<()> {
-    let (scenario, worlds) = worlds_of(link, &[property], rule, faults);
+    let (scenario, space) = state_space_of(link, &[property], rule, faults);
     assert!(scenario.faults.is_empty());
-    Search::new(&worlds, Options { states_max, ..Options::default() }).run().without_states()
+    Search::new(&space, Options { states_max, ..Options::default() }).run().without_states()
 }

@@ -2,7 +2,7 @@
 
 use super::*;
 use faultline::check::model::Model;
-use faultline::check::worlds::WorldState;
+use faultline::check::state_space::WorldState;
 use faultline::sim::fingerprint::mix;
 
 const FAULTS: [FaultKind; 8] = [
@@ -16,12 +16,12 @@ const FAULTS: [FaultKind; 8] = [
     FaultKind::Intervention,
 ];
 
-fn successors(worlds: &Worlds, state: &WorldState) -> Vec<(String, u32, WorldState)> {
+fn successors(space: &StateSpace, state: &WorldState) -> Vec<(String, u32, WorldState)> {
     let mut transitions = Vec::new();
-    worlds.actions(state, &mut transitions);
+    space.actions(state, &mut transitions);
     let successor = |transition| {
-        let next = worlds.next_state(state, transition).expect("a successor");
-        (worlds.action_name(state, transition), worlds.marks(&next), next)
+        let next = space.next_state(state, transition).expect("a successor");
+        (space.action_name(state, transition), space.marks(&next), next)
     };
     transitions.iter().map(successor).collect()
 }
@@ -33,10 +33,10 @@ fn assert_same_walks(link: &str, rule: TimerRule, walks: u64, steps: u64) {
     let properties: Vec<&str> = scenario.properties().map(|property| property.id).collect();
     for kinds in FAULTS.chunks(2) {
         let faults: Vec<_> = kinds.iter().map(|kind| (*kind, 1)).collect();
-        let [memoised, whole] = [(); 2].map(|()| worlds_of(link, &properties, rule, &faults).1);
+        let [memoised, whole] = [(); 2].map(|()| state_space_of(link, &properties, rule, &faults).1);
         let both = [memoised, whole.without_sharing()];
         for walk in 0..walks {
-            let mut states = both.each_ref().map(|worlds| worlds.initial_states().remove(0));
+            let mut states = both.each_ref().map(|space| space.initial_states().remove(0));
             for step in 0..steps {
                 let [mut one, mut other] = [0, 1].map(|side| successors(&both[side], &states[side]));
                 assert_eq!(one, other, "{link}, {kinds:?}, walk {walk}, step {step}");
@@ -60,10 +60,10 @@ fn the_memo_changes_no_transition_of_atomic_commitment_or_of_a_program() {
 /// Raft's heartbeats never repeat a node's state, so its components are of no use a few levels later.
 #[test]
 fn components_that_no_longer_recur_are_freed() {
-    let [shared, whole] = [(); 2].map(|()| worlds_of("1/raft", &["one-leader"], TimerRule::Patient, NO_FAULTS).1);
+    let [shared, whole] = [(); 2].map(|()| state_space_of("1/raft", &["one-leader"], TimerRule::Patient, NO_FAULTS).1);
     let whole = whole.without_sharing();
-    let [one, other] = [&shared, &whole].map(|worlds| {
-        let report = Search::new(worlds, Options { states_max: 8_000, exact: true, ..Options::default() }).run();
+    let [one, other] = [&shared, &whole].map(|space| {
+        let report = Search::new(space, Options { states_max: 8_000, exact: true, ..Options::default() }).run();
         (report.distinct, report.generated, report.depth)
     });
     assert_eq!(one, other);
@@ -86,9 +86,9 @@ mod full {
         for (protocol, kinds) in CATALOGUE.iter().flat_map(|protocol| budgets.map(|kinds| (protocol, kinds))) {
             let (link, faults) = (format!("1/{}", protocol.id()), kinds.map(|kind| (kind, 1)));
             let [shared, whole] =
-                [(); 2].map(|()| worlds_of(&link, &non_liveness_properties(&link), TimerRule::Patient, &faults).1);
-            let [one, other] = [shared, whole.without_sharing()].map(|worlds| {
-                let report = Search::new(&worlds, Options { states_max: 1_200, ..Options::default() }).run();
+                [(); 2].map(|()| state_space_of(&link, &non_liveness_properties(&link), TimerRule::Patient, &faults).1);
+            let [one, other] = [shared, whole.without_sharing()].map(|space| {
+                let report = Search::new(&space, Options { states_max: 1_200, ..Options::default() }).run();
                 (report.generated, report.depth, report.findings)
             });
             assert_eq!(one, other, "{link}, {faults:?}");

@@ -11,9 +11,9 @@ fn both(
     faults: &[(FaultKind, u8)],
     options: Options,
 ) -> [Report<()>; 2] {
-    let worlds = || worlds_of(link, properties, rule, faults).1;
-    let report = |worlds: Worlds| Search::new(&worlds, options.clone()).run().without_states();
-    [report(worlds()), report(worlds().in_part().unwrap())]
+    let space = || state_space_of(link, properties, rule, faults).1;
+    let report = |space: StateSpace| Search::new(&space, options.clone()).run().without_states();
+    [report(space()), report(space().in_part().unwrap())]
 }
 
 #[test]
@@ -33,8 +33,8 @@ fn reduction_preserves_shortest_counterexamples() {
 
 #[test]
 fn reduction_is_refused_for_liveness_properties() {
-    let (_, worlds) = worlds_of("1/2pc", &["nobody-stays-in-doubt"], TimerRule::Patient, NO_FAULTS);
-    assert!(worlds.in_part().is_none());
+    let (_, space) = state_space_of("1/2pc", &["nobody-stays-in-doubt"], TimerRule::Patient, NO_FAULTS);
+    assert!(space.in_part().is_none());
 }
 
 #[test]

@@ -2,21 +2,26 @@
 
 use super::*;
 use faultline::check::model::Model;
-use faultline::check::worlds::{Asymmetry, WorldState};
+use faultline::check::state_space::{Asymmetry, WorldState};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 const LOSSY: &[(FaultKind, u8)] = &[(FaultKind::Drop, 1), (FaultKind::Duplicate, 1)];
 const POWER: &[(FaultKind, u8)] = &[(FaultKind::PowerLoss, 1), (FaultKind::Restart, 1), (FaultKind::Intervention, 1)];
 
-fn reduced(link: &str, properties: &[&str], rule: TimerRule, faults: &[(FaultKind, u8)]) -> Result<Worlds, Asymmetry> {
-    let (scenario, worlds) = worlds_of(link, properties, rule, faults);
-    worlds.with_symmetry(&scenario.protocol.interchangeable(&scenario.values))
+fn reduced(
+    link: &str,
+    properties: &[&str],
+    rule: TimerRule,
+    faults: &[(FaultKind, u8)],
+) -> Result<StateSpace, Asymmetry> {
+    let (scenario, space) = state_space_of(link, properties, rule, faults);
+    space.with_symmetry(&scenario.protocol.interchangeable(&scenario.values))
 }
 
-fn successors(worlds: &Worlds, state: &WorldState) -> Vec<WorldState> {
+fn successors(space: &StateSpace, state: &WorldState) -> Vec<WorldState> {
     let mut transitions = Vec::new();
-    worlds.actions(state, &mut transitions);
-    transitions.iter().filter_map(|transition| worlds.next_state(state, transition)).collect()
+    space.actions(state, &mut transitions);
+    transitions.iter().filter_map(|transition| space.next_state(state, transition)).collect()
 }
 
 /// Follows the unreduced search in both models at once. States that the reduction merges must have the same verdicts, and
@@ -24,7 +29,7 @@ fn successors(worlds: &Worlds, state: &WorldState) -> Vec<WorldState> {
 fn assert_bisimilar(link: &str, rule: TimerRule, faults: &[(FaultKind, u8)], states: usize) -> (usize, usize) {
     let properties = non_liveness_properties(link);
     let (whole, reduced) =
-        (worlds_of(link, &properties, rule, faults).1, reduced(link, &properties, rule, faults).unwrap());
+        (state_space_of(link, &properties, rule, faults).1, reduced(link, &properties, rule, faults).unwrap());
     let mut frontier: VecDeque<_> = whole.initial_states().into_iter().zip(reduced.initial_states()).collect();
     let (mut visited, mut orbits) = (BTreeSet::new(), BTreeMap::new());
     while let Some((state, twin)) = frontier.pop_front().filter(|_| visited.len() < states) {
@@ -57,8 +62,8 @@ fn a_complete_search_has_the_same_verdicts_in_fewer_states() {
     let (link, faults) = ("1/paxos?proposers=1", &[(FaultKind::Drop, 1)]);
     let properties = non_liveness_properties(link);
     let all = search(link, &properties, TimerRule::Patient, faults, 1);
-    let worlds = reduced(link, &properties, TimerRule::Patient, faults).unwrap();
-    let fewer = Search::new(&worlds, Options::default()).run().without_states();
+    let space = reduced(link, &properties, TimerRule::Patient, faults).unwrap();
+    let fewer = Search::new(&space, Options::default()).run().without_states();
     assert_eq!((fewer.end, fewer.depth, &fewer.findings), (End::Complete, all.depth, &all.findings));
     // Three acceptors have six permutations.
     assert!((3..=6).contains(&all.distinct.div_ceil(fewer.distinct)), "{} of {}", fewer.distinct, all.distinct);
@@ -105,11 +110,11 @@ mod full {
             [("1/paxos?mistake=half", "announced-is-chosen"), ("1/paxos?mistake=own-value", "one-value")]
         {
             let shortest = counterexample(link, property, TimerRule::Patient, NO_FAULTS);
-            let worlds = reduced(link, &[property], TimerRule::Patient, NO_FAULTS).unwrap();
-            let report = Search::new(&worlds, Options { threads: 2, ..Options::default() }).run();
+            let space = reduced(link, &[property], TimerRule::Patient, NO_FAULTS).unwrap();
+            let report = Search::new(&space, Options { threads: 2, ..Options::default() }).run();
             assert_eq!(report.findings[0].outcome.path().unwrap().steps.len(), shortest.len(), "{link}");
             let scenario = Link::read(link, Catalogue(CATALOGUE)).unwrap().scenario;
-            assert!(model_check::shown(&scenario, &worlds, &report.findings[0]).is_some(), "{link}");
+            assert!(model_check::shown(&scenario, &space, &report.findings[0]).is_some(), "{link}");
         }
     }
 }

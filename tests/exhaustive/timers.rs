@@ -2,7 +2,7 @@
 
 use super::*;
 use faultline::check::model::Model;
-use faultline::check::worlds::WorldState;
+use faultline::check::state_space::WorldState;
 use faultline::command;
 use faultline::search::model_check::timer_conflict;
 use faultline::sim::random::draw;
@@ -11,10 +11,10 @@ const FAULTS: &[(FaultKind, u8)] = &[(FaultKind::Crash, 1), (FaultKind::Restart,
 const STEPS_MAX: u64 = 60;
 
 /// The states that follow a state, each with the name of its action.
-fn successors(worlds: &Worlds, state: &WorldState) -> Vec<(String, WorldState)> {
+fn successors(space: &StateSpace, state: &WorldState) -> Vec<(String, WorldState)> {
     let mut actions = Vec::new();
-    worlds.actions(state, &mut actions);
-    let next = |action| Some((worlds.action_name(state, action), worlds.next_state(state, action)?));
+    space.actions(state, &mut actions);
+    let next = |action| Some((space.action_name(state, action), space.next_state(state, action)?));
     actions.iter().filter_map(next).collect()
 }
 
@@ -23,7 +23,7 @@ fn successors(worlds: &Worlds, state: &WorldState) -> Vec<(String, WorldState)> 
 fn divergence(scenario: &Scenario, seed: u64) -> Option<String> {
     let budget = FAULTS.iter().fold(Budget::default(), |budget, (allowed, most)| budget.with(*allowed, *most));
     let [patient, any] = [TimerRule::Patient, TimerRule::Any]
-        .map(|rule| model_check::worlds(scenario, scenario.properties().collect(), rule, budget.clone()));
+        .map(|rule| model_check::state_space(scenario, scenario.properties().collect(), rule, budget.clone()));
     // Several actions can have one name, so the replay keeps all candidates.
     let (mut state, mut replayed) = (patient.initial_states().remove(0), any.initial_states());
     for step in 0..STEPS_MAX {
@@ -77,7 +77,7 @@ fn frozen_clocks_refute_cache_convergence_but_never_prove_it() {
 
 #[test]
 fn the_replay_notices_a_lease_that_does_not_expire() {
-    let (scenario, _) = worlds_of("1/redis-lock?work=40s&retry=1min", &[], TimerRule::Patient, NO_FAULTS);
+    let (scenario, _) = state_space_of("1/redis-lock?work=40s&retry=1min", &[], TimerRule::Patient, NO_FAULTS);
     assert!((0..20).any(|seed| divergence(&scenario, seed).is_some()));
 }
 
@@ -86,7 +86,7 @@ mod full {
 
     #[test]
     fn any_replays_patient_runs_wherever_it_is_accepted() {
-        let scenarios = Catalogue(CATALOGUE).entries().map(|listed| (listed.entry.id, listed.scenario()));
+        let scenarios = Catalogue(CATALOGUE).scenarios().map(|listed| (listed.entry.id, listed.scenario()));
         let accepted: Vec<_> =
             scenarios.filter(|(_, scenario)| timer_conflict(scenario, TimerRule::Any).is_none()).collect();
         assert!(accepted.len() > 150, "{}", accepted.len());

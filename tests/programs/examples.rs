@@ -2,6 +2,7 @@
 
 use super::{KNOWN, link_of, rewritten, run_of, source_of, violated};
 use faultline::scenario::program::EXAMPLES;
+use faultline::search::Search as _;
 use faultline::search::default_search::{Report, Request, Search};
 
 /// An example's file, the property that faults violate, and the switch that fixes it.
@@ -29,7 +30,7 @@ const BLOCKING: &str = "commit.py";
 fn search(file: &str, query: &str, steps_max: u64) -> Report {
     let request = Request { steps_max, ..Request::of(&link_of(source_of(file), query)) };
     let mut search = Search::new(&request, KNOWN).unwrap();
-    while !search.go_on(10_000) {}
+    while !search.advance(10_000) {}
     search.report()
 }
 

@@ -61,8 +61,8 @@ fn assert_counterexamples_replay(verdicts: &Verdicts) {
     let inside = verdicts.rows.iter().filter_map(|row| row.counterexample.as_ref());
     for found in inside.chain(verdicts.beyond.iter().map(|beyond| &beyond.counterexample)) {
         let run = Run::of(Link::read(&found.link, KNOWN).expect("a link").scenario);
-        let judged = run.verdicts.iter().find(|it| it.property.id == found.property).expect("a verdict");
-        assert_ne!(judged.verdict.word(), "holds", "{}", found.link);
+        let result = run.verdicts.iter().find(|it| it.property.id == found.property).expect("a verdict");
+        assert_ne!(result.verdict.word(), "holds", "{}", found.link);
     }
 }
 

@@ -6,7 +6,7 @@ use faultline::search::mutation::{Mutation, Report};
 fn mutated(source: &str, query: &str) -> Report {
     let mut mutation =
         Mutation::new(&Request { steps_max: 300_000, ..Request::of(&link_of(source, query)) }, KNOWN).unwrap();
-    while !mutation.go_on(10_000) {}
+    while !mutation.advance(10_000) {}
     mutation.report().clone()
 }
 

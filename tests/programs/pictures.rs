@@ -1,14 +1,14 @@
 //! What the picture of a program shows: concurrent calls, changes in dicts, log cells and the sides of a partition.
 
 use super::*;
-use faultline::picture::flow::{Flow, Layout, Orientation, Shape, Sheet};
+use faultline::picture::flow::{Flow, FlowLayout, Layout, Orientation, Shape};
 use faultline::picture::{Axis, Scale};
 use faultline::text::Language;
 
-type Place = (Orientation, (f64, f64));
-pub const DESKTOP: Place = (Orientation::Right, (1_100.0, 600.0));
-pub const PHONE: Place = (Orientation::Down, (356.0, 420.0));
-const NARROW: Place = (Orientation::Right, (600.0, 500.0));
+type Screen = (Orientation, (f64, f64));
+pub const DESKTOP: Screen = (Orientation::Right, (1_100.0, 600.0));
+pub const PHONE: Screen = (Orientation::Down, (356.0, 420.0));
+const NARROW: Screen = (Orientation::Right, (600.0, 500.0));
 
 const COUPON: &str = "
 class Client(Node):
@@ -26,13 +26,14 @@ db = Database(coupons={code: {'discount': 10, 'used': False} for code in ['SAVE5
 ";
 
 /// The picture with the playhead at an event.
-pub fn svg(run: &Run, (orientation, size): Place, event: u32) -> String {
+pub fn svg(run: &Run, (orientation, size): Screen, event: u32) -> String {
     let axis = Axis::of(run, Scale::Folded);
     let flow = Flow::of(run, &axis);
     let layout = Layout::fit(run, &axis, &flow, orientation, size, 1.0);
-    let sheet = Sheet { run, axis: &axis, flow: &flow, geometry: layout.geometry, language: Language::English };
+    let flow_layout =
+        FlowLayout { run, axis: &axis, flow: &flow, geometry: layout.geometry, language: Language::English };
     let scene = run.scene(event);
-    layout.compose(&layout.still(&sheet, layout.camera.start(axis.px(scene.at)), &scene))
+    layout.compose(&layout.still(&flow_layout, layout.camera.start(axis.px(scene.at)), &scene))
 }
 
 pub fn texts(svg: &str) -> Vec<&str> {
@@ -40,14 +41,14 @@ pub fn texts(svg: &str) -> Vec<&str> {
 }
 
 fn listed(id: &str) -> Run {
-    Run::of(KNOWN.entry(id).unwrap().scenario())
+    Run::of(KNOWN.find(id).unwrap().scenario())
 }
 
 #[test]
 fn concurrent_calls_are_counted_and_have_a_bar_each() {
     let run = run_of(COUPON, "");
-    for place in [DESKTOP, PHONE] {
-        let picture = svg(&run, place, 5);
+    for screen in [DESKTOP, PHONE] {
+        let picture = svg(&run, screen, 5);
         assert!(texts(&picture).iter().any(|text| text.starts_with("redeem") && text.ends_with(" ×2")), "{picture}");
     }
     assert!(run.story().bands.iter().any(|span| span.band.label.en == "db.get ×2"));
@@ -59,8 +60,8 @@ fn concurrent_calls_are_counted_and_have_a_bar_each() {
 #[test]
 fn a_dict_that_does_not_fit_shows_what_changed_last() {
     let run = run_of(COUPON, "");
-    for place in [DESKTOP, PHONE] {
-        let picture = svg(&run, place, run.len() - 1);
+    for screen in [DESKTOP, PHONE] {
+        let picture = svg(&run, screen, run.len() - 1);
         let cards = texts(picture.split_once("class=\"heads\"").unwrap().1);
         for change in ["used=True", "state=paid"] {
             assert!(cards.iter().any(|text| text.ends_with(change)), "{change}: {cards:?}");
@@ -73,12 +74,12 @@ fn a_dict_that_does_not_fit_shows_what_changed_last() {
 fn a_log_cell_shows_its_entry_in_every_layout() {
     for (id, entry) in [("kafka-replication-isr-shrinks", "m2"), ("zab-calm", "1.2"), ("raft-write", "+1")] {
         let run = listed(id);
-        for place in [DESKTOP, NARROW, PHONE] {
-            let picture = svg(&run, place, run.len() - 1);
+        for screen in [DESKTOP, NARROW, PHONE] {
+            let picture = svg(&run, screen, run.len() - 1);
             let cells = picture.split("<text class=\"cell").skip(1).filter_map(|it| it.split(['>', '<']).nth(1));
             let cells: Vec<&str> = cells.collect();
             let is_entry = |cell: &&str| !cell.bytes().all(|it| it.is_ascii_digit()) && !cell.contains('…');
-            assert!(cells.contains(&entry) && cells.iter().all(is_entry), "{id}, {place:?}: {cells:?}");
+            assert!(cells.contains(&entry) && cells.iter().all(is_entry), "{id}, {screen:?}: {cells:?}");
         }
     }
 }

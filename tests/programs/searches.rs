@@ -3,6 +3,7 @@
 use super::*;
 use faultline::scenario::untriggered::untriggered;
 use faultline::scenario::work::{Task, Work};
+use faultline::search::Search as _;
 use faultline::search::default_search::{Report, Request, Search};
 use faultline::search::fault_injection::SearchRequest;
 use faultline::search::model_check::CheckRequest;
@@ -11,7 +12,7 @@ use faultline::search::share::Share;
 fn searched(source: &str) -> Report {
     let request = Request { steps_max: 20_000, ..Request::of(&link_of(source, "")) };
     let mut search = Search::new(&request, KNOWN).expect("a search");
-    while !search.go_on(u32::MAX) {}
+    while !search.advance(u32::MAX) {}
     search.report()
 }
 
@@ -45,7 +46,7 @@ client, server = Client(), Server()
     {
         let finish = |share| {
             let mut work = Work::begin(task, share, KNOWN).expect("a task");
-            while !work.go_on(u32::MAX) {}
+            while !work.advance(u32::MAX) {}
             (work.answer(), true)
         };
         let parts: Vec<_> = Share::among(workers).map(finish).collect();

@@ -79,11 +79,11 @@ fn opinions(link: &Link) -> Opinions {
     for (faults, at_most) in [("crash=1,restart=1", 2), ("drop=1,duplicate=1", 1)] {
         let (faults, at_most) = (faults.to_owned(), Some(at_most));
         let request = SearchRequest { faults: faults.clone(), at_most, ..SearchRequest::of(link) };
-        if is_violated(fault_injection::Search::new(request.ask(KNOWN).expect("a request")).run()) {
+        if is_violated(fault_injection::Search::new(request.parameters(KNOWN).expect("a request")).run()) {
             fault_injection = Verdict::Violated;
         }
         let request = CheckRequest { faults, at_most, ..CheckRequest::of(link) };
-        if is_violated(model_check::OrderSearch::new(request.ask(KNOWN).expect("a request")).run()) {
+        if is_violated(model_check::OrderSearch::new(request.validate(KNOWN).expect("a request")).run()) {
             untimed = Verdict::Violated;
         }
     }

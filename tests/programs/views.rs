@@ -144,7 +144,7 @@ fn a_program_that_defines_the_name_keeps_its_meaning() {
 
 #[test]
 fn a_copy_keeps_the_views_with_their_translations() {
-    let run = Run::of(KNOWN.entry("circuit-breaker-outage").unwrap().scenario());
+    let run = Run::of(KNOWN.find("circuit-breaker-outage").unwrap().scenario());
     let copy = Run::of(program::copy(&run.scenario).unwrap());
     assert_eq!(last_views(&copy), last_views(&run));
     assert_eq!(last_views(&copy)[0].title.zh, "熔断器");

@@ -5,8 +5,8 @@ use faultline_check::{Monitor, MonitorOutput, Property, PropertyKind, VerdictTex
 use faultline_protocol::entry::{Change, Suggestion};
 use faultline_protocol::parameter::Choice;
 use faultline_protocol::{
-    Argument, ArgumentKind, Entry, Expectation, Expectations, Expected, Family, Intervention, Moment, Parameter,
-    ParameterKind, Protocol, Term, Values,
+    Argument, ArgumentKind, CustomFault, EventContext, Expectation, Expectations, Expected, Family, Parameter,
+    ParameterKind, Protocol, ScenarioSpec, Term, Values,
 };
 use faultline_sim::fingerprint::Hasher;
 use faultline_sim::node::process;
@@ -22,33 +22,33 @@ use serde::Serialize;
 
 #[derive(Clone, Debug, Serialize)]
 enum Message {
-    Ask(u32),
+    Request(u32),
     Done(u32),
 }
 
 impl Named for Message {
     fn kind(&self) -> &'static str {
         match self {
-            Message::Ask(_) => "ask",
+            Message::Request(_) => "ask",
             Message::Done(_) => "all-done",
         }
     }
     fn subject(&self) -> Subject {
-        let (Message::Ask(errand) | Message::Done(errand)) = self;
+        let (Message::Request(errand) | Message::Done(errand)) = self;
         Subject(*errand)
     }
     fn tone(&self) -> Tone {
         match self {
-            Message::Ask(_) => Tone::Request,
+            Message::Request(_) => Tone::Request,
             Message::Done(_) => Tone::Reply,
         }
     }
 }
 
 #[derive(Clone, Debug, Serialize)]
-struct Patience;
+struct Timeout;
 
-impl Named for Patience {
+impl Named for Timeout {
     fn kind(&self) -> &'static str {
         "patience"
     }
@@ -87,42 +87,42 @@ impl Durable for Notes {
 #[derive(Clone)]
 struct Setup {
     workers: u8,
-    patience: Span,
+    timeout: Span,
 }
 
 #[derive(Clone, Serialize)]
 struct Node {
-    answers: u8,
+    responses: u8,
 }
 
 impl Role for Node {
     type Message = Message;
-    type Timer = Patience;
+    type Timer = Timeout;
     type Durable = Notes;
     type Setup = Setup;
 
     fn start(setup: &Setup, turn: &mut Turn<Self>) -> Node {
         if turn.me() == NodeId(0) {
             for worker in 1..=setup.workers {
-                turn.send(NodeId(worker), Message::Ask(1));
+                turn.send(NodeId(worker), Message::Request(1));
             }
-            turn.set(Patience, setup.patience);
+            turn.set(Timeout, setup.timeout);
         }
-        Node { answers: 0 }
+        Node { responses: 0 }
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match message {
-            Message::Ask(errand) => {
+            Message::Request(errand) => {
                 turn.write(Noted(*errand));
                 turn.fsync();
                 turn.send(from, Message::Done(*errand));
             }
-            Message::Done(_) => self.answers += 1,
+            Message::Done(_) => self.responses += 1,
         }
     }
 
-    fn fire(&mut self, _timer: &Patience, _turn: &mut Turn<Self>) {}
+    fn fire(&mut self, _timer: &Timeout, _turn: &mut Turn<Self>) {}
 
     fn face(&self, _disk: &Notes) -> NodeStatus {
         NodeStatus { word: Text::new("calm", "平静"), mood: StatusKind::Idle }
@@ -209,8 +209,8 @@ impl Protocol for Errand {
         let bad = values.choice("mood") == "very-bad" && values.number("workers") == 4;
         bad.then(|| Text::new("four workers are never in a very bad mood", "四个工人不会都心情极差"))
     }
-    fn interventions(&self) -> &'static [Intervention] {
-        static INTERVENTIONS: [Intervention; 1] = [Intervention {
+    fn interventions(&self) -> &'static [CustomFault] {
+        static INTERVENTIONS: [CustomFault; 1] = [CustomFault {
             key: "lose-note",
             name: Text::new("A note is lost", "笔记丢失"),
             help: Text::same(""),
@@ -227,7 +227,7 @@ impl Protocol for Errand {
     }
     fn topology(&self, values: &Values) -> Topology {
         let workers = values.number("workers") as u8;
-        let setup = Setup { workers, patience: values.time("patience") };
+        let setup = Setup { workers, timeout: values.time("patience") };
         let node = |index: u8| NodeSpec {
             name: NAMES[usize::from(index)],
             title: Text::same(NAMES[usize::from(index)]),
@@ -266,12 +266,12 @@ impl Protocol for Errand {
             [term("ask", "请求"), term("all-done", "办妥"), term("patience", "耐心"), term("noted", "笔记")];
         &TERMS
     }
-    fn narrate(&self, _moment: &Moment) -> Option<Text> {
+    fn narrate(&self, _context: &EventContext) -> Option<Text> {
         None
     }
-    fn entries(&self) -> &'static [Entry] {
-        static ENTRIES: [Entry; 3] = [
-            Entry {
+    fn entries(&self) -> &'static [ScenarioSpec] {
+        static ENTRIES: [ScenarioSpec; 3] = [
+            ScenarioSpec {
                 id: "errand-done",
                 question: Text::new("Is it done?", "办妥了吗？"),
                 answer: Text::new("Yes.", "办妥了。"),
@@ -289,7 +289,7 @@ impl Protocol for Errand {
                     because: "a pause delays an answer and loses none",
                 }]),
             },
-            Entry {
+            ScenarioSpec {
                 id: "errand-lost",
                 question: Text::new("Is it done?", "办妥了吗？"),
                 answer: Text::new("No.", "没有。"),
@@ -310,7 +310,7 @@ impl Protocol for Errand {
                     because: "one question is lost, the other finds nobody",
                 }]),
             },
-            Entry {
+            ScenarioSpec {
                 id: "errand-wrong",
                 question: Text::new("Is it done?", "办妥了吗？"),
                 answer: Text::new("The expectation is wrong on purpose.", "故意写错的预期。"),

@@ -20,7 +20,7 @@ pub const CLIENT: NodeId = NodeId(2);
 pub enum Message {
     /// A client requests the lock for this round.
     #[request("ask", "申请", "客户端为它的这一轮申请锁。")]
-    Ask { turn: u32 },
+    Request { turn: u32 },
     /// The lock is granted, effective from the first acknowledged heartbeat.
     #[word("granted", "批准", "服务器听到心跳之后，锁就归这个客户端。")]
     Granted { token: u32 },
@@ -57,7 +57,7 @@ pub enum Timer {
     Grace,
     /// Client: time for another heartbeat.
     #[word("beat", "心跳时刻", "客户端：该再发一次心跳了。")]
-    Beat(u32),
+    Heartbeat(u32),
     /// Client: the lease has expired locally.
     #[word("deadline", "截止", "客户端：不再认为自己持有锁。")]
     Deadline(u32),
@@ -78,9 +78,9 @@ settings! {
         think: Span = time("think", Span::ZERO..=Span::seconds(60), Span::millis(6)),
         timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(60), Span::millis(60)),
         /// A mistake: the server measures leases by its wall clock.
-        by_wall_clock: bool = either("expiry", const { &[word("monotonic", "monotonic", "单调时钟"), wrong("wall", "wall", "墙上时钟", ONE_BELIEVER)] }),
+        by_wall_clock: bool = either("expiry", const { &[word("monotonic", "monotonic", "单调时钟"), wrong("wall", "wall", "墙上时钟", ONE_HOLDER)] }),
         /// A mistake: the server grants a lease immediately after a restart.
-        skips_grace: bool = either("recovery", const { &[word("patient", "patient", "先等"), wrong("hasty", "hasty", "不等", ONE_BELIEVER)] }),
+        skips_grace: bool = either("recovery", const { &[word("patient", "patient", "先等"), wrong("hasty", "hasty", "不等", ONE_HOLDER)] }),
         /// A mistake: the store does not check tokens.
         unfenced: bool = either("store", const { &[word("fenced", "fenced", "检查令牌"), wrong("trusting", "trusting", "不检查", FENCED)] }),
     }
@@ -207,7 +207,7 @@ impl Role for Server {
         self.expire(turn);
         let lent = self.leaseholder.map(|leaseholder| leaseholder.token);
         match *message {
-            Message::Ask { .. } => {
+            Message::Request { .. } => {
                 if !self.queue.contains(&from) {
                     self.queue.push_back(from);
                 }
@@ -307,13 +307,13 @@ impl Client {
 
     fn send_heartbeat(&self, token: u32, turn: &mut Turn<Client>) {
         turn.send(SERVER, Message::Heartbeat { token, sent: turn.now() });
-        turn.set(Timer::Beat(token), Span::micros(self.settings.lease.as_micros() / 3));
+        turn.set(Timer::Heartbeat(token), Span::micros(self.settings.lease.as_micros() / 3));
     }
 
     /// Releases the lock and schedules the next request.
     fn release(&mut self, turn: &mut Turn<Client>) {
         if let Some(Held { token, .. }) = self.held.take() {
-            for timer in [Timer::Beat(token), Timer::Deadline(token), Timer::Work(token)] {
+            for timer in [Timer::Heartbeat(token), Timer::Deadline(token), Timer::Work(token)] {
                 turn.cancel(timer);
             }
             turn.send_connected(SERVER, Message::Release { token });
@@ -364,9 +364,9 @@ impl Role for Client {
         match *timer {
             Timer::Want if !self.is_done() && self.held.is_none() => {
                 self.asking = true;
-                turn.send_connected(SERVER, Message::Ask { turn: self.turn });
+                turn.send_connected(SERVER, Message::Request { turn: self.turn });
             }
-            Timer::Beat(token) => self.send_heartbeat(token, turn),
+            Timer::Heartbeat(token) => self.send_heartbeat(token, turn),
             Timer::Work(token) if self.believes(turn.now()) => turn.send_connected(STORE, Message::Put { token }),
             Timer::Work(_) | Timer::Deadline(_) => self.release(turn),
             _ => {}
@@ -448,7 +448,7 @@ impl Role for Store {
 // ---------------------------------------------------------------------------------------------------------------------
 // Properties
 
-const ONE_BELIEVER: PropertySpec =
+const ONE_HOLDER: PropertySpec =
     always("one-believer", "No two clients believe that they hold the lock", "不会有两个客户端同时认为自己持有锁")
         .so_far("One believer at a time so far", "目前同一时刻最多一人自认持锁")
         .broken("Two believe that they hold the lock", "两个客户端都以为自己持锁")
@@ -468,9 +468,10 @@ const CONTENDED: PropertySpec =
         .broken("Nobody had to wait for a holder", "没有人要等别人放锁")
         .held("One had to wait for another", "有人要等别人放锁");
 
-fn one_believer(_: &mut (), view: &View) -> MonitorOutput {
-    let believers = view.all::<Client>().filter(|(node, client)| client.is_some_and(|it| it.believes(view.now(*node))));
-    match believers.map(|(node, _)| number_of(node)).collect::<Vec<_>>()[..] {
+fn one_holder(_: &mut (), view: &View) -> MonitorOutput {
+    let stale_holders =
+        view.all::<Client>().filter(|(node, client)| client.is_some_and(|it| it.believes(view.now(*node))));
+    match stale_holders.map(|(node, _)| number_of(node)).collect::<Vec<_>>()[..] {
         [one, other, ..] => MonitorOutput::Broken(say!(
             "c{one} and c{other} both believe that they hold the lock",
             "c{one} 和 c{other} 都认为自己持有锁"
@@ -517,22 +518,22 @@ const SUGGESTIONS: &[Suggestion] =
     &[Suggestion { name: Text::new("Crash the server", "让服务器宕机"), change: Change::Fault("crash=s@now") }];
 
 /// The defaults that each scenario overrides.
-const BASE: Entry = Entry {
+const BASE: ScenarioSpec = ScenarioSpec {
     question: Text {
         en: Borrowed("May two clients hold the lock?"), zh: Borrowed("会不会有两个客户端同时持锁？")
     },
     answer: Text { en: Borrowed("Only by a mistake."), zh: Borrowed("只有出错时才会。") },
-    about: ONE_BELIEVER.id,
+    about: ONE_HOLDER.id,
     seed: 8,
     until: Span::seconds(2),
     suggestions: SUGGESTIONS,
     expected: with_overrides(&[]),
-    ..Entry::EMPTY
+    ..ScenarioSpec::EMPTY
 };
 
 const fn with_overrides(overrides: &'static [Expectation]) -> Expectations {
     const DEFAULTS: &[Expectation] = &[
-        ONE_BELIEVER.holds("the client's view of the lease expires first"),
+        ONE_HOLDER.holds("the client's view of the lease expires first"),
         FENCED.holds("tokens increase monotonically"),
         SERVED.holds("every holder releases the lock"),
         CONTENDED.holds("three clients want one lock"),
@@ -540,43 +541,43 @@ const fn with_overrides(overrides: &'static [Expectation]) -> Expectations {
     Expectations::but(DEFAULTS, overrides)
 }
 
-static ENTRIES: &[Entry] = &[
-    Entry { id: "lease-calm", ..BASE },
-    Entry {
+static ENTRIES: &[ScenarioSpec] = &[
+    ScenarioSpec { id: "lease-calm", ..BASE },
+    ScenarioSpec {
         id: "lease-pause",
         parameters: &[("work", "5ms")],
         faults: &["pause=c1@before:put.1:r+200ms"],
         expected: with_overrides(&[FENCED.holds("the store has seen a newer token")]),
         ..BASE
     },
-    Entry {
+    ScenarioSpec {
         id: "lease-pause-unfenced",
         parameters: &[("work", "5ms"), ("store", "trusting")],
         faults: &["pause=c1@before:put.1:r+200ms"],
         expected: with_overrides(&[FENCED.violated("the old holder wakes and writes")]),
         ..BASE
     },
-    Entry {
+    ScenarioSpec {
         id: "lease-jump",
         parameters: &[("expiry", "wall")],
         faults: &["jump=s@after:c1:heartbeat.1+1h"],
-        expected: with_overrides(&[ONE_BELIEVER.violated("a wall clock that jumps ends the lease early")]),
+        expected: with_overrides(&[ONE_HOLDER.violated("a wall clock that jumps ends the lease early")]),
         ..BASE
     },
-    Entry { id: "lease-jump-monotonic", faults: &["jump=s@after:c1:heartbeat.1+1h"], ..BASE },
-    Entry { id: "lease-server-restart", faults: &["crash=s@after:c1:heartbeat.1", "restart=s@18ms"], ..BASE },
-    Entry {
+    ScenarioSpec { id: "lease-jump-monotonic", faults: &["jump=s@after:c1:heartbeat.1+1h"], ..BASE },
+    ScenarioSpec { id: "lease-server-restart", faults: &["crash=s@after:c1:heartbeat.1", "restart=s@18ms"], ..BASE },
+    ScenarioSpec {
         id: "lease-hasty",
         parameters: &[("recovery", "hasty"), ("work", "20ms")],
         faults: &["crash=s@after:extended.1:c1", "restart=s@18ms"],
-        expected: with_overrides(&[ONE_BELIEVER.violated("the restarted server ignores an unexpired lease")]),
+        expected: with_overrides(&[ONE_HOLDER.violated("the restarted server ignores an unexpired lease")]),
         ..BASE
     },
-    Entry {
+    ScenarioSpec {
         id: "lease-revoke",
         parameters: &[("work", "20ms")],
         faults: &["do=s@after:extended.1:c1:revoke.1", "drop=s:revoked.1:c1"],
-        expected: with_overrides(&[ONE_BELIEVER.violated("revocation does not wait for the lease to expire")]),
+        expected: with_overrides(&[ONE_HOLDER.violated("revocation does not wait for the lease to expire")]),
         ..BASE
     },
 ];
@@ -590,15 +591,15 @@ impl Definition for Lease {
     const MODELLED: &'static [Text] = &[Text::new("Fencing tokens.", "防护令牌。")];
     const NOT_MODELLED: &'static [Text] = &[Text::new("A replicated server.", "多副本服务器。")];
     const TERMS: &'static [Term] = terms![Message::TERMS, Loan::TERMS, Written::TERMS, Timer::TERMS];
-    const INTERVENTIONS: &'static [Intervention] = &[
-        Intervention {
+    const INTERVENTIONS: &'static [CustomFault] = &[
+        CustomFault {
             key: "revoke",
             name: Text::new("An operator takes the lock away", "运维人员收回锁"),
             help: Text::new("The next in the queue gets it at once", "队列里的下一位立即获得"),
             applies: |node, _| node == SERVER,
             arguments: &[Argument::number("client", "from client", "客户端", 1..=6)],
         },
-        Intervention {
+        CustomFault {
             key: "lose-loans",
             name: Text::new("The server's disk loses every record", "服务器磁盘丢失全部记录"),
             help: Text::new("It also works while the server is down", "服务器停机时也有效"),
@@ -607,12 +608,12 @@ impl Definition for Lease {
         },
     ];
     const PROPERTIES: &'static [Property] = &[
-        ONE_BELIEVER.watched(|| watching((), one_believer)),
+        ONE_HOLDER.watched(|| watching((), one_holder)),
         FENCED.watched(|| watching(None, fenced)),
         SERVED.watched(|| watching((), served)),
         CONTENDED.watched(|| watching((), contended)),
     ];
-    const ENTRIES: &'static [Entry] = ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = ENTRIES;
 
     fn topology(settings: &Settings) -> Topology {
         let fsync = Distribution::Uniform { from: Span::micros(300), to: Span::micros(900) };
@@ -628,18 +629,18 @@ impl Definition for Lease {
         Topology { connection_timeout: settings.timeout, ..Topology::of(nodes, latency, Span::millis(1)) }
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        let Message::Extended { token, .. } = moment.delivered()? else { return None };
+    fn narrate(context: &EventContext) -> Option<Text> {
+        let Message::Extended { token, .. } = context.delivered()? else { return None };
         Some(say!(
             "The lease with token {token} is renewed from the heartbeat's send time",
             "令牌 {token} 的租约从心跳发出时重新计时"
         ))
     }
 
-    fn panels(moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
+    fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
         let Some((Some(server), _)) = look::<Server>(&*world.nodes()[SERVER.index()]) else { return Vec::new() };
         let holder = |&Leaseholder { node, token, until, .. }: &Leaseholder| {
-            let granted = moment.trace.sent("granted", Subject(token)).unwrap_or(world.now());
+            let granted = context.trace.sent("granted", Subject(token)).unwrap_or(world.now());
             let ends = world.now() + until.since(world.monotonic(SERVER));
             let lease = Some(faultline::sim::show::Lease { ends, length: settings.lease });
             Holder { believes: true, fencing_token: Some(u64::from(token)), lease, ..Holder::of(node, granted) }

@@ -74,7 +74,7 @@ fn a_limit_that_is_set_by_cost_says_so() {
 
 #[test]
 fn an_answer_names_its_non_default_settings() {
-    let settings = |id| non_default(&Catalogue(CATALOGUE).entry(id).expect("a scenario").scenario());
+    let settings = |id| non_default(&Catalogue(CATALOGUE).find(id).expect("a scenario").scenario());
     let text = settings("kafka-replication-acks-all").expect("a setting");
     assert_eq!(text.en, "Non-default settings: Minimum ISR size = 2.");
     assert_eq!(settings("redis-sentinel-calm"), None);

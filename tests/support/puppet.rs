@@ -2,8 +2,8 @@
 
 use faultline::sim::clock::{LocalTime, WallTime};
 use faultline::sim::driver::{Driver, Limits};
-use faultline::sim::fault::{Fault, Place};
-use faultline::sim::name::{LocalName, MessageName, Moment};
+use faultline::sim::fault::{Fault, InjectionPoint};
+use faultline::sim::name::{Anchor, LocalName, MessageName};
 use faultline::sim::node::{Node, look, process};
 use faultline::sim::payload::{Named, Subject};
 use faultline::sim::random::Distribution;
@@ -314,18 +314,18 @@ pub fn own(node: NodeId, kind: &'static str) -> LocalName {
     LocalName { node, kind, subject: Subject::NONE, ordinal: 1 }
 }
 
-pub fn at(millis: u64) -> Place {
-    Place::At(Instant::START + Span::millis(millis))
+pub fn at(millis: u64) -> InjectionPoint {
+    InjectionPoint::At(Instant::START + Span::millis(millis))
 }
 
 pub fn instant(millis: u64) -> Instant {
     Instant::START + Span::millis(millis)
 }
 
-pub fn after_send(from: NodeId, kind: &'static str, to: NodeId) -> Place {
-    Place::After(Moment::Sends(first(from, kind, to)))
+pub fn after_send(from: NodeId, kind: &'static str, to: NodeId) -> InjectionPoint {
+    InjectionPoint::After(Anchor::Sends(first(from, kind, to)))
 }
 
-pub fn before_send(from: NodeId, kind: &'static str, to: NodeId) -> Place {
-    Place::Before(Moment::Sends(first(from, kind, to)))
+pub fn before_send(from: NodeId, kind: &'static str, to: NodeId) -> InjectionPoint {
+    InjectionPoint::Before(Anchor::Sends(first(from, kind, to)))
 }

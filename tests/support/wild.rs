@@ -5,8 +5,8 @@ use faultline::protocols::{ParameterKind, Protocol, Value};
 use faultline::scenario::Scenario;
 use faultline::scenario::run::Run;
 use faultline::sim::driver::Limits;
-use faultline::sim::fault::{Fault, Place};
-use faultline::sim::name::Moment;
+use faultline::sim::fault::{Fault, InjectionPoint};
+use faultline::sim::name::Anchor;
 use faultline::sim::time::{Instant, Span};
 use faultline::sim::trace::{NodeId, Trace};
 use proptest::prelude::*;
@@ -55,16 +55,16 @@ pub fn any_fault(run: &Run, picks: Picks) -> Option<Fault> {
     let scale = if long % 2 == 0 { topology.base_latency.as_micros() * 4 } else { end };
     let lasting = Span::micros(u64::from(long) * 997 % scale.max(1));
     let (node, place) = match anchor(trace, when) {
-        Some(moment) if how % 3 == 0 => (moment.node(), Place::Before(moment)),
-        Some(moment) if how % 3 == 1 => (moment.node(), Place::After(moment)),
-        _ => (node, Place::At(at)),
+        Some(context) if how % 3 == 0 => (context.node(), InjectionPoint::Before(context)),
+        Some(context) if how % 3 == 1 => (context.node(), InjectionPoint::After(context)),
+        _ => (node, InjectionPoint::At(at)),
     };
     let message = trace.messages.get(when as usize % trace.messages.len().max(1)).map(|message| message.name);
     let other = NodeId(((u32::from(node.0) + 1 + key) as usize % topology.nodes.len()) as u8);
     let ever = (how % 5 > 0).then_some(lasting);
     Some(match kind % 13 {
         0 | 1 => Fault::Crash { node, place },
-        2 | 3 => Fault::Restart { node, place: Place::At(at) },
+        2 | 3 => Fault::Restart { node, place: InjectionPoint::At(at) },
         4 => Fault::PowerLoss { node, place, kept: long % 3 },
         5 => Fault::Pause { node, place, lasting },
         6 => {
@@ -93,29 +93,29 @@ pub fn any_fault(run: &Run, picks: Picks) -> Option<Fault> {
         11 => Fault::ClockRate { node, place, error_ppm: (long % 1_000_001) as i32 - 500_000 },
         _ => {
             let declared = run.scenario.protocol.interventions();
-            let intervention = declared.get(key as usize % declared.len().max(1))?;
+            let custom_fault = declared.get(key as usize % declared.len().max(1))?;
             let node =
-                (0..topology.nodes.len() as u8).map(NodeId).find(|node| (intervention.applies)(*node, topology))?;
+                (0..topology.nodes.len() as u8).map(NodeId).find(|node| (custom_fault.applies)(*node, topology))?;
             let number = |minimum: u32, maximum: u32| minimum + long % (maximum - minimum).clamp(1, 8);
             let arguments =
-                intervention.arguments.iter().map(|argument| number(argument.minimum, argument.maximum)).collect();
-            let place = if place_is_at(node, &place) { place } else { Place::At(at) };
-            Fault::Intervention { node, place, key: intervention.key, arguments }
+                custom_fault.arguments.iter().map(|argument| number(argument.minimum, argument.maximum)).collect();
+            let place = if place_is_at(node, &place) { place } else { InjectionPoint::At(at) };
+            Fault::Intervention { node, place, key: custom_fault.key, arguments }
         }
     })
 }
 
-fn place_is_at(node: NodeId, place: &Place) -> bool {
+fn place_is_at(node: NodeId, place: &InjectionPoint) -> bool {
     match place {
-        Place::At(_) => true,
-        Place::Before(moment) | Place::After(moment) => moment.node() == node,
+        InjectionPoint::At(_) => true,
+        InjectionPoint::Before(context) | InjectionPoint::After(context) => context.node() == node,
     }
 }
 
 /// The first step at or after `from` that a fault can be anchored to.
-fn anchor(trace: &Trace, from: u32) -> Option<Moment> {
+fn anchor(trace: &Trace, from: u32) -> Option<Anchor> {
     let from = from as usize % trace.steps.len().max(1);
-    trace.steps[from..].iter().find_map(|step| trace.moment(step.kind))
+    trace.steps[from..].iter().find_map(|step| trace.anchor(step.kind))
 }
 
 /// Adds one fault per set of picks, each derived from the run under the previous faults.

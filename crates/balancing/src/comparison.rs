@@ -20,13 +20,13 @@ pub static BALANCING: Comparison = Comparison {
         "提供者无状态时，用最少活跃或随机二选一，可以避开慢节点。同一个键要固定发往同一个提供者时，用有界负载的一致性哈希。",
     ),
     ways: &[
-        way(Text::new("Round robin", "轮询"), &["algorithm=round-robin"]),
-        way(Text::new("Random", "随机"), &["algorithm=random"]),
-        way(Text::new("Power of two choices", "随机二选一（P2C）"), &["algorithm=two-choices"]),
-        way(Text::new("Least active", "最少活跃"), &["algorithm=least-active"]),
-        way(Text::new("Shortest response", "最短响应"), &["algorithm=shortest-response"]),
-        way(Text::new("Hash ring", "一致性哈希"), &["algorithm=dubbo-ring"]),
-        way(Text::new("Hash ring, bounded loads", "有界负载的一致性哈希"), &["algorithm=bounded-load"]),
+        strategy(Text::new("Round robin", "轮询"), &["algorithm=round-robin"]),
+        strategy(Text::new("Random", "随机"), &["algorithm=random"]),
+        strategy(Text::new("Power of two choices", "随机二选一（P2C）"), &["algorithm=two-choices"]),
+        strategy(Text::new("Least active", "最少活跃"), &["algorithm=least-active"]),
+        strategy(Text::new("Shortest response", "最短响应"), &["algorithm=shortest-response"]),
+        strategy(Text::new("Hash ring", "一致性哈希"), &["algorithm=dubbo-ring"]),
+        strategy(Text::new("Hash ring, bounded loads", "有界负载的一致性哈希"), &["algorithm=bounded-load"]),
     ],
     searched: None,
     trials: &[
@@ -77,14 +77,17 @@ pub static HASHING: Comparison = Comparison {
         "任意提供者都可能上下线时，用 ketama、Maglev 或 rendezvous；只在列表末尾增删时，用跳跃哈希；数量固定时，用取模。",
     ),
     ways: &[
-        way(Text::new("Modulo", "取模"), &["algorithm=modulo"]),
-        way(Text::new("IP hash (nginx)", "ip_hash（nginx）"), &["algorithm=ip-hash"]),
-        way(Text::new("Ring: Dubbo, 160 virtual nodes", "哈希环：Dubbo，160 个虚拟节点"), &["algorithm=dubbo-ring"]),
-        way(Text::new("Ring: ketama", "哈希环：ketama"), &["algorithm=ketama"]),
-        way(Text::new("Ring: Envoy", "哈希环：Envoy"), &["algorithm=envoy-ring"]),
-        way(Text::same("Maglev"), &["algorithm=maglev"]),
-        way(Text::new("Jump hash", "跳跃哈希（jump hash）"), &["algorithm=jump"]),
-        way(Text::new("Rendezvous", "rendezvous（最高随机权重）"), &["algorithm=rendezvous"]),
+        strategy(Text::new("Modulo", "取模"), &["algorithm=modulo"]),
+        strategy(Text::new("IP hash (nginx)", "ip_hash（nginx）"), &["algorithm=ip-hash"]),
+        strategy(
+            Text::new("Ring: Dubbo, 160 virtual nodes", "哈希环：Dubbo，160 个虚拟节点"),
+            &["algorithm=dubbo-ring"],
+        ),
+        strategy(Text::new("Ring: ketama", "哈希环：ketama"), &["algorithm=ketama"]),
+        strategy(Text::new("Ring: Envoy", "哈希环：Envoy"), &["algorithm=envoy-ring"]),
+        strategy(Text::same("Maglev"), &["algorithm=maglev"]),
+        strategy(Text::new("Jump hash", "跳跃哈希（jump hash）"), &["algorithm=jump"]),
+        strategy(Text::new("Rendezvous", "rendezvous（最高随机权重）"), &["algorithm=rendezvous"]),
     ],
     searched: None,
     trials: &[
@@ -151,6 +154,6 @@ const KEYED: &[&str] = &["providers=4", "requests=600", "keys=60", "until=60s"];
 const LEFT: &[&str] = &["providers=4", "requests=600", "keys=60", "until=60s", "do=p2@3s:leave"];
 const JOINED: &[&str] = &["providers=4", "standby=1", "requests=600", "keys=60", "until=60s", "do=p5@3s:join"];
 
-const fn way(name: Text, parameters: &'static [&'static str]) -> ComparedStrategy {
+const fn strategy(name: Text, parameters: &'static [&'static str]) -> ComparedStrategy {
     ComparedStrategy { name, protocol: "load-balancer", parameters, accidents: &[] }
 }

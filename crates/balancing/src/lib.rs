@@ -4,6 +4,7 @@
 extern crate faultline_protocol as faultline;
 
 pub mod comparison;
+mod deprecated;
 pub mod load_balancer;
 
 faultline_protocol::family![load_balancer::LoadBalancer,];

@@ -2,8 +2,18 @@
 //! path that it is named after.
 
 pub mod live {
+    use crate::Search;
+    use crate::live::Outcome;
+    use faultline_scenario::catalogue::Catalogue;
+    use faultline_scenario::parsing::Read;
+
     #[deprecated = "renamed to `StartedRun`"]
     pub type Tried = crate::live::StartedRun;
+
+    #[deprecated = "renamed to `check_task`"]
+    pub fn judge(task: Search, barred: &[&str], link: &str, catalogue: Catalogue) -> Read<Outcome> {
+        crate::live::check_task(task, barred, link, catalogue)
+    }
 }
 
 pub mod root {

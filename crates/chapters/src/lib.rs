@@ -32,6 +32,8 @@ pub struct Chapter {
     /// The normal case, without faults.
     pub calm: Story,
     pub guess: Guess,
+    /// The fix.
+    #[doc(alias = "fix")]
     pub cure: Fix,
     pub table: Option<Table>,
     /// A search for violations that remain after the fix.

@@ -14,8 +14,8 @@ use faultline_scenario::untriggered::{untriggered, warning};
 use faultline_scenario::window::told;
 use faultline_scenario::words::Words;
 use faultline_search::Search as _;
-use faultline_search::default_search::{self, Counterexample, Coverage, Request};
-use faultline_search::fault_injection::{self, Account, Break, SearchRequest, SearchStatus, in_words};
+use faultline_search::default_search::{self, Coverage, ExplainedCounterexample, Request};
+use faultline_search::fault_injection::{self, Counterexample, SearchRequest, SearchStatus, in_words};
 use faultline_search::verdicts::{ASSUMPTIONS, BEYOND, Beyond, NOT_CHECKED, Row, Verdicts};
 use faultline_sim::driver::Limits;
 use faultline_sim::fault::Fault;
@@ -47,6 +47,7 @@ pub enum Order<'a> {
         draw_every: u64,
     },
     /// Checks whether the run of a link solves a task; see [`super::Task`].
+    #[doc(alias = "Check")]
     Judge { task: Search<'a>, barred: Vec<&'a str>, link: &'a str },
 }
 
@@ -117,7 +118,7 @@ pub fn answer(order: &str, catalogue: Catalogue, post: &mut dyn FnMut(String)) {
     let mut report = |report: Report| post(serde_json::to_string(&report).expect("a report is plain data"));
     let outcome = match serde_json::from_str(order) {
         Ok(Order::Search { search, draw_every }) => search.reporting(catalogue, draw_every, &mut report),
-        Ok(Order::Judge { task, barred, link }) => judge(task, &barred, link, catalogue),
+        Ok(Order::Judge { task, barred, link }) => check_task(task, &barred, link, catalogue),
         Err(_) => return report(Report::Refused(Text::new("Please reload the page.", "请重新加载页面。"))),
     };
     report(outcome.map_or_else(|bad| Report::Refused(bad.sentence()), Report::Outcome));
@@ -137,20 +138,20 @@ impl Search<'_> {
         if self.faults.is_empty() {
             return self.by_default_search(catalogue, draw_every > 0, post);
         }
-        let question = SearchRequest {
+        let request = SearchRequest {
             properties: vec![self.property.to_owned()],
             faults: self.faults.to_owned(),
             at_most: Some(self.at_most),
             ..SearchRequest::of(&asking(self.run, self.property, catalogue)?)
         };
-        let mut search = fault_injection::Search::new(question.ask(catalogue)?);
+        let mut search = fault_injection::Search::new(request.parameters(catalogue)?);
         let mut drawn = 0;
-        while search.go_on(1) == SearchStatus::Searching {
+        while search.run_slice(1) == SearchStatus::Searching {
             if draw_every > 0 && search.runs() >= drawn + draw_every {
                 drawn = search.runs();
                 let progress = search.progress();
-                let sentence = progress.sentence(search.ask(), 0);
-                post(Report::Tried(StartedRun::of(&search.ask().scenario, &progress.trying, sentence)));
+                let sentence = progress.sentence(search.parameters(), 0);
+                post(Report::Tried(StartedRun::of(&search.parameters().scenario, &progress.trying, sentence)));
             }
         }
         Ok(Outcome::of(&search))
@@ -166,7 +167,7 @@ impl Search<'_> {
         };
         let (mut pictures, mut next, mut looks) = (0, 0, 1);
         let mut reported = None;
-        while !search.go_on(1) {
+        while !search.advance(1) {
             let percent = search.percent_spent();
             if reported.replace(percent) != Some(percent) {
                 post(Report::Progress { percent, sentence: search.report().summary });
@@ -186,7 +187,7 @@ impl Search<'_> {
         let inside = report.answer.as_ref().or(report.already.first());
         let beyond = beyond(&report.verdicts).filter(|_| inside.is_none());
         let (shown, headline) = match (inside, &beyond) {
-            (Some(Counterexample { run, violation, .. }), _) => {
+            (Some(ExplainedCounterexample { run, violation, .. }), _) => {
                 (Some(run), say!("Counterexample found. {violation}.", "找到反例：{violation:#}。"))
             }
             (None, Some(Beyond { counterexample, sentence })) => {
@@ -233,12 +234,13 @@ impl StartedRun {
 
 impl Outcome {
     fn of(search: &fault_injection::Search) -> Outcome {
-        let Account { standing, runs, open, sentence, breaks, .. } = Account::of(search);
-        let (ask, counted, grouped) = (search.ask(), counted(runs, "run"), grouped(runs));
-        let says = &ask.properties[0].says;
+        let fault_injection::Report { standing: status, runs, open, sentence, breaks, .. } =
+            fault_injection::Report::of(search);
+        let (parameters, counted, grouped) = (search.parameters(), counted(runs, "run"), grouped(runs));
+        let says = &parameters.properties[0].says;
         let Some(found) = breaks.into_iter().next() else {
             let (headline, held) = (say!("Inconclusive after {counted}", "已运行 {grouped} 次，尚无结论"), &says.held);
-            let is_decided = standing == SearchStatus::Covered && open.is_empty();
+            let is_decided = status == SearchStatus::Covered && open.is_empty();
             let headline = if is_decided {
                 say!("{counted} checked. {held}", "已检查 {grouped} 次运行：{}", held.zh)
             } else {
@@ -255,7 +257,7 @@ impl Outcome {
                 coverage: None,
             };
         };
-        let (broken, detail) = (&says.broken, explained(&found, &ask.scenario));
+        let (broken, detail) = (&says.broken, explained(&found, &parameters.scenario));
         let headline = say!("Found in run {grouped}. {broken}", "第 {grouped} 次运行找到反例：{}", broken.zh);
         Outcome {
             broken: true,
@@ -271,7 +273,7 @@ impl Outcome {
 }
 
 /// A counterexample's faults, the scenario's own first, and its cause.
-fn explained(found: &Break, scenario: &Scenario) -> Text {
+fn explained(found: &Counterexample, scenario: &Scenario) -> Text {
     let topology = scenario.protocol.topology(&scenario.values);
     let words = Words::new(scenario.protocol, &topology);
     let own = scenario.faults.iter().map(|fault| words.fault(fault));
@@ -288,8 +290,8 @@ fn joined(faults: impl Iterator<Item = Text>) -> Text {
 /// The title of a property that an attempt violates and the task's own run does not.
 fn other_violation(attempt: &Run, given: &Scenario) -> Option<&'static Text> {
     let violated = |run: &Run| {
-        let verdicts = run.verdicts.iter().filter(|judged| matches!(judged.verdict, Verdict::Violated { .. }));
-        verdicts.map(|judged| judged.property).collect::<Vec<_>>()
+        let verdicts = run.verdicts.iter().filter(|result| matches!(result.verdict, Verdict::Violated { .. }));
+        verdicts.map(|result| result.property).collect::<Vec<_>>()
     };
     let before = violated(&Run::of(given.clone()));
     let new = violated(attempt).into_iter().find(|property| before.iter().all(|known| known.id != property.id));
@@ -297,14 +299,14 @@ fn other_violation(attempt: &Run, given: &Scenario) -> Option<&'static Text> {
 }
 
 /// Checks whether the run of a link solves a task. If not, the headline says why.
-pub fn judge(task: Search, barred: &[&str], link: &str, catalogue: Catalogue) -> Read<Outcome> {
+pub fn check_task(task: Search, barred: &[&str], link: &str, catalogue: Catalogue) -> Read<Outcome> {
     let given = asking(task.run, task.property, catalogue)?.scenario;
     let mut link = Link::read(link, catalogue)?;
     link.scenario.about.clone_from(&given.about);
     let run = Run::of(link.scenario.clone());
-    let judged = run.asked().expect("the task's protocol has properties");
+    let result = run.asked().expect("the task's protocol has properties");
     let last = run.len().saturating_sub(1);
-    let (breaks, at) = match judged.verdict {
+    let (breaks, at) = match result.verdict {
         Verdict::Violated { at, .. } => (true, at),
         Verdict::NotYet { .. } => (true, last),
         Verdict::Holds | Verdict::NotSeen => (false, last),
@@ -314,7 +316,7 @@ pub fn judge(task: Search, barred: &[&str], link: &str, catalogue: Catalogue) ->
     let added: Vec<String> = run.scenario.faults.iter().filter(counts).map(|fault| notation.write(fault)).collect();
     let is_barred = |fault: &str| fault.split_once('=').is_some_and(|(key, _)| barred.contains(&key));
     let missed = untriggered(&run).find(counts).filter(|_| !breaks);
-    let title = &judged.property.title;
+    let title = &result.property.title;
     let failure = match &added[..] {
         _ if missed.is_some() => Some(Text::new("one of the faults was never triggered", "有注入的故障未被触发")),
         _ if !breaks => Some(say!("“{title}” still holds", "“{title:#}”仍然成立")),
@@ -327,7 +329,7 @@ pub fn judge(task: Search, barred: &[&str], link: &str, catalogue: Catalogue) ->
     let solved = failure.is_none();
     let headline =
         failure.map_or(Text::new("Solved", "挑战成功"), |why| say!("Not yet: {why}", "尚未成功：{why:#}"));
-    let (faults, says) = (joined(in_words(&added, &given).into_iter()), run.says(judged, last));
+    let (faults, says) = (joined(in_words(&added, &given).into_iter()), run.verdict_text(result, last));
     let says = say!("{faults}. {says}", "{}。{}", faults.zh, says.zh);
     let detail = match told(&run).filter(|_| at == last) {
         Some(window) => say!("{says}. {window}", "{}。{}", says.zh, window.zh),

@@ -1,6 +1,6 @@
 //! Tests that every chapter matches its runs.
 
-use super::live::{Order, Outcome, PICTURES_MAX, answer, judge};
+use super::live::{Order, Outcome, PICTURES_MAX, answer, check_task};
 use super::*;
 use faultline_catalogue::CATALOGUE;
 use faultline_check::Verdict;
@@ -23,8 +23,8 @@ fn run(link: &str) -> Run {
 }
 
 fn ends<'a>(run: &'a Run, property: &str) -> &'a Verdict {
-    let judged = run.verdicts.iter().find(|judged| judged.property.id == property);
-    &judged.unwrap_or_else(|| panic!("no property {property}")).verdict
+    let result = run.verdicts.iter().find(|result| result.property.id == property);
+    &result.unwrap_or_else(|| panic!("no property {property}")).verdict
 }
 
 fn checked_run(story: &Story, lengths: RangeInclusive<usize>) -> Run {
@@ -44,8 +44,8 @@ fn every_chapter_matches_its_runs() {
         let broken: Vec<&str> = calm
             .verdicts
             .iter()
-            .filter(|judged| matches!(judged.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. }))
-            .map(|judged| judged.property.id)
+            .filter(|result| matches!(result.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. }))
+            .map(|result| result.property.id)
             .collect();
         assert!(broken.is_empty(), "{id}: the calm run breaks {broken:?}");
 
@@ -67,8 +67,8 @@ fn every_chapter_matches_its_runs() {
 #[test]
 fn the_message_of_every_step_is_drawn() {
     let mut hidden = Vec::new();
-    for Chapter { id, calm, guess, cure, .. } in CHAPTERS {
-        for (link, steps) in [(calm.run, calm.steps), (guess.story.run, guess.story.steps), (cure.run, cure.steps)] {
+    for Chapter { id, calm, guess, cure: fix, .. } in CHAPTERS {
+        for (link, steps) in [(calm.run, calm.steps), (guess.story.run, guess.story.steps), (fix.run, fix.steps)] {
             let run = run(link);
             let story = run.story();
             for Step { event, words, .. } in steps {
@@ -88,8 +88,8 @@ fn outcome(search: Search) -> Outcome {
     search.outcome(KNOWN, 0, &mut drop).unwrap_or_else(|bad| panic!("{}: {}", search.run, bad.sentence()))
 }
 
-fn judged(task: &Task, link: &str) -> Outcome {
-    judge(task.search, task.barred, link, KNOWN).unwrap_or_else(|bad| panic!("{link}: {}", bad.sentence()))
+fn checked(task: &Task, link: &str) -> Outcome {
+    check_task(task.search, task.barred, link, KNOWN).unwrap_or_else(|bad| panic!("{link}: {}", bad.sentence()))
 }
 
 #[test]
@@ -98,9 +98,9 @@ fn a_task_starts_unsolved_and_one_of_its_attempts_solves_it() {
         assert_eq!(ends(&run(task.search.run), task.search.property).word(), "holds", "{id}: it is solved already");
         let solves = |attempt: &&Attempt| {
             let link = task.attempted(attempt, KNOWN).unwrap_or_else(|bad| panic!("{id}: {}", bad.sentence()));
-            let struck = Run::of(link.scenario.clone()).trace.struck;
-            assert!(struck.iter().all(|steps| !steps.is_empty()), "{id}: “{}” never triggers", attempt.name);
-            judged(task, &link.to_string()).broken
+            let injected = Run::of(link.scenario.clone()).trace.struck;
+            assert!(injected.iter().all(|steps| !steps.is_empty()), "{id}: “{}” never triggers", attempt.name);
+            checked(task, &link.to_string()).broken
         };
         assert_eq!(task.attempts.iter().filter(solves).count(), 1, "{id}");
     }
@@ -110,14 +110,14 @@ fn a_task_starts_unsolved_and_one_of_its_attempts_solves_it() {
 fn the_search_solves_every_task_by_its_rules() {
     for Chapter { id, task, .. } in CHAPTERS {
         let found = outcome(task.search).link.unwrap_or_else(|| panic!("{id}: nothing was found"));
-        assert!(judged(task, &found).broken, "{id}: {found}");
+        assert!(checked(task, &found).broken, "{id}: {found}");
     }
 }
 
 #[test]
 fn a_second_or_barred_fault_does_not_solve_a_task() {
     let task = &chapter("zookeeper-lock").task;
-    let headline = |faults| judged(task, &format!("1/zookeeper-lock-cut-off?{faults}")).headline.en;
+    let headline = |faults| checked(task, &format!("1/zookeeper-lock-cut-off?{faults}")).headline.en;
     assert_eq!(headline("cut=c1/z1@1s+60s"), "Solved");
     assert!(headline("pause=c1@1s+60s").contains("another kind"));
     assert!(headline("cut=c1/z1@1s+60s&crash=r@1s").contains("a single fault"));
@@ -127,7 +127,7 @@ fn a_second_or_barred_fault_does_not_solve_a_task() {
 fn a_failed_attempt_says_why() {
     let task = &chapter("zookeeper-lock").task;
     let links = task.attempts.iter().map(|attempt| task.attempted(attempt, KNOWN).expect("a link").to_string());
-    assert!(links.map(|link| judged(task, &link)).any(|outcome| outcome.headline.en.ends_with("” still holds")));
+    assert!(links.map(|link| checked(task, &link)).any(|outcome| outcome.headline.en.ends_with("” still holds")));
 }
 
 #[test]
@@ -135,7 +135,7 @@ fn follow_ups_lead_to_scenarios_and_chapters_to_subjects() {
     for chapter in CHAPTERS {
         assert!((3..=7).contains(&chapter.follow_ups.len()), "{}", chapter.id);
         for follow_up in chapter.follow_ups {
-            assert!(KNOWN.entry(follow_up.run).is_some(), "{}: no scenario {}", chapter.id, follow_up.run);
+            assert!(KNOWN.find(follow_up.run).is_some(), "{}: no scenario {}", chapter.id, follow_up.run);
         }
         let leads = numbered().any(|(_, subject)| subject.chapter().as_deref() == Some(chapter.id));
         assert!(leads, "no subject leads to {}", chapter.id);

@@ -2,6 +2,9 @@
 
 use crate::PropertySpec;
 
+#[doc(hidden)]
+pub use crate::deprecated::expectation::*;
+
 /// A property's expected verdict, derived from the protocol's sources before looking at the run.
 #[derive(Clone, Copy)]
 pub struct Expectation {
@@ -17,7 +20,7 @@ impl Expectation {
     /// One expectation per property.
     fn each(&self) -> impl Iterator<Item = Expectation> + use<> {
         let whole = *self;
-        let properties = [whole.property].into_iter().chain(whole.alike.iter().map(|claim| claim.id));
+        let properties = [whole.property].into_iter().chain(whole.alike.iter().map(|spec| spec.id));
         properties.map(move |property| Expectation { property, alike: &[], ..whole })
     }
 }
@@ -54,26 +57,26 @@ impl Expectations {
 /// Builders for expectations: `AGREEMENT.violated("…")`.
 impl PropertySpec {
     pub const fn holds(self, because: &'static str) -> Expectation {
-        Claims(self, &[]).holds(because)
+        PropertyGroup(self, &[]).holds(because)
     }
 
     pub const fn violated(self, because: &'static str) -> Expectation {
-        Claims(self, &[]).violated(because)
+        PropertyGroup(self, &[]).violated(because)
     }
 
     pub const fn not_yet(self, because: &'static str) -> Expectation {
-        Claims(self, &[]).not_yet(because)
+        PropertyGroup(self, &[]).not_yet(because)
     }
 
     pub const fn not_seen(self, because: &'static str) -> Expectation {
-        Claims(self, &[]).end(Expected::NotSeen, because)
+        PropertyGroup(self, &[]).end(Expected::NotSeen, because)
     }
 }
 
 /// A group of properties that usually share a verdict and its reason.
-pub struct Claims(pub PropertySpec, pub &'static [PropertySpec]);
+pub struct PropertyGroup(pub PropertySpec, pub &'static [PropertySpec]);
 
-impl Claims {
+impl PropertyGroup {
     pub const fn holds(self, because: &'static str) -> Expectation {
         self.end(Expected::Holds, because)
     }

@@ -1,5 +1,5 @@
 //! The [`Model`] trait: the transition system that the model checker explores. Implemented by hand-written
-//! specifications and by [`crate::worlds::Worlds`].
+//! specifications and by [`crate::state_space::StateSpace`].
 
 use super::property::PropertyKind;
 

@@ -45,6 +45,8 @@ pub struct Property {
     pub kind: PropertyKind,
     /// A short sentence, for lists: "No two databases decide differently".
     pub title: Text,
+    /// The text that describes it.
+    #[doc(alias = "text")]
     pub says: VerdictTexts,
     /// The paper, manual or source code that guarantees it, or a short argument.
     pub source: &'static str,
@@ -77,23 +79,23 @@ pub struct PropertySpec {
 /// English and Chinese.
 type Pair = (&'static str, &'static str);
 
-const fn claim(kind: PropertyKind, id: &'static str, title: Pair) -> PropertySpec {
+const fn spec(kind: PropertyKind, id: &'static str, title: Pair) -> PropertySpec {
     PropertySpec { id, kind, title, so_far: title, broken: title, held: title, source: "" }
 }
 
 /// Declares an invariant: true at every step.
 pub const fn always(id: &'static str, en: &'static str, zh: &'static str) -> PropertySpec {
-    claim(PropertyKind::Always, id, (en, zh))
+    spec(PropertyKind::Always, id, (en, zh))
 }
 
 /// Declares a liveness property: becomes true before the run is quiescent.
 pub const fn eventually(id: &'static str, en: &'static str, zh: &'static str) -> PropertySpec {
-    claim(PropertyKind::Eventually, id, (en, zh))
+    spec(PropertyKind::Eventually, id, (en, zh))
 }
 
 /// Declares a reachability property: becomes true in some run.
 pub const fn sometimes(id: &'static str, en: &'static str, zh: &'static str) -> PropertySpec {
-    claim(PropertyKind::Sometimes, id, (en, zh))
+    spec(PropertyKind::Sometimes, id, (en, zh))
 }
 
 /// Builders for the verdict sentences: see [`VerdictTexts`].

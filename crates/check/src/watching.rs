@@ -9,13 +9,13 @@ use std::any::Any;
 #[derive(Clone)]
 struct Watching<Memory> {
     memory: Memory,
-    judge: fn(&mut Memory, &View) -> MonitorOutput,
+    evaluate: fn(&mut Memory, &View) -> MonitorOutput,
     is_equal: Option<fn(&Memory, &Memory) -> bool>,
 }
 
 impl<Memory: Clone + Serialize + Send + Sync + 'static> Monitor for Watching<Memory> {
     fn observe(&mut self, view: &View) -> MonitorOutput {
-        (self.judge)(&mut self.memory, view)
+        (self.evaluate)(&mut self.memory, view)
     }
 
     fn hash_into(&self, hasher: &mut Hasher) {
@@ -40,17 +40,17 @@ impl<Memory: Clone + Serialize + Send + Sync + 'static> Monitor for Watching<Mem
 /// only as [`bookkeeping`](faultline_sim::bookkeeping).
 pub fn watching<Memory: Clone + Serialize + Send + Sync + 'static>(
     memory: Memory,
-    judge: fn(&mut Memory, &View) -> MonitorOutput,
+    evaluate: fn(&mut Memory, &View) -> MonitorOutput,
 ) -> Box<dyn Monitor> {
-    Box::new(Watching { memory, judge, is_equal: None })
+    Box::new(Watching { memory, evaluate, is_equal: None })
 }
 
 /// Like [`watching`], and faster to model check where few steps recur. Equal memories must serialize alike.
 pub fn watching_eq<Memory: Clone + PartialEq + Serialize + Send + Sync + 'static>(
     memory: Memory,
-    judge: fn(&mut Memory, &View) -> MonitorOutput,
+    evaluate: fn(&mut Memory, &View) -> MonitorOutput,
 ) -> Box<dyn Monitor> {
-    Box::new(Watching { memory, judge, is_equal: Some(Memory::eq) })
+    Box::new(Watching { memory, evaluate, is_equal: Some(Memory::eq) })
 }
 
 /// The first pending obligation of a liveness property, remembered so that each is reported once.
@@ -73,7 +73,7 @@ impl<T: Clone + PartialEq> Outstanding<T> {
     }
 
     /// Reports the first pending obligation if it has changed.
-    pub fn judge(&mut self, first: Option<T>, why: impl FnOnce(T) -> Text) -> MonitorOutput {
+    pub fn evaluate(&mut self, first: Option<T>, why: impl FnOnce(T) -> Text) -> MonitorOutput {
         if std::mem::replace(&mut self.has_begun, true) && first == self.first {
             return MonitorOutput::Unchanged;
         }

@@ -7,7 +7,7 @@ use clap::parser::ValueSource;
 use clap::{ArgMatches, Command};
 use faultline_check::search::Search;
 use faultline_check::search::{End, Finding, Outcome};
-use faultline_check::worlds::{self, Asymmetry, TimerRule};
+use faultline_check::state_space::{self, Asymmetry, TimerRule};
 use faultline_check::{Property, PropertyKind};
 use faultline_protocol::Protocol;
 use faultline_scenario::Scenario;
@@ -32,7 +32,7 @@ struct Request {
     rule: TimerRule,
     partial_order: bool,
     symmetry: bool,
-    budget: worlds::Budget,
+    budget: state_space::Budget,
     /// The same as the user wrote it.
     chosen: Budget,
     bounds: Bounds,
@@ -94,19 +94,19 @@ pub(super) fn check(
     }
     let faults = chosen.write(&scenario.protocol.topology(&scenario.values));
     let total = budget.in_all();
-    let all = model_check::worlds(&scenario, properties, rule, budget);
+    let all = model_check::state_space(&scenario, properties, rule, budget);
     let all = if bounds.json { all } else { all.with_names(DisplayNames::of(&scenario)) };
-    let mut worlds =
+    let mut space =
         if partial_order { all.in_part().ok_or_else(|| liveness_conflict("--partial-order"))? } else { all };
     if symmetry {
         let nodes = scenario.protocol.interchangeable(&scenario.values);
-        worlds = worlds.with_symmetry(&nodes).map_err(|asymmetry| symmetry_conflict(&scenario, asymmetry))?;
+        space = space.with_symmetry(&nodes).map_err(|asymmetry| symmetry_conflict(&scenario, asymmetry))?;
     }
     let mut findings = Vec::new();
     let mut result = SearchResult::measure::<Failure>(&bounds, |options, watch| {
         let is_at_limit = || source.is_some_and(|source| source.limit(&scenario.values).is_some());
         let watch = &mut |progress| watch(progress).or_else(|| is_at_limit().then_some(End::Cancelled));
-        let mut report = Search::new(&worlds, options).with_random_walks().run_watched(watch);
+        let mut report = Search::new(&space, options).with_random_walks().run_watched(watch);
         model_check::discard_results_of_limits(&scenario, &mut report);
         findings.clone_from(&report.findings);
         Ok(report.without_states())
@@ -116,7 +116,7 @@ pub(super) fn check(
     {
         return Err(Failure::Input(format!("no counterexample was found, but that proves nothing: {conflict}")));
     }
-    let found: Vec<_> = findings.iter().map(|finding| model_check::shown(&scenario, &worlds, finding)).collect();
+    let found: Vec<_> = findings.iter().map(|finding| model_check::shown(&scenario, &space, finding)).collect();
     let replay = |found: &Found| Replay { link: found.link().to_string(), order_only: found.is_order_only() };
     result.replays = found.iter().map(|found| found.as_ref().map(replay)).collect();
     let mut verdicts = model_check::verdicts(&scenario, &chosen, rule, &result.report, &found);

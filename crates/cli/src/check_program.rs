@@ -9,6 +9,7 @@ use faultline_scenario::assumed::in_force;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
+use faultline_search::Search as _;
 use faultline_search::checker::{self, Limits, Statistics};
 use faultline_search::default_search::{Options, Request, Search, Status};
 use faultline_search::verdicts::{Row, Verdict};
@@ -84,7 +85,7 @@ fn limits(bounds: &Bounds, default: Limits) -> Limits {
 /// Searches to the end, or to the time limit since `start`. Returns whether it was the former.
 pub(super) fn run(search: &mut Search, bounds: &Bounds, start: Instant) -> bool {
     while start.elapsed() < bounds.time_max {
-        if search.go_on(STEPS_PER_CLOCK_CHECK) {
+        if search.advance(STEPS_PER_CLOCK_CHECK) {
             return true;
         }
     }

@@ -148,15 +148,15 @@ fn write_table(all: &[Compared], out: &mut dyn Write) -> Result<(), Failure> {
         row(&measure.id, all.iter().map(|compared| of(compared).unwrap_or_else(|| "-".to_owned())).collect());
     }
     let mut properties: Vec<&str> = Vec::new();
-    for judged in all.iter().flat_map(|compared| &compared.run.verdicts) {
-        if !properties.contains(&judged.property.id) {
-            properties.push(judged.property.id);
+    for result in all.iter().flat_map(|compared| &compared.run.verdicts) {
+        if !properties.contains(&result.property.id) {
+            properties.push(result.property.id);
         }
     }
     for property in properties {
         let of = |compared: &Compared| {
-            let judged = compared.run.verdicts.iter().find(|judged| judged.property.id == property);
-            judged.map_or("-", |judged| judged.verdict.word()).to_owned()
+            let result = compared.run.verdicts.iter().find(|result| result.property.id == property);
+            result.map_or("-", |result| result.verdict.word()).to_owned()
         };
         row(property, all.iter().map(of).collect());
     }
@@ -222,7 +222,7 @@ fn to_json(compared: &Compared, original: &Run) -> Value {
         "events": compared.run.len(),
         "digest": compared.run.digest.to_string(),
         "costs": costs,
-        "verdicts": compared.run.verdicts.iter().map(|judged| json::verdict(judged, None)).collect::<Vec<_>>(),
+        "verdicts": compared.run.verdicts.iter().map(|result| json::verdict(result, None)).collect::<Vec<_>>(),
         "left_behind": left,
         "first_difference_us": first_difference(original, &compared.run).map(|difference| difference.at.as_micros()),
     })

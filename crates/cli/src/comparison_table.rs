@@ -25,7 +25,7 @@ pub(super) fn compare_all(
         write_searched(catalogue, comparison, searched, as_json, out)?;
     }
     let mut tabulation = Tabulation::new(comparison, seeds, Share::WHOLE, catalogue)?;
-    while !tabulation.go_on(u32::MAX) {}
+    while !tabulation.advance(u32::MAX) {}
     let compared = tabulation.table();
     for (index, trial) in comparison.trials.iter().enumerate() {
         if as_json {

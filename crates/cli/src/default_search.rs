@@ -6,6 +6,7 @@ use super::{Failure, verdicts};
 use faultline_export::json;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
+use faultline_search::Search as _;
 use faultline_search::default_search::{KindCoverage, Report, Request, STEPS_DEFAULT, Search, Status};
 use serde_json::{Value, json};
 use std::io::Write;
@@ -24,7 +25,7 @@ pub(super) fn explore(options: &Options, catalogue: Catalogue, out: &mut dyn Wri
     };
     let (memory, start) = (Memory::watch(), Instant::now());
     let mut search = Search::new(&request, catalogue)?;
-    while !search.go_on(u32::MAX) {}
+    while !search.advance(u32::MAX) {}
     let (report, elapsed) = (search.report(), start.elapsed());
     if options.json {
         let mut object = to_json(&report);

@@ -5,7 +5,7 @@ use super::{FINE, Failure, help};
 use clap::{Arg, Command};
 use faultline_check::Property;
 use faultline_export::json::text;
-use faultline_protocol::{Argument, Intervention, Parameter, ParameterKind, Protocol, Values, disk};
+use faultline_protocol::{Argument, CustomFault, Parameter, ParameterKind, Protocol, Values, disk};
 use faultline_scenario::assumptions::statement;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::notation::FAULTS;
@@ -36,7 +36,7 @@ pub(super) fn command() -> Command {
 }
 
 pub(super) fn describe(catalogue: Catalogue, id: &str, as_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
-    let protocol = catalogue.protocol(id).or_else(|| catalogue.entry(id).map(|listed| listed.protocol));
+    let protocol = catalogue.protocol(id).or_else(|| catalogue.find(id).map(|listed| listed.protocol));
     let is_program = protocol.is_none() && id.contains(['.', '/']);
     let protocol = if is_program { Some(super::open(catalogue, id)?.scenario.protocol) } else { protocol };
     let protocol = protocol.ok_or_else(|| {
@@ -66,7 +66,7 @@ impl Description {
     fn of(catalogue: Catalogue, protocol: &'static dyn Protocol) -> Description {
         let topology = protocol.topology(&Values::defaults(protocol.parameters()));
         let [mut messages, mut records, mut timers] = [const { BTreeSet::new() }; 3];
-        for listed in catalogue.entries().filter(|listed| listed.protocol.id() == protocol.id()) {
+        for listed in catalogue.scenarios().filter(|listed| listed.protocol.id() == protocol.id()) {
             let trace = Run::of(listed.scenario()).trace;
             messages.extend(trace.messages.iter().map(|message| message.name.kind));
             for step in &trace.steps {
@@ -94,16 +94,16 @@ impl Description {
     }
 
     /// The protocol-specific faults, plus the disk faults if any node has a disk.
-    fn interventions(&self) -> impl Iterator<Item = &'static Intervention> {
-        let disk_faults = disk::INTERVENTIONS.iter().filter(|intervention| !self.targets(intervention).is_empty());
+    fn custom_faults(&self) -> impl Iterator<Item = &'static CustomFault> {
+        let disk_faults = disk::CUSTOM_FAULTS.iter().filter(|custom_fault| !self.targets(custom_fault).is_empty());
         self.protocol.interventions().iter().chain(disk_faults)
     }
 
     /// The nodes to which a protocol-specific fault applies.
-    fn targets(&self, intervention: &Intervention) -> Vec<&'static str> {
+    fn targets(&self, custom_fault: &CustomFault) -> Vec<&'static str> {
         let nodes = (0..self.topology.nodes.len() as u8).map(NodeId);
         nodes
-            .filter(|node| (intervention.applies)(*node, &self.topology))
+            .filter(|node| (custom_fault.applies)(*node, &self.topology))
             .map(|node| self.topology.name(node))
             .collect()
     }
@@ -137,14 +137,14 @@ impl Description {
         for (_, example) in FAULTS.iter().filter(|(key, _)| *key != "do") {
             writeln!(out, "  {example}")?;
         }
-        if self.interventions().next().is_some() {
+        if self.custom_faults().next().is_some() {
             writeln!(out, "\nProtocol-specific faults: do=<node>@<time>:<fault>")?;
         }
-        for intervention in self.interventions() {
-            let Intervention { key, name, arguments, .. } = intervention;
+        for custom_fault in self.custom_faults() {
+            let CustomFault { key, name, arguments, .. } = custom_fault;
             let arguments = arguments.iter().map(|argument| format!(".<{}>", argument.key));
             let key = once((*key).to_owned()).chain(arguments).collect::<String>();
-            writeln!(out, "  {key:<28} {name} ({})", self.targets(intervention).join(", "))?;
+            writeln!(out, "  {key:<28} {name} ({})", self.targets(custom_fault).join(", "))?;
         }
         Ok(())
     }
@@ -158,14 +158,14 @@ impl Description {
         let properties = protocol.properties().iter().map(|Property { id, kind, title, source, .. }| {
             json!({ "id": id, "kind": kind.word(), "title": text(title), "source": source })
         });
-        let interventions = self.interventions().map(|intervention| {
-            let Intervention { key, name, help, arguments, .. } = intervention;
+        let custom_faults = self.custom_faults().map(|custom_fault| {
+            let CustomFault { key, name, help, arguments, .. } = custom_fault;
             let arguments = arguments.iter().map(|argument| {
                 let Argument { key, name, minimum, maximum, .. } = argument;
                 json!({ "key": key, "name": text(name), "minimum": minimum, "maximum": maximum })
             });
             json!({
-                "key": key, "name": text(name), "help": text(help), "nodes": self.targets(intervention),
+                "key": key, "name": text(name), "help": text(help), "nodes": self.targets(custom_fault),
                 "arguments": arguments.collect::<Vec<_>>(),
             })
         });
@@ -178,7 +178,7 @@ impl Description {
             "properties": properties.collect::<Vec<_>>(),
             "assumptions": text(&statement(&Scenario::of(protocol))),
             "faults": FAULTS.map(|(key, example)| json!({ "key": key, "example": example })),
-            "interventions": interventions.collect::<Vec<_>>(),
+            "interventions": custom_faults.collect::<Vec<_>>(),
         });
         for (title, _, kinds) in self.kinds() {
             let kinds = kinds.iter().map(|kind| json!({ "key": kind, "meaning": text(self.gloss(kind)) }));

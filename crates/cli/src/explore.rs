@@ -2,7 +2,7 @@
 
 use super::memory::Memory;
 use super::options::{self, Parsed};
-use super::{Failure, checked_property, default_search, exchanges, help, open, verdicts};
+use super::{Failure, checked_property, default_search, help, open, random_walk, verdicts};
 use clap::{ArgMatches, Command};
 use faultline_check::{Property, PropertyKind};
 use faultline_export::json;
@@ -11,7 +11,8 @@ use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_search::default_search::{Request, STEPS_DEFAULT};
 use faultline_search::fault_injection::{
-    BY_ORDER, Break, Budget, FAULTS_IN_ALL_MAX, Progress, Search, SearchParameters, SearchStatus, StopCondition,
+    BY_ORDER, Budget, Counterexample, FAULTS_IN_ALL_MAX, Progress, Search, SearchParameters, SearchStatus,
+    StopCondition,
 };
 use faultline_search::{Search as _, Verdicts, follow_up};
 use faultline_text::{Text, grouped};
@@ -166,23 +167,24 @@ impl<'a> Options<'a> {
 
     fn request(&self, catalogue: Catalogue) -> Result<SearchParameters, Failure> {
         let Link { scenario, at, .. } = self.link(catalogue)?;
-        let mut ask = SearchParameters { from: at, aim: StopCondition::Each, ..SearchParameters::of(scenario) };
+        let mut parameters = SearchParameters { from: at, aim: StopCondition::Each, ..SearchParameters::of(scenario) };
         if !self.properties.is_empty() {
-            ask.properties = self.properties.iter().map(|id| property(&ask.scenario, id)).collect::<Result<_, _>>()?;
+            parameters.properties =
+                self.properties.iter().map(|id| property(&parameters.scenario, id)).collect::<Result<_, _>>()?;
         }
-        if ask.properties.is_empty() {
-            let id = ask.scenario.protocol.id();
+        if parameters.properties.is_empty() {
+            let id = parameters.scenario.protocol.id();
             return Err(input_error(format!("{id} has no safety property to check; name one with --property")));
         }
         if let Some(text) = self.faults {
-            let topology = ask.scenario.protocol.topology(&ask.scenario.values);
-            ask.budget = Budget::read(text, self.at_most, ask.scenario.protocol, &topology)?;
+            let topology = parameters.scenario.protocol.topology(&parameters.scenario.values);
+            parameters.budget = Budget::read(text, self.at_most, parameters.scenario.protocol, &topology)?;
         } else if let Some(at_most) = self.at_most {
-            ask.budget = ask.budget.with_in_all(at_most);
+            parameters.budget = parameters.budget.with_in_all(at_most);
         }
         // An explicit `until=` is never extended.
         let has_until = [self.scenario, self.from].into_iter().flatten().any(|text| text.contains("until="));
-        Ok(if has_until { ask } else { ask.watched_out() })
+        Ok(if has_until { parameters } else { parameters.with_extended_horizon() })
     }
 }
 
@@ -206,37 +208,39 @@ pub(super) fn explore(catalogue: Catalogue, arguments: &ArgMatches, out: &mut dy
     match options.method {
         Method::Default => default_search::explore(&options, catalogue, out),
         Method::Faults => exhaustively(&options, catalogue, out),
-        Method::Exchanges => exchanges::explore(&options, catalogue, out),
+        Method::Exchanges => random_walk::explore(&options, catalogue, out),
     }
 }
 
 fn exhaustively(options: &Options, catalogue: Catalogue, out: &mut dyn Write) -> Result<i32, Failure> {
     let mut search = Search::new(options.request(catalogue)?);
-    let ask = search.ask().clone();
+    let parameters = search.parameters().clone();
     let memory = Memory::watch();
     let start = Instant::now();
     let (progress, is_at_step_limit) = run(&mut search, options);
-    let found: Vec<Break> = search.found().iter().map(Break::of).collect();
-    let mut verdicts = progress.verdicts(&ask, &found);
-    let request = options.follow_up(&ask);
-    if let Some(mut second) = follow_up::search(&ask.scenario, &request, &ask.budget, &verdicts, catalogue) {
-        verdicts = follow_up::merged(&ask.scenario, verdicts, second.run());
+    let found: Vec<Counterexample> = search.found().iter().map(Counterexample::of).collect();
+    let mut verdicts = progress.verdicts(&parameters, &found);
+    let request = options.follow_up(&parameters);
+    if let Some(mut second) =
+        follow_up::search(&parameters.scenario, &request, &parameters.budget, &verdicts, catalogue)
+    {
+        verdicts = follow_up::merged(&parameters.scenario, verdicts, second.run());
     }
     let cost = Cost { elapsed: start.elapsed(), memory_bytes: memory.peak_bytes() };
     // The first search's sentence would contradict a violation that only the second one has found.
     let sentence = match verdicts.has_violation() && found.is_empty() {
         true => Text::new("A property is violated with these faults", "这些故障会导致性质被违反"),
-        false => progress.sentence(&ask, found.len()),
+        false => progress.sentence(&parameters, found.len()),
     };
     if options.json {
-        let mut object = to_json(&ask, &progress, &cost);
+        let mut object = to_json(&parameters, &progress, &cost);
         (object["properties"], object["sentence"]) = (verdicts::properties(&verdicts).into(), json::text(&sentence));
         verdicts::add_to_json(&verdicts, &mut object);
         writeln!(out, "{object}")?;
     } else {
-        write_statistics(&ask, &progress, &cost, out)?;
+        write_statistics(&parameters, &progress, &cost, out)?;
         writeln!(out, "{sentence}")?;
-        verdicts::write(&verdicts, &ask.scenario, catalogue, out)?;
+        verdicts::write(&verdicts, &parameters.scenario, catalogue, out)?;
         if is_at_step_limit && options.steps.is_none() {
             let steps = grouped(STEPS_AFTER_VIOLATION);
             writeln!(
@@ -251,7 +255,7 @@ fn exhaustively(options: &Options, catalogue: Catalogue, out: &mut dyn Write) ->
 /// Searches to the end or to the step limit, and returns whether it was the latter.
 fn run(search: &mut Search, options: &Options) -> (Progress, bool) {
     let (mut violations, mut violated_at) = (0, None);
-    while search.go_on(STEPS_PER_LIMIT_CHECK) == SearchStatus::Searching {
+    while search.run_slice(STEPS_PER_LIMIT_CHECK) == SearchStatus::Searching {
         let progress = search.progress();
         if search.found().len() > violations {
             (violations, violated_at) = (search.found().len(), Some(progress.steps));
@@ -263,8 +267,8 @@ fn run(search: &mut Search, options: &Options) -> (Progress, bool) {
     (search.progress(), false)
 }
 
-fn budget_of(ask: &SearchParameters) -> String {
-    ask.budget.write(&ask.scenario.protocol.topology(&ask.scenario.values))
+fn budget_of(parameters: &SearchParameters) -> String {
+    parameters.budget.write(&parameters.scenario.protocol.topology(&parameters.scenario.values))
 }
 
 pub(super) fn per_second(runs: u64, elapsed: Duration) -> u64 {
@@ -272,17 +276,17 @@ pub(super) fn per_second(runs: u64, elapsed: Duration) -> u64 {
 }
 
 fn write_statistics(
-    ask: &SearchParameters,
+    parameters: &SearchParameters,
     progress: &Progress,
     cost: &Cost,
     out: &mut dyn Write,
 ) -> Result<(), Failure> {
-    writeln!(out, "scenario    {}", Link::of(ask.scenario.clone()))?;
-    if let Some(from) = ask.from {
+    writeln!(out, "scenario    {}", Link::of(parameters.scenario.clone()))?;
+    if let Some(from) = parameters.from {
         writeln!(out, "from        {from}")?;
     }
-    let total = ask.budget.in_all();
-    writeln!(out, "faults      at most {total}: {}", budget_of(ask))?;
+    let total = parameters.budget.in_all();
+    writeln!(out, "faults      at most {total}: {}", budget_of(parameters))?;
     let Progress { runs, merged, repeating, candidates, steps, states, .. } = progress;
     writeln!(out, "runs        {runs}: {merged} pruned (state seen before), {repeating} cycles")?;
     writeln!(out, "candidates  {candidates} tried, {states} states, {steps} steps")?;
@@ -294,12 +298,12 @@ fn write_statistics(
     Ok(())
 }
 
-fn to_json(ask: &SearchParameters, progress: &Progress, cost: &Cost) -> Value {
+fn to_json(parameters: &SearchParameters, progress: &Progress, cost: &Cost) -> Value {
     json!({
-        "scenario": Link::of(ask.scenario.clone()).to_string(),
-        "from_us": ask.from.map(|from| from.as_micros()),
-        "faults": budget_of(ask),
-        "at_most": ask.budget.in_all(),
+        "scenario": Link::of(parameters.scenario.clone()).to_string(),
+        "from_us": parameters.from.map(|from| from.as_micros()),
+        "faults": budget_of(parameters),
+        "at_most": parameters.budget.in_all(),
         "standing": progress.standing.word(),
         "covered_at_most": progress.covered,
         "runs": progress.runs,

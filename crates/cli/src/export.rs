@@ -54,10 +54,10 @@ fn png(export: &Export) -> Result<Vec<u8>, Failure> {
 }
 
 fn gif(export: &Export) -> Result<Vec<u8>, Failure> {
-    let film = faultline_export::film::GifLayout::of(export).map_err(failure)?;
-    let (width, height, pixels) = render(export.language, film.sheet(), 1.0)?;
-    let mut cut = film.cut(width, height, &pixels, &export.address, true).map_err(failure)?;
-    while !cut.go_on().map_err(failure)? {}
+    let gif = faultline_export::animated_gif::GifLayout::of(export).map_err(failure)?;
+    let (width, height, pixels) = render(export.language, gif.sprite_sheet(), 1.0)?;
+    let mut cut = gif.cut(width, height, &pixels, &export.address, true).map_err(failure)?;
+    while !cut.advance().map_err(failure)? {}
     cut.finish().map_err(failure)
 }
 

@@ -9,7 +9,6 @@ mod comparison_table;
 mod completions;
 mod default_search;
 mod describe;
-mod exchanges;
 mod explore;
 mod export;
 mod help;
@@ -26,6 +25,7 @@ mod pages;
 mod pick;
 mod program;
 mod providers;
+mod random_walk;
 #[cfg(test)]
 mod reference;
 mod run;

@@ -29,11 +29,11 @@ pub(super) fn command() -> Command {
 
 pub(super) fn list(catalogue: Catalogue, as_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
     if as_json {
-        let entries: Vec<String> = catalogue.entries().map(|listed| to_json(listed).to_string()).collect();
+        let entries: Vec<String> = catalogue.scenarios().map(|listed| to_json(listed).to_string()).collect();
         writeln!(out, "[\n{}\n]", entries.join(",\n"))?;
         return Ok(FINE);
     }
-    let width = catalogue.entries().map(|listed| listed.entry.id.len()).max().unwrap_or(0);
+    let width = catalogue.scenarios().map(|listed| listed.entry.id.len()).max().unwrap_or(0);
     for (family, entries) in catalogue.families() {
         writeln!(out, "{}", family.title())?;
         for Listed { protocol, entry } in entries {

@@ -24,7 +24,7 @@ pub(super) struct Measurement {
 
 /// The first catalogue scenario that supports load tests.
 pub(super) fn first(catalogue: Catalogue) -> Option<Scenario> {
-    catalogue.entries().map(Listed::scenario).find(LoadTest::is_possible)
+    catalogue.scenarios().map(Listed::scenario).find(LoadTest::is_possible)
 }
 
 /// Runs a load test; `None` if the scenario does not support one.
@@ -32,7 +32,7 @@ pub(super) fn measure(scenario: Scenario, requests: u32) -> Option<Measurement> 
     let memory = Memory::watch();
     let start = Instant::now();
     let mut test = LoadTest::new(&scenario, requests)?;
-    while !test.go_on(u32::MAX) {}
+    while !test.advance(u32::MAX) {}
     let report = test.report();
     let seconds = start.elapsed().as_secs_f64();
     Some(Measurement { link: Link::of(scenario).to_string(), report, seconds, peak_bytes: memory.peak_bytes() })

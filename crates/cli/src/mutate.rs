@@ -35,7 +35,7 @@ pub(super) fn mutate(
 ) -> Result<i32, Failure> {
     let request = Request { steps_max: arguments.number("steps").unwrap_or(STEPS_DEFAULT), ..Request::of(link) };
     let mut mutation = Mutation::new(&request, catalogue)?;
-    while !mutation.go_on(u32::MAX) {}
+    while !mutation.advance(u32::MAX) {}
     let (report, none) = (mutation.report(), Verdicts::default());
     let original = report.original.as_ref().unwrap_or(&none);
     if arguments.get_flag("json") {

@@ -33,15 +33,15 @@ pub(super) fn next(link: Link, as_json: bool, out: &mut dyn Write) -> Result<i32
     }
     let run = Run::of(link.scenario);
     let event = run.trace.event_at(link.at.unwrap_or(Instant::START));
-    let Next { prospects, left_out } = Next::after(&run, event).unwrap_or_default();
-    let mut endings = Endings::new(&run, &prospects);
-    while !endings.go_on(u32::MAX) {}
-    for ((prospect, end), number) in prospects.iter().zip(endings.known()).zip(1..) {
+    let Next { prospects: possible_events, left_out } = Next::after(&run, event).unwrap_or_default();
+    let mut endings = Endings::new(&run, &possible_events);
+    while !endings.advance(u32::MAX) {}
+    for ((possible, end), number) in possible_events.iter().zip(endings.known()).zip(1..) {
         let mut scenario: Scenario = run.scenario.clone();
-        scenario.faults.extend(prospect.fault.clone());
+        scenario.faults.extend(possible.fault.clone());
         let link = Link { at: Some(run.trace.event(event).at), ..Link::of(scenario) };
         // Scripts rely on the name in JSON.
-        let (group, label) = match prospect.group {
+        let (group, label) = match possible.group {
             Group::UnderWay => ("under way", "in flight"),
             Group::Timers => ("timer", "timer"),
             Group::Faults => ("fault", "fault"),
@@ -52,12 +52,12 @@ pub(super) fn next(link: Link, as_json: bool, out: &mut dyn Write) -> Result<i32
         };
         if as_json {
             let line = json!({
-                "number": number, "group": group, "what": text(&prospect.name), "property": property,
+                "number": number, "group": group, "what": text(&possible.name), "property": property,
                 "verdict": verdict, "link": link.to_string(),
             });
             writeln!(out, "{line}")?;
         } else {
-            writeln!(out, "{number:>2}  {label:<9}  {}: {outcome}\n    {link}", prospect.name)?;
+            writeln!(out, "{number:>2}  {label:<9}  {}: {outcome}\n    {link}", possible.name)?;
         }
     }
     if left_out > 0 && !as_json {

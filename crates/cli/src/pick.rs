@@ -71,7 +71,7 @@ pub(super) fn pick(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, F
     let mut router = Router { algorithm, picker: algorithm.picker(&settings), fleet, seed, json, picks };
     match arguments.text("keys") {
         Some(file) => router.route(read_keys(file, algorithm).map_err(Failure::Input)?.into_iter(), out)?,
-        None if algorithm.looks() == AlgorithmInput::AtKey => {
+        None if algorithm.input() == AlgorithmInput::AtKey => {
             let name = algorithm.key();
             return Err(Failure::Input(format!(
                 "{name} hashes keys: pass --keys with a file of one key per line, or -"

@@ -46,13 +46,13 @@ pub(super) fn run(link: Link, as_json: bool, out: &mut dyn Write, err: &mut dyn 
         }
     }
     let mut code = FINE;
-    for judged in &run.verdicts {
-        let expected = original.and_then(|listed| listed.expected(judged.property.id));
-        if let Some(expected) = expected.filter(|expected| expected.word() != judged.verdict.word()) {
-            let (id, actual, expected) = (judged.property.id, judged.verdict.word(), expected.word());
+    for result in &run.verdicts {
+        let expected = original.and_then(|listed| listed.expected(result.property.id));
+        if let Some(expected) = expected.filter(|expected| expected.word() != result.verdict.word()) {
+            let (id, actual, expected) = (result.property.id, result.verdict.word(), expected.word());
             writeln!(err, "faultline: unexpected verdict for {id}: expected “{expected}”, got “{actual}”.")?;
             code = UNEXPECTED;
-        } else if expected.is_none() && matches!(judged.verdict, Verdict::Violated { .. }) {
+        } else if expected.is_none() && matches!(result.verdict, Verdict::Violated { .. }) {
             code = UNEXPECTED;
         }
     }
@@ -73,9 +73,9 @@ fn write_json(run: &Run, link: &Link, original: Option<Listed>, out: &mut dyn Wr
     for scene in run.scenes_in_words() {
         writeln!(out, "{}", json::event(run, &scene))?;
     }
-    for judged in &run.verdicts {
-        let expected = original.and_then(|listed| listed.expected(judged.property.id));
-        writeln!(out, "{}", json::verdict(judged, expected.map(|expected| expected.word())))?;
+    for result in &run.verdicts {
+        let expected = original.and_then(|listed| listed.expected(result.property.id));
+        writeln!(out, "{}", json::verdict(result, expected.map(|expected| expected.word())))?;
     }
     writeln!(out, "{}", json::ending(run, link))?;
     Ok(())

@@ -45,8 +45,8 @@ pub(super) fn sample(scenario: Scenario, arguments: &ArgMatches, out: &mut dyn W
     let seeds = arguments.number("seeds").map_or(SEEDS_DEFAULT, |seeds| seeds as u32);
     let start = Instant::now();
     let mut sampling = Sampling::new(scenario.clone(), seeds);
-    while !sampling.go_on(u32::MAX) {}
-    let (sweep, seconds) = (sampling.survey(), start.elapsed().as_secs_f64());
+    while !sampling.advance(u32::MAX) {}
+    let (sweep, seconds) = (sampling.results(), start.elapsed().as_secs_f64());
     if as_json {
         writeln!(out, "{}", to_json(&scenario, &sweep, seconds))?;
     } else {

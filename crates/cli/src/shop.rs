@@ -79,8 +79,8 @@ fn write(findings: &Findings, out: &mut dyn Write) -> Result<(), Failure> {
 }
 
 /// A tier's name in JSON, which scripts rely on.
-fn tier_id(part: TierKind) -> &'static str {
-    match part {
+fn tier_id(tier: TierKind) -> &'static str {
+    match tier {
         TierKind::Servers(Data::All) => "server",
         TierKind::Servers(Data::Goods) => "goods service",
         TierKind::Servers(Data::Orders) => "order service",
@@ -107,7 +107,7 @@ fn saturation_id(saturation: Saturation) -> &'static str {
 
 fn to_json(findings: &Findings) -> Value {
     let (design, outcome) = (&findings.design, findings.outcome.clone().unwrap_or_default());
-    let part = |usage: &Usage| {
+    let tier = |usage: &Usage| {
         json!({
             "part": tier_id(usage.part),
             "machines": Layout(design).machines(usage.part),
@@ -123,7 +123,7 @@ fn to_json(findings: &Findings) -> Value {
         "says": json::text(&findings.sentence()),
         "holds": findings.holds(),
         "limit": findings.limit(design).map(|limit| json!({ "part": tier_id(limit.part), "rate": limit.rate })),
-        "parts": outcome.parts.iter().map(part).collect::<Vec<_>>(),
+        "parts": outcome.parts.iter().map(tier).collect::<Vec<_>>(),
         "remedy": findings.remedy().map(|remedy| json!({ "link": remedy.design.to_string(), "says": json::text(&remedy.changes) })),
         "gave_up": outcome.gave_up,
         "first_gave_up_us": outcome.first_gave_up.map(|at| at.as_micros()),

@@ -57,7 +57,7 @@ pub(super) fn sweep(
             arguments.texts("vary").into_iter().map(|text| axis(text, &link.scenario)).collect::<Result<_, _>>()?;
     }
     let mut sweep = Sweep::new(&request, Share::WHOLE, catalogue)?;
-    while !sweep.go_on(u32::MAX) {}
+    while !sweep.advance(u32::MAX) {}
     let grid = sweep.grid();
     if arguments.get_flag("json") {
         writeln!(out, "{}", to_json(grid, &request.axes))?;

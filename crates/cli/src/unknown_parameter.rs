@@ -10,7 +10,7 @@ const SUGGESTIONS_MAX: usize = 4;
 pub(super) fn message(catalogue: Catalogue, error: &ParseError) -> Option<String> {
     // The parser proposes to remove a part only if it knows no key like it.
     let (key, _) = error.part.split_once('=').filter(|_| error.instead.as_deref() == Some(""))?;
-    let protocol = catalogue.entry(error.nearest?)?.protocol;
+    let protocol = catalogue.find(error.nearest?)?.protocol;
     let typed = letters(key);
     let is_similar = |parameter: &&Parameter| {
         let (key, name) = (letters(parameter.key), letters(&parameter.name.en));

@@ -126,7 +126,10 @@ mod tests {
 
     /// One measure for each protocol, under one load of one trial.
     fn costs(trial: usize, load: usize, id: &str) -> Vec<Option<u64>> {
-        let runs = CONSENSUS.ways.iter().map(|way| Run::of(scenario(&way.under(&CONSENSUS.trials[trial].loads[load]))));
+        let runs = CONSENSUS
+            .ways
+            .iter()
+            .map(|strategy| Run::of(scenario(&strategy.under(&CONSENSUS.trials[trial].loads[load]))));
         runs.map(|run| run.measures().into_iter().find(|measure| measure.id == id).expect("a measure").value).collect()
     }
 

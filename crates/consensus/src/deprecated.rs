@@ -4,13 +4,32 @@
 use faultline_protocol::prelude::*;
 
 pub mod multi_paxos_server {
+    use crate::multi_paxos::server::Leadership;
+    use faultline_protocol::prelude::*;
+
     #[deprecated = "renamed to `ServerState`"]
     pub use crate::multi_paxos::server::ServerState as Standing;
+
+    impl Leadership {
+        #[deprecated = "renamed to `record_heartbeat`"]
+        #[doc(hidden)]
+        pub fn beat(&mut self) {
+            self.record_heartbeat()
+        }
+
+        #[deprecated = "renamed to `broadcast_round`"]
+        #[doc(hidden)]
+        pub fn ask_all(&mut self, me: NodeId, now: LocalTime) -> u32 {
+            self.broadcast_round(me, now)
+        }
+    }
 }
 
 pub mod paxos_rules {
     #[deprecated = "renamed to `AcceptorState`"]
     pub type Kept = crate::paxos::rules::AcceptorState;
+    #[deprecated = "renamed to `AcceptanceLog`"]
+    pub use crate::paxos::rules::AcceptanceLog as Book;
 }
 
 pub mod raft_server {
@@ -59,5 +78,25 @@ impl crate::raft::server::Leadership {
     #[doc(hidden)]
     pub fn ask_all(&mut self, now: LocalTime) -> u32 {
         self.start_round(now)
+    }
+}
+
+mod paxos_acceptor {
+    use crate::paxos::acceptor::Acceptor;
+    use crate::paxos::rules::AcceptorState;
+
+    impl Acceptor {
+        #[deprecated = "renamed to `state`"]
+        #[doc(hidden)]
+        pub fn kept(&self) -> &AcceptorState {
+            self.state()
+        }
+    }
+}
+
+pub mod paxos_properties {
+    #[deprecated = "renamed to `property`"]
+    pub mod claim {
+        pub use crate::paxos::properties::property::*;
     }
 }

@@ -24,8 +24,8 @@ pub fn compile(document: &Document, program: Option<&Document>) -> Result<String
     let scenarios = root.entries_of("scenario")?.into_iter().map(|(id, node)| compiler.scenario(id, node));
     let scenarios = scenarios.collect::<Result<Vec<_>>>()?;
     let Some((first, others)) = scenarios.split_first() else { return Err(root.error("there is no [scenario.<id>]")) };
-    let mut code = format!("pub const FIRST: Entry = {first};\n");
-    code += &format!("pub static ENTRIES: &[Entry] = &[FIRST, {}];\n", others.join(",\n"));
+    let mut code = format!("pub const FIRST: ScenarioSpec = {first};\n");
+    code += &format!("pub static ENTRIES: &[ScenarioSpec] = &[FIRST, {}];\n", others.join(",\n"));
     for (index, (name, node)) in root.entries_of("suggestion")?.into_iter().enumerate() {
         compiler.require_use("suggestion", name, node)?;
         code += &format!("const SUGGESTION_{index}: Suggestion = {};\n", compiler.suggestion(node)?);
@@ -64,14 +64,14 @@ impl<'a> Compiler<'a> {
         };
         let expected = self.expectations(node.entries_of("expect")?)?;
         Ok(format!(
-            "Entry {{ id: {id:?}, question: {question}, answer: {answer}, about: {about}, {run} \
+            "ScenarioSpec {{ id: {id:?}, question: {question}, answer: {answer}, about: {about}, {run} \
              rests_on: {rests_on:?}, suggestions: &[{suggestions}], expected: Expectations::but({baseline}, &[{expected}]) }}"
         ))
     }
 
     /// The fields of an entry that its link sets.
     fn run(&mut self, query: Vec<(&str, &str, Node)>) -> Result<String> {
-        let (mut seed, mut until) = ("Entry::EMPTY.seed".to_owned(), "Entry::EMPTY.until".to_owned());
+        let (mut seed, mut until) = ("ScenarioSpec::EMPTY.seed".to_owned(), "ScenarioSpec::EMPTY.until".to_owned());
         let (mut parameters, mut faults, mut seen) = (Vec::new(), Vec::new(), BTreeSet::new());
         for (key, value, node) in query {
             match key {

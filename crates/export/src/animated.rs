@@ -5,10 +5,10 @@
 use super::picture::{Framing, with_panel};
 use super::{Export, too_long};
 use faultline_picture::flow::camera::NIB_PX;
-use faultline_picture::letters::wrapped;
 use faultline_picture::pace::{PX_PER_SECOND, rest_ms};
 use faultline_picture::path::written;
 use faultline_picture::svg::{self, Extras, HEADS_RIGHT_PX, View};
+use faultline_picture::text_metrics::wrapped;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
 use std::fmt::Write;
@@ -36,10 +36,10 @@ pub(super) struct Timeline {
 
 pub(super) fn write(export: &Export) -> Result<String, Text> {
     let framing = Framing::for_export(export)?;
-    let (sheet, play, title) =
-        (framing.sheet(export.run, export.language), Timeline::of(export, &framing)?, export.title());
+    let (flow, play, title) =
+        (framing.flow(export.run, export.language), Timeline::of(export, &framing)?, export.title());
     let view = framing.view(export.inks, &title, &export.address);
-    let layout = with_panel(&sheet, &view);
+    let layout = with_panel(&flow, &view);
     let (lanes, column) = (layout.lanes(), layout.column());
     let [left, top, wide, high] = [lanes.x, column.y, lanes.width, column.height].map(written);
     let mut over = format!(
@@ -49,28 +49,28 @@ pub(super) fn write(export: &Export) -> Result<String, Text> {
     // The state of the last sentence is that of the picture itself.
     for (number, event) in play.events.iter().enumerate().take(play.sentences.len().max(1)) {
         let class = number.checked_sub(1).map_or("opening".to_owned(), |number| format!("said{number}"));
-        let state = layout.state(&sheet, view.window.0, &export.run.scene(*event));
+        let state = layout.state(&flow, view.window.0, &export.run.scene(*event));
         let state: String = state.into_iter().map(|(_, svg)| svg).collect();
         over += &format!("<g class=\"said {class}\" opacity=\"0\">{state}</g>");
     }
     let extras = Extras { style: play.style(lanes.width), over, beneath: (play.sentences(), play.sentence_px()) };
-    Ok(svg::write_in(&layout, &sheet, &View { extras, ..view }))
+    Ok(svg::write_in(&layout, &flow, &View { extras, ..view }))
 }
 
 impl Timeline {
     pub fn of(export: &Export, framing: &Framing) -> Result<Timeline, Text> {
-        let (run, part) = (export.run, framing.part);
-        let sheet = framing.sheet(run, export.language);
-        let zoom = sheet.geometry.zoom;
-        let px = |event| (sheet.axis.px(run.trace.event(event).at) - framing.window.0) * zoom;
+        let (run, range) = (export.run, framing.range);
+        let flow = framing.flow(run, export.language);
+        let zoom = flow.geometry.zoom;
+        let px = |event| (flow.axis.px(run.trace.event(event).at) - framing.window.0) * zoom;
         let width = HEADS_RIGHT_PX + (framing.window.1 - framing.window.0) * zoom;
         let travel_ms = |px: f64| (px / zoom / PX_PER_SECOND * 1_000.0).min(TRAVEL_MS_MAX);
-        let (mut at_ms, mut event) = (0.0, part.first);
+        let (mut at_ms, mut event) = (0.0, range.first);
         let mut play =
             Timeline { playhead: vec![(0.0, px(event))], sentences: Vec::new(), events: vec![event], duration_ms: 0.0 };
-        while event < part.last {
-            let rest = run.story().next_step(event).filter(|rest| *rest <= part.last);
-            let reached = rest.unwrap_or(part.last);
+        while event < range.last {
+            let rest = run.story().next_step(event).filter(|rest| *rest <= range.last);
+            let reached = rest.unwrap_or(range.last);
             at_ms += travel_ms(px(reached) - px(event));
             play.playhead.push((at_ms, px(reached)));
             if rest.is_some() {

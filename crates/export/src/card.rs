@@ -4,9 +4,9 @@ use super::picture::Framing;
 use faultline_picture::Orientation;
 use faultline_picture::flow::Layout;
 use faultline_picture::flow::ruler::RULER_RIGHT_PX;
-use faultline_picture::letters::wrapped;
 use faultline_picture::panel::Dock;
 use faultline_picture::svg::{self, ColourScheme, TOKENS};
+use faultline_picture::text_metrics::wrapped;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::run::Run;
 use faultline_text::Language;
@@ -74,8 +74,8 @@ fn flow(run: &Run, language: Language, wide: f64, high: f64) -> (String, f64) {
     let scale = SCALE_MAX.min(high / (above_px + run.topology.nodes.len() as f64 * LANE_PX_MIN + 4.0));
     let size = Dock::rest(dock(scale), (wide / scale, high / scale));
     let framing = Framing::resting(run, Orientation::Right, size).with_faults(run);
-    let (sheet, view) = (framing.sheet(run, language), framing.view(ColourScheme::Light, "", ""));
-    (svg::write_in(&Layout { panel: dock(scale), ..view.layout(&sheet) }, &sheet, &view), scale)
+    let (flow, view) = (framing.flow(run, language), framing.view(ColourScheme::Light, "", ""));
+    (svg::write_in(&Layout { panel: dock(scale), ..view.layout(&flow) }, &flow, &view), scale)
 }
 
 /// Replaces colour tokens with their light-theme values.

@@ -84,12 +84,12 @@ fn comment_of_gif(file: &[u8]) -> Option<String> {
     let flags = *file.get(10)?;
     let palette_bytes = if flags & 0x80 == 0 { 0 } else { 3 << ((flags & 7) + 1) };
     let mut rest = file.get(HEAD_BYTES + palette_bytes..)?;
-    while let [EXTENSION, label, pieces @ ..] = rest {
+    while let [EXTENSION, label, paths @ ..] = rest {
         let mut said = Vec::new();
-        rest = pieces;
-        while let Some((length, piece)) = rest.split_first().filter(|(length, _)| **length > 0) {
-            let (piece, after) = piece.split_at_checked(usize::from(*length))?;
-            said.extend(piece);
+        rest = paths;
+        while let Some((length, path)) = rest.split_first().filter(|(length, _)| **length > 0) {
+            let (path, after) = path.split_at_checked(usize::from(*length))?;
+            said.extend(path);
             rest = after;
         }
         rest = rest.get(1..)?;
@@ -141,9 +141,9 @@ mod tests {
         for length in 0..file.len() {
             let _ = read(&file[..length]);
         }
-        for place in 0..file.len() {
+        for index in 0..file.len() {
             let mut wrong = file.clone();
-            wrong[place] ^= 0x40;
+            wrong[index] ^= 0x40;
             let _ = read(&wrong);
         }
         // A text chunk beyond the read limit.

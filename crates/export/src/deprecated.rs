@@ -3,17 +3,43 @@
 
 pub mod film {
     #[deprecated = "renamed to `GifLayout`"]
-    pub type Film = crate::film::GifLayout;
+    pub type Film = crate::animated_gif::GifLayout;
     #[deprecated = "renamed to `GifEncoder`"]
-    pub type Cut = crate::film::GifEncoder;
+    pub type Cut = crate::animated_gif::GifEncoder;
 }
 
 pub mod root {
     #[deprecated = "renamed to `EventRange`"]
     pub type Part = crate::EventRange;
+
+    #[deprecated = "renamed to `animated_gif`"]
+    pub mod film {
+        pub use crate::animated_gif::*;
+    }
 }
 
 pub mod wire {
     #[deprecated = "renamed to `ExportStatus`"]
     pub use crate::wire::ExportStatus as News;
+}
+
+mod animated_gif {
+    use crate::animated_gif::{GifEncoder, GifLayout};
+    use faultline_text::Text;
+
+    impl GifLayout {
+        #[deprecated = "renamed to `sprite_sheet`"]
+        #[doc(hidden)]
+        pub fn sheet(&self) -> &str {
+            self.sprite_sheet()
+        }
+    }
+
+    impl GifEncoder {
+        #[deprecated = "renamed to `advance`"]
+        #[doc(hidden)]
+        pub fn go_on(&mut self) -> Result<bool, Text> {
+            self.advance()
+        }
+    }
 }

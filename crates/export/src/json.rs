@@ -21,7 +21,7 @@ pub(super) fn write(export: &Export) -> String {
     for scene in run.scenes_in_words().skip(part.first as usize).take_while(|scene| part.contains(scene.event)) {
         line(event(run, &scene));
     }
-    run.verdicts.iter().for_each(|judged| line(verdict(judged, None)));
+    run.verdicts.iter().for_each(|result| line(verdict(result, None)));
     line(ending(run, link));
     text
 }
@@ -104,16 +104,16 @@ fn fault(run: &Run, index: FaultIndex) -> Value {
 }
 
 /// One property with its verdict, and the one expected if there is one.
-pub fn verdict(judged: &PropertyVerdict, expected: Option<&str>) -> Value {
-    let (at_event, why) = match &judged.verdict {
+pub fn verdict(result: &PropertyVerdict, expected: Option<&str>) -> Value {
+    let (at_event, why) = match &result.verdict {
         Verdict::Violated { at, why } => (Value::from(*at), text(why)),
         Verdict::NotYet { why } => (Value::Null, text(why)),
         Verdict::Holds | Verdict::NotSeen => (Value::Null, Value::Null),
     };
     json!({
-        "property": judged.property.id,
-        "kind": judged.property.kind.word(),
-        "verdict": judged.verdict.word(),
+        "property": result.property.id,
+        "kind": result.property.kind.word(),
+        "verdict": result.verdict.word(),
         "at_event": at_event,
         "why": why,
         "expected": expected,

@@ -2,11 +2,11 @@
 //! command line share this code.
 
 mod animated;
+pub mod animated_gif;
 pub mod card;
 pub mod carrier;
 mod deprecated;
 pub mod encoding;
-pub mod film;
 pub mod history;
 pub mod json;
 mod mermaid;
@@ -105,9 +105,12 @@ pub struct Export<'a> {
     pub link: &'a Link,
     /// The link to embed, with the page's URL if that is known.
     pub address: String,
+    /// The range of events.
+    #[doc(alias = "range")]
     pub part: EventRange,
     pub language: Language,
-    /// The colour theme.
+    /// The colour scheme.
+    #[doc(alias = "colour_scheme")]
     pub inks: ColourScheme,
 }
 
@@ -117,12 +120,12 @@ impl<'a> Export<'a> {
         use faultline_scenario::link::Theme;
         let part = EventRange::of(run, link.play.unwrap_or_default()).ok_or_else(nothing_happens)?;
         let language = link.language.unwrap_or(Language::English);
-        let inks = match link.theme {
+        let colour_scheme = match link.theme {
             None => ColourScheme::Both,
             Some(Theme::Light) => ColourScheme::Light,
             Some(Theme::Dark) => ColourScheme::Dark,
         };
-        Ok(Export { run, link, address: link.to_string(), part, language, inks })
+        Ok(Export { run, link, address: link.to_string(), part, language, inks: colour_scheme })
     }
 
     /// Writes the run in a format. Fails if the range is too long for it.
@@ -140,7 +143,7 @@ impl<'a> Export<'a> {
 
     /// The scenario's question, or else the protocol's name.
     fn title(&self) -> String {
-        let title = self.link.entry.map_or_else(|| self.run.scenario.protocol.name(), |entry| entry.question.clone());
+        let title = self.link.entry.map_or_else(|| self.run.scenario.protocol.name(), |spec| spec.question.clone());
         title.in_language(self.language).to_owned()
     }
 }

@@ -132,8 +132,8 @@ impl Diagram<'_> {
 
     /// The messages that are sent in the range and still in flight at its end.
     fn in_flight(&self) -> impl Iterator<Item = MessageIndex> {
-        let (trace, part) = (&self.export.run.trace, self.export.part);
-        let within = move |step: &u32| part.contains(trace.event_of(*step));
+        let (trace, range) = (&self.export.run.trace, self.export.part);
+        let within = move |step: &u32| range.contains(trace.event_of(*step));
         let in_flight = move |index: &MessageIndex| {
             let message = trace.message(*index);
             within(&message.sent) && !message.ends.iter().any(within)

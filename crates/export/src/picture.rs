@@ -1,10 +1,10 @@
 //! Static SVG export. By default it shows the page's resting frame, which spans from the cause to the decisive event.
 
 use super::{EventRange, Export, too_long};
+use faultline_picture::flow::flow_layout::LEAD_PX;
 use faultline_picture::flow::layout::resting_axis;
 use faultline_picture::flow::ruler::RULER_RIGHT_PX;
-use faultline_picture::flow::sheet::LEAD_PX;
-use faultline_picture::flow::{Layout, Sheet};
+use faultline_picture::flow::{FlowLayout, Layout};
 use faultline_picture::panel::Dock;
 use faultline_picture::svg::{self, ColourScheme, Extras, HEADS_RIGHT_PX, View};
 use faultline_picture::{Axis, Flow, Geometry, Orientation, Scale};
@@ -26,7 +26,7 @@ pub(super) struct Framing {
     /// The part of the axis that is drawn, in pixels along it.
     pub window: (f64, f64),
     /// The events that are shown as past.
-    pub part: EventRange,
+    pub range: EventRange,
 }
 
 impl Framing {
@@ -37,8 +37,13 @@ impl Framing {
         let Layout { geometry, camera, .. } = Layout::fit_flow(run, &axis, &flow, orientation, size, 1.0);
         let last = run.story().decisive;
         let start = camera.start(axis.px(run.trace.event(last).at));
-        let framing =
-            Framing { axis, flow, geometry, window: (start, start + camera.view), part: EventRange { first: 0, last } };
+        let framing = Framing {
+            axis,
+            flow,
+            geometry,
+            window: (start, start + camera.view),
+            range: EventRange { first: 0, last },
+        };
         framing.starting_at(run, start)
     }
 
@@ -52,8 +57,8 @@ impl Framing {
 
     fn starting_at(self, run: &Run, start: f64) -> Framing {
         let first = if start > 0.0 { run.trace.event_at(self.axis.instant(start)) + 1 } else { 0 };
-        let part = EventRange { first: first.min(self.part.last), ..self.part };
-        Framing { window: (start, self.window.1), part, ..self }
+        let range = EventRange { first: first.min(self.range.last), ..self.range };
+        Framing { window: (start, self.window.1), range, ..self }
     }
 
     /// The range that the link names, or else the resting frame. Fails if the range is too long for one picture.
@@ -80,20 +85,20 @@ impl Framing {
         if (to - from) * zoom > WIDTH_PX_MAX {
             return Err(too_long("a picture", "图片", WIDTH_PX_MAX as usize, "pixels", "像素"));
         }
-        (framing.geometry, framing.window, framing.part) =
+        (framing.geometry, framing.window, framing.range) =
             (framing.geometry.zoomed(zoom), (from, to + trail / zoom), export.part);
         Ok(framing)
     }
 
-    pub fn sheet<'a>(&'a self, run: &'a Run, language: Language) -> Sheet<'a> {
-        Sheet { run, axis: &self.axis, flow: &self.flow, geometry: self.geometry, language }
+    pub fn flow<'a>(&'a self, run: &'a Run, language: Language) -> FlowLayout<'a> {
+        FlowLayout { run, axis: &self.axis, flow: &self.flow, geometry: self.geometry, language }
     }
 
     /// The window, with the playhead at its last event. Its length is whole pixels.
-    pub fn view<'a>(&self, inks: ColourScheme, title: &'a str, address: &'a str) -> View<'a> {
+    pub fn view<'a>(&self, colour_scheme: ColourScheme, title: &'a str, address: &'a str) -> View<'a> {
         let (from, zoom) = (self.window.0, self.geometry.zoom);
         let window = (from, from + ((self.window.1 - from) * zoom).round() / zoom);
-        View { inks, at: Some(self.part.last), window, title, address, extras: Extras::default() }
+        View { inks: colour_scheme, at: Some(self.range.last), window, title, address, extras: Extras::default() }
     }
 }
 
@@ -107,13 +112,13 @@ pub(super) fn write_small(export: &Export) -> Result<String, Text> {
 
 fn drawn(export: &Export, framing: Framing) -> String {
     let framing = if export.link.play.is_none() { framing.with_faults(export.run) } else { framing };
-    let (sheet, title) = (framing.sheet(export.run, export.language), export.title());
+    let (flow, title) = (framing.flow(export.run, export.language), export.title());
     let view = framing.view(export.inks, &title, &export.address);
-    svg::write_in(&with_panel(&sheet, &view), &sheet, &view)
+    svg::write_in(&with_panel(&flow, &view), &flow, &view)
 }
 
 /// A view's layout, enlarged by the run's panel.
-pub(super) fn with_panel(sheet: &Sheet, view: &View) -> Layout {
-    let layout = view.layout(sheet);
-    Layout { panel: Dock::of(sheet.run, sheet.geometry.orientation, layout.size()), ..layout }
+pub(super) fn with_panel(flow: &FlowLayout, view: &View) -> Layout {
+    let layout = view.layout(flow);
+    Layout { panel: Dock::of(flow.run, flow.geometry.orientation, layout.size()), ..layout }
 }

@@ -42,9 +42,9 @@ fn a_part_holds_the_events_between_two_instants() {
     let whole = EventRange::of(&run, Range::default()).unwrap();
     assert_eq!(whole, EventRange { first: 0, last: run.len() - 1 });
     let at = |event| run.trace.event(event).at;
-    let part = EventRange::of(&run, Range { from: Some(at(5)), to: Some(at(9)) }).unwrap();
-    assert!(part.contains(5) && part.contains(9));
-    assert!(part.events().all(|event| (at(5)..=at(9)).contains(&at(event))));
+    let range = EventRange::of(&run, Range { from: Some(at(5)), to: Some(at(9)) }).unwrap();
+    assert!(range.contains(5) && range.contains(9));
+    assert!(range.events().all(|event| (at(5)..=at(9)).contains(&at(event))));
     assert_eq!(EventRange::of(&run, Range { from: Some(at(9)), to: Some(at(5)) }), None);
 }
 
@@ -90,8 +90,8 @@ fn a_diagram_has_an_arrow_for_each_delivery_and_each_loss() {
     assert!(lost > 0);
     assert_eq!(arrows("-x"), lost);
     // A message in flight at the end of the range has an arrow too.
-    let part = written("1/2pc-all-yes?play=-500us", Form::Mermaid);
-    assert!(part.contains("cl-)c: order"), "{part}");
+    let range = written("1/2pc-all-yes?play=-500us", Form::Mermaid);
+    assert!(range.contains("cl-)c: order"), "{range}");
 }
 
 #[test]
@@ -103,8 +103,8 @@ fn a_table_has_a_row_for_each_event_and_a_trace_a_line() {
     let lines = written("1/2pc-all-yes", Form::Json);
     assert_eq!(lines.lines().count(), run.len() as usize + run.verdicts.len() + 1);
     assert!(lines.lines().all(|line| serde_json::from_str::<serde_json::Value>(line).is_ok()));
-    let part = written("1/2pc-all-yes?play=2ms-4ms", Form::Table);
-    assert!(part.lines().count() > 3 && part.lines().count() < run.len() as usize);
+    let range = written("1/2pc-all-yes?play=2ms-4ms", Form::Table);
+    assert!(range.lines().count() > 3 && range.lines().count() < run.len() as usize);
 }
 
 #[test]
@@ -161,11 +161,11 @@ fn a_picture_reaches_from_the_cause_to_the_decisive_event_unless_told_otherwise(
         |text: &str| -> f64 { text.split(" width=\"").nth(1).unwrap().split('"').next().unwrap().parse().unwrap() };
     let (mut with_faults, mut without_cause) = (0, Vec::new());
     for &(listed, ref run) in faultline_testkit::runs(CATALOGUE_OF_ALL) {
-        let (link, id) = (Link::of_entry(listed), listed.entry.id);
-        let part = picture::Framing::for_export(&Export::of(run, &link).unwrap()).unwrap().part;
-        assert_eq!(part.last, run.story().decisive, "{id}");
+        let (link, id) = (Link::of_scenario(listed), listed.entry.id);
+        let range = picture::Framing::for_export(&Export::of(run, &link).unwrap()).unwrap().range;
+        assert_eq!(range.last, run.story().decisive, "{id}");
         with_faults += usize::from(!run.scenario.faults.is_empty());
-        if !run.scenario.faults.is_empty() && !part.contains(run.story().cause) {
+        if !run.scenario.faults.is_empty() && !range.contains(run.story().cause) {
             without_cause.push(id);
         }
     }
@@ -204,7 +204,10 @@ fn ruler_ticks_are_never_clipped() {
             for tick in ticks {
                 let middle: f64 = tick.split(" x=\"").nth(1).and_then(|x| x.split('"').next()?.parse().ok()).unwrap();
                 let text = tick.split(['>', '<']).nth(1).unwrap();
-                assert!(middle >= faultline_picture::letters::width(text) / 2.0 - 0.1, "{id}: “{text}” at {middle}");
+                assert!(
+                    middle >= faultline_picture::text_metrics::width(text) / 2.0 - 0.1,
+                    "{id}: “{text}” at {middle}"
+                );
                 count += 1;
             }
             assert!(count > 0, "{id} says no time");
@@ -219,7 +222,7 @@ mod full {
     fn every_scenario_exports_in_every_format_unless_too_long() {
         for &(listed, ref run) in faultline_testkit::runs(CATALOGUE_OF_ALL) {
             let Listed { entry, .. } = listed;
-            let link = Link::of_entry(listed);
+            let link = Link::of_scenario(listed);
             for language in [Language::English, Language::SimplifiedChinese] {
                 let link = Link { language: Some(language), ..link.clone() };
                 for form in Form::ALL {

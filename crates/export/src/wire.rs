@@ -31,15 +31,18 @@ pub enum Work {
     /// Export this link's run in the named format, with `address` embedded.
     Write { link: String, form: String, address: String },
     /// Write the sprite sheet for a GIF of this link's run.
+    #[doc(alias = "SpriteSheet")]
     Sheet { link: String },
     /// Encode the attached pixels as a PNG, with `address` embedded.
     Picture { width: u32, height: u32, address: String },
     /// Encode a GIF from the attached pixels of its sprite sheet.
+    #[doc(alias = "Gif")]
     Film { link: String, width: u32, height: u32, address: String, repeats: bool },
     /// Read the link embedded in the attached file.
     Read,
     /// Check the history in this link, or else in the attached file. The result is a
     /// [`history::Opened`](super::history::Opened). No other request is handled meanwhile.
+    #[doc(alias = "Check")]
     Judge { link: Option<String>, reading: Option<Reading> },
     /// Cancel the current request.
     Stop,
@@ -51,6 +54,8 @@ pub enum Work {
 #[derive(Serialize, Deserialize)]
 pub struct Report {
     pub number: u32,
+    /// The status.
+    #[doc(alias = "status")]
     pub news: ExportStatus,
 }
 

@@ -1,5 +1,6 @@
 //! Indexes over the catalogue: the subjects of the front page, search words, full-text lookup and cited sources.
 
+mod deprecated;
 pub mod front;
 pub mod limits;
 pub mod lookup;

@@ -1,5 +1,8 @@
 //! The references that defaults, properties and verdicts cite, with their URLs.
 
+#[doc(hidden)]
+pub use crate::deprecated::references::*;
+
 /// A book, paper, manual or source that texts name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reference {
@@ -18,23 +21,23 @@ pub fn all() -> impl Iterator<Item = &'static Reference> {
 
 /// A span of text, and the reference that it cites, if any.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Piece<'a> {
+pub struct TextSpan<'a> {
     pub text: &'a str,
     pub reference: Option<&'static Reference>,
 }
 
 /// Splits a text at its citations. The longest match wins.
-pub fn pieces(text: &str) -> Vec<Piece<'_>> {
-    let (mut pieces, mut rest) = (Vec::new(), text);
+pub fn spans(text: &str) -> Vec<TextSpan<'_>> {
+    let (mut spans, mut rest) = (Vec::new(), text);
     while let Some((start, name, reference)) = first(rest) {
         let (before, from) = rest.split_at(start);
         let (named, after) = from.split_at(name.len());
-        pieces.extend((!before.is_empty()).then_some(Piece { text: before, reference: None }));
-        pieces.push(Piece { text: named, reference: Some(reference) });
+        spans.extend((!before.is_empty()).then_some(TextSpan { text: before, reference: None }));
+        spans.push(TextSpan { text: named, reference: Some(reference) });
         rest = after;
     }
-    pieces.extend((!rest.is_empty()).then_some(Piece { text: rest, reference: None }));
-    pieces
+    spans.extend((!rest.is_empty()).then_some(TextSpan { text: rest, reference: None }));
+    spans
 }
 
 /// The first citation in a text: its offset, name and reference.

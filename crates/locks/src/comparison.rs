@@ -1,6 +1,6 @@
 //! A measured comparison of the locks.
 
-use crate::components::locking::claim;
+use crate::components::locking::property;
 use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Trial};
 use faultline_protocol::prelude::*;
 
@@ -59,7 +59,7 @@ pub static LOCKS: Comparison = Comparison {
                 "两个客户端在 2 s 内先后请求加锁。持有者宕机后，要等 TTL 或会话过期，锁才会释放。统计只包含持锁期间宕机的情况。",
             ),
             loads: &[Load::of(Text::same(""), &["think=2s", "until=120s", "crash=c1@1.5s"])],
-            columns: &[Column::Cost("freed-after"), Column::Failed(claim::ONE_HOLDER.id)],
+            columns: &[Column::Cost("freed-after"), Column::Failed(property::ONE_HOLDER.id)],
         },
         Trial {
             title: Text::new("A client is paused for 45 s", "客户端停顿 45 s"),
@@ -77,7 +77,7 @@ pub static LOCKS: Comparison = Comparison {
                     &["think=2s", "until=120s", "pause=c1@1.5s+45s", "fencing=on"],
                 ),
             ],
-            columns: &[Column::Failed(claim::ONE_HOLDER.id), Column::Failed(claim::NO_STALE_WRITE.id)],
+            columns: &[Column::Failed(property::ONE_HOLDER.id), Column::Failed(property::NO_STALE_WRITE.id)],
         },
     ],
 };

@@ -18,8 +18,26 @@ pub mod zookeeper {
 }
 
 pub mod zookeeper_client {
+    use crate::components::zookeeper::Request;
+    use crate::components::zookeeper::client::{Client, ClientEvent, Timer};
+    use crate::components::zookeeper::message::Message;
+    use faultline_components::Carries;
+    use faultline_protocol::prelude::*;
+
     #[deprecated = "renamed to `ClientEvent`"]
     pub use crate::components::zookeeper::client::ClientEvent as Heard;
+
+    impl Client {
+        #[deprecated = "renamed to `send_request`"]
+        #[doc(hidden)]
+        pub fn ask<R: Role>(&mut self, request: Request, turn: &mut Turn<R>) -> (u32, Vec<ClientEvent>)
+        where
+            R::Message: Carries<Message>,
+            R::Timer: Carries<Timer>,
+        {
+            self.send_request(request, turn)
+        }
+    }
 }
 
 pub mod zookeeper_message {
@@ -43,6 +61,45 @@ impl<R: Recipe> Message<R> {
             }
             _ if matches!(message.kind(), "psync" | "full-sync" | "ping" | "pong" | "heartbeat") => ArrowLabel::Routine,
             _ => ArrowLabel::Word,
+        }
+    }
+}
+
+pub mod locking {
+    #[deprecated = "renamed to `property`"]
+    pub mod claim {
+        pub use crate::components::locking::property::*;
+    }
+}
+
+mod locking_stage {
+    use crate::components::locking::stage::Stage;
+    use faultline_protocol::prelude::*;
+
+    impl Stage {
+        #[deprecated = "renamed to `status`"]
+        #[doc(hidden)]
+        pub fn face(self) -> NodeStatus {
+            self.status()
+        }
+    }
+}
+
+pub mod zookeeper_ensemble {
+    #[deprecated = "renamed to `ServerState`"]
+    pub use crate::components::zookeeper::ensemble::ServerState as Place;
+}
+
+mod zookeeper_sessions {
+    use crate::components::zookeeper::SessionId;
+    use crate::components::zookeeper::sessions::Sessions;
+    use faultline_protocol::prelude::*;
+
+    impl Sessions {
+        #[deprecated = "renamed to `is_connected_elsewhere`"]
+        #[doc(hidden)]
+        pub fn is_elsewhere(&self, session: SessionId, server: NodeId) -> bool {
+            self.is_connected_elsewhere(session, server)
         }
     }
 }

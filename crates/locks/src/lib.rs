@@ -20,7 +20,7 @@ faultline_protocol::family![
 
 #[cfg(test)]
 mod tests {
-    use crate::components::locking::claim::NO_STALE_WRITE;
+    use crate::components::locking::property::NO_STALE_WRITE;
     use faultline_check::Verdict;
     use faultline_protocol::prelude::*;
     use faultline_scenario::run::Run;
@@ -29,10 +29,10 @@ mod tests {
 
     #[test]
     fn the_storage_shows_stale_data_from_the_event_at_which_the_property_is_violated() {
-        for listed in FAMILY.entries() {
+        for listed in FAMILY.scenarios() {
             let run = Run::of(listed.scenario());
-            let violated = run.verdicts.iter().find_map(|judged| match judged.verdict {
-                Verdict::Violated { at, .. } if judged.property.id == NO_STALE_WRITE.id => Some(at),
+            let violated = run.verdicts.iter().find_map(|result| match result.verdict {
+                Verdict::Violated { at, .. } if result.property.id == NO_STALE_WRITE.id => Some(at),
                 _ => None,
             });
             let shown = run.story().bands.iter().find(|span| span.band.kind == BandKind::Wrong);

@@ -4,8 +4,8 @@
 pub mod flow {
     #[doc(hidden)]
     pub mod heads {
+        use crate::flow::flow_layout::FlowLayout;
         use crate::flow::lanes::{Geometry, Orientation};
-        use crate::flow::sheet::Sheet;
         use crate::flow::{cards, ruler};
         use faultline_scenario::run::{NodeScene, Run, Scene};
         use faultline_sim::time::Instant;
@@ -17,14 +17,22 @@ pub mod flow {
         }
 
         #[deprecated = "use `cards::draw`"]
-        pub fn names(sheet: &Sheet, extent: f64, nodes: &[NodeScene]) -> String {
-            cards::draw(sheet, extent, &Scene { nodes: nodes.to_vec(), ..sheet.run.sketch(0) }).concat()
+        pub fn names(flow: &FlowLayout, extent: f64, nodes: &[NodeScene]) -> String {
+            cards::draw(flow, extent, &Scene { nodes: nodes.to_vec(), ..flow.run.sketch(0) }).concat()
         }
 
         #[deprecated = "use `ruler::playhead`"]
         pub fn pen(geometry: &Geometry) -> String {
             ruler::playhead(geometry, Instant::START)
         }
+    }
+
+    #[deprecated = "renamed to `ViolationMarker`"]
+    pub type Break = crate::flow::ViolationMarker;
+
+    #[deprecated = "renamed to `flow_layout`"]
+    pub mod sheet {
+        pub use crate::flow::flow_layout::*;
     }
 }
 
@@ -42,6 +50,9 @@ pub mod flow_draw {
     pub fn bar_side(kind: ConditionKind) -> f64 {
         if band_of(kind) == BandKind::Waiting { -1.0 } else { 1.0 }
     }
+
+    #[deprecated = "renamed to `MarkPath`"]
+    pub type Piece = crate::flow::draw::MarkPath;
 }
 
 pub mod flow_lanes {
@@ -86,6 +97,7 @@ pub mod pace {
     pub fn news(run: &Run) -> Vec<EventIndex> {
         run.story().steps.clone()
     }
+
     #[deprecated = "playback no longer pauses where a repetition begins: use `Axis::repeat`"]
     pub fn folded(run: &Run, axis: &Axis) -> Option<(EventIndex, Instant)> {
         let (repeat, ..) = axis.repeat()?;
@@ -114,5 +126,50 @@ impl crate::flow::Flow {
     #[doc(hidden)]
     pub fn shift(&self, _along: f64) -> f64 {
         0.0
+    }
+}
+
+pub mod flow_flow_layout {
+    #[deprecated = "renamed to `FlowLayout`"]
+    pub type Sheet<'a> = crate::flow::flow_layout::FlowLayout<'a>;
+}
+
+pub mod flow_marks {
+    use crate::flow::marks::MarkKind;
+    use faultline_sim::fault::Fault;
+
+    #[deprecated = "renamed to `fault_mark_kind`"]
+    pub fn struck_kind(fault: &Fault) -> Option<MarkKind> {
+        crate::flow::marks::fault_mark_kind(fault)
+    }
+}
+
+mod flow_place {
+    use crate::flow::flow_layout::FlowLayout;
+    use crate::flow::place::Placing;
+
+    impl Placing {
+        #[deprecated = "renamed to `advance`"]
+        #[doc(hidden)]
+        pub fn go_on(&mut self, flow: &FlowLayout, count: usize) -> bool {
+            self.advance(flow, count)
+        }
+    }
+}
+
+pub mod flow_words {
+    use faultline_protocol::Protocol;
+    use faultline_text::Language;
+
+    #[deprecated = "renamed to `custom_fault`"]
+    pub fn intervention(protocol: &dyn Protocol, key: &str, language: Language) -> String {
+        crate::flow::words::custom_fault(protocol, key, language)
+    }
+}
+
+pub mod root {
+    #[deprecated = "renamed to `text_metrics`"]
+    pub mod letters {
+        pub use crate::text_metrics::*;
     }
 }

@@ -8,9 +8,8 @@ pub mod chart;
 mod deprecated;
 pub mod flow;
 pub mod history;
-mod inked;
+mod inline_style;
 pub mod interval;
-pub mod letters;
 pub mod log;
 pub mod map;
 pub mod marks;
@@ -22,8 +21,12 @@ pub mod repeat;
 pub mod shop;
 pub mod svg;
 pub mod table;
+pub mod text_metrics;
 pub mod thumbnail;
 
 pub use axis::{Axis, Gap, Scale};
 pub use flow::{Flow, Geometry, Orientation, Target};
+
+#[doc(hidden)]
+pub use crate::deprecated::root::*;
 pub use repeat::Repeat;

@@ -1,8 +1,8 @@
 //! A tree of marks with CSS classes. The page renders it as DOM elements, and exports write it as SVG text.
 
-use super::letters;
 use super::path::{Path, written};
 use super::svg::{ColourScheme, TOKENS, escaped, words};
+use super::text_metrics;
 
 /// A drawable element.
 #[derive(Clone, Debug, PartialEq)]
@@ -66,19 +66,19 @@ pub(super) struct File<'a> {
 
 impl File<'_> {
     /// The SVG text.
-    pub fn write(&self, marks: &[Group], inks: ColourScheme) -> String {
+    pub fn write(&self, marks: &[Group], colour_scheme: ColourScheme) -> String {
         // Renderers other than browsers know no CSS variables.
-        let sheet = format!("svg{{font-family:system-ui,sans-serif}}rect{{fill:var(--ground)}}{}", self.style);
+        let flow = format!("svg{{font-family:system-ui,sans-serif}}rect{{fill:var(--ground)}}{}", self.style);
         let resolved = |is_dark: bool| {
-            TOKENS.iter().fold(sheet.clone(), |sheet, (name, light, dark)| {
-                sheet.replace(&format!("var(--{name})"), if is_dark { dark } else { light })
+            TOKENS.iter().fold(flow.clone(), |flow, (name, light, dark)| {
+                flow.replace(&format!("var(--{name})"), if is_dark { dark } else { light })
             })
         };
-        let style = match inks {
+        let style = match colour_scheme {
             ColourScheme::Both => format!("{}@media(prefers-color-scheme:dark){{{}}}", resolved(false), resolved(true)),
-            _ => resolved(inks == ColourScheme::Dark),
+            _ => resolved(colour_scheme == ColourScheme::Dark),
         };
-        let wide = self.width.max(letters::width(self.title) / letters::LABEL_PX * TITLE);
+        let wide = self.width.max(text_metrics::width(self.title) / text_metrics::LABEL_PX * TITLE);
         let (class, top) = (self.class, 2.0 * MARGIN + TITLE);
         let [width, height, margin, top, size] =
             [wide + 2.0 * MARGIN, top + self.height, MARGIN, top, TITLE].map(written);

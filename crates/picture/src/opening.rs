@@ -1,6 +1,6 @@
 //! The resting frame of a run, for pages that show it before the app has loaded.
 
-use super::flow::{Flow, Layout, Orientation, Sheet};
+use super::flow::{Flow, FlowLayout, Layout, Orientation};
 use super::path::written;
 use super::{Axis, Scale};
 use faultline_scenario::run::Run;
@@ -25,9 +25,9 @@ fn lay_out(run: &Run, orientation: Orientation, size: (f64, f64)) -> (Axis, Layo
 }
 
 fn draw(run: &Run, axis: &Axis, layout: &Layout, language: Language) -> String {
-    let sheet = Sheet { run, axis, flow: &Flow::of(run, axis), geometry: layout.geometry, language };
+    let flow_layout = FlowLayout { run, axis, flow: &Flow::of(run, axis), geometry: layout.geometry, language };
     let scene = run.scene(run.story().decisive);
-    let layers = layout.still(&sheet, layout.camera.start(axis.px(scene.at)), &scene);
+    let layers = layout.still(&flow_layout, layout.camera.start(axis.px(scene.at)), &scene);
     let (width, height) = layout.size();
     let [w, h] = [width, height].map(written);
     format!(

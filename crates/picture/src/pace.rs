@@ -1,7 +1,7 @@
 //! Playback pacing. The playhead moves at a constant speed, and pauses at each key step so that its narration can be
 //! read.
 
-use super::letters::is_han;
+use super::text_metrics::is_han;
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 
@@ -81,7 +81,7 @@ mod tests {
 
     #[test]
     fn periodic_events_are_narrated_with_their_period() {
-        let entry = Catalogue(CATALOGUE).entry("2pc-coordinator-dies").unwrap();
+        let entry = Catalogue(CATALOGUE).find("2pc-coordinator-dies").unwrap();
         let run = Run::of(entry.scenario());
         let mut sentences = (0..run.len()).map(|event| run.scene(event).narration);
         assert!(sentences.any(|said| said.en.ends_with("(every 1 s)") && said.zh.ends_with("（每 1 s 一次）")));

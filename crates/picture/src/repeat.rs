@@ -48,7 +48,7 @@ impl Repeat {
     pub fn between(run: &Run) -> Option<Repeat> {
         let trace = &run.trace;
         let at = |event| trace.event(event).at;
-        let stretches = run.beats.windows(2).map(|beats| (beats[0].event, beats[1].event));
+        let stretches = run.beats.windows(2).map(|key_events| (key_events[0].event, key_events[1].event));
         let (from, to) = stretches.max_by_key(|(from, to)| at(*to).since(at(*from)))?;
         let ends = (to.saturating_sub(TRAILING_EVENTS_MAX).max(from)..=to).rev();
         ends.filter_map(|end| Some(Repeat { to: at(end), ..Repeat::before(trace, end as usize, ROUNDS_BETWEEN_MIN)? }))

@@ -2,13 +2,13 @@
 
 use super::flow::camera::Camera;
 use super::flow::draw::Drawn;
+use super::flow::flow_layout::{FlowLayout, LEAD_PX};
 use super::flow::labels::Label;
 use super::flow::ruler::Tick;
-use super::flow::sheet::{LEAD_PX, Sheet};
 use super::flow::{Area, Geometry, Layout, Orientation, Target, cards, note};
-use super::inked::inline_styles;
-use super::letters::{self, BOLD};
+use super::inline_style::inline_styles;
 use super::path::{Path, written};
+use super::text_metrics::{self, BOLD};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Language;
@@ -60,6 +60,8 @@ pub const TOKENS: [(&str, &str, &str); 23] = [
 
 /// What a picture shows of a sheet.
 pub struct View<'a> {
+    /// The colour scheme.
+    #[doc(alias = "colour_scheme")]
     pub inks: ColourScheme,
     /// The playhead's event. Without one there is no playhead, and the cards show the end of the window.
     pub at: Option<EventIndex>,
@@ -85,29 +87,36 @@ pub struct Extras {
 
 impl View<'_> {
     /// All of a sheet.
-    pub fn whole(sheet: &Sheet, inks: ColourScheme) -> View<'static> {
-        View { inks, at: None, window: (-LEAD_PX, sheet.end()), title: "", address: "", extras: Extras::default() }
+    pub fn whole(flow: &FlowLayout, colour_scheme: ColourScheme) -> View<'static> {
+        View {
+            inks: colour_scheme,
+            at: None,
+            window: (-LEAD_PX, flow.end()),
+            title: "",
+            address: "",
+            extras: Extras::default(),
+        }
     }
 }
 
 impl View<'_> {
     /// The layout of this view of a sheet.
-    pub fn layout(&self, sheet: &Sheet) -> Layout {
-        let cards = if sheet.geometry.orientation == Orientation::Right {
+    pub fn layout(&self, flow: &FlowLayout) -> Layout {
+        let cards = if flow.geometry.orientation == Orientation::Right {
             HEADS_RIGHT_PX
         } else {
-            cards::extent(&sheet.geometry, f64::MAX)
+            cards::extent(&flow.geometry, f64::MAX)
         };
         Layout {
-            geometry: sheet.geometry,
-            camera: Camera::new(self.window.1 - self.window.0, sheet.flow.length()),
+            geometry: flow.geometry,
+            camera: Camera::new(self.window.1 - self.window.0, flow.flow.length()),
             cards,
             panel: None,
         }
     }
 
     fn title_lines(&self, width: f64) -> Vec<String> {
-        let lines = letters::wrapped(self.title, (width - 2.0 * TITLE_PX.2) / BOLD, TITLE_PX.0);
+        let lines = text_metrics::wrapped(self.title, (width - 2.0 * TITLE_PX.2) / BOLD, TITLE_PX.0);
         lines.into_iter().filter(|line| !line.is_empty()).collect()
     }
 
@@ -119,18 +128,18 @@ impl View<'_> {
 }
 
 /// Writes a sheet as a standalone file, under its title.
-pub fn write(sheet: &Sheet, view: &View) -> String {
-    write_in(&view.layout(sheet), sheet, view)
+pub fn write(flow: &FlowLayout, view: &View) -> String {
+    write_in(&view.layout(flow), flow, view)
 }
 
 /// The same in the view's layout with a panel added.
-pub fn write_in(layout: &Layout, sheet: &Sheet, view: &View) -> String {
-    let last = sheet.run.trace.event_at(sheet.axis.instant(view.window.1));
-    let mut layers = layout.still(sheet, view.window.0, &sheet.run.scene(view.at.unwrap_or(last)));
+pub fn write_in(layout: &Layout, flow: &FlowLayout, view: &View) -> String {
+    let last = flow.run.trace.event_at(flow.axis.instant(view.window.1));
+    let mut layers = layout.still(flow, view.window.0, &flow.run.scene(view.at.unwrap_or(last)));
     if view.at.is_none() {
         layers.playhead.clear();
     }
-    let (language, font) = match sheet.language {
+    let (language, font) = match flow.language {
         Language::English => ("en", "system-ui, sans-serif"),
         Language::SimplifiedChinese => ("zh-Hans", "'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif"),
     };
@@ -274,7 +283,7 @@ impl Style<'_> {
     pub const VALUE_BELOW: Style<'static> = Style { class: "datum small middle", size: 12.0 * BOLD };
 
     pub fn width(&self, words: &str) -> f64 {
-        letters::width(words) * self.size / letters::LABEL_PX
+        text_metrics::width(words) * self.size / text_metrics::LABEL_PX
     }
 
     /// Writes text into `room` pixels: condensed if it is a little too wide, and otherwise shortened in the middle, because

@@ -13,7 +13,7 @@ use faultline_check::{Property, PropertyKind};
 use faultline_components::timing::LATENCY_MODEL;
 use faultline_lang::{Argument, Error, Lints, Location, Module, System, excerpt, weakenings};
 use faultline_protocol::card::literal;
-use faultline_protocol::{Incident, Intervention, Mutant, Parameter, Protocol, Source, Term, Values, Warning};
+use faultline_protocol::{CustomFault, Incident, Mutant, Parameter, Protocol, Source, Term, Values, Warning};
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
 use faultline_text::{Text, say};
@@ -33,7 +33,7 @@ pub struct Compiled {
     pub parameters: &'static [Parameter],
     pub key_timeouts: &'static [&'static str],
     pub properties: &'static [Property],
-    pub interventions: &'static [Intervention],
+    pub custom_faults: &'static [CustomFault],
     pub terms: &'static [Term],
     pub not_modelled: &'static [Text],
     pub reads_clock: bool,
@@ -62,11 +62,11 @@ impl Compiled {
 
         let common = [LATENCY.parameter(), FSYNC.parameter()];
         let mut parameters: Vec<_> = declared.iter().map(parameters::parameter).chain(common).collect();
-        let (mut properties, mut interventions) = (properties::properties(&module), properties::interventions(&module));
+        let (mut properties, mut custom_faults) = (properties::properties(&module), properties::custom_faults(&module));
         if let Some(description) = description {
             parameters.iter_mut().for_each(|parameter| description.describe_parameter(parameter));
             properties.iter_mut().for_each(|property| description.describe_property(property));
-            interventions.iter_mut().for_each(|action| description.describe_action(action));
+            custom_faults.iter_mut().for_each(|action| description.describe_action(action));
             // Comparisons run all their protocols on the same network.
             parameters.push(LATENCY_MODEL.parameter());
         }
@@ -80,7 +80,7 @@ impl Compiled {
             key_timeouts: parameters::key_timeouts(&declared).leak(),
             declared,
             properties: properties.leak(),
-            interventions: interventions.leak(),
+            custom_faults: custom_faults.leak(),
             terms: kinds.terms(&module, description).leak(),
             not_modelled: about::not_modelled(&module).leak(),
             reads_clock: module.reads_clock,

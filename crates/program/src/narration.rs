@@ -5,7 +5,7 @@ use crate::payload::Item;
 use crate::picture;
 use crate::properties::stopped;
 use faultline_lang::{Body, Uncaught, Wait, excerpt};
-use faultline_protocol::Moment;
+use faultline_protocol::EventContext;
 use faultline_sim::trace::StepKind;
 use faultline_text::{Text, say};
 use std::sync::Arc;
@@ -15,35 +15,35 @@ const LISTED_MAX: usize = 3;
 /// The most characters of what `print` wrote.
 const PRINTED_MAX: usize = 160;
 
-fn nodes<'a>(moment: &Moment<'a>) -> Option<(&'a ProgramNode, &'a ProgramNode)> {
-    let index = moment.step().node.index();
-    ProgramNode::of(&*moment.before[index]).zip(ProgramNode::of(&*moment.after[index]))
+fn nodes<'a>(context: &EventContext<'a>) -> Option<(&'a ProgramNode, &'a ProgramNode)> {
+    let index = context.step().node.index();
+    ProgramNode::of(&*context.before[index]).zip(ProgramNode::of(&*context.after[index]))
 }
 
 /// Whether the event reached the node's process.
-pub fn has_run(moment: &Moment) -> bool {
-    nodes(moment).is_some_and(|(before, after)| match (&before.report, &after.report) {
+pub fn has_run(context: &EventContext) -> bool {
+    nodes(context).is_some_and(|(before, after)| match (&before.report, &after.report) {
         (Some(old), Some(new)) => !Arc::ptr_eq(old, new),
         (_, new) => new.is_some(),
     })
 }
 
 /// None for a fault or a lost message, which every protocol narrates alike.
-pub fn narrate(moment: &Moment) -> Option<Text> {
-    let (before, node) = nodes(moment)?;
-    let (system, name) = (node.system(), moment.name(moment.step().node));
+pub fn narrate(context: &EventContext) -> Option<Text> {
+    let (before, node) = nodes(context)?;
+    let (system, name) = (node.system(), context.name(context.step().node));
     if let Some(error) = node.process.error().filter(|_| before.process.error().is_none()) {
         return Some(stopped(name, error));
     }
     let is_ignored = node.report.as_ref().is_some_and(|report| report.is_ignored);
-    let event = match moment.step().kind {
+    let event = match context.step().kind {
         StepKind::Start => say!("starts", "启动"),
         StepKind::Durable(_) => say!("syncs to disk", "完成刷盘"),
         StepKind::Deliver(index) => {
-            let message = moment.trace.message(index);
+            let message = context.trace.message(index);
             let sent = Item::message(&*message.payload)?;
             let (from, method, (what, _)) =
-                (moment.name(message.name.from), system.module.name(sent.method), picture::message(system, message)?);
+                (context.name(message.name.from), system.module.name(sent.method), picture::message(system, message)?);
             match sent.body {
                 _ if before.process.error().is_some() => {
                     say!("has stopped and ignores {from}", "已出错停止，忽略 {from} 的消息")
@@ -57,7 +57,7 @@ pub fn narrate(moment: &Moment) -> Option<Text> {
             }
         }
         StepKind::Fire(index) => {
-            let Item::Timer(timer) = Item::of(&*moment.trace.local(index).payload)? else { return None };
+            let Item::Timer(timer) = Item::of(&*context.trace.local(index).payload)? else { return None };
             match &before.process.task_of(*timer)?.wait {
                 Wait::Sleep => say!("wakes up", "结束休眠"),
                 Wait::Condition if system.component(node.me) == Some(faultline_lang::Component::Redis) => {
@@ -72,22 +72,22 @@ pub fn narrate(moment: &Moment) -> Option<Text> {
         }
         _ => return None,
     };
-    let report = node.report.as_ref().filter(|report| has_run(moment) && !report.printed.is_empty());
+    let report = node.report.as_ref().filter(|report| has_run(context) && !report.printed.is_empty());
     let printed = report.map(|report| excerpt(&report.printed.join(" / "), PRINTED_MAX));
     let printed = printed.map(|text| say!("prints “{text}”", "输出“{text}”"));
     let actions: Vec<Text> = [event]
         .into_iter()
         .chain(printed)
-        .chain(consequences(moment, before, node).into_iter().take(LISTED_MAX))
+        .chain(consequences(context, before, node).into_iter().take(LISTED_MAX))
         .collect();
     let zh = actions.iter().map(|action| &*action.zh).collect::<Vec<_>>().join("，");
     let en = Text::list(actions);
     Some(say!("{name} {en}", "{name} {zh}"))
 }
 
-fn consequences(moment: &Moment, before: &ProgramNode, node: &ProgramNode) -> Vec<Text> {
+fn consequences(context: &EventContext, before: &ProgramNode, node: &ProgramNode) -> Vec<Text> {
     let (system, mut all) = (node.system(), Vec::new());
-    let report = node.report.as_ref().filter(|_| has_run(moment));
+    let report = node.report.as_ref().filter(|_| has_run(context));
     if let Some(Uncaught { method, exception, .. }) = report.and_then(|report| report.uncaught.as_ref()) {
         let method = system.module.name(*method);
         all.push(say!("ends {method}() with {exception}", "{method}() 因 {exception} 而结束"));
@@ -98,13 +98,13 @@ fn consequences(moment: &Moment, before: &ProgramNode, node: &ProgramNode) -> Ve
     );
     // Each distinct message with its receivers.
     let mut sends: Vec<(String, bool, Vec<&str>)> = Vec::new();
-    for effect in moment.effects() {
+    for effect in context.effects() {
         match effect.kind {
             StepKind::Write(_) => all.push(say!("writes its changes to disk", "把修改写入磁盘")),
             StepKind::Send(index) if sends.len() <= LISTED_MAX => {
-                let message = moment.trace.message(index);
+                let message = context.trace.message(index);
                 let (what, to) =
-                    (picture::message(system, message).unwrap_or_default().0, moment.name(message.name.to));
+                    (picture::message(system, message).unwrap_or_default().0, context.name(message.name.to));
                 match sends.last_mut().filter(|(last, _, receivers)| *last == what && !receivers.contains(&to)) {
                     Some((.., receivers)) => receivers.push(to),
                     None => {

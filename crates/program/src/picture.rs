@@ -3,7 +3,7 @@
 use crate::node::ProgramNode;
 use crate::payload::Item;
 use faultline_lang::{Body, Component, PropertyKind, System, Wait, excerpt, limits};
-use faultline_protocol::Moment;
+use faultline_protocol::EventContext;
 use faultline_protocol::card::{Band, BandKind, Card, FieldValue, Icon, MessageLabel, literal};
 use faultline_sim::show::ProgramMarks;
 use faultline_sim::trace::{Message, NodeId, StepKind};
@@ -102,12 +102,12 @@ pub fn label(system: &System, sent: &Message) -> Option<MessageLabel> {
     Some(MessageLabel::new(literal(excerpt(&long, LABEL_MAX)), literal(excerpt(&short, SHORT_MAX))))
 }
 
-pub fn marks(moment: &Moment, nodes: &[&ProgramNode]) -> ProgramMarks {
-    let (step, acting) = (moment.step(), nodes[moment.step().node.index()]);
+pub fn marks(context: &EventContext, nodes: &[&ProgramNode]) -> ProgramMarks {
+    let (step, acting) = (context.step(), nodes[context.step().node.index()]);
     // An fsync completes the handler before it.
-    let has_run = matches!(step.kind, StepKind::Durable(_)) || crate::narration::has_run(moment);
+    let has_run = matches!(step.kind, StepKind::Durable(_)) || crate::narration::has_run(context);
     let ran = acting.report.iter().filter(|_| has_run).flat_map(|report| report.lines.clone()).collect();
-    let report = acting.report.iter().filter(|_| crate::narration::has_run(moment));
+    let report = acting.report.iter().filter(|_| crate::narration::has_run(context));
     let printed = report.flat_map(|report| report.printed.clone()).collect();
     let waiting = nodes.iter().flat_map(|node| node.process.tasks().iter().map(|task| (NodeId(node.me), task.line)));
     let errors =

@@ -12,7 +12,7 @@ use faultline_components::timing::{LATENCY_MODEL, LatencyModel};
 use faultline_lang::{Error, normalize};
 use faultline_protocol::card::{Card, MessageLabel};
 use faultline_protocol::{
-    Assumptions, Clocks, Entry, Family, Intervention, Moment, Parameter, Protocol, Source, Term, Values,
+    Assumptions, Clocks, CustomFault, EventContext, Family, Parameter, Protocol, ScenarioSpec, Source, Term, Values,
 };
 use faultline_sim::fault::Fault;
 use faultline_sim::random::Distribution;
@@ -73,8 +73,8 @@ fn register(programs: &mut Vec<&'static Program>, origin: Origin) -> &'static Pr
     program
 }
 
-fn nodes<'a>(moment: &Moment<'a>) -> Vec<&'a ProgramNode> {
-    moment.after.iter().filter_map(|node| ProgramNode::of(&**node)).collect()
+fn nodes<'a>(context: &EventContext<'a>) -> Vec<&'a ProgramNode> {
+    context.after.iter().filter_map(|node| ProgramNode::of(&**node)).collect()
 }
 
 impl Program {
@@ -172,8 +172,8 @@ impl Protocol for Program {
         instance.presentation.as_ref().is_none_or(|it| it.renderer(&instance.system, &initial).is_true(condition))
     }
 
-    fn interventions(&self) -> &'static [Intervention] {
-        self.compiled().interventions
+    fn interventions(&self) -> &'static [CustomFault] {
+        self.compiled().custom_faults
     }
 
     fn topology(&self, values: &Values) -> Topology {
@@ -223,11 +223,11 @@ impl Protocol for Program {
         self.compiled().terms
     }
 
-    fn narrate(&self, moment: &Moment) -> Option<Text> {
-        let nodes = nodes(moment);
-        match nodes.get(moment.step().node.index())?.presentation() {
-            Some(presentation) => presentation.narrate(moment, &nodes),
-            None => narration::narrate(moment),
+    fn narrate(&self, context: &EventContext) -> Option<Text> {
+        let nodes = nodes(context);
+        match nodes.get(context.step().node.index())?.presentation() {
+            Some(presentation) => presentation.narrate(context, &nodes),
+            None => narration::narrate(context),
         }
     }
 
@@ -238,9 +238,9 @@ impl Protocol for Program {
         }
     }
 
-    fn panels(&self, moment: &Moment, world: &World, _values: &Values) -> Vec<Panel> {
-        let nodes = nodes(moment);
-        let marks = Panel::Program(picture::marks(moment, &nodes));
+    fn panels(&self, context: &EventContext, world: &World, _values: &Values) -> Vec<Panel> {
+        let nodes = nodes(context);
+        let marks = Panel::Program(picture::marks(context, &nodes));
         let words = self.labels(&nodes[0].instance).map_or(&[][..], |labels| labels.description.words);
         match views::views(&nodes, world, words) {
             views if views.is_empty() => vec![marks],
@@ -248,22 +248,22 @@ impl Protocol for Program {
         }
     }
 
-    fn cards(&self, moment: &Moment, _world: &World, _values: &Values) -> Vec<Card> {
-        let nodes = nodes(moment);
+    fn cards(&self, context: &EventContext, _world: &World, _values: &Values) -> Vec<Card> {
+        let nodes = nodes(context);
         match nodes.first().and_then(|node| self.labels(&node.instance)) {
             Some(presentation) => presentation.cards(&nodes),
             None => nodes.into_iter().map(picture::card).collect(),
         }
     }
 
-    fn label(&self, message: &Message, moment: &Moment, _values: &Values) -> Option<MessageLabel> {
-        let nodes = nodes(moment);
+    fn label(&self, message: &Message, context: &EventContext, _values: &Values) -> Option<MessageLabel> {
+        let nodes = nodes(context);
         let instance = &nodes.first()?.instance;
         let declared = self.labels(instance).and_then(|presentation| presentation.label(&nodes, message));
         declared.or_else(|| picture::label(&instance.system, message))
     }
 
-    fn entries(&self) -> &'static [Entry] {
+    fn entries(&self) -> &'static [ScenarioSpec] {
         self.description().map_or(&[], |description| description.entries)
     }
 

@@ -7,7 +7,7 @@ use crate::names;
 use crate::node::ProgramNode;
 use faultline_check::{Monitor, MonitorOutput, Property, PropertyKind, VerdictTexts, View, always};
 use faultline_lang::{Component, Error, Module, excerpt, limits};
-use faultline_protocol::Intervention;
+use faultline_protocol::CustomFault;
 use faultline_protocol::card::literal;
 use faultline_sim::fingerprint::Hasher;
 use faultline_sim::topology::Topology;
@@ -161,8 +161,8 @@ pub fn on_line(error: &Error) -> Text {
     say!("line {line}: {en}", "第 {line} 行：{zh}")
 }
 
-pub fn interventions(module: &Module) -> Vec<Intervention> {
-    let intervention = |((action, docstring), applies): (&(_, Option<String>), _)| {
+pub fn custom_faults(module: &Module) -> Vec<CustomFault> {
+    let custom_fault = |((action, docstring), applies): (&(_, Option<String>), _)| {
         let name = module.name(*action);
         let (title, help) =
             match name == "failover" && module.components().any(|component| component == Component::Redis) {
@@ -172,9 +172,9 @@ pub fn interventions(module: &Module) -> Vec<Intervention> {
                 ),
                 false => (title(name, docstring.as_ref()), say!("Runs the action {name}().", "执行动作 {name}()。")),
             };
-        Intervention { key: names::key(name), name: title, help, applies, arguments: &[] }
+        CustomFault { key: names::key(name), name: title, help, applies, arguments: &[] }
     };
-    module.actions.iter().zip(APPLIES).map(intervention).collect()
+    module.actions.iter().zip(APPLIES).map(custom_fault).collect()
 }
 
 fn applies<const INDEX: usize>(node: NodeId, topology: &Topology) -> bool {

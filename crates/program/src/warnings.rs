@@ -27,7 +27,7 @@ pub fn of(module: &Module, Error { at: Location { line, column, length }, messag
 /// The tasks that end with an exception that nobody sees, in a few interleavings without faults.
 pub fn dying_tasks(topology: &Topology, until: Span) -> Vec<Warning> {
     let latency = Distribution::Uniform { from: TICK, to: topology.base_latency };
-    let (random, mut deaths) = (Topology { latency, ..topology.clone() }, Deaths(Vec::new()));
+    let (random, mut deaths) = (Topology { latency, ..topology.clone() }, Crashes(Vec::new()));
     for seed in 0..RUNS {
         let (topology, events_max) = if seed == 0 { (topology, EVENTS_MAX) } else { (&random, RANDOM_EVENTS_MAX) };
         let limits = Limits { events_max, ..Limits::default() };
@@ -37,9 +37,9 @@ pub fn dying_tasks(topology: &Topology, until: Span) -> Vec<Warning> {
     deaths.0
 }
 
-struct Deaths(Vec<Warning>);
+struct Crashes(Vec<Warning>);
 
-impl Recorder for Deaths {
+impl Recorder for Crashes {
     fn step(&mut self, step: Step, nodes: &[Arc<dyn Node>]) {
         let Some(node) = ProgramNode::of(&*nodes[step.node.index()]) else { return };
         let uncaught = node.report.as_ref().and_then(|report| report.uncaught.as_ref());

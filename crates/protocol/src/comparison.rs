@@ -19,6 +19,8 @@ pub struct Comparison {
     pub about: Text,
     /// When to choose which strategy, based on the results.
     pub advice: Text,
+    /// The strategies that are compared.
+    #[doc(alias = "strategies")]
     pub ways: &'static [ComparedStrategy],
     /// A table of model-checking results, shown before the trials.
     pub searched: Option<&'static Searched>,

@@ -5,7 +5,7 @@ use super::card::{Card, MessageLabel};
 use super::placement::Hashing;
 use super::protocol::{ArrowLabel, BeginsCharting, ShownBy};
 use super::setting::Settings;
-use super::{Assumptions, Entry, Family, Intervention, Moment, Parameter, Protocol, Term, Values};
+use super::{Assumptions, CustomFault, EventContext, Family, Parameter, Protocol, ScenarioSpec, Term, Values};
 use faultline_check::measure::{Measure, measures};
 use faultline_check::{Property, PropertyKind, View};
 use faultline_sim::fault::Fault;
@@ -29,17 +29,22 @@ pub trait Definition: Sync {
     const MODELLED: &'static [Text];
     const NOT_MODELLED: &'static [Text];
     const TERMS: &'static [Term];
-    const INTERVENTIONS: &'static [Intervention] = &[];
+    /// The custom faults.
+    #[doc(alias = "CUSTOM_FAULTS")]
+    const INTERVENTIONS: &'static [CustomFault] = &[];
     const REQUESTS: &'static [&'static str] = &[];
     const PROPERTIES: &'static [Property];
     const SERVICE_PROPERTIES: &'static [&'static str] = &[];
     const EXPIRY_FREE_PROPERTIES: &'static [&'static str] = &[];
     const KEY_TIMEOUTS: &'static [&'static str] = &[];
     const NATURAL_LIMITS: &'static [&'static str] = &[];
-    const ENTRIES: &'static [Entry];
+    /// The scenarios.
+    #[doc(alias = "SCENARIOS")]
+    const ENTRIES: &'static [ScenarioSpec];
 
-    /// See [`Protocol::first_entry`].
-    const FIRST_ENTRY: Option<&'static Entry> = None;
+    /// The first scenario; see [`Protocol::first_entry`].
+    #[doc(alias = "FIRST_SCENARIO")]
+    const FIRST_ENTRY: Option<&'static ScenarioSpec> = None;
 
     fn topology(settings: &Self::Settings) -> Topology;
     fn conflict(_settings: &Self::Settings) -> Option<Text> {
@@ -52,6 +57,8 @@ pub trait Definition: Sync {
         Assumptions::default()
     }
 
+    /// Whether the property is checked with these settings.
+    #[doc(alias = "is_checked")]
     fn is_judged(_settings: &Self::Settings, _property: &Property) -> bool {
         true
     }
@@ -65,17 +72,17 @@ pub trait Definition: Sync {
     fn interchangeable(_settings: &Self::Settings) -> Vec<NodeId> {
         Vec::new()
     }
-    fn narrate(moment: &Moment) -> Option<Text>;
+    fn narrate(context: &EventContext) -> Option<Text>;
     fn witnessed(_view: &View) -> Vec<(NodeId, Condition)> {
         Vec::new()
     }
-    fn panels(_moment: &Moment, _world: &World, _settings: &Self::Settings) -> Vec<Panel> {
+    fn panels(_context: &EventContext, _world: &World, _settings: &Self::Settings) -> Vec<Panel> {
         Vec::new()
     }
-    fn cards(_moment: &Moment, _world: &World, _settings: &Self::Settings) -> Vec<Card> {
+    fn cards(_context: &EventContext, _world: &World, _settings: &Self::Settings) -> Vec<Card> {
         Vec::new()
     }
-    fn label(_message: &Message, _moment: &Moment, _settings: &Self::Settings) -> Option<MessageLabel> {
+    fn label(_message: &Message, _context: &EventContext, _settings: &Self::Settings) -> Option<MessageLabel> {
         None
     }
     fn known_as(key: &'static str) -> &'static str {
@@ -146,7 +153,7 @@ impl<D: Definition> Protocol for D {
     fn applies(&self, values: &Values, key: &str) -> bool {
         D::applies(&D::Settings::of(values), key)
     }
-    fn interventions(&self) -> &'static [Intervention] {
+    fn interventions(&self) -> &'static [CustomFault] {
         D::INTERVENTIONS
     }
     fn requests(&self) -> &'static [&'static str] {
@@ -177,25 +184,25 @@ impl<D: Definition> Protocol for D {
     fn terms(&self) -> &'static [Term] {
         D::TERMS
     }
-    fn narrate(&self, moment: &Moment) -> Option<Text> {
-        D::narrate(moment)
+    fn narrate(&self, context: &EventContext) -> Option<Text> {
+        D::narrate(context)
     }
     fn witnessed(&self, view: &View) -> Vec<(NodeId, Condition)> {
         D::witnessed(view)
     }
-    fn panels(&self, moment: &Moment, world: &World, values: &Values) -> Vec<Panel> {
-        D::panels(moment, world, &D::Settings::of(values))
+    fn panels(&self, context: &EventContext, world: &World, values: &Values) -> Vec<Panel> {
+        D::panels(context, world, &D::Settings::of(values))
     }
-    fn cards(&self, moment: &Moment, world: &World, values: &Values) -> Vec<Card> {
-        D::cards(moment, world, &D::Settings::of(values))
+    fn cards(&self, context: &EventContext, world: &World, values: &Values) -> Vec<Card> {
+        D::cards(context, world, &D::Settings::of(values))
     }
-    fn label(&self, message: &Message, moment: &Moment, values: &Values) -> Option<MessageLabel> {
-        D::label(message, moment, &D::Settings::of(values))
+    fn label(&self, message: &Message, context: &EventContext, values: &Values) -> Option<MessageLabel> {
+        D::label(message, context, &D::Settings::of(values))
     }
-    fn entries(&self) -> &'static [Entry] {
+    fn entries(&self) -> &'static [ScenarioSpec] {
         D::ENTRIES
     }
-    fn first_entry(&self) -> Option<&'static Entry> {
+    fn first_entry(&self) -> Option<&'static ScenarioSpec> {
         D::FIRST_ENTRY.or_else(|| self.entries().first())
     }
     fn service_properties(&self) -> &'static [&'static str] {

@@ -1,11 +1,14 @@
 //! Catalogue scenarios as plain data, generated from `scenarios.toml`.
 
-pub use faultline_check::expectation::{Claims, Expectation, Expectations, Expected};
+pub use faultline_check::expectation::{Expectation, Expectations, Expected, PropertyGroup};
 use faultline_sim::time::Span;
 use faultline_text::Text;
 
+#[doc(hidden)]
+pub use crate::deprecated::entry::*;
+
 /// A catalogue scenario. Parameters and faults are in link syntax.
-pub struct Entry {
+pub struct ScenarioSpec {
     /// Kebab case, and unique in the catalogue.
     pub id: &'static str,
     /// The question that the scenario explores, in one sentence.
@@ -30,9 +33,9 @@ pub struct Entry {
     pub expected: Expectations,
 }
 
-impl Entry {
+impl ScenarioSpec {
     /// The default values of a scenario.
-    pub const EMPTY: Entry = Entry {
+    pub const EMPTY: ScenarioSpec = ScenarioSpec {
         id: "",
         question: Text::NONE,
         answer: Text::NONE,

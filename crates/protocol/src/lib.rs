@@ -18,9 +18,9 @@ pub mod setting;
 mod source;
 
 pub use assumptions::{Assumptions, Clocks};
-pub use entry::{Entry, Expectation, Expectations, Expected};
+pub use entry::{Expectation, Expectations, Expected, ScenarioSpec};
 pub use parameter::{Parameter, ParameterKind, Value, Values};
-pub use protocol::{Argument, ArgumentKind, Family, Intervention, Moment, Protocol, Reading, ShownBy, Term};
+pub use protocol::{Argument, ArgumentKind, CustomFault, EventContext, Family, Protocol, Reading, ShownBy, Term};
 pub use source::{Incident, Mutant, Source, Warning};
 
 /// The items that derived code names, as `::faultline::derived::…`. The `faultline` library re-exports this module;

@@ -11,7 +11,7 @@ pub struct Hashing {
     pub algorithm: &'static str,
     pub beside: &'static [&'static str],
     pub with_a_ring: &'static str,
-    /// The interventions that add and remove a node.
+    /// The custom faults that add and remove a node.
     pub join: &'static str,
     pub leave: &'static str,
     /// The virtual-node parameter, if the algorithm has one.

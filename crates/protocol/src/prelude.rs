@@ -3,9 +3,11 @@
 pub use super::assumptions::{Assumptions, Clocks};
 pub use super::card::{Band, BandKind, Card, Expiry, FieldValue, Icon, LogCell, MessageLabel, literal};
 pub use super::definition::{Definition, chosen_terms};
-pub use super::entry::{Change, Claims, Entry, Expectation, Expectations, Expected, Suggestion, suggest};
+pub use super::entry::{Change, Expectation, Expectations, Expected, PropertyGroup, ScenarioSpec, Suggestion, suggest};
 pub use super::parameter::{Choice, Choices, Parameter};
-pub use super::protocol::{Argument, ArgumentKind, ArrowLabel, Family, Intervention, Moment, Protocol, Term, term};
+pub use super::protocol::{
+    Argument, ArgumentKind, ArrowLabel, CustomFault, EventContext, Family, Protocol, Term, term,
+};
 pub use super::setting::Settings as _;
 pub use super::setting::{DURATION_MAX, Setting, choice, either, mistakes, number, off, on, time, unless, word, wrong};
 pub use crate::{settings, terms};

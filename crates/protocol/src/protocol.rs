@@ -2,7 +2,7 @@
 
 use super::assumptions::Assumptions;
 use super::card::{Card, MessageLabel};
-use super::entry::Entry;
+use super::entry::ScenarioSpec;
 use super::parameter::{Parameter, Values};
 use super::placement::Hashing;
 use super::source::Source;
@@ -21,6 +21,9 @@ use faultline_sim::world::World;
 use faultline_text::Text;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
+
+#[doc(hidden)]
+pub use crate::deprecated::protocol::*;
 
 /// A group of related protocols in the catalogue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -78,7 +81,7 @@ impl Family {
 }
 
 /// A protocol-specific fault or operation, such as a failover or a key eviction.
-pub struct Intervention {
+pub struct CustomFault {
     /// Kebab case; used in links.
     pub key: &'static str,
     /// The button label: "An operator forces abort". The Chinese must read well after a node's name: 手工回滚.
@@ -89,7 +92,7 @@ pub struct Intervention {
     pub arguments: &'static [Argument],
 }
 
-/// One typed argument of an intervention, always a number in a range.
+/// One typed argument of a custom fault, always a number in a range.
 pub struct Argument {
     pub key: &'static str,
     pub name: Text,
@@ -129,7 +132,7 @@ pub enum ArgumentKind {
 }
 
 /// The context for narrating one event: the trace, and the nodes before the event and after its effects.
-pub struct Moment<'a> {
+pub struct EventContext<'a> {
     pub trace: &'a Trace,
     pub event: EventIndex,
     pub before: &'a [Arc<dyn Node>],
@@ -137,7 +140,7 @@ pub struct Moment<'a> {
     pub topology: &'a Topology,
 }
 
-impl Moment<'_> {
+impl EventContext<'_> {
     /// The event's own step.
     pub fn step(&self) -> Step {
         self.trace.event(self.event)
@@ -220,7 +223,7 @@ impl Moment<'_> {
         }
     }
 
-    /// The node's ID, as links write it. Narration uses [`Moment::display_name`].
+    /// The node's ID, as links write it. Narration uses [`EventContext::display_name`].
     pub fn name(&self, node: NodeId) -> &'static str {
         self.topology.name(node)
     }
@@ -266,7 +269,7 @@ pub type BeginsCharting = fn(&Reading) -> Box<dyn Charting>;
 
 /// A glossary entry, shown where the term first appears: 准备（prepare）.
 pub struct Term {
-    /// The message, record, timer or intervention kind.
+    /// The message, record, timer or custom fault kind.
     pub kind: &'static str,
     /// Its label beside an arrow, in each language.
     pub label: Text,
@@ -287,7 +290,7 @@ pub enum ArrowLabel {
     Routine,
 }
 
-/// Declares a term by hand: for an intervention, or for a record whose kind depends on its content.
+/// Declares a term by hand: for a custom fault, or for a record whose kind depends on its content.
 pub const fn term(kind: &'static str, label: Text, gloss: Text) -> Term {
     Term { kind, label, gloss }
 }
@@ -350,10 +353,12 @@ pub trait Protocol: Sync {
     fn applies(&self, _values: &Values, _key: &str) -> bool {
         true
     }
-    fn interventions(&self) -> &'static [Intervention] {
+    /// The custom faults.
+    #[doc(alias = "custom_faults")]
+    fn interventions(&self) -> &'static [CustomFault] {
         &[]
     }
-    /// The keys of the interventions that submit ordinary client requests. No property may depend on them, so random
+    /// The keys of the custom faults that submit ordinary client requests. No property may depend on them, so random
     /// walks over RPC rounds inject them.
     fn requests(&self) -> &'static [&'static str] {
         &[]
@@ -366,6 +371,7 @@ pub trait Protocol: Sync {
     }
 
     /// Whether the property is checked with these values. One that the protocol does not claim is skipped.
+    #[doc(alias = "is_checked")]
     fn is_judged(&self, _values: &Values, _property: &Property) -> bool {
         true
     }
@@ -391,7 +397,7 @@ pub trait Protocol: Sync {
     /// The glossary: a term for every message, record and timer kind.
     fn terms(&self) -> &'static [Term];
     /// What happened at an event and why it matters, in one sentence that says more than the arrow does.
-    fn narrate(&self, moment: &Moment) -> Option<Text>;
+    fn narrate(&self, context: &EventContext) -> Option<Text>;
     /// Conditions that only a global observer can detect, such as who really holds a lock.
     fn witnessed(&self, _view: &View) -> Vec<(NodeId, Condition)> {
         Vec::new()
@@ -421,16 +427,16 @@ pub trait Protocol: Sync {
         None
     }
     /// The run's state just after an event and its effects, as panels.
-    fn panels(&self, _moment: &Moment, _world: &World, _values: &Values) -> Vec<Panel> {
+    fn panels(&self, _context: &EventContext, _world: &World, _values: &Values) -> Vec<Panel> {
         Vec::new()
     }
     /// Every node's card just after an event and its effects, in the order of the topology. It is called for every event,
     /// so it reads the nodes and does not scan the trace.
-    fn cards(&self, _moment: &Moment, _world: &World, _values: &Values) -> Vec<Card> {
+    fn cards(&self, _context: &EventContext, _world: &World, _values: &Values) -> Vec<Card> {
         Vec::new()
     }
     /// The label of a message that is sent in this event. Without one, the arrow shows the message's term.
-    fn label(&self, _message: &Message, _moment: &Moment, _values: &Values) -> Option<MessageLabel> {
+    fn label(&self, _message: &Message, _context: &EventContext, _values: &Values) -> Option<MessageLabel> {
         None
     }
     /// Its key placement, if it has a [`Panel::Ring`].
@@ -438,9 +444,11 @@ pub trait Protocol: Sync {
         None
     }
     /// Its scenarios.
-    fn entries(&self) -> &'static [Entry];
+    #[doc(alias = "scenarios")]
+    fn entries(&self) -> &'static [ScenarioSpec];
     /// Its first scenario.
-    fn first_entry(&self) -> Option<&'static Entry> {
+    #[doc(alias = "first_scenario")]
+    fn first_entry(&self) -> Option<&'static ScenarioSpec> {
         self.entries().first()
     }
     /// Where its sources are, as `family/folder`. Its WebAssembly chunk is named after this.

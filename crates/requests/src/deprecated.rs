@@ -3,10 +3,40 @@
 
 pub mod idempotent_request_way {
     #[deprecated = "renamed to `Strategy`"]
-    pub use crate::idempotent_request::way::Strategy as Way;
+    pub use crate::idempotent_request::strategy::Strategy as Way;
 }
 
 pub mod ordered_requests_settings {
     #[deprecated = "renamed to `Strategy`"]
     pub use crate::ordered_requests::settings::Strategy as Way;
+}
+
+pub mod idempotent_request {
+    #[deprecated = "renamed to `strategy`"]
+    pub mod way {
+        pub use crate::idempotent_request::strategy::*;
+    }
+}
+
+pub mod idempotent_request_properties {
+    #[deprecated = "renamed to `property`"]
+    pub mod claim {
+        pub use crate::idempotent_request::properties::property::*;
+    }
+}
+
+pub mod idempotent_request_tables {
+    use faultline_protocol::prelude::*;
+
+    #[deprecated = "renamed to `status`"]
+    pub fn face(charges: usize) -> NodeStatus {
+        crate::idempotent_request::tables::status(charges)
+    }
+}
+
+pub mod ordered_requests_properties {
+    #[deprecated = "renamed to `property`"]
+    pub mod claim {
+        pub use crate::ordered_requests::properties::property::*;
+    }
 }

@@ -12,9 +12,9 @@ mod show;
 use faultline_protocol::prelude::*;
 
 /// Prefixes the narration with a note if the delivered message is a duplicate.
-fn note_duplicate(moment: &Moment, sentence: Text) -> Text {
-    let StepKind::Deliver(message) = moment.step().kind else { return sentence };
-    let (trace, now) = (moment.trace, moment.trace.events[moment.event as usize]);
+fn note_duplicate(context: &EventContext, sentence: Text) -> Text {
+    let StepKind::Deliver(message) = context.step().kind else { return sentence };
+    let (trace, now) = (context.trace, context.trace.events[context.event as usize]);
     let mut earlier = trace.message(message).ends.iter().filter(|end| **end < now);
     match earlier.any(|end| matches!(trace.steps[*end as usize].kind, StepKind::Deliver(_))) {
         true => say!("A duplicate message arrives. {sentence}", "收到一条重复消息。{sentence:#}"),

@@ -91,7 +91,7 @@ mod tests {
     #[test]
     fn every_scenario_opens_with_aliases_and_is_written_with_released_keys() {
         let mut used = BTreeSet::new();
-        for listed in Catalogue(CATALOGUE).entries() {
+        for listed in Catalogue(CATALOGUE).scenarios() {
             let scenario = listed.scenario();
             let released = Link::of(scenario.clone()).to_string();
             let mut aliased = released.clone();

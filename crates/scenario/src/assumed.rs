@@ -1,7 +1,7 @@
 //! A user's changes to a protocol's assumptions, and their notation in links: `assume.faults=1`.
 
 use crate::Scenario;
-use crate::parsing::{Piece, Read, listed};
+use crate::parsing::{InputSlice, Read, listed};
 use faultline_protocol::{Assumptions, Clocks};
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
@@ -68,7 +68,7 @@ impl Assumed {
         }
     }
 
-    pub(crate) fn read(key: Piece, value: Piece, scenario: &Scenario, topology: &Topology) -> Read<Assumed> {
+    pub(crate) fn read(key: InputSlice, value: InputSlice, scenario: &Scenario, topology: &Topology) -> Read<Assumed> {
         let count = || value.number(0, FAULTS_MAX.into()).map(|count| count as u8);
         let limit = || if value.text() == NONE { Ok(None) } else { value.time().map(Some) };
         let nodes: Vec<&str> = topology.nodes.iter().map(|node| node.name).collect();
@@ -114,7 +114,7 @@ impl Assumed {
     }
 }
 
-fn position(value: Piece, words: &[&str]) -> Read<usize> {
+fn position(value: InputSlice, words: &[&str]) -> Read<usize> {
     words.iter().position(|word| *word == value.text()).ok_or_else(|| {
         let words = listed(words.iter().copied().chain(words.is_empty().then_some(NONE)));
         value.bad(Text::new("invalid value", "取值无效"), say!("Expected one of: {words}", "可选值：{words:#}"))
@@ -122,9 +122,9 @@ fn position(value: Piece, words: &[&str]) -> Read<usize> {
 }
 
 /// Some of the known words, in their order.
-fn read_list(value: Piece, known: &[&'static str]) -> Read<Vec<&'static str>> {
+fn read_list(value: InputSlice, known: &[&'static str]) -> Read<Vec<&'static str>> {
     let mut is_named = vec![false; known.len()];
-    for word in value.pieces(',').filter(|_| value.text() != NONE) {
+    for word in value.split_all(',').filter(|_| value.text() != NONE) {
         is_named[position(word, known)?] = true;
     }
     Ok(known.iter().zip(is_named).filter_map(|(word, is_named)| is_named.then_some(*word)).collect())

@@ -85,7 +85,7 @@ impl Breach {
                 say!("if a delay or partition exceeds {most}", "如果消息延迟或网络分区超过 {most}")
             }
             Breach::Excluded(key) => {
-                let fault = Words::new(scenario.protocol, topology).intervention(key, &[]);
+                let fault = Words::new(scenario.protocol, topology).custom_fault(key, &[]);
                 say!("with “{fault}”", "如果发生“{fault:#}”")
             }
         }
@@ -119,7 +119,7 @@ pub fn stated(assumptions: &Assumptions, scenario: &Scenario, topology: &Topolog
         say!("{all} ({source}).", "{all:#}（{source}）。")
     };
     let words = Words::new(scenario.protocol, topology);
-    let quoted = excluded.iter().map(|key| words.intervention(key, &[])).map(|name| say!("“{name}”", "“{name:#}”"));
+    let quoted = excluded.iter().map(|key| words.custom_fault(key, &[])).map(|name| say!("“{name}”", "“{name:#}”"));
     let quoted = Text::list(quoted);
     if excluded.is_empty() { all } else { say!("{all} Excludes {quoted}.", "{all:#}不包括{quoted:#}。") }
 }

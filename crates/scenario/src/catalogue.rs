@@ -5,7 +5,7 @@ use super::notation::Notation;
 use super::parsing::nearest;
 use super::{About, Scenario};
 use faultline_check::Verdict;
-use faultline_protocol::{Entry, Expected, Family, Protocol};
+use faultline_protocol::{Expected, Family, Protocol, ScenarioSpec};
 use faultline_sim::sorted::sort_by_key;
 use std::iter;
 
@@ -21,7 +21,9 @@ pub struct Catalogue(pub &'static [&'static dyn Protocol]);
 #[derive(Clone, Copy)]
 pub struct Listed {
     pub protocol: &'static dyn Protocol,
-    pub entry: &'static Entry,
+    /// The scenario spec from the catalogue.
+    #[doc(alias = "scenario_spec")]
+    pub entry: &'static ScenarioSpec,
 }
 
 impl Catalogue {
@@ -34,33 +36,33 @@ impl Catalogue {
     }
 
     /// Every scenario, protocol by protocol.
-    pub fn entries(self) -> impl Iterator<Item = Listed> {
-        self.protocols().flat_map(entries_of)
+    pub fn scenarios(self) -> impl Iterator<Item = Listed> {
+        self.protocols().flat_map(scenarios_of)
     }
 
     /// One protocol's scenarios. Unlike filtering [`Catalogue::entries`], this loads no other protocol's chunk.
-    pub fn entries_in(self, protocol: &dyn Protocol) -> impl Iterator<Item = Listed> + use<> {
-        self.protocol(protocol.id()).into_iter().flat_map(entries_of)
+    pub fn scenarios_in(self, protocol: &dyn Protocol) -> impl Iterator<Item = Listed> + use<> {
+        self.protocol(protocol.id()).into_iter().flat_map(scenarios_of)
     }
 
     /// The scenario with this ID. Protocols whose ID is a prefix of it are searched first, so that the page need not
     /// load every protocol's chunk to open one scenario.
-    pub fn entry(self, id: &str) -> Option<Listed> {
+    pub fn find(self, id: &str) -> Option<Listed> {
         let of = |named| {
-            self.protocols().filter(move |protocol| id.starts_with(protocol.id()) == named).flat_map(entries_of)
+            self.protocols().filter(move |protocol| id.starts_with(protocol.id()) == named).flat_map(scenarios_of)
         };
         of(true).chain(of(false)).find(|listed| listed.entry.id == id)
     }
 
     /// The front page's scenario, or the first scenario if this catalogue does not have it.
     pub fn opening(self) -> Option<Listed> {
-        self.entry(FRONT_SCENARIOS[0]).or_else(|| self.entries().next())
+        self.find(FRONT_SCENARIOS[0]).or_else(|| self.scenarios().next())
     }
 
     /// The families that have scenarios, in order, each with its scenarios.
     pub fn families(self) -> Vec<(Family, Vec<Listed>)> {
         let mut families: Vec<(Family, Vec<Listed>)> = Vec::new();
-        for listed in self.entries() {
+        for listed in self.scenarios() {
             let family = listed.protocol.family();
             match families.iter_mut().find(|(known, _)| *known == family) {
                 Some((_, entries)) => entries.push(listed),
@@ -73,19 +75,19 @@ impl Catalogue {
 
     /// The scenario whose ID is closest to a misspelt one. A protocol ID selects that protocol's first scenario.
     pub fn nearest(self, id: &str) -> Option<Listed> {
-        let ids = self.entries().map(|listed| listed.entry.id);
+        let ids = self.scenarios().map(|listed| listed.entry.id);
         let known = nearest(id, ids.chain(self.protocols().map(|protocol| protocol.id())))?;
-        self.entry(known).or_else(|| self.protocol(known).and_then(|protocol| entries_of(protocol).next()))
+        self.find(known).or_else(|| self.protocol(known).and_then(|protocol| scenarios_of(protocol).next()))
     }
 
     /// The scenario that an entry of this catalogue describes.
-    pub fn scenario_of(self, entry: &'static Entry) -> Option<Scenario> {
-        self.entry(entry.id).map(Listed::scenario)
+    pub fn scenario_of(self, spec: &'static ScenarioSpec) -> Option<Scenario> {
+        self.find(spec.id).map(Listed::scenario)
     }
 }
 
 /// A protocol's scenarios. All but the first are loaded lazily.
-pub(super) fn entries_of(protocol: &'static dyn Protocol) -> impl Iterator<Item = Listed> {
+pub(super) fn scenarios_of(protocol: &'static dyn Protocol) -> impl Iterator<Item = Listed> {
     let others = iter::once_with(|| protocol.entries()).flat_map(|entries| entries.iter().skip(1));
     iter::once_with(|| protocol.first_entry()).flatten().chain(others).map(move |entry| Listed { protocol, entry })
 }

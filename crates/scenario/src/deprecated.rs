@@ -3,24 +3,161 @@
 
 pub mod beat {
     #[deprecated = "renamed to `KeyEvent`"]
-    pub type Beat = crate::beat::KeyEvent;
+    pub type Beat = crate::key_event::KeyEvent;
     #[deprecated = "renamed to `KeyEventKind`"]
-    pub use crate::beat::KeyEventKind as BeatKind;
+    pub use crate::key_event::KeyEventKind as BeatKind;
 }
 
 pub mod judge {
     #[deprecated = "renamed to `RunMonitors`"]
-    pub type Judge = crate::judge::RunMonitors;
+    pub type Judge = crate::monitors::RunMonitors;
 }
 
 pub mod next {
+    use crate::next::Endings;
+    use crate::run::Run;
+    use faultline_sim::trace::{EventIndex, FaultIndex};
+
     #[deprecated = "renamed to `PossibleEvent`"]
     pub type Prospect = crate::next::PossibleEvent;
+
+    impl Endings {
+        #[deprecated = "renamed to `advance`"]
+        #[doc(hidden)]
+        pub fn go_on(&mut self, actions: u32) -> bool {
+            self.advance(actions)
+        }
+    }
+
+    #[deprecated = "renamed to `injected_at`"]
+    pub fn struck_at(run: &Run, fault: FaultIndex) -> Option<EventIndex> {
+        crate::next::injected_at(run, fault)
+    }
 }
 
 pub mod run {
+    use crate::run::{IncrementalRun, PropertyVerdict, Run};
+    use faultline_sim::trace::EventIndex;
+    use faultline_text::Text;
+
     #[deprecated = "renamed to `PropertyVerdict`"]
     pub type Judged = crate::run::PropertyVerdict;
     #[deprecated = "renamed to `IncrementalRun`"]
     pub type Making = crate::run::IncrementalRun;
+
+    impl Run {
+        #[deprecated = "renamed to `verdict_text`"]
+        #[doc(hidden)]
+        pub fn says(&self, result: &PropertyVerdict, event: EventIndex) -> &'static Text {
+            self.verdict_text(result, event)
+        }
+
+        #[deprecated = "renamed to `is_remote`"]
+        #[doc(hidden)]
+        pub fn is_elsewhere(&self) -> bool {
+            self.is_remote()
+        }
+    }
+
+    impl IncrementalRun {
+        #[deprecated = "renamed to `advance`"]
+        #[doc(hidden)]
+        pub fn go_on(&mut self, actions: u32) -> bool {
+            self.advance(actions)
+        }
+    }
+}
+
+mod catalogue {
+    use crate::catalogue::{Catalogue, Listed};
+
+    impl Catalogue {
+        #[deprecated = "renamed to `scenarios`"]
+        #[doc(hidden)]
+        pub fn entries(self) -> impl Iterator<Item = Listed> {
+            self.scenarios()
+        }
+
+        #[deprecated = "renamed to `find`"]
+        #[doc(hidden)]
+        pub fn entry(self, id: &str) -> Option<Listed> {
+            self.find(id)
+        }
+    }
+}
+
+pub mod key_event {
+    use crate::key_event::KeyEvent;
+    use faultline_sim::trace::{EventIndex, Trace};
+
+    #[deprecated = "renamed to `key_events`"]
+    pub fn beats(trace: &Trace, settled: &[EventIndex]) -> Vec<KeyEvent> {
+        crate::key_event::key_events(trace, settled)
+    }
+}
+
+mod link {
+    use crate::catalogue::Listed;
+    use crate::link::Link;
+
+    impl Link {
+        #[deprecated = "renamed to `of_scenario`"]
+        #[doc(hidden)]
+        pub fn of_entry(listed: Listed) -> Link {
+            Self::of_scenario(listed)
+        }
+    }
+}
+
+mod notation {
+    use crate::notation::Notation;
+    use faultline_sim::name::Anchor;
+
+    impl Notation<'_> {
+        #[deprecated = "renamed to `anchor_name`"]
+        #[doc(hidden)]
+        pub fn moment_name(&self, anchor: &Anchor) -> String {
+            self.anchor_name(anchor)
+        }
+    }
+}
+
+pub mod parsing {
+    use crate::parsing::InputSlice;
+
+    #[deprecated = "renamed to `InputSlice`"]
+    pub type Piece<'a> = crate::parsing::InputSlice<'a>;
+
+    impl<'a> InputSlice<'a> {
+        #[deprecated = "renamed to `split_all`"]
+        #[doc(hidden)]
+        pub fn pieces(self, mark: char) -> impl Iterator<Item = InputSlice<'a>> {
+            self.split_all(mark)
+        }
+    }
+}
+
+pub mod root {
+    #[deprecated = "renamed to `monitors`"]
+    pub mod judge {
+        pub use crate::monitors::*;
+    }
+
+    #[deprecated = "renamed to `key_event`"]
+    pub mod beat {
+        pub use crate::key_event::*;
+    }
+}
+
+mod words {
+    use crate::words::Words;
+    use faultline_text::Text;
+
+    impl<'a> Words<'a> {
+        #[deprecated = "renamed to `custom_fault`"]
+        #[doc(hidden)]
+        pub fn intervention(&self, key: &'static str, arguments: &[u32]) -> Text {
+            self.custom_fault(key, arguments)
+        }
+    }
 }

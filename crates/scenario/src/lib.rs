@@ -3,15 +3,15 @@
 pub mod alias;
 pub mod assumed;
 pub mod assumptions;
-pub mod beat;
 pub mod catalogue;
 mod deprecated;
 pub mod durations;
 mod event_name;
 #[cfg(test)]
 pub(crate) mod fixture;
-pub mod judge;
+pub mod key_event;
 pub mod link;
+pub mod monitors;
 pub mod narration;
 pub mod next;
 pub mod node_map;
@@ -40,6 +40,9 @@ use faultline_text::Text;
 use faultline_text::say;
 use node_map::NodeMap;
 use std::fmt;
+
+#[doc(hidden)]
+pub use crate::deprecated::root::*;
 
 /// The complete input of a run. Equal scenarios give identical runs.
 #[derive(Clone)]

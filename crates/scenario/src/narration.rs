@@ -4,9 +4,9 @@
 
 use super::run::Run;
 use super::words::{Words, clock_jump, span};
-use faultline_protocol::{Family, Moment};
-use faultline_sim::fault::{Fault, Place};
-use faultline_sim::name::Moment as NodeAction;
+use faultline_protocol::{EventContext, Family};
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::name::Anchor as NodeAction;
 use faultline_sim::payload::{Outcome, Tone};
 use faultline_sim::time::Span;
 use faultline_sim::trace::{
@@ -19,15 +19,15 @@ use faultline_text::say;
 const LISTED_MAX: usize = 3;
 
 /// The sentence for an event of a run.
-pub fn narrate(run: &Run, moment: &Moment) -> Text {
+pub fn narrate(run: &Run, context: &EventContext) -> Text {
     let protocol = run.scenario.protocol;
     let words = Words::new(protocol, &run.topology);
     let is_program = protocol.source().is_some();
     let generic =
-        || Narrator { faults: &run.scenario.faults, moment, words, family: protocol.family(), is_program }.sentence();
-    let sentence = protocol.narrate(moment).unwrap_or_else(generic);
+        || Narrator { faults: &run.scenario.faults, context, words, family: protocol.family(), is_program }.sentence();
+    let sentence = protocol.narrate(context).unwrap_or_else(generic);
     // All sleeps of a program's task share one timer, so a period does not mean that the sentence repeats.
-    match period(moment).filter(|_| !is_program).map(Span::short) {
+    match period(context).filter(|_| !is_program).map(Span::short) {
         None => sentence,
         Some(period) => say!("{sentence} (every {period})", "{sentence:#}（每 {period} 一次）"),
     }
@@ -35,18 +35,18 @@ pub fn narrate(run: &Run, moment: &Moment) -> Text {
 
 /// The period of the timer that fires at this event. It has one if its previous and next firings are equally far away,
 /// and all three send the same kind of message first.
-fn period(moment: &Moment) -> Option<Span> {
+fn period(context: &EventContext) -> Option<Span> {
     /// How far to scan in each direction.
     const EVENTS_MAX: usize = 500;
-    let (trace, now) = (moment.trace, moment.step());
+    let (trace, now) = (context.trace, context.step());
     let timer = |step: Step| match step.kind {
         StepKind::Fire(timer) => Some(trace.local(timer).name).map(|name| (name.node, name.kind, name.subject)),
         _ => None,
     };
     let fired = timer(now)?;
     let is_same_timer = |event: &EventIndex| timer(trace.event(*event)) == Some(fired);
-    let previous = (0..moment.event).rev().take(EVENTS_MAX).find(is_same_timer)?;
-    let next = (moment.event + 1..trace.events.len() as EventIndex).take(EVENTS_MAX).find(is_same_timer)?;
+    let previous = (0..context.event).rev().take(EVENTS_MAX).find(is_same_timer)?;
+    let next = (context.event + 1..trace.events.len() as EventIndex).take(EVENTS_MAX).find(is_same_timer)?;
     let first_sent = |event| {
         trace.steps_of(event).iter().find_map(|step| match step.kind {
             StepKind::Send(message) => Some(trace.message(message).name.kind),
@@ -54,13 +54,13 @@ fn period(moment: &Moment) -> Option<Span> {
         })
     };
     let period = now.at.since(trace.event(previous).at);
-    let sends_same = first_sent(previous) == first_sent(moment.event) && first_sent(next) == first_sent(moment.event);
+    let sends_same = first_sent(previous) == first_sent(context.event) && first_sent(next) == first_sent(context.event);
     (sends_same && period == trace.event(next).at.since(now.at) && period > Span::ZERO).then_some(period)
 }
 
 struct Narrator<'a> {
     faults: &'a [Fault],
-    moment: &'a Moment<'a>,
+    context: &'a EventContext<'a>,
     words: Words<'a>,
     family: Family,
     is_program: bool,
@@ -68,7 +68,7 @@ struct Narrator<'a> {
 
 impl Narrator<'_> {
     fn sentence(&self) -> Text {
-        let (Step { node, kind, .. }, trace) = (self.moment.step(), self.moment.trace);
+        let (Step { node, kind, .. }, trace) = (self.context.step(), self.context.trace);
         let name = self.name(node);
         match kind {
             StepKind::Start => self.with_effects(self.start(node), ", then"),
@@ -115,7 +115,7 @@ impl Narrator<'_> {
     }
 
     fn name(&self, node: NodeId) -> Text {
-        self.moment.display_name(node)
+        self.context.display_name(node)
     }
 
     fn node_event(&self, node: NodeId, predicate: Text) -> Text {
@@ -124,10 +124,10 @@ impl Narrator<'_> {
     }
 
     fn start(&self, node: NodeId) -> Text {
-        let was_down = self.moment.trace.stretches.iter().any(|stretch| {
-            stretch.node == node && stretch.what == StretchKind::Down && stretch.from < self.moment.event
+        let was_down = self.context.trace.stretches.iter().any(|stretch| {
+            stretch.node == node && stretch.what == StretchKind::Down && stretch.from < self.context.event
         });
-        let predicate = match (was_down, self.moment.after[node.index()].has_disk()) {
+        let predicate = match (was_down, self.context.after[node.index()].has_disk()) {
             (true, _) if self.has_log(node) => Text::new("recovers from its log", "从日志恢复"),
             (true, _) => Text::new("is back up with empty memory", "恢复运行，内存为空"),
             (false, true) if self.family == Family::Transactions => {
@@ -141,8 +141,8 @@ impl Narrator<'_> {
 
     /// Whether a node has written anything so far. A program has durable fields instead of a log.
     fn has_log(&self, node: NodeId) -> bool {
-        let trace = self.moment.trace;
-        let so_far = &trace.steps[..trace.events[self.moment.event as usize] as usize];
+        let trace = self.context.trace;
+        let so_far = &trace.steps[..trace.events[self.context.event as usize] as usize];
         !self.is_program && so_far.iter().any(|step| step.node == node && matches!(step.kind, StepKind::Write(_)))
     }
 
@@ -155,10 +155,10 @@ impl Narrator<'_> {
 
     /// The handler's sends and writes as a predicate: "writes “prepared” (unsynced) and sends “yes” to Coordinator".
     fn effects(&self) -> Option<Text> {
-        let trace = self.moment.trace;
+        let trace = self.context.trace;
         // Each kind with its receivers. A write has none.
         let mut effects: Vec<(&'static str, Vec<NodeId>)> = Vec::new();
-        for effect in self.moment.effects() {
+        for effect in self.context.effects() {
             let (kind, to) = match effect.kind {
                 StepKind::Send(message) => (trace.message(message).name.kind, Some(trace.message(message).name.to)),
                 StepKind::Write(record) => (trace.local(record).name.kind, None),
@@ -307,7 +307,7 @@ impl Narrator<'_> {
                 )
             }
             Fault::Intervention { node, key, arguments, .. } => {
-                let (node, name) = (self.name(*node), self.words.intervention(key, arguments));
+                let (node, name) = (self.name(*node), self.words.custom_fault(key, arguments));
                 say!("{node}: {name}", "{node:#}：{name:#}")
             }
             Fault::First { .. } => self.words.fault(fault),
@@ -342,9 +342,9 @@ impl Narrator<'_> {
     }
 
     /// A crash or a power loss, with its consequences.
-    fn goes_down(&self, node: NodeId, predicate: Text, place: &Place) -> Text {
+    fn goes_down(&self, node: NodeId, predicate: Text, place: &InjectionPoint) -> Text {
         let event = self.node_event(node, predicate);
-        let outlook = match stays_down(self.moment.trace, node, self.moment.event) {
+        let outlook = match stays_down(self.context.trace, node, self.context.event) {
             true => Text::new("; it stays down", "；此后不再恢复"),
             false => Text::NONE,
         };
@@ -353,9 +353,9 @@ impl Narrator<'_> {
     }
 
     /// The fate of the message that the node sent just before it went down, which depends on the transport.
-    fn last_message(&self, place: &Place) -> Option<Text> {
-        let Place::After(NodeAction::Sends(name)) = place else { return None };
-        let trace = self.moment.trace;
+    fn last_message(&self, place: &InjectionPoint) -> Option<Text> {
+        let InjectionPoint::After(NodeAction::Sends(name)) = place else { return None };
+        let trace = self.context.trace;
         let message = trace.messages.iter().find(|message| message.name == *name)?;
         let (what, to) = (self.words.label(name.kind), self.name(name.to));
         match message.ends.first().map(|end| trace.steps[*end as usize].kind) {

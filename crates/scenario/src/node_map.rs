@@ -2,8 +2,8 @@
 //! or removes nodes; names are stable.
 
 use faultline_protocol::{Protocol, disk};
-use faultline_sim::fault::{Fault, Place};
-use faultline_sim::name::{LocalName, MessageName, Moment};
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::name::{Anchor, LocalName, MessageName};
 use faultline_sim::schedule::Scheduled;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
@@ -28,12 +28,12 @@ impl NodeMap<'_> {
             Fault::SlowLink { from, to, .. } => (*from, *to) = (self.node(*from)?, self.node(*to)?),
             Fault::First { action, .. } => *action = self.action(action)?,
             at_node => {
-                let (node, place) = at_node.target_mut()?;
-                (*node, *place) = (self.node(*node)?, self.place(*place)?);
+                let (node, point) = at_node.target_mut()?;
+                (*node, *point) = (self.node(*node)?, self.injection_point(*point)?);
             }
         }
         if let Fault::Intervention { node, key, .. } = &fault {
-            disk::intervention(self.protocol.interventions(), key).filter(|known| (known.applies)(*node, self.to))?;
+            disk::custom_fault(self.protocol.interventions(), key).filter(|known| (known.applies)(*node, self.to))?;
         }
         Some(fault)
     }
@@ -58,22 +58,22 @@ impl NodeMap<'_> {
         Some(MessageName { from: self.node(name.from)?, to: self.node(name.to)?, ..name })
     }
 
-    fn place(&self, place: Place) -> Option<Place> {
-        Some(match place {
-            Place::At(_) => place,
-            Place::Before(moment) => Place::Before(self.moment(moment)?),
-            Place::After(moment) => Place::After(self.moment(moment)?),
+    fn injection_point(&self, point: InjectionPoint) -> Option<InjectionPoint> {
+        Some(match point {
+            InjectionPoint::At(_) => point,
+            InjectionPoint::Before(anchor) => InjectionPoint::Before(self.anchor(anchor)?),
+            InjectionPoint::After(anchor) => InjectionPoint::After(self.anchor(anchor)?),
         })
     }
 
-    fn moment(&self, moment: Moment) -> Option<Moment> {
+    fn anchor(&self, anchor: Anchor) -> Option<Anchor> {
         let local = |name: LocalName| Some(LocalName { node: self.node(name.node)?, ..name });
-        Some(match moment {
-            Moment::Sends(name) => Moment::Sends(self.message(name)?),
-            Moment::Receives(name) => Moment::Receives(self.message(name)?),
-            Moment::Writes(name) => Moment::Writes(local(name)?),
-            Moment::Durable(name) => Moment::Durable(local(name)?),
-            Moment::Fires(name) => Moment::Fires(local(name)?),
+        Some(match anchor {
+            Anchor::Sends(name) => Anchor::Sends(self.message(name)?),
+            Anchor::Receives(name) => Anchor::Receives(self.message(name)?),
+            Anchor::Writes(name) => Anchor::Writes(local(name)?),
+            Anchor::Durable(name) => Anchor::Durable(local(name)?),
+            Anchor::Fires(name) => Anchor::Fires(local(name)?),
         })
     }
 

@@ -5,6 +5,9 @@ use faultline_text::Text;
 use faultline_text::say;
 use std::ops::Range;
 
+#[doc(hidden)]
+pub use crate::deprecated::parsing::*;
+
 /// The maximum number of characters that an error quotes.
 const QUOTED_MAX: usize = 60;
 
@@ -18,6 +21,7 @@ pub struct ParseError {
     /// The problem, as a lower-case phrase.
     pub what: Text,
     /// The fix, as a sentence without a full stop.
+    #[doc(alias = "fix")]
     pub mend: Text,
     /// The likely replacement for `part`. An empty string means that the part should be removed.
     pub instead: Option<String>,
@@ -37,8 +41,8 @@ impl ParseError {
 
     /// The whole error as text, for the CLI and for screen readers.
     pub fn sentence(&self) -> Text {
-        let ParseError { part, what, mend, .. } = self;
-        let fix = if mend.en.ends_with('?') { mend.clone() } else { say!("{mend}.", "{mend:#}。") };
+        let ParseError { part, what, mend: remedy, .. } = self;
+        let fix = if remedy.en.ends_with('?') { remedy.clone() } else { say!("{remedy}.", "{remedy:#}。") };
         let from = self.range.start + 1;
         if part.is_empty() {
             return say!("At character {from}: {what}. {fix}", "第 {from} 个字符处：{what:#}。{fix:#}");
@@ -49,14 +53,14 @@ impl ParseError {
 
 /// A slice of the input that knows its position.
 #[derive(Clone, Copy, Debug)]
-pub struct Piece<'a> {
+pub struct InputSlice<'a> {
     text: &'a str,
     start: usize,
 }
 
-impl<'a> Piece<'a> {
-    pub fn of(text: &'a str) -> Piece<'a> {
-        Piece { text, start: 0 }
+impl<'a> InputSlice<'a> {
+    pub fn of(text: &'a str) -> InputSlice<'a> {
+        InputSlice { text, start: 0 }
     }
 
     pub fn text(self) -> &'a str {
@@ -69,42 +73,45 @@ impl<'a> Piece<'a> {
     }
 
     /// Skips this many bytes.
-    pub fn after(self, bytes: usize) -> Piece<'a> {
-        Piece { text: &self.text[bytes..], start: self.start + bytes }
+    pub fn after(self, bytes: usize) -> InputSlice<'a> {
+        InputSlice { text: &self.text[bytes..], start: self.start + bytes }
     }
 
     /// Splits at the first `mark`.
-    pub fn split(self, mark: char) -> Option<(Piece<'a>, Piece<'a>)> {
+    pub fn split(self, mark: char) -> Option<(InputSlice<'a>, InputSlice<'a>)> {
         self.text.find(mark).map(|at| self.split_at(at, mark))
     }
 
     /// Splits at the last `mark`.
-    pub fn split_last(self, mark: char) -> Option<(Piece<'a>, Piece<'a>)> {
+    pub fn split_last(self, mark: char) -> Option<(InputSlice<'a>, InputSlice<'a>)> {
         self.text.rfind(mark).map(|at| self.split_at(at, mark))
     }
 
-    fn split_at(self, at: usize, mark: char) -> (Piece<'a>, Piece<'a>) {
+    fn split_at(self, at: usize, mark: char) -> (InputSlice<'a>, InputSlice<'a>) {
         let (before, after) = (&self.text[..at], &self.text[at + mark.len_utf8()..]);
-        (Piece { text: before, start: self.start }, Piece { text: after, start: self.start + at + mark.len_utf8() })
+        (
+            InputSlice { text: before, start: self.start },
+            InputSlice { text: after, start: self.start + at + mark.len_utf8() },
+        )
     }
 
     /// Splits at every `mark`.
-    pub fn pieces(self, mark: char) -> impl Iterator<Item = Piece<'a>> {
+    pub fn split_all(self, mark: char) -> impl Iterator<Item = InputSlice<'a>> {
         let mut start = self.start;
         self.text.split(mark).map(move |text| {
-            let piece = Piece { text, start };
+            let slice = InputSlice { text, start };
             start += text.len() + mark.len_utf8();
-            piece
+            slice
         })
     }
 
     /// An error at this piece, with the problem and the fix.
-    pub fn bad(self, what: Text, mend: Text) -> Box<ParseError> {
+    pub fn bad(self, what: Text, fix: Text) -> Box<ParseError> {
         let part = match self.text.char_indices().nth(QUOTED_MAX) {
             Some((end, _)) => format!("{}…", &self.text[..end]),
             None => self.text.to_owned(),
         };
-        Box::new(ParseError { part, range: self.range(), what, mend, instead: None, nearest: None })
+        Box::new(ParseError { part, range: self.range(), what, mend: fix, instead: None, nearest: None })
     }
 
     /// Parses an unsigned integer from `minimum` to `maximum`.
@@ -162,19 +169,19 @@ mod tests {
 
     #[test]
     fn splitting_preserves_positions() {
-        let whole = Piece::of("drop=c:vote:p1");
+        let whole = InputSlice::of("drop=c:vote:p1");
         let (key, value) = whole.split('=').unwrap();
         assert_eq!((key.range(), value.range()), (0..4, 5..14));
-        let ranges: Vec<_> = value.pieces(':').map(Piece::range).collect();
+        let ranges: Vec<_> = value.split_all(':').map(InputSlice::range).collect();
         assert_eq!(ranges, [5..6, 7..11, 12..14]);
         assert_eq!(value.split_last(':').unwrap().1.range(), 12..14);
     }
 
     #[test]
     fn numbers_must_be_unsigned_and_in_range() {
-        assert_eq!(Piece::of("17").number(1, 17).ok(), Some(17));
+        assert_eq!(InputSlice::of("17").number(1, 17).ok(), Some(17));
         for invalid in ["", "+1", "-1", "18", "0", "1e3", "１", "99999999999999999999999"] {
-            assert!(Piece::of(invalid).number(1, 17).is_err(), "{invalid}");
+            assert!(InputSlice::of(invalid).number(1, 17).is_err(), "{invalid}");
         }
     }
 
@@ -188,7 +195,7 @@ mod tests {
     #[test]
     fn a_long_part_is_truncated_in_the_error() {
         let long = "长".repeat(1_000);
-        let bad = Piece::of(&long).bad(Text::same("x"), Text::same("y"));
+        let bad = InputSlice::of(&long).bad(Text::same("x"), Text::same("y"));
         assert_eq!(bad.part.chars().count(), QUOTED_MAX + 1);
         assert_eq!(bad.range, 0..3_000);
     }

@@ -4,7 +4,7 @@ use crate::Scenario;
 use crate::catalogue::Catalogue;
 use crate::link::is_reserved;
 use crate::notation::Notation;
-use crate::parsing::{Piece, Read};
+use crate::parsing::{InputSlice, Read};
 use crate::window::long_enough;
 pub use faultline_program::examples::{EXAMPLES, Example, TEMPLATE};
 pub use faultline_program::specification::Specification;
@@ -49,10 +49,10 @@ pub fn warnings(scenario: &Scenario, is_searched: bool) -> Vec<Warning> {
 }
 
 /// The program in a link's query.
-pub(crate) fn read(path: Piece, query: Option<Piece>, catalogue: Catalogue) -> Read<&'static dyn Protocol> {
-    let mut pairs = query.into_iter().flat_map(|query| query.pieces('&')).filter_map(|part| part.split('='));
+pub(crate) fn read(path: InputSlice, query: Option<InputSlice>, catalogue: Catalogue) -> Read<&'static dyn Protocol> {
+    let mut pairs = query.into_iter().flat_map(|query| query.split_all('&')).filter_map(|part| part.split('='));
     let code = pairs.find(|(key, _)| key.text() == CODE).map(|(_, code)| code);
-    let decoded = |code: Piece| {
+    let decoded = |code: InputSlice| {
         faultline_program::encoding::decode(code.text()).ok_or_else(|| {
             code.bad(
                 Text::new("the program is truncated or corrupted", "程序不完整或已损坏"),

@@ -1,8 +1,8 @@
 //! A finished run: its trace, verdicts, key events and digest, with snapshots for seeking.
 
 use super::Scenario;
-use super::beat::{KeyEvent, beats};
-use super::judge::RunMonitors;
+use super::key_event::{KeyEvent, key_events};
+use super::monitors::RunMonitors;
 use super::replay::Replay;
 use super::story::Story;
 use faultline_check::chart::{self, Chart};
@@ -39,6 +39,8 @@ pub struct Run {
     pub ending: Ending,
     /// In the order of the protocol's properties.
     pub verdicts: Vec<PropertyVerdict>,
+    /// The key events.
+    #[doc(alias = "key_events")]
     pub beats: Vec<KeyEvent>,
     pub digest: Digest,
     /// Evenly spaced snapshots. Empty if the run was made in the worker, which then computes the scenes.
@@ -93,7 +95,8 @@ pub struct Scene {
 /// One node just after an event.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct NodeScene {
-    /// None while it is down.
+    /// Its status; none while it is down.
+    #[doc(alias = "status")]
     pub face: Option<NodeStatus>,
     pub status: Status,
     pub conditions: Vec<Condition>,
@@ -108,9 +111,9 @@ impl Run {
 
     /// Runs the scenario with custom limits.
     pub fn within(scenario: Scenario, limits: Limits) -> Run {
-        let mut making = IncrementalRun::new(scenario, limits);
-        while !making.go_on(u32::MAX) {}
-        making.finish()
+        let mut incremental = IncrementalRun::new(scenario, limits);
+        while !incremental.advance(u32::MAX) {}
+        incremental.finish()
     }
 
     /// The number of events.
@@ -126,16 +129,16 @@ impl Run {
     /// The headline property, normally the one that the scenario's question is about. If that one is not checked, or an
     /// added fault violates only others, it is the property with the worst verdict; the earliest violation breaks ties.
     pub fn asked(&self) -> Option<&PropertyVerdict> {
-        let rank = |judged: &&PropertyVerdict| match judged.verdict {
+        let rank = |result: &&PropertyVerdict| match result.verdict {
             Verdict::Violated { at, .. } => (0, at),
             Verdict::NotYet { .. } => (1, 0),
             Verdict::NotSeen => (2, 0),
             Verdict::Holds => (3, 0),
         };
-        let has_failed = |judged: &&PropertyVerdict| rank(judged) < (2, 0);
+        let has_failed = |result: &&PropertyVerdict| rank(result) < (2, 0);
         let worst = || self.verdicts.iter().min_by_key(rank);
         let Some(about) = &self.scenario.about else { return worst() };
-        let Some(asked) = self.verdicts.iter().find(|judged| judged.property.id == about.property) else {
+        let Some(asked) = self.verdicts.iter().find(|result| result.property.id == about.property) else {
             return worst();
         };
         let has_original_faults =
@@ -149,8 +152,8 @@ impl Run {
     }
 
     /// A property's status just after an event, as a sentence. It does not reveal later events.
-    pub fn says(&self, judged: &PropertyVerdict, event: EventIndex) -> &'static Text {
-        let PropertyVerdict { property, turns, .. } = judged;
+    pub fn verdict_text(&self, result: &PropertyVerdict, event: EventIndex) -> &'static Text {
+        let PropertyVerdict { property, turns, .. } = result;
         let is_flipped = turns.partition_point(|turn| *turn <= event) % 2 == 1;
         property.said(property.is_so_at_first() != is_flipped, event + 1 >= self.len())
     }
@@ -188,7 +191,7 @@ impl Run {
     }
 
     /// Whether the run was made in the worker. [`Run::scene`] is then limited to what the trace contains.
-    pub fn is_elsewhere(&self) -> bool {
+    pub fn is_remote(&self) -> bool {
         self.snapshots.is_empty()
     }
 
@@ -224,8 +227,8 @@ impl Run {
     /// Advances `driver`, which is just before `event`, past it and returns the scene.
     pub(super) fn next_scene(&self, event: EventIndex, driver: &mut Driver) -> Scene {
         let Scenario { protocol, values, .. } = &self.scenario;
-        self.build_scene(event, driver, |moment, world| {
-            (protocol.cards(moment, world, values), protocol.panels(moment, world, values))
+        self.build_scene(event, driver, |context, world| {
+            (protocol.cards(context, world, values), protocol.panels(context, world, values))
         })
     }
 
@@ -233,26 +236,26 @@ impl Run {
         &self,
         event: EventIndex,
         driver: &mut Driver,
-        state: impl Fn(&protocols::Moment, &World) -> (Vec<Card>, Vec<Panel>),
+        state: impl Fn(&protocols::EventContext, &World) -> (Vec<Card>, Vec<Panel>),
     ) -> Scene {
         // Nodes are reference-counted, so this copy is cheap.
         let before = driver.nodes().to_vec();
         driver.replay_to(self.end_of(event));
         let at = self.trace.event(event).at;
         let protocol = self.scenario.protocol;
-        let moment = protocols::Moment {
+        let context = protocols::EventContext {
             trace: &self.trace,
             event,
             before: &before,
             after: driver.nodes(),
             topology: &self.topology,
         };
-        let narration = super::narration::narrate(self, &moment);
+        let narration = super::narration::narrate(self, &context);
         let mut nodes = self.node_scenes(driver.world());
-        for (node, condition) in protocol.witnessed(&moment.view()) {
+        for (node, condition) in protocol.witnessed(&context.view()) {
             nodes[node.index()].conditions.push(condition);
         }
-        let (cards, panels) = state(&moment, driver.world());
+        let (cards, panels) = state(&context, driver.world());
         Scene { event, at, nodes, cards, panels, narration }
     }
 
@@ -283,9 +286,9 @@ impl IncrementalRun {
         let until = Instant::START + scenario.until;
         let driver = Driver::new(&topology, scenario.seed, &scenario.faults, until, limits)
             .following(scenario.schedule.clone(), &topology);
-        let judge = RunMonitors::new(&scenario);
+        let evaluate = RunMonitors::new(&scenario);
         IncrementalRun {
-            recording: Recording::new(topology.nodes.len(), scenario.faults.len(), judge),
+            recording: Recording::new(topology.nodes.len(), scenario.faults.len(), evaluate),
             snapshots: vec![driver.clone()],
             snapshot_every_events: SNAPSHOT_EVERY_EVENTS,
             ending: None,
@@ -296,7 +299,7 @@ impl IncrementalRun {
     }
 
     /// Executes up to this many actions. Returns whether the run has ended.
-    pub fn go_on(&mut self, actions: u32) -> bool {
+    pub fn advance(&mut self, actions: u32) -> bool {
         for _ in 0..actions {
             if self.ending.is_some() {
                 break;
@@ -346,10 +349,10 @@ impl IncrementalRun {
     /// The run so far.
     pub fn finish(self) -> Run {
         let ending = self.ending.unwrap_or(Ending::TooManyEvents);
-        let Recording { trace, watcher: judge, .. } = self.recording;
-        let (verdicts, settled) = judge.finish(&trace, ending);
+        let Recording { trace, watcher: evaluate, .. } = self.recording;
+        let (verdicts, settled) = evaluate.finish(&trace, ending);
         Run {
-            beats: beats(&trace, &settled),
+            beats: key_events(&trace, &settled),
             digest: Digest(self.driver.digest()),
             scenario: self.scenario,
             topology: self.topology,

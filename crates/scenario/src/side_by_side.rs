@@ -12,7 +12,7 @@ use super::words::Words;
 use super::{About, Scenario};
 use faultline_check::Property;
 use faultline_protocol::{Protocol, Values};
-use faultline_sim::fault::{Fault, Place};
+use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::MessageName;
 use faultline_sim::payload::{Outcome, Tone};
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -162,19 +162,21 @@ struct Translator<'a> {
 impl Translator<'_> {
     fn fault(&self, index: FaultIndex, fault: &Fault) -> Result<Fault, Text> {
         Ok(match fault.clone() {
-            Fault::Crash { node, .. } => Fault::Crash { node: self.node(node)?, place: self.place(index)? },
+            Fault::Crash { node, .. } => Fault::Crash { node: self.node(node)?, place: self.injection_point(index)? },
             Fault::PowerLoss { node, kept, .. } => {
-                Fault::PowerLoss { node: self.node(node)?, place: self.place(index)?, kept }
+                Fault::PowerLoss { node: self.node(node)?, place: self.injection_point(index)?, kept }
             }
-            Fault::Restart { node, .. } => Fault::Restart { node: self.node(node)?, place: self.place(index)? },
+            Fault::Restart { node, .. } => {
+                Fault::Restart { node: self.node(node)?, place: self.injection_point(index)? }
+            }
             Fault::Pause { node, lasting, .. } => {
-                Fault::Pause { node: self.node(node)?, place: self.place(index)?, lasting }
+                Fault::Pause { node: self.node(node)?, place: self.injection_point(index)?, lasting }
             }
             Fault::ClockJump { node, by_micros, .. } => {
-                Fault::ClockJump { node: self.node(node)?, place: self.place(index)?, by_micros }
+                Fault::ClockJump { node: self.node(node)?, place: self.injection_point(index)?, by_micros }
             }
             Fault::ClockRate { node, error_ppm, .. } => {
-                Fault::ClockRate { node: self.node(node)?, place: self.place(index)?, error_ppm }
+                Fault::ClockRate { node: self.node(node)?, place: self.injection_point(index)?, error_ppm }
             }
             Fault::Partition { groups, one_way, at, lasting } => {
                 let side = |group: &Vec<NodeId>| group.iter().map(|node| self.node(*node)).collect();
@@ -187,7 +189,7 @@ impl Translator<'_> {
             Fault::Drop { message } => Fault::Drop { message: self.message(message)? },
             Fault::Duplicate { message, after } => Fault::Duplicate { message: self.message(message)?, after },
             Fault::Delay { message, by } => Fault::Delay { message: self.message(message)?, by },
-            Fault::Intervention { node, key, arguments, .. } => self.intervention(index, node, key, arguments)?,
+            Fault::Intervention { node, key, arguments, .. } => self.custom_fault(index, node, key, arguments)?,
             Fault::First { .. } => {
                 return Err(Text::new(
                     "A scheduling choice applies only to the run it was made in.",
@@ -214,15 +216,15 @@ impl Translator<'_> {
 
     /// The time at which the fault was injected in the original run. A fault placed after a step moves 1 µs later, so
     /// that the other run also finishes that instant first.
-    fn place(&self, index: FaultIndex) -> Result<Place, Text> {
-        let written = self.run.scenario.faults[usize::from(index)].place();
+    fn injection_point(&self, index: FaultIndex) -> Result<InjectionPoint, Text> {
+        let written = self.run.scenario.faults[usize::from(index)].injection_point();
         let later = match written {
-            Some(Place::At(at)) => return Ok(Place::At(at)),
-            Some(Place::After(_)) => Span::micros(1),
+            Some(InjectionPoint::At(at)) => return Ok(InjectionPoint::At(at)),
+            Some(InjectionPoint::After(_)) => Span::micros(1),
             _ => Span::ZERO,
         };
         let injected = self.run.trace.struck.get(usize::from(index)).and_then(|steps| steps.first());
-        injected.map(|step| Place::At(self.run.trace.steps[*step as usize].at + later)).ok_or_else(|| {
+        injected.map(|step| InjectionPoint::At(self.run.trace.steps[*step as usize].at + later)).ok_or_else(|| {
             Text::new(
                 "The fault never triggered in the original run, so it has no injection time.",
                 "该故障在原来的运行中没有触发，无法确定注入时刻。",
@@ -241,7 +243,7 @@ impl Translator<'_> {
         Ok(MessageName { kind: term.kind, from: self.node(name.from)?, to: self.node(name.to)?, ..name })
     }
 
-    fn intervention(
+    fn custom_fault(
         &self,
         index: FaultIndex,
         node: NodeId,
@@ -250,10 +252,10 @@ impl Translator<'_> {
     ) -> Result<Fault, Text> {
         let title = self.protocol.name();
         let node = self.node(node)?;
-        let theirs = faultline_protocol::disk::intervention(self.protocol.interventions(), key);
+        let theirs = faultline_protocol::disk::custom_fault(self.protocol.interventions(), key);
         match theirs {
             Some(theirs) if (theirs.applies)(node, self.topology) && theirs.arguments.len() == arguments.len() => {
-                Ok(Fault::Intervention { node, place: self.place(index)?, key: theirs.key, arguments })
+                Ok(Fault::Intervention { node, place: self.injection_point(index)?, key: theirs.key, arguments })
             }
             _ => Err(say!("{title} does not support this fault.", "{title:#}不支持这种故障。")),
         }

@@ -5,7 +5,7 @@
 
 use super::catalogue::Catalogue;
 use super::link::{BYTES_MAX, Link, Theme, VERSION, without_additions};
-use super::parsing::{Piece, Read};
+use super::parsing::{InputSlice, Read};
 use faultline_text::say;
 use faultline_text::{Language, Text};
 use std::fmt;
@@ -61,8 +61,8 @@ impl Scene {
     pub fn name(&self, catalogue: Catalogue) -> Text {
         match &self.link {
             Ok(link) => {
-                let entry = link.entry.filter(|_| link.is_as_written(catalogue));
-                entry.map_or_else(|| link.scenario.protocol.name(), |entry| entry.question.clone())
+                let spec = link.entry.filter(|_| link.is_as_written(catalogue));
+                spec.map_or_else(|| link.scenario.protocol.name(), |spec| spec.question.clone())
             }
             Err(_) => {
                 let text = &self.text;
@@ -93,7 +93,7 @@ impl Talk {
 
     /// Parses a talk's link that [`without_additions()`] has cleaned.
     pub fn read(text: &str, catalogue: Catalogue) -> Read<Talk> {
-        let whole = Piece::of(text);
+        let whole = InputSlice::of(text);
         if text.len() > BYTES_MAX {
             let limit = BYTES_MAX / 1024;
             let fix = Text::new("Remove some scenes", "请减少场景数量");
@@ -101,7 +101,7 @@ impl Talk {
         }
         let mut talk = Talk::default();
         let query = whole.split('?').map(|(_, query)| query);
-        for part in query.into_iter().flat_map(|query| query.pieces('&')).filter(|part| !part.text().is_empty()) {
+        for part in query.into_iter().flat_map(|query| query.split_all('&')).filter(|part| !part.text().is_empty()) {
             match part.text().split_once('=') {
                 Some(("scene", _)) if talk.scenes.len() == SCENES_MAX => {
                     let fix = Text::new("Remove the rest", "请删除多余的部分");

@@ -6,9 +6,9 @@ use super::notation::Notation;
 use super::run::{NodeScene, Run};
 use super::untriggered::{reason, untriggered};
 use faultline_check::Verdict;
-use faultline_protocol::Entry;
+use faultline_protocol::ScenarioSpec;
 use faultline_sim::fault::Fault;
-use faultline_sim::name::Moment;
+use faultline_sim::name::Anchor;
 use faultline_sim::recorder::Status;
 use faultline_sim::trace::{Ending, EventIndex, Loss, Step, StepKind};
 use std::fmt::{self, Write};
@@ -18,15 +18,15 @@ use std::fmt::{self, Write};
 const COLUMN_WIDTH: usize = 14;
 
 /// The transcript of a run. Its link is relative to `entry`, if given.
-pub fn transcript(run: &Run, entry: Option<&'static Entry>) -> String {
+pub fn transcript(run: &Run, spec: Option<&'static ScenarioSpec>) -> String {
     let mut text = String::new();
     // Writing to a string cannot fail.
-    let _ = write_transcript(run, entry, &mut text);
+    let _ = write_transcript(run, spec, &mut text);
     text
 }
 
 /// Streams the transcript, for long runs.
-pub fn write_transcript(run: &Run, entry: Option<&'static Entry>, out: &mut dyn Write) -> fmt::Result {
+pub fn write_transcript(run: &Run, entry: Option<&'static ScenarioSpec>, out: &mut dyn Write) -> fmt::Result {
     let link = Link { entry, ..Link::of(run.scenario.clone()) };
     writeln!(out, "{link}")?;
     writeln!(out, "model {}", run.scenario.protocol.version())?;
@@ -48,9 +48,9 @@ fn starts_or_crashes(run: &Run, kind: StepKind) -> bool {
 
 /// Writes the verdicts, the number of events and the digest.
 pub fn write_verdicts(run: &Run, out: &mut dyn Write) -> fmt::Result {
-    for judged in &run.verdicts {
-        let (word, id) = (judged.verdict.word(), judged.property.id);
-        match &judged.verdict {
+    for result in &run.verdicts {
+        let (word, id) = (result.verdict.word(), result.property.id);
+        match &result.verdict {
             Verdict::Violated { at, why } => writeln!(out, "{word:<10}{id}, event {at}: {why}")?,
             Verdict::NotYet { why } => writeln!(out, "{word:<10}{id}: {why}")?,
             Verdict::Holds | Verdict::NotSeen => writeln!(out, "{word:<10}{id}")?,
@@ -107,14 +107,14 @@ impl Transcriber<'_> {
         let mut line = format!("{event:>6} {:>12}  ", at.to_string());
         for (index, (seen, awaits_start)) in nodes.iter().zip(awaits_start).enumerate() {
             let mark = if index == node.index() { '>' } else { ' ' };
-            let face = match (seen.status, &seen.face) {
+            let status = match (seen.status, &seen.face) {
                 _ if *awaits_start => "-".to_owned(),
                 (Status::Down, _) | (_, None) => "(down)".to_owned(),
-                (Status::Paused, Some(face)) => format!("({})", face.word),
-                (Status::Running, Some(face)) => face.word.to_string(),
+                (Status::Paused, Some(status)) => format!("({})", status.word),
+                (Status::Running, Some(status)) => status.word.to_string(),
             };
-            let face: String = face.chars().take(COLUMN_WIDTH - 2).collect();
-            let _ = write!(line, "{mark}{face:<0$}", COLUMN_WIDTH - 1);
+            let status: String = status.chars().take(COLUMN_WIDTH - 2).collect();
+            let _ = write!(line, "{mark}{status:<0$}", COLUMN_WIDTH - 1);
         }
         line.push_str(&self.describe(event));
         line
@@ -141,17 +141,17 @@ impl Transcriber<'_> {
         let local = |index| trace.local(index).name;
         match step.kind {
             StepKind::Start => "start".to_owned(),
-            StepKind::Deliver(index) => self.notation.moment_name(&Moment::Receives(message(index))),
-            StepKind::Fire(index) => self.notation.moment_name(&Moment::Fires(local(index))),
-            StepKind::Durable(index) => self.notation.moment_name(&Moment::Durable(local(index))),
+            StepKind::Deliver(index) => self.notation.anchor_name(&Anchor::Receives(message(index))),
+            StepKind::Fire(index) => self.notation.anchor_name(&Anchor::Fires(local(index))),
+            StepKind::Durable(index) => self.notation.anchor_name(&Anchor::Durable(local(index))),
             StepKind::Disconnected(peer) => format!("disconnected from {}", self.run.topology.name(peer)),
             StepKind::Lose(index, loss) => {
                 format!("lost {} ({})", self.notation.message_name(&message(index)), loss_word(loss))
             }
             StepKind::Strike(fault) => format!("inject {}", self.fault(fault)),
             StepKind::Heal(fault) => format!("ends {}", self.fault(fault)),
-            StepKind::Send(index) => self.notation.moment_name(&Moment::Sends(message(index))),
-            StepKind::Write(index) => self.notation.moment_name(&Moment::Writes(local(index))),
+            StepKind::Send(index) => self.notation.anchor_name(&Anchor::Sends(message(index))),
+            StepKind::Write(index) => self.notation.anchor_name(&Anchor::Writes(local(index))),
             StepKind::Fsync => "fsync".to_owned(),
             StepKind::Set(index) => {
                 format!("set {} until {}", self.notation.local_name(&local(index)), trace.local(index).due)

@@ -2,7 +2,7 @@
 
 use super::run::Run;
 use super::words::{Words, exactly};
-use faultline_sim::fault::{Fault, Place};
+use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::Ending;
 use faultline_text::{Text, say};
@@ -37,13 +37,13 @@ pub fn reason(run: &Run, fault: &Fault) -> Text {
         Ending::TooManyEvents | Ending::TooManyAtOneInstant | Ending::NodeLimit => trace.end(),
         Ending::Quiescent | Ending::Horizon | Ending::Order => Instant::START + run.scenario.until,
     };
-    match (fault, fault.place()) {
-        (_, Some(Place::At(at))) if at > end => {
+    match (fault, fault.injection_point()) {
+        (_, Some(InjectionPoint::At(at))) if at > end => {
             let end = exactly(end);
             say!("the run ends earlier, at {end}", "运行在 {end} 就已结束")
         }
-        (_, Some(Place::Before(moment) | Place::After(moment)))
-            if trace.steps.iter().all(|step| trace.moment(step.kind) != Some(moment)) =>
+        (_, Some(InjectionPoint::Before(anchor) | InjectionPoint::After(anchor)))
+            if trace.steps.iter().all(|step| trace.anchor(step.kind) != Some(anchor)) =>
         {
             EVENT_MISSING
         }

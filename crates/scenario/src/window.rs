@@ -10,7 +10,7 @@ use super::run::{IncrementalRun, Run};
 use super::words::{Words, exactly, span};
 use faultline_check::Verdict;
 use faultline_sim::driver::Limits;
-use faultline_sim::fault::{Fault, Place};
+use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::schedule::Scheduled;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::time::{Instant, Span, TIME_MAX_MICROS};
@@ -57,9 +57,9 @@ fn duration(fault: &Fault) -> Option<Span> {
 
 /// When the last fault with a fixed time has begun and ended.
 fn last_fault_end(faults: &[Fault]) -> Instant {
-    let over = faults.iter().filter_map(|fault| match fault.place()? {
-        Place::At(at) => Some(at + duration(fault).unwrap_or(Span::ZERO)),
-        Place::Before(_) | Place::After(_) => None,
+    let over = faults.iter().filter_map(|fault| match fault.injection_point()? {
+        InjectionPoint::At(at) => Some(at + duration(fault).unwrap_or(Span::ZERO)),
+        InjectionPoint::Before(_) | InjectionPoint::After(_) => None,
     });
     over.max().unwrap_or(Instant::START)
 }
@@ -83,26 +83,26 @@ fn look_ahead(scenario: &Scenario, detects_cycles: bool) -> Option<Lookahead> {
     let horizon = Instant::START + scenario.until;
     let planned = horizon.max(last_fault_end(&scenario.faults));
     let unbounded = Scenario { until: Span::micros(TIME_MAX_MICROS), ..scenario.clone() };
-    let mut making =
+    let mut incremental =
         IncrementalRun::new(unbounded, Limits { events_max: EVENTS_MAX + EVENTS_AHEAD, ..Limits::default() });
     let mut fingerprints = SortedSet::new();
     let mut events_limit = EVENTS_MAX;
     let mut is_cyclic = false;
     let is_own = scenario.own_source().is_some();
-    while making.events() < events_limit && !making.go_on(1) {
-        let is_ahead = making.now() > planned;
+    while incremental.events() < events_limit && !incremental.advance(1) {
+        let is_ahead = incremental.now() > planned;
         if is_ahead && events_limit == EVENTS_MAX {
-            events_limit = making.events() + EVENTS_AHEAD;
+            events_limit = incremental.events() + EVENTS_AHEAD;
         }
         if (is_own || (detects_cycles && is_ahead))
-            && making.cycle_fingerprint().is_some_and(|fingerprint| !fingerprints.insert(fingerprint))
+            && incremental.cycle_fingerprint().is_some_and(|fingerprint| !fingerprints.insert(fingerprint))
         {
             is_cyclic = true;
             break;
         }
     }
-    let last_property_change = making.last_property_change();
-    let run = making.finish();
+    let last_property_change = incremental.last_property_change();
+    let run = incremental.finish();
     let last_novelty = is_own.then(|| if is_cyclic { run.trace.end() } else { last_novelty(&run.trace, planned) });
     let is_known = is_cyclic || run.ending == Ending::Quiescent || run.trace.end() > horizon;
     is_known.then_some(Lookahead { run, last_property_change, is_cyclic, last_novelty })
@@ -265,7 +265,7 @@ fn next(run: &Run) -> Option<Text> {
         }
     }
     let is_down = |node| trace.stretches.iter().any(|s| (s.node, &s.what, s.to) == (node, &StretchKind::Down, None));
-    let is_pending = run.verdicts.iter().any(|judged| matches!(judged.verdict, Verdict::NotYet { .. }));
+    let is_pending = run.verdicts.iter().any(|result| matches!(result.verdict, Verdict::NotYet { .. }));
     let is_told = |key| run.scenario.protocol.source().is_none() && (is_pending || !fired.contains(key));
     let timers = set.iter().filter(|(key, _)| !is_down(key.0) && is_told(*key)).map(|(key, timer)| {
         let timer = trace.local(*timer);
@@ -273,8 +273,8 @@ fn next(run: &Run) -> Option<Text> {
         (fired.contains(key), timer.due, with_time(event, timer.due))
     });
     let faults = run.scenario.faults.iter().enumerate().filter_map(|(index, fault)| {
-        let at = match (trace.struck[index].first(), fault.place()) {
-            (None, Some(Place::At(at))) => return Some((false, at, words.fault(fault))),
+        let at = match (trace.struck[index].first(), fault.injection_point()) {
+            (None, Some(InjectionPoint::At(at))) => return Some((false, at, words.fault(fault))),
             (Some(step), _) => trace.steps[*step as usize].at,
             _ => return None,
         };

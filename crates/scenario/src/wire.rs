@@ -2,7 +2,7 @@
 //! the same sources, so the postcard encoding needs no version.
 
 use super::Scenario;
-use super::beat::KeyEvent;
+use super::key_event::KeyEvent;
 use super::run::{Digest, NodeScene, Precomputed, PropertyVerdict, Run, Scene};
 use faultline_check::Verdict;
 use faultline_sim::clock::Clock;
@@ -28,12 +28,12 @@ pub struct WireRun {
     messages: Vec<WireMessage>,
     locals: Vec<WireLocal>,
     stretches: Vec<Stretch>,
-    struck: Vec<Vec<StepIndex>>,
+    injected: Vec<Vec<StepIndex>>,
     clocks: Vec<(Instant, NodeId, Clock)>,
     ending: Ending,
     /// In the order of the checked properties.
     verdicts: Vec<(Verdict, Vec<EventIndex>)>,
-    beats: Vec<KeyEvent>,
+    key_events: Vec<KeyEvent>,
     digest: Digest,
     precomputed: Precomputed,
 }
@@ -127,12 +127,12 @@ impl WireRun {
             steps: trace.steps.clone(),
             events: trace.events.clone(),
             stretches: trace.stretches.clone(),
-            struck: trace.struck.clone(),
+            injected: trace.struck.clone(),
             clocks: trace.clocks.clone(),
             precomputed: Precomputed { measures: run.measures(), charts: run.charts() },
             ending: run.ending,
-            verdicts: run.verdicts.iter().map(|judged| (judged.verdict.clone(), judged.turns.clone())).collect(),
-            beats: run.beats.clone(),
+            verdicts: run.verdicts.iter().map(|result| (result.verdict.clone(), result.turns.clone())).collect(),
+            key_events: run.beats.clone(),
             digest: run.digest,
         }
     }
@@ -163,8 +163,8 @@ impl WireRun {
             let name = LocalName { node: wire.node, kind, subject, ordinal: wire.ordinal };
             locals.push(Local { name, payload, due: wire.due });
         }
-        let judged = scenario.properties().zip(self.verdicts);
-        let judged = judged.map(|(property, (verdict, turns))| PropertyVerdict { property, verdict, turns });
+        let result = scenario.properties().zip(self.verdicts);
+        let result = result.map(|(property, (verdict, turns))| PropertyVerdict { property, verdict, turns });
         Some(Run {
             topology: scenario.protocol.topology(&scenario.values),
             trace: Trace {
@@ -173,12 +173,12 @@ impl WireRun {
                 messages,
                 locals,
                 stretches: self.stretches,
-                struck: self.struck,
+                struck: self.injected,
                 clocks: self.clocks,
             },
             ending: self.ending,
-            verdicts: judged.collect(),
-            beats: self.beats,
+            verdicts: result.collect(),
+            beats: self.key_events,
             digest: self.digest,
             snapshots: Vec::new(),
             precomputed: Some(self.precomputed),

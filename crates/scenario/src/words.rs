@@ -7,8 +7,8 @@ mod events;
 mod tests;
 
 use faultline_protocol::Protocol;
-use faultline_sim::fault::{Fault, Place};
-use faultline_sim::name::{LocalName, MessageName, Moment};
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::name::{Anchor, LocalName, MessageName};
 use faultline_sim::payload::Subject;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::topology::Topology;
@@ -88,7 +88,7 @@ impl<'a> Words<'a> {
                 self.node_fault("Make the clocks of", *node, drift, place)
             }
             Fault::Intervention { node, place, key, arguments } => {
-                let (node, name, when) = (self.name(*node), self.intervention(key, arguments), self.when(place));
+                let (node, name, when) = (self.name(*node), self.custom_fault(key, arguments), self.when(place));
                 say!("{node}: {name} {when}", "{node:#}：{when:#}{name:#}")
             }
             Fault::First { action, at, .. } => self.first(action, *at),
@@ -96,8 +96,8 @@ impl<'a> Words<'a> {
     }
 
     /// A protocol-specific fault with its arguments: "An operator forces abort (transaction 1)".
-    pub fn intervention(&self, key: &'static str, arguments: &[u32]) -> Text {
-        let Some(declared) = faultline_protocol::disk::intervention(self.protocol.interventions(), key) else {
+    pub fn custom_fault(&self, key: &'static str, arguments: &[u32]) -> Text {
+        let Some(declared) = faultline_protocol::disk::custom_fault(self.protocol.interventions(), key) else {
             return Text::same(key);
         };
         if arguments.is_empty() {
@@ -127,16 +127,16 @@ impl<'a> Words<'a> {
     }
 
     /// When a fault is injected: "at 12 ms", "just after it sends “commit” to Stock".
-    pub fn when(&self, place: &Place) -> Text {
-        let (side, moment) = match place {
-            Place::At(at) => {
+    pub fn when(&self, point: &InjectionPoint) -> Text {
+        let (side, anchor) = match point {
+            InjectionPoint::At(at) => {
                 let at = exactly(*at);
                 return say!("at {at}", "{at} 时");
             }
-            Place::Before(moment) => (Text::new("before", "前"), moment),
-            Place::After(moment) => (Text::new("after", "后"), moment),
+            InjectionPoint::Before(anchor) => (Text::new("before", "前"), anchor),
+            InjectionPoint::After(anchor) => (Text::new("after", "后"), anchor),
         };
-        let event = self.moment(moment);
+        let event = self.anchor(anchor);
         say!("just {side} {event}", "{event:#}{side:#}")
     }
 
@@ -176,30 +176,30 @@ impl<'a> Words<'a> {
     }
 
     /// `effect` follows the node's name in English, and is the predicate in Chinese.
-    fn node_fault(&self, verb: &str, node: NodeId, effect: Text, place: &Place) -> Text {
-        let (node, when) = (self.name(node), self.when(place));
+    fn node_fault(&self, verb: &str, node: NodeId, effect: Text, point: &InjectionPoint) -> Text {
+        let (node, when) = (self.name(node), self.when(point));
         say!("{verb} {node}{effect} {when}", "{node:#}在{when:#}{effect:#}")
     }
 
-    fn moment(&self, moment: &Moment) -> Text {
-        match moment {
-            Moment::Sends(name) => {
+    fn anchor(&self, anchor: &Anchor) -> Text {
+        match anchor {
+            Anchor::Sends(name) => {
                 let (what, to) = (self.nth(name.kind, name.ordinal), self.name(name.to));
                 say!("it sends {what} to {to}", "向{to:#}发送{what:#}")
             }
-            Moment::Receives(name) => {
+            Anchor::Receives(name) => {
                 let (what, from) = (self.nth(name.kind, name.ordinal), self.name(name.from));
                 say!("it receives {what} from {from}", "收到{from:#}的{what:#}")
             }
-            Moment::Writes(name) => {
+            Anchor::Writes(name) => {
                 let what = self.local(name);
                 say!("it writes {what}", "写入{what:#}")
             }
-            Moment::Durable(name) => {
+            Anchor::Durable(name) => {
                 let what = self.local(name);
                 say!("it syncs {what} to disk", "{what:#}落盘")
             }
-            Moment::Fires(name) => {
+            Anchor::Fires(name) => {
                 let what = self.local(name);
                 say!("its {what} timer fires", "{what:#}定时器触发")
             }

@@ -1,7 +1,7 @@
 //! Fault budgets: `crash=1,drop=2`; restricted to a node, `crash:c=1`; for a protocol-specific fault, `do.lose=1`.
 
 use faultline_protocol::Protocol;
-use faultline_scenario::parsing::{Piece, Read};
+use faultline_scenario::parsing::{InputSlice, Read};
 use faultline_sim::fault::Fault;
 use faultline_sim::fault_kind::FAULTS_DEFAULT;
 use faultline_sim::fault_kind::FaultKind;
@@ -18,7 +18,8 @@ pub struct Allowance {
     pub kind: FaultKind,
     /// The faulty node, either end of a message, or the node that a partition isolates.
     pub node: Option<NodeId>,
-    /// For interventions: only this one.
+    /// For custom faults: only this one.
+    #[doc(alias = "custom_fault")]
     pub intervention: Option<&'static str>,
     /// From 1 to [`FAULTS_IN_ALL_MAX`].
     pub most: u8,
@@ -114,10 +115,10 @@ impl Budget {
     pub fn read(text: &str, in_all: Option<u8>, protocol: &'static dyn Protocol, topology: &Topology) -> Read<Budget> {
         let mut allowances: Vec<Allowance> = Vec::new();
         let mut counted = true;
-        for piece in Piece::of(text).pieces(',') {
-            let (what, most) = piece.split('=').map_or((piece, None), |(what, most)| (what, Some(most)));
+        for slice in InputSlice::of(text).split_all(',') {
+            let (what, most) = slice.split('=').map_or((slice, None), |(what, most)| (what, Some(most)));
             let (kind, node) = what.split(':').map_or((what, None), |(kind, node)| (kind, Some(node)));
-            let (kind, intervention) = kind.split('.').map_or((kind, None), |(kind, key)| (kind, Some(key)));
+            let (kind, custom_fault) = kind.split('.').map_or((kind, None), |(kind, key)| (kind, Some(key)));
             let known = FaultKind::ALL.map(FaultKind::key).join(", ");
             let kind = FaultKind::of_key(kind.text()).ok_or_else(|| {
                 let continuous = FaultKind::NOT_SEARCHED.into_iter().find(|(key, _)| *key == kind.text());
@@ -136,7 +137,7 @@ impl Budget {
                     .named(node.text())
                     .ok_or_else(|| node.bad(no_node, say!("Expected one of: {names}", "可选值：{names}")))
             });
-            let intervention = intervention.map(|key| {
+            let custom_fault = custom_fault.map(|key| {
                 let declared = protocol.interventions().iter().filter(|_| kind == FaultKind::Intervention);
                 let known = declared.clone().map(|declared| declared.key).collect::<Vec<_>>().join(", ");
                 let unknown = || {
@@ -155,7 +156,7 @@ impl Budget {
             });
             counted &= most.is_some();
             let most = most.transpose()?.unwrap_or(FAULTS_IN_ALL_MAX);
-            allowances.push(Allowance { kind, node: node.transpose()?, intervention: intervention.transpose()?, most });
+            allowances.push(Allowance { kind, node: node.transpose()?, intervention: custom_fault.transpose()?, most });
         }
         let sum = allowances.iter().fold(0u8, |sum, allowance| sum.saturating_add(allowance.most));
         Ok(Budget::new(allowances, in_all.unwrap_or(if counted { sum } else { IN_ALL_DEFAULT })))

@@ -9,7 +9,7 @@ use faultline_scenario::link::Link;
 use faultline_scenario::parsing::Read;
 use serde::{Deserialize, Serialize};
 
-/// A comparison in progress. [`Tabulation::go_on`] advances it incrementally.
+/// A comparison in progress. [`Tabulation::advance`] advances it incrementally.
 pub struct Tabulation {
     seeds: u32,
     /// The cells that have not started, in reverse order.
@@ -41,13 +41,13 @@ pub enum Figure<'a> {
 fn cells(comparison: &'static Comparison) -> impl Iterator<Item = (&'static ComparedStrategy, &'static Load)> {
     comparison.trials.iter().flat_map(|trial| {
         let loads = trial.loads.iter();
-        comparison.ways.iter().flat_map(move |way| loads.clone().map(move |load| (way, load)))
+        comparison.ways.iter().flat_map(move |strategy| loads.clone().map(move |load| (strategy, load)))
     })
 }
 
 /// The scenario of a strategy under a load, with its default seed.
-fn scenario(way: &ComparedStrategy, load: &Load, catalogue: Catalogue) -> Read<Scenario> {
-    Link::read(&way.under(load), catalogue).map(|link| link.scenario)
+fn scenario(strategy: &ComparedStrategy, load: &Load, catalogue: Catalogue) -> Read<Scenario> {
+    Link::read(&strategy.under(load), catalogue).map(|link| link.scenario)
 }
 
 impl Tabulation {
@@ -57,7 +57,7 @@ impl Tabulation {
     /// If a strategy's link does not parse. Comparisons are not user input, and a test parses all of them.
     pub fn new(comparison: &'static Comparison, seeds: u32, share: Share, catalogue: Catalogue) -> Read<Tabulation> {
         let all: Vec<Scenario> =
-            cells(comparison).map(|(way, load)| scenario(way, load, catalogue)).collect::<Read<_>>()?;
+            cells(comparison).map(|(strategy, load)| scenario(strategy, load, catalogue)).collect::<Read<_>>()?;
         let of = all.len() as u32;
         let own = (0..).zip(all).filter(|(index, _)| share.has(*index)).map(|(_, scenario)| scenario);
         let mut pending: Vec<Scenario> = own.collect();
@@ -66,13 +66,13 @@ impl Tabulation {
     }
 
     /// Simulates about this many actions. Returns whether every cell is done.
-    pub fn go_on(&mut self, actions: u32) -> bool {
+    pub fn advance(&mut self, actions: u32) -> bool {
         let next = || self.pending.pop().map(|scenario| Sampling::new(scenario, self.seeds));
         let Some(mut sampling) = self.sampling.take().or_else(next) else { return true };
-        if sampling.go_on(actions) {
-            let mut survey = sampling.survey();
-            survey.costs.iter_mut().for_each(|spread| spread.bars.clear());
-            self.done.push(survey);
+        if sampling.advance(actions) {
+            let mut results = sampling.results();
+            results.costs.iter_mut().for_each(|spread| spread.bars.clear());
+            self.done.push(results);
         } else {
             self.sampling = Some(sampling);
         }
@@ -94,19 +94,19 @@ impl ComparisonTable {
     }
 
     /// The result for a trial, a strategy and a load, given by index, if that cell is done.
-    pub fn cell(&self, comparison: &Comparison, trial: usize, way: usize, load: usize) -> Option<&SweepResults> {
+    pub fn cell(&self, comparison: &Comparison, trial: usize, strategy: usize, load: usize) -> Option<&SweepResults> {
         let before: usize = comparison.trials.iter().take(trial).map(|trial| trial.loads.len()).sum();
         let loads = comparison.trials.get(trial)?.loads.len();
-        self.cells.get(before * comparison.ways.len() + way * loads + load)
+        self.cells.get(before * comparison.ways.len() + strategy * loads + load)
     }
 }
 
 /// A seed sweep's value for a column; `None` if its protocol has no such measure or property.
-pub fn figure(survey: &SweepResults, column: Column) -> Option<Figure<'_>> {
+pub fn figure(results: &SweepResults, column: Column) -> Option<Figure<'_>> {
     match column {
-        Column::Cost(id) => survey.costs.iter().find(|spread| spread.id == id).map(Figure::Cost),
-        Column::Failed(id) => survey.properties.iter().find(|tally| tally.id == id).map(Figure::Failed),
-        Column::Guarantees => Some(Figure::Guarantees(&survey.properties)),
+        Column::Cost(id) => results.costs.iter().find(|spread| spread.id == id).map(Figure::Cost),
+        Column::Failed(id) => results.properties.iter().find(|tally| tally.id == id).map(Figure::Failed),
+        Column::Guarantees => Some(Figure::Guarantees(&results.properties)),
     }
 }
 
@@ -116,8 +116,8 @@ pub fn failed(tallies: &[Tally]) -> impl Iterator<Item = &Tally> {
 }
 
 /// The link to one run of a cell.
-pub fn link(way: &ComparedStrategy, load: &Load, seed: u64) -> String {
-    let link = way.under(load);
+pub fn link(strategy: &ComparedStrategy, load: &Load, seed: u64) -> String {
+    let link = strategy.under(load);
     let separator = if link.contains('?') { '&' } else { '?' };
     format!("{link}{separator}seed={seed}")
 }

@@ -12,8 +12,8 @@ use faultline_scenario::run::{Digest, Run};
 use faultline_scenario::window::long_enough;
 use faultline_sim::disk::STALL;
 use faultline_sim::driver::{Driver, Limits};
-use faultline_sim::fault::{Fault, Place};
-use faultline_sim::name::Moment;
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::name::Anchor;
 use faultline_sim::recorder::Status;
 use faultline_sim::time::{Instant, Span, TIME_MAX_MICROS};
 use faultline_sim::topology::Topology;
@@ -41,7 +41,7 @@ impl Found {
     /// The counterexample in a run whose last faults are `added`, if it violates the property. A liveness property that
     /// is pending at the end counts as violated.
     pub(crate) fn of(run: Run, property: &'static Property, added: Vec<Fault>) -> Option<Found> {
-        let verdict = run.verdicts.iter().find(|judged| judged.property.id == property.id)?.verdict.clone();
+        let verdict = run.verdicts.iter().find(|result| result.property.id == property.id)?.verdict.clone();
         let (at, why) = match verdict {
             Verdict::Violated { at, why } => (at, why),
             Verdict::NotYet { why } => (run.len().saturating_sub(1), why),
@@ -85,12 +85,12 @@ pub(crate) struct Trial {
 type Filter = dyn Fn(&[Fault]) -> bool + Send + Sync;
 
 impl Trial {
-    pub fn new(ask: &SearchParameters, topology: Topology) -> Trial {
-        let window = ask.to.map_or(ask.scenario.until, |to| to.since(Instant::START));
+    pub fn new(parameters: &SearchParameters, topology: Topology) -> Trial {
+        let window = parameters.to.map_or(parameters.scenario.until, |to| to.since(Instant::START));
         Trial {
-            scenario: ask.scenario.clone(),
+            scenario: parameters.scenario.clone(),
             topology,
-            from: ask.from,
+            from: parameters.from,
             window,
             never: false,
             is_allowed: Box::new(|_| true),
@@ -167,9 +167,9 @@ impl Trial {
         }
         let mut best = added;
         self.remove_redundant(&mut best, property);
-        for place in 0..best.len() {
-            self.anchor_to_event(&mut best, place, property);
-            self.round(&mut best, place, property);
+        for index in 0..best.len() {
+            self.anchor_to_event(&mut best, index, property);
+            self.round(&mut best, index, property);
         }
         self.remove_redundant(&mut best, property);
         self.shown(best, property)
@@ -212,15 +212,15 @@ impl Trial {
     }
 
     /// Replaces a fault if the property is still violated.
-    fn replace(&self, best: &mut [Fault], place: usize, fault: Fault, property: &'static Property) -> bool {
-        if best[place] == fault {
+    fn replace(&self, best: &mut [Fault], index: usize, fault: Fault, property: &'static Property) -> bool {
+        if best[index] == fault {
             return false;
         }
-        let before = std::mem::replace(&mut best[place], fault);
+        let before = std::mem::replace(&mut best[index], fault);
         let fits =
             self.violates(best, property) && (property.kind != PropertyKind::Eventually || self.restarts_apply(best));
         if !fits {
-            best[place] = before;
+            best[index] = before;
         }
         fits
     }
@@ -238,20 +238,20 @@ impl Trial {
     }
 
     /// Replaces an instant with a named event ("after it sends commit"), for a fault on a running node.
-    fn anchor_to_event(&self, best: &mut [Fault], place: usize, property: &'static Property) {
-        let fault = best[place].clone();
-        let (Some(node), Some(Place::At(at))) = (fault.node(), fault.place()) else { return };
+    fn anchor_to_event(&self, best: &mut [Fault], point: usize, property: &'static Property) {
+        let fault = best[point].clone();
+        let (Some(node), Some(InjectionPoint::At(at))) = (fault.node(), fault.injection_point()) else { return };
         if matches!(fault, Fault::Restart { .. }) {
             return;
         }
         let scenario = Scenario { faults: [&self.scenario.faults[..], best].concat(), ..self.scenario.clone() };
         let trace = Run::of(scenario).trace;
-        let [last, next] = moments_around(&trace, node, at);
-        let late_enough = |(when, _): &(Instant, Moment)| self.from.is_none_or(|from| *when > from);
-        let named = last.filter(late_enough).map(|(_, moment)| Place::After(moment));
-        for anchor in named.into_iter().chain(next.map(|(_, moment)| Place::Before(moment))) {
-            if let Some(fault) = fault.at_place(anchor)
-                && self.replace(best, place, fault, property)
+        let [last, next] = anchors_around(&trace, node, at);
+        let late_enough = |(when, _): &(Instant, Anchor)| self.from.is_none_or(|from| *when > from);
+        let named = last.filter(late_enough).map(|(_, moment)| InjectionPoint::After(moment));
+        for anchor in named.into_iter().chain(next.map(|(_, moment)| InjectionPoint::Before(moment))) {
+            if let Some(fault) = fault.at_point(anchor)
+                && self.replace(best, point, fault, property)
             {
                 return;
             }
@@ -285,8 +285,9 @@ impl Trial {
                 }
                 let mut fault = best[place].clone();
                 write(&mut fault, candidate);
-                let too_early =
-                    |from: Instant| fault.place().is_some_and(|place| matches!(place, Place::At(at) if at <= from));
+                let too_early = |from: Instant| {
+                    fault.injection_point().is_some_and(|place| matches!(place, InjectionPoint::At(at) if at <= from))
+                };
                 if !self.from.is_some_and(too_early) && self.replace(best, place, fault, property) {
                     break;
                 }
@@ -326,15 +327,15 @@ type Time = (fn(&Fault) -> Option<i64>, fn(&mut Fault, i64));
 const TIMES: [Time; 2] = [(read_instant, write_instant), (read_span, write_span)];
 
 fn read_instant(fault: &Fault) -> Option<i64> {
-    match fault.place() {
-        Some(Place::At(at)) => Some(at.as_micros() as i64),
+    match fault.injection_point() {
+        Some(InjectionPoint::At(at)) => Some(at.as_micros() as i64),
         _ => None,
     }
 }
 
 fn write_instant(fault: &mut Fault, micros: i64) {
     let instant = Instant::from_micros(micros.unsigned_abs());
-    if let Some(moved) = fault.at_place(Place::At(instant)) {
+    if let Some(moved) = fault.at_point(InjectionPoint::At(instant)) {
         *fault = moved;
     }
 }
@@ -363,14 +364,14 @@ fn write_span(fault: &mut Fault, micros: i64) {
 }
 
 /// The last moment of a node before an instant, and its first from then on.
-fn moments_around(trace: &Trace, node: NodeId, at: Instant) -> [Option<(Instant, Moment)>; 2] {
+fn anchors_around(trace: &Trace, node: NodeId, at: Instant) -> [Option<(Instant, Anchor)>; 2] {
     let mut last = None;
     for step in trace.steps.iter().filter(|step| step.node == node) {
-        let Some(moment) = trace.moment(step.kind) else { continue };
+        let Some(anchor) = trace.anchor(step.kind) else { continue };
         if step.at >= at {
-            return [last, Some((step.at, moment))];
+            return [last, Some((step.at, anchor))];
         }
-        last = Some((step.at, moment));
+        last = Some((step.at, anchor));
     }
     [last, None]
 }

@@ -3,13 +3,13 @@
 //! A search chooses the points, and supplies the [`Magnitudes`] that it wants to try there.
 
 use faultline_protocol::protocol::{Argument, ArgumentKind};
-use faultline_protocol::{Intervention, Protocol};
+use faultline_protocol::{CustomFault, Protocol};
 use faultline_sim::clock::RATE_ERROR_MAX_PPM;
-use faultline_sim::cuts::{self, Sides};
 use faultline_sim::disk::STALL;
-use faultline_sim::fault::{Fault, Place};
+use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::name::MessageName;
+use faultline_sim::partitions::{self, Sides};
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
@@ -18,7 +18,7 @@ use std::collections::BTreeSet;
 /// Where a fault can be injected.
 #[derive(Clone, Copy)]
 pub(crate) enum Point {
-    Node(NodeId, Place),
+    Node(NodeId, InjectionPoint),
     Message {
         name: MessageName,
         is_connected: bool,
@@ -46,7 +46,7 @@ pub(crate) trait Magnitudes {
     /// A power loss keeps fewer than this many of the node's unsynced writes.
     fn kept_writes_limit(&self, node: NodeId) -> u32;
     /// Whether one of the protocol's own faults is wanted.
-    fn tries(&self, intervention: &Intervention) -> bool;
+    fn tries(&self, custom_fault: &CustomFault) -> bool;
     fn values(&self, argument: &Argument) -> Vec<u32>;
 }
 
@@ -60,7 +60,7 @@ pub(crate) struct Injector {
 impl Injector {
     pub fn new(protocol: &'static dyn Protocol, topology: Topology) -> Injector {
         let count = topology.nodes.len();
-        Injector { protocol, topology, cuts: cuts::both_ways(count), one_way_cuts: cuts::one_way(count) }
+        Injector { protocol, topology, cuts: partitions::both_ways(count), one_way_cuts: partitions::one_way(count) }
     }
 
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
@@ -71,7 +71,7 @@ impl Injector {
     pub fn faults(&self, kind: FaultKind, point: Point, magnitudes: &dyn Magnitudes) -> Vec<Fault> {
         let length = magnitudes.length();
         match (kind, point) {
-            (_, Point::Node(node, place)) => self.at_node(kind, node, place, magnitudes),
+            (_, Point::Node(node, injection_point)) => self.at_node(kind, node, injection_point, magnitudes),
             // A connection neither drops nor duplicates.
             (FaultKind::Drop, Point::Message { name, is_connected: false }) => vec![Fault::Drop { message: name }],
             (FaultKind::Duplicate, Point::Message { name, is_connected: false }) => {
@@ -93,37 +93,39 @@ impl Injector {
         }
     }
 
-    fn at_node(&self, kind: FaultKind, node: NodeId, place: Place, magnitudes: &dyn Magnitudes) -> Vec<Fault> {
+    fn at_node(&self, kind: FaultKind, node: NodeId, point: InjectionPoint, magnitudes: &dyn Magnitudes) -> Vec<Fault> {
         match kind {
-            FaultKind::Crash => vec![Fault::Crash { node, place }],
-            FaultKind::Restart => vec![Fault::Restart { node, place }],
-            FaultKind::PowerLoss => {
-                (0..magnitudes.kept_writes_limit(node)).map(|kept| Fault::PowerLoss { node, place, kept }).collect()
-            }
-            FaultKind::Pause => vec![Fault::Pause { node, place, lasting: magnitudes.length() }],
-            FaultKind::DiskStall => vec![Fault::Intervention { node, place, key: STALL, arguments: Vec::new() }],
+            FaultKind::Crash => vec![Fault::Crash { node, place: point }],
+            FaultKind::Restart => vec![Fault::Restart { node, place: point }],
+            FaultKind::PowerLoss => (0..magnitudes.kept_writes_limit(node))
+                .map(|kept| Fault::PowerLoss { node, place: point, kept })
+                .collect(),
+            FaultKind::Pause => vec![Fault::Pause { node, place: point, lasting: magnitudes.length() }],
+            FaultKind::DiskStall => vec![Fault::Intervention { node, place: point, key: STALL, arguments: Vec::new() }],
             FaultKind::ClockJump => magnitudes
                 .clock_jumps()
                 .into_iter()
-                .map(|by_micros| Fault::ClockJump { node, place, by_micros })
+                .map(|by_micros| Fault::ClockJump { node, place: point, by_micros })
                 .collect(),
             FaultKind::ClockRate => [-RATE_ERROR_MAX_PPM, RATE_ERROR_MAX_PPM]
-                .map(|error_ppm| Fault::ClockRate { node, place, error_ppm })
+                .map(|error_ppm| Fault::ClockRate { node, place: point, error_ppm })
                 .into(),
             FaultKind::Intervention => {
                 let all =
-                    self.interventions(node, &|own| magnitudes.tries(own), &|argument| magnitudes.values(argument));
-                all.into_iter().map(|(key, arguments)| Fault::Intervention { node, place, key, arguments }).collect()
+                    self.custom_faults(node, &|own| magnitudes.tries(own), &|argument| magnitudes.values(argument));
+                all.into_iter()
+                    .map(|(key, arguments)| Fault::Intervention { node, place: point, key, arguments })
+                    .collect()
             }
             _ => Vec::new(),
         }
     }
 
     /// The keys of the protocol's own faults at a node, each with every combination of its arguments' values.
-    pub fn interventions(
+    pub fn custom_faults(
         &self,
         node: NodeId,
-        is_wanted: &dyn Fn(&Intervention) -> bool,
+        is_wanted: &dyn Fn(&CustomFault) -> bool,
         values: &dyn Fn(&Argument) -> Vec<u32>,
     ) -> Vec<(&'static str, Vec<u32>)> {
         let mut found = Vec::new();

@@ -10,6 +10,7 @@ pub mod comparison_table;
 mod counterexample;
 mod cycles;
 pub mod default_search;
+mod deprecated;
 pub mod fault_injection;
 pub mod follow_up;
 mod injection;

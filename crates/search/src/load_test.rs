@@ -27,7 +27,7 @@ const EVENTS_PER_REQUEST_MAX: u32 = 50;
 /// The minimum event budget.
 const EVENTS_LEAST: u32 = 100_000;
 
-/// A load test in progress. [`LoadTest::go_on`] advances it in slices.
+/// A load test in progress. [`LoadTest::advance`] advances it in slices.
 pub struct LoadTest {
     driver: Driver,
     gathering: Gathering,
@@ -83,7 +83,7 @@ impl LoadTest {
                 charting,
                 messages: BTreeMap::new(),
                 timers: BTreeMap::new(),
-                struck: vec![None; faults.len()],
+                injected: vec![None; faults.len()],
                 now: Instant::START,
             },
             requests,
@@ -92,7 +92,7 @@ impl LoadTest {
     }
 
     /// Advances by this many actions; returns whether all requests are settled, or no more of them will be.
-    pub fn go_on(&mut self, actions: u32) -> bool {
+    pub fn advance(&mut self, actions: u32) -> bool {
         for _ in 0..actions {
             if self.is_over() {
                 break;
@@ -107,9 +107,9 @@ impl LoadTest {
     }
 
     pub fn report(&self) -> LoadReport {
-        let Gathering { charting, struck, now, .. } = &self.gathering;
+        let Gathering { charting, injected, now, .. } = &self.gathering;
         let settled = charting.settled();
-        let mut faults: Vec<Instant> = struck.iter().copied().flatten().collect();
+        let mut faults: Vec<Instant> = injected.iter().copied().flatten().collect();
         faults.sort_unstable_by_key(|at| at.as_micros());
         LoadReport {
             requests: self.requests,
@@ -166,7 +166,7 @@ struct Gathering {
     /// In-flight messages, each with its remaining deliveries: a duplicated one arrives twice.
     messages: BTreeMap<MessageIndex, (Message, u32)>,
     timers: BTreeMap<LocalIndex, Local>,
-    struck: Vec<Option<Instant>>,
+    injected: Vec<Option<Instant>>,
     now: Instant,
 }
 
@@ -218,8 +218,8 @@ impl Recorder for Gathering {
 impl Gathering {
     fn meets(&mut self, fault: FaultIndex) {
         let now = self.now;
-        if let Some(struck) = self.struck.get_mut(usize::from(fault)) {
-            struck.get_or_insert(now);
+        if let Some(injected) = self.injected.get_mut(usize::from(fault)) {
+            injected.get_or_insert(now);
         }
     }
 }
@@ -233,17 +233,17 @@ mod tests {
     use faultline_scenario::run::Run;
 
     fn scenario(id: &str) -> Scenario {
-        Link::of_entry(Catalogue(CATALOGUE).entry(id).unwrap()).scenario
+        Link::of_scenario(Catalogue(CATALOGUE).find(id).unwrap()).scenario
     }
 
     fn possible() -> impl Iterator<Item = (&'static str, Scenario)> {
-        let all = CATALOGUE.iter().flat_map(|protocol| protocol.entries()).map(|entry| (entry.id, scenario(entry.id)));
+        let all = CATALOGUE.iter().flat_map(|protocol| protocol.entries()).map(|spec| (spec.id, scenario(spec.id)));
         all.filter(|(_, scenario)| LoadTest::is_possible(scenario))
     }
 
     fn ended(scenario: &Scenario, requests: u32) -> LoadReport {
         let mut test = LoadTest::new(scenario, requests).unwrap();
-        while !test.go_on(997) {
+        while !test.advance(997) {
             assert!(test.report().charts.is_empty(), "charts are made once, at the end");
         }
         test.report()
@@ -296,7 +296,7 @@ mod tests {
         let scenario = scenario("load-balancer-ring-loses-a-provider");
         let report = ended(&scenario, 2_000);
         let mut whole = LoadTest::new(&scenario, 2_000).unwrap();
-        while !whole.go_on(u32::MAX) {}
+        while !whole.advance(u32::MAX) {}
         assert_eq!(whole.report(), report);
         assert_eq!(report.faults.len(), 1, "the fault of the scenario struck");
     }

@@ -1,6 +1,6 @@
 //! Verdicts as Markdown, for a design review.
 
-use crate::fault_injection::{Break, in_words};
+use crate::fault_injection::{Counterexample, in_words};
 use crate::verdicts::{BEYOND, NOT_CHECKED, NOT_MODELLED, Row, Verdicts};
 use faultline_scenario::Scenario;
 use faultline_scenario::settings::non_default;
@@ -15,7 +15,7 @@ pub struct Review<'a> {
     pub verdicts: &'a Verdicts,
     /// What the model leaves out.
     pub limits: &'a [&'a Text],
-    pub counterexample_url: &'a dyn Fn(&Break) -> String,
+    pub counterexample_url: &'a dyn Fn(&Counterexample) -> String,
     pub language: Language,
 }
 

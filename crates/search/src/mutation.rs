@@ -1,12 +1,13 @@
 //! Mutation testing: weakens a passing program one safeguard at a time, and searches each variant.
 
+use crate::Search as _;
 use crate::default_search::{Options, Request, Search};
 use crate::verdicts::{Row, Verdict, Verdicts};
 use faultline_protocol::{Mutant, ParameterKind, Value};
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::parsing::{Piece, Read};
+use faultline_scenario::parsing::{InputSlice, Read};
 use faultline_scenario::program::{self, NO_ERRORS};
 use faultline_text::{Text, counted, say};
 use serde::{Deserialize, Serialize};
@@ -66,7 +67,7 @@ impl Mutation {
                 "only a program can be weakened, and this protocol is built in",
                 "该协议是内置的，只有程序才能做变异测试",
             );
-            return Err(Piece::of(scenario.protocol.id())
+            return Err(InputSlice::of(scenario.protocol.id())
                 .bad(what, Text::new("Give a .py file or its link", "请提供 .py 文件或其链接")));
         };
         let steps_max = request.steps_max;
@@ -86,9 +87,9 @@ impl Mutation {
     }
 
     /// Goes on for about this many steps. Says whether all variants have been searched.
-    pub fn go_on(&mut self, steps: u32) -> bool {
+    pub fn advance(&mut self, steps: u32) -> bool {
         let Some(search) = &mut self.search else { return true };
-        let is_over = search.go_on(steps.min(SHORT_STEPS as u32));
+        let is_over = search.advance(steps.min(SHORT_STEPS as u32));
         match self.queue.front().copied() {
             None if is_over => {
                 let (verdicts, scenario) = (crate::Search::verdicts(search), search.scenario().clone());

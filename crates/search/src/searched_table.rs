@@ -1,8 +1,8 @@
 //! A comparison's model-checked table: for each strategy and situation, whether any interleaving violates a property.
 
-use crate::model_check::{Account, Bounds, CheckRequest, OrderSearch, VerdictSummary};
+use crate::model_check::{Bounds, CheckRequest, OrderSearch, Report, VerdictSummary};
 use faultline_check::measure::{Extent, Measure};
-use faultline_check::worlds::TimerRule;
+use faultline_check::state_space::TimerRule;
 use faultline_protocol::comparison::{ComparedStrategy, Comparison, Searched, Situation};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
@@ -13,17 +13,20 @@ use faultline_text::Text;
 use faultline_text::say;
 use faultline_text::{counted, grouped};
 
+#[doc(hidden)]
+pub use crate::deprecated::searched_table::*;
+
 /// Every cell, grouped by strategy.
 pub fn cells(comparison: &'static Comparison) -> impl Iterator<Item = (&'static ComparedStrategy, &'static Situation)> {
     let situations = comparison.searched.map_or(&[][..], |searched| searched.situations);
-    comparison.ways.iter().flat_map(move |way| situations.iter().map(move |situation| (way, situation)))
+    comparison.ways.iter().flat_map(move |strategy| situations.iter().map(move |situation| (strategy, situation)))
 }
 
 /// What a cell asks. Any timer may fire at any moment, so no wait is long enough to be relied on. Clocks are frozen on
 /// purpose: the table asks what is still stale before the TTL expires.
-pub fn question(searched: &Searched, way: &ComparedStrategy, situation: &Situation) -> CheckRequest {
+pub fn request(searched: &Searched, strategy: &ComparedStrategy, situation: &Situation) -> CheckRequest {
     CheckRequest {
-        link: way.under(&situation.load),
+        link: strategy.under(&situation.load),
         properties: vec![searched.property.to_owned()],
         faults: situation.faults.to_owned(),
         at_most: None,
@@ -35,7 +38,8 @@ pub fn question(searched: &Searched, way: &ComparedStrategy, situation: &Situati
 /// The result for one cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
-    /// None if the search ended before it could tell.
+    /// Whether there is a counterexample; none if the search ended before it could tell.
+    #[doc(alias = "counterexamples")]
     pub breaks: Option<bool>,
     pub states: u64,
     /// The result in one sentence.
@@ -48,16 +52,16 @@ pub struct Cell {
 
 impl Cell {
     /// Of a search that has ended.
-    pub fn of(searched: &Searched, account: &Account, catalogue: Catalogue) -> Cell {
-        let breaks = account.verdicts.first().and_then(|verdict| match verdict.judged {
+    pub fn of(searched: &Searched, report: &Report, catalogue: Catalogue) -> Cell {
+        let breaks = report.verdicts.first().and_then(|verdict| match verdict.judged {
             VerdictSummary::Violated(_) => Some(true),
             VerdictSummary::Holds => Some(false),
             VerdictSummary::Seen(_) | VerdictSummary::NotSeen | VerdictSummary::NotJudged => None,
         });
-        let link = account.broken().and_then(|verdict| Some(verdict.opens.as_ref()?.link.clone()));
+        let link = report.broken().and_then(|verdict| Some(verdict.opens.as_ref()?.link.clone()));
         let run = link.as_ref().and_then(|link| Link::read(link, catalogue).ok()).map(|link| Run::of(link.scenario));
         let lasting = run.and_then(|run| run.measures().into_iter().find(|measure| measure.id == searched.lasting));
-        Cell { breaks, states: account.states, sentence: account.sentence.clone(), link, lasting }
+        Cell { breaks, states: report.states, sentence: report.sentence.clone(), link, lasting }
     }
 
     /// The whole search, in one go.
@@ -66,13 +70,13 @@ impl Cell {
     /// If the cell's link or faults cannot be read; comparisons are no input, and a test reads every one.
     pub fn search(
         searched: &Searched,
-        way: &ComparedStrategy,
+        strategy: &ComparedStrategy,
         situation: &Situation,
         catalogue: Catalogue,
     ) -> Read<Cell> {
-        let mut search = OrderSearch::new(question(searched, way, situation).ask(catalogue)?);
-        while !search.go_on() {}
-        Ok(Cell::of(searched, &Account::of(&search), catalogue))
+        let mut search = OrderSearch::new(request(searched, strategy, situation).validate(catalogue)?);
+        while !search.run_batch() {}
+        Ok(Cell::of(searched, &Report::of(&search), catalogue))
     }
 
     /// In a few words.

@@ -22,11 +22,11 @@ pub const SEEDS_MAX: u32 = 100_000;
 /// The most bars of a histogram.
 const BARS_MAX: u64 = 24;
 
-/// A seed sweep in progress. [`Sampling::go_on`] advances it in slices.
+/// A seed sweep in progress. [`Sampling::advance`] advances it in slices.
 pub struct Sampling {
     scenario: Scenario,
     seeds: u32,
-    making: Option<IncrementalRun>,
+    run_in_progress: Option<IncrementalRun>,
     done: u32,
     cut: u32,
     events: u64,
@@ -152,7 +152,7 @@ impl Sampling {
             tallies: scenario.properties().map(tally).collect(),
             scenario,
             seeds: seeds.min(SEEDS_MAX),
-            making: None,
+            run_in_progress: None,
             done: 0,
             cut: 0,
             events: 0,
@@ -167,19 +167,20 @@ impl Sampling {
     }
 
     /// Advances by about this many actions of runs; returns whether every seed is done.
-    pub fn go_on(&mut self, actions: u32) -> bool {
+    pub fn advance(&mut self, actions: u32) -> bool {
         let mut left = actions;
         while left > 0 && self.done < self.seeds {
             let next = self.nth(self.done);
-            let making = self.making.get_or_insert_with(|| IncrementalRun::new(next, Limits::default()));
-            let before = making.events();
-            let ended = making.go_on(left);
-            left = left.saturating_sub((making.events() - before).max(1));
+            let run_in_progress =
+                self.run_in_progress.get_or_insert_with(|| IncrementalRun::new(next, Limits::default()));
+            let before = run_in_progress.events();
+            let ended = run_in_progress.advance(left);
+            left = left.saturating_sub((run_in_progress.events() - before).max(1));
             if !ended {
                 break;
             }
-            if let Some(making) = self.making.take() {
-                self.count(&making.finish());
+            if let Some(run_in_progress) = self.run_in_progress.take() {
+                self.count(&run_in_progress.finish());
             }
         }
         self.done >= self.seeds
@@ -193,18 +194,18 @@ impl Sampling {
         self.done += 1;
         self.cut += u32::from(run.ending != Ending::Quiescent);
         self.events += u64::from(run.len());
-        for (place, measure) in run.measures().into_iter().enumerate() {
-            if place == self.costs.len() {
+        for (index, measure) in run.measures().into_iter().enumerate() {
+            if index == self.costs.len() {
                 let (id, name, unit) = (measure.id, measure.name, measure.unit);
                 self.costs.push(Cost { id, name, unit, values: Vec::new(), goes_on: 0, for_ever: 0 });
             }
-            let cost = &mut self.costs[place];
+            let cost = &mut self.costs[index];
             cost.values.extend(measure.value.map(|value| (value, run.scenario.seed)));
             cost.goes_on += u32::from(measure.extent == Extent::GoesOn && measure.value.is_some());
             cost.for_ever += u32::from(measure.extent == Extent::ForEver);
         }
-        for (tally, judged) in self.tallies.iter_mut().zip(&run.verdicts) {
-            match judged.verdict {
+        for (tally, result) in self.tallies.iter_mut().zip(&run.verdicts) {
+            match result.verdict {
                 Verdict::Holds => tally.holds += 1,
                 Verdict::NotYet { .. } => {
                     tally.not_yet += 1;
@@ -220,7 +221,7 @@ impl Sampling {
     }
 
     /// The results so far.
-    pub fn survey(&self) -> SweepResults {
+    pub fn results(&self) -> SweepResults {
         SweepResults {
             seeds: self.seeds,
             done: self.done,
@@ -387,10 +388,10 @@ mod tests {
         Link::read(link, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario
     }
 
-    fn survey(link: &str, seeds: u32, actions: u32) -> SweepResults {
+    fn results(link: &str, seeds: u32, actions: u32) -> SweepResults {
         let mut sampling = Sampling::new(scenario(link), seeds);
-        while !sampling.go_on(actions) {}
-        sampling.survey()
+        while !sampling.advance(actions) {}
+        sampling.results()
     }
 
     #[test]
@@ -422,8 +423,8 @@ mod tests {
     #[test]
     fn a_sweep_is_independent_of_slice_size_and_counts_every_seed() {
         let link = "1/2pc?latency-model=long-tailed&drop=c:commit.1:p1&until=20s";
-        let whole = survey(link, 40, u32::MAX);
-        assert_eq!(survey(link, 40, 7), whole);
+        let whole = results(link, 40, u32::MAX);
+        assert_eq!(results(link, 40, 7), whole);
         assert_eq!((whole.seeds, whole.done), (40, 40));
         for tally in &whole.properties {
             assert_eq!(tally.holds + tally.violated + tally.not_yet + tally.not_seen, 40, "{}", tally.id);
@@ -439,12 +440,12 @@ mod tests {
     #[test]
     fn violations_are_reported_with_a_reproducing_seed() {
         let link = "1/2pc?latency-model=long-tailed&refuse=p2&mistake=reopen-after-abort&until=5s";
-        let survey = survey(link, 200, u32::MAX);
-        let irrevocable = survey.properties.iter().find(|tally| tally.id == "irrevocable").expect("a property");
+        let sweep_results = results(link, 200, u32::MAX);
+        let irrevocable = sweep_results.properties.iter().find(|tally| tally.id == "irrevocable").expect("a property");
         assert!(irrevocable.violated > 0 && irrevocable.holds > 0, "{irrevocable:?}");
         let seed = irrevocable.violated_first.expect("a seed");
         let run = Run::of(Scenario { seed, ..scenario(link) });
-        let judged = run.verdicts.iter().find(|judged| judged.property.id == "irrevocable").expect("a property");
-        assert!(matches!(judged.verdict, Verdict::Violated { .. }));
+        let result = run.verdicts.iter().find(|result| result.property.id == "irrevocable").expect("a property");
+        assert!(matches!(result.verdict, Verdict::Violated { .. }));
     }
 }

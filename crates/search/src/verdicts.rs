@@ -1,6 +1,6 @@
 //! What every search reports: one of four verdicts for each property, and what the search did not check.
 
-use crate::fault_injection::Break;
+use crate::fault_injection::Counterexample;
 use faultline_check::{Property, PropertyKind};
 use faultline_scenario::Scenario;
 use faultline_scenario::program::{NO_ERRORS, Warning, warnings};
@@ -26,7 +26,7 @@ pub struct Row {
     pub verdict: Verdict,
     /// The verdict in words, with its extent or its reason.
     pub detail: Text,
-    pub counterexample: Option<Break>,
+    pub counterexample: Option<Counterexample>,
     /// How long the counterexample's faults must last, in a sentence.
     pub threshold: Option<Text>,
     /// The most faults with which the model checker has verified it.
@@ -40,7 +40,7 @@ pub struct Row {
 pub struct Beyond {
     /// "“No write is lost” is violated if the disk is wiped".
     pub sentence: Text,
-    pub counterexample: Break,
+    pub counterexample: Counterexample,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -109,7 +109,7 @@ impl Row {
         }
     }
 
-    pub(crate) fn violated(property: &Property, counterexample: Option<Break>) -> Row {
+    pub(crate) fn violated(property: &Property, counterexample: Option<Counterexample>) -> Row {
         let detail = match &counterexample {
             Some(found) if !found.is_new() => Text::new("violated without an added fault", "不注入额外故障也不成立"),
             _ => Text::new("violated", "不成立"),

@@ -54,8 +54,8 @@ impl Watch {
     }
 
     /// Stops checking a property on this run.
-    pub fn forget(&mut self, place: usize) {
-        self.0.retain(|watched| watched.place != place);
+    pub fn forget(&mut self, index: usize) {
+        self.0.retain(|watched| watched.place != index);
     }
 
     /// The liveness properties that are pending, or have been after `step`. If the run was then in its present state, they

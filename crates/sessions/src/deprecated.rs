@@ -17,15 +17,28 @@ pub mod web_session_message {
 }
 
 pub mod web_session_server {
+    use crate::web_session::server::{LocalSession, Server};
+    use crate::web_session::session::SessionId;
+
     #[deprecated = "renamed to `ReplicaRole`"]
     pub use crate::web_session::server::ReplicaRole as Part;
     #[deprecated = "renamed to `LocalSession`"]
     pub type Kept = crate::web_session::server::LocalSession;
+
+    impl Server {
+        #[deprecated = "renamed to `local_session`"]
+        #[doc(hidden)]
+        pub fn kept(&self, id: SessionId) -> Option<&LocalSession> {
+            self.local_session(id)
+        }
+    }
 }
 
 pub mod web_session_settings {
     #[deprecated = "renamed to `Storage`"]
     pub use crate::web_session::settings::Storage as Keeping;
+    #[deprecated = "renamed to `REQUESTS_MAX`"]
+    pub const CLICKS_MAX: u32 = crate::web_session::settings::REQUESTS_MAX;
 }
 
 impl crate::web_session::browser::Browser {
@@ -39,5 +52,12 @@ impl crate::web_session::browser::Browser {
     #[doc(hidden)]
     pub fn told(&self) -> Option<(SessionId, Contents)> {
         self.confirmed()
+    }
+}
+
+pub mod web_session_properties {
+    #[deprecated = "renamed to `property`"]
+    pub mod claim {
+        pub use crate::web_session::properties::property::*;
     }
 }

@@ -31,6 +31,7 @@ pub struct Assumptions {
     pub order_copies: Option<u32>,
     pub shards: u32,
     /// The client timeout, in seconds.
+    #[doc(alias = "timeout")]
     pub patience: u32,
 }
 

@@ -35,11 +35,11 @@ impl Layout<'_> {
     }
 
     /// The work that a visit causes at a tier, in halves: each replica replays a write at half its cost.
-    fn halves(self, visit: Visit, part: TierKind) -> u64 {
-        let halves_per_unit = match (visit.part, part) {
-            _ if visit.part == part => HALVES,
+    fn halves(self, visit: Visit, tier: TierKind) -> u64 {
+        let halves_per_unit = match (visit.part, tier) {
+            _ if visit.part == tier => HALVES,
             (TierKind::Database(written), TierKind::Copies(replicated)) if visit.writes && written == replicated => {
-                self.replicas_per_primary(part).into()
+                self.replicas_per_primary(tier).into()
             }
             _ => 0,
         };

@@ -1,7 +1,7 @@
 //! A design of the shop under a load, and its link: `1/shop?load=1000&on=index,cache&database=2000`.
 
 use super::{Assumptions, FIELDS, Field, Layout, Technique};
-use faultline_scenario::parsing::{ParseError, Piece, Read, nearest};
+use faultline_scenario::parsing::{InputSlice, ParseError, Read, nearest};
 use faultline_text::Text;
 use faultline_text::say;
 use serde::{Deserialize, Serialize};
@@ -66,8 +66,8 @@ impl Design {
     /// The first parameter that is unknown or out of range.
     pub fn read(text: &str) -> Read<Design> {
         let mut design = Design::default();
-        let Some((_, query)) = Piece::of(text).split('?') else { return Ok(design) };
-        for pair in query.pieces('&').filter(|pair| !pair.text().is_empty()) {
+        let Some((_, query)) = InputSlice::of(text).split('?') else { return Ok(design) };
+        for pair in query.split_all('&').filter(|pair| !pair.text().is_empty()) {
             let (key, value) = pair.split('=').unwrap_or((pair, pair.after(pair.text().len())));
             if !PRESENTATION_KEYS.contains(&key.text()) {
                 design.set(key, value)?;
@@ -83,8 +83,8 @@ impl Design {
     pub fn with_typed(&self, key: &str, typed: &str) -> Read<Design> {
         let digits: String = typed.chars().filter_map(normalise_digit).collect();
         let mut design = self.with_order_counts_pinned();
-        design.set(Piece::of(key), Piece::of(&digits))?;
-        design.validated(Piece::of(typed))
+        design.set(InputSlice::of(key), InputSlice::of(&digits))?;
+        design.validated(InputSlice::of(typed))
     }
 
     /// A copy with another capacity or machine count, which must be in the field's range.
@@ -129,12 +129,12 @@ impl Design {
         Design { load, ..self.clone() }
     }
 
-    fn set(&mut self, key: Piece, value: Piece) -> Read<()> {
+    fn set(&mut self, key: InputSlice, value: InputSlice) -> Read<()> {
         match key.text() {
             "load" if value.text() == "sale" => self.load = Load::Sale,
             "load" => self.load = Load::Steady(value.number(1, Load::MOST.into())? as u32),
             "on" => {
-                for named in value.pieces(',').filter(|named| !named.text().is_empty()) {
+                for named in value.split_all(',').filter(|named| !named.text().is_empty()) {
                     let known = Technique::ALL.into_iter().find(|technique| technique.key() == named.text());
                     let technique = known.ok_or_else(|| unknown(named, &Technique::ALL.map(Technique::key)))?;
                     self.techniques.extend((!self.has(technique)).then_some(technique));
@@ -149,7 +149,7 @@ impl Design {
         Ok(())
     }
 
-    fn validated(mut self, input: Piece) -> Read<Design> {
+    fn validated(mut self, input: InputSlice) -> Read<Design> {
         self.assumptions.normalise();
         if self.assumptions.pages().is_some() {
             return Ok(self);
@@ -173,7 +173,7 @@ fn normalise_digit(letter: char) -> Option<char> {
     }
 }
 
-fn unknown(word: Piece, known: &[&str]) -> Box<ParseError> {
+fn unknown(word: InputSlice, known: &[&str]) -> Box<ParseError> {
     let all = known.join(", ");
     let bad = word.bad(
         Text::new("unknown name in a shop link", "商店链接中有未知的名称"),

@@ -78,6 +78,8 @@ pub enum TierKind {
 /// One hop of a route.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Visit {
+    /// The tier.
+    #[doc(alias = "tier")]
     pub part: TierKind,
     /// In the tier's own unit: requests, simple queries, reads, searches, messages.
     pub work: u32,
@@ -91,25 +93,25 @@ pub struct Layout<'a>(pub &'a Design);
 
 impl Layout<'_> {
     /// The tiers, from the servers to the databases.
-    pub fn parts(self) -> Vec<TierKind> {
+    pub fn tiers(self) -> Vec<TierKind> {
         let sides = |goods, orders| if goods == orders { vec![goods] } else { vec![goods, orders] };
-        let mut parts = sides(self.servers(Data::Goods), self.servers(Data::Orders));
+        let mut tiers = sides(self.servers(Data::Goods), self.servers(Data::Orders));
         let added = [
             (Technique::Cache, TierKind::Cache),
             (Technique::Index, TierKind::Index),
             (Technique::Queue, TierKind::Queue),
         ];
-        parts.extend(added.into_iter().filter(|(technique, _)| self.0.has(*technique)).map(|(_, part)| part));
+        tiers.extend(added.into_iter().filter(|(technique, _)| self.0.has(*technique)).map(|(_, tier)| tier));
         if self.0.has(Technique::Copies) {
-            parts.extend(sides(self.reader(Data::Goods), self.reader(Data::Orders)));
+            tiers.extend(sides(self.reader(Data::Goods), self.reader(Data::Orders)));
         }
-        parts.extend(sides(self.database(Data::Goods), self.database(Data::Orders)));
-        parts
+        tiers.extend(sides(self.database(Data::Goods), self.database(Data::Orders)));
+        tiers
     }
 
     /// The field that sets a tier's machine count (for replicas, per primary); none if the tier is a single machine.
-    pub fn count_field(self, part: TierKind) -> Option<&'static Field> {
-        Field::with_key(match part {
+    pub fn count_field(self, tier: TierKind) -> Option<&'static Field> {
+        Field::with_key(match tier {
             TierKind::Servers(Data::All) if self.0.has(Technique::Balancer) => "servers",
             TierKind::Servers(Data::Goods) => "servers",
             TierKind::Servers(Data::Orders) => "order-servers",
@@ -120,30 +122,30 @@ impl Layout<'_> {
         })
     }
 
-    pub fn machines(self, part: TierKind) -> u32 {
-        match part {
-            TierKind::Copies(data) => self.count(part) * self.count(TierKind::Database(data)),
-            _ => self.count(part),
+    pub fn machines(self, tier: TierKind) -> u32 {
+        match tier {
+            TierKind::Copies(data) => self.count(tier) * self.count(TierKind::Database(data)),
+            _ => self.count(tier),
         }
     }
 
     /// How many of a tier's machines replay each write of a primary.
-    pub(super) fn replicas_per_primary(self, part: TierKind) -> u32 {
-        if matches!(part, TierKind::Copies(_)) { self.count(part) } else { 0 }
+    pub(super) fn replicas_per_primary(self, tier: TierKind) -> u32 {
+        if matches!(tier, TierKind::Copies(_)) { self.count(tier) } else { 0 }
     }
 
-    fn count(self, part: TierKind) -> u32 {
-        self.count_field(part).map_or(1, |field| field.get(self.0.assumptions))
+    fn count(self, tier: TierKind) -> u32 {
+        self.count_field(tier).map_or(1, |field| field.get(self.0.assumptions))
     }
 
     pub fn all_machines(self) -> u32 {
-        self.parts().into_iter().map(|part| self.machines(part)).sum()
+        self.tiers().into_iter().map(|tier| self.machines(tier)).sum()
     }
 
     /// The capacity of one of a tier's machines, per second.
-    pub fn capacity(self, part: TierKind) -> u32 {
+    pub fn capacity(self, tier: TierKind) -> u32 {
         let assumptions = &self.0.assumptions;
-        match part {
+        match tier {
             TierKind::Servers(_) => assumptions.server,
             TierKind::Cache => assumptions.cache,
             TierKind::Index => assumptions.index,

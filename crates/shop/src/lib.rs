@@ -6,6 +6,7 @@
 
 mod assumptions;
 mod demand;
+mod deprecated;
 mod design;
 mod layout;
 mod outcome;

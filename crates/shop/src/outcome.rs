@@ -13,6 +13,8 @@ pub const SLOTS: usize = 240;
 /// A design's maximum throughput, in requests per second, and the tier that saturates at that rate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Limit {
+    /// The tier.
+    #[doc(alias = "tier")]
     pub part: TierKind,
     pub rate: u64,
 }
@@ -34,6 +36,8 @@ pub enum Saturation {
 /// A tier's load and capacity, per second and in its own unit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Usage {
+    /// The tier.
+    #[doc(alias = "tier")]
     pub part: TierKind,
     /// Of all its machines.
     pub capacity: u64,
@@ -87,9 +91,11 @@ pub enum Wait {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Outcome {
-    /// The run's current time; `None` once it is over.
+    /// The run's current time while it is in progress.
+    #[doc(alias = "in_progress")]
     pub under_way: Option<Instant>,
     /// Each tier's usage; in a sale, during the sale's second.
+    #[doc(alias = "tiers")]
     pub parts: Vec<Usage>,
     /// One per slot; `None` if no request arrived, or it is still pending.
     pub sample: Vec<Option<Wait>>,
@@ -139,8 +145,8 @@ impl Outcome {
         outcome
     }
 
-    pub fn usage(&self, part: TierKind) -> Option<&Usage> {
-        self.parts.iter().find(|usage| usage.part == part)
+    pub fn usage(&self, tier: TierKind) -> Option<&Usage> {
+        self.parts.iter().find(|usage| usage.part == tier)
     }
 
     /// The tier with the highest utilisation, if it is overloaded.

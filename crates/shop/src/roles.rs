@@ -31,7 +31,7 @@ pub struct Plan {
 
 #[derive(Clone, Copy)]
 pub struct Machines {
-    pub part: TierKind,
+    pub tier: TierKind,
     pub count: u32,
     /// Per machine and second.
     pub capacity: u32,
@@ -40,8 +40,8 @@ pub struct Machines {
 }
 
 impl Plan {
-    fn node(&self, part: TierKind) -> NodeId {
-        let index = self.tiers.iter().position(|machines| machines.part == part);
+    fn node(&self, tier: TierKind) -> NodeId {
+        let index = self.tiers.iter().position(|machines| machines.tier == tier);
         index.map_or(CUSTOMERS, |index| NodeId(1 + index as u8))
     }
 
@@ -75,7 +75,11 @@ pub enum Job {
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
     Job(Job),
-    Answer { customer: u32 },
+    /// The response.
+    #[doc(alias = "Response")]
+    Answer {
+        customer: u32,
+    },
 }
 
 #[derive(Clone, Debug, Serialize)]

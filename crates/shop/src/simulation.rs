@@ -49,16 +49,16 @@ impl Simulation {
 
     fn of(design: &Design, counted: Range<u64>, until: Span) -> Simulation {
         let layout = Layout(design);
-        let machines = |part| Machines {
-            part,
-            count: layout.machines(part),
-            capacity: layout.capacity(part),
-            replicas_per_primary: layout.replicas_per_primary(part),
+        let machines = |kind| Machines {
+            tier: kind,
+            count: layout.machines(kind),
+            capacity: layout.capacity(kind),
+            replicas_per_primary: layout.replicas_per_primary(kind),
         };
         let plan = Arc::new(Plan {
             arrivals: arrivals(design),
             routes: Request::ALL.map(|request| layout.route(request)),
-            tiers: layout.parts().into_iter().map(machines).collect(),
+            tiers: layout.tiers().into_iter().map(machines).collect(),
             has_replicas: design.has(Technique::Copies),
             counted,
         });
@@ -71,12 +71,12 @@ impl Simulation {
         let limits = Limits { events_max: u32::MAX, ..Limits::default() };
         let driver = Driver::new(&Topology::of(nodes, at_once, Span::ZERO), SEED, &[], Instant::START + until, limits);
         let timeout = Span::seconds(design.assumptions.patience.into());
-        let demand = plan.tiers.iter().map(|machines| layout.demand(machines.part)).collect();
+        let demand = plan.tiers.iter().map(|machines| layout.demand(machines.tier)).collect();
         Simulation { plan, driver: driver.without_snapshots(), demand, timeout, is_over: false }
     }
 
     /// Advances by up to this many actions, and returns whether the run is over.
-    pub fn go_on(&mut self, actions: u32) -> bool {
+    pub fn advance(&mut self, actions: u32) -> bool {
         self.is_over = self.is_over || (0..actions).any(|_| self.driver.advance(&mut Silent).is_some());
         self.is_over
     }
@@ -91,8 +91,8 @@ impl Simulation {
             ..*demand
         };
         let waits = self.roles::<Customers>().next().map_or(&[][..], |customers| &customers.waits);
-        let parts = self.admitted_work().zip(&self.demand).map(usage).collect();
-        Outcome::of(parts, &self.plan.arrivals, waits, self.timeout, (!self.is_over).then_some(now))
+        let tiers = self.admitted_work().zip(&self.demand).map(usage).collect();
+        Outcome::of(tiers, &self.plan.arrivals, waits, self.timeout, (!self.is_over).then_some(now))
     }
 
     /// For a finished probe: the request rate at which the first tier saturates. That is its capacity divided by its mean work
@@ -101,7 +101,7 @@ impl Simulation {
         let requests = self.plan.arrivals.len() as u64;
         let limit = |(machines, work): (Machines, [u64; 4])| {
             let capacity = HALVES * u64::from(machines.count) * u64::from(machines.capacity);
-            Some(Limit { part: machines.part, rate: (capacity * requests).checked_div(work.iter().sum())? })
+            Some(Limit { part: machines.tier, rate: (capacity * requests).checked_div(work.iter().sum())? })
         };
         self.admitted_work().filter_map(limit).min_by_key(|limit| limit.rate)
     }

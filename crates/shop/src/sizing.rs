@@ -23,24 +23,24 @@ impl Findings {
     }
 }
 
-fn meets_target(design: &Design, part: TierKind) -> bool {
-    let usage = Layout(design).demand(part);
+fn meets_target(design: &Design, tier: TierKind) -> bool {
+    let usage = Layout(design).demand(tier);
     100 * usage.offered_total() <= UTILISATION_TARGET_PERCENT * usage.capacity
 }
 
 /// Gives every tier the fewest machines that meet the target; a tier that cannot meet it stays as it is.
 fn scale_out(current: &Design, bottleneck: TierKind) -> Option<Remedy> {
-    let parts = Layout(current).parts();
+    let tiers = Layout(current).tiers();
     // Primaries come first, because replicas are counted per primary.
-    let design = parts.iter().rev().fold(current.clone(), |design, part| smallest(&design, *part).unwrap_or(design));
+    let design = tiers.iter().rev().fold(current.clone(), |design, tier| smallest(&design, *tier).unwrap_or(design));
     if !meets_target(&design, bottleneck) {
         return None;
     }
-    let change = |part: &TierKind| {
-        let (name, from, to) = (part.name(), Layout(current).machines(*part), Layout(&design).machines(*part));
+    let change = |tier: &TierKind| {
+        let (name, from, to) = (tier.name(), Layout(current).machines(*tier), Layout(&design).machines(*tier));
         (from != to).then(|| say!("{name} {from} → {to}", "{name:#} {from} → {to}"))
     };
-    let changes = parts.iter().filter_map(change).reduce(|all, next| say!("{all}, {next}", "{all:#}，{next:#}"))?;
+    let changes = tiers.iter().filter_map(change).reduce(|all, next| say!("{all}, {next}", "{all:#}，{next:#}"))?;
     Some(Remedy {
         design,
         name: Text::new("Scale out with more machines", "水平扩容，增加机器"),
@@ -51,24 +51,24 @@ fn scale_out(current: &Design, bottleneck: TierKind) -> Option<Remedy> {
     })
 }
 
-fn smallest(design: &Design, part: TierKind) -> Option<Design> {
-    let field = Layout(design).count_field(part)?;
-    (field.least..=field.most).map(|count| design.with_value(field, count)).find(|sized| meets_target(sized, part))
+fn smallest(design: &Design, tier: TierKind) -> Option<Design> {
+    let field = Layout(design).count_field(tier)?;
+    (field.least..=field.most).map(|count| design.with_value(field, count)).find(|sized| meets_target(sized, tier))
 }
 
 fn scale_up(current: &Design, bottleneck: &Usage) -> Option<Remedy> {
-    let part = bottleneck.part;
-    let (key, machine) = match part {
+    let tier = bottleneck.part;
+    let (key, machine) = match tier {
         TierKind::Servers(_) => ("server", Text::new("server", "服务器")),
         TierKind::Cache => ("cache", Text::new("cache server", "缓存服务器")),
         TierKind::Index => ("index", Text::new("search server", "搜索服务器")),
         TierKind::Queue => ("queue", Text::new("broker", "消息服务器")),
         TierKind::Database(_) | TierKind::Copies(_) => ("database", Text::new("database machine", "数据库")),
     };
-    let (field, machines) = (Field::with_key(key)?, u64::from(Layout(current).machines(part)));
+    let (field, machines) = (Field::with_key(key)?, u64::from(Layout(current).machines(tier)));
     let needed = (100 * bottleneck.offered_total()).div_ceil(UTILISATION_TARGET_PERCENT * machines);
     let capacity = u32::try_from(needed).ok().filter(|capacity| *capacity <= field.most)?;
-    let (name, unit) = (part.name(), part.unit());
+    let (name, unit) = (tier.name(), tier.unit());
     let (from, to) = (grouped(field.get(current.assumptions).into()), grouped(needed));
     Some(Remedy {
         design: current.with_value(field, capacity),

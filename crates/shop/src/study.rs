@@ -18,7 +18,7 @@ enum Purpose {
     Sale,
 }
 
-/// A study in progress: [`Study::go_on`] advances it one slice at a time.
+/// A study in progress: [`Study::advance`] advances it one slice at a time.
 pub struct Study {
     /// A stack: the next run is last.
     waiting: Vec<(Purpose, Design)>,
@@ -58,11 +58,11 @@ impl Study {
     }
 
     /// Advances by up to this many actions, and returns whether all runs are done.
-    pub fn go_on(&mut self, actions: u32) -> bool {
+    pub fn advance(&mut self, actions: u32) -> bool {
         let Some((purpose, set, mut simulation)) = self.running.take().or_else(|| self.begin_next()) else {
             return true;
         };
-        if simulation.go_on(actions) {
+        if simulation.advance(actions) {
             self.findings.add(purpose, set, &simulation);
         } else {
             self.running = Some((purpose, set, simulation));
@@ -80,7 +80,7 @@ impl Study {
 
     /// Runs to completion.
     pub fn finish(mut self) -> Findings {
-        while !self.go_on(u32::MAX) {}
+        while !self.advance(u32::MAX) {}
         self.findings
     }
 

@@ -8,7 +8,7 @@ fn design(query: &str) -> Design {
 }
 
 fn ended(mut simulation: Simulation) -> Simulation {
-    while !simulation.go_on(u32::MAX) {}
+    while !simulation.advance(u32::MAX) {}
     simulation
 }
 
@@ -94,7 +94,7 @@ fn the_headline_warns_above_80_percent_utilisation() {
 fn machine_counts_apply_to_both_services_in_a_link_and_to_one_in_an_edit() {
     let machines = |design: &Design| {
         let layout = Layout(design);
-        layout.parts().into_iter().map(|part| layout.machines(part)).collect::<Vec<_>>()
+        layout.tiers().into_iter().map(|tier| layout.machines(tier)).collect::<Vec<_>>()
     };
     assert_eq!(machines(&design("servers=12")), [1, 1]);
     assert_eq!(machines(&design("on=balancer&servers=12")), [12, 1]);
@@ -166,7 +166,7 @@ fn the_headline_names_each_successive_bottleneck() {
     let says = |query: &str| Study::new(&design(query)).finish().sentence().to_string();
     assert!(says("").starts_with("A small shop"));
     // The last requests reach a tier after the measurement window, so admitted loads are only near the round figures.
-    for (query, part, asked, kind, most, why) in [
+    for (query, tier, asked, kind, most, why) in [
         ("load=1000", TierKind::Database(Data::All), 2_350.0, Kind::Search, 1_250.0, "for searches"),
         ("load=1000&on=index", TierKind::Database(Data::All), 1_100.0, Kind::Page, 800.0, "for product pages"),
         ("load=10000&on=index,cache", TierKind::Servers(Data::All), 10_000.0, Kind::Page, 8_000.0, "capacity 2,000"),
@@ -181,11 +181,11 @@ fn the_headline_names_each_successive_bottleneck() {
     ] {
         let findings = Study::new(&design(query)).finish();
         let (full, sentence) = (findings.bottleneck().unwrap(), findings.sentence().to_string());
-        assert_eq!((findings.holds(), full.part, full.busiest()), (Some(false), part, kind), "{query}");
+        assert_eq!((findings.holds(), full.part, full.busiest()), (Some(false), tier, kind), "{query}");
         assert_near(full.total() as f64, asked, 0.01);
         assert_near(full.asked[kind as usize] as f64, most, 0.01);
         assert_eq!((full.offered_total() as f64, full.offered[kind as usize] as f64), (asked, most), "{query}");
-        let names = format!("the bottleneck is the {}: offered load {} ", part.name(), rounded(full.offered_total()));
+        let names = format!("the bottleneck is the {}: offered load {} ", tier.name(), rounded(full.offered_total()));
         assert!(sentence.contains(&names) && sentence.contains(why), "{sentence}");
     }
     assert!(says("load=1000&on=index,cache").contains("the shop keeps up"));
@@ -225,7 +225,7 @@ fn a_queue_absorbs_the_sale_but_adds_no_throughput() {
 fn a_sliced_study_reports_progress_and_gives_the_same_findings() {
     let design = design("load=1000&on=cache");
     let (mut study, mut seen) = (Study::new(&design), Vec::new());
-    while !study.go_on(5_000) {
+    while !study.advance(5_000) {
         seen.extend(study.findings().outcome.and_then(|outcome| outcome.under_way));
     }
     assert!(seen.len() > 3 && seen.is_sorted());
@@ -259,7 +259,7 @@ fn an_invalid_link_suggests_a_fix() {
 fn every_drawback_links_to_a_scenario() {
     for technique in Technique::ALL {
         for price in [&technique.about().costs, &technique.about().breaks] {
-            assert!(Catalogue(CATALOGUE).entry(price.scenario).is_some(), "{}", price.scenario);
+            assert!(Catalogue(CATALOGUE).find(price.scenario).is_some(), "{}", price.scenario);
         }
     }
 }

@@ -277,15 +277,15 @@ impl Findings {
     }
 
     /// The measured gain from the design's technique at that index, if there is any.
-    pub fn gain(&self, place: usize) -> Option<Text> {
+    pub fn gain(&self, index: usize) -> Option<Text> {
         let design = &self.design;
-        if design.techniques.get(place) == Some(&Technique::Queue) {
+        if design.techniques.get(index) == Some(&Technique::Queue) {
             let answered = |design: &Design| self.buyers_answered(design).map(u64::from);
             let (without, with) = (answered(&design.toggled(Technique::Queue))?, answered(design)?);
             let (from, to) = (rounded_down(without), rounded_down(with));
             return is_gain(without, with).then(|| say!("buyers served {from} → {to}", "得到响应的买家 {from} → {to}"));
         }
-        let (before, after) = (self.limit(&design.beginning(place))?, self.limit(&design.beginning(place + 1))?);
+        let (before, after) = (self.limit(&design.beginning(index))?, self.limit(&design.beginning(index + 1))?);
         let (from, to) = (rounded_down(before.rate), rounded_down(after.rate));
         is_gain(before.rate, after.rate).then(|| say!("{from} → {to} requests/s", "{from} → {to} QPS"))
     }

@@ -1,4 +1,4 @@
-//! Disk stalls: interventions that the simulator applies itself, so every protocol has them.
+//! Disk stalls: custom faults that the simulator applies itself, so every protocol has them.
 //!
 //! A stalled disk accepts writes but completes no fsync. The process keeps running, and the stall outlasts a restart.
 
@@ -6,9 +6,9 @@ use super::time::Span;
 use super::trace::NodeId;
 use super::world::{Action, Due, World};
 
-/// The key of the intervention that stalls a node's disk.
+/// The key of the custom fault that stalls a node's disk.
 pub const STALL: &str = "stall-disk";
-/// The key of the intervention that ends the stall.
+/// The key of the custom fault that ends the stall.
 pub const RESUME: &str = "resume-disk";
 
 impl World {

@@ -8,10 +8,9 @@ pub use choosing::Choice;
 pub use steering::{Act, Next};
 
 use super::clock::Clock;
-use super::fault::{Fault, Place};
+use super::fault::{Fault, InjectionPoint};
 use super::fingerprint::{Hasher, hash_into};
-use super::happen::MessageFaults;
-use super::name::{MessageName, Moment};
+use super::name::{Anchor, MessageName};
 use super::node::Node;
 use super::recorder::{Recorder, Silent, Status};
 use super::schedule::{Schedule, ScheduleCursor, Upcoming};
@@ -19,6 +18,7 @@ use super::show::Condition;
 use super::time::Instant;
 use super::topology::Topology;
 use super::trace::{Ending, EventIndex, FaultIndex, Local, LocalIndex, Message, MessageIndex, NodeId, Step, StepKind};
+use super::transition::MessageFaults;
 use super::world::{Action, Due, World};
 use crate::sorted::{SortedMap, SortedSet};
 use std::collections::VecDeque;
@@ -50,7 +50,7 @@ struct PendingFaults {
     /// Starts and ends, ordered by time and then by fault index.
     timed: SortedSet<(Instant, FaultIndex, Phase)>,
     /// Node faults that wait for their anchor.
-    anchored: Vec<(Place, FaultIndex)>,
+    anchored: Vec<(InjectionPoint, FaultIndex)>,
     /// Node faults whose anchor has been reached.
     ready: VecDeque<FaultIndex>,
     /// Active [`Fault::First`] scheduling choices.
@@ -88,9 +88,9 @@ impl Driver {
                     messages.entry(*message).or_default().duplicated = Some((index, *after));
                 }
                 Fault::Delay { message, by } => messages.entry(*message).or_default().delayed.push((index, *by)),
-                other => match other.place() {
-                    Some(Place::At(at)) => drop(plan.timed.insert((at, index, Phase::Begin))),
-                    Some(place) => plan.anchored.push((place, index)),
+                other => match other.injection_point() {
+                    Some(InjectionPoint::At(at)) => drop(plan.timed.insert((at, index, Phase::Begin))),
+                    Some(point) => plan.anchored.push((point, index)),
                     None => {}
                 },
             }
@@ -248,30 +248,30 @@ fn dispatch(
     recorder: &mut dyn Recorder,
 ) -> bool {
     // A paused node does not reach the anchor until it resumes.
-    let moments = if plan.anchored.is_empty() { Vec::new() } else { world.moments(action) };
-    if plan.trigger(&moments, Place::Before) {
+    let anchors = if plan.anchored.is_empty() { Vec::new() } else { world.anchors(action) };
+    if plan.trigger(&anchors, InjectionPoint::Before) {
         return false;
     }
     world.take(&due);
     world.dispatch(due, action, recorder);
     settled(world, due.node(), recorder);
-    plan.trigger(&moments, Place::After);
+    plan.trigger(&anchors, InjectionPoint::After);
     true
 }
 
 fn perform(world: &mut World, plan: &mut PendingFaults, node: NodeId, recorder: &mut dyn Recorder) {
     let wanted = !plan.anchored.is_empty() || plan.messages.keys().any(|name| name.from == node);
-    let moment = if wanted { world.moment(Action::Perform(node)) } else { None };
-    if plan.trigger(moment.as_slice(), Place::Before) {
+    let anchor = if wanted { world.anchor(Action::Perform(node)) } else { None };
+    if plan.trigger(anchor.as_slice(), InjectionPoint::Before) {
         return;
     }
     let none = MessageFaults::default();
-    let message_faults = match &moment {
-        Some(Moment::Sends(name)) => plan.messages.get(name).unwrap_or(&none),
+    let message_faults = match &anchor {
+        Some(Anchor::Sends(name)) => plan.messages.get(name).unwrap_or(&none),
         _ => &none,
     };
     world.perform(node, message_faults, recorder);
-    plan.trigger(moment.as_slice(), Place::After);
+    plan.trigger(anchor.as_slice(), InjectionPoint::After);
 }
 
 fn inject(
@@ -316,11 +316,11 @@ fn settled(world: &World, node: NodeId, recorder: &mut dyn Recorder) {
 
 impl PendingFaults {
     /// Triggers the faults anchored on this side of these moments, each only once. Returns whether there were any.
-    fn trigger(&mut self, moments: &[Moment], side: fn(Moment) -> Place) -> bool {
+    fn trigger(&mut self, anchors: &[Anchor], side: fn(Anchor) -> InjectionPoint) -> bool {
         let before = self.anchored.len();
         let ready = &mut self.ready;
         self.anchored.retain(|(anchor, index)| {
-            let here = moments.iter().any(|moment| side(*moment) == *anchor);
+            let here = anchors.iter().any(|moment| side(*moment) == *anchor);
             if here {
                 ready.push_back(*index);
             }

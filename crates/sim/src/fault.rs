@@ -1,17 +1,20 @@
 //! The fault model: everything that can be injected into a run.
 
-use super::name::{MessageName, Moment};
+use super::name::{Anchor, MessageName};
 use super::schedule::Scheduled;
 use super::time::{Instant, Span};
 use super::trace::NodeId;
 use serde::Serialize;
 
+#[doc(hidden)]
+pub use crate::deprecated::fault::*;
+
 /// A fault's injection point: an instant, or an anchor just before or after something that its node does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub enum Place {
+pub enum InjectionPoint {
     At(Instant),
-    Before(Moment),
-    After(Moment),
+    Before(Anchor),
+    After(Anchor),
 }
 
 /// The maximum number of groups in a partition.
@@ -23,13 +26,35 @@ pub const FAULTS_MAX: usize = 256;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Fault {
     /// The process crashes. All its writes survive, because unsynced ones are in the OS page cache.
-    Crash { node: NodeId, place: Place },
+    Crash {
+        node: NodeId,
+        /// The injection point.
+        #[doc(alias = "injection_point")]
+        place: InjectionPoint,
+    },
     /// The machine loses power; of the writes not yet synced, only the first `kept` survive.
-    PowerLoss { node: NodeId, place: Place, kept: u32 },
+    PowerLoss {
+        node: NodeId,
+        /// The injection point.
+        #[doc(alias = "injection_point")]
+        place: InjectionPoint,
+        kept: u32,
+    },
     /// A node that is down restarts from its durable state.
-    Restart { node: NodeId, place: Place },
+    Restart {
+        node: NodeId,
+        /// The injection point.
+        #[doc(alias = "injection_point")]
+        place: InjectionPoint,
+    },
     /// The process pauses, as in a GC pause, while other nodes and all clocks keep running.
-    Pause { node: NodeId, place: Place, lasting: Span },
+    Pause {
+        node: NodeId,
+        /// The injection point.
+        #[doc(alias = "injection_point")]
+        place: InjectionPoint,
+        lasting: Span,
+    },
     /// Blocks traffic between groups, or with `one_way` only from the first group to the others. Nodes in no group stay
     /// connected.
     Partition { groups: Vec<Vec<NodeId>>, one_way: bool, at: Instant, lasting: Option<Span> },
@@ -42,11 +67,31 @@ pub enum Fault {
     /// Adds latency to one direction of a link.
     SlowLink { from: NodeId, to: NodeId, at: Instant, lasting: Option<Span>, by: Span },
     /// The wall clock jumps by this many microseconds.
-    ClockJump { node: NodeId, place: Place, by_micros: i64 },
+    ClockJump {
+        node: NodeId,
+        /// The injection point.
+        #[doc(alias = "injection_point")]
+        place: InjectionPoint,
+        by_micros: i64,
+    },
     /// Clock drift: from here on, both clocks run fast (positive) or slow by this many parts per million.
-    ClockRate { node: NodeId, place: Place, error_ppm: i32 },
-    /// A protocol-specific fault or operation, such as a failover or a key eviction.
-    Intervention { node: NodeId, place: Place, key: &'static str, arguments: Vec<u32> },
+    ClockRate {
+        node: NodeId,
+        /// The injection point.
+        #[doc(alias = "injection_point")]
+        place: InjectionPoint,
+        error_ppm: i32,
+    },
+    /// A custom fault: a protocol-specific fault or operation, such as a failover or a key eviction.
+    #[doc(alias = "CustomFault")]
+    Intervention {
+        node: NodeId,
+        /// The injection point.
+        #[doc(alias = "injection_point")]
+        place: InjectionPoint,
+        key: &'static str,
+        arguments: Vec<u32>,
+    },
     /// A scheduling choice. From `at` on, once `after` events have happened at that instant, everything except other
     /// faults waits for `action`, which keeps its own due time.
     First { action: Scheduled, at: Instant, after: u32 },
@@ -59,14 +104,16 @@ impl Fault {
     }
 
     /// The injection point. A message fault has none: it applies when its message is sent.
-    pub fn place(&self) -> Option<Place> {
+    pub fn injection_point(&self) -> Option<InjectionPoint> {
         match self {
-            Fault::Partition { at, .. } | Fault::SlowLink { at, .. } | Fault::First { at, .. } => Some(Place::At(*at)),
-            _ => self.target().map(|(_, place)| place),
+            Fault::Partition { at, .. } | Fault::SlowLink { at, .. } | Fault::First { at, .. } => {
+                Some(InjectionPoint::At(*at))
+            }
+            _ => self.target().map(|(_, point)| point),
         }
     }
 
-    fn target(&self) -> Option<(NodeId, Place)> {
+    fn target(&self) -> Option<(NodeId, InjectionPoint)> {
         match self {
             Fault::Crash { node, place }
             | Fault::PowerLoss { node, place, .. }
@@ -80,7 +127,7 @@ impl Fault {
     }
 
     /// The node and the place of a fault that is injected at a node.
-    pub fn target_mut(&mut self) -> Option<(&mut NodeId, &mut Place)> {
+    pub fn target_mut(&mut self) -> Option<(&mut NodeId, &mut InjectionPoint)> {
         match self {
             Fault::Crash { node, place }
             | Fault::PowerLoss { node, place, .. }
@@ -94,11 +141,11 @@ impl Fault {
     }
 
     /// The same fault at another injection point, or `None` if it cannot be injected there.
-    pub fn at_place(&self, to: Place) -> Option<Fault> {
+    pub fn at_point(&self, to: InjectionPoint) -> Option<Fault> {
         let mut fault = self.clone();
         match &mut fault {
             Fault::Partition { at, .. } | Fault::SlowLink { at, .. } | Fault::First { at, .. } => match to {
-                Place::At(instant) => *at = instant,
+                InjectionPoint::At(instant) => *at = instant,
                 _ => return None,
             },
             at_node => *at_node.target_mut()?.1 = to,

@@ -4,6 +4,9 @@ use super::payload::{Payload, Subject};
 use super::trace::NodeId;
 use serde::Serialize;
 
+#[doc(hidden)]
+pub use crate::deprecated::name::*;
+
 /// A message's stable name. The ordinal counts from 1, across restarts, among messages whose other fields are equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct MessageName {
@@ -72,7 +75,7 @@ impl CounterKey {
 /// Written in links as `commit.1:p1*2` (sent), `c:prepare.1` (received), `write:prepared.1`, `durable:prepared.1`
 /// (fsync complete) and `timer:votes.1` (fired).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub enum Moment {
+pub enum Anchor {
     Sends(MessageName),
     Receives(MessageName),
     Writes(LocalName),
@@ -80,13 +83,13 @@ pub enum Moment {
     Fires(LocalName),
 }
 
-impl Moment {
+impl Anchor {
     /// The node at which it happens.
     pub fn node(&self) -> NodeId {
         match self {
-            Moment::Sends(name) => name.from,
-            Moment::Receives(name) => name.to,
-            Moment::Writes(name) | Moment::Durable(name) | Moment::Fires(name) => name.node,
+            Anchor::Sends(name) => name.from,
+            Anchor::Receives(name) => name.to,
+            Anchor::Writes(name) | Anchor::Durable(name) | Anchor::Fires(name) => name.node,
         }
     }
 }

@@ -17,7 +17,8 @@ pub trait Node: Send + Sync {
     fn receive(&mut self, now: Now, from: NodeId, message: &dyn Payload, effects: &mut Vec<Effect>);
     fn fire(&mut self, now: Now, timer: &dyn Payload, effects: &mut Vec<Effect>);
     fn disconnected(&mut self, now: Now, peer: NodeId, effects: &mut Vec<Effect>);
-    /// Applies an intervention to the disk and the process. Returns whether it had any effect.
+    /// Applies a custom fault to the disk and the process. Returns whether it had any effect.
+    #[doc(alias = "custom_fault")]
     fn intervene(&mut self, now: Now, key: &str, arguments: &[u32], effects: &mut Vec<Effect>) -> bool;
     /// Appends a record to the log, not yet durable.
     fn write(&mut self, record: &dyn Payload);
@@ -68,6 +69,7 @@ pub trait Node: Send + Sync {
         None
     }
     /// The status label, or `None` while the node is down.
+    #[doc(alias = "status")]
     fn face(&self) -> Option<NodeStatus>;
     fn conditions(&self, now: LocalTime) -> Vec<Condition>;
     fn as_any(&self) -> &dyn Any;

@@ -20,7 +20,8 @@ pub trait Recorder {
     fn local(&mut self, _index: LocalIndex, _local: Local) {}
     /// A step was taken. The nodes are in their resulting state.
     fn step(&mut self, _step: Step, _nodes: &[Arc<dyn Node>]) {}
-    /// A message fault was applied to the message that was just sent.
+    /// A fault was injected into the message that was just sent.
+    #[doc(alias = "injected")]
     fn struck(&mut self, _fault: FaultIndex) {}
     /// Reports a node's status and active conditions after an event.
     fn settled(

@@ -17,8 +17,9 @@ pub trait Durable: Clone + Default + Serialize + Send + Sync + 'static {
     type Record: Named;
     /// Applies the next log record.
     fn apply(&mut self, record: &Self::Record);
-    /// Applies an intervention to the disk, such as losing a record, even while the node is down. Returns whether it
+    /// Applies a custom fault to the disk, such as losing a record, even while the node is down. Returns whether it
     /// had any effect.
+    #[doc(alias = "custom_fault")]
     fn intervene(&mut self, _key: &str, _arguments: &[u32]) -> bool {
         false
     }
@@ -87,12 +88,14 @@ pub trait Role: Clone + Serialize + Send + Sync + Sized + 'static {
     fn synced(&mut self, _turn: &mut Turn<Self>) {}
     /// Called when the connection to `peer` breaks. Its in-flight messages are lost.
     fn disconnected(&mut self, _peer: NodeId, _turn: &mut Turn<Self>) {}
-    /// Handles one of the protocol's interventions. Returns whether it had any effect.
+    /// Handles one of the protocol's custom faults. Returns whether it had any effect.
+    #[doc(alias = "custom_fault")]
     fn intervene(&mut self, _key: &str, _arguments: &[u32], _turn: &mut Turn<Self>) -> bool {
         false
     }
 
     /// The node's status label.
+    #[doc(alias = "status")]
     fn face(&self, disk: &Self::Durable) -> NodeStatus;
     /// The active conditions, without duplicates: locks held, waits and in-doubt transactions.
     fn conditions(&self, _disk: &Self::Durable, _now: LocalTime) -> Vec<Condition> {

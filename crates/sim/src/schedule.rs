@@ -41,13 +41,13 @@ pub enum Scheduled {
 
 impl Schedule {
     /// The instant of the action at index `place`, if each action takes `pace`.
-    pub fn instant(&self, place: usize, pace: Span) -> Instant {
-        self.from.unwrap_or(Instant::START) + pace.times(place as u64 + 1)
+    pub fn instant(&self, index: usize, pace: Span) -> Instant {
+        self.from.unwrap_or(Instant::START) + pace.times(index as u64 + 1)
     }
 
     /// The instant halfway between that action and the previous one.
-    pub fn gap(&self, place: usize, pace: Span) -> Instant {
-        self.from.unwrap_or(Instant::START) + pace.times(place as u64) + Span::micros(pace.as_micros() / 2)
+    pub fn gap(&self, index: usize, pace: Span) -> Instant {
+        self.from.unwrap_or(Instant::START) + pace.times(index as u64) + Span::micros(pace.as_micros() / 2)
     }
 }
 
@@ -156,7 +156,7 @@ impl World {
     /// The action's name in a schedule, or `None` if schedules leave it implicit.
     pub fn name_in_order(&self, action: Action) -> Option<Scheduled> {
         match action {
-            Action::Deliver(index) => self.message_under_way(index).map(Scheduled::Arrives),
+            Action::Deliver(index) => self.message_in_flight(index).map(Scheduled::Arrives),
             Action::Fire { node, kind, subject } => Some(Scheduled::Fires { node, kind, subject }),
             Action::Sync(node) => Some(Scheduled::Syncs(node)),
             Action::Disconnect { node, peer } => Some(Scheduled::Disconnects { node, peer }),

@@ -7,7 +7,7 @@ mod timeline;
 mod views;
 
 pub use history::{Contradiction, Effect, Explained, History, Operation};
-pub use logs::{EntryState, Epoch, LogEntry, Logs, Place, Quorum, QuorumOn, ServerLog};
+pub use logs::{EntryState, Epoch, LogEntry, Logs, Quorum, QuorumOn, ServerLog, ServerRole};
 pub use shards::{RowState, ShardRows, Shards};
 pub use timeline::{Service, TimedRequest, Timeline};
 pub use views::{Backlog, Bucket, Figure, MachineState, TimeWindow, View};
@@ -40,12 +40,14 @@ pub enum StatusKind {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NodeStatus {
     pub word: Text,
+    /// The kind of status.
+    #[doc(alias = "kind")]
     pub mood: StatusKind,
 }
 
 impl NodeStatus {
-    pub const fn new(en: &'static str, zh: &'static str, mood: StatusKind) -> NodeStatus {
-        NodeStatus { word: Text::new(en, zh), mood }
+    pub const fn new(en: &'static str, zh: &'static str, kind: StatusKind) -> NodeStatus {
+        NodeStatus { word: Text::new(en, zh), mood: kind }
     }
 }
 
@@ -154,7 +156,8 @@ pub struct ConservedSum {
     pub name: Text,
     pub expected: i64,
     pub now: i64,
-    /// Whether some transaction is decided at one database and not yet at another.
+    /// Whether a transaction is in progress: decided at one database and not yet at another.
+    #[doc(alias = "in_progress")]
     pub under_way: bool,
     /// An optional breakdown. The amounts add up to `now`.
     pub parts: Vec<SumPart>,
@@ -215,7 +218,8 @@ pub struct SumPart {
 pub struct Queue {
     pub title: Text,
     pub lock: LockState,
-    /// Clients that wrongly believe that they hold the lock, oldest first.
+    /// The stale holders: clients that wrongly believe that they hold the lock, oldest first.
+    #[doc(alias = "stale_holders")]
     pub believers: Vec<StaleHolder>,
     /// In grant order if the lock is fair, otherwise in arrival order.
     pub waiters: Vec<Waiter>,
@@ -332,6 +336,8 @@ pub struct ResourceWrite {
     pub fencing_token: Option<u64>,
     /// Whether the resource accepted it.
     pub accepted: bool,
+    /// The status.
+    #[doc(alias = "status")]
     pub standing: WriterStatus,
 }
 
@@ -367,5 +373,7 @@ pub struct QueuedMessage {
     /// Its display name: `t1`.
     pub name: String,
     pub state: Text,
+    /// The kind of status.
+    #[doc(alias = "kind")]
     pub mood: StatusKind,
 }

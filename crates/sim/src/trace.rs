@@ -1,7 +1,7 @@
 //! The execution trace: fixed-size steps, and tables of the messages, records and timers that they refer to.
 
 use super::clock::Clock;
-use super::name::{LocalName, MessageName, Moment};
+use super::name::{Anchor, LocalName, MessageName};
 use super::payload::{Payload, Subject};
 use super::show::Condition;
 use super::time::Instant;
@@ -63,6 +63,7 @@ pub enum StepKind {
     /// Event: a message is lost (the step's node is the one that would have received it).
     Lose(MessageIndex, Loss),
     /// Event: a fault is injected. A partition is recorded at its first node.
+    #[doc(alias = "Inject")]
     Strike(FaultIndex),
     /// Event: a pause, partition or slow link ends.
     Heal(FaultIndex),
@@ -162,7 +163,8 @@ pub struct Trace {
     pub messages: Vec<Message>,
     pub locals: Vec<Local>,
     pub stretches: Vec<Stretch>,
-    /// The steps of each fault, by fault index. A fault without steps did not apply.
+    /// The steps of each injected fault, by fault index. A fault without steps did not apply.
+    #[doc(alias = "injected")]
     pub struck: Vec<Vec<StepIndex>>,
     /// Clock changes caused by faults: a node's clock from the given instant on.
     pub clocks: Vec<(Instant, NodeId, Clock)>,
@@ -192,13 +194,13 @@ impl Trace {
     }
 
     /// The step as an anchor for faults, or `None` if it has no stable name.
-    pub fn moment(&self, step: StepKind) -> Option<Moment> {
+    pub fn anchor(&self, step: StepKind) -> Option<Anchor> {
         match step {
-            StepKind::Send(index) => Some(Moment::Sends(self.message(index).name)),
-            StepKind::Deliver(index) => Some(Moment::Receives(self.message(index).name)),
-            StepKind::Write(index) => Some(Moment::Writes(self.local(index).name)),
-            StepKind::Durable(index) => Some(Moment::Durable(self.local(index).name)),
-            StepKind::Fire(index) => Some(Moment::Fires(self.local(index).name)),
+            StepKind::Send(index) => Some(Anchor::Sends(self.message(index).name)),
+            StepKind::Deliver(index) => Some(Anchor::Receives(self.message(index).name)),
+            StepKind::Write(index) => Some(Anchor::Writes(self.local(index).name)),
+            StepKind::Durable(index) => Some(Anchor::Durable(self.local(index).name)),
+            StepKind::Fire(index) => Some(Anchor::Fires(self.local(index).name)),
             _ => None,
         }
     }

@@ -4,25 +4,26 @@
 //! in-flight messages, so they commute with other nodes' actions. The exception is a crash of the node itself, which
 //! can be injected after any number of effects.
 
-use super::cuts::Sides;
 use super::delivery::Delivery;
 use super::enabled::StateView;
-use super::fault::{Fault, Place};
-use super::happen::MessageFaults;
-use super::name::{LocalName, MessageName, Moment};
+use super::fault::{Fault, InjectionPoint};
+use super::name::{Anchor, LocalName, MessageName};
+use super::partitions::Sides;
 use super::payload::Subject;
 use super::recorder::{Recorder, Silent, Status};
 use super::role::Effect;
 use super::time::{Instant, Span};
 use super::topology::Topology;
 use super::trace::{FaultIndex, Loss, MessageIndex, NodeId, StepKind};
+use super::transition::MessageFaults;
 use super::world::{Action, Due, Flight, Timer, World};
 use serde::{Deserialize, Serialize};
 
 /// When a timer may fire during model checking.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TimerRule {
-    /// Only when no other action is enabled, earliest first. Timers due at the same instant fire in every order.
+    /// When idle: only when no other action is enabled, earliest first. Timers due at the same instant fire in every order.
+    #[doc(alias = "WhenIdle")]
     Patient,
     /// At any time, as in the asynchronous model. Clocks are frozen, so leases and TTLs never expire.
     Any,
@@ -88,7 +89,7 @@ impl World {
     }
 
     /// Executes an action with all its effects. Returns false if it is not enabled.
-    pub fn happen_now(&mut self, action: Action, recorder: &mut dyn Recorder) -> bool {
+    pub fn apply_now(&mut self, action: Action, recorder: &mut dyn Recorder) -> bool {
         let has_happened = self.apply(action, recorder);
         self.perform_all(recorder);
         has_happened
@@ -124,10 +125,10 @@ impl World {
 
     /// Crashes the node. With `kept`, it is a power loss that only the first `kept` unsynced writes survive.
     pub fn crash_now(&mut self, node: NodeId, kept: Option<u32>, recorder: &mut dyn Recorder) {
-        let place = Place::At(self.now);
+        let point = InjectionPoint::At(self.now);
         let fault = match kept {
-            None => Fault::Crash { node, place },
-            Some(kept) => Fault::PowerLoss { node, place, kept },
+            None => Fault::Crash { node, place: point },
+            Some(kept) => Fault::PowerLoss { node, place: point, kept },
         };
         self.inject(NO_FAULT, &fault, recorder);
     }
@@ -135,18 +136,18 @@ impl World {
     /// Schedules the restart of a node that is down.
     pub fn restart_now(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
         self.now = self.now.max(AFTER_START);
-        self.inject(NO_FAULT, &Fault::Restart { node, place: Place::At(self.now) }, recorder);
+        self.inject(NO_FAULT, &Fault::Restart { node, place: InjectionPoint::At(self.now) }, recorder);
     }
 
     /// Pauses the node. Its pending effects wait until it resumes.
     pub fn pause_now(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
-        let pause = Fault::Pause { node, place: Place::At(self.now), lasting: Span::ZERO };
+        let pause = Fault::Pause { node, place: InjectionPoint::At(self.now), lasting: Span::ZERO };
         self.inject(NO_FAULT, &pause, recorder);
     }
 
     /// Resumes a paused node and applies its pending effects.
     pub fn wake_now(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
-        let pause = Fault::Pause { node, place: Place::At(self.now), lasting: Span::ZERO };
+        let pause = Fault::Pause { node, place: InjectionPoint::At(self.now), lasting: Span::ZERO };
         self.end(NO_FAULT, &pause, recorder);
         self.perform_all(recorder);
     }
@@ -163,16 +164,16 @@ impl World {
         self.end(number, &cut, recorder);
     }
 
-    /// Applies an intervention with all its effects. Returns whether it had any effect.
-    pub fn intervene_now(
+    /// Applies a custom fault with all its effects. Returns whether it had any effect.
+    pub fn inject_custom_now(
         &mut self,
         node: NodeId,
         key: &'static str,
         arguments: &[u32],
         recorder: &mut dyn Recorder,
     ) -> bool {
-        let place = Place::At(self.now);
-        let fault = Fault::Intervention { node, place, key, arguments: arguments.to_vec() };
+        let point = InjectionPoint::At(self.now);
+        let fault = Fault::Intervention { node, place: point, key, arguments: arguments.to_vec() };
         let applied = self.inject(NO_FAULT, &fault, recorder);
         self.perform_all(recorder);
         applied
@@ -230,7 +231,7 @@ impl World {
     }
 
     /// The name of an in-flight message.
-    pub fn message_under_way(&self, index: MessageIndex) -> Option<MessageName> {
+    pub fn message_in_flight(&self, index: MessageIndex) -> Option<MessageName> {
         self.flights.get(&index).map(|flight| flight.name)
     }
 
@@ -239,7 +240,7 @@ impl World {
         let (name, what) = (|node| names.node(node), |kind, subject| names.item(kind, subject));
         match action {
             Action::Deliver(index) => {
-                let Some(message) = self.message_under_way(index) else { return "nothing".to_owned() };
+                let Some(message) = self.message_in_flight(index) else { return "nothing".to_owned() };
                 let verb = match self.delivery(index) {
                     Some(Delivery::Lost(Loss::ReceiverDown)) => "is down and misses",
                     Some(Delivery::Lost(_)) => "is partitioned and misses",
@@ -254,8 +255,8 @@ impl World {
                 )
             }
             Action::Fire { node, kind, subject } => format!("{}'s timer {} fires", name(node), what(kind, subject)),
-            Action::Sync(node) => match self.moment(action) {
-                Some(Moment::Durable(LocalName { kind, subject, .. })) => {
+            Action::Sync(node) => match self.anchor(action) {
+                Some(Anchor::Durable(LocalName { kind, subject, .. })) => {
                     format!("{}'s {} is durable", name(node), what(kind, subject))
                 }
                 _ => format!("{}'s fsync is complete", name(node)),
@@ -271,17 +272,17 @@ impl World {
 
     /// The anchor for a crash after `effects` effects of an action: before the next named effect, or else after the
     /// last named step. Unnamed effects in between do not survive a crash. `None` if no step has a name.
-    pub fn place_in_part(&self, action: Action, rule: TimerRule, effects: u32) -> Option<Place> {
+    pub fn place_in_part(&self, action: Action, rule: TimerRule, effects: u32) -> Option<InjectionPoint> {
         let node = self.node_of(action)?;
-        let mut last = self.moments(action).pop();
+        let mut last = self.anchors(action).pop();
         let mut world = self.clone();
         world.choose(action, rule, 0, &mut Silent);
         for done in 0.. {
-            let next = world.moment(Action::Perform(node));
+            let next = world.anchor(Action::Perform(node));
             if done >= effects
                 && let Some(next) = next
             {
-                return Some(Place::Before(next));
+                return Some(InjectionPoint::Before(next));
             }
             last = next.or(last);
             if world.next_to_perform() != Some(node) {
@@ -289,7 +290,7 @@ impl World {
             }
             world.perform(node, &MessageFaults::default(), &mut Silent);
         }
-        last.map(Place::After)
+        last.map(InjectionPoint::After)
     }
 
     /// When a timer is due, or a connection breaks; none for anything else.

@@ -6,9 +6,8 @@ use super::counts::Counts;
 use super::delivery::Delivery;
 use super::enabled::{StateView, starting};
 use super::fingerprint::Hasher;
-use super::happen::MessageFaults;
 use super::hashed::Hashed;
-use super::name::{CounterKey, LocalName, MessageName, Moment, Purpose};
+use super::name::{Anchor, CounterKey, LocalName, MessageName, Purpose};
 use super::network::{NODES_MAX, Network};
 use super::node::Node;
 use super::payload::{Payload, Subject};
@@ -18,6 +17,7 @@ use super::role::Effect;
 use super::time::Instant;
 use super::topology::Topology;
 use super::trace::{FaultIndex, LocalIndex, Loss, MessageIndex, NodeId};
+use super::transition::MessageFaults;
 use crate::sorted::SortedMap;
 use serde::Serialize;
 use std::collections::{BTreeMap, VecDeque};
@@ -335,35 +335,35 @@ impl World {
 
     /// The anchors that an action passes: one, or several for an fsync that covers several records. Empty if the node
     /// does not reach them now.
-    pub(super) fn moments(&self, action: Action) -> Vec<Moment> {
+    pub(super) fn anchors(&self, action: Action) -> Vec<Anchor> {
         match action {
             Action::Sync(node) if self.status(node) == Status::Running => {
                 let covered = self.runtimes[node.index()].syncs.front().map_or(&[][..], |sync| &sync.covered);
-                covered.iter().map(|name| Moment::Durable(*name)).collect()
+                covered.iter().map(|name| Anchor::Durable(*name)).collect()
             }
-            _ => self.moment(action).into_iter().collect(),
+            _ => self.anchor(action).into_iter().collect(),
         }
     }
 
     /// The action's first anchor.
-    pub(super) fn moment(&self, action: Action) -> Option<Moment> {
+    pub(super) fn anchor(&self, action: Action) -> Option<Anchor> {
         match action {
             Action::Deliver(index) => self.flights.get(&index).and_then(|flight| {
                 let arrives = self.delivery(index) == Some(Delivery::Arrives);
-                (arrives && self.status(flight.name.to) == Status::Running).then_some(Moment::Receives(flight.name))
+                (arrives && self.status(flight.name.to) == Status::Running).then_some(Anchor::Receives(flight.name))
             }),
             Action::Fire { node, kind, subject } => {
                 let timer = self.runtimes[node.index()].timers.get(&(kind, subject));
-                timer.filter(|_| self.status(node) == Status::Running).map(|timer| Moment::Fires(timer.name))
+                timer.filter(|_| self.status(node) == Status::Running).map(|timer| Anchor::Fires(timer.name))
             }
             Action::Sync(node) if self.status(node) == Status::Running => {
                 let sync = self.runtimes[node.index()].syncs.front()?;
-                sync.covered.first().map(|name| Moment::Durable(*name))
+                sync.covered.first().map(|name| Anchor::Durable(*name))
             }
             Action::Perform(node) => match self.runtimes[node.index()].pending.front() {
-                Some(Effect::Send { to, payload, .. }) => Some(Moment::Sends(self.message_name(node, *to, &**payload))),
+                Some(Effect::Send { to, payload, .. }) => Some(Anchor::Sends(self.message_name(node, *to, &**payload))),
                 Some(Effect::Write { record }) => {
-                    Some(Moment::Writes(self.local_name(Purpose::Record, node, &**record)))
+                    Some(Anchor::Writes(self.local_name(Purpose::Record, node, &**record)))
                 }
                 _ => None,
             },

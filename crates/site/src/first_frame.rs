@@ -2,7 +2,7 @@
 
 use crate::svg;
 use faultline_picture::Orientation;
-use faultline_picture::letters::is_long;
+use faultline_picture::text_metrics::is_long;
 use faultline_scenario::run::Run;
 use faultline_scenario::words::instant;
 use faultline_text::Language;

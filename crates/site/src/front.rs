@@ -82,8 +82,8 @@ fn live(run: &Run, edition: Edition) -> Markup {
                 h2 { (edition.words(&VARIANTS[0].title)) }
                 small { (edition.words(&texts::CLICK_HINT)) }
                 div.variants {
-                    @for (place, variant) in VARIANTS.iter().enumerate() {
-                        button data-for=(variant.id) aria-pressed=(place == 0) { (edition.words(&variant.name)) }
+                    @for (index, variant) in VARIANTS.iter().enumerate() {
+                        button data-for=(variant.id) aria-pressed=(index == 0) { (edition.words(&variant.name)) }
                     }
                 }
             }
@@ -113,15 +113,15 @@ fn tiles(edition: Edition) -> Markup {
 }
 
 fn contents(edition: Edition) -> Markup {
-    let family = |place: usize| anchor(&format!("family-{place}"), edition);
+    let family = |index: usize| anchor(&format!("family-{index}"), edition);
     let mut subjects = numbered();
     html! {
         nav.contents id=(anchor("topics", edition)) aria-label=(edition.words(&texts::TOPICS)) {
             header {
                 h2 { (edition.words(&texts::TOPICS)) }
                 div.jump {
-                    @for (place, group) in SUBJECTS.iter().enumerate() {
-                        a href={ "#" (family(place)) } data-jump=(family(place)) { (edition.words(&group.title)) }
+                    @for (index, group) in SUBJECTS.iter().enumerate() {
+                        a href={ "#" (family(index)) } data-jump=(family(index)) { (edition.words(&group.title)) }
                     }
                 }
                 label.find {
@@ -130,8 +130,8 @@ fn contents(edition: Edition) -> Markup {
                 }
             }
             div {
-                @for (place, group) in SUBJECTS.iter().enumerate() {
-                    section.family id=(family(place)) {
+                @for (index, group) in SUBJECTS.iter().enumerate() {
+                    section.family id=(family(index)) {
                         h3 { (edition.words(&group.title)) small { (edition.words(&texts::topic_count(group.subjects.len()))) } }
                         ol {
                             @for (number, subject) in subjects.by_ref().take(group.subjects.len()) {

@@ -37,7 +37,7 @@ pub fn write_with(
 
     // Chapters show thumbnails of some scenarios, so these come first.
     let is_cited = |listed: &Listed| CHAPTERS.iter().any(|chapter| chapters::cites(chapter, *listed));
-    let (cited, others): (Vec<Listed>, Vec<Listed>) = catalogue.entries().partition(is_cited);
+    let (cited, others): (Vec<Listed>, Vec<Listed>) = catalogue.scenarios().partition(is_cited);
     let cited = parallel::map(&cited, |&listed| {
         write_scenario(listed).map(|(files, run)| (files, (listed.entry.id, Thumbnail::of(&run))))
     })?;
@@ -54,7 +54,7 @@ pub fn write_with(
     }
     let scenario_files: usize = counts.iter().map(|count| count.0).chain(cited_files).sum();
     let chapter_files: usize = counts.iter().map(|count| count.1).sum();
-    let scenarios = catalogue.entries().count();
+    let scenarios = catalogue.scenarios().count();
     Ok(format!("{scenario_files} files for {scenarios} scenarios, {chapter_files} for {} chapters", CHAPTERS.len()))
 }
 
@@ -69,13 +69,13 @@ pub fn write_page(catalogue: Catalogue, folder: &Path, page: &str) -> Result<Str
             catalogue.opening().map_or(Ok(0), |listed| site.front(&Run::of(listed.scenario())))?
         }
         Some((SCENARIOS, id)) => {
-            let listed = catalogue.entry(id).ok_or_else(|| unknown("no scenario has this ID"))?;
+            let listed = catalogue.find(id).ok_or_else(|| unknown("no scenario has this ID"))?;
             open()?.scenario(listed, &Run::of(listed.scenario()))?
         }
         Some((CHAPTERS_FOLDER, id)) => {
             let found = CHAPTERS.iter().enumerate().find(|(_, chapter)| chapter.id == id);
             let (place, chapter) = found.ok_or_else(|| unknown("no chapter has this ID"))?;
-            let cited = catalogue.entries().filter(|listed| chapters::cites(chapter, *listed));
+            let cited = catalogue.scenarios().filter(|listed| chapters::cites(chapter, *listed));
             let thumbnail = |listed: Listed| (listed.entry.id, Thumbnail::of(&Run::of(listed.scenario())));
             open()?.chapter(place, &cited.map(thumbnail).collect())?
         }
@@ -114,8 +114,8 @@ impl<'a> Site<'a> {
         self.save(&scenario::files(listed, run, &self.shell, self.folder, self.base)?)
     }
 
-    fn chapter(&self, place: usize, thumbnails: &BTreeMap<&str, Thumbnail>) -> Result<usize, Failure> {
-        let (chapter, next) = (CHAPTERS.get(place).expect("a place in the list"), CHAPTERS.get(place + 1));
+    fn chapter(&self, index: usize, thumbnails: &BTreeMap<&str, Thumbnail>) -> Result<usize, Failure> {
+        let (chapter, next) = (CHAPTERS.get(index).expect("a place in the list"), CHAPTERS.get(index + 1));
         self.save(&chapters::files(chapter, next, self.catalogue, thumbnails, &self.shell, self.base)?)
     }
 

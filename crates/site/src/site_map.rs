@@ -12,7 +12,7 @@ pub(crate) fn site_map(catalogue: Catalogue, base: &str) -> String {
         (PreEscaped("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"))
         urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9" xmlns:xhtml="http://www.w3.org/1999/xhtml" {
             "\n" url { loc { (base) } } "\n"
-            @for listed in catalogue.entries() {
+            @for listed in catalogue.scenarios() {
                 @let url = format!("{base}{SCENARIOS}/{}/", listed.entry.id);
                 @for edition in EDITIONS {
                     url {

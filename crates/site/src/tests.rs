@@ -145,6 +145,6 @@ fn a_failed_preparation_stops_the_site() {
 #[test]
 fn the_site_map_lists_every_page_and_escapes_the_base() {
     let map = site_map(ALL, "https://example.org/a&b/");
-    assert_eq!(map.matches("<loc>").count(), 1 + 2 * (ALL.entries().count() + CHAPTERS.len()));
+    assert_eq!(map.matches("<loc>").count(), 1 + 2 * (ALL.scenarios().count() + CHAPTERS.len()));
     assert!(map.contains("<loc>https://example.org/a&amp;b/s/2pc-all-yes/zh/</loc>") && !map.contains("a&b"));
 }

@@ -4,7 +4,7 @@ use super::embedding::Order;
 use super::exploring::command::Command;
 use super::selection::{Anchor, Selection, Sweep, Target};
 use super::shared::Shared;
-use super::{PlayerState, Section, Speed, Theme, Unfolded, choosing, presenting};
+use super::{PlayerState, Section, Speed, Theme, Unfolded, presenting, scheduling};
 use faultline_picture::axis::Scale;
 use faultline_protocol::{Protocol, Value};
 use faultline_scenario::assumed::Assumed;
@@ -59,7 +59,7 @@ pub enum Action {
     /// Starts, updates or inspects a search.
     Explore(Command),
     /// Lists the possible next events, or picks one.
-    Choose(choosing::Command),
+    Choose(scheduling::Command),
     /// Shows the run of an edited program, from [`crate::program::rerun`], which only the default search follows.
     Rerun(Shared<PlayerState>),
     /// Opens an earlier run again.
@@ -79,6 +79,7 @@ pub enum Action {
     /// Shows another design of the shop.
     Design(Shared<Design>),
     /// Opens or closes the list of all actions.
+    #[doc(alias = "ActionList")]
     Sheet(bool),
     /// Opens or closes the legend.
     Legend(bool),
@@ -113,7 +114,11 @@ impl Action {
 pub enum Move {
     Next,
     Previous,
+    /// To the next key event.
+    #[doc(alias = "NextKeyEvent")]
     NextBeat,
+    /// To the previous key event.
+    #[doc(alias = "PreviousKeyEvent")]
     PreviousBeat,
     First,
     Last,

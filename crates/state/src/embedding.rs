@@ -1,6 +1,6 @@
 //! Commands from an embed's host page.
 
-use super::{Place, State, Theme, address, words};
+use super::{Route, State, Theme, address, words};
 use faultline_scenario::link::{Link, Range};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
@@ -27,9 +27,9 @@ pub enum Order {
 
 /// Whether playback reached its end.
 pub fn has_played(state: &State) -> bool {
-    let bench = &state.bench;
-    let rests = !bench.touched && bench.is_played();
-    state.place == Place::Scenario && !bench.playing && (rests || bench.cursor >= bench.plays_to())
+    let player = &state.bench;
+    let rests = !player.touched && player.is_played();
+    state.place == Route::Scenario && !player.playing && (rests || player.cursor >= player.plays_to())
 }
 
 impl State {
@@ -54,18 +54,18 @@ impl State {
 
     /// Resumes playback, or restarts it if requested or finished.
     fn play(&mut self, range: Range) {
-        let bench = &mut self.bench;
+        let player = &mut self.bench;
         if range != Range::default() {
-            bench.range = range;
-            bench.seek(bench.plays_from());
+            player.range = range;
+            player.seek(player.plays_from());
         }
-        bench.play();
+        player.play();
     }
 
     /// Restores a reader's run and playhead on top of the author's run.
     fn restore_reader_run(&mut self, link: &str) {
         let Ok(link) = Link::read(link, address::CATALOGUE) else { return };
-        if self.place != Place::Scenario {
+        if self.place != Route::Scenario {
             return;
         }
         if link.scenario != self.bench.run.scenario {

@@ -7,8 +7,14 @@ use faultline_text::{Text, say};
 
 /// One property's verdict, as a sign and a sentence.
 pub struct Line<'a> {
+    /// The result of the check.
+    #[doc(alias = "result")]
     pub judged: &'a PropertyVerdict,
+    /// The status.
+    #[doc(alias = "status")]
     pub standing: PropertyStatus,
+    /// The text that describes it.
+    #[doc(alias = "text")]
     pub says: &'static Text,
 }
 
@@ -41,9 +47,9 @@ pub struct Headline<'a> {
 impl Headline<'_> {
     /// None if no property is checked.
     pub fn of(run: &Run) -> Option<Headline<'_>> {
-        let line = |judged| {
-            let (standing, says) = outcome(run, judged);
-            Line { judged, standing, says }
+        let line = |result| {
+            let (status, says) = outcome(run, result);
+            Line { judged: result, standing: status, says }
         };
         let asked = line(run.asked()?);
         let others = run.verdicts.iter().filter(|other| other.property.id != asked.judged.property.id && fails(other));

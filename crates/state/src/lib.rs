@@ -2,10 +2,7 @@
 
 pub mod action;
 pub mod address;
-pub mod beginning;
-pub mod bench;
 pub mod breaking;
-pub mod choosing;
 mod deprecated;
 pub mod edit;
 pub mod embedding;
@@ -14,10 +11,13 @@ pub mod figures;
 pub mod frames;
 pub mod headline;
 pub mod history;
-pub mod moving;
+pub mod partial_run;
+pub mod player;
+pub mod playhead;
 pub mod presenting;
 pub mod program;
 mod reduce;
+pub mod scheduling;
 pub mod selection;
 pub mod sentence;
 pub mod shared;
@@ -28,7 +28,7 @@ pub mod verdict;
 pub mod words;
 
 pub use action::{Action, Change, Move, Pointing};
-pub use bench::{PlayerState, Speed};
+pub use player::{PlayerState, Speed};
 
 #[doc(hidden)]
 pub use crate::deprecated::bench::*;
@@ -36,7 +36,7 @@ pub use crate::deprecated::bench::*;
 pub use crate::deprecated::root::*;
 
 use exploring::inquiry::Inquiry;
-use faultline_protocol::Entry;
+use faultline_protocol::ScenarioSpec;
 use faultline_protocol::comparison::Comparison;
 use faultline_scenario::link::Picture;
 use faultline_scenario::parsing::ParseError;
@@ -51,7 +51,7 @@ use std::rc::Rc;
 
 /// Which page is shown.
 #[derive(Clone, PartialEq)]
-pub enum Place {
+pub enum Route {
     /// A live run and the table of contents.
     Front,
     /// A scenario's page.
@@ -63,6 +63,7 @@ pub enum Place {
     /// The history checker, with the history packed in the URL; empty for an uploaded file.
     History(Rc<str>),
     /// An invalid link: its URL fragment and the parse error.
+    #[doc(alias = "InvalidLink")]
     Trouble { text: Rc<str>, problem: Rc<ParseError> },
 }
 
@@ -187,10 +188,15 @@ pub struct State {
     pub language: Language,
     pub theme: Theme,
     pub frame: Frame,
-    pub place: Place,
+    /// The route.
+    #[doc(alias = "route")]
+    pub place: Route,
     /// The player state. The front page has one too.
+    #[doc(alias = "player")]
     pub bench: PlayerState,
     pub unfolded: Unfolded,
+    /// The announcement.
+    #[doc(alias = "announcement")]
     pub saying: Announcement,
     /// Announce the event at the playhead once its scene is computed.
     pub says_when_shown: bool,
@@ -244,10 +250,10 @@ impl PartialEq for ComparisonHandle {
 
 /// A catalogue scenario, compared by identity.
 #[derive(Clone, Copy)]
-pub struct EntryHandle(pub &'static Entry);
+pub struct ScenarioHandle(pub &'static ScenarioSpec);
 
-impl PartialEq for EntryHandle {
-    fn eq(&self, other: &EntryHandle) -> bool {
+impl PartialEq for ScenarioHandle {
+    fn eq(&self, other: &ScenarioHandle) -> bool {
         std::ptr::eq(self.0, other.0)
     }
 }

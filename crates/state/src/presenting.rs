@@ -47,11 +47,11 @@ pub struct Presented {
 
 /// The event of the next sentence, if there is one.
 pub fn next(state: &State, presented: &Presented) -> Option<EventIndex> {
-    let bench = &state.bench;
+    let player = &state.bench;
     // The first event is narrated after the question.
-    let opens = presented.asks && bench.run.story().is_step(bench.cursor);
-    let next = if opens { Some(bench.cursor) } else { bench.run.story().next_step(bench.cursor) };
-    next.filter(|event| *event <= bench.plays_to())
+    let opens = presented.asks && player.run.story().is_step(player.cursor);
+    let next = if opens { Some(player.cursor) } else { player.run.story().next_step(player.cursor) };
+    next.filter(|event| *event <= player.plays_to())
 }
 
 /// The event of the last sentence before `event`, if there is one.
@@ -76,11 +76,11 @@ pub fn act(state: &mut State, command: &Command) {
 }
 
 fn begin(state: &mut State, before: &Before) {
-    let bench = &mut state.bench;
-    let (from, stood) = (bench.plays_from(), bench.cursor);
-    bench.touch();
-    bench.playing = false;
-    bench.seek(from);
+    let player = &mut state.bench;
+    let (from, stood) = (player.plays_from(), player.cursor);
+    player.touch();
+    player.playing = false;
+    player.seek(from);
     state.stage = Some(Presented { scene: None, asks: true, from, stood, before: before.clone() });
 }
 
@@ -91,11 +91,11 @@ pub fn show(state: &mut State, scene: usize, before: &Before, at_end: bool) {
     if let Ok(link) = &shown.link {
         address::open_scene(state, Link::clone(link));
     }
-    let bench = &mut state.bench;
-    let from = bench.cursor;
-    let last = previous(&bench.run, from, EventIndex::MAX).filter(|_| at_end && shown.link.is_ok());
+    let player = &mut state.bench;
+    let from = player.cursor;
+    let last = previous(&player.run, from, EventIndex::MAX).filter(|_| at_end && shown.link.is_ok());
     if let Some(last) = last {
-        bench.seek(last.min(bench.plays_to()));
+        player.seek(last.min(player.plays_to()));
     }
     let stage = Presented { scene: Some(scene), asks: last.is_none(), from, stood: from, before: before.clone() };
     state.stage = Some(stage);

@@ -13,12 +13,12 @@ use faultline_worker::work::TaskResult;
 ///
 /// The work is done here rather than in the reducer, which is part of the initial load.
 pub fn rerun(old: &PlayerState, scenario: Scenario) -> Action {
-    let mut bench = PlayerState::open(scenario, None);
-    (bench.speed, bench.sheet, bench.legend) = (old.speed, old.sheet, old.legend);
-    bench.section = Section::of(&bench.run).find(|it| old.section == Some(*it) && *it != Section::Compare);
-    bench.rescale(old.axis.scale());
-    bench.rest();
-    Action::Rerun(Shared::new(bench))
+    let mut player = PlayerState::open(scenario, None);
+    (player.speed, player.sheet, player.legend) = (old.speed, old.sheet, old.legend);
+    player.section = Section::of(&player.run).find(|it| old.section == Some(*it) && *it != Section::Compare);
+    player.rescale(old.axis.scale());
+    player.rest();
+    Action::Rerun(Shared::new(player))
 }
 
 /// The text of a scenario's program; empty for a built-in protocol.
@@ -26,20 +26,20 @@ pub fn text_of(scenario: &Scenario) -> &'static str {
     scenario.protocol.source().map_or("", |source| source.text())
 }
 
-fn at_playhead(bench: &PlayerState) -> Option<&ProgramMarks> {
-    bench.scene.panels.iter().find_map(|panel| if let Panel::Program(marks) = panel { Some(marks) } else { None })
+fn at_playhead(player: &PlayerState) -> Option<&ProgramMarks> {
+    player.scene.panels.iter().find_map(|panel| if let Panel::Program(marks) = panel { Some(marks) } else { None })
 }
 
 /// The number and text of the line that ran last in the event at the playhead.
-pub fn latest_line(bench: &PlayerState) -> Option<(u16, &'static str)> {
-    let line = *at_playhead(bench)?.ran.last()?;
-    Some((line, text_of(&bench.run.scenario).lines().nth(usize::from(line).checked_sub(1)?)?.trim()))
+pub fn latest_line(player: &PlayerState) -> Option<(u16, &'static str)> {
+    let line = *at_playhead(player)?.ran.last()?;
+    Some((line, text_of(&player.run.scenario).lines().nth(usize::from(line).checked_sub(1)?)?.trim()))
 }
 
 /// The result of the latest search, if that was of this program.
 fn result(state: &State) -> Option<&TaskResult> {
     let text = text_of(&state.bench.run.scenario);
-    let finished = state.inquiry.as_ref().filter(|it| !it.is_under_way() && text_of(&it.asked.scenario) == text);
+    let finished = state.inquiry.as_ref().filter(|it| !it.is_in_progress() && text_of(&it.asked.scenario) == text);
     finished?.answer.as_ref()
 }
 
@@ -130,10 +130,10 @@ mod tests {
         let state = page(PATH).after(Action::Change(Change::Seed(7))).unwrap().after(Action::Go(0)).unwrap();
         let search = Box::new(SubmittedTask::default_search(&state.bench, None));
         let state = state.after(Action::Explore(Command::Ask(search))).unwrap();
-        let State { bench, inquiry, .. } = state.after(append_comment(&state)).unwrap();
-        assert!(text_of(&bench.run.scenario).ends_with("# edited\n"));
-        assert_eq!((bench.run.scenario.seed, bench.cursor), (7, bench.run.story().decisive));
-        assert!(inquiry.is_some_and(|it| it.asked.scenario == bench.run.scenario) && !bench.history.is_edited());
+        let State { bench: player, inquiry, .. } = state.after(append_comment(&state)).unwrap();
+        assert!(text_of(&player.run.scenario).ends_with("# edited\n"));
+        assert_eq!((player.run.scenario.seed, player.cursor), (7, player.run.story().decisive));
+        assert!(inquiry.is_some_and(|it| it.asked.scenario == player.run.scenario) && !player.history.is_edited());
     }
 
     #[test]

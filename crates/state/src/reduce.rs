@@ -1,14 +1,14 @@
 //! The reducer.
 
 use super::action::{Action, Move};
-use super::bench::{EARLIER_MAX, PlayerState, Popover, Preview};
 use super::edit::{Edited, edit};
 use super::exploring::{command, design};
 use super::history::UndoEntry;
+use super::player::{EARLIER_MAX, PlayerState, Popover, Preview};
 use super::presenting::{self, Command as Present};
 use super::selection::Selection;
 use super::shared::Shared;
-use super::{Announcement, Change, Place, Section, State, address, beginning, choosing, moving, words};
+use super::{Announcement, Change, Route, Section, State, address, partial_run, playhead, scheduling, words};
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
 use faultline_scenario::run::Run;
@@ -42,20 +42,20 @@ impl State {
 
     /// Whether an action is a no-op, which skips rendering.
     fn ignores(&self, action: &Action) -> bool {
-        let bench = &self.bench;
+        let player = &self.bench;
         match action {
-            Action::Reach { event, .. } => !bench.playing || *event == bench.cursor,
-            Action::Play => bench.playing,
-            Action::Pause => !bench.playing,
-            Action::Preview(None) => bench.preview.is_none(),
-            Action::Leave => bench.popover.is_none() && bench.preview.is_none(),
-            Action::Select(selection) => bench.selection == *selection,
-            Action::Break(on) => bench.breaking == *on,
+            Action::Reach { event, .. } => !player.playing || *event == player.cursor,
+            Action::Play => player.playing,
+            Action::Pause => !player.playing,
+            Action::Preview(None) => player.preview.is_none(),
+            Action::Leave => player.popover.is_none() && player.preview.is_none(),
+            Action::Select(selection) => player.selection == *selection,
+            Action::Break(on) => player.breaking == *on,
             Action::Help(open) => self.help == *open,
             Action::Share(open) => self.shares == *open,
             Action::Present(Present::Leave) => self.stage.is_none(),
-            Action::Arrived { .. } => !beginning::is_begun(&bench.run),
-            Action::Shown(scene) => !bench.behind || scene.event != bench.cursor,
+            Action::Arrived { .. } => !partial_run::is_begun(&player.run),
+            Action::Shown(scene) => !player.behind || scene.event != player.cursor,
             Action::Point(_)
             | Action::Swept(..)
             | Action::Change(_)
@@ -71,64 +71,64 @@ impl State {
     }
 
     fn act(&mut self, action: Action) {
-        let bench = &mut self.bench;
+        let player = &mut self.bench;
         match action {
             Action::Go(event) | Action::Drag(event) => {
-                bench.touch();
-                bench.playing = false;
-                bench.selection = Selection::None;
+                player.touch();
+                player.playing = false;
+                player.selection = Selection::None;
                 if matches!(action, Action::Drag(_)) {
-                    bench.pass(event)
+                    player.pass(event)
                 } else {
-                    bench.seek(event)
+                    player.seek(event)
                 }
                 self.say_scene();
             }
             Action::Reach { event, rests } => {
-                bench.passes = !rests;
+                player.passes = !rests;
                 self.reach(event);
             }
             Action::Move(by) => self.step(by),
             Action::Play => {
-                bench.choosing = None;
-                bench.play();
+                player.choosing = None;
+                player.play();
             }
-            Action::Pause => bench.pause(),
-            Action::Speed(speed) => bench.speed = speed,
+            Action::Pause => player.pause(),
+            Action::Speed(speed) => player.speed = speed,
             Action::Select(selection) => {
-                bench.touch();
-                bench.playing = false;
+                player.touch();
+                player.playing = false;
                 if let Selection::Event(event) | Selection::Node { event, .. } = selection {
-                    bench.seek(event);
+                    player.seek(event);
                 }
-                bench.selection = selection;
+                player.selection = selection;
                 self.say_scene();
             }
             Action::Point(pointing) => {
-                bench.touch();
-                bench.playing = false;
-                bench.selection = pointing.targets[0].into();
-                bench.popover = Some(Popover::Verbs(pointing));
+                player.touch();
+                player.playing = false;
+                player.selection = pointing.targets[0].into();
+                player.popover = Some(Popover::Verbs(pointing));
             }
             Action::Swept(sweep, anchor) => {
-                bench.touch();
-                bench.playing = false;
-                bench.selection = Selection::Sweep(sweep.clone());
-                bench.popover = Some(Popover::Swept(sweep, anchor));
+                player.touch();
+                player.playing = false;
+                player.selection = Selection::Sweep(sweep.clone());
+                player.popover = Some(Popover::Swept(sweep, anchor));
             }
-            Action::Leave => bench.leave(),
+            Action::Leave => player.leave(),
             Action::Preview(change) => self.preview(change),
             Action::Change(change) => {
                 // After a settings change, follow the decisive event.
                 let is_setting =
                     matches!(change, Change::Set(..) | Change::Seed(_) | Change::Until(_) | Change::Remove(_));
-                let follows = is_setting && !bench.playing && bench.cursor == moving::resting_place(&bench.run);
+                let follows = is_setting && !player.playing && player.cursor == playhead::resting_event(&player.run);
                 if self.change(&change, None) && follows {
                     self.bench.rest();
                 }
             }
             Action::Inject(change) => {
-                let digest = bench.run.digest;
+                let digest = player.run.digest;
                 self.change(&change, None);
                 if self.bench.run.digest != digest && !matches!(change, Change::Remove(_)) {
                     self.continue_playback();
@@ -140,20 +140,20 @@ impl State {
                     self.continue_playback();
                 }
             }
-            Action::Arrived { whole, took_micros } => bench.complete(whole, took_micros),
+            Action::Arrived { whole, took_micros } => player.complete(whole, took_micros),
             Action::Shown(scene) => {
-                bench.scene = scene;
-                bench.behind = false;
+                player.scene = scene;
+                player.behind = false;
                 if std::mem::take(&mut self.says_when_shown) {
                     self.say_scene();
                 }
             }
             Action::Explore(command) => command::act(self, command),
-            Action::Choose(command) => choosing::act(self, command),
+            Action::Choose(command) => scheduling::act(self, command),
             Action::Undo => self.undo_or_redo(false),
             Action::Redo => self.undo_or_redo(true),
             Action::Rerun(rerun) => {
-                (*bench, self.strip) = ((*rerun).clone(), None);
+                (*player, self.strip) = ((*rerun).clone(), None);
                 self.inquiry = self.default_search().cloned();
             }
             Action::Reopen(run) => {
@@ -161,43 +161,43 @@ impl State {
                 let past = self.past(Text::new("Open an earlier run", "打开之前的运行"));
                 self.bench.history.edited(past);
                 let at = self.bench.at();
-                self.bench.install(run, |new, _| moving::at_instant(new, at));
+                self.bench.install(run, |new, _| playhead::at_instant(new, at));
             }
             Action::Compare(protocol) => {
                 self.visits += 1;
-                bench.playing = false;
-                bench.compare_with(protocol);
-                bench.section = Some(Section::Compare);
+                player.playing = false;
+                player.compare_with(protocol);
+                player.section = Some(Section::Compare);
             }
             Action::CompareEarlier(run) => {
                 self.visits += 1;
-                bench.compared = Some(run);
-                bench.has_settings = true;
-                bench.section = Some(Section::Compare);
+                player.compared = Some(run);
+                player.has_settings = true;
+                player.section = Some(Section::Compare);
             }
-            Action::Scale(scale) => bench.rescale(scale),
+            Action::Scale(scale) => player.rescale(scale),
             Action::Open(section) => {
                 if section.is_some_and(Section::is_settings) {
-                    bench.close_drawer();
+                    player.close_drawer();
                 }
-                bench.section = section;
+                player.section = section;
             }
             Action::Unfold(unfolded) => self.unfolded = unfolded,
             Action::FrontScenario(id) => address::show_on_front(self, id),
             Action::Design(design) => {
                 self.visits += 1;
-                self.place = Place::Shop(design);
+                self.place = Route::Shop(design);
             }
             Action::Sheet(open) => {
-                bench.close_drawer();
-                bench.sheet = open;
+                player.close_drawer();
+                player.sheet = open;
             }
             Action::Legend(open) => {
-                bench.close_drawer();
-                bench.legend = open;
+                player.close_drawer();
+                player.legend = open;
             }
             Action::Break(on) => {
-                bench.breaking = on;
+                player.breaking = on;
                 if on {
                     self.notify(words::BREAK_HINT);
                 }
@@ -238,45 +238,45 @@ impl State {
 
     /// Playback reached an event.
     fn reach(&mut self, event: EventIndex) {
-        let bench = &mut self.bench;
-        bench.seek(event);
-        if bench.is_played() {
-            bench.playing = false;
-            bench.touched = bench.cursor != moving::resting_place(&bench.run);
+        let player = &mut self.bench;
+        player.seek(event);
+        if player.is_played() {
+            player.playing = false;
+            player.touched = player.cursor != playhead::resting_event(&player.run);
         }
-        if bench.run.story().is_step(bench.cursor) {
+        if player.run.story().is_step(player.cursor) {
             self.say_scene();
         }
     }
 
     /// A manual step of the playhead.
     pub fn step(&mut self, by: Move) {
-        let bench = &mut self.bench;
-        bench.touch();
-        bench.playing = false;
+        let player = &mut self.bench;
+        player.touch();
+        player.playing = false;
         if matches!(by, Move::NodeAbove | Move::NodeBelow) {
-            let node = match bench.selection {
-                Selection::Node { node, .. } => moving::neighbour(&bench.run, node, by),
-                _ => bench.run.trace.event(bench.cursor).node,
+            let node = match player.selection {
+                Selection::Node { node, .. } => playhead::neighbour(&player.run, node, by),
+                _ => player.run.trace.event(player.cursor).node,
             };
-            bench.selection = Selection::Node { node, event: bench.cursor };
-            let text = crate::sentence::node(&bench.run, &bench.scene, node);
+            player.selection = Selection::Node { node, event: player.cursor };
+            let text = crate::sentence::node(&player.run, &player.scene, node);
             return self.say(text);
         }
-        let event = moving::destination(&bench.run, bench.cursor, by);
-        bench.selection = match bench.selection {
+        let event = playhead::destination(&player.run, player.cursor, by);
+        player.selection = match player.selection {
             Selection::Node { node, .. } => Selection::Node { node, event },
             _ => Selection::None,
         };
-        bench.seek(event);
+        player.seek(event);
         self.say_scene();
     }
 
     fn preview(&mut self, change: Option<Change>) {
-        let bench = &mut self.bench;
-        bench.preview = change.and_then(|change| edit(&bench.run, &change).ok()).map(|edited| {
-            let run = beginning::begin(edited.scenario);
-            let differs_at = moving::first_difference(&bench.run, &run);
+        let player = &mut self.bench;
+        player.preview = change.and_then(|change| edit(&player.run, &change).ok()).map(|edited| {
+            let run = partial_run::begin(edited.scenario);
+            let differs_at = playhead::first_difference(&player.run, &run);
             Preview { run, what: edited.what, differs_at }
         });
     }
@@ -288,17 +288,17 @@ impl State {
     /// Continues playback, or jumps to the outcome under reduced motion. A finished run replays from where the edit
     /// takes effect.
     fn continue_playback(&mut self) {
-        let bench = &mut self.bench;
+        let player = &mut self.bench;
         // A picture-only embed has no pause button.
         if self.still || self.frame.only.is_some() {
-            return bench.seek(moving::resting_place(&bench.run).min(bench.plays_to()).max(bench.cursor));
+            return player.seek(playhead::resting_event(&player.run).min(player.plays_to()).max(player.cursor));
         }
-        if bench.cursor >= moving::resting_place(&bench.run).min(bench.plays_to())
-            && let Some(before) = &bench.before
+        if player.cursor >= playhead::resting_event(&player.run).min(player.plays_to())
+            && let Some(before) = &player.before
         {
-            bench.seek(moving::telling(before, &bench.run));
+            player.seek(playhead::telling(before, &player.run));
         }
-        bench.playing = !bench.is_played();
+        player.playing = !player.is_played();
     }
 
     /// Applies an edit and reruns the scenario; the old run stays as a ghost. A named suggestion has its own undo
@@ -311,19 +311,20 @@ impl State {
             }
             Ok(Edited { scenario, what, keeps_past }) => {
                 // An edit on the front page continues on the scenario's page.
-                if self.place == Place::Front {
-                    self.place = Place::Scenario;
+                if self.place == Route::Front {
+                    self.place = Route::Scenario;
                     self.visits += 1;
                 }
                 let past = self.past(name.clone().unwrap_or_else(|| what.clone()));
                 let (cursor, at) = (self.bench.cursor, past.at);
                 self.bench.history.edited(past);
-                let run = beginning::begin(scenario);
+                let run = partial_run::begin(scenario);
                 self.bench.install(run, |new, old| match keeps_past {
-                    true => moving::after_edit(old, new, cursor),
-                    false => moving::at_instant(new, at),
+                    true => playhead::after_edit(old, new, cursor),
+                    false => playhead::at_instant(new, at),
                 });
-                let new_verdict = self.bench.before.as_ref().and_then(|before| moving::news(before, &self.bench.run));
+                let new_verdict =
+                    self.bench.before.as_ref().and_then(|before| playhead::edit_notice(before, &self.bench.run));
                 self.say(match new_verdict.filter(|_| name.is_none()) {
                     Some(news) => say!("{what}. {news}.", "{}。{}。", what.zh, news.zh),
                     None => what,
@@ -345,7 +346,7 @@ impl State {
         let past = self.past(edit);
         let at = past.at;
         self.bench.history.edited(past);
-        self.bench.install(beginning::begin(scenario), |new, _| moving::at_instant(new, at));
+        self.bench.install(partial_run::begin(scenario), |new, _| playhead::at_instant(new, at));
     }
 
     /// Undoes or redoes an edit, and restores its playhead.
@@ -356,8 +357,8 @@ impl State {
         let Some(past) = past else {
             return self.notify(if forward { words::NOTHING_TO_REDO } else { words::NOTHING_TO_UNDO });
         };
-        let run = beginning::begin(past.scenario);
-        self.bench.install(run, |new, _| moving::at_event(new, past.event, past.at));
+        let run = partial_run::begin(past.scenario);
+        self.bench.install(run, |new, _| playhead::at_event(new, past.event, past.at));
         let edit = past.edit;
         self.say(match forward {
             true => say!("Redone: {edit}", "已重做：{}", edit.zh),

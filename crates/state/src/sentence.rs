@@ -14,7 +14,7 @@ pub fn node(run: &Run, scene: &Scene, node: NodeId) -> Text {
     let name = run.topology.display_name(node);
     let status = match (&here.face, here.status) {
         (_, Status::Paused) => Text::new("paused", "停顿中"),
-        (Some(face), _) => face.word.clone(),
+        (Some(node_status), _) => node_status.word.clone(),
         (None, _) => Text::new("down", "宕机"),
     };
     let mut text = say!("{name}: {status}", "{name:#}：{status:#}");

@@ -2,7 +2,7 @@
 
 use super::breaking::offers::offers;
 use super::breaking::purpose::{self, Purpose};
-use super::breaking::targets::places;
+use super::breaking::targets::injection_points;
 use super::embedding::Order;
 use super::headline::Headline;
 use super::selection::Target;
@@ -11,7 +11,7 @@ use super::*;
 use faultline_protocol::Value;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::side_by_side::are_comparable;
-use faultline_sim::fault::Place as FaultPlace;
+use faultline_sim::fault::InjectionPoint;
 use faultline_sim::time::Instant;
 
 const BROWSER: Browser = Browser { language: Language::English, theme: Theme::Auto, still: false, framed: false };
@@ -39,7 +39,7 @@ fn an_address_round_trips() {
     for link in ["1/", "1/2pc-all-yes", "1/2pc?seed=7&t=1ms&view=faults", "1/compare/locks", "1/nonsense?x"] {
         assert_eq!(address::of(&page(link)), link);
     }
-    assert!(matches!(page("1/nonsense?x").place, Place::Trouble { .. }));
+    assert!(matches!(page("1/nonsense?x").place, Route::Trouble { .. }));
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn a_resting_run_follows_a_setting_to_its_new_decisive_event() {
 
 #[test]
 fn only_one_drawer_is_open_at_a_time() {
-    let open = |State { bench, .. }: &State| (bench.section, bench.sheet, bench.legend);
+    let open = |State { bench: player, .. }: &State| (player.section, player.sheet, player.legend);
     let legend = after(&page("1/2pc-all-yes?view=parameters"), Action::Legend(true));
     assert_eq!(open(&legend), (None, false, true));
     let actions = after(&legend, Action::Sheet(true));
@@ -105,8 +105,8 @@ fn removing_its_fault_hides_the_question() {
 fn switching_protocol_extends_the_time_limit() {
     let three_phase = address::CATALOGUE.protocol("3pc").expect("it is in the catalogue");
     let changed = after(&page("1/"), Action::Change(Change::Protocol(three_phase)));
-    assert!(changed.place == Place::Scenario);
-    assert_eq!(changed.bench.run.asked().map(|judged| judged.verdict.word()), Some("holds"));
+    assert!(changed.place == Route::Scenario);
+    assert_eq!(changed.bench.run.asked().map(|result| result.verdict.word()), Some("holds"));
 }
 
 #[test]
@@ -114,11 +114,10 @@ fn a_fix_is_grouped_as_a_fix_and_marked_once_applied() {
     let opened = page("1/redis-lock-pause");
     purpose::find_out(&opened.bench);
     let purposes = purpose::known(&opened.bench).expect("they were found out");
-    let cure =
-        offers(&opened.bench, &purposes).into_iter().find(|offer| offer.purpose == Purpose::Fix).expect("a cure");
-    let cured = after(&opened, Action::Try(cure.name.clone(), cure.change.expect("it is open")));
-    assert_eq!(cured.bench.run.asked().map(|judged| judged.verdict.word()), Some("holds"));
-    assert!(offers(&cured.bench, &purposes).iter().any(|offer| offer.name == cure.name && offer.change.is_none()));
+    let fix = offers(&opened.bench, &purposes).into_iter().find(|offer| offer.purpose == Purpose::Fix).expect("a cure");
+    let cured = after(&opened, Action::Try(fix.name.clone(), fix.change.expect("it is open")));
+    assert_eq!(cured.bench.run.asked().map(|result| result.verdict.word()), Some("holds"));
+    assert!(offers(&cured.bench, &purposes).iter().any(|offer| offer.name == fix.name && offer.change.is_none()));
 }
 
 /// The group in which a suggestion is offered.
@@ -166,8 +165,8 @@ fn a_longer_chain_keeps_its_fault_and_its_question() {
     let run = &longer.bench.run;
     assert_eq!(run.scenario.faults[0].node(), run.topology.named("db"));
     assert_eq!(headline(&longer).asked.standing, PropertyStatus::Violated);
-    let entry = longer.bench.entry.expect("a catalogue scenario").0;
-    assert!(variation::changed_settings(entry, run).is_some_and(|changed| changed.en.ends_with(": 5")));
+    let spec = longer.bench.entry.expect("a catalogue scenario").0;
+    assert!(variation::changed_settings(spec, run).is_some_and(|changed| changed.en.ends_with(": 5")));
 }
 
 #[test]
@@ -192,17 +191,17 @@ fn after_a_fault_the_run_plays_on_or_jumps_to_its_consequence() {
     for PlayerState { playing, cursor, run, .. } in
         [still.bench, inject(&frame(&format!("{link}&embed=1&only=messages"))).bench]
     {
-        assert_eq!((playing, cursor), (false, moving::resting_place(&run)));
+        assert_eq!((playing, cursor), (false, playhead::resting_event(&run)));
     }
 }
 
 #[test]
 fn the_fault_menu_stalls_and_resumes_a_disk() {
     let offered = |link: &str, node: &str| -> Vec<(String, usize)> {
-        let bench = page(link).bench;
-        let target = Target::Node { node: bench.run.topology.named(node).expect(node), event: bench.run.len() - 1 };
-        let lasting = bench.run.topology.base_latency;
-        let verbs = breaking::verbs::verbs(&bench, target, FaultPlace::At(Instant::START), Some(lasting));
+        let player = page(link).bench;
+        let target = Target::Node { node: player.run.topology.named(node).expect(node), event: player.run.len() - 1 };
+        let lasting = player.run.topology.base_latency;
+        let verbs = breaking::verbs::verbs(&player, target, InjectionPoint::At(Instant::START), Some(lasting));
         let added = verbs.into_iter().filter_map(|verb| match verb.change {
             Change::Add(faults) if verb.name.en.contains("disk") => Some((verb.name.en.into_owned(), faults.len())),
             _ => None,
@@ -254,10 +253,10 @@ fn the_live_region_is_cleared_on_another_page() {
 
 #[test]
 fn a_node_fault_is_injected_after_its_latest_event() {
-    let bench = page("1/redis-lock-calm?retry=2s&seed=18&think=0ms&t=2ms").bench;
-    let holder = bench.run.trace.event(bench.cursor - 1).node;
-    assert_ne!(holder, bench.run.trace.event(bench.cursor).node);
-    assert!(matches!(places(&bench, holder, bench.cursor)[0], FaultPlace::After(_)));
+    let player = page("1/redis-lock-calm?retry=2s&seed=18&think=0ms&t=2ms").bench;
+    let holder = player.run.trace.event(player.cursor - 1).node;
+    assert_ne!(holder, player.run.trace.event(player.cursor).node);
+    assert!(matches!(injection_points(&player, holder, player.cursor)[0], InjectionPoint::After(_)));
 }
 
 #[test]
@@ -296,7 +295,7 @@ fn a_bare_frame_stays_bare_and_reports_links_to_the_whole_page() {
 fn a_link_selects_the_headline_property() {
     let opened = page("1/2pc-all-yes?about=agreement");
     let blocked = after(&opened, add(&opened, "crash=c@3.7ms"));
-    assert_eq!(blocked.bench.run.asked().map(|judged| judged.property.id), Some("agreement"));
+    assert_eq!(blocked.bench.run.asked().map(|result| result.property.id), Some("agreement"));
     assert!(address::of(&blocked).contains("about=agreement"));
-    assert!(matches!(page("1/2pc?about=nothing").place, Place::Trouble { .. }));
+    assert!(matches!(page("1/2pc?about=nothing").place, Route::Trouble { .. }));
 }

@@ -3,35 +3,33 @@
 use super::PlayerState;
 use super::address::CATALOGUE;
 use super::edit::setting;
-use faultline_protocol::Entry;
+use faultline_protocol::ScenarioSpec;
 use faultline_scenario::node_map::NodeMap;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::run::Run;
 use faultline_text::{Text, say};
 
 /// The question above a run. If it does not cover the changed settings, it stays with a note of them.
-pub fn heading(bench: &PlayerState) -> (Text, Option<Text>) {
-    if let Some(saved) = &bench.beside {
+pub fn heading(player: &PlayerState) -> (Text, Option<Text>) {
+    if let Some(saved) = &player.beside {
         return saved.heading.clone();
     }
-    match variation(bench).filter(|_| bench.asks().is_none()) {
-        Some((entry, changed)) => {
-            (entry.question.clone(), Some(say!("With changes: {changed}", "已改动：{changed:#}")))
-        }
-        None => (bench.title(), None),
+    match variation(player).filter(|_| player.asks().is_none()) {
+        Some((spec, changed)) => (spec.question.clone(), Some(say!("With changes: {changed}", "已改动：{changed:#}"))),
+        None => (player.title(), None),
     }
 }
 
 /// The catalogue scenario that the run repeats under other settings, and those settings.
-pub fn variation(bench: &PlayerState) -> Option<(&'static Entry, Text)> {
-    let entry = bench.entry.filter(|_| bench.written().is_none() && bench.beside.is_none())?.0;
-    Some((entry, changed_settings(entry, &bench.run)?))
+pub fn variation(player: &PlayerState) -> Option<(&'static ScenarioSpec, Text)> {
+    let spec = player.entry.filter(|_| player.written().is_none() && player.beside.is_none())?.0;
+    Some((spec, changed_settings(spec, &player.run)?))
 }
 
 /// The settings and the seed in which a run differs from a catalogue scenario. None if there are none, or if the run lacks
 /// one of the scenario's faults.
-pub fn changed_settings(entry: &'static Entry, run: &Run) -> Option<Text> {
-    let (now, base) = (&run.scenario, CATALOGUE.scenario_of(entry)?);
+pub fn changed_settings(spec: &'static ScenarioSpec, run: &Run) -> Option<Text> {
+    let (now, base) = (&run.scenario, CATALOGUE.scenario_of(spec)?);
     let protocol = base.protocol;
     if now.protocol.id() != protocol.id() || now.schedule.is_some() {
         return None;
@@ -47,6 +45,6 @@ pub fn changed_settings(entry: &'static Entry, run: &Run) -> Option<Text> {
     let notation = Notation::new(protocol, &run.topology);
     // An edit moves a fault to the new topology; a link that names no faults reads the scenario's own text.
     let mut forms =
-        base.faults.iter().zip(entry.faults).map(|(fault, text)| [map.fault(fault), notation.fault(text).ok()]);
+        base.faults.iter().zip(spec.faults).map(|(fault, text)| [map.fault(fault), notation.fault(text).ok()]);
     forms.all(|forms| forms.iter().flatten().any(|fault| now.faults.contains(fault))).then_some(changed)
 }

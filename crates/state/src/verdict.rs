@@ -1,6 +1,6 @@
 //! Verdicts relative to the playhead: before its violation, a property is "not violated yet".
 
-use super::{beginning, words};
+use super::{partial_run, words};
 use faultline_check::{PropertyKind, Verdict};
 use faultline_scenario::run::{PropertyVerdict, Run};
 use faultline_scenario::untriggered::untriggered;
@@ -24,67 +24,69 @@ pub enum PropertyStatus {
 }
 
 /// A property's status at the end of its run.
-pub fn at_end(judged: &PropertyVerdict) -> PropertyStatus {
-    match judged.verdict {
+pub fn at_end(result: &PropertyVerdict) -> PropertyStatus {
+    match result.verdict {
         Verdict::Violated { .. } => PropertyStatus::Violated,
         Verdict::NotYet { .. } => PropertyStatus::Open,
         Verdict::NotSeen => PropertyStatus::Undecided,
-        Verdict::Holds => held(judged),
+        Verdict::Holds => held(result),
     }
 }
 
 /// Whether a property is violated, or still unmet at the end of its run.
-pub fn fails(judged: &PropertyVerdict) -> bool {
-    at_end(judged) <= PropertyStatus::Open
+pub fn fails(result: &PropertyVerdict) -> bool {
+    at_end(result) <= PropertyStatus::Open
 }
 
 /// Whether a property may hold only because a fault never triggered.
-fn is_untested(run: &Run, judged: &PropertyVerdict) -> bool {
-    at_end(judged) == PropertyStatus::Holds && untriggered(run).next().is_some()
+fn is_untested(run: &Run, result: &PropertyVerdict) -> bool {
+    at_end(result) == PropertyStatus::Holds && untriggered(run).next().is_some()
 }
 
 /// The status of a satisfied property, by its kind.
-fn held(judged: &PropertyVerdict) -> PropertyStatus {
-    if judged.property.kind == PropertyKind::Sometimes { PropertyStatus::Seen } else { PropertyStatus::Holds }
+fn held(result: &PropertyVerdict) -> PropertyStatus {
+    if result.property.kind == PropertyKind::Sometimes { PropertyStatus::Seen } else { PropertyStatus::Holds }
 }
 
 /// A property's status after an event, with its label and reason.
-pub fn at(run: &Run, judged: &PropertyVerdict, cursor: EventIndex) -> (PropertyStatus, Text, Option<Text>) {
+pub fn at(run: &Run, result: &PropertyVerdict, cursor: EventIndex) -> (PropertyStatus, Text, Option<Text>) {
     let ended = cursor + 1 >= run.len();
-    match &judged.verdict {
+    match &result.verdict {
         Verdict::Violated { at, why } if *at <= cursor => {
             (PropertyStatus::Violated, words::VIOLATED, Some(why.clone()))
         }
-        Verdict::Holds if ended && is_untested(run, judged) => (PropertyStatus::Undecided, words::HOLDS_UNTESTED, None),
-        Verdict::Holds if ended => (held(judged), word(judged), None),
+        Verdict::Holds if ended && is_untested(run, result) => (PropertyStatus::Undecided, words::HOLDS_UNTESTED, None),
+        Verdict::Holds if ended => (held(result), word(result), None),
         Verdict::NotYet { why } if ended => (PropertyStatus::Open, words::NOT_BY_THE_END, Some(why.clone())),
         Verdict::NotSeen if ended => (PropertyStatus::Undecided, words::NOT_SEEN, None),
-        _ if judged.property.kind == PropertyKind::Always => (PropertyStatus::Undecided, words::NOT_BROKEN_YET, None),
+        _ if result.property.kind == PropertyKind::Always => (PropertyStatus::Undecided, words::NOT_BROKEN_YET, None),
         _ => (PropertyStatus::Undecided, words::NOT_YET, None),
     }
 }
 
 /// A property's sign and sentence for the whole run. It gets a tick only if the run is complete and every fault triggered.
-pub fn outcome(run: &Run, judged: &PropertyVerdict) -> (PropertyStatus, &'static Text) {
-    match at_end(judged) {
-        PropertyStatus::Holds if beginning::is_begun(run) => (PropertyStatus::Undecided, const { &words::INCOMPLETE }),
-        _ if is_untested(run, judged) => (PropertyStatus::Undecided, const { &words::INCONCLUSIVE }),
-        standing => (standing, run.says(judged, run.len().saturating_sub(1))),
+pub fn outcome(run: &Run, result: &PropertyVerdict) -> (PropertyStatus, &'static Text) {
+    match at_end(result) {
+        PropertyStatus::Holds if partial_run::is_begun(run) => {
+            (PropertyStatus::Undecided, const { &words::INCOMPLETE })
+        }
+        _ if is_untested(run, result) => (PropertyStatus::Undecided, const { &words::INCONCLUSIVE }),
+        status => (status, run.verdict_text(result, run.len().saturating_sub(1))),
     }
 }
 
 /// The event that decided a verdict.
-pub fn decided_at(run: &Run, judged: &PropertyVerdict) -> EventIndex {
-    match judged.verdict {
+pub fn decided_at(run: &Run, result: &PropertyVerdict) -> EventIndex {
+    match result.verdict {
         Verdict::Violated { at, .. } => at,
         _ => run.len().saturating_sub(1),
     }
 }
 
 /// The label of the final verdict.
-pub fn word(judged: &PropertyVerdict) -> Text {
-    match judged.verdict {
-        Verdict::Holds if held(judged) == PropertyStatus::Seen => words::SEEN,
+pub fn word(result: &PropertyVerdict) -> Text {
+    match result.verdict {
+        Verdict::Holds if held(result) == PropertyStatus::Seen => words::SEEN,
         Verdict::Holds => words::HOLDS,
         Verdict::Violated { .. } => words::VIOLATED,
         Verdict::NotYet { .. } => words::NOT_BY_THE_END,
@@ -94,7 +96,7 @@ pub fn word(judged: &PropertyVerdict) -> Text {
 
 /// The pairs of verdicts that differ between two runs of a protocol.
 pub fn changes<'a>(from: &'a Run, to: &'a Run) -> Vec<(&'a PropertyVerdict, &'a PropertyVerdict)> {
-    let there = |judged: &PropertyVerdict| to.verdicts.iter().find(|other| other.property.id == judged.property.id);
-    let pairs = from.verdicts.iter().filter_map(|judged| Some((judged, there(judged)?)));
+    let there = |result: &PropertyVerdict| to.verdicts.iter().find(|other| other.property.id == result.property.id);
+    let pairs = from.verdicts.iter().filter_map(|result| Some((result, there(result)?)));
     pairs.filter(|(here, there)| here.verdict.word() != there.verdict.word()).collect()
 }

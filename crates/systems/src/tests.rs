@@ -28,7 +28,7 @@ pub fn check_copies(program: &'static [&dyn Protocol]) {
 fn an_incident_needs_a_fault_and_its_switch_fixes_it() {
     for protocol in crate::PROTOCOLS {
         let Some(incident) = protocol.source().and_then(|source| source.incident()) else { continue };
-        let entries: Vec<_> = Catalogue(std::slice::from_ref(protocol)).entries().collect();
+        let entries: Vec<_> = Catalogue(std::slice::from_ref(protocol)).scenarios().collect();
         let [outage, fixed] = entries[..] else { panic!("{} needs two scenarios", protocol.id()) };
         let (id, about, mut scenario) = (outage.entry.id, outage.entry.about, outage.scenario());
         assert_eq!(

@@ -22,7 +22,7 @@ pub fn runs(catalogue: Catalogue) -> &'static [(Listed, Run)] {
     static BY_PROTOCOLS: Mutex<BTreeMap<Vec<&str>, &Runs>> = Mutex::new(BTreeMap::new());
     let protocols = catalogue.protocols().map(|protocol| protocol.id()).collect();
     let runs = *BY_PROTOCOLS.lock().unwrap().entry(protocols).or_insert_with(|| Box::leak(Box::default()));
-    runs.get_or_init(|| catalogue.entries().map(|listed| (listed, Run::of(listed.scenario()))).collect())
+    runs.get_or_init(|| catalogue.scenarios().map(|listed| (listed, Run::of(listed.scenario()))).collect())
 }
 
 /// Whether tests should rewrite the files that they compare with.
@@ -47,13 +47,14 @@ pub fn scenario(catalogue: Catalogue, link: &str) -> Scenario {
 
 /// Searches for a violation of the property within a fault budget (`crash=1,drop=1`). Returns the counterexample's
 /// link, or `None` if the search is exhausted.
-pub fn can_break(catalogue: Catalogue, link: &str, claim: PropertySpec, faults: &str) -> Option<String> {
+pub fn can_break(catalogue: Catalogue, link: &str, spec: PropertySpec, faults: &str) -> Option<String> {
     let scenario = scenario(catalogue, link);
     let budget = Budget::read(faults, None, scenario.protocol, &scenario.protocol.topology(&scenario.values));
     let budget = budget.unwrap_or_else(|bad| panic!("{faults}: {}", bad.sentence()));
-    let properties = vec![scenario.property(claim.id).unwrap()];
+    let properties = vec![scenario.property(spec.id).unwrap()];
     let (progress, found) =
-        Search::new(SearchParameters { properties, budget, ..SearchParameters::of(scenario) }.watched_out()).finish();
+        Search::new(SearchParameters { properties, budget, ..SearchParameters::of(scenario) }.with_extended_horizon())
+            .finish();
     assert!(matches!(progress.standing, SearchStatus::Found | SearchStatus::Covered), "{link}: {progress:?}");
     found.first().map(|found| found.link().to_string())
 }
@@ -82,8 +83,8 @@ pub fn measure(run: &Run, id: &str) -> Measure {
 }
 
 /// Whether the property holds at the end of the run.
-pub fn holds(run: &Run, claim: PropertySpec) -> bool {
-    run.verdicts.iter().find(|judged| judged.property.id == claim.id).unwrap().verdict == Verdict::Holds
+pub fn holds(run: &Run, spec: PropertySpec) -> bool {
+    run.verdicts.iter().find(|result| result.property.id == spec.id).unwrap().verdict == Verdict::Holds
 }
 
 /// Declares the helpers `scenario`, `run` and `can_break` for the protocols of one family. They know no other
@@ -101,8 +102,8 @@ macro_rules! family_helpers {
             $crate::Run::of(scenario(link))
         }
 
-        pub fn can_break(link: &str, claim: $crate::PropertySpec, faults: &str) -> Option<String> {
-            $crate::can_break(FAMILY, link, claim, faults)
+        pub fn can_break(link: &str, spec: $crate::PropertySpec, faults: &str) -> Option<String> {
+            $crate::can_break(FAMILY, link, spec, faults)
         }
     };
 }

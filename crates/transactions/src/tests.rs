@@ -52,8 +52,8 @@ pub fn count(run: &Run, kind: &str) -> usize {
 /// A property's verdict: "holds", "violated" and so on.
 #[track_caller]
 pub fn verdict(run: &Run, property: PropertySpec) -> &'static str {
-    let judged = run.verdicts.iter().find(|judged| judged.property.id == property.id);
-    judged.unwrap_or_else(|| panic!("no property {property}")).verdict.word()
+    let result = run.verdicts.iter().find(|result| result.property.id == property.id);
+    result.unwrap_or_else(|| panic!("no property {property}")).verdict.word()
 }
 
 /// Checks that every safety property holds, and that the run's scenes can be built.
@@ -71,8 +71,8 @@ pub fn is_settled(run: &Run) -> Result<(), TestCaseError> {
 }
 
 fn holds(run: &Run, is_asked: impl Fn(&Property) -> bool) -> Result<(), TestCaseError> {
-    for judged in run.verdicts.iter().filter(|judged| is_asked(judged.property)) {
-        prop_assert!(judged.verdict == Verdict::Holds, "{}: {:?}", judged.property.id, judged.verdict);
+    for result in run.verdicts.iter().filter(|result| is_asked(result.property)) {
+        prop_assert!(result.verdict == Verdict::Holds, "{}: {:?}", result.property.id, result.verdict);
     }
     Ok(())
 }
@@ -91,18 +91,18 @@ pub fn search(
     let scenario = link.scenario;
     let topology = scenario.protocol.topology(&scenario.values);
     let budget = Budget::read(faults, Some(at_most), scenario.protocol, &topology);
-    let mut ask = SearchParameters::of(scenario);
-    ask.budget = budget.unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+    let mut request = SearchParameters::of(scenario);
+    request.budget = budget.unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     if !property.is_empty() {
-        ask.properties = vec![ask.scenario.property(property).unwrap()];
+        request.properties = vec![request.scenario.property(property).unwrap()];
     }
-    let (progress, found) = Search::new(ask).finish();
+    let (progress, found) = Search::new(request).finish();
     assert_eq!(progress.not_replayed, 0);
     assert!(matches!(progress.standing, SearchStatus::Found | SearchStatus::Covered), "{progress:?}");
     let broken = found.first()?;
     let run = Run::of(broken.scenario.clone());
-    let is_violated = |judged: &faultline_scenario::run::PropertyVerdict| {
-        judged.property.id == broken.property.id && matches!(judged.verdict, Verdict::Violated { .. })
+    let is_violated = |result: &faultline_scenario::run::PropertyVerdict| {
+        result.property.id == broken.property.id && matches!(result.verdict, Verdict::Violated { .. })
     };
     assert!(run.verdicts.iter().any(is_violated), "{} does not replay", broken.link());
     Some(broken.added.len())

@@ -3,13 +3,16 @@
 use crate::work::{Task, TaskResult};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_search::comparison_table::ComparisonTable;
-use faultline_search::fault_injection::{Account, Reached};
+use faultline_search::fault_injection::{Reached, Report};
 use faultline_search::random_walk::Exploring;
 use faultline_search::sweep::Grid;
 use faultline_sim::time::Instant;
 
+#[doc(hidden)]
+pub use crate::deprecated::merge::*;
+
 /// One worker's partial result, and whether it has finished.
-pub type Part = (TaskResult, bool);
+pub type PartialResult = (TaskResult, bool);
 
 impl Task {
     /// Whether the task can be split across workers.
@@ -19,18 +22,18 @@ impl Task {
 
     /// Merges partial results, given in share order, and reports whether the result is final. `None` until every worker
     /// has reported.
-    pub fn together(&self, parts: &[Option<&Part>], catalogue: Catalogue) -> Option<Part> {
-        let parts: Vec<&Part> = parts.iter().copied().collect::<Option<_>>()?;
+    pub fn together(&self, parts: &[Option<&PartialResult>], catalogue: Catalogue) -> Option<PartialResult> {
+        let parts: Vec<&PartialResult> = parts.iter().copied().collect::<Option<_>>()?;
         if let [only] = parts[..] {
             return Some(only.clone());
         }
         let is_done = parts.iter().all(|(_, done)| *done);
         match self {
-            Task::SearchFaults(question) => {
+            Task::SearchFaults(request) => {
                 let explored = parts.iter().filter_map(|(answer, done)| Some((answer.explored()?, *done)));
-                let ask = question.ask(catalogue).ok()?;
-                let (account, is_done) = Exploring::together(&explored.collect::<Vec<_>>(), &ask);
-                Some((TaskResult::Explored(account), is_done))
+                let parameters = request.parameters(catalogue).ok()?;
+                let (report, is_done) = Exploring::together(&explored.collect::<Vec<_>>(), &parameters);
+                Some((TaskResult::Explored(report), is_done))
             }
             Task::Reach(..) => {
                 let reached = parts.iter().filter_map(|(answer, _)| answer.reached());
@@ -59,8 +62,8 @@ impl Task {
 }
 
 impl TaskResult {
-    fn explored(&self) -> Option<&Account> {
-        if let TaskResult::Explored(account) = self { Some(account) } else { None }
+    fn explored(&self) -> Option<&Report> {
+        if let TaskResult::Explored(report) = self { Some(report) } else { None }
     }
 
     fn reached(&self) -> Option<&[(Instant, Reached)]> {
@@ -92,25 +95,31 @@ mod full {
     fn answer(task: &Task, workers: u8) -> TaskResult {
         let mut works: Vec<Work> =
             Share::among(workers).map(|share| Work::begin(task, share, KNOWN).expect("a task")).collect();
-        let mut parts: Vec<Option<Part>> = vec![None; works.len()];
+        let mut parts: Vec<Option<PartialResult>> = vec![None; works.len()];
         loop {
-            for (place, work) in works.iter_mut().enumerate() {
-                if parts[place].as_ref().is_none_or(|(_, done)| !done) {
-                    let done = work.go_on(300 + 500 * place as u32);
-                    parts[place] = Some((work.answer(), done));
+            for (index, work) in works.iter_mut().enumerate() {
+                if parts[index].as_ref().is_none_or(|(_, done)| !done) {
+                    let done = work.advance(300 + 500 * index as u32);
+                    parts[index] = Some((work.answer(), done));
                 }
             }
-            let known: Vec<Option<&Part>> = parts.iter().map(Option::as_ref).collect();
+            let known: Vec<Option<&PartialResult>> = parts.iter().map(Option::as_ref).collect();
             if let Some((answer, true)) = task.together(&known, KNOWN) {
                 return answer;
             }
         }
     }
 
-    fn question(link: &str, property: &str, faults: &str, at_most: u8, aim: StopCondition) -> SearchRequest {
+    fn request(link: &str, property: &str, faults: &str, at_most: u8, stop_condition: StopCondition) -> SearchRequest {
         let link = Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
         let properties = if property.is_empty() { Vec::new() } else { vec![property.to_owned()] };
-        SearchRequest { properties, faults: faults.to_owned(), at_most: Some(at_most), aim, ..SearchRequest::of(&link) }
+        SearchRequest {
+            properties,
+            faults: faults.to_owned(),
+            at_most: Some(at_most),
+            aim: stop_condition,
+            ..SearchRequest::of(&link)
+        }
     }
 
     fn assert_same_results(task: &Task, name: &str) {
@@ -127,16 +136,16 @@ mod full {
         let raft = *CATALOGUE.iter().find(|protocol| protocol.id() == "raft").expect("Raft");
         let parameter = raft.parameters().iter().find(|parameter| parameter.key == "mistake").expect("its mistakes");
         for mistake in parameter.mistakes().filter(|mistake| ["votes-twice", "length-only"].contains(&mistake.key)) {
-            let (_, question) = SearchRequest::of_mistake(KNOWN, raft, parameter, mistake);
-            assert_same_results(&Task::SearchFaults(question), mistake.key);
+            let (_, search_request) = SearchRequest::of_mistake(KNOWN, raft, parameter, mistake);
+            assert_same_results(&Task::SearchFaults(search_request), mistake.key);
         }
-        for (link, property, faults, at_most, aim) in [
+        for (link, property, faults, at_most, stop_condition) in [
             ("1/2pc?until=1s&participants=2", "", "crash", 2, StopCondition::First),
             ("1/3pc?until=3s&participants=2", "", "crash", 1, StopCondition::Each),
             ("1/redis-lock?until=5s", "", "pause", 1, StopCondition::First),
             ("1/paxos?until=300ms", "", "crash,drop", 1, StopCondition::First),
         ] {
-            let task = Task::SearchFaults(question(link, property, faults, at_most, aim));
+            let task = Task::SearchFaults(request(link, property, faults, at_most, stop_condition));
             assert_same_results(&task, link);
         }
     }
@@ -145,7 +154,7 @@ mod full {
     fn comparisons_do_not_depend_on_the_worker_count() {
         let task = Task::FillTable("consensus".to_owned(), 2);
         assert_eq!(answer(&task, 3), answer(&task, 1));
-        let asked = question("1/2pc?until=3s", "", "crash", 1, StopCondition::First);
+        let asked = request("1/2pc?until=3s", "", "crash", 1, StopCondition::First);
         let instants = [0, 5, 10, 20, 40, 80].map(|millis| Instant::START + Span::millis(millis));
         let task = Task::Reach(asked, instants.to_vec());
         assert_eq!(answer(&task, 4), answer(&task, 1));

@@ -5,7 +5,6 @@ use faultline_catalogue::COMPARISONS;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::window::long_enough;
-use faultline_search::Verdicts;
 use faultline_search::comparison_table::{ComparisonTable, Tabulation};
 use faultline_search::default_search;
 use faultline_search::fault_injection::{self, Reach, Reached};
@@ -16,6 +15,7 @@ use faultline_search::random_walk::Exploring;
 use faultline_search::seed_sweep::{Sampling, SweepResults};
 use faultline_search::share::Share;
 use faultline_search::sweep::{self, Grid, Sweep};
+use faultline_search::{Search as _, Verdicts};
 use faultline_shop::{Design, Findings, Study};
 use faultline_sim::time::Instant;
 use serde::{Deserialize, Serialize};
@@ -51,10 +51,10 @@ pub enum Task {
 /// A task's partial or final result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TaskResult {
-    Explored(fault_injection::Account),
+    Explored(fault_injection::Report),
     /// Sorted by instant.
     Reached(Vec<(Instant, Reached)>),
-    Checked(model_check::Account),
+    Checked(model_check::Report),
     Sampled(SweepResults),
     Table(ComparisonTable),
     LoadTested(LoadReport),
@@ -83,8 +83,8 @@ impl Task {
     #[must_use]
     pub fn within(mut self, memory_bytes_max: u64) -> Task {
         let memory = match &mut self {
-            Task::SearchFaults(question) | Task::Reach(question, _) => &mut question.bounds.memory_bytes_max,
-            Task::SearchOrders(question) => &mut question.bounds.memory_bytes_max,
+            Task::SearchFaults(request) | Task::Reach(request, _) => &mut request.bounds.memory_bytes_max,
+            Task::SearchOrders(request) => &mut request.bounds.memory_bytes_max,
             _ => return self,
         };
         *memory = memory_bytes_max.min(*memory);
@@ -97,8 +97,8 @@ impl TaskResult {
     pub fn verdicts(&self) -> Option<&Verdicts> {
         match self {
             TaskResult::Searched(report) => Some(&report.verdicts),
-            TaskResult::Explored(account) => Some(&account.table),
-            TaskResult::Checked(account) => Some(&account.table),
+            TaskResult::Explored(search_report) => Some(&search_report.table),
+            TaskResult::Checked(search_report) => Some(&search_report.table),
             TaskResult::Mutated(report) => report.original.as_ref(),
             _ => None,
         }
@@ -108,8 +108,8 @@ impl TaskResult {
     pub fn unreached_lines(&self) -> &[(u16, String)] {
         match self {
             TaskResult::Searched(report) => &report.coverage.unreached,
-            TaskResult::Explored(account) => &account.unreached,
-            TaskResult::Checked(account) => &account.unreached,
+            TaskResult::Explored(search_report) => &search_report.unreached,
+            TaskResult::Checked(search_report) => &search_report.unreached,
             _ => &[],
         }
     }
@@ -119,15 +119,15 @@ impl Work {
     /// Starts a share of a task, or returns `None` if the task is invalid.
     pub fn begin(task: &Task, share: Share, catalogue: Catalogue) -> Option<Work> {
         Some(match task {
-            Task::SearchFaults(question) => {
-                Work::SearchFaults(Box::new(Exploring::new(question, share, catalogue).ok()?))
+            Task::SearchFaults(search_request) => {
+                Work::SearchFaults(Box::new(Exploring::new(search_request, share, catalogue).ok()?))
             }
-            Task::Reach(question, instants) => {
+            Task::Reach(search_request, instants) => {
                 let instants = (0..).zip(instants).filter(|(place, _)| share.has(*place)).map(|(_, instant)| *instant);
-                Work::Reach(Box::new(Reach::new(question.ask(catalogue).ok()?, instants.collect())))
+                Work::Reach(Box::new(Reach::new(search_request.parameters(catalogue).ok()?, instants.collect())))
             }
-            Task::SearchOrders(question) => {
-                Work::SearchOrders(Box::new(OrderSearch::new(question.ask(catalogue).ok()?)))
+            Task::SearchOrders(search_request) => {
+                Work::SearchOrders(Box::new(OrderSearch::new(search_request.validate(catalogue).ok()?)))
             }
             Task::RunSeeds(link, seeds) => {
                 Work::RunSeeds(Box::new(Sampling::new(long_enough(Link::read(link, catalogue).ok()?.scenario), *seeds)))
@@ -158,28 +158,28 @@ impl Work {
     }
 
     /// Runs for about `steps` simulation steps, or one batch of states. Returns whether the task has finished.
-    pub fn go_on(&mut self, steps: u32) -> bool {
+    pub fn advance(&mut self, steps: u32) -> bool {
         match self {
-            Work::SearchFaults(exploring) => exploring.go_on(steps),
-            Work::Reach(reach) => reach.go_on(steps),
-            Work::SearchOrders(checking) => checking.go_on(),
-            Work::RunSeeds(sampling) => sampling.go_on(steps),
-            Work::FillTable(tabulation) => tabulation.go_on(steps),
-            Work::LoadTest(test) => test.go_on(steps),
-            Work::StudyShop(study) => study.go_on(steps),
-            Work::DefaultSearch(search) => search.go_on(steps),
-            Work::Sweep(sweep) => sweep.go_on(steps),
-            Work::Mutate(mutation) => mutation.go_on(steps),
+            Work::SearchFaults(exploring) => exploring.advance(steps),
+            Work::Reach(reach) => reach.advance(steps),
+            Work::SearchOrders(checking) => checking.run_batch(),
+            Work::RunSeeds(sampling) => sampling.advance(steps),
+            Work::FillTable(tabulation) => tabulation.advance(steps),
+            Work::LoadTest(test) => test.advance(steps),
+            Work::StudyShop(study) => study.advance(steps),
+            Work::DefaultSearch(search) => search.advance(steps),
+            Work::Sweep(sweep) => sweep.advance(steps),
+            Work::Mutate(mutation) => mutation.advance(steps),
         }
     }
 
     /// The result so far.
     pub fn answer(&self) -> TaskResult {
         match self {
-            Work::SearchFaults(exploring) => TaskResult::Explored(exploring.account()),
+            Work::SearchFaults(exploring) => TaskResult::Explored(exploring.report()),
             Work::Reach(reach) => TaskResult::Reached(reach.reached().collect()),
-            Work::SearchOrders(checking) => TaskResult::Checked(model_check::Account::of(checking)),
-            Work::RunSeeds(sampling) => TaskResult::Sampled(sampling.survey()),
+            Work::SearchOrders(checking) => TaskResult::Checked(model_check::Report::of(checking)),
+            Work::RunSeeds(sampling) => TaskResult::Sampled(sampling.results()),
             Work::FillTable(tabulation) => TaskResult::Table(tabulation.table()),
             Work::LoadTest(test) => TaskResult::LoadTested(test.report()),
             Work::StudyShop(study) => TaskResult::Studied(study.findings()),

@@ -11,6 +11,6 @@ extern "C" {
 
 /// Called by a stub whose chunk has not been loaded. `xtask/wasm` finds this export by name.
 #[wasm_bindgen]
-pub fn load_part(number: usize) {
+pub fn load_chunk(number: usize) {
     load(number, &wasm_bindgen::exports());
 }

@@ -3,8 +3,8 @@
 
 use crate::port::{self, now_millis};
 use crate::{Job, SLICE_MILLIS};
+use faultline::export::animated_gif::{GifEncoder, GifLayout};
 use faultline::export::carrier;
-use faultline::export::film::{GifEncoder, GifLayout};
 use faultline::export::history::{self, Source};
 use faultline::export::wire::{ExportStatus, Order, Report, Work};
 use faultline::export::{Export, Form};
@@ -39,13 +39,13 @@ impl Exporter {
         self.cut = None;
         let output = match work {
             Work::Write { link, form, address } => self.write(&link, &form, address).map(String::into_bytes),
-            Work::Sheet { link } => self.film(&link).map(|film| film.sheet().as_bytes().to_vec()),
+            Work::Sheet { link } => self.gif_layout(&link).map(|gif| gif.sprite_sheet().as_bytes().to_vec()),
             Work::Picture { width, height, address } => {
                 carrier::write(width, height, &attachment.to_vec(), &address).ok_or_else(render_error)
             }
             Work::Film { link, width, height, address, repeats } => {
-                let film = self.film(&link);
-                match film.and_then(|film| film.cut(width, height, &attachment.to_vec(), &address, repeats)) {
+                let gif = self.gif_layout(&link);
+                match gif.and_then(|gif| gif.cut(width, height, &attachment.to_vec(), &address, repeats)) {
                     Ok(cut) => {
                         self.cut = Some((number, cut));
                         return;
@@ -88,7 +88,7 @@ impl Exporter {
         Export { address, ..Export::of(run, &link)? }.write(form)
     }
 
-    fn film(&mut self, link: &str) -> Result<GifLayout, Text> {
+    fn gif_layout(&mut self, link: &str) -> Result<GifLayout, Text> {
         let (link, run) = self.run_of(link)?;
         GifLayout::of(&Export::of(run, &link)?)
     }
@@ -103,7 +103,7 @@ impl Exporter {
         let started = now_millis();
         let mut done = Ok(false);
         while done == Ok(false) && now_millis() - started < SLICE_MILLIS {
-            done = cut.go_on();
+            done = cut.advance();
         }
         match done {
             Ok(false) => {

@@ -3,7 +3,7 @@
 use crate::{Job, port};
 use faultline::check::model::Model;
 use faultline::check::search::{Options, Search};
-use faultline::check::worlds::TimerRule;
+use faultline::check::state_space::TimerRule;
 use faultline::models::ReferenceModel;
 use faultline::protocols::CATALOGUE;
 use faultline::scenario::catalogue::Catalogue;
@@ -27,9 +27,9 @@ fn check(text: &str) -> Option<String> {
         start = port::now_millis();
         counts(Search::new(&specification, Options::default()))
     } else if name == "protocol" {
-        let request = protocol_request(source, *values.first()?)?.ask(Catalogue(CATALOGUE)).ok()?;
+        let request = protocol_request(source, *values.first()?)?.validate(Catalogue(CATALOGUE)).ok()?;
         start = port::now_millis();
-        counts(Search::new(&request.worlds, request.options))
+        counts(Search::new(&request.state_space, request.options))
     } else {
         let model = ReferenceModel::of(name).filter(|model| model.admits(&values))?;
         start = port::now_millis();

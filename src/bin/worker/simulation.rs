@@ -83,7 +83,7 @@ impl Simulator {
         let started = now_millis();
         let mut done = false;
         while !done && now_millis() - started < SLICE_MILLIS {
-            done = task.work.go_on(STEPS_PER_CLOCK_CHECK);
+            done = task.work.advance(STEPS_PER_CLOCK_CHECK);
         }
         task.took_millis += now_millis() - started;
         if done || task.took_millis - task.reported_millis >= REPORT_EVERY_MILLIS {

@@ -18,8 +18,8 @@ enum Line<'a> {
 }
 
 fn line(row: Row<'_>, column: Column) -> Option<Line<'_>> {
-    match figure_of(row.survey?, column)? {
-        Figure::Cost(spread) => Some(Line::Cost(spread, row.survey?)),
+    match figure_of(row.results?, column)? {
+        Figure::Cost(spread) => Some(Line::Cost(spread, row.results?)),
         Figure::Failed(tally) => Some(Line::Failed(tally)),
         Figure::Guarantees(_) => None,
     }
@@ -36,7 +36,7 @@ impl Line<'_> {
 
     fn has_data(&self) -> bool {
         match self {
-            Line::Cost(spread, survey) => self.max() > 0 || spread.is_for_ever(survey.done),
+            Line::Cost(spread, results) => self.max() > 0 || spread.is_for_ever(results.done),
             Line::Failed(tally) => tally.broken() > 0,
         }
     }
@@ -65,13 +65,13 @@ fn chart(results: TrialResults, column: Column) -> Option<Html> {
 fn chart_row(results: TrialResults, row: Row, line: &Line, max: u64) -> Html {
     let at = |value: u64| format!("{:.2}%", 100.0 * value.min(max) as f64 / max as f64);
     let (marks, value) = match line {
-        Line::Cost(spread, survey) if spread.is_for_ever(survey.done) => {
+        Line::Cost(spread, sweep_results) if spread.is_for_ever(sweep_results.done) => {
             let mark = html! { <line class="ever" x1="0" x2="100%" y1="8" y2="8" /> };
-            (mark, figure::cost(results.app, spread, survey))
+            (mark, figure::cost(results.app, spread, sweep_results))
         }
-        Line::Cost(spread, survey) => {
+        Line::Cost(spread, sweep_results) => {
             let marks = spread.quantiles.map(|quantiles| box_plot(quantiles, at)).unwrap_or_default();
-            (marks, figure::cost(results.app, spread, survey))
+            (marks, figure::cost(results.app, spread, sweep_results))
         }
         Line::Failed(tally) => {
             let mark = html! { <rect class="failed" x="0" y="4" width={at(tally.broken().into())} height="8" /> };
@@ -81,7 +81,7 @@ fn chart_row(results: TrialResults, row: Row, line: &Line, max: u64) -> Html {
     let load = results.text(&row.load.name);
     html! {
         <li class={row.is_first.then_some("first")}>
-            <span class="way">{ results.text(&row.way.name) }</span>
+            <span class="way">{ results.text(&row.strategy.name) }</span>
             <span class="load muted">{ load }</span>
             <svg aria-hidden="true"><line class="ground" x1="0" x2="100%" y1="8" y2="8" />{ marks }</svg>
             <span class="number">{ value }</span>

@@ -27,10 +27,10 @@ pub fn name(column: Column, example: Option<Figure<'_>>) -> Text {
 }
 
 /// A measure's median, in short form.
-pub fn cost(app: &AppContext, spread: &Spread, survey: &SweepResults) -> String {
+pub fn cost(app: &AppContext, spread: &Spread, results: &SweepResults) -> String {
     match spread.quantiles {
-        _ if spread.is_for_ever(survey.done) => app.text(&Text::new("forever", "永久")),
-        Some(quantiles) => spread.bound(survey.done).to_owned() + &amount(quantiles.median, spread.unit),
+        _ if spread.is_for_ever(results.done) => app.text(&Text::new("forever", "永久")),
+        Some(quantiles) => spread.bound(results.done).to_owned() + &amount(quantiles.median, spread.unit),
         None => "–".to_owned(),
     }
 }
@@ -46,21 +46,21 @@ pub fn share(app: &AppContext, tally: &Tally) -> String {
 
 /// A table cell. Each number links to a run that shows it.
 pub fn shown(app: &AppContext, row: Row, column: Column) -> Html {
-    let Some(survey) = row.survey else { return html! { <span class="muted">{ "…" }</span> } };
+    let Some(results) = row.results else { return html! { <span class="muted">{ "…" }</span> } };
     let linked = |seed: Option<u64>, text: String| match seed {
-        Some(seed) => html! { <a href={format!("#{}", link(row.way, row.load, seed))}>{ text }</a> },
+        Some(seed) => html! { <a href={format!("#{}", link(row.strategy, row.load, seed))}>{ text }</a> },
         None => html! { { text } },
     };
-    match figure(survey, column) {
+    match figure(results, column) {
         None => html! { { "–" } },
         Some(Figure::Cost(spread)) => {
             // If most runs never finish, seed 1 serves as the example.
-            let seed = spread.median_seed.or_else(|| spread.is_for_ever(survey.done).then_some(1));
-            linked(seed, cost(app, spread, survey))
+            let seed = spread.median_seed.or_else(|| spread.is_for_ever(results.done).then_some(1));
+            linked(seed, cost(app, spread, results))
         }
         // The property held in every run, so any seed will do.
         Some(Figure::Failed(tally)) if tally.broken() == 0 => {
-            html! { <a class="kept" href={format!("#{}", row.way.under(row.load))}>{ share(app, tally) }</a> }
+            html! { <a class="kept" href={format!("#{}", row.strategy.under(row.load))}>{ share(app, tally) }</a> }
         }
         Some(Figure::Failed(tally)) => linked(tally.broken_first(), share(app, tally)),
         Some(Figure::Guarantees(tallies)) => {

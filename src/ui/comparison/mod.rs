@@ -126,11 +126,11 @@ struct TrialResults<'a> {
 /// One strategy under one condition.
 #[derive(Clone, Copy)]
 struct Row<'a> {
-    way: &'static ComparedStrategy,
+    strategy: &'static ComparedStrategy,
     load: &'static Load,
     /// Whether this is its strategy's first row.
     is_first: bool,
-    survey: Option<&'a SweepResults>,
+    results: Option<&'a SweepResults>,
 }
 
 impl<'a> TrialResults<'a> {
@@ -139,18 +139,18 @@ impl<'a> TrialResults<'a> {
     }
 
     fn rows(self) -> impl Iterator<Item = Row<'a>> {
-        self.comparison.ways.iter().enumerate().flat_map(move |(strategy_index, way)| {
+        self.comparison.ways.iter().enumerate().flat_map(move |(strategy_index, strategy)| {
             self.trial().loads.iter().enumerate().map(move |(index, load)| {
                 let cell =
                     |compared: &'a ComparisonTable| compared.cell(self.comparison, self.index, strategy_index, index);
-                Row { way, load, is_first: index == 0, survey: self.compared.and_then(cell) }
+                Row { strategy, load, is_first: index == 0, results: self.compared.and_then(cell) }
             })
         })
     }
 
     /// A column's heading, once one of its values is known.
     fn name(self, column: Column) -> Text {
-        let example = self.rows().find_map(|row| comparison_table::figure(row.survey?, column));
+        let example = self.rows().find_map(|row| comparison_table::figure(row.results?, column));
         figure::name(column, example)
     }
 

@@ -4,7 +4,7 @@ use crate::ui::context::AppContext;
 use crate::ui::jobs::runner::{JobEvent, JobRunner};
 use faultline::protocols::comparison::{Comparison, Situation};
 use faultline::scenario::work::{Task, TaskResult};
-use faultline::search::searched_table::{Cell, cells, question};
+use faultline::search::searched_table::{Cell, cells, request};
 use faultline::state::ComparisonHandle;
 use faultline::state::address::CATALOGUE;
 use faultline::text::Text;
@@ -36,8 +36,8 @@ fn use_cells(comparison: &'static Comparison) -> UseReducerHandle<Done> {
     let runner = use_memo((), move |()| {
         JobRunner::new(Callback::from(move |event| match (event, comparison.searched) {
             (JobEvent::TaskProgress { answer, done: true, .. }, Some(searched)) => {
-                if let TaskResult::Checked(account) = *answer {
-                    updates.dispatch(Some(Cell::of(searched, &account, CATALOGUE)));
+                if let TaskResult::Checked(report) = *answer {
+                    updates.dispatch(Some(Cell::of(searched, &report, CATALOGUE)));
                 }
             }
             (JobEvent::TaskLost { .. }, _) => updates.dispatch(None),
@@ -46,8 +46,8 @@ fn use_cells(comparison: &'static Comparison) -> UseReducerHandle<Done> {
     });
     let active_runner = runner.clone();
     use_effect_with(done.0.len(), move |next| match comparison.searched.zip(cells(comparison).nth(*next)) {
-        Some((searched, (way, situation))) => {
-            active_runner.work(0, Task::SearchOrders(question(searched, way, situation)))
+        Some((searched, (strategy, situation))) => {
+            active_runner.work(0, Task::SearchOrders(request(searched, strategy, situation)))
         }
         None => active_runner.shut_down(),
     });
@@ -83,8 +83,8 @@ pub fn ModelCheckedTable(ModelCheckedTableProps { app, comparison }: &ModelCheck
                         <th scope="col">{ translate(&Text::new("Strategy", "方案")) }</th>
                         { for searched.situations.iter().map(|situation| html! { <th scope="col">{ translate(&situation.load.name) }</th> }) }
                     </tr></thead>
-                    <tbody>{ for comparison.0.ways.iter().enumerate().map(|(row, way)| html! {
-                        <tr><th scope="row">{ translate(&way.name) }</th>{ for searched.situations.iter().enumerate().map(|column| cell(row, column)) }</tr>
+                    <tbody>{ for comparison.0.ways.iter().enumerate().map(|(row, strategy)| html! {
+                        <tr><th scope="row">{ translate(&strategy.name) }</th>{ for searched.situations.iter().enumerate().map(|column| cell(row, column)) }</tr>
                     }) }</tbody>
                 </table>
             </div>

@@ -25,7 +25,7 @@ pub fn table(results: TrialResults) -> Html {
         html! {
             <>
                 <tr class={row.is_first.then_some("first")}>
-                    if row.is_first { <th scope="rowgroup" rowspan={rows}>{ results.text(&row.way.name) }</th> }
+                    if row.is_first { <th scope="rowgroup" rowspan={rows}>{ results.text(&row.strategy.name) }</th> }
                     if several { <th scope="row" class="load">{ results.text(&row.load.name) }</th> }
                     { for trial.columns.iter().map(|column| cell(row, *column)) }
                 </tr>

@@ -20,11 +20,11 @@ const BAR: usize = 9;
 
 /// The timeline as a link to its run, or a placeholder while it is being measured.
 pub fn timeline(app: &AppContext, row: Row) -> Html {
-    let Some((seed, timeline)) = row.survey.and_then(|survey| survey.timeline.as_ref()) else {
+    let Some((seed, timeline)) = row.results.and_then(|results| results.timeline.as_ref()) else {
         return html! { <div class="timeline" /> };
     };
-    let name = app.text(&Text::new("Open this run: ", "打开这次运行：")) + &app.text(&row.way.name);
-    html! { <a class="timeline" href={format!("#{}", link(row.way, row.load, *seed))} aria-label={name}>{ picture(timeline) }</a> }
+    let name = app.text(&Text::new("Open this run: ", "打开这次运行：")) + &app.text(&row.strategy.name);
+    html! { <a class="timeline" href={format!("#{}", link(row.strategy, row.load, *seed))} aria-label={name}>{ picture(timeline) }</a> }
 }
 
 fn picture(timeline: &Timeline) -> Html {

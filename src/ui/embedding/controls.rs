@@ -9,8 +9,8 @@ use yew::prelude::*;
 
 /// Restores the author's run after the reader has edited it.
 pub fn restore_button(app: &AppContext) -> Html {
-    let bench = &app.state.bench;
-    if *bench.author == bench.run.scenario {
+    let player = &app.state.bench;
+    if *player.author == player.run.scenario {
         return Html::default();
     }
     let onclick = app.dispatcher.on(|_: MouseEvent| Action::Restore);
@@ -18,7 +18,7 @@ pub fn restore_button(app: &AppContext) -> Html {
 }
 
 pub fn full_page_link(app: &AppContext) -> Html {
-    let href = address::way_out(&app.state, environment::language());
+    let href = address::full_page_link(&app.state, environment::language());
     let name = app.text(&words::OPEN_IN_FULL);
     html! {
         <a class="quiet way-out" target="_blank" {href} aria-label={name.clone()}>

@@ -17,7 +17,7 @@ use faultline::scenario::link::Range;
 use faultline::scenario::run::Run;
 use faultline::state::embedding::{Order, has_played};
 use faultline::state::shared::Shared;
-use faultline::state::{Action, State, address, moving, verdict};
+use faultline::state::{Action, State, address, playhead, verdict};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use height::PictureObserver;
@@ -134,43 +134,43 @@ fn is_from_host(event: &MessageEvent) -> bool {
 impl Host {
     /// Reports changes since the last call, once the scene is up to date.
     fn report_changes(&mut self, state: &State) {
-        let bench = &state.bench;
-        if bench.behind {
+        let player = &state.bench;
+        if player.behind {
             return;
         }
         let link = address::here(state);
-        let scenario = &bench.run.scenario;
+        let scenario = &player.run.scenario;
         if self.reported.scenario.as_ref() != Some(scenario) {
             let name = if self.reported.scenario.is_none() { "ready" } else { "edit" };
             self.reported = Reported { scenario: Some(scenario.clone()), ..Reported::default() };
-            self.post(Report::new(name).text("link", &link).number("of", bench.run.len()));
+            self.post(Report::new(name).text("link", &link).number("of", player.run.len()));
         }
-        let before = self.reported.cursor.replace(bench.cursor);
-        let moved = before != Some(bench.cursor);
-        if !moved && self.reported.playing == bench.playing {
+        let before = self.reported.cursor.replace(player.cursor);
+        let moved = before != Some(player.cursor);
+        if !moved && self.reported.playing == player.playing {
             return;
         }
-        self.reported.playing = bench.playing;
+        self.reported.playing = player.playing;
         let step = |name| {
             Report::new(name)
-                .number("number", bench.cursor + 1)
-                .number("of", bench.run.len())
-                .text("t", &bench.at().to_string())
-                .flag("playing", bench.playing)
+                .number("number", player.cursor + 1)
+                .number("of", player.run.len())
+                .text("t", &player.at().to_string())
+                .flag("playing", player.playing)
                 .flag("ended", has_played(state))
                 .text("link", &link)
         };
         self.post(step("step"));
-        if moved && bench.run.story().is_step(bench.cursor) {
-            self.post(step("beat").text("words", bench.scene.narration.in_language(state.language)));
+        if moved && player.run.story().is_step(player.cursor) {
+            self.post(step("beat").text("words", player.scene.narration.in_language(state.language)));
         }
         // Seeking backwards does not retract a verdict.
-        let passed = |event: u32| before.is_none_or(|before| before < event) && event <= bench.cursor;
+        let passed = |event: u32| before.is_none_or(|before| before < event) && event <= player.cursor;
         // Playback ends on the decisive event, so the verdicts that are still open are reported there.
-        let rest = moving::resting_place(&bench.run);
-        for judged in &bench.run.verdicts {
-            if passed(verdict::decided_at(&bench.run, judged).min(rest)) {
-                let (id, word) = (judged.property.id, judged.verdict.word());
+        let rest = playhead::resting_event(&player.run);
+        for result in &player.run.verdicts {
+            if passed(verdict::decided_at(&player.run, result).min(rest)) {
+                let (id, word) = (result.property.id, result.verdict.word());
                 self.post(Report::new("verdict").text("property", id).text("verdict", word));
             }
         }

@@ -2,7 +2,7 @@
 
 use crate::ui::context::Dispatcher;
 use faultline::sim::trace::EventIndex;
-use faultline::state::{Action, moving};
+use faultline::state::{Action, playhead};
 use std::cell::Cell;
 
 #[derive(Default)]
@@ -18,10 +18,10 @@ impl Poster {
 
     pub fn show(&self, dispatcher: &Dispatcher) {
         let state = dispatcher.state();
-        let bench = &state.bench;
-        self.playhead.set(self.playhead.get().or(Some(bench.cursor)));
+        let player = &state.bench;
+        self.playhead.set(self.playhead.get().or(Some(player.cursor)));
         mark_document(true);
-        let end = if bench.range.to.is_some() { bench.plays_to() } else { moving::resting_place(&bench.run) };
+        let end = if player.range.to.is_some() { player.plays_to() } else { playhead::resting_event(&player.run) };
         dispatcher.emit(Action::Go(end));
     }
 

@@ -37,8 +37,8 @@ pub struct SeekAnimation {
 
 impl SeekAnimation {
     /// Animates the playhead to the current event, if the state asks for an animated seek.
-    pub fn follow(&mut self, bench: &PlayerState, playhead: &Playhead) {
-        let to = bench.glides.then(|| bench.axis.px(bench.run.trace.event(bench.cursor).at));
+    pub fn follow(&mut self, player: &PlayerState, playhead: &Playhead) {
+        let to = player.glides.then(|| player.axis.px(player.run.trace.event(player.cursor).at));
         if to == self.to {
             return;
         }

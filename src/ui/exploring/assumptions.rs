@@ -30,7 +30,7 @@ pub fn AssumptionsForm(AppProps { app }: &AppProps) -> Html {
     let nodes = (0..topology.nodes.len() as u8).map(NodeId);
     let nodes = nodes.map(|node| (topology.name(node), topology.display_name(node), now.reliable.contains(&node)));
     let excluded = protocol.assumptions(values, topology).excluded.into_iter();
-    let excluded = excluded.map(|key| (key, words.intervention(key, &[]), !now.excluded.contains(&key)));
+    let excluded = excluded.map(|key| (key, words.custom_fault(key, &[]), !now.excluded.contains(&key)));
     let counts = |assumed: fn(u8) -> Assumed, chosen: u8| {
         let number = |count: u8| faultline::protocols::card::literal(count);
         (0..=FAULTS_MAX).map(|count| (number(count), assumed(count), count == chosen)).collect()

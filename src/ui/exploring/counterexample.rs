@@ -10,8 +10,8 @@ use crate::ui::views::{ViewContext, use_scene};
 use faultline::say;
 use faultline::sim::trace::EventIndex;
 use faultline::state::Action;
-use faultline::state::exploring::beside::{SavedRun, differences};
 use faultline::state::exploring::command::Command;
+use faultline::state::exploring::saved_run::{SavedRun, differences};
 use faultline::state::selection::Selection;
 use faultline::state::shared::Shared;
 use faultline::text::Text;
@@ -92,8 +92,8 @@ fn difference(app: &AppContext, what: &Text, event: Option<EventIndex>) -> Html 
 /// The user's run, read-only.
 #[component]
 pub fn OriginalRun(AppProps { app }: &AppProps) -> Html {
-    let bench = &app.state.bench;
-    let Some(beside) = &bench.beside else { return Html::default() };
+    let player = &app.state.bench;
+    let Some(beside) = &player.beside else { return Html::default() };
     let title = app.text(&Text::new("Your run", "你的运行"));
     html! {
         <>

@@ -3,7 +3,7 @@
 use super::form::{FormHandle, FormState, Mode};
 use crate::ui::context::AppContext;
 use faultline::check::PropertyKind;
-use faultline::check::worlds::TimerRule;
+use faultline::check::state_space::TimerRule;
 use faultline::protocols::Protocol;
 use faultline::say;
 use faultline::scenario::words::instant;

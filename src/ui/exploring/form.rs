@@ -3,7 +3,7 @@
 use super::fields;
 use super::strip::strip_request;
 use crate::ui::context::{AppContext, AppProps};
-use faultline::check::worlds::TimerRule;
+use faultline::check::state_space::TimerRule;
 use faultline::scenario::Scenario;
 use faultline::scenario::link::Link;
 use faultline::scenario::work::Task;
@@ -50,19 +50,19 @@ const SEEDS: u32 = 1_000;
 
 /// The exhaustive search of the run on the screen: any safety property, crashes and dropped messages, and only after the
 /// playhead if wanted. Random walks come first where they suit.
-pub fn asked(bench: &PlayerState, from_here: bool) -> SubmittedTask {
-    let from = (from_here && bench.cursor > 0).then(|| bench.at());
-    let link = Link { at: from, ..Link::of(own_run(bench).0.scenario.clone()) };
-    let question = SearchRequest { walks_first: true, ..SearchRequest::of(&link) };
-    SubmittedTask { from, ..SubmittedTask::about(bench, |_| Task::SearchFaults(question)) }
+pub fn asked(player: &PlayerState, from_here: bool) -> SubmittedTask {
+    let from = (from_here && player.cursor > 0).then(|| player.at());
+    let link = Link { at: from, ..Link::of(own_run(player).0.scenario.clone()) };
+    let request = SearchRequest { walks_first: true, ..SearchRequest::of(&link) };
+    SubmittedTask { from, ..SubmittedTask::about(player, |_| Task::SearchFaults(request)) }
 }
 
 impl FormState {
     /// The defaults. They include the original scenario's fault types, even if the user has removed those faults.
-    pub fn of(bench: &PlayerState) -> FormState {
-        let began = bench.entry.and_then(|entry| CATALOGUE.scenario_of(entry.0));
+    pub fn of(player: &PlayerState) -> FormState {
+        let began = player.entry.and_then(|spec| CATALOGUE.scenario_of(spec.0));
         let began = began.iter().flat_map(|scenario| &scenario.faults);
-        let (kinds, at_most) = FaultKind::usual(began.chain(&bench.run.scenario.faults));
+        let (kinds, at_most) = FaultKind::usual(began.chain(&player.run.scenario.faults));
         FormState {
             mode: Mode::Faults,
             property: None,
@@ -107,16 +107,16 @@ impl FormState {
     }
 
     /// The request that this form describes, for the current run.
-    pub fn asked(&self, bench: &PlayerState) -> SubmittedTask {
-        let asked = asked(bench, self.from_here && self.mode == Mode::Faults);
+    pub fn asked(&self, player: &PlayerState) -> SubmittedTask {
+        let asked = asked(player, self.from_here && self.mode == Mode::Faults);
         let chosen = self.property(&asked.scenario);
         let properties = || chosen.iter().map(|id| (*id).to_owned()).collect();
         let link = Link::of(asked.scenario.clone());
         let task = match (self.mode, asked.task) {
-            (Mode::Faults, Task::SearchFaults(question)) => {
-                let mut question = question.with_kinds(self.injected_kinds(), self.at_most);
-                question.properties = properties();
-                Task::SearchFaults(question)
+            (Mode::Faults, Task::SearchFaults(request)) => {
+                let mut request = request.with_kinds(self.injected_kinds(), self.at_most);
+                request.properties = properties();
+                Task::SearchFaults(request)
             }
             (Mode::Orders, _) => Task::SearchOrders(model_check::CheckRequest {
                 properties: properties(),

@@ -17,7 +17,7 @@ pub fn load(app: &AppContext, inquiry: &Inquiry, report: &LoadReport) -> Html {
     let (done, of) = (report.settled.to_string(), report.requests.to_string());
     html! {
         <div class="load-test">
-            if inquiry.is_under_way() {
+            if inquiry.is_in_progress() {
                 <progress max={of} value={done} aria-label={translate("Completed requests", "已完成的请求")}></progress>
             }
             { speeds(app, inquiry, report) }
@@ -55,7 +55,7 @@ fn speeds(app: &AppContext, inquiry: &Inquiry, report: &LoadReport) -> Html {
         ("digest", Text::new("Digest", "摘要"), report.digest.to_string()),
     ];
     // The digest is final only when the run has ended.
-    let shown = figures.into_iter().filter(|(key, ..)| *key != "digest" || !inquiry.is_under_way());
+    let shown = figures.into_iter().filter(|(key, ..)| *key != "digest" || !inquiry.is_in_progress());
     html! {
         <dl class="figures">
             { for shown.map(|(key, name, figure)| html! {

@@ -38,8 +38,8 @@ pub fn gallery(app: &AppContext) -> Html {
 }
 
 fn row(app: &AppContext, parameter: &'static Parameter, mistake: &'static Choice) -> Html {
-    let bench = &app.state.bench;
-    let protocol = bench.run.scenario.protocol;
+    let player = &app.state.bench;
+    let protocol = player.run.scenario.protocol;
     // Mistake keys are unique only within a parameter.
     let mistake_key = (parameter.key, mistake.key);
     let on_press = app.dispatcher.on(move |_: MouseEvent| {
@@ -93,7 +93,7 @@ fn recorded(app: &AppContext, parameter: &Parameter, mistake: &Choice) -> Html {
     html! {
         <p>
             { app.text(&prefix) }
-            <a href={address::of_entry(listed.entry.id)}>{ app.text(&listed.entry.question) }</a>
+            <a href={address::of_scenario(listed.entry.id)}>{ app.text(&listed.entry.question) }</a>
         </p>
     }
 }

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// Only a user's program has one.
 pub fn button(app: &AppContext, id: &'static str) -> Html {
-    let onclick = start_search(app, |bench| SubmittedTask::about(bench, |link| Task::Mutate(Request::of(link))));
+    let onclick = start_search(app, |player| SubmittedTask::about(player, |link| Task::Mutate(Request::of(link))));
     html! {
         if app.state.bench.run.scenario.own_source().is_some() {
             <button class="button" {id} {onclick}>{ app.text(&Report::TITLE) }</button>
@@ -22,7 +22,7 @@ pub fn button(app: &AppContext, id: &'static str) -> Html {
 pub fn safeguards(app: &AppContext, inquiry: &Inquiry, report: &Report) -> Html {
     let doubtful = report.original.as_ref().filter(|original| original.has_violation() || !original.is_complete());
     html! {
-        <div class="safeguards" aria-busy={inquiry.is_under_way().to_string()}>
+        <div class="safeguards" aria-busy={inquiry.is_in_progress().to_string()}>
             <p class="outcome">{ app.text(&report.summary()) }</p>
             if let Some(original) = doubtful { { verdicts::table(app, original, false) } }
             for (heading, safeguards) in report.groups() {

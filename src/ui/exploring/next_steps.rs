@@ -9,7 +9,7 @@ use crate::ui::sharing::clipboard;
 use faultline::protocols::limits::limits_of;
 use faultline::say;
 use faultline::scenario::link::Link;
-use faultline::search::fault_injection::Break;
+use faultline::search::fault_injection::Counterexample;
 use faultline::search::markdown::Review;
 use faultline::state::Action;
 use faultline::state::address::SEARCH;
@@ -24,7 +24,8 @@ pub fn next_steps(app: &AppContext, inquiry: &Inquiry) -> Html {
     let button = |id: &'static str, label: Text, onclick: Callback<MouseEvent>| {
         html! { <button class="button" {id} {onclick}>{ app.text(&label) }</button> }
     };
-    let ask = |asked: SubmittedTask| app.dispatcher.on(move |_| Action::Explore(Command::Ask(Box::new(asked.clone()))));
+    let parameters =
+        |asked: SubmittedTask| app.dispatcher.on(move |_| Action::Explore(Command::Ask(Box::new(asked.clone()))));
     let search = match inquiry.course {
         SearchPhase::UnderWay => Some(button(
             "search-stop",
@@ -33,16 +34,16 @@ pub fn next_steps(app: &AppContext, inquiry: &Inquiry) -> Html {
         )),
         SearchPhase::Answered => inquiry
             .longer()
-            .map(|longer| button("search-longer", Text::new("Search longer", "加大预算再搜索"), ask(longer))),
+            .map(|longer| button("search-longer", Text::new("Search longer", "加大预算再搜索"), parameters(longer))),
         SearchPhase::Stopped | SearchPhase::Lost => {
-            Some(button("search-again", Text::new("Search again", "重新搜索"), ask(inquiry.asked.clone())))
+            Some(button("search-again", Text::new("Search again", "重新搜索"), parameters(inquiry.asked.clone())))
         }
     };
     html! {
         <div class="next-steps">
             { fix_button(app, "next-fix") }
             { search }
-            if !inquiry.is_under_way() && inquiry.answer.is_some() { { copy_button(app) } }
+            if !inquiry.is_in_progress() && inquiry.answer.is_some() { { copy_button(app) } }
         </div>
     }
 }
@@ -91,7 +92,7 @@ fn markdown(app: &AppContext) -> Option<String> {
     let (_, verdicts) = reported(inquiry)?;
     let SubmittedTask { scenario, entry, .. } = &inquiry.asked;
     let url = |link: Link| environment::base_url() + &link.fragment();
-    let counterexample_url = |found: &Break| {
+    let counterexample_url = |found: &Counterexample| {
         let run = inquiry.opening_of(found).map(|opening| opening.run());
         run.map_or_else(String::new, |run| url(Link::of(run.scenario.clone()).sharing(&run, None)))
     };

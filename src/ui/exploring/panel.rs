@@ -12,7 +12,7 @@ use faultline::scenario::words::instant;
 use faultline::scenario::work::Task;
 use faultline::state::Action;
 use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::{SubmittedTask, under_way};
+use faultline::state::exploring::inquiry::{SubmittedTask, in_progress};
 use faultline::text::Text;
 use yew::prelude::*;
 
@@ -25,7 +25,7 @@ const ANSWER_ID: &str = "explore-answer";
 pub fn Explore(AppProps { app }: &AppProps) -> Html {
     // The default search has its result beside the run.
     let inquiry = app.state.inquiry.as_ref().filter(|_| app.state.default_search().is_none());
-    let begun = inquiry.filter(|inquiry| inquiry.is_under_way()).map(|inquiry| inquiry.number);
+    let begun = inquiry.filter(|inquiry| inquiry.is_in_progress()).map(|inquiry| inquiry.number);
     use_effect_with(begun, |begun| {
         if begun.is_some() && !environment::has_focus_in(PANEL_ID) {
             environment::focus(ANSWER_ID);
@@ -51,25 +51,25 @@ pub fn Explore(AppProps { app }: &AppProps) -> Html {
 
 /// The searches that need no options.
 fn actions(app: &AppContext) -> Html {
-    let bench = &app.state.bench;
-    let whole = start_search(app, |bench| SubmittedTask::default_search(bench, None));
-    let from_playhead = start_search(app, |bench| SubmittedTask::default_search(bench, Some(bench.at())));
+    let player = &app.state.bench;
+    let whole = start_search(app, |player| SubmittedTask::default_search(player, None));
+    let from_playhead = start_search(app, |player| SubmittedTask::default_search(player, Some(player.at())));
     let stop = app.dispatcher.on(|_: MouseEvent| Action::Explore(Command::Stop));
-    let (at, is_untimed) = (instant(bench.at()), bench.run.scenario.schedule.is_some());
+    let (at, is_untimed) = (instant(player.at()), player.run.scenario.schedule.is_some());
     let translate = |en, zh| app.text(&Text::new(en, zh));
     html! {
         <p class="go">
             <button class="button first" id="search-whole-run" onclick={whole} disabled={is_untimed}>
                 { translate("Search the whole run", "从头搜索") }
             </button>
-            <button class="button" id="search-from-playhead" onclick={from_playhead} disabled={is_untimed || bench.cursor == 0}>
+            <button class="button" id="search-from-playhead" onclick={from_playhead} disabled={is_untimed || player.cursor == 0}>
                 { app.text(&say!("Only after the playhead ({at})", "只搜索当前时刻（{at}）之后")) }
             </button>
             <button class="button" id="sweep" onclick={start_search(app, parameter_sweep::asked)} disabled={is_untimed}>
                 { app.text(&parameter_sweep::TITLE) }
             </button>
             { mutation::button(app, "mutate") }
-            <button class="button" id="explore-stop" onclick={stop} disabled={under_way(&app.state).is_none()}>
+            <button class="button" id="explore-stop" onclick={stop} disabled={in_progress(&app.state).is_none()}>
                 { translate("Cancel", "取消") }
             </button>
         </p>

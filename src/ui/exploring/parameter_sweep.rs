@@ -16,8 +16,8 @@ use yew::prelude::*;
 pub const TITLE: Text = Text::new("Test your own timeouts", "测试你自己的超时配置");
 
 /// The default sweep of the current run.
-pub fn asked(bench: &PlayerState) -> SubmittedTask {
-    SubmittedTask::about(bench, |link| Task::Sweep(Request::of(link)))
+pub fn asked(player: &PlayerState) -> SubmittedTask {
+    SubmittedTask::about(player, |link| Task::Sweep(Request::of(link)))
 }
 
 pub fn grid(app: &AppContext, inquiry: &Inquiry, request: &Request, grid: &Grid) -> Html {
@@ -30,7 +30,7 @@ pub fn grid(app: &AppContext, inquiry: &Inquiry, request: &Request, grid: &Grid)
         <>
             <p class={classes!("outcome", is_violated.then_some("broken"))}>{ app.text(&line) }</p>
             <div class="swept" tabindex="0" role="group" aria-label={app.text(&TITLE)}>
-                <table aria-busy={inquiry.is_under_way().to_string()}>
+                <table aria-busy={inquiry.is_in_progress().to_string()}>
                     <thead>
                         <tr>
                             if let Some(rows) = rows { <th scope="col" rowspan="2">{ rows }</th> }

@@ -4,7 +4,7 @@ use super::counterexample::CAUSE_ID;
 use super::load_test::load;
 use super::mutation::safeguards;
 use super::parameter_sweep::grid;
-use super::seed_sweep::survey;
+use super::seed_sweep::results;
 use super::verdicts;
 use crate::ui::context::AppContext;
 use crate::ui::environment;
@@ -12,7 +12,7 @@ use faultline::say;
 use faultline::scenario::words::instant;
 use faultline::scenario::work::{Task, TaskResult};
 use faultline::search::default_search::Coverage;
-use faultline::search::fault_injection::{Break, in_words};
+use faultline::search::fault_injection::{Counterexample, in_words};
 use faultline::search::seed_sweep::advice;
 use faultline::state::Action;
 use faultline::state::exploring::command::Command;
@@ -33,9 +33,9 @@ pub fn answer(app: &AppContext, inquiry: &Inquiry) -> Html {
 
 /// The result of a search that was chosen in the form, or of any search before its first report.
 fn advanced(app: &AppContext, inquiry: &Inquiry) -> Html {
-    let found = inquiry.found().filter(|_| !inquiry.is_under_way());
+    let found = inquiry.found().filter(|_| !inquiry.is_in_progress());
     let broken = inquiry.broken().filter(|_| inquiry.course == SearchPhase::Answered);
-    let verdicts = inquiry.answer.as_ref().and_then(TaskResult::verdicts).filter(|_| !inquiry.is_under_way());
+    let verdicts = inquiry.answer.as_ref().and_then(TaskResult::verdicts).filter(|_| !inquiry.is_in_progress());
     html! {
         <>
             { question(app, inquiry) }
@@ -49,19 +49,19 @@ fn advanced(app: &AppContext, inquiry: &Inquiry) -> Html {
                 { ask_again(app, more, "explore-more", &Text::new("Allow one more fault", "再多允许一个故障")) }
             }
             { unreached(app, inquiry.answer.as_ref().map_or(&[], TaskResult::unreached_lines)) }
-            if inquiry.is_under_way() { { progress(app, inquiry) } }
+            if inquiry.is_in_progress() { { progress(app, inquiry) } }
             { match &inquiry.answer {
-                Some(TaskResult::Explored(account)) => figures(app, &account.figures(inquiry.took_micros)),
-                Some(TaskResult::Checked(account)) => html! {
+                Some(TaskResult::Explored(search_report)) => figures(app, &search_report.figures(inquiry.took_micros)),
+                Some(TaskResult::Checked(search_report)) => html! {
                     <>
-                        { figures(app, &account.figures(inquiry.took_micros)) }
-                        if let Some(identity) = &account.identity { <p class="muted small">{ app.text(identity) }</p> }
+                        { figures(app, &search_report.figures(inquiry.took_micros)) }
+                        if let Some(identity) = &search_report.identity { <p class="muted small">{ app.text(identity) }</p> }
                     </>
                 },
                 Some(TaskResult::Sampled(sampled)) => html! {
                     <>
                         if let Some(advice) = advice(&inquiry.asked.scenario) { <p class="warning">{ app.text(&advice) }</p> }
-                        { survey(app, inquiry, sampled) }
+                        { results(app, inquiry, sampled) }
                     </>
                 },
                 Some(TaskResult::LoadTested(report)) => load(app, inquiry, report),
@@ -75,7 +75,7 @@ fn advanced(app: &AppContext, inquiry: &Inquiry) -> Html {
 fn question(app: &AppContext, inquiry: &Inquiry) -> Html {
     let asked = &inquiry.asked;
     let (properties, how) = match &asked.task {
-        Task::SearchFaults(question) | Task::Reach(question, _) => {
+        Task::SearchFaults(request) | Task::Reach(request, _) => {
             let from = match asked.from {
                 None => Text::new("anywhere in the run", "整个运行过程"),
                 Some(from) => {
@@ -83,10 +83,10 @@ fn question(app: &AppContext, inquiry: &Inquiry) -> Html {
                     say!("after {from}", "{from} 之后")
                 }
             };
-            (&question.properties[..], from)
+            (&request.properties[..], from)
         }
-        Task::SearchOrders(question) => {
-            (&question.properties[..], Text::new("all interleavings (model checking)", "所有交错执行（模型检查）"))
+        Task::SearchOrders(request) => {
+            (&request.properties[..], Text::new("all interleavings (model checking)", "所有交错执行（模型检查）"))
         }
         Task::RunSeeds(_, seeds) | Task::FillTable(_, seeds) => {
             let (first, seeds) = (asked.scenario.seed, grouped((*seeds).into()));
@@ -134,21 +134,21 @@ fn stale(app: &AppContext, inquiry: &Inquiry) -> Html {
 /// A running search: its progress, the faults being tried, and the shortest counterexample so far.
 fn progress(app: &AppContext, inquiry: &Inquiry) -> Html {
     let summary = match &inquiry.answer {
-        Some(TaskResult::Explored(account)) => account.sentence.clone(),
-        Some(TaskResult::Checked(account)) => account.sentence.clone(),
-        Some(TaskResult::Sampled(survey)) => survey.sentence(),
+        Some(TaskResult::Explored(search_report)) => search_report.sentence.clone(),
+        Some(TaskResult::Checked(search_report)) => search_report.sentence.clone(),
+        Some(TaskResult::Sampled(results)) => results.sentence(),
         Some(TaskResult::LoadTested(report)) => report.sentence(),
         _ => Text::new("Starting the search", "正在启动搜索"),
     };
     let trying = match &inquiry.answer {
-        Some(TaskResult::Explored(account)) => in_words(&account.trying, &inquiry.asked.scenario),
+        Some(TaskResult::Explored(search_report)) => in_words(&search_report.trying, &inquiry.asked.scenario),
         _ => Vec::new(),
     };
     let trying: Vec<String> = trying.iter().map(|fault| app.text(fault)).collect();
     let shortest = inquiry.little();
     // Existing violations are known after the first run; finding new ones may take long.
     let already = match &inquiry.answer {
-        Some(TaskResult::Explored(account)) => inquiry.broken_already(account),
+        Some(TaskResult::Explored(search_report)) => inquiry.broken_already(search_report),
         _ => Text::same(""),
     };
     html! {
@@ -188,7 +188,7 @@ fn figures(app: &AppContext, figures: &[(Text, String)]) -> Html {
 }
 
 /// A counterexample: its faults, its cause, and the link that opens it.
-fn draw_counterexample(app: &AppContext, inquiry: &Inquiry, found: &Break) -> Html {
+fn draw_counterexample(app: &AppContext, inquiry: &Inquiry, found: &Counterexample) -> Html {
     let faults = in_words(&found.added, &inquiry.asked.scenario);
     let verdicts = inquiry.answer.as_ref().and_then(TaskResult::verdicts);
     let threshold = verdicts.and_then(|verdicts| verdicts.row(&found.property)?.threshold.as_ref());
@@ -208,7 +208,7 @@ fn draw_counterexample(app: &AppContext, inquiry: &Inquiry, found: &Break) -> Ht
 }
 
 /// A link that shows a counterexample in place of the user's run.
-pub fn counterexample_link(app: &AppContext, found: &Break, class: &'static str, label: Html) -> Html {
+pub fn counterexample_link(app: &AppContext, found: &Counterexample, class: &'static str, label: Html) -> Html {
     let href = format!("#{}&about={}", found.link, found.property);
     let (dispatcher, found) = (app.dispatcher.clone(), found.clone());
     let onclick = Callback::from(move |event: MouseEvent| {

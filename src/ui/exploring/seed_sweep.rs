@@ -7,21 +7,21 @@ use faultline::scenario::Scenario;
 use faultline::scenario::window::long_enough;
 use faultline::search::seed_sweep::{Bar, Quantiles, Spread, SweepResults, Tally};
 use faultline::state::Action;
-use faultline::state::exploring::beside::Opening;
 use faultline::state::exploring::command::Command;
 use faultline::state::exploring::inquiry::Inquiry;
+use faultline::state::exploring::saved_run::Opening;
 use faultline::text::Text;
 use faultline::text::{counted, grouped};
 use yew::prelude::*;
 
 /// Properties, then histograms of the measures, then the same data as a table.
-pub fn survey(app: &AppContext, inquiry: &Inquiry, survey: &SweepResults) -> Html {
-    if survey.done == 0 {
+pub fn results(app: &AppContext, inquiry: &Inquiry, results: &SweepResults) -> Html {
+    if results.done == 0 {
         return Html::default();
     }
     let translate = |en, zh| app.text(&Text::new(en, zh));
-    let checked = survey.properties.iter().filter(|tally| !tally.only_possible);
-    let (charts, same) = survey.costs.iter().partition::<Vec<_>, _>(|spread| spread.bars.len() > 1);
+    let checked = results.properties.iter().filter(|tally| !tally.only_possible);
+    let (charts, same) = results.costs.iter().partition::<Vec<_>, _>(|spread| spread.bars.len() > 1);
     html! {
         <div class="survey">
             <h3>{ translate("Runs that violated a property", "违反性质的运行") }</h3>
@@ -36,7 +36,7 @@ pub fn survey(app: &AppContext, inquiry: &Inquiry, survey: &SweepResults) -> Htm
             }
             <details>
                 <summary>{ translate("Show as a table", "以表格显示") }</summary>
-                <div class="scroll" tabindex="0" role="region" aria-label={translate("Metrics", "指标")}>{ table(app, survey) }</div>
+                <div class="scroll" tabindex="0" role="region" aria-label={translate("Metrics", "指标")}>{ table(app, results) }</div>
             </details>
         </div>
     }
@@ -149,7 +149,7 @@ fn unfinished(spread: &Spread) -> Option<Text> {
 }
 
 /// The quantiles of every measure.
-fn table(app: &AppContext, survey: &SweepResults) -> Html {
+fn table(app: &AppContext, results: &SweepResults) -> Html {
     let heads = [
         Text::new("Metric", "指标"),
         Text::new("Runs", "运行次数"),
@@ -182,7 +182,7 @@ fn table(app: &AppContext, survey: &SweepResults) -> Html {
             <thead><tr>{ for heads.iter().enumerate().map(|(index, head)| html! {
                 <th scope="col" class={(index > 0).then_some("number")}>{ app.text(head) }</th>
             }) }</tr></thead>
-            <tbody>{ for survey.costs.iter().map(line) }</tbody>
+            <tbody>{ for results.costs.iter().map(line) }</tbody>
         </table>
     }
 }

@@ -20,15 +20,15 @@ use yew::prelude::*;
 const INSTANTS_MAX: usize = 120;
 
 /// The search from the start and from each key step: any safety property, with crashes and dropped messages.
-pub fn strip_request(bench: &PlayerState) -> Option<SubmittedTask> {
-    let asked = asked(bench, false);
-    let Task::SearchFaults(question) = asked.task else { return None };
-    let steps = bench.run.story().steps.iter().map(|step| bench.run.trace.event(*step).at);
+pub fn strip_request(player: &PlayerState) -> Option<SubmittedTask> {
+    let asked = asked(player, false);
+    let Task::SearchFaults(request) = asked.task else { return None };
+    let steps = player.run.story().steps.iter().map(|step| player.run.trace.event(*step).at);
     let mut instants: Vec<Instant> = [Instant::START].into_iter().chain(steps).collect();
     instants.dedup();
     let every = instants.len().div_ceil(INSTANTS_MAX).max(1);
     let instants = instants.into_iter().step_by(every).collect();
-    Some(SubmittedTask { task: Task::Reach(question, instants), ..asked })
+    Some(SubmittedTask { task: Task::Reach(request, instants), ..asked })
 }
 
 /// Adjacent key steps with the same result.
@@ -61,30 +61,30 @@ fn segments(reached: &[(Instant, Reached)]) -> Vec<Segment> {
 pub fn strip(app: &AppContext) -> Html {
     let Some(inquiry) = &app.state.strip else { return Html::default() };
     let translate = |en, zh| app.text(&Text::new(en, zh));
-    let bench = &app.state.bench;
+    let player = &app.state.bench;
     let close = app.dispatcher.on(|_: MouseEvent| Action::Explore(Command::CloseStrip));
     // An edit invalidates the result.
-    let again = inquiry.asked.scenario != bench.run.scenario
+    let again = inquiry.asked.scenario != player.run.scenario
         || matches!(inquiry.course, SearchPhase::Stopped | SearchPhase::Lost);
-    let ask = strip_request(bench)
+    let parameters = strip_request(player)
         .filter(|_| again)
         .map(|asked| app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Ask(Box::new(asked.clone())))));
     let reached = match &inquiry.answer {
-        Some(TaskResult::Reached(reached)) if inquiry.asked.scenario == bench.run.scenario => &reached[..],
+        Some(TaskResult::Reached(reached)) if inquiry.asked.scenario == player.run.scenario => &reached[..],
         _ => &[],
     };
     html! {
         <div class="reach" role="group" aria-label={translate("Minimum number of faults that cause a violation, starting from each key step", "从各关键步骤起，触发反例所需的最少故障数")}
-            aria-busy={inquiry.is_under_way().to_string()}>
+            aria-busy={inquiry.is_in_progress().to_string()}>
             <div class="rail">
                 { for segments(reached).iter().map(|segment| draw(app, segment)) }
             </div>
             <p class="muted small">
                 { translate("Fewest crashes or dropped messages needed to cause a violation", "从该处起，至少需要几次宕机或消息丢失才会出现反例") }
-                if inquiry.is_under_way() { { translate(" · searching", " · 搜索中") } }
+                if inquiry.is_in_progress() { { translate(" · searching", " · 搜索中") } }
                 <span class="spring"></span>
-                if let Some(ask) = ask {
-                    <button type="button" class="quiet" onclick={ask}>{ translate("Search again", "重新搜索") }</button>
+                if let Some(parameters) = parameters {
+                    <button type="button" class="quiet" onclick={parameters}>{ translate("Search again", "重新搜索") }</button>
                 }
                 <button type="button" class="quiet" id="close-strip" onclick={close}>{ translate("Close", "关闭") }</button>
             </p>
@@ -94,8 +94,8 @@ pub fn strip(app: &AppContext) -> Html {
 
 /// A segment, with one cross per fault. A click seeks to its last key step, the last point at which that many suffice.
 fn draw(app: &AppContext, segment: &Segment) -> Html {
-    let bench = &app.state.bench;
-    let percent = |at: Instant| 100.0 * bench.axis.px(at) / bench.axis.length().max(1.0);
+    let player = &app.state.bench;
+    let percent = |at: Instant| 100.0 * player.axis.px(at) / player.axis.length().max(1.0);
     let (left, right) = (percent(segment.from), segment.to.map_or(100.0, percent));
     let (sign, kind, result) = match segment.reached {
         Reached::NotYet => ("…".to_owned(), "waits", Text::new("not searched yet", "尚未搜索")),
@@ -120,7 +120,7 @@ fn draw(app: &AppContext, segment: &Segment) -> Html {
         false => say!("From {from} to {last}: {result}", "从 {from} 到 {last}：{result:#}"),
     };
     let label = app.text(&label);
-    let event = bench.run.trace.event_at(segment.last);
+    let event = player.run.trace.event_at(segment.last);
     let on_press = app.dispatcher.on(move |_: MouseEvent| Action::Go(event));
     html! { <SegmentButton key={segment.from.as_micros()} {left} width={right - left} {kind} {sign} {label} {on_press} /> }
 }

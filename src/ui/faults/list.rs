@@ -7,7 +7,7 @@ use faultline::scenario::notation::{FAULTS, Notation};
 use faultline::scenario::words::Words;
 use faultline::sim::fault::Fault;
 use faultline::sim::trace::FaultIndex;
-use faultline::state::exploring::beside::is_new;
+use faultline::state::exploring::saved_run::is_new;
 use faultline::state::{Action, Change, words};
 use faultline::text::Text;
 use yew::prelude::*;

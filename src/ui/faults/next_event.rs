@@ -5,7 +5,7 @@ use crate::ui::environment;
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::icon::glyph;
 use crate::ui::scheduler::{self, Cost, Priority};
-use faultline::picture::flow::Sheet;
+use faultline::picture::flow::FlowLayout;
 use faultline::picture::flow::pending::pending;
 use faultline::say;
 use faultline::scenario::next::{End, Endings, Group, Next, PossibleEvent};
@@ -14,7 +14,7 @@ use faultline::sim::fault::Fault;
 use faultline::sim::schedule::Scheduled;
 use faultline::sim::trace::{EventIndex, MessageIndex};
 use faultline::state::Action;
-use faultline::state::choosing::{Command, trail};
+use faultline::state::scheduling::{Command, trail};
 use faultline::state::verdict::at_end;
 use faultline::text::Text;
 use std::rc::Rc;
@@ -38,16 +38,16 @@ pub fn list(app: &AppContext) -> Html {
 
 #[component]
 fn NextEvents(AppProps { app }: &AppProps) -> Html {
-    let bench = &app.state.bench;
-    let run = &bench.run;
-    let next = use_memo((run.clone(), bench.cursor), |(run, cursor)| Next::after(run, *cursor));
+    let player = &app.state.bench;
+    let run = &player.run;
+    let next = use_memo((run.clone(), player.cursor), |(run, cursor)| Next::after(run, *cursor));
     let outcomes = use_outcomes(app, &next);
     // Ignore outcomes computed for another playhead position.
     let outcomes = if Rc::ptr_eq(&outcomes.of, &next) { &outcomes.known[..] } else { &[] };
     // Keep the keyboard usable after a choice. Focusing the heading scrolls less than focusing the list.
     use_effect_with(run.clone(), |_| environment::focus(HEADING_ID));
 
-    let chosen: Vec<&Fault> = trail(bench).chosen().map(|(_, fault)| fault).collect();
+    let chosen: Vec<&Fault> = trail(player).chosen().map(|(_, fault)| fault).collect();
     let title = app.text(&if chosen.is_empty() { FIRST } else { THEN });
     let listed = match &*next {
         None => html! { <p class="muted">{ app.text(&TOO_LONG) }</p> },
@@ -78,14 +78,14 @@ struct Outcomes {
 fn use_outcomes(app: &AppContext, next: &Rc<Option<Next>>) -> UseStateHandle<Outcomes> {
     let outcomes = use_state(|| Outcomes { of: next.clone(), known: Vec::new() });
     let slot = *use_memo((), |()| scheduler::slot());
-    let bench = &app.state.bench;
+    let player = &app.state.bench;
     let (of, outcomes_handle) = (next.clone(), outcomes.clone());
-    use_effect_with((bench.run.clone(), bench.cursor), move |(run, _)| {
-        let prospects = of.as_ref().as_ref().map_or(&[][..], |next| &next.prospects[..]);
-        let mut endings = Endings::new(run, prospects);
+    use_effect_with((player.run.clone(), player.cursor), move |(run, _)| {
+        let possible_events = of.as_ref().as_ref().map_or(&[][..], |next| &next.prospects[..]);
+        let mut endings = Endings::new(run, possible_events);
         scheduler::schedule(Priority::Detail, Cost::Renders, slot, move || {
             let before = endings.known().len();
-            let done = endings.go_on(ACTIONS_PER_CLOCK_CHECK);
+            let done = endings.advance(ACTIONS_PER_CLOCK_CHECK);
             if endings.known().len() > before {
                 outcomes_handle.set(Outcomes { of: of.clone(), known: endings.known().to_vec() });
             }
@@ -112,7 +112,7 @@ fn keys(app: &AppContext, next: &Rc<Option<Next>>) -> Callback<KeyboardEvent> {
         let key = event.key();
         let numbered = |number: usize| next.as_ref().as_ref()?.prospects.get(number.checked_sub(1)?);
         match (key.parse().ok().and_then(numbered), key.as_str()) {
-            (Some(prospect), _) => dispatcher.emit(Action::Choose(Command::Choose(prospect.fault.clone()))),
+            (Some(possible), _) => dispatcher.emit(Action::Choose(Command::Choose(possible.fault.clone()))),
             (None, "Backspace") => dispatcher.emit(Action::Choose(Command::TakeBack)),
             (None, "Escape") => close(&dispatcher),
             _ => return,
@@ -155,9 +155,9 @@ fn groups(app: &AppContext, next: &Next, outcomes: &[End]) -> Html {
             Group::Timers => Text::new("Timers", "定时器"),
             Group::Faults => Text::new("Faults", "故障"),
         });
-        let rows = group.iter().map(|prospect| {
+        let rows = group.iter().map(|possible| {
             index += 1;
-            row(app, prospect, index, outcomes.get(index - 1))
+            row(app, possible, index, outcomes.get(index - 1))
         });
         html! { <section class="group"><h2>{ title }</h2><ul>{ for rows }</ul></section> }
     });
@@ -174,8 +174,8 @@ fn groups(app: &AppContext, next: &Next, outcomes: &[End]) -> Html {
 }
 
 /// An enabled event with its number and outcome.
-fn row(app: &AppContext, prospect: &PossibleEvent, number: usize, end: Option<&End>) -> Html {
-    let fault = prospect.fault.clone();
+fn row(app: &AppContext, possible: &PossibleEvent, number: usize, end: Option<&End>) -> Html {
+    let fault = possible.fault.clone();
     let onclick = app.dispatcher.on(move |_: MouseEvent| Action::Choose(Command::Choose(fault.clone())));
     let end = end.and_then(Option::as_ref);
     html! {
@@ -183,26 +183,26 @@ fn row(app: &AppContext, prospect: &PossibleEvent, number: usize, end: Option<&E
             <button type="button" class="row" {onclick}>
                 <span class="number">{ number }</span>
                 <span class="said">
-                    <span class="what">{ app.text(&prospect.name) }</span>
+                    <span class="what">{ app.text(&possible.name) }</span>
                     // Reserves space for the outcome, which arrives later.
                     <span class="end">{ end.map(|(_, says)| app.text(says)) }</span>
                 </span>
-                { end.map_or_else(Html::default, |(judged, _)| glyph(at_end(judged))) }
+                { end.map_or_else(Html::default, |(result, _)| glyph(at_end(result))) }
             </button>
         </li>
     }
 }
 
 /// The SVG that labels in-flight messages with their numbers in the list.
-pub fn numbers(sheet: &Sheet, event: EventIndex) -> String {
-    let trace = &sheet.run.trace;
-    let next = Next::after(sheet.run, event).unwrap_or_default();
-    let numbered = next.prospects.iter().zip(1..).filter_map(|(prospect, number)| match &prospect.fault {
+pub fn numbers(flow: &FlowLayout, event: EventIndex) -> String {
+    let trace = &flow.run.trace;
+    let next = Next::after(flow.run, event).unwrap_or_default();
+    let numbered = next.prospects.iter().zip(1..).filter_map(|(possible, number)| match &possible.fault {
         Some(Fault::First { action: Scheduled::Arrives(name), .. }) => {
             let index = trace.messages.iter().rposition(|message| message.name == *name)?;
             Some((number, index as MessageIndex))
         }
         _ => None,
     });
-    pending(sheet, event, &numbered.collect::<Vec<_>>())
+    pending(flow, event, &numbered.collect::<Vec<_>>())
 }

@@ -9,9 +9,9 @@ use faultline::say;
 use faultline::scenario::run::PropertyVerdict;
 use faultline::scenario::words::{Words, span};
 use faultline::sim::trace::NodeId;
-use faultline::state::bench::Popover as Open;
-use faultline::state::breaking::targets::places;
+use faultline::state::breaking::targets::injection_points;
 use faultline::state::breaking::verbs::{DURATIONS, Verb, durations, of_sweep, verbs};
+use faultline::state::player::Popover as Open;
 use faultline::state::selection::{Anchor, Sweep, Target};
 use faultline::state::{Action, verdict, words};
 use faultline::text::Text;
@@ -66,21 +66,21 @@ pub fn Popover(AppProps { app }: &AppProps) -> Html {
 /// The header and the menu items for the selected target.
 fn for_targets(app: &AppContext, menu_state: &UseStateHandle<MenuState>, targets: &[Target]) -> (Html, Vec<Verb>) {
     let MenuState { target: chosen, place, duration, .. } = **menu_state;
-    let bench = &app.state.bench;
+    let player = &app.state.bench;
     let target = targets[chosen.min(targets.len() - 1)];
-    let words = Words::new(bench.run.scenario.protocol, &bench.run.topology);
+    let words = Words::new(player.run.scenario.protocol, &player.run.topology);
     let name_of = |target: &Target| match target {
-        Target::Message(message) => words.message(&bench.run.trace.message(*message).name),
-        Target::Node { node, .. } => bench.run.topology.display_name(*node),
+        Target::Message(message) => words.message(&player.run.trace.message(*message).name),
+        Target::Node { node, .. } => player.run.topology.display_name(*node),
     };
     let places = match target {
-        Target::Node { node, event } => places(bench, node, event),
+        Target::Node { node, event } => injection_points(player, node, event),
         Target::Message(_) => Vec::new(),
     };
-    let durations = durations(bench);
+    let durations = durations(player);
     let at = places.get(place).or(places.first()).copied();
-    let here = at.unwrap_or(faultline::sim::fault::Place::At(bench.at()));
-    let offered = verbs(bench, target, here, durations.get(duration).copied());
+    let here = at.unwrap_or(faultline::sim::fault::InjectionPoint::At(player.at()));
+    let offered = verbs(player, target, here, durations.get(duration).copied());
     let translate = |text: &Text| app.text(text);
     let pick = |set: fn(&mut MenuState, usize)| {
         let menu_state = menu_state.clone();
@@ -160,7 +160,7 @@ fn select(class: &'static str, name: &str, chosen: usize, options: Vec<String>, 
 
 /// The header and the menu items for a dragged interval. A partition's sides are edited here.
 fn for_sweep(app: &AppContext, sweep: &Sweep, anchor: Anchor) -> (Html, Vec<Verb>) {
-    let bench = &app.state.bench;
+    let player = &app.state.bench;
     let head = match sweep {
         Sweep::Across { sides, .. } => {
             let toggle = |node: NodeId| {
@@ -169,17 +169,17 @@ fn for_sweep(app: &AppContext, sweep: &Sweep, anchor: Anchor) -> (Html, Vec<Verb
             };
             html! {
                 <div class="sides" role="group" aria-label={app.text(&words::SIDES)}>
-                    { for (0..bench.run.topology.nodes.len() as u8).map(NodeId).map(|node| html! {
+                    { for (0..player.run.topology.nodes.len() as u8).map(NodeId).map(|node| html! {
                         <button class="button" aria-pressed={sides[0].contains(&node).to_string()} onclick={toggle(node)}>
-                            { app.text(&bench.run.topology.display_name(node)) }
+                            { app.text(&player.run.topology.display_name(node)) }
                         </button>
                     }) }
                 </div>
             }
         }
-        Sweep::Along { node, .. } => html! { <h2>{ app.text(&bench.run.topology.display_name(*node)) }</h2> },
+        Sweep::Along { node, .. } => html! { <h2>{ app.text(&player.run.topology.display_name(*node)) }</h2> },
     };
-    (head, of_sweep(bench, sweep))
+    (head, of_sweep(player, sweep))
 }
 
 /// Moves a node to the other side of the partition, unless that would leave its side empty.
@@ -260,9 +260,9 @@ fn menu(app: &AppContext, menu_state: &UseStateHandle<MenuState>, root: &NodeRef
 
 /// The verdicts that the previewed fault would change.
 fn preview_summary(app: &AppContext) -> Html {
-    let bench = &app.state.bench;
-    let Some(preview) = &bench.preview else { return Html::default() };
-    let changes = verdict::changes(&bench.run, &preview.run);
+    let player = &app.state.bench;
+    let Some(preview) = &player.preview else { return Html::default() };
+    let changes = verdict::changes(&player.run, &preview.run);
     let line = |(before, after): &(&PropertyVerdict, &PropertyVerdict)| {
         let (title, was, is) = (&after.property.title, verdict::word(before), verdict::word(after));
         let text = say!("{title}: {was} → {is}", "{title:#}：{was:#} → {is:#}");

@@ -11,8 +11,8 @@ pub const SELECTED_ID: &str = "flow-selected";
 pub const FLOW_ID: &str = "flow";
 
 /// The fault targets that Enter opens the menu for.
-pub fn at_selection(bench: &PlayerState) -> Pointing {
-    Pointing { targets: targets::selected(bench), anchor: anchor() }
+pub fn at_selection(player: &PlayerState) -> Pointing {
+    Pointing { targets: targets::selected(player), anchor: anchor() }
 }
 
 /// The centre of the flow, used until the selection has been drawn.

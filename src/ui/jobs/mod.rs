@@ -9,9 +9,9 @@ use faultline::scenario::replay::Replay;
 use faultline::scenario::run::Run;
 use faultline::sim::trace::EventIndex;
 use faultline::state::Action;
-use faultline::state::beginning::is_begun;
 use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::under_way;
+use faultline::state::exploring::inquiry::in_progress;
+use faultline::state::partial_run::is_begun;
 use faultline::state::shared::Shared;
 use runner::{JobEvent, JobRunner};
 use std::cell::RefCell;
@@ -20,7 +20,7 @@ use yew::prelude::*;
 /// Finishes a partial run, runs the requested searches, and computes the scene at the playhead.
 #[hook]
 pub fn use_jobs(app: &AppContext) {
-    let bench = &app.state.bench;
+    let player = &app.state.bench;
     let slot = *use_memo((), |()| scheduler::slot());
     let runner = {
         let dispatcher = app.dispatcher.clone();
@@ -45,9 +45,9 @@ pub fn use_jobs(app: &AppContext) {
     };
     {
         let runner = runner.clone();
-        use_effect_with(bench.run.clone(), move |run| match is_begun(run) {
+        use_effect_with(player.run.clone(), move |run| match is_begun(run) {
             true => runner.run(run.scenario.clone()),
-            false if !run.is_elsewhere() => runner.cancel(),
+            false if !run.is_remote() => runner.cancel(),
             false => {}
         });
     }
@@ -55,7 +55,7 @@ pub fn use_jobs(app: &AppContext) {
         let runner = runner.clone();
         let state = &app.state;
         // Call nothing in a lazily loaded chunk until a search is requested.
-        let current = if state.inquiry.is_some() || state.strip.is_some() { under_way(state).cloned() } else { None };
+        let current = if state.inquiry.is_some() || state.strip.is_some() { in_progress(state).cloned() } else { None };
         use_effect_with(current.as_ref().map(|inquiry| inquiry.number), move |_| {
             let running = current.map(|inquiry| runner.search(&inquiry));
             move || drop(running)
@@ -63,11 +63,11 @@ pub fn use_jobs(app: &AppContext) {
     }
     // The scene is needed wherever the playhead is, including during a drag.
     let request_scene = {
-        let (run, replay) = (bench.run.clone(), bench.replay.clone());
+        let (run, replay) = (player.run.clone(), player.replay.clone());
         let dispatcher = app.dispatcher.clone();
         move |event| request_scene(event, &run, &replay, &runner, &dispatcher, slot)
     };
-    use_effect_with((bench.replay.clone(), app.playhead.clone()), {
+    use_effect_with((player.replay.clone(), app.playhead.clone()), {
         let request_scene = request_scene.clone();
         move |(_, playhead)| {
             let moving = playhead.clone();
@@ -76,7 +76,7 @@ pub fn use_jobs(app: &AppContext) {
         }
     });
     let playhead = app.playhead.clone();
-    use_effect_with((bench.replay.clone(), bench.cursor, bench.behind), move |(_, cursor, behind)| {
+    use_effect_with((player.replay.clone(), player.cursor, player.behind), move |(_, cursor, behind)| {
         match playhead.dragged_to().or(behind.then_some(*cursor)) {
             Some(event) => request_scene(event),
             None => scheduler::cancel(slot),
@@ -95,7 +95,7 @@ fn request_scene(
 ) {
     /// The number of events replayed between clock checks.
     const EVENTS: u32 = 32;
-    if run.is_elsewhere() {
+    if run.is_remote() {
         // The input frame is already full, and posting a message is not cheap.
         let runner = runner.clone();
         return scheduler::schedule(Priority::Picture, Cost::Computes, slot, move || {

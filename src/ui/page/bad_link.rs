@@ -5,7 +5,7 @@ use crate::ui::context::AppProps;
 use crate::ui::environment;
 use faultline::say;
 use faultline::state::address::{self, CATALOGUE};
-use faultline::state::{Action, Place, words};
+use faultline::state::{Action, Route, words};
 use faultline::text::Text;
 use std::ops::Range;
 use wasm_bindgen::JsCast;
@@ -17,7 +17,7 @@ const SHOWN_BYTES: usize = 600;
 
 #[component]
 pub fn BadLinkPage(AppProps { app }: &AppProps) -> Html {
-    let Place::Trouble { text, problem } = &app.state.place else { return Html::default() };
+    let Route::Trouble { text, problem } = &app.state.place else { return Html::default() };
     let visit = {
         let dispatcher = app.dispatcher.clone();
         move |text: &str| {
@@ -42,7 +42,7 @@ pub fn BadLinkPage(AppProps { app }: &AppProps) -> Html {
             visit(&field.value());
         }
     });
-    let nearest = problem.nearest.and_then(|id| CATALOGUE.entry(id)).or_else(|| CATALOGUE.entries().next());
+    let nearest = problem.nearest.and_then(|id| CATALOGUE.find(id)).or_else(|| CATALOGUE.scenarios().next());
     let [before, wrong, after] = around(text, problem.range.clone());
     html! {
         <main class="page">
@@ -57,7 +57,7 @@ pub fn BadLinkPage(AppProps { app }: &AppProps) -> Html {
                 if let Some(listed) = nearest {
                     <p>
                         { app.text(&words::NEAREST) }{ app.text(&words::COLON) }
-                        <a class="onward" href={address::of_entry(listed.entry.id)}>{ app.text(&listed.entry.question) }</a>
+                        <a class="onward" href={address::of_scenario(listed.entry.id)}>{ app.text(&listed.entry.question) }</a>
                     </p>
                 }
             </div>

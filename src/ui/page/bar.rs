@@ -5,26 +5,26 @@ use crate::ui::environment;
 use crate::ui::icon::{self, icon};
 use faultline::scenario::front::{CHECK_HISTORY, PLAYGROUND, SCENARIOS, TOPICS};
 use faultline::scenario::program;
-use faultline::state::{Action, Place, Theme, address, words};
+use faultline::state::{Action, Route, Theme, address, words};
 use faultline::text::Language;
 use yew::prelude::*;
 
 pub fn bar(app: &AppContext) -> Html {
     let state = &app.state;
     let index = match &state.place {
-        Place::Front | Place::Shop(_) | Place::History(_) => String::new(),
-        Place::Scenario => {
+        Route::Front | Route::Shop(_) | Route::History(_) => String::new(),
+        Route::Scenario => {
             let protocol = state.bench.run.scenario.protocol;
             let (family, name) = (protocol.family().title(), protocol.name());
             format!("{} / {}", app.text(&family), app.text(&name))
         }
-        Place::Comparison(comparison) => {
+        Route::Comparison(comparison) => {
             let family = comparison.0.family.title();
             format!("{} / {}", app.text(&family), app.text(&words::COMPARE))
         }
-        Place::Trouble { .. } => app.text(&words::BAD_LINK),
+        Route::Trouble { .. } => app.text(&words::BAD_LINK),
     };
-    let has_run = matches!(state.place, Place::Front | Place::Scenario);
+    let has_run = matches!(state.place, Route::Front | Route::Scenario);
     let leads_to_playground = !index.is_empty() && state.bench.run.scenario.own_source().is_none();
     let contents = format!("#{}", address::FRONT);
     let skip = Callback::from(|event: MouseEvent| {
@@ -62,7 +62,7 @@ pub fn bar(app: &AppContext) -> Html {
 /// Links to the front page's sections, to which `static/boot.js` scrolls, to the history page and to the playground.
 fn sections(app: &AppContext) -> Html {
     let front = format!("#{}", address::FRONT);
-    let is_history = matches!(app.state.place, Place::History(_));
+    let is_history = matches!(app.state.place, Route::History(_));
     html! {
         <nav class="sections">
             <a href={front.clone()} data-jump="topics">{ app.text(&TOPICS) }</a>
@@ -77,7 +77,7 @@ fn sections(app: &AppContext) -> Html {
 
 /// Focuses the search field in the table of contents.
 fn search_click(app: &AppContext) -> Callback<MouseEvent> {
-    let on_front = app.state.place == Place::Front;
+    let on_front = app.state.place == Route::Front;
     Callback::from(move |event: MouseEvent| {
         if on_front {
             event.prevent_default();

@@ -60,8 +60,8 @@ fn pitch(app: &AppContext) -> Html {
 
 /// The run. Injecting a fault opens it on its own page.
 fn live(app: &AppContext) -> Html {
-    let bench = &app.state.bench;
-    let is_shown = |variant: &Variant| bench.entry.is_some_and(|entry| entry.0.id == variant.id);
+    let player = &app.state.bench;
+    let is_shown = |variant: &Variant| player.entry.is_some_and(|spec| spec.0.id == variant.id);
     let title = VARIANTS.iter().find(|variant| is_shown(variant)).map(|variant| app.text(&variant.title));
     let button = |variant: &Variant| {
         let id = variant.id;
@@ -81,16 +81,16 @@ fn live(app: &AppContext) -> Html {
             </div>
             <p id="flow-keys" class="unseen">{ app.text(&words::FLOW_HINT) }</p>
             <div class="go">{ play_button(app) }{ caption(app) }</div>
-            if bench.popover.is_some() { <Popover app={app.clone()} /> }
+            if player.popover.is_some() { <Popover app={app.clone()} /> }
         </section>
     }
 }
 
 fn play_button(app: &AppContext) -> Html {
-    let bench = &app.state.bench;
-    let (name, sign, action) = if bench.playing {
+    let player = &app.state.bench;
+    let (name, sign, action) = if player.playing {
         (words::PAUSE, icon::PAUSE, Action::Pause)
-    } else if bench.is_played() {
+    } else if player.is_played() {
         (texts::REPLAY, icon::REPLAY, Action::Play)
     } else {
         (words::PLAY, icon::PLAY, Action::Play)

@@ -1,7 +1,7 @@
 //! The polite ARIA live region, and the toast that confirms an edit.
 
 use crate::ui::context::AppContext;
-use faultline::state::Place;
+use faultline::state::Route;
 use faultline::text::Text;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
@@ -11,12 +11,12 @@ const NOTICE_MS: u32 = 5_000;
 
 #[hook]
 pub fn use_notice(app: &AppContext) -> Html {
-    let saying = &app.state.saying;
+    let announcement = &app.state.saying;
     let shown = use_state_eq(|| None::<u32>);
     // Narration during playback must not dismiss the toast.
     let latest = use_mut_ref(|| None::<(u32, Text)>);
-    if saying.notice {
-        latest.replace(Some((saying.number, saying.text.clone())));
+    if announcement.notice {
+        latest.replace(Some((announcement.number, announcement.text.clone())));
     }
     let latest = latest.borrow().clone();
     {
@@ -31,11 +31,11 @@ pub fn use_notice(app: &AppContext) -> Html {
     }
     let notice = latest.filter(|(number, _)| *shown == Some(*number));
     // A run's narration must not linger on a page without a run.
-    let is_current = saying.notice || matches!(app.state.place, Place::Front | Place::Scenario);
+    let is_current = announcement.notice || matches!(app.state.place, Route::Front | Route::Scenario);
     html! {
         <>
             <div class="unseen" role="status" aria-live="polite" id="speech">
-                if is_current { <span key={saying.number}>{ app.text(&saying.text) }</span> }
+                if is_current { <span key={announcement.number}>{ app.text(&announcement.text) }</span> }
             </div>
             if let Some((_, text)) = notice { <p class="notice" aria-hidden="true">{ app.text(&text) }</p> }
         </>

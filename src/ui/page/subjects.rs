@@ -52,7 +52,7 @@ pub fn chapter(subject: &Subject, language: Language) -> Option<String> {
 
 /// A subject's entry point: its chapter, or else its main scenario.
 pub fn beginning(subject: &Subject, language: Language) -> String {
-    chapter(subject, language).unwrap_or_else(|| address::of_entry(&subject.answer()))
+    chapter(subject, language).unwrap_or_else(|| address::of_scenario(&subject.answer()))
 }
 
 fn card(contents: &ContentsProps, visited: &Visited, number: usize, subject: &'static Subject, is_here: bool) -> Html {

@@ -2,7 +2,7 @@
 
 use crate::ui::environment;
 use faultline::protocols::subjects::{SHOP, Subject, numbered, subject_of};
-use faultline::state::{Place, State};
+use faultline::state::{Route, State};
 
 /// The storage key. The value is a space-separated list of link paths without their version, most recent last. Chapters
 /// add `learn/<id>` when opened and `read/<id>` when finished (`static/chapter/memory.js`).
@@ -48,9 +48,9 @@ impl Visited {
 pub fn shown(state: &State) -> Option<String> {
     match &state.place {
         _ if state.frame.embedded => None,
-        Place::Scenario => state.bench.entry.map(|entry| entry.0.id.to_owned()),
-        Place::Comparison(comparison) => Some(format!("compare/{}", comparison.0.id)),
-        Place::Shop(_) => Some(SHOP.to_owned()),
+        Route::Scenario => state.bench.entry.map(|spec| spec.0.id.to_owned()),
+        Route::Comparison(comparison) => Some(format!("compare/{}", comparison.0.id)),
+        Route::Shop(_) => Some(SHOP.to_owned()),
         _ => None,
     }
 }

@@ -1,7 +1,7 @@
 //! The caption: the narration at the playhead, in a box of fixed height to avoid layout shifts.
 
 use crate::ui::context::{AppContext, AppProps};
-use faultline::picture::letters::is_long;
+use faultline::picture::text_metrics::is_long;
 use faultline::scenario::words::instant;
 use faultline::state::words;
 use yew::prelude::*;
@@ -14,20 +14,20 @@ pub fn caption(app: &AppContext) -> Html {
 /// Keeps the previous sentence while playback passes minor events, which go by too fast to read.
 #[component]
 fn Caption(AppProps { app }: &AppProps) -> Html {
-    let bench = &app.state.bench;
+    let player = &app.state.bench;
     let read = use_mut_ref(|| None);
     let mut read = read.borrow_mut();
     let scene = match read.take() {
-        Some((run, scene)) if run == bench.run && bench.playing && (bench.passes || bench.behind) => scene,
-        _ => bench.scene.clone(),
+        Some((run, scene)) if run == player.run && player.playing && (player.passes || player.behind) => scene,
+        _ => player.scene.clone(),
     };
-    *read = Some((bench.run.clone(), scene.clone()));
+    *read = Some((player.run.clone(), scene.clone()));
     let sentence = app.text(&scene.narration);
     let long = is_long(&sentence).then_some("long");
     html! {
         <div class="caption">
             <div>
-                if bench.run.scenario.schedule.is_some() {
+                if player.run.scenario.schedule.is_some() {
                     <span class="order-only">{ app.text(&words::ORDER_ONLY) }</span>
                 } else {
                     <time>{ instant(scene.at) }</time>

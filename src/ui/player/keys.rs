@@ -16,15 +16,15 @@ pub fn on_flow(app: &AppContext) -> Callback<KeyboardEvent> {
         if !is_own || event.ctrl_key() || event.meta_key() || event.alt_key() {
             return;
         }
-        let bench = &app.state.bench;
+        let player = &app.state.bench;
         let action = match (event.key().as_str(), event.shift_key()) {
             ("ArrowUp", _) => Action::Move(Move::NodeAbove),
             ("ArrowDown", _) => Action::Move(Move::NodeBelow),
-            (" ", _) if bench.playing => Action::Pause,
+            (" ", _) if player.playing => Action::Pause,
             (" ", _) => Action::Play,
-            ("Enter", _) => Action::Point(targets::at_selection(bench)),
+            ("Enter", _) => Action::Point(targets::at_selection(player)),
             // With nothing to close here, let Escape propagate.
-            ("Escape", _) if bench.popover.is_some() || bench.preview.is_some() => Action::Leave,
+            ("Escape", _) if player.popover.is_some() || player.preview.is_some() => Action::Leave,
             ("f", false) if !app.state.frame.embedded => {
                 event.prevent_default();
                 return present(&app.dispatcher, false);

@@ -129,12 +129,12 @@ fn run_loop(state: Rc<RefCell<Loop>>, frame: Rc<RefCell<Option<AnimationFrame>>>
 
 #[hook]
 pub fn use_player(app: &AppContext) {
-    let bench = &app.state.bench;
+    let player = &app.state.bench;
     let input = {
-        let (run, axis, scene) = (bench.run.clone(), bench.axis.clone(), bench.scene.clone());
-        let (cursor, speed, language) = (bench.cursor, f64::from(bench.speed.0) / 100.0, app.language());
-        let behind = bench.behind;
-        let fresh = PlayerInput { run, axis, scene, behind, cursor, last: bench.stops_at(), speed, language };
+        let (run, axis, scene) = (player.run.clone(), player.axis.clone(), player.scene.clone());
+        let (cursor, speed, language) = (player.cursor, f64::from(player.speed.0) / 100.0, app.language());
+        let behind = player.behind;
+        let fresh = PlayerInput { run, axis, scene, behind, cursor, last: player.stops_at(), speed, language };
         let slot = use_mut_ref(|| None::<Rc<RefCell<PlayerInput>>>);
         let mut slot = slot.borrow_mut();
         match &*slot {
@@ -147,8 +147,8 @@ pub fn use_player(app: &AppContext) {
     };
     {
         // Sync the playhead with the cursor, unless playback has it between this event and the next.
-        let (playhead, playing) = (app.playhead.clone(), bench.playing);
-        let deps = (bench.run.clone(), bench.axis.clone(), bench.cursor, bench.playing, bench.glides);
+        let (playhead, playing) = (app.playhead.clone(), player.playing);
+        let deps = (player.run.clone(), player.axis.clone(), player.cursor, player.playing, player.glides);
         use_effect_with(deps, move |(run, axis, cursor, _, glides)| {
             let px = axis.px(run.trace.event(*cursor).at);
             let next = (*cursor + 1).min(run.len().saturating_sub(1));
@@ -160,7 +160,7 @@ pub fn use_player(app: &AppContext) {
     }
     {
         let (playhead, dispatcher) = (app.playhead.clone(), app.dispatcher.clone());
-        use_effect_with(bench.playing, move |playing| {
+        use_effect_with(player.playing, move |playing| {
             let frame = Rc::new(RefCell::new(None));
             if *playing {
                 let reduced_motion = environment::prefers_reduced_motion();

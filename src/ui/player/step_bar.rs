@@ -12,13 +12,13 @@ use yew::prelude::*;
 const BUTTONS_MAX: usize = 20;
 
 pub fn step_bar(app: &AppContext) -> Html {
-    let bench = &app.state.bench;
-    let steps = &bench.run.story().steps;
-    let (reached, count) = (steps.partition_point(|step| *step <= bench.cursor), steps.len());
+    let player = &app.state.bench;
+    let steps = &player.run.story().steps;
+    let (reached, count) = (steps.partition_point(|step| *step <= player.cursor), steps.len());
     let name = |number: usize| app.text(&say!("Step {number} of {count}", "第 {number} / {count} 步"));
     let button = |(index, &event): (usize, &EventIndex)| {
-        let mut verdicts = bench.run.verdicts.iter();
-        let violates = verdicts.any(|judged| matches!(judged.verdict, Verdict::Violated { at, .. } if at == event));
+        let mut verdicts = player.run.verdicts.iter();
+        let violates = verdicts.any(|result| matches!(result.verdict, Verdict::Violated { at, .. } if at == event));
         let class = classes!((index < reached).then_some("reached"), violates.then_some("violates"));
         let onclick = app.dispatcher.on(move |_: MouseEvent| Action::Go(event));
         html! {

@@ -10,7 +10,7 @@ use crate::ui::presenting::present;
 use faultline::picture::axis::Scale;
 use faultline::say;
 use faultline::scenario::words::instant;
-use faultline::state::bench::PlaybackState;
+use faultline::state::player::PlaybackState;
 use faultline::state::{Action, Move, Speed, words};
 use faultline::text::Text;
 use wasm_bindgen::JsCast;
@@ -37,7 +37,7 @@ pub fn play(playback: PlaybackState, again: Text) -> (Text, &'static str, Action
 
 /// Previous key step, play, next key step.
 pub fn transport(app: &AppContext) -> Html {
-    let playback = app.state.bench.standing();
+    let playback = app.state.bench.playback_state();
     let PlaybackState { at_start, at_end, .. } = playback;
     let (name, sign, action) = play(playback, words::AGAIN);
     let name = app.text(&name);
@@ -155,7 +155,7 @@ fn scale_switch(app: &AppContext) -> Html {
 
 /// Undo, redo, and the toggle for drawing faults by touch.
 fn editing(app: &AppContext) -> Html {
-    let bench = &app.state.bench;
+    let player = &app.state.bench;
     let named = |word: &Text, edit: Option<&Text>| match edit {
         Some(edit) => {
             let (en, zh) = (&word.en, &word.zh);
@@ -163,8 +163,8 @@ fn editing(app: &AppContext) -> Html {
         }
         None => word.clone(),
     };
-    let (undo, redo) = (bench.history.next_undo(), bench.history.next_redo());
-    let breaking = bench.breaking;
+    let (undo, redo) = (player.history.next_undo(), player.history.next_redo());
+    let breaking = player.breaking;
     let onclick = app.dispatcher.on(move |_: MouseEvent| Action::Break(!breaking));
     html! {
         <>

@@ -11,7 +11,7 @@ use super::views::ViewContext;
 use super::views::companion::Companion;
 use super::views::flow::Flow;
 use crate::ui::style_sheet::style_sheet;
-use faultline::picture::letters::is_long;
+use faultline::picture::text_metrics::is_long;
 use faultline::say;
 use faultline::state::presenting::{Command, Presented, is_shown, next};
 use faultline::state::{Action, address, words};

@@ -129,8 +129,8 @@ async fn render(request: &ExportRequest, language: Language, on_progress: Callba
 }
 
 /// Reads the size from a GIF's header. The sprite sheet it was cut from is taller.
-fn gif_size(film: &Uint8Array) -> Option<(u32, u32)> {
-    let head = film.slice(0, 10).to_vec();
+fn gif_size(gif: &Uint8Array) -> Option<(u32, u32)> {
+    let head = gif.slice(0, 10).to_vec();
     let side = |at: usize| Some(u32::from(*head.get(at)?) + 256 * u32::from(*head.get(at + 1)?));
     side(6).zip(side(8))
 }

@@ -7,7 +7,7 @@ use crate::ui::environment;
 use faultline::say;
 use faultline::scenario::link::{self, Link, Range};
 use faultline::sim::time::Instant;
-use faultline::state::bench::PlaybackState;
+use faultline::state::player::PlaybackState;
 use faultline::state::{Section, State, Theme, address};
 use faultline::text::{Language, Text};
 
@@ -38,13 +38,13 @@ pub struct Settings {
 impl Settings {
     /// The defaults. If the user has paused mid-run, the link opens at that position.
     pub fn new(state: &State) -> Settings {
-        let bench = &state.bench;
-        let PlaybackState { playing, at_start, at_end } = bench.standing();
-        let range = bench.range;
+        let player = &state.bench;
+        let PlaybackState { playing, at_start, at_end } = player.playback_state();
+        let range = player.range;
         let written = |instant: Option<Instant>| instant.map_or_else(String::new, |instant| instant.to_string());
         Settings {
             format: Format::Link,
-            from_here: bench.touched && !playing && !at_start && !at_end,
+            from_here: player.touched && !playing && !at_start && !at_end,
             whole: false,
             from: written(range.from),
             to: written(range.to),
@@ -201,12 +201,12 @@ impl ExportRequest {
 }
 
 fn name(state: &State) -> String {
-    let bench = &state.bench;
-    let entry = bench.entry.map(|entry| entry.0);
-    let id = entry.map_or_else(|| bench.run.scenario.protocol.id(), |entry| entry.id);
-    let is_own = entry.and_then(|entry| address::CATALOGUE.scenario_of(entry)) == Some(bench.run.scenario.clone());
+    let player = &state.bench;
+    let spec = player.entry.map(|spec| spec.0);
+    let id = spec.map_or_else(|| player.run.scenario.protocol.id(), |spec| spec.id);
+    let is_own = spec.and_then(|spec| address::CATALOGUE.scenario_of(spec)) == Some(player.run.scenario.clone());
     // One post may contain two runs of the same scenario.
-    let own = if is_own { String::new() } else { format!("-{:08x}", bench.run.digest.short()) };
+    let own = if is_own { String::new() } else { format!("-{:08x}", player.run.digest.short()) };
     format!("faultline-{id}{own}")
 }
 

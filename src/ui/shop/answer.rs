@@ -32,7 +32,7 @@ pub fn answer(shop: Shop) -> Html {
                 <caption>{ shop.translate("Click a cost or failure mode to see it happen", "点击代价或故障场景，查看对应的运行") }</caption>
                 <thead><tr><td></td>{ for heads.iter().map(|head| html! { <th scope="col">{ head }</th> }) }</tr></thead>
                 <tbody>
-                    { for shop.design.techniques.iter().enumerate().map(|(place, technique)| row(shop, place, *technique, &heads)) }
+                    { for shop.design.techniques.iter().enumerate().map(|(index, technique)| row(shop, index, *technique, &heads)) }
                 </tbody>
             </table>
             <CopyLink app={shop.app.clone()} {link} {is_last} />
@@ -40,14 +40,14 @@ pub fn answer(shop: Shop) -> Html {
     }
 }
 
-fn row(shop: Shop, place: usize, technique: Technique, [buys, costs, breaks]: &[String; 3]) -> Html {
+fn row(shop: Shop, index: usize, technique: Technique, [buys, costs, breaks]: &[String; 3]) -> Html {
     let about = technique.about();
-    let gain = shop.findings.and_then(|findings| findings.gain(place));
+    let gain = shop.findings.and_then(|findings| findings.gain(index));
     let broken = shop.findings.map_or_else(|| about.breaks.words.clone(), |findings| findings.breaks(technique));
     let price = |head: &String, text: &Text, id: &'static str| {
         html! {
             <td data-name={head.clone()}>
-                <a href={address::of_entry(id)}><span>{ shop.text(text) }</span><ScenarioThumbnail {id} /></a>
+                <a href={address::of_scenario(id)}><span>{ shop.text(text) }</span><ScenarioThumbnail {id} /></a>
             </td>
         }
     };

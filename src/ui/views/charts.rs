@@ -113,8 +113,8 @@ fn move_playhead(container: &HtmlElement, share: u32, px: f64) {
     // On failure the lines stay where they are.
     let _ = container.style().set_property("--share", &format!("{}.{:04}", share / 10_000, share % 10_000));
     let Ok(sliders) = container.query_selector_all(".hand") else { return };
-    for place in 0..sliders.length() {
-        if let Some(slider) = sliders.get(place).and_then(|slider| slider.dyn_into::<HtmlInputElement>().ok()) {
+    for index in 0..sliders.length() {
+        if let Some(slider) = sliders.get(index).and_then(|slider| slider.dyn_into::<HtmlInputElement>().ok()) {
             slider.set_value(&written(px.round()));
         }
     }

@@ -45,13 +45,13 @@ fn draw_box(ctx: &ViewContext, mailbox: &Mailbox) -> Html {
                     <li class="free">{ ctx.text(&Text::new("empty", "空")) }</li>
                 }
                 { for earlier.iter().map(|content| html! { <li class="free">{ ctx.text(content) }</li> }) }
-                { for mailbox.letters[hidden..].iter().map(|letter| draw_letter(ctx, letter)) }
+                { for mailbox.letters[hidden..].iter().map(|letter| draw_message(ctx, letter)) }
             </ol>
         </div>
     }
 }
 
-fn draw_letter(ctx: &ViewContext, letter: &QueuedMessage) -> Html {
+fn draw_message(ctx: &ViewContext, letter: &QueuedMessage) -> Html {
     let class = match letter.mood {
         StatusKind::Holding | StatusKind::Busy => "holder",
         StatusKind::Waiting => "waiter",

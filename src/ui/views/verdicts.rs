@@ -51,9 +51,9 @@ pub const VERDICT_LIST_ID: &str = "verdicts";
 /// Every property with its status after an event. With `on_go`, a click seeks to the deciding event.
 pub fn verdict_list(run: &Run, at: EventIndex, language: Language, on_go: Option<&Callback<EventIndex>>) -> Html {
     let translate = |text: &Text| text.in_language(language).to_string();
-    let item = |judged: &PropertyVerdict| {
-        let (status, word, why) = verdict::at(run, judged, at);
-        let kind = match judged.property.kind {
+    let item = |result: &PropertyVerdict| {
+        let (status, word, why) = verdict::at(run, result, at);
+        let kind = match result.property.kind {
             PropertyKind::Always => Text::new("always", "始终"),
             PropertyKind::Eventually => Text::new("eventually", "最终"),
             PropertyKind::Sometimes => Text::new("sometimes", "可能"),
@@ -63,20 +63,20 @@ pub fn verdict_list(run: &Run, at: EventIndex, language: Language, on_go: Option
             <>
                 { glyph(status) }
                 <span class="said">
-                    <span class="title">{ translate(&judged.property.title) }</span>
+                    <span class="title">{ translate(&result.property.title) }</span>
                     <span class="muted">{ translate(&kind) }</span>
                     <span class={classes!("word", violated)}>{ translate(&word) }</span>
                     if let Some(why) = why { <span class="why">{ translate(&why) }</span> }
                 </span>
             </>
         };
-        let event = verdict::decided_at(run, judged);
+        let event = verdict::decided_at(run, result);
         match on_go {
             Some(go) => {
                 let press = go.reform(move |_: MouseEvent| event);
-                html! { <li key={judged.property.id}><button type="button" class="verdict-item" onclick={press}>{ content }</button></li> }
+                html! { <li key={result.property.id}><button type="button" class="verdict-item" onclick={press}>{ content }</button></li> }
             }
-            None => html! { <li key={judged.property.id}><div class="verdict-item">{ content }</div></li> },
+            None => html! { <li key={result.property.id}><div class="verdict-item">{ content }</div></li> },
         }
     };
     html! { <ul class="verdict-list">{ for run.verdicts.iter().map(item) }</ul> }

@@ -4,7 +4,7 @@
 
 use super::process::Server;
 use faultline::protocols::components::Word;
-use faultline::protocols::locks::components::zookeeper::{Answer, Event, EventKind, Request, SessionId, Stat, Zxid};
+use faultline::protocols::locks::components::zookeeper::{Event, EventKind, Request, Response, SessionId, Stat, Zxid};
 use std::io::{self, Read, Write};
 use std::net::TcpStream;
 use std::thread::sleep;
@@ -28,9 +28,9 @@ pub struct Session {
 }
 
 /// The watch events that preceded a reply, and the reply or its error code.
-pub struct Response {
+pub struct Exchange {
     pub events: Vec<Event>,
-    pub reply: Result<Answer, i32>,
+    pub reply: Result<Response, i32>,
 }
 
 impl Session {
@@ -44,8 +44,8 @@ impl Session {
             let mut frame = Frame::default();
             frame.int(0).long(0).int(timeout_millis).long(0).bytes(&[0; 16]).flag(false);
             match send(&mut stream, &frame).and_then(|()| receive(&mut stream)) {
-                Ok(mut answer) => {
-                    let (_version, timeout_millis, id) = (answer.int(), answer.int(), answer.long());
+                Ok(mut response) => {
+                    let (_version, timeout_millis, id) = (response.int(), response.int(), response.long());
                     stream.set_read_timeout(Some(TIMEOUT)).expect("a socket");
                     return Session { stream, xid: 0, id, timeout_millis };
                 }
@@ -55,7 +55,7 @@ impl Session {
         }
     }
 
-    pub fn ask(&mut self, request: &Request) -> Response {
+    pub fn send_request(&mut self, request: &Request) -> Exchange {
         self.xid += 1;
         let mut frame = Frame::default();
         frame.int(self.xid).int(operation(request));
@@ -78,15 +78,15 @@ impl Session {
         let mut events = Vec::new();
         send(&mut self.stream, &frame).expect("the server reads");
         loop {
-            let mut answer = receive(&mut self.stream).expect("the server answers");
-            let (xid, _zxid, error) = (answer.int(), answer.long(), answer.int());
+            let mut response = receive(&mut self.stream).expect("the server answers");
+            let (xid, _zxid, error) = (response.int(), response.long(), response.int());
             if xid == EVENT {
-                events.push(answer.event());
+                events.push(response.event());
                 continue;
             }
             assert_eq!(xid, self.xid, "requests are answered in order");
-            let reply = if error == 0 { Ok(answer.answer(request)) } else { Err(error) };
-            return Response { events, reply };
+            let reply = if error == 0 { Ok(response.response(request)) } else { Err(error) };
+            return Exchange { events, reply };
         }
     }
 
@@ -97,10 +97,10 @@ impl Session {
         let mut events = Vec::new();
         send(&mut self.stream, &frame).expect("the server reads");
         loop {
-            let mut answer = receive(&mut self.stream).expect("the server answers");
-            let (xid, _zxid, _error) = (answer.int(), answer.long(), answer.int());
+            let mut response = receive(&mut self.stream).expect("the server answers");
+            let (xid, _zxid, _error) = (response.int(), response.long(), response.int());
             match xid {
-                EVENT => events.push(answer.event()),
+                EVENT => events.push(response.event()),
                 _ => return events,
             }
         }
@@ -225,21 +225,21 @@ impl Received {
         Stat { created, modified, children_changed, version, child_version, owner, children }
     }
 
-    fn answer(&mut self, request: &Request) -> Answer {
+    fn response(&mut self, request: &Request) -> Response {
         match request {
             Request::Create { .. } => {
                 let path = self.text();
-                Answer::Created(path, self.stat())
+                Response::Created(path, self.stat())
             }
-            Request::Delete { .. } | Request::Sync { .. } | Request::Close => Answer::Done,
-            Request::SetData { .. } | Request::Exists { .. } => Answer::Stat(self.stat()),
+            Request::Delete { .. } | Request::Sync { .. } | Request::Close => Response::Done,
+            Request::SetData { .. } | Request::Exists { .. } => Response::Stat(self.stat()),
             Request::GetData { .. } => {
                 let data = self.text();
-                Answer::Data(data, self.stat())
+                Response::Data(data, self.stat())
             }
             Request::GetChildren { .. } => {
                 let count = self.int();
-                Answer::Children((0..count).map(|_| self.text()).collect())
+                Response::Children((0..count).map(|_| self.text()).collect())
             }
         }
     }

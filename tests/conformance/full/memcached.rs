@@ -27,7 +27,7 @@ struct Connection {
 }
 
 /// A raw response: the first line, and the value if there is one.
-type Answer = (String, Option<String>);
+type Response = (String, Option<String>);
 
 impl Connection {
     /// Waits for the next second, so that the run starts at a whole Unix time like the model's.
@@ -48,7 +48,7 @@ impl Connection {
         self.uniques.get(&unique).copied().unwrap_or(u64::MAX)
     }
 
-    fn ask(&mut self, command: &Command) -> Answer {
+    fn send_request(&mut self, command: &Command) -> Response {
         let stored = |verb: &str, key: &Word, value: &Word, expires: i64, more: &str| {
             format!("{verb} {key} 0 {} {}{more}\r\n{value}\r\n", self.expires(expires), value.len())
         };
@@ -74,14 +74,14 @@ impl Connection {
     }
 
     /// Sends a meta command, with its value if it has one, and reads the response.
-    fn send_raw(&mut self, request: &str) -> Answer {
+    fn send_raw(&mut self, request: &str) -> Response {
         self.reader.get_mut().write_all(format!("{request}\r\n").as_bytes()).expect("the server listens");
         let first = self.line();
         let value = first.starts_with("VA ").then(|| self.line());
         (first, value)
     }
 
-    fn ask_meta(&mut self, command: &meta::Command) -> Answer {
+    fn ask_meta(&mut self, command: &meta::Command) -> Response {
         let timed = |letter, seconds: &Option<i64>| seconds.map(|it| format!(" {letter}{it}")).unwrap_or_default();
         let flag = |flag, is_set: &bool| if *is_set { flag } else { "" };
         let request = match command {
@@ -101,7 +101,7 @@ impl Connection {
     }
 
     /// As [`Connection::matches_model`], for a meta command.
-    fn matches_model_meta(&mut self, reply: &meta::Reply, (first, real_value): &Answer) -> bool {
+    fn matches_model_meta(&mut self, reply: &meta::Reply, (first, real_value): &Response) -> bool {
         match reply {
             meta::Reply::Miss => first == "EN",
             meta::Reply::Done => first == "HD",
@@ -124,7 +124,7 @@ impl Connection {
     }
 
     /// Whether the real response matches the model's. CAS tokens may differ, but must map consistently.
-    fn matches_model(&mut self, reply: &Reply, (first, value): &Answer) -> bool {
+    fn matches_model(&mut self, reply: &Reply, (first, value): &Response) -> bool {
         let said = |words: &[&str]| words.contains(&first.as_str());
         match reply {
             Reply::Stored => said(&["STORED"]),
@@ -178,13 +178,13 @@ fn sequence(server: &Server, seed: u64, length: u32, expiries: &[i64], wait_ms_m
         let command = command(&mut choices, &format!("{seed}:"), expiries, &seen_tokens);
         let expiry = expiry_of.get(command.key());
         let now = expiry.map_or_else(|| clock.micros(), |expiry| clock.clear_of(&[*expiry], MARGIN));
-        let answer = real.ask(&command);
+        let response = real.send_request(&command);
         if !clock.is_certain(now) {
             return false;
         }
         let reply = model.execute(&command, LocalTime::from_micros(now));
         let what = format!("sequence {seed}, step {step}: {command:?}");
-        assert!(real.matches_model(&reply, &answer), "{what}: {answer:?}, but the model returned {reply:?}");
+        assert!(real.matches_model(&reply, &response), "{what}: {response:?}, but the model returned {reply:?}");
         match (&command, &reply) {
             (
                 Command::Set { key, expires, .. }
@@ -311,18 +311,18 @@ fn leases_agree_over_random_sequences_among_classic_commands() {
         for step in 0..1_000 {
             if choices.below(8) == 0 {
                 let command = command(&mut choices, &prefix, &[0, 1_000], &seen_tokens);
-                let (answer, reply) = (real.ask(&command), model.execute(&command, now));
+                let (response, reply) = (real.send_request(&command), model.execute(&command, now));
                 assert!(
-                    real.matches_model(&reply, &answer),
-                    "{seed}, step {step}: {command:?}: {answer:?}, not {reply:?}"
+                    real.matches_model(&reply, &response),
+                    "{seed}, step {step}: {command:?}: {response:?}, not {reply:?}"
                 );
                 continue;
             }
             let command = meta_command(&mut choices, &prefix, &seen_tokens, may_empty);
-            let (answer, reply) = (real.ask_meta(&command), model.execute_meta(&command, now));
+            let (response, reply) = (real.ask_meta(&command), model.execute_meta(&command, now));
             assert!(
-                real.matches_model_meta(&reply, &answer),
-                "{seed}, step {step}: {command:?}: {answer:?}, not {reply:?}"
+                real.matches_model_meta(&reply, &response),
+                "{seed}, step {step}: {command:?}: {response:?}, not {reply:?}"
             );
             if let meta::Reply::Value { unique, .. } = reply {
                 seen_tokens.push(unique);

@@ -1,7 +1,7 @@
 //! Differential tests of the Redis model against a real server.
 
 use super::process::{Folder, Server, installed};
-use super::resp::{Answer, Connection, matches_model, words};
+use super::resp::{Connection, Response, matches_model, words};
 use super::sequence::{Choices, Clock, assert_most_finished};
 use faultline::protocols::components::Word;
 use faultline::protocols::components::redis::log::Persistence;
@@ -80,7 +80,7 @@ impl Model {
     }
 
     /// Executes a client command. Returns the reply and any other messages sent.
-    fn ask(&mut self, micros: u64, from: NodeId, command: &Command) -> (Reply, Vec<Sent>) {
+    fn send_request(&mut self, micros: u64, from: NodeId, command: &Command) -> (Reply, Vec<Sent>) {
         self.asked += 1;
         let number = self.asked;
         let mut sent = self.receive(micros, from, &Message::Ask { number, command: command.clone() });
@@ -113,7 +113,7 @@ fn start(program: &Path, folder: &Folder, more: &[&str]) -> Server {
     });
     // Redis accepts connections before it has loaded its AOF.
     let mut connection = Connection::new(server.connect());
-    while connection.call_raw(&["PING"]) != Answer::Simple("PONG".into()) {
+    while connection.call_raw(&["PING"]) != Response::Simple("PONG".into()) {
         sleep(Duration::from_millis(10));
     }
     server
@@ -218,9 +218,12 @@ fn sequence(server: &Server, seed: u64, length: u32, expiries: &[i64], wait_ms_m
     let mut model = Model::new(NodeId(0), Persistence::None, None);
     model.start(0);
     let subscribe = Command::Subscribe { channel: key_space.word("channel") };
-    let (reply, _) = model.ask(clock.micros(), SUBSCRIBER, &subscribe);
-    let answer = listener.ask(&words(&subscribe));
-    assert!(matches_model(&subscribe, &reply, &answer), "{subscribe:?}: {answer:?}, but the model returned {reply:?}");
+    let (reply, _) = model.send_request(clock.micros(), SUBSCRIBER, &subscribe);
+    let response = listener.send_request(&words(&subscribe));
+    assert!(
+        matches_model(&subscribe, &reply, &response),
+        "{subscribe:?}: {response:?}, but the model returned {reply:?}"
+    );
     for step in 0..length {
         if wait_ms_max > 0 {
             sleep(Duration::from_millis(choices.below(wait_ms_max)));
@@ -228,24 +231,24 @@ fn sequence(server: &Server, seed: u64, length: u32, expiries: &[i64], wait_ms_m
         let command = key_space.command(&mut choices, expiries);
         let expiries: Vec<u64> = keys(&command).iter().filter_map(|key| model.expiry(key)).collect();
         let now = clock.clear_of(&expiries, MARGIN);
-        let answer = real.ask(&words(&command));
+        let response = real.send_request(&words(&command));
         if !clock.is_certain(now) {
             return false;
         }
-        let (reply, sent) = model.ask(now, CLIENT, &command);
+        let (reply, sent) = model.send_request(now, CLIENT, &command);
         let what = format!("sequence {seed}, step {step}: {command:?}");
-        assert!(matches_model(&command, &reply, &answer), "{what}: {answer:?}, but the model returned {reply:?}");
+        assert!(matches_model(&command, &reply, &response), "{what}: {response:?}, but the model returned {reply:?}");
         for Sent { to, message } in sent {
             let Message::Published { channel, text } = message else { panic!("{what}: sent {message:?}") };
-            let pushed = Answer::Array(["message", &channel, &text].map(|word| Answer::Text(word.into())).to_vec());
-            assert_eq!((to, listener.answer()), (SUBSCRIBER, pushed), "{what}");
+            let pushed = Response::Array(["message", &channel, &text].map(|word| Response::Text(word.into())).to_vec());
+            assert_eq!((to, listener.response()), (SUBSCRIBER, pushed), "{what}");
         }
     }
     // A sentinel: any extra message from the real server would arrive before it.
     let end = Command::Publish { channel: key_space.word("channel"), text: "end".into() };
-    real.ask(&words(&end));
-    let Answer::Array(last) = listener.answer() else { panic!("sequence {seed}: no message") };
-    assert_eq!(last.last(), Some(&Answer::Text("end".into())), "sequence {seed}: the model did not publish this");
+    real.send_request(&words(&end));
+    let Response::Array(last) = listener.response() else { panic!("sequence {seed}: no message") };
+    assert_eq!(last.last(), Some(&Response::Text("end".into())), "sequence {seed}: the model did not publish this");
     true
 }
 
@@ -351,7 +354,7 @@ fn failover(program: &Path) -> Option<()> {
     let everything = master.receive(clock.micros(), ids[1], &request[0].message);
     replica.receive(clock.micros(), ids[0], &everything[0].message);
     let port = servers[0].address.port().to_string();
-    assert_eq!(real[1].call_raw(&["REPLICAOF", "127.0.0.1", &port]), Answer::Simple("OK".into()));
+    assert_eq!(real[1].call_raw(&["REPLICAOF", "127.0.0.1", &port]), Response::Simple("OK".into()));
     wait_for_replica(&mut real[0]);
     compare_replies(&mut real[1], replica, clock, &Command::Get { key: "before".into() })?;
     compare_replies(&mut real[1], replica, clock, &Command::Pttl { key: "before".into() })?;
@@ -378,7 +381,7 @@ fn failover(program: &Path) -> Option<()> {
     sleep(Duration::from_millis(600));
     compare_replies(&mut real[1], replica, clock, &field)?;
     // Once promoted, it accepts writes and no longer receives the old master's.
-    assert_eq!(real[1].call_raw(&["REPLICAOF", "NO", "ONE"]), Answer::Simple("OK".into()));
+    assert_eq!(real[1].call_raw(&["REPLICAOF", "NO", "ONE"]), Response::Simple("OK".into()));
     let sent = replica.turn(clock.micros(), |node, now, effects| {
         assert!(node.intervene(now, "fail-over", &[], effects));
     });
@@ -396,12 +399,12 @@ fn failover(program: &Path) -> Option<()> {
 #[track_caller]
 fn compare_replies(real: &mut Connection, model: &mut Model, clock: Clock, command: &Command) -> Option<Vec<Sent>> {
     let now = clock.micros();
-    let answer = real.ask(&words(command));
+    let response = real.send_request(&words(command));
     if !clock.is_certain(now) {
         return None;
     }
-    let (reply, sent) = model.ask(now, CLIENT, command);
-    assert!(matches_model(command, &reply, &answer), "{command:?}: {answer:?}, but the model returned {reply:?}");
+    let (reply, sent) = model.send_request(now, CLIENT, command);
+    assert!(matches_model(command, &reply, &response), "{command:?}: {response:?}, but the model returned {reply:?}");
     Some(sent)
 }
 
@@ -409,7 +412,7 @@ fn compare_replies(real: &mut Connection, model: &mut Model, clock: Clock, comma
 /// seconds while an earlier fsync is in progress (`flushAppendOnlyFile` in aof.c).
 fn wait_for_aof_write(server: &mut Connection) {
     for _ in 0..200 {
-        let Answer::Text(info) = server.call_raw(&["INFO", "persistence"]) else { panic!("no information") };
+        let Response::Text(info) = server.call_raw(&["INFO", "persistence"]) else { panic!("no information") };
         let waiting = info.lines().find_map(|line| line.strip_prefix("aof_buffer_length:"));
         if waiting.is_none_or(|bytes| bytes == "0") {
             return;
@@ -422,7 +425,7 @@ fn wait_for_aof_write(server: &mut Connection) {
 /// Waits until the replica has caught up.
 fn wait_for_replica(master: &mut Connection) {
     for _ in 0..200 {
-        if master.call_raw(&["WAIT", "1", "1000"]) == Answer::Integer(1) {
+        if master.call_raw(&["WAIT", "1", "1000"]) == Response::Integer(1) {
             return;
         }
         sleep(Duration::from_millis(50));

@@ -10,13 +10,13 @@ pub struct Connection {
 
 /// A RESP value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub enum Response {
     Simple(String),
     Error(String),
     Integer(i64),
     Text(String),
     Nil,
-    Array(Vec<Answer>),
+    Array(Vec<Response>),
 }
 
 impl Connection {
@@ -24,13 +24,13 @@ impl Connection {
         Connection { reader: BufReader::new(stream) }
     }
 
-    pub fn ask(&mut self, words: &[String]) -> Answer {
+    pub fn send_request(&mut self, words: &[String]) -> Response {
         self.send(words);
-        self.answer()
+        self.response()
     }
 
-    pub fn call_raw(&mut self, words: &[&str]) -> Answer {
-        self.ask(&words.iter().map(ToString::to_string).collect::<Vec<_>>())
+    pub fn call_raw(&mut self, words: &[&str]) -> Response {
+        self.send_request(&words.iter().map(ToString::to_string).collect::<Vec<_>>())
     }
 
     pub fn send(&mut self, words: &[String]) {
@@ -41,23 +41,23 @@ impl Connection {
         self.reader.get_mut().write_all(bytes.as_bytes()).expect("the server listens");
     }
 
-    pub fn answer(&mut self) -> Answer {
+    pub fn response(&mut self) -> Response {
         let line = self.line();
         let (kind, rest) = line.split_at(1);
         let count = || rest.parse::<i64>().unwrap_or_else(|_| panic!("no number: {line}"));
         match kind {
-            "+" => Answer::Simple(rest.into()),
-            "-" => Answer::Error(rest.into()),
-            ":" => Answer::Integer(count()),
-            "$" if count() < 0 => Answer::Nil,
+            "+" => Response::Simple(rest.into()),
+            "-" => Response::Error(rest.into()),
+            ":" => Response::Integer(count()),
+            "$" if count() < 0 => Response::Nil,
             "$" => {
                 let mut bytes = vec![0; count() as usize + 2];
                 self.reader.read_exact(&mut bytes).expect("a text");
                 bytes.truncate(bytes.len() - 2);
-                Answer::Text(String::from_utf8(bytes).expect("text"))
+                Response::Text(String::from_utf8(bytes).expect("text"))
             }
-            "*" if count() < 0 => Answer::Nil,
-            "*" => Answer::Array((0..count()).map(|_| self.answer()).collect()),
+            "*" if count() < 0 => Response::Nil,
+            "*" => Response::Array((0..count()).map(|_| self.response()).collect()),
             _ => panic!("invalid RESP: {line}"),
         }
     }
@@ -115,13 +115,14 @@ pub fn words(command: &Command) -> Vec<String> {
 const TTL_TOLERANCE_MS: i64 = 60;
 
 /// Whether the real response matches the model's.
-pub fn matches_model(command: &Command, reply: &Reply, answer: &Answer) -> bool {
-    match (reply, answer) {
-        (Reply::Ok, Answer::Simple(word)) => word == "OK",
-        (Reply::Nil, Answer::Nil) => true,
-        (Reply::Text(text), Answer::Text(real)) => **text == *real,
-        (Reply::Fields(fields), Answer::Array(parts)) => {
-            let text = |answer: &Answer| if let Answer::Text(text) = answer { text.clone() } else { String::new() };
+pub fn matches_model(command: &Command, reply: &Reply, response: &Response) -> bool {
+    match (reply, response) {
+        (Reply::Ok, Response::Simple(word)) => word == "OK",
+        (Reply::Nil, Response::Nil) => true,
+        (Reply::Text(text), Response::Text(real)) => **text == *real,
+        (Reply::Fields(fields), Response::Array(parts)) => {
+            let text =
+                |response: &Response| if let Response::Text(text) = response { text.clone() } else { String::new() };
             let mut real: Vec<(String, String)> =
                 parts.chunks(2).map(|pair| (text(&pair[0]), pair.get(1).map_or_else(String::new, text))).collect();
             real.sort();
@@ -129,14 +130,14 @@ pub fn matches_model(command: &Command, reply: &Reply, answer: &Answer) -> bool 
             real == model.collect::<Vec<_>>()
         }
         // A remaining TTL is approximate. The codes for a missing or persistent key are exact.
-        (Reply::Integer(model), Answer::Integer(real)) if returns_ttl(command) && *model > 1 => {
+        (Reply::Integer(model), Response::Integer(real)) if returns_ttl(command) && *model > 1 => {
             model.abs_diff(*real) <= TTL_TOLERANCE_MS as u64
         }
-        (Reply::Integer(model), Answer::Integer(real)) => model == real,
+        (Reply::Integer(model), Response::Integer(real)) => model == real,
         // SUBSCRIBE returns its own name, the channel and the count.
-        (Reply::Integer(model), Answer::Array(parts)) => parts.get(2) == Some(&Answer::Integer(*model)),
+        (Reply::Integer(model), Response::Array(parts)) => parts.get(2) == Some(&Response::Integer(*model)),
         // A script's error is the command's error followed by its location in the script.
-        (Reply::Failed(failure), Answer::Error(sentence)) => error_matches(command, *failure, sentence),
+        (Reply::Failed(failure), Response::Error(sentence)) => error_matches(command, *failure, sentence),
         _ => false,
     }
 }

@@ -1,13 +1,13 @@
 //! Differential tests of the ZooKeeper model against a real server.
 
-use super::jute::{Response, Session};
+use super::jute::{Exchange, Session};
 use super::process::{Folder, Server, installed, skip};
 use super::sequence::Choices;
 use faultline::protocols::components::Word;
 use faultline::protocols::locks::components::zookeeper::message::{FromClient, Message, ToClient};
 use faultline::protocols::locks::components::zookeeper::server::{Server as Role, Setup};
 use faultline::protocols::locks::components::zookeeper::{
-    Answer, CreateMode, Error, Event, Request, SessionId, Stat, TICK, Zxid,
+    CreateMode, Error, Event, Request, Response, SessionId, Stat, TICK, Zxid,
 };
 use faultline::sim::clock::{LocalTime, WallTime};
 use faultline::sim::node::{Node, process};
@@ -90,7 +90,7 @@ impl Model {
         events
     }
 
-    fn ask(&mut self, client: NodeId, request: &Request) -> (Vec<Event>, Result<Answer, Error>) {
+    fn send_request(&mut self, client: NodeId, request: &Request) -> (Vec<Event>, Result<Response, Error>) {
         let number = self.numbers.entry(client).or_default();
         *number += 1;
         let asked = FromClient::Ask { number: *number, request: request.clone() };
@@ -158,14 +158,14 @@ impl IdMap {
     }
 
     /// Translates a real response. Children are sorted, because their order is unspecified.
-    fn answer(&self, real: Answer) -> Answer {
+    fn response(&self, real: Response) -> Response {
         match real {
-            Answer::Stat(stat) => Answer::Stat(self.stat(stat)),
-            Answer::Created(path, stat) => Answer::Created(path, self.stat(stat)),
-            Answer::Data(data, stat) => Answer::Data(data, self.stat(stat)),
-            Answer::Children(mut names) => {
+            Response::Stat(stat) => Response::Stat(self.stat(stat)),
+            Response::Created(path, stat) => Response::Created(path, self.stat(stat)),
+            Response::Data(data, stat) => Response::Data(data, self.stat(stat)),
+            Response::Children(mut names) => {
                 names.sort();
-                Answer::Children(names)
+                Response::Children(names)
             }
             other => other,
         }
@@ -199,8 +199,8 @@ fn request(choices: &mut Choices, root: &str) -> Request {
     }
 }
 
-fn code(answer: Result<Answer, Error>) -> Result<Answer, i32> {
-    answer.map_err(Error::code)
+fn code(response: Result<Response, Error>) -> Result<Response, i32> {
+    response.map_err(Error::code)
 }
 
 #[test]
@@ -219,22 +219,25 @@ fn replies_agree_over_random_requests_from_three_sessions() {
         let sessions = opened.into_iter().zip(&real).map(|(model, real)| (model, SessionId(real.id as u32))).collect();
         let root = format!("/seed-{seed}");
         let first = Request::Create { path: root.clone().into(), data: "".into(), mode: CreateMode::default() };
-        model.ask(CLIENTS[0], &first).1.expect("a root for the model");
-        real[0].ask(&first).reply.expect("a root for the real one");
+        model.send_request(CLIENTS[0], &first).1.expect("a root for the model");
+        real[0].send_request(&first).reply.expect("a root for the real one");
         let root_is = Request::Exists { path: root.clone().into(), watch: false };
-        let created = |answer: Option<Answer>| match answer {
-            Some(Answer::Stat(stat)) => stat.created.counter,
+        let created = |response: Option<Response>| match response {
+            Some(Response::Stat(stat)) => stat.created.counter,
             other => panic!("expected the root's stat, got {other:?}"),
         };
-        let before = (created(model.ask(CLIENTS[0], &root_is).1.ok()), created(real[0].ask(&root_is).reply.ok()));
+        let before = (
+            created(model.send_request(CLIENTS[0], &root_is).1.ok()),
+            created(real[0].send_request(&root_is).reply.ok()),
+        );
         let ids = IdMap { sessions, before };
         for step in 0..120 {
             let who = choices.below(CLIENTS.len() as u64) as usize;
             let request = request(&mut choices, &root);
-            let (expected, answer) = model.ask(CLIENTS[who], &request);
-            let Response { events, reply } = real[who].ask(&request);
-            let reply = reply.map(|reply| ids.answer(reply));
-            assert_eq!(code(answer), reply, "seed {seed}, step {step}: session {who} asks {request:?}");
+            let (expected, response) = model.send_request(CLIENTS[who], &request);
+            let Exchange { events, reply } = real[who].send_request(&request);
+            let reply = reply.map(|reply| ids.response(reply));
+            assert_eq!(code(response), reply, "seed {seed}, step {step}: session {who} asks {request:?}");
             assert_eq!(expected, events, "seed {seed}, step {step}: session {who} gets events with {request:?}");
             for (client, session) in CLIENTS.iter().zip(&mut real) {
                 assert_eq!(model.events(*client), session.events(), "seed {seed}, step {step}: after {request:?}");
@@ -246,8 +249,8 @@ fn replies_agree_over_random_requests_from_three_sessions() {
             events
         };
         for leaving in 0..CLIENTS.len() {
-            let (_, answer) = model.ask(CLIENTS[leaving], &Request::Close);
-            assert_eq!(code(answer), real[leaving].ask(&Request::Close).reply, "seed {seed}: close");
+            let (_, response) = model.send_request(CLIENTS[leaving], &Request::Close);
+            assert_eq!(code(response), real[leaving].send_request(&Request::Close).reply, "seed {seed}: close");
             for other in leaving + 1..CLIENTS.len() {
                 let (model, real) = (model.events(CLIENTS[other]), real[other].events());
                 assert_eq!(sorted(model), sorted(real), "seed {seed}: session {other} sees {leaving} close");

@@ -20,7 +20,7 @@ const UNMERGED_INSTRUCTIONS_MIN: u64 = 40;
 const SLICE_COPY: &str = "ConvertVec>::to_vec";
 
 /// The exported function that loads a chunk synchronously, given its number.
-pub const LOADER: &str = "load_part";
+pub const LOADER: &str = "load_chunk";
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Symbol {

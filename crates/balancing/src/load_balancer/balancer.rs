@@ -1,8 +1,8 @@
 //! The balancer role: picks a provider for each request from its own view, and retries on failure.
 
+use super::layout::{CLIENT, address};
 use super::message::{Message, Timer};
 use super::picks::Picks;
-use super::places::{CLIENT, address};
 use super::seen::Seen;
 use super::settings::{FAILURES_OF_AN_OUTLIER, Mistake, PassiveChecks, Settings, WINDOW};
 use faultline_components::balancing::{Algorithm, Balancer as _, Fleet, Index, Picker, Provider, Request, warm_up};
@@ -15,7 +15,7 @@ type Turn<'a> = RoleTurn<'a, Balancer>;
 
 /// The state of a request in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-struct Effort {
+struct Attempts {
     number: u32,
     key: u32,
     /// The attempt number, from 1.
@@ -28,7 +28,7 @@ struct Effort {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Awaited {
     pub provider: Index,
-    effort: Effort,
+    effort: Attempts,
     sent: LocalTime,
 }
 
@@ -131,15 +131,15 @@ impl Balancer {
 
     /// The healthy providers not yet tried for a request; backups only if there is no other.
     fn candidates(&self, tried: u32, is_healthy: impl Fn(Index) -> bool) -> Vec<bool> {
-        let is_eligible = |place: Index| is_healthy(place) && tried & 1 << place == 0;
-        let is_backup = |place: Index| self.settings.is_backup(place);
-        let has_others = self.fleet.places().any(|place| is_eligible(place) && !is_backup(place));
-        self.fleet.places().map(|place| is_eligible(place) && is_backup(place) != has_others).collect()
+        let is_eligible = |index: Index| is_healthy(index) && tried & 1 << index == 0;
+        let is_backup = |index: Index| self.settings.is_backup(index);
+        let has_others = self.fleet.places().any(|index| is_eligible(index) && !is_backup(index));
+        self.fleet.places().map(|index| is_eligible(index) && is_backup(index) != has_others).collect()
     }
 
-    fn dispatch(&mut self, effort: Effort, turn: &mut Turn) {
+    fn dispatch(&mut self, effort: Attempts, turn: &mut Turn) {
         self.warm_up(turn.now());
-        let Effort { number, key, attempt, tried } = effort;
+        let Attempts { number, key, attempt, tried } = effort;
         let (me, address) = (u64::from(turn.me().0), address(key, self.settings.one_network));
         let draw = |ordinal| turn.draw("pick", &[me, u64::from(number), u64::from(attempt), ordinal]);
         let request = Request { key: address.as_bytes(), draw: &draw };
@@ -185,7 +185,7 @@ impl Balancer {
         self.picker.failed(provider, &self.fleet);
         self.passive_check(provider, turn);
         if attempt < self.settings.tries {
-            self.dispatch(Effort { attempt: attempt + 1, tried: effort.tried | 1 << provider, ..effort }, turn);
+            self.dispatch(Attempts { attempt: attempt + 1, tried: effort.tried | 1 << provider, ..effort }, turn);
         } else {
             turn.send_connected(CLIENT, Message::Failure { number });
         }
@@ -353,7 +353,7 @@ impl Role for Balancer {
         let provider = self.settings.place(from);
         match (message, provider) {
             (Message::Request { number, key }, None) => {
-                self.dispatch(Effort { number: *number, key: *key, attempt: 1, tried: 0 }, turn);
+                self.dispatch(Attempts { number: *number, key: *key, attempt: 1, tried: 0 }, turn);
             }
             (Message::Reply { number, attempt }, Some(provider)) => self.on_reply(*number, provider, *attempt, turn),
             (Message::Refusal { number, attempt }, Some(provider)) => self.failed(*number, provider, *attempt, turn),

@@ -10,15 +10,15 @@ use faultline_components::balancing::Index;
 use faultline_components::balancing::algorithms::AlgorithmInput;
 use faultline_protocol::prelude::*;
 
-pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
-    let view = moment.view();
+pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
+    let view = context.view();
     let first_balancer = view.all::<Balancer>().find_map(|(_, balancer)| balancer);
     let card = |node| match (settings.place(node), view.node::<Balancer>(node)) {
         (Some(place), _) => {
             let provider = view.node::<Provider>(node).and_then(|(provider, _)| provider);
             provider_card(provider, place, first_balancer, settings)
         }
-        (_, Some((balancer, _))) => balancer_card(balancer, moment, settings),
+        (_, Some((balancer, _))) => balancer_card(balancer, context, settings),
         _ => clients_card(view.node::<Client>(node).and_then(|(client, _)| client)),
     };
     view.nodes().map(card).collect()
@@ -45,14 +45,14 @@ fn clients_card(client: Option<&Client>) -> Card {
         .alert((failed > Some(0)).then_some(Text::new("Got 502", "收到 502")))
 }
 
-fn balancer_card(balancer: Option<&Balancer>, moment: &Moment, settings: &Settings) -> Card {
+fn balancer_card(balancer: Option<&Balancer>, context: &EventContext, settings: &Settings) -> Card {
     let picks = balancer.map(Balancer::picks);
     let is_miscounted = balancer.is_some_and(|balancer| {
         let counted: u32 = balancer.fleet().providers().iter().map(|provider| provider.in_flight).sum();
         counted as usize != balancer.awaited().count()
     });
     let card = Card::new(Icon::Balancer);
-    let card = match settings.algorithm.looks() {
+    let card = match settings.algorithm.input() {
         AlgorithmInput::AtLoad => {
             let counts = balancer.map(|balancer| listed(&mut balancer.counts().into_iter(), " · "));
             card.with(Text::new("in flight", "在途计数"), checked(counts, is_miscounted))
@@ -70,16 +70,16 @@ fn balancer_card(balancer: Option<&Balancer>, moment: &Moment, settings: &Settin
     };
     card.field(Text::new("algorithm", "算法"), Text::same(settings.algorithm.key()))
         .optional(Text::new("retries", "重试"), number(picks.map(|picks| picks.retries)))
-        .band(balancer.and_then(|balancer| marked_down(balancer, moment, settings)))
+        .band(balancer.and_then(|balancer| marked_down(balancer, context, settings)))
         .alert(is_miscounted.then_some(Text::new("Miscounted", "计数错误")))
 }
 
-fn marked_down(balancer: &Balancer, moment: &Moment, settings: &Settings) -> Option<Band> {
+fn marked_down(balancer: &Balancer, context: &EventContext, settings: &Settings) -> Option<Band> {
     let mut down = settings.places().filter(|place| balancer.has_marked_down(*place));
     let (first, others) = (down.next()?, down.count());
     let count = others + 1;
     let name = match others {
-        0 => moment.display_name(settings.provider(first)),
+        0 => context.display_name(settings.provider(first)),
         _ if !settings.places().any(|place| balancer.believes_well(place)) => Text::new("all providers", "全部提供者"),
         _ => say!("{count} providers", "{count} 个提供者"),
     };
@@ -87,11 +87,11 @@ fn marked_down(balancer: &Balancer, moment: &Moment, settings: &Settings) -> Opt
     Some(Band::new(BandKind::Waiting, label, say!("{count} down", "摘除 {count} 个")))
 }
 
-fn provider_card(provider: Option<&Provider>, place: Index, balancer: Option<&Balancer>, settings: &Settings) -> Card {
+fn provider_card(provider: Option<&Provider>, index: Index, balancer: Option<&Balancer>, settings: &Settings) -> Card {
     let load = provider.map(Provider::load);
-    let (workers, slowness) = (settings.workers, settings.slowness(place));
-    let seen = balancer.and_then(|balancer| balancer.fleet().get(place));
-    let weight = seen.map_or(settings.weight(place), |seen| seen.weight);
+    let (workers, slowness) = (settings.workers, settings.slowness(index));
+    let seen = balancer.and_then(|balancer| balancer.fleet().get(index));
+    let weight = seen.map_or(settings.weight(index), |seen| seen.weight);
     let band = |kind, label: Text, short| Some(Band::new(kind, label, short));
     let status = match provider.zip(load) {
         None => None,
@@ -99,10 +99,10 @@ fn provider_card(provider: Option<&Provider>, place: Index, balancer: Option<&Ba
             band(BandKind::Value, Text::new("not registered", "未注册"), Text::new("offline", "未注册"))
         }
         Some((_, (_, 1..))) => band(BandKind::Waiting, Text::new("queueing", "请求排队"), Text::new("queue", "排队")),
-        _ if weight < settings.weight(place) => {
+        _ if weight < settings.weight(index) => {
             band(BandKind::Value, Text::new("warming up", "预热中"), Text::new("warm-up", "预热"))
         }
-        _ if settings.is_backup(place) && seen.is_some_and(|seen| !seen.available) => {
+        _ if settings.is_backup(index) && seen.is_some_and(|seen| !seen.available) => {
             band(BandKind::Value, Text::new("backup, unused", "备用，未启用"), Text::new("backup", "备用"))
         }
         _ => None,
@@ -123,17 +123,17 @@ fn provider_card(provider: Option<&Provider>, place: Index, balancer: Option<&Ba
         .optional(Text::new("workers", "线程"), load.map(|(busy, _)| literal(format!("{busy} / {workers}"))))
 }
 
-pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> MessageLabel {
+pub(super) fn label(message: &Message, context: &EventContext, settings: &Settings) -> MessageLabel {
     let (en, zh) = match *message {
         Message::Call { attempt: 2.., .. } => ("retry", "重试"),
         Message::Request { key, .. } | Message::Call { key, .. }
-            if settings.algorithm.looks() == AlgorithmInput::AtKey =>
+            if settings.algorithm.input() == AlgorithmInput::AtKey =>
         {
             let client = say!("client {key}", "客户端 {key}");
-            let route = moment.ran::<Balancer>().and_then(|(balancer, _)| balancer.picks().route(key));
+            let route = context.ran::<Balancer>().and_then(|(balancer, _)| balancer.picks().route(key));
             let has_moved = |route: &Index| matches!(message, Message::Call { seen, .. } if seen.picked != *route);
             let Some(route) = route.filter(has_moved) else { return MessageLabel::of(client) };
-            let Text { en, zh } = moment.display_name(settings.provider(route));
+            let Text { en, zh } = context.display_name(settings.provider(route));
             return MessageLabel::new(say!("client {key}, moved from {en}", "客户端 {key}，原属{zh}"), client);
         }
         Message::Request { .. } | Message::Call { .. } => ("request", "请求"),

@@ -234,11 +234,11 @@ impl Load {
     }
 
     /// Records a pick, and returns the bit set of available providers.
-    fn picked(&mut self, place: Index, seen: &View) -> u32 {
+    fn picked(&mut self, index: Index, seen: &View) -> u32 {
         let set = (0..).zip(&seen.providers).filter(|(_, provider)| provider.available);
-        let open = set.fold(0, |set, (place, _): (u32, _)| set | 1 << place);
+        let open = set.fold(0, |set, (index, _): (u32, _)| set | 1 << index);
         if let Some(pane) = self.panes.back_mut() {
-            pane.calls[usize::from(place)] += 1;
+            pane.calls[usize::from(index)] += 1;
             pane.available |= open;
         }
         open

@@ -1,6 +1,6 @@
 //! Key placement for the hash-based algorithms.
 
-use super::places::address;
+use super::layout::address;
 use super::settings::Settings;
 use faultline_components::balancing::{
     Algorithm, Balancer as _, Fleet, Index, Picker, Provider, Request, Ring, algorithms::AlgorithmInput,
@@ -51,7 +51,7 @@ fn keys(values: &Values) -> Keys {
 fn place(values: &Values, ring: &HashRing, keys: &Keys) -> Placement {
     let settings = Settings::of(values);
     // Only hash-based algorithms assign keys to providers.
-    if settings.algorithm.looks() != AlgorithmInput::AtKey {
+    if settings.algorithm.input() != AlgorithmInput::AtKey {
         return Placement::default();
     }
     let mut placed = owners_of(&settings, ring, |owner| owner.available, keys);
@@ -132,7 +132,7 @@ fn shares(ring: &Ring, owners: usize) -> Vec<Share> {
 mod tests {
     use super::super::LoadBalancer;
     use super::*;
-    use faultline_protocol::entry::Entry;
+    use faultline_protocol::entry::ScenarioSpec;
     use faultline_protocol::{Protocol, Value};
     use faultline_scenario::Scenario;
     use faultline_scenario::catalogue::Listed;
@@ -140,7 +140,7 @@ mod tests {
     use faultline_sim::show::Panel;
 
     fn scenario(id: &str) -> Scenario {
-        let entry: &'static Entry = LoadBalancer.entries().iter().find(|entry| entry.id == id).unwrap();
+        let entry: &'static ScenarioSpec = LoadBalancer.entries().iter().find(|entry| entry.id == id).unwrap();
         Listed { protocol: &LoadBalancer, entry }.scenario()
     }
 
@@ -190,7 +190,7 @@ mod tests {
         let mut values = Values::defaults(LoadBalancer.parameters());
         values.set("keys", Value::Number(500));
         values.set("table-size", Value::Number(251));
-        for algorithm in Algorithm::ALL.into_iter().filter(|algorithm| algorithm.looks() == AlgorithmInput::AtKey) {
+        for algorithm in Algorithm::ALL.into_iter().filter(|algorithm| algorithm.input() == AlgorithmInput::AtKey) {
             values.set("algorithm", Value::Choice(algorithm.key()));
             for removed in [None, Some(0), Some(3), Some(6)] {
                 let ring = ring_without(removed);
@@ -210,9 +210,9 @@ mod tests {
     }
 
     fn ring_without(removed: Option<u8>) -> HashRing {
-        let owner = |place: u8| Owner {
-            node: faultline_sim::trace::NodeId(2 + place),
-            available: Some(place) != removed,
+        let owner = |index: u8| Owner {
+            node: faultline_sim::trace::NodeId(2 + index),
+            available: Some(index) != removed,
             was_available: true,
             weight: 1,
             full: false,
@@ -309,10 +309,10 @@ mod tests {
         }
     }
 
-    /// The hashing view may offer only declared interventions and selectable algorithms.
+    /// The hashing view may offer only declared custom faults and selectable algorithms.
     #[test]
     fn hashing_refers_to_declared_interventions_and_algorithms() {
-        let declared = |key: &str| LoadBalancer.interventions().iter().any(|intervention| intervention.key == key);
+        let declared = |key: &str| LoadBalancer.interventions().iter().any(|custom_fault| custom_fault.key == key);
         assert!(declared(HASHING.join) && declared(HASHING.leave));
         let parameter = LoadBalancer.parameters().iter().find(|parameter| parameter.key == HASHING.algorithm).unwrap();
         for word in HASHING.beside.iter().chain([&HASHING.with_a_ring]) {

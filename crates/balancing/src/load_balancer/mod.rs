@@ -7,7 +7,7 @@
 //! **Failure modes.** Requests go to a crashed provider until an active or passive check detects it. A slow provider
 //! still passes health checks. A dropped check looks like a crash and remaps keys needlessly. A hot key overloads its
 //! owner however even the ring is. Balancers with stale counts herd onto one provider. Each algorithm is checked against
-//! its own guarantees ([`Aim`]) and those common to all balancers.
+//! its own guarantees ([`Guarantee`]) and those common to all balancers.
 //!
 //! **Modules.** [`balancer`], [`provider`] and [`client`] are the roles; see also [`settings`] and [`properties`].
 //!
@@ -21,12 +21,12 @@ mod cards;
 mod charting;
 pub mod client;
 mod hashing;
+mod layout;
 mod measures;
 pub mod message;
 mod narration;
 mod panels;
 mod picks;
-mod places;
 pub mod properties;
 pub mod provider;
 pub mod seen;
@@ -36,7 +36,7 @@ mod words;
 use balancer::Balancer;
 use client::Client;
 use faultline_check::Measure;
-use faultline_components::balancing::Aim;
+use faultline_components::balancing::Guarantee;
 use faultline_protocol::placement::Hashing;
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::BeginsCharting;
@@ -44,7 +44,7 @@ use faultline_protocol::{Value, Values};
 use faultline_sim::fault::Fault;
 use faultline_sim::random::Zipf;
 use faultline_sim::trace::{self, Ending, Trace};
-use places::BALANCER_NAMES;
+use layout::BALANCER_NAMES;
 use provider::Provider;
 use settings::{PROVIDERS_MAX, STANDBY_MAX, Settings};
 use std::sync::Arc;
@@ -58,8 +58,8 @@ fn is_provider(node: NodeId, topology: &Topology) -> bool {
     topology.name(node).starts_with('p')
 }
 
-static INTERVENTIONS: &[Intervention] = &[
-    Intervention {
+static CUSTOM_FAULTS: &[CustomFault] = &[
+    CustomFault {
         key: "join",
         name: Text::new("The provider joins", "加入"),
         help: Text::new(
@@ -69,7 +69,7 @@ static INTERVENTIONS: &[Intervention] = &[
         applies: is_provider,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: "leave",
         name: Text::new("The provider leaves", "下线"),
         help: Text::new(
@@ -95,7 +95,7 @@ impl Definition for LoadBalancer {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [Intervention] = INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &[
@@ -109,7 +109,7 @@ impl Definition for LoadBalancer {
     ];
     const KEY_TIMEOUTS: &'static [&'static str] = &["timeout", "check-every"];
     const NATURAL_LIMITS: &'static [&'static str] = &["ejected-percent"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         key != "slow-factor" || settings.slow().is_some()
@@ -157,30 +157,30 @@ impl Definition for LoadBalancer {
     }
 
     fn is_judged(settings: &Settings, property: &Property) -> bool {
-        let aim = match property.id {
-            id if id == properties::claim::EXACT_CYCLES.id => Aim::WeightedCycles,
-            id if id == properties::claim::KEYS_STAY.id => Aim::KeysStay,
-            id if id == properties::claim::BOUNDED.id => Aim::BoundedLoad,
-            id if id == properties::claim::LEAST_BUSY.id => Aim::LeastBusy,
+        let guarantee = match property.id {
+            id if id == properties::property::EXACT_CYCLES.id => Guarantee::WeightedCycles,
+            id if id == properties::property::KEYS_STAY.id => Guarantee::KeysStay,
+            id if id == properties::property::BOUNDED.id => Guarantee::BoundedLoad,
+            id if id == properties::property::LEAST_BUSY.id => Guarantee::LeastBusy,
             // The other properties apply to every algorithm.
             _ => return true,
         };
-        settings.aims_at(aim)
+        settings.guarantees(guarantee)
     }
 
-    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, settings)
+    fn cards(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, settings)
     }
 
-    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
-        Some(cards::label(message.payload.get()?, moment, settings))
+    fn label(message: &trace::Message, context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, context, settings))
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
-    fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
+    fn panels(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
         panels::panels(world, settings)
     }
 

@@ -11,17 +11,17 @@ use faultline_protocol::prelude::*;
 use faultline_sim::node::Node;
 use std::sync::Arc;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let step = moment.step();
-    let event = Event { moment, node: step.node, here: moment.display_name(step.node) };
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let step = context.step();
+    let event = Event { context, node: step.node, here: context.display_name(step.node) };
     match step.kind {
         StepKind::Deliver(message) => {
-            let message = moment.trace.message(message);
+            let message = context.trace.message(message);
             event.delivered(message.name.from, message.payload.get()?)
         }
         StepKind::Start => Some(event.started()),
         StepKind::Fire(timer) => {
-            let timer = &moment.trace.local(timer).payload;
+            let timer = &context.trace.local(timer).payload;
             let arrived = timer.get().map(|Arrival(number)| say!("Request {number} arrives", "请求 {number} 到达"));
             let finished = || timer.get().map(|Finished(number)| event.finished(*number));
             arrived.or_else(finished).or_else(|| event.fired(*timer.get()?))
@@ -41,36 +41,36 @@ fn provider(nodes: &[Arc<dyn Node>], node: NodeId) -> Option<&Provider> {
 }
 
 struct Event<'a> {
-    moment: &'a Moment<'a>,
+    context: &'a EventContext<'a>,
     node: NodeId,
     here: Text,
 }
 
 impl Event<'_> {
-    fn provider_name(&self, settings: &Settings, place: Index) -> Text {
-        self.moment.display_name(settings.provider(place))
+    fn provider_name(&self, settings: &Settings, index: Index) -> Text {
+        self.context.display_name(settings.provider(index))
     }
 
     /// The first matching message that the event's handler sent.
     fn sent(&self, is: impl Fn(&Message) -> bool) -> Option<&Message> {
-        self.moment.sent().map(|(_, message)| message).find(|message| is(message))
+        self.context.sent().map(|(_, message)| message).find(|message| is(message))
     }
 
     /// Whether this event's balancer considers the provider healthy, before and after the event.
-    fn health(&self, place: Index) -> Option<(bool, bool)> {
-        let (before, after) = (balancer(self.moment.before, self.node)?, balancer(self.moment.after, self.node)?);
-        Some((before.believes_well(place), after.believes_well(place)))
+    fn health(&self, index: Index) -> Option<(bool, bool)> {
+        let (before, after) = (balancer(self.context.before, self.node)?, balancer(self.context.after, self.node)?);
+        Some((before.believes_well(index), after.believes_well(index)))
     }
 
     fn started(&self) -> Text {
         let here = &self.here;
-        if provider(self.moment.after, self.node).is_some() {
+        if provider(self.context.after, self.node).is_some() {
             return say!(
                 "{here} starts with idle workers and an empty queue",
                 "{here:#} 启动：工作线程都空闲，队列为空"
             );
         }
-        if balancer(self.moment.after, self.node).is_some() {
+        if balancer(self.context.after, self.node).is_some() {
             return say!(
                 "{here} loads its providers and weights, and assumes that all are healthy",
                 "{here:#} 读取各提供者及其权重，先假定它们都正常"
@@ -81,7 +81,7 @@ impl Event<'_> {
 
     fn finished(&self, number: u32) -> Text {
         let here = &self.here;
-        match provider(self.moment.before, self.node).map(|provider| provider.load().1) {
+        match provider(self.context.before, self.node).map(|provider| provider.load().1) {
             Some(waiting) if waiting > 0 => say!(
                 "{here} finishes request {number} and dequeues the next",
                 "{here:#} 的一个工作线程处理完请求 {number}，接着处理队首的请求"
@@ -91,17 +91,17 @@ impl Event<'_> {
     }
 
     fn delivered(&self, from: NodeId, message: &Message) -> Option<Text> {
-        let (here, sender) = (&self.here, self.moment.display_name(from));
+        let (here, sender) = (&self.here, self.context.display_name(from));
         Some(match message {
             Message::Request { number, key } => return self.picked(*number, *key),
             Message::Call { number, .. } => {
-                let (serving, waiting) = provider(self.moment.before, self.node)?.load();
+                let (serving, waiting) = provider(self.context.before, self.node)?.load();
                 if self.sent(|message| matches!(message, Message::Refusal { .. })).is_some() {
                     say!(
                         "{here} rejects request {number} because its queue is full",
                         "{here:#} 的队列已满，拒绝请求 {number}"
                     )
-                } else if provider(self.moment.after, self.node)?.load().1 > waiting {
+                } else if provider(self.context.after, self.node)?.load().1 > waiting {
                     let position = waiting + 1;
                     say!(
                         "{here} has no idle worker: request {number} queues at position {position}",
@@ -116,7 +116,7 @@ impl Event<'_> {
             }
             Message::Reply { number, .. } => match self.sent(|message| matches!(message, Message::Response { .. })) {
                 Some(_) => {
-                    let left = balancer(self.moment.after, self.node)?.awaited().count();
+                    let left = balancer(self.context.after, self.node)?.awaited().count();
                     say!(
                         "{sender} responds to request {number}; {here} still has {left} in flight",
                         "{sender:#} 处理完请求 {number}；{here:#} 的在途请求剩 {left} 个"
@@ -138,7 +138,7 @@ impl Event<'_> {
                 say!("The client receives an error for request {number}", "客户端收到请求 {number} 的失败响应")
             }
             Message::Healthy { .. } => {
-                let place = balancer(self.moment.after, self.node)?.settings().place(from)?;
+                let place = balancer(self.context.after, self.node)?.settings().place(from)?;
                 match self.health(place)? {
                     (false, true) => say!(
                         "{sender} passes its health checks: {here} marks it up again",
@@ -174,7 +174,7 @@ impl Event<'_> {
                 "{here:#} 没有可用的提供者：请求 {number} 立即失败，相当于 nginx 返回 502"
             ));
         };
-        let settings = balancer(self.moment.after, self.node)?.settings();
+        let settings = balancer(self.context.after, self.node)?.settings();
         let reason = reason(settings, seen, key);
         let name = self.provider_name(settings, seen.picked);
         Some(say!(
@@ -185,8 +185,8 @@ impl Event<'_> {
 
     /// The outcome of a failed call; `failure` describes the failure.
     fn failed(&self, number: u32, provider: NodeId, failure: Text) -> Option<Text> {
-        let (here, name, Text { en, zh }) = (&self.here, self.moment.display_name(provider), failure);
-        let (before, after) = (balancer(self.moment.before, self.node)?, balancer(self.moment.after, self.node)?);
+        let (here, name, Text { en, zh }) = (&self.here, self.context.display_name(provider), failure);
+        let (before, after) = (balancer(self.context.before, self.node)?, balancer(self.context.after, self.node)?);
         let Some(awaited) = before.awaited().find(|(awaited, _)| *awaited == number) else {
             return Some(say!("{en}, which {here} has already abandoned", "{zh}，而 {here:#} 已放弃这次尝试"));
         };
@@ -211,7 +211,7 @@ impl Event<'_> {
 
     fn fired(&self, timer: Timer) -> Option<Text> {
         let here = &self.here;
-        let before = balancer(self.moment.before, self.node)?;
+        let before = balancer(self.context.before, self.node)?;
         match timer {
             Timer::Unanswered(number) => {
                 let (_, awaited) = before.awaited().find(|(awaited, _)| *awaited == number)?;
@@ -258,14 +258,14 @@ impl Event<'_> {
 
     fn checks(&self) -> Text {
         let here = &self.here;
-        let checked: Vec<NodeId> = self.moment.sent::<Message>().map(|(provider, _)| provider).collect();
-        let providers = self.moment.names(&checked);
+        let checked: Vec<NodeId> = self.context.sent::<Message>().map(|(provider, _)| provider).collect();
+        let providers = self.context.names(&checked);
         say!("{here} sends health checks to {providers}", "{here:#} 对{providers:#}发起健康检查")
     }
 
     fn disconnected(&self, peer: NodeId) -> Option<Text> {
-        let (here, name) = (&self.here, self.moment.display_name(peer));
-        let before = balancer(self.moment.before, self.node)?;
+        let (here, name) = (&self.here, self.context.display_name(peer));
+        let before = balancer(self.context.before, self.node)?;
         let place = before.settings().place(peer)?;
         let lost = before.awaited().filter(|(_, awaited)| awaited.provider == place).count();
         let failed = self.sent(|message| matches!(message, Message::Failure { .. })).is_some();
@@ -288,8 +288,8 @@ impl Event<'_> {
     /// A provider's crash, registration or deregistration.
     fn fault(&self) -> Option<Text> {
         let here = &self.here;
-        let before = provider(self.moment.before, self.node)?;
-        if provider(self.moment.after, self.node).is_some() {
+        let before = provider(self.context.before, self.node)?;
+        if provider(self.context.after, self.node).is_some() {
             return match self.sent(|_| true)? {
                 Message::Join => Some(say!("{here} joins", "{here:#} 加入")),
                 Message::Leave => Some(say!("{here} leaves", "{here:#} 下线")),
@@ -314,7 +314,7 @@ impl Event<'_> {
 fn reason(settings: &Settings, seen: &Seen, key: u32) -> Text {
     let (in_flight, weight) = seen.chosen().map_or((0, 0), |chosen| (chosen.in_flight, chosen.weight));
     let algorithm = settings.algorithm;
-    let counts = algorithm.looks() == AlgorithmInput::AtLoad || algorithm == Algorithm::BoundedLoad;
+    let counts = algorithm.input() == AlgorithmInput::AtLoad || algorithm == Algorithm::BoundedLoad;
     if counts && settings.mistake == Mistake::StaleCounts {
         return say!(
             "it is chosen based on stale in-flight counts from the last health check",

@@ -13,7 +13,7 @@ pub(super) fn panels(world: &World, settings: &Settings) -> Vec<Panel> {
     let mut panels = vec![Panel::Loads(loads(world, settings))];
     // All balancers hash alike, but their membership views may differ; the first one's is shown.
     let first = settings.balancer_nodes().find_map(|node| Some((node, balancer(node)?)));
-    if let Some((node, balancer)) = first.filter(|_| settings.algorithm.looks() == AlgorithmInput::AtKey) {
+    if let Some((node, balancer)) = first.filter(|_| settings.algorithm.input() == AlgorithmInput::AtKey) {
         panels.push(Panel::Ring(ring(node, balancer, settings)));
     }
     panels
@@ -23,13 +23,13 @@ fn loads(world: &World, settings: &Settings) -> Loads {
     let nodes = world.nodes();
     let balancers: Vec<&Balancer> =
         settings.balancer_nodes().filter_map(|node| look::<Balancer>(&*nodes[node.index()])?.0).collect();
-    let load = |place: Index| {
-        let node = settings.provider(place);
+    let load = |index: Index| {
+        let node = settings.provider(index);
         let provider = look::<Provider>(&*nodes[node.index()]).and_then(|(role, _)| role);
-        let in_flight = |balancer: &&Balancer| balancer.fleet().get(place).map_or(0, |seen| seen.in_flight);
+        let in_flight = |balancer: &&Balancer| balancer.fleet().get(index).map_or(0, |seen| seen.in_flight);
         Load {
             node,
-            available: balancers.iter().any(|balancer| balancer.believes_well(place)),
+            available: balancers.iter().any(|balancer| balancer.believes_well(index)),
             requests: provider.map_or(0, Provider::calls),
             in_flight: balancers.iter().map(in_flight).sum(),
             waiting: provider.map_or(0, |provider| provider.load().1),

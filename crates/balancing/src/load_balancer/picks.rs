@@ -23,7 +23,7 @@ pub(super) struct Picks {
 
 impl Picks {
     pub fn follows_keys(settings: &Settings) -> bool {
-        settings.algorithm.looks() == AlgorithmInput::AtKey && settings.keys <= KEYS_MAX
+        settings.algorithm.input() == AlgorithmInput::AtKey && settings.keys <= KEYS_MAX
     }
 
     pub fn record(&mut self, key: u32, attempt: u32, provider: Index, settings: &Settings) {

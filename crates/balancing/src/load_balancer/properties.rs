@@ -2,8 +2,8 @@
 
 use super::balancer::Balancer;
 use super::client::Client;
+use super::layout::CLIENT;
 use super::message::Message;
-use super::places::CLIENT;
 use super::provider::Provider;
 use super::seen::Seen;
 use faultline_components::balancing::Index;
@@ -11,8 +11,11 @@ use faultline_components::balancing::algorithms::capacity;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
+#[doc(hidden)]
+pub use crate::deprecated::load_balancer_properties::*;
+
 /// The identifiers of the properties, as links and catalogue entries name them.
-pub mod claim {
+pub mod property {
     use faultline_check::{PropertySpec, always, eventually, sometimes};
 
     pub const EXACT_CYCLES: PropertySpec = always(
@@ -80,15 +83,15 @@ pub mod claim {
 
 /// All properties, in display order.
 pub static PROPERTIES: &[Property] = &[
-    claim::EXACT_CYCLES.watched(exact_cycles),
-    claim::KEYS_STAY.watched(keys_stay),
-    claim::BOUNDED.watched(bounded),
-    claim::LEAST_BUSY.watched(least_busy),
-    claim::DEAD_GET_NOTHING.watched(dead_get_nothing),
-    claim::COUNTED_ONCE.watched(counted_once),
-    claim::ANSWERED.watched(answered),
-    claim::QUEUED.watched(queued),
-    claim::RETRIED.watched(retried),
+    property::EXACT_CYCLES.watched(exact_cycles),
+    property::KEYS_STAY.watched(keys_stay),
+    property::BOUNDED.watched(bounded),
+    property::LEAST_BUSY.watched(least_busy),
+    property::DEAD_GET_NOTHING.watched(dead_get_nothing),
+    property::COUNTED_ONCE.watched(counted_once),
+    property::ANSWERED.watched(answered),
+    property::QUEUED.watched(queued),
+    property::RETRIED.watched(retried),
 ];
 
 /// A balancer's pick: the call that this step sent.

@@ -109,8 +109,8 @@ impl Role for Provider {
     }
 
     fn fire(&mut self, Finished(job): &Finished, turn: &mut Turn) {
-        let Some(place) = self.serving.iter().position(|serving| serving.job == *job) else { return };
-        let Job { balancer, number, attempt, .. } = self.serving.remove(place);
+        let Some(index) = self.serving.iter().position(|serving| serving.job == *job) else { return };
+        let Job { balancer, number, attempt, .. } = self.serving.remove(index);
         turn.send_connected(balancer, Message::Reply { number, attempt });
         if !self.waiting.is_empty() {
             let next = self.waiting.remove(0);

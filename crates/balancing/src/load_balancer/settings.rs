@@ -1,8 +1,8 @@
 //! Parameters, with their defaults and sources.
 
-use super::properties::claim;
+use super::properties::property;
 use faultline_components::balancing::algorithms::AlgorithmInput;
-use faultline_components::balancing::{Aim, Algorithm, Balancer as _, Picker, Settings as Tuning};
+use faultline_components::balancing::{Algorithm, Balancer as _, Guarantee, Picker, Settings as Tuning};
 use faultline_protocol::prelude::*;
 
 pub const BALANCERS_MAX: u32 = 3;
@@ -269,17 +269,17 @@ pub enum Mistake {
     /// ignores health check results
     ///
     /// Providers that are marked down still get requests.
-    #[mistake("ignores-health", "忽略健康检查结果", claim::DEAD_GET_NOTHING)]
+    #[mistake("ignores-health", "忽略健康检查结果", property::DEAD_GET_NOTHING)]
     IgnoresHealth,
     /// counts failed requests as in flight
     ///
     /// A call that failed stays in flight forever.
-    #[mistake("never-uncounts", "请求失败后不递减在途计数", claim::COUNTED_ONCE)]
+    #[mistake("never-uncounts", "请求失败后不递减在途计数", property::COUNTED_ONCE)]
     NeverUncounts,
     /// refreshes counts only at health checks
     ///
     /// In-flight counts are stale between checks.
-    #[mistake("stale-counts", "只在健康检查时才刷新在途计数", claim::LEAST_BUSY)]
+    #[mistake("stale-counts", "只在健康检查时才刷新在途计数", property::LEAST_BUSY)]
     StaleCounts,
 }
 
@@ -361,13 +361,14 @@ impl Settings {
 
     /// Whether the algorithm guarantees `aim` with these values. With equal, constant weights, the weighted and
     /// unweighted guarantees coincide.
-    pub fn aims_at(&self, aim: Aim) -> bool {
+    pub fn guarantees(&self, guarantee: Guarantee) -> bool {
         let picker = self.picker();
         let mut weights = self.places().map(|place| self.weight(place));
         let has_equal_weights = weights.all(|weight| weight == self.weight(0)) && self.warm_up == Span::ZERO;
-        let is_same = |aimed: Aim| match (aim, aimed) {
-            (Aim::WeightedCycles, Aim::EqualCycles) | (Aim::LeastBusy, Aim::LeastBusyByWeight) => has_equal_weights,
-            _ => aimed == aim,
+        let is_same = |aimed: Guarantee| match (guarantee, aimed) {
+            (Guarantee::WeightedCycles, Guarantee::EqualCycles)
+            | (Guarantee::LeastBusy, Guarantee::LeastBusyByWeight) => has_equal_weights,
+            _ => aimed == guarantee,
         };
         picker.aims().iter().any(|aimed| is_same(*aimed))
     }
@@ -387,7 +388,7 @@ impl Settings {
             ));
         }
         let is_random = matches!(self.algorithm, Algorithm::Random | Algorithm::WeightedRandom);
-        let may_have_backups = self.algorithm.looks() != AlgorithmInput::AtKey && !is_random;
+        let may_have_backups = self.algorithm.input() != AlgorithmInput::AtKey && !is_random;
         (self.backups > 0 && !may_have_backups).then_some(Text::new(
             "As in nginx, hash and random algorithms do not support backup servers: set backups=0 or choose another algorithm",
             "与 nginx 一样，哈希类算法和 random 不能配备用服务器：请设 backups=0，或换一个算法",

@@ -6,16 +6,16 @@
 use super::is_first_start;
 use super::message::{Call, Key, Message, Row};
 use super::settings::{Local, Mistake, SecondCache, Settings};
-use super::way::Strategy;
+use super::strategy::Strategy;
 use faultline_components::memcached::Memcached;
 use faultline_components::memcached::meta::{Command, Lease, Reply};
 use faultline_components::{NoTimer, Word};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 
-/// The intervention that evicts the readers' key.
+/// The custom fault that evicts the readers' key.
 pub const EVICT: &str = "evict";
-/// The intervention that fails over to a cache server.
+/// The custom fault that fails over to a cache server.
 pub const TAKE_OVER: &str = "take-over";
 
 /// Facebook issues one lease per key every 10 seconds.

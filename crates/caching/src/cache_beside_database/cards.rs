@@ -8,7 +8,7 @@ use super::observer::{now, position, price, stale_entries};
 use super::properties::is_older;
 use super::reader::Reader;
 use super::settings::{FillFrom, Local, Settings};
-use super::way::{Step, Strategy};
+use super::strategy::{Step, Strategy};
 use super::writer::Writer;
 use faultline_protocol::prelude::*;
 use faultline_sim::world::Action;
@@ -20,8 +20,8 @@ const UNCOMMITTED: Text = Text::new("Uncommitted", "脏数据");
 /// How many of a reader's latest results its card lists.
 const READS_SHOWN: usize = 3;
 
-pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-    let view = &moment.view();
+pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+    let view = &context.view();
     let card = |node| {
         if let Some((reader, _)) = view.node::<Reader>(node) {
             reader_card(view, reader, settings)

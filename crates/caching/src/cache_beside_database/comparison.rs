@@ -1,7 +1,7 @@
 //! A comparison of all strategies under the same seeds and faults.
 
 use super::measures::STALE_FOR;
-use super::properties::claim::AGREES;
+use super::properties::property::AGREES;
 use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Searched, Situation, Trial};
 use faultline_protocol::prelude::*;
 

@@ -8,7 +8,7 @@ use super::message::{Commit, Message, Row, Timer};
 use super::settings::{FillFrom, Settings};
 use faultline_protocol::prelude::*;
 
-/// The intervention that rolls back the next transaction.
+/// The custom fault that rolls back the next transaction.
 pub const ROLL_BACK: &str = "roll-back";
 
 /// The limit on resends after a connection failure. They back off exponentially from one second.

@@ -3,7 +3,7 @@
 use super::is_first_start;
 use super::message::{Call, Commit, Message, Timer};
 use super::settings::Settings;
-use super::way::Strategy;
+use super::strategy::Strategy;
 use faultline_protocol::prelude::*;
 
 /// A real consumer retries forever, but a run must end. With the default timeout, these outlast the default TTL.

@@ -6,8 +6,8 @@ use super::observer::{now, position, price};
 use super::settings::Settings;
 use faultline_protocol::prelude::*;
 
-pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
-    let view = &moment.view();
+pub(super) fn label(message: &Message, context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
+    let view = &context.view();
     let word = |en, zh| MessageLabel::of(Text::new(en, zh));
     let command = |long: String, short: String| MessageLabel::new(literal(long), literal(short));
     let read_key = if settings.read_key() == Key::List { "list" } else { "price" };
@@ -54,11 +54,11 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
         }
         Message::Delete { .. } => MessageLabel::new(Text::same("DEL price"), Text::same("DEL")),
         Message::Deleted { .. } => {
-            let (cache, now) = (moment.ran::<Cache>()?.0, now(view, moment.step().node));
+            let (cache, now) = (context.ran::<Cache>()?.0, now(view, context.step().node));
             let is_leased = |cache: &Cache| cache.is_leased(Key::Product, now);
             match cache.row(Key::Product, now) {
                 Some(_) => word("deleted", "已删除"),
-                None if is_leased(cache) && !is_leased(moment.runs()?.0) => {
+                None if is_leased(cache) && !is_leased(context.runs()?.0) => {
                     MessageLabel::new(Text::new("lease revoked", "租约已作废"), Text::new("revoked", "已作废"))
                 }
                 None => MessageLabel::new(Text::new("0 keys deleted", "删除 0 个键"), Text::new("0 keys", "0 个键")),

@@ -30,9 +30,9 @@ mod panels;
 pub mod properties;
 pub mod reader;
 pub mod settings;
+pub mod strategy;
 #[cfg(test)]
 mod tests;
-pub mod way;
 mod words;
 pub mod writer;
 
@@ -44,10 +44,13 @@ use faultline_sim::fault::Fault;
 use faultline_sim::topology::LinkSpec;
 use faultline_sim::trace::{self, Ending, Trace};
 use follower::Follower;
-use properties::claim;
+use properties::property;
 use reader::Reader;
 use settings::{SecondCache, Settings};
 use writer::Writer;
+
+#[doc(hidden)]
+pub use crate::deprecated::cache_beside_database::*;
 
 /// A data-centre SSD. Replication lag is modelled as link latency instead.
 const REPLICA_FSYNC: Span = Span::micros(500);
@@ -66,19 +69,19 @@ impl Definition for CacheBesideDatabase {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
-    const INTERVENTIONS: &'static [Intervention] = words::INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
-    const EXPIRY_FREE_PROPERTIES: &'static [&'static str] = &[properties::claim::AGREES.id];
+    const EXPIRY_FREE_PROPERTIES: &'static [&'static str] = &[properties::property::AGREES.id];
     const KEY_TIMEOUTS: &'static [&'static str] = &["second-delete"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn is_judged(settings: &Settings, property: &Property) -> bool {
-        property.id != claim::OWN_WRITE.id || settings.reloads
+        property.id != property::OWN_WRITE.id || settings.reloads
     }
 
     fn applies(settings: &Settings, key: &str) -> bool {
         match key {
-            "second-delete" => settings.way == way::Strategy::DeleteTwice,
+            "second-delete" => settings.way == strategy::Strategy::DeleteTwice,
             "lag" => settings.replica().is_some(),
             _ => true,
         }
@@ -117,16 +120,16 @@ impl Definition for CacheBesideDatabase {
         Topology { links, ..Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency) }
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
-    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, world, settings)
+    fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, world, settings)
     }
 
-    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
-        labels::label(message.payload.get()?, moment, settings)
+    fn label(message: &trace::Message, context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
+        labels::label(message.payload.get()?, context, settings)
     }
 
     fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
@@ -137,8 +140,8 @@ impl Definition for CacheBesideDatabase {
         &[measures::STALE_FOR]
     }
 
-    fn panels(moment: &Moment, _world: &World, _settings: &Settings) -> Vec<Panel> {
-        panels::panels(&moment.view())
+    fn panels(context: &EventContext, _world: &World, _settings: &Settings) -> Vec<Panel> {
+        panels::panels(&context.view())
     }
 }
 

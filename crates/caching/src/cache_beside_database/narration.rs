@@ -7,39 +7,39 @@ use super::message::{Commit, Key, Message, Row, Timer};
 use super::observer::{now, price};
 use super::reader::Reader;
 use super::settings::Local;
-use super::way::Step;
+use super::strategy::Step;
 use super::writer::Writer;
 use faultline_protocol::prelude::*;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let here = &moment.display_name(moment.step().node);
-    match moment.step().kind {
-        StepKind::Lose(message, _) => match moment.trace.message(message).payload.get()? {
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let here = &context.display_name(context.step().node);
+    match context.step().kind {
+        StepKind::Lose(message, _) => match context.trace.message(message).payload.get()? {
             Message::Delete { .. } => Some(Text::new("The delete does not reach the cache", "删除请求未到达缓存")),
             Message::Replicate { .. } => Some(say!("{here} never receives this change", "{here:#}没有收到这次变更")),
             _ => None,
         },
-        StepKind::Start | StepKind::Deliver(_) | StepKind::Fire(_) | StepKind::Durable(_) => at_reader(moment, here)
-            .or_else(|| at_cache(moment, here))
-            .or_else(|| at_database(moment, here))
-            .or_else(|| at_writer(moment, here))
-            .or_else(|| at_consumer(moment, here)),
+        StepKind::Start | StepKind::Deliver(_) | StepKind::Fire(_) | StepKind::Durable(_) => at_reader(context, here)
+            .or_else(|| at_cache(context, here))
+            .or_else(|| at_database(context, here))
+            .or_else(|| at_writer(context, here))
+            .or_else(|| at_consumer(context, here)),
         _ => None,
     }
 }
 
-fn first_sent<'a>(moment: &'a Moment) -> Option<(NodeId, &'a Message)> {
-    moment.sent().next()
+fn first_sent<'a>(context: &'a EventContext) -> Option<(NodeId, &'a Message)> {
+    context.sent().next()
 }
 
-fn at_reader(moment: &Moment, here: &Text) -> Option<Text> {
-    let (reader, _) = moment.runs::<Reader>()?;
-    let before = moment.ran::<Reader>().map(|(reader, _)| reader);
+fn at_reader(context: &EventContext, here: &Text) -> Option<Text> {
+    let (reader, _) = context.runs::<Reader>()?;
+    let before = context.ran::<Reader>().map(|(reader, _)| reader);
     let responses = reader.answered.get(before.map_or(0, |before| before.answered.len())..)?;
     if let Some((_, served)) = responses.first() {
-        return Some(response(moment, reader, *served, responses.len(), here));
+        return Some(response(context, reader, *served, responses.len(), here));
     }
-    Some(match (moment.delivered(), first_sent(moment)) {
+    Some(match (context.delivered(), first_sent(context)) {
         (Some(Message::Reload { price }), _) => {
             say!(
                 "The user reloads after saving {price}, and {here} checks the cache",
@@ -57,7 +57,7 @@ fn at_reader(moment: &Moment, here: &Text) -> Option<Text> {
             say!("The remote marker is set, so {here} reads from the primary", "缓存中存在标记，{here:#}改读主库")
         }
         (Some(Message::Miss { .. }), Some((source, _))) => {
-            let source = moment.display_name(source);
+            let source = context.display_name(source);
             say!("After the miss, {here} queries {source}", "{here:#}未命中缓存，回源查询{source:#}")
         }
         (Some(Message::Miss { call, .. }), None) if reader.has_joined(*call) => {
@@ -71,19 +71,19 @@ fn at_reader(moment: &Moment, here: &Text) -> Option<Text> {
             }
             None => say!("{here} has nothing to invalidate yet", "失效通知到达时，{here:#}的本地缓存中还没有数据"),
         },
-        _ => return switched(moment, here),
+        _ => return switched(context, here),
     })
 }
 
-fn response(moment: &Moment, reader: &Reader, served: u32, reads: usize, here: &Text) -> Text {
-    let sentence = match moment.delivered() {
+fn response(context: &EventContext, reader: &Reader, served: u32, reads: usize, here: &Text) -> Text {
+    let sentence = match context.delivered() {
         Some(Message::Loaded { .. }) if reads > 1 => {
             say!(
                 "{here} returns {served} to {reads} coalesced reads",
                 "{here:#}将 {served} 返回给被合并的 {reads} 个请求"
             )
         }
-        Some(Message::Loaded { .. }) if moment.sends("fill") => {
+        Some(Message::Loaded { .. }) if context.sends("fill") => {
             say!("{here} returns {served} and writes it to the cache", "{here:#}返回 {served}，并回填缓存")
         }
         Some(Message::Loaded { .. }) => say!("{here} returns {served}", "{here:#}返回 {served}"),
@@ -99,36 +99,38 @@ fn response(moment: &Moment, reader: &Reader, served: u32, reads: usize, here: &
         },
         _ => say!("{here} returns {served} from its local cache", "{here:#}返回本地缓存里的 {served}"),
     };
-    noting_staleness(moment, sentence, served)
+    noting_staleness(context, sentence, served)
 }
 
 /// Appends the primary's price to a sentence about a different one.
-fn noting_staleness(moment: &Moment, sentence: Text, mentioned: u32) -> Text {
-    match price(&moment.view()) {
+fn noting_staleness(context: &EventContext, sentence: Text, mentioned: u32) -> Text {
+    match price(&context.view()) {
         current if current == mentioned => sentence,
         current => say!("{sentence}, but the database has {current}", "{sentence:#}，而数据库里是 {current}"),
     }
 }
 
-fn switched(moment: &Moment, here: &Text) -> Option<Text> {
-    let (Message::Switch, StepKind::Deliver(message)) = (moment.delivered()?, moment.step().kind) else { return None };
-    let cache = moment.display_name(moment.trace.message(message).name.from);
+fn switched(context: &EventContext, here: &Text) -> Option<Text> {
+    let (Message::Switch, StepKind::Deliver(message)) = (context.delivered()?, context.step().kind) else {
+        return None;
+    };
+    let cache = context.display_name(context.trace.message(message).name.from);
     Some(say!("{here} switches to {cache}", "{here:#}切换到{cache:#}"))
 }
 
-fn at_cache(moment: &Moment, here: &Text) -> Option<Text> {
-    let (cache, _) = moment.runs::<Cache>()?;
-    let (key, now) = (cache.settings.read_key(), now(&moment.view(), moment.step().node));
-    let Some((before, _)) = moment.ran::<Cache>() else {
+fn at_cache(context: &EventContext, here: &Text) -> Option<Text> {
+    let (cache, _) = context.runs::<Cache>()?;
+    let (key, now) = (cache.settings.read_key(), now(&context.view(), context.step().node));
+    let Some((before, _)) = context.ran::<Cache>() else {
         return Some(match cache.row(key, now) {
             Some(Row { price, .. }) => say!("{here} starts with price {price}", "{here:#}启动，已预热价格 {price}"),
             None => say!("{here} starts empty", "{here:#}启动，没有数据"),
         });
     };
     let has_expired = before.memory.kept(key.name()).is_some() && before.memory.peek(key.name(), now).is_none();
-    Some(match (moment.delivered()?, first_sent(moment).map(|(_, reply)| reply)) {
+    Some(match (context.delivered()?, first_sent(context).map(|(_, reply)| reply)) {
         (_, Some(&Message::Hit { row: Row { price, .. }, .. })) => {
-            noting_staleness(moment, say!("Cache hit: {here} has {price}", "命中：{here:#}里是 {price}"), price)
+            noting_staleness(context, say!("Cache hit: {here} has {price}", "命中：{here:#}里是 {price}"), price)
         }
         (_, Some(Message::Miss { token: Some(_), .. })) => {
             say!("Cache miss: {here} grants a lease", "未命中，{here:#}发放租约")
@@ -154,7 +156,7 @@ fn at_cache(moment: &Moment, here: &Text) -> Option<Text> {
             )
         }
         (&(Message::Fill { row: Row { price, .. }, .. } | Message::Set { row: Row { price, .. }, .. }), _) => {
-            noting_staleness(moment, say!("{here} stores {price}", "{here:#}写入 {price}"), price)
+            noting_staleness(context, say!("{here} stores {price}", "{here:#}写入 {price}"), price)
         }
         (Message::Delete { .. } | Message::Replicate { row: None, .. }, _) => deleted(before, cache, now, here),
         (Message::Mark { .. }, _) => {
@@ -184,17 +186,17 @@ fn deleted(before: &Cache, after: &Cache, now: LocalTime, here: &Text) -> Text {
     }
 }
 
-fn at_database(moment: &Moment, here: &Text) -> Option<Text> {
-    let (database, log) = moment.runs::<Database>()?;
+fn at_database(context: &EventContext, here: &Text) -> Option<Text> {
+    let (database, log) = context.runs::<Database>()?;
     let Row { price, .. } = database.row(log);
-    if moment.durable::<Commit>().is_some() {
+    if context.durable::<Commit>().is_some() {
         return Some(say!("The commit is durable: {here} now has {price}", "提交落盘：{here:#}里的价格变为 {price}"));
     }
-    Some(match moment.delivered() {
+    Some(match context.delivered() {
         Some(Message::Load { .. }) => {
-            noting_staleness(moment, say!("{here} returns price {price}", "{here:#}返回价格 {price}"), price)
+            noting_staleness(context, say!("{here} returns price {price}", "{here:#}返回价格 {price}"), price)
         }
-        Some(Message::Update { price: new, .. }) if moment.writes("commit") => {
+        Some(Message::Update { price: new, .. }) if context.writes("commit") => {
             say!(
                 "{here} starts committing {new}; reads still see {price}",
                 "{here:#}开始提交 {new}，此时查询读到的仍是 {price}"
@@ -206,19 +208,19 @@ fn at_database(moment: &Moment, here: &Text) -> Option<Text> {
         Some(Message::Logged { row: Row { price, .. }, .. }) => {
             say!("The new price {price} is replicated to {here}", "新价格 {price} 同步到{here:#}")
         }
-        None if moment.step().kind == StepKind::Start => {
+        None if context.step().kind == StepKind::Start => {
             say!("{here} starts with price {price}", "{here:#}启动，价格是 {price}")
         }
         _ => return None,
     })
 }
 
-fn at_writer(moment: &Moment, here: &Text) -> Option<Text> {
-    let (writer, _) = moment.runs::<Writer>()?;
-    let before = moment.ran::<Writer>().map(|(writer, _)| writer);
+fn at_writer(context: &EventContext, here: &Text) -> Option<Text> {
+    let (writer, _) = context.runs::<Writer>()?;
+    let before = context.ran::<Writer>().map(|(writer, _)| writer);
     let (price, has_advanced) = (writer.row.price, before.is_none_or(|before| before.steps != writer.steps));
     let acknowledges = writer.is_saved && before.is_some_and(|before| !before.is_saved);
-    Some(match (moment.delivered(), moment.fired(), writer.steps.first()) {
+    Some(match (context.delivered(), context.fired(), writer.steps.first()) {
         (_, Some(Timer::Timeout), _) if !has_advanced => {
             say!("{here}'s cache request times out, so it retries", "{here:#}操作缓存超时，重试")
         }
@@ -228,7 +230,7 @@ fn at_writer(moment: &Moment, here: &Text) -> Option<Text> {
         (Some(Message::RolledBack), ..) => {
             say!("{here} learns that the update to {price} rolled back", "{here:#}得知事务已回滚，价格未能改为 {price}")
         }
-        _ if !has_advanced => return switched(moment, here),
+        _ if !has_advanced => return switched(context, here),
         (_, Some(Timer::SecondDelete), _) => say!("{here} sends the second delete", "{here:#}发出第二次删除"),
         (.., Some(Step::Sleep)) => {
             say!(
@@ -254,9 +256,9 @@ fn at_writer(moment: &Moment, here: &Text) -> Option<Text> {
     })
 }
 
-fn at_consumer(moment: &Moment, here: &Text) -> Option<Text> {
-    moment.runs::<Follower>()?;
-    Some(match (moment.delivered(), first_sent(moment)) {
+fn at_consumer(context: &EventContext, here: &Text) -> Option<Text> {
+    context.runs::<Follower>()?;
+    Some(match (context.delivered(), first_sent(context)) {
         (Some(Message::Logged { row: Row { price, .. }, .. }), Some((_, Message::Delete { .. }))) => {
             say!("{here} sees {price} in the binlog and deletes the key", "{here:#}从 binlog 读到 {price}，删除缓存")
         }
@@ -269,6 +271,6 @@ fn at_consumer(moment: &Moment, here: &Text) -> Option<Text> {
         (Some(Message::Deleted { .. } | Message::Stored { .. } | Message::Refused { .. }), _) => {
             say!("{here} receives the cache's response", "{here:#}收到缓存的响应")
         }
-        _ => return switched(moment, here),
+        _ => return switched(context, here),
     })
 }

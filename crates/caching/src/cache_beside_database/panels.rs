@@ -16,7 +16,7 @@ pub(super) fn panels(view: &View) -> Vec<Panel> {
 fn mailbox(view: &View, node: NodeId) -> Option<Mailbox> {
     let named = |en, zh, letters| Some(Mailbox { node, name: Text::new(en, zh), letters });
     if let Some((database, log)) = view.node::<Database>(node) {
-        let row = database.map(|database| letter(view, Key::Product, database.row(log)));
+        let row = database.map(|database| queued_message(view, Key::Product, database.row(log)));
         return named("Table", "商品表", row.into_iter().collect());
     }
     if let Some((cache, _)) = view.node::<Cache>(node) {
@@ -27,20 +27,20 @@ fn mailbox(view: &View, node: NodeId) -> Option<Mailbox> {
     named(
         "Local cache",
         "本地缓存",
-        reader.local.iter().map(|row| letter(view, reader.settings.read_key(), *row)).collect(),
+        reader.local.iter().map(|row| queued_message(view, reader.settings.read_key(), *row)).collect(),
     )
 }
 
 fn entry(view: &View, cache: &Cache, key: Key, now: LocalTime) -> Option<QueuedMessage> {
     let state = match cache.row(key, now) {
-        Some(row) => return Some(letter(view, key, row)),
+        Some(row) => return Some(queued_message(view, key, row)),
         None if cache.is_leased(key, now) => Text::new("leased", "已发放租约"),
         None => cache.memory.peek(key.name(), now).map(|_| Text::new("read from the primary", "回源读主库"))?,
     };
     Some(QueuedMessage { name: key.name().into(), state, mood: StatusKind::Waiting })
 }
 
-fn letter(view: &View, key: Key, row: Row) -> QueuedMessage {
+fn queued_message(view: &View, key: Key, row: Row) -> QueuedMessage {
     let (held, current) = (row.price, price(view));
     let (state, outcome) = match held == current {
         true => (say!("price {held}", "价格 {held}"), Outcome::Commit),

@@ -6,7 +6,10 @@ use super::observer::{Served, StaleEntry, Times, now, position, price, stale_ent
 use super::reader::{Reader, Request};
 use faultline_protocol::prelude::*;
 
-pub mod claim {
+#[doc(hidden)]
+pub use crate::deprecated::cache_beside_database_properties::*;
+
+pub mod property {
     use faultline_protocol::prelude::*;
 
     pub const AGREES: PropertySpec =
@@ -43,11 +46,11 @@ pub mod claim {
 }
 
 pub static PROPERTIES: &[Property] = &[
-    claim::AGREES.watched(|| watching(Agreement::default(), agrees)),
-    claim::BOUNDED.watched(|| watching(Times::new(), bounded)),
-    claim::OWN_WRITE.watched(|| watching((), own_write)),
-    claim::MONOTONIC.watched(|| watching((), monotonic)),
-    claim::COMMITTED.watched(|| watching((), committed)),
+    property::AGREES.watched(|| watching(Agreement::default(), agrees)),
+    property::BOUNDED.watched(|| watching(Times::new(), bounded)),
+    property::OWN_WRITE.watched(|| watching((), own_write)),
+    property::MONOTONIC.watched(|| watching((), monotonic)),
+    property::COMMITTED.watched(|| watching((), committed)),
 ];
 
 #[derive(Clone, Default, Serialize)]
@@ -71,7 +74,7 @@ fn agrees(Agreement { stale, expired, outstanding }: &mut Agreement, view: &View
     }
     *stale = stale_entries(view).first().copied();
     let first = stale.map(|copy| (copy.price, Some(price(view)))).or(expired.map(|price| (price, None)));
-    outstanding.judge(first, |(cached, current)| match current {
+    outstanding.evaluate(first, |(cached, current)| match current {
         Some(current) => {
             say!("{cached} is cached, but the database has {current}", "缓存里是 {cached}，数据库里是 {current}")
         }

@@ -1,8 +1,8 @@
 //! Parameters and node layout.
 
 use super::message::{FIRST_PRICE, Key, Row};
-use super::properties::claim;
-use super::way::Strategy;
+use super::properties::property;
+use super::strategy::Strategy;
 use faultline_components::timing::{LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 
@@ -11,7 +11,9 @@ const CLOCK_AT_START: i64 = 100_000;
 
 settings! {
     pub struct Settings {
-        way: Strategy = choice("way")
+        /// The strategy.
+#[doc(alias = "strategy")]
+way: Strategy = choice("way")
             .named("Strategy", "一致性方案")
             .help("How a write updates or invalidates the cache.", "写请求如何更新或删除缓存。")
             .source(
@@ -169,25 +171,25 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// fills have no TTL
-    #[mistake("no-ttl", "回填不设过期时间", claim::BOUNDED)]
+    #[mistake("no-ttl", "回填不设过期时间", property::BOUNDED)]
     NoTtl,
     /// the cache is modified before the commit
-    #[mistake("before-commit", "事务提交前就改缓存", claim::COMMITTED)]
+    #[mistake("before-commit", "事务提交前就改缓存", property::COMMITTED)]
     BeforeCommit,
     /// the write is acknowledged before the cache is changed
-    #[mistake("answers-early", "先返回成功，再操作缓存", claim::OWN_WRITE)]
+    #[mistake("answers-early", "先返回成功，再操作缓存", property::OWN_WRITE)]
     AnswersEarly,
     /// a failed delete is not retried
-    #[mistake("failure-ignored", "删除失败不重试", claim::AGREES)]
+    #[mistake("failure-ignored", "删除失败不重试", property::AGREES)]
     FailureIgnored,
     /// a delete does not revoke the lease
-    #[mistake("token-kept", "删除时不作废租约", claim::AGREES)]
+    #[mistake("token-kept", "删除时不作废租约", property::AGREES)]
     TokenKept,
     /// versions come from the writer's clock
-    #[mistake("clock-versions", "用本机时间当版本号", claim::AGREES)]
+    #[mistake("clock-versions", "用本机时间当版本号", property::AGREES)]
     ClockVersions,
     /// the cached product list is not invalidated
-    #[mistake("list-forgotten", "漏删商品列表的缓存", claim::AGREES)]
+    #[mistake("list-forgotten", "漏删商品列表的缓存", property::AGREES)]
     ListForgotten,
 }
 

@@ -2,11 +2,11 @@
 
 use super::comparison::COMPARISON;
 use super::measures::STALE_FOR;
-use super::properties::claim::{AGREES, BOUNDED, COMMITTED, MONOTONIC, OWN_WRITE};
+use super::properties::property::{AGREES, BOUNDED, COMMITTED, MONOTONIC, OWN_WRITE};
 use crate::tests::{can_break, scenario};
 use faultline_check::measure::{Extent, Measure};
 use faultline_check::search::{End, Search};
-use faultline_check::worlds::TimerRule;
+use faultline_check::state_space::TimerRule;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::run::Run;
 use faultline_search::model_check::{Bounds, CheckRequest};
@@ -18,25 +18,25 @@ fn run(rest: &str) -> Run {
 }
 
 /// Whether any interleaving, with timers firing at any time, leaves a stale price.
-fn can_end_stale(way: &str, situation: &str, faults: &str) -> bool {
-    let question = CheckRequest {
-        link: format!("1/cache-beside-database?way={way}&timeout=0s&read-at=2ms&{situation}"),
+fn can_end_stale(strategy: &str, situation: &str, faults: &str) -> bool {
+    let request = CheckRequest {
+        link: format!("1/cache-beside-database?way={strategy}&timeout=0s&read-at=2ms&{situation}"),
         properties: vec![AGREES.id.into()],
         faults: faults.into(),
         at_most: None,
         timers: TimerRule::Any,
         bounds: Bounds { states_max: 5_000, ..Bounds::default() },
     };
-    let ask = question.ask(Catalogue(crate::PROTOCOLS)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-    let report = Search::new(&ask.worlds, ask.options).run();
-    assert!(matches!(report.end, End::Complete | End::Decided), "{way}, {situation}: the search was cut off");
+    let parameters = request.validate(Catalogue(crate::PROTOCOLS)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+    let report = Search::new(&parameters.state_space, parameters.options).run();
+    assert!(matches!(report.end, End::Complete | End::Decided), "{strategy}, {situation}: the search was cut off");
     report.findings[0].outcome.is_broken()
 }
 
 #[test]
 fn model_checking_finds_which_strategies_can_stay_stale() {
     let searched = COMPARISON.searched.unwrap();
-    for (way, expected) in [
+    for (strategy, expected) in [
         ("delete-after", "x--xx"),
         ("delete-before", "xx--x"),
         ("delete-twice", "xx--x"),
@@ -47,16 +47,16 @@ fn model_checking_finds_which_strategies_can_stay_stale() {
         ("log-delete", "x---x"),
         ("log-set", "----x"),
     ] {
-        let row = COMPARISON.ways.iter().find(|row| row.parameters == [format!("way={way}")]).unwrap();
+        let row = COMPARISON.ways.iter().find(|row| row.parameters == [format!("way={strategy}")]).unwrap();
         let cell = |situation| match Cell::search(searched, row, situation, Catalogue(crate::PROTOCOLS)).unwrap() {
             Cell { breaks: Some(false), .. } => '-',
             // Stale until the TTL expires.
             Cell { lasting: Some(Measure { value: Some(59_000_000..=60_100_000), .. }), .. } => 'x',
-            cell => panic!("{way}: {cell:?}"),
+            cell => panic!("{strategy}: {cell:?}"),
         };
-        assert_eq!(searched.situations.iter().map(cell).collect::<String>(), expected, "{way}");
-        let needs_eviction = way.ends_with("-set");
-        assert_eq!(can_end_stale(way, "fill-from=replica&cached=off", ""), !needs_eviction, "{way}");
+        assert_eq!(searched.situations.iter().map(cell).collect::<String>(), expected, "{strategy}");
+        let needs_eviction = strategy.ends_with("-set");
+        assert_eq!(can_end_stale(strategy, "fill-from=replica&cached=off", ""), !needs_eviction, "{strategy}");
     }
     assert!(can_end_stale("delete-twice", "", "crash:w1=1"));
 }
@@ -114,26 +114,27 @@ fn staleness_is_counted_until_deletion_or_expiry() {
 /// This includes fills from a replica, which have no other guarantee.
 #[test]
 fn the_ttl_bounds_staleness_under_every_strategy() {
-    for way in COMPARISON.ways {
+    for strategy in COMPARISON.ways {
         for fault in ["cached=off&delay=r1:fill.100:c+5s", "fill-from=replica", "writers=2&crash=w1@6ms"] {
-            let way = way.parameters[0];
-            let run = run(&format!("?{way}&{fault}&ttl=2s&reads=20&every=400ms&read-at=2ms"));
-            assert!(holds(&run, BOUNDED) && holds(&run, COMMITTED), "{way}, {fault}");
+            let strategy = strategy.parameters[0];
+            let run = run(&format!("?{strategy}&{fault}&ttl=2s&reads=20&every=400ms&read-at=2ms"));
+            assert!(holds(&run, BOUNDED) && holds(&run, COMMITTED), "{strategy}, {fault}");
         }
     }
 }
 
 #[test]
 fn leases_and_versions_tolerate_network_faults() {
-    for way in ["lease", "version-set", "log-set"] {
-        let link = format!("?way={way}&cached=off&readers=2&writers=2&reads=3&every=5ms&latency-model=long-tailed");
+    for strategy in ["lease", "version-set", "log-set"] {
+        let link =
+            format!("?way={strategy}&cached=off&readers=2&writers=2&reads=3&every=5ms&latency-model=long-tailed");
         for seed in 1..=30 {
             let faults = "drop=w1:delete:c&drop=w2:set.90:c&twice=r1:fill.100:c+9ms&pause=r2@5ms+1s";
             let run = run(&format!("{link}&seed={seed}&{faults}"));
-            assert!([AGREES, BOUNDED, COMMITTED].iter().all(|claim| holds(&run, *claim)), "{way}, seed {seed}");
+            assert!([AGREES, BOUNDED, COMMITTED].iter().all(|claim| holds(&run, *claim)), "{strategy}, seed {seed}");
         }
-        let link = format!("1/cache-beside-database?way={way}&cached=off");
-        assert_eq!(can_break(&link, AGREES, "drop=1,delay=1"), None, "{way}");
+        let link = format!("1/cache-beside-database?way={strategy}&cached=off");
+        assert_eq!(can_break(&link, AGREES, "drop=1,delay=1"), None, "{strategy}");
     }
 }
 
@@ -144,11 +145,16 @@ fn the_comparison_supports_its_advice() {
         let load = &COMPARISON.trials[trial].loads[load];
         let fails =
             |link: String| (1..=8).any(|seed| !holds(&Run::of(scenario(&format!("{link}&seed={seed}"))), AGREES));
-        COMPARISON.ways.iter().filter(|way| fails(way.under(load))).map(|way| &way.parameters[0][4..]).collect()
+        COMPARISON
+            .ways
+            .iter()
+            .filter(|strategy| fails(strategy.under(load)))
+            .map(|strategy| &strategy.parameters[0][4..])
+            .collect()
     };
     assert_eq!(failing(0, 0), ["delete-before"]);
     assert_eq!(failing(1, 0), ["delete-after", "delete-before", "set", "version-delete", "log-delete"]);
     assert_eq!(failing(1, 1), ["delete-after", "delete-before", "delete-twice", "set", "version-delete", "log-delete"]);
     assert_eq!(failing(2, 0), ["set"]);
-    assert!(failing(3, 0).len() == 7 && failing(3, 0).iter().all(|way| !way.starts_with("log")));
+    assert!(failing(3, 0).len() == 7 && failing(3, 0).iter().all(|strategy| !strategy.starts_with("log")));
 }

@@ -1,4 +1,4 @@
-//! The protocol's summary, modelling scope, glossary and interventions.
+//! The protocol's summary, modelling scope, glossary and custom faults.
 
 use super::cache::{EVICT, TAKE_OVER};
 use super::database::ROLL_BACK;
@@ -56,8 +56,8 @@ fn is_cache(node: NodeId, topology: &Topology) -> bool {
     topology.name(node).starts_with('c')
 }
 
-pub static INTERVENTIONS: &[Intervention] = &[
-    Intervention {
+pub static CUSTOM_FAULTS: &[CustomFault] = &[
+    CustomFault {
         key: EVICT,
         name: Text::new("Key eviction", "键被淘汰"),
         help: Text::new(
@@ -67,14 +67,14 @@ pub static INTERVENTIONS: &[Intervention] = &[
         applies: is_cache,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: TAKE_OVER,
         name: Text::new("Cache failover", "缓存故障转移"),
         help: Text::new("All clients switch to this server.", "所有客户端切换到这台缓存。"),
         applies: |node, topology| is_cache(node, topology) && topology.named("c2").is_some(),
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: ROLL_BACK,
         name: Text::new("Transaction rollback", "事务回滚"),
         help: Text::new("The next update fails and leaves the price unchanged.", "下一次更新失败，价格不变。"),

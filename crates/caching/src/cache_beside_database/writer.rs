@@ -3,7 +3,7 @@
 use super::is_first_start;
 use super::message::{Call, Message, Row, Timer};
 use super::settings::{Mistake, Settings};
-use super::way::{Step, recipe};
+use super::strategy::{Step, recipe};
 use faultline_protocol::prelude::*;
 
 /// The number of attempts at a cache operation before the writer gives up on it.

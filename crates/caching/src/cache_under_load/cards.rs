@@ -15,13 +15,13 @@ const WAITING: Text = Text::new("waiting", "等待中");
 const EXPIRED: Text = Text::new("expired", "已过期");
 const CACHED: Text = Text::new("cached", "已缓存");
 
-pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-    let view = &moment.view();
+pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+    let view = &context.view();
     let card = |node| {
         if let Some((instance, _)) = view.node::<Instance>(node) {
             instance_card(view, world, node, instance, settings)
         } else if let Some((cache, _)) = view.node::<Cache>(node) {
-            cache_card(moment, world, node, cache, settings)
+            cache_card(context, world, node, cache, settings)
         } else if let Some((database, rows)) = view.node::<Database>(node) {
             database_card(database, rows, settings)
         } else {
@@ -97,9 +97,9 @@ fn instance_card(view: &View, world: &World, node: NodeId, instance: Option<&Ins
     card.band(band).alert(is_redundant.then_some(Text::new("Duplicate load", "重复回源")))
 }
 
-fn cache_card(moment: &Moment, world: &World, node: NodeId, cache: Option<&Cache>, settings: &Settings) -> Card {
+fn cache_card(context: &EventContext, world: &World, node: NodeId, cache: Option<&Cache>, settings: &Settings) -> Card {
     let mut card = match focus(settings) {
-        Some(key) => key_card(moment, world, node, cache, key, settings),
+        Some(key) => key_card(context, world, node, cache, key, settings),
         None => keys_card(world, node, cache, settings),
     };
     card = card.optional(Text::new("hits", "命中"), cache.map(|cache| share(cache.hits, cache.meter.total)));
@@ -117,7 +117,7 @@ fn expiry(at: Instant, then: Option<Band>) -> Expiry {
 }
 
 fn key_card(
-    moment: &Moment,
+    context: &EventContext,
     world: &World,
     node: NodeId,
     cache: Option<&Cache>,
@@ -128,7 +128,7 @@ fn key_card(
     let stored = cache.and_then(|cache| cache.entries.get(&key));
     let fresh = stored.filter(|cached| now < cached.expires);
     let lock = cache.and_then(|cache| cache.locks.get(&key)).filter(|lock| lock.is_held(now));
-    let holder = lock.map(|lock| moment.display_name(lock.holder));
+    let holder = lock.map(|lock| context.display_name(lock.holder));
     let unlocked = if stored.is_some() && settings.way == Strategy::ServeStale {
         Band::new(BandKind::Value, Text::new("expired, still served", "已过期，仍返回旧值"), EXPIRED)
     } else {

@@ -116,7 +116,7 @@ impl Client {
         if read.exists && matches!(reply, Some(Reply::NotFound | Reply::Filtered)) {
             self.denied.get_or_insert(read);
         }
-        if reply.is_some_and(Reply::is_answer) {
+        if reply.is_some_and(Reply::is_response) {
             self.tally.answered += 1;
             self.last_answered = self.last_answered.max(read.number);
             return;

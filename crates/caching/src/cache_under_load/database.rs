@@ -7,7 +7,7 @@ use faultline_components::load::Pool;
 use faultline_protocol::prelude::*;
 use std::collections::BTreeSet;
 
-/// The keys of the interventions.
+/// The keys of the custom faults.
 pub const FAIL: &str = "fail";
 pub const INSERT: &str = "insert";
 

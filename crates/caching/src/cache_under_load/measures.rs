@@ -106,7 +106,7 @@ impl Tally {
     fn ended(&mut self, read: Read, reply: Option<Reply>, at: Instant) {
         let Some(&(since, _)) = self.open.get(&read.number).filter(|(_, attempt)| *attempt == read) else { return };
         match reply {
-            Some(reply) if reply.is_answer() => self.traffic.answered(at, at.since(since)),
+            Some(reply) if reply.is_response() => self.traffic.answered(at, at.since(since)),
             None | Some(Reply::Error) if read.retries > 0 => return,
             _ => self.traffic.failed(at),
         }

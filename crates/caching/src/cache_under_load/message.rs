@@ -47,7 +47,9 @@ pub enum Message {
     /// A client reads a key.
     #[request("read", "读请求", "客户端读取一个键。")]
     Read(Read),
+    /// The response.
     #[named_by(reply)]
+    #[doc(alias = "Response")]
     Answer { read: Read, reply: Reply },
     /// An instance looks up the key in the cache.
     #[request("get" = "GET", "查缓存", "实例到缓存里查这个键。")]
@@ -114,7 +116,7 @@ pub enum Reply {
 
 impl Reply {
     /// Whether the read got a result, even an incorrect one.
-    pub fn is_answer(self) -> bool {
+    pub fn is_response(self) -> bool {
         !matches!(self, Reply::Refused | Reply::Error)
     }
 }

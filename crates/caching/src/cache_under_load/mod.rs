@@ -53,7 +53,7 @@ use faultline_sim::fault::Fault;
 use faultline_sim::random::Zipf;
 use faultline_sim::trace::{self, Ending, Trace};
 use instance::Instance;
-use properties::claim;
+use properties::property;
 use settings::{LATENCY, OnFailure, Settings, Strategy};
 use std::sync::Arc;
 
@@ -77,12 +77,12 @@ impl Definition for CacheUnderLoad {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
-    const INTERVENTIONS: &'static [Intervention] = words::INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["database-copes", "one-load", "one-per-process", "no-miss", "servers-cope", "recovers"];
     const NATURAL_LIMITS: &'static [&'static str] = &["absent", "jitter"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
@@ -91,12 +91,12 @@ impl Definition for CacheUnderLoad {
     fn is_judged(settings: &Settings, property: &Property) -> bool {
         let Settings { way, cache_limit, .. } = *settings;
         match property.id {
-            id if id == claim::ONE_LOAD.id => way.locks() || (way == Strategy::None && settings.has_one_key()),
-            id if id == claim::ONE_PER_PROCESS.id => way == Strategy::Singleflight,
-            id if id == claim::NO_MISS.id => {
+            id if id == property::ONE_LOAD.id => way.locks() || (way == Strategy::None && settings.has_one_key()),
+            id if id == property::ONE_PER_PROCESS.id => way == Strategy::Singleflight,
+            id if id == property::NO_MISS.id => {
                 matches!(way, Strategy::EarlyRefresh | Strategy::ServeStale) && settings.has_one_key()
             }
-            id if id == claim::SERVERS_COPE.id => cache_limit > 0,
+            id if id == property::SERVERS_COPE.id => cache_limit > 0,
             _ => true,
         }
     }
@@ -128,19 +128,19 @@ impl Definition for CacheUnderLoad {
         Assumptions::with_clients::<Client>(topology)
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
-    fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
-        panels::panels(moment, settings)
+    fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {
+        panels::panels(context, settings)
     }
 
-    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, world, settings)
+    fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, world, settings)
     }
 
-    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+    fn label(message: &trace::Message, _context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
         Some(labels::label(message.payload.get()?, settings))
     }
 

@@ -8,31 +8,31 @@ use super::message::{Found, Key, Message, Read, Reply, Timer};
 use super::settings::Settings;
 use faultline_protocol::prelude::*;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let node = moment.step().node;
-    let (here, now) = (&moment.display_name(node), moment.view().now(node));
-    if let (StepKind::Start, Some((cache, _))) = (moment.step().kind, moment.runs::<Cache>()) {
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let node = context.step().node;
+    let (here, now) = (&context.display_name(node), context.view().now(node));
+    if let (StepKind::Start, Some((cache, _))) = (context.step().kind, context.runs::<Cache>()) {
         return Some(match cache.entries.len() {
             0 => say!("{here} starts empty", "{here:#}启动，缓存为空"),
             1 => say!("{here} starts with one key", "{here:#}启动，已预热 1 个键"),
             keys => say!("{here} starts with {keys} keys", "{here:#}启动，已预热 {keys} 个键"),
         });
     }
-    if let Some((client, _)) = moment.ran::<Client>() {
-        return at_client(moment, client);
+    if let Some((client, _)) = context.ran::<Client>() {
+        return at_client(context, client);
     }
-    if let Some((instance, _)) = moment.ran::<Instance>() {
-        return at_instance(moment, instance, here, now);
+    if let Some((instance, _)) = context.ran::<Instance>() {
+        return at_instance(context, instance, here, now);
     }
-    if let Some((cache, _)) = moment.ran::<Cache>() {
-        return at_cache(moment, cache, here, now);
+    if let Some((cache, _)) = context.ran::<Cache>() {
+        return at_cache(context, cache, here, now);
     }
-    at_database(moment, moment.runs::<Database>()?.0)
+    at_database(context, context.runs::<Database>()?.0)
 }
 
 /// The event's first message, with its recipient's display name.
-fn first_sent(moment: &Moment) -> Option<(Text, Message)> {
-    moment.sent().next().map(|(to, message)| (moment.display_name(to), *message))
+fn first_sent(context: &EventContext) -> Option<(Text, Message)> {
+    context.sent().next().map(|(to, message)| (context.display_name(to), *message))
 }
 
 /// Random IDs never recur, so their digits carry no information.
@@ -40,11 +40,11 @@ fn key_name(key: Key, settings: &Settings) -> Text {
     if key > settings.next_key() { Text::new("a random ID", "随机 ID") } else { say!("key {key}", "键 {key}") }
 }
 
-fn at_client(moment: &Moment, client: &Client) -> Option<Text> {
-    let retries = moment.sends("read");
-    match (moment.fired(), moment.delivered()) {
+fn at_client(context: &EventContext, client: &Client) -> Option<Text> {
+    let retries = context.sends("read");
+    match (context.fired(), context.delivered()) {
         (Some(Timer::Arrival(_)), _) => {
-            let (to, Message::Read(read)) = first_sent(moment)? else { return None };
+            let (to, Message::Read(read)) = first_sent(context)? else { return None };
             let key = key_name(read.key, &client.settings);
             Some(say!("A client requests {key} from {to}", "客户端向{to:#}发起请求，读取{key:#}"))
         }
@@ -72,25 +72,25 @@ fn at_client(moment: &Moment, client: &Client) -> Option<Text> {
     }
 }
 
-fn at_instance(moment: &Moment, instance: &Instance, here: &Text, now: LocalTime) -> Option<Text> {
-    let (sends, key_of) = (|kind| moment.sends(kind), |read: Read| key_name(read.key, &instance.settings));
-    if let Some(Timer::Sleep(_)) = moment.fired() {
+fn at_instance(context: &EventContext, instance: &Instance, here: &Text, now: LocalTime) -> Option<Text> {
+    let (sends, key_of) = (|kind| context.sends(kind), |read: Read| key_name(read.key, &instance.settings));
+    if let Some(Timer::Sleep(_)) = context.fired() {
         return Some(match sends("get") {
             true => say!("{here} wakes up and checks the cache again", "{here:#}休眠结束，再查一次缓存"),
             false => say!("{here} wakes up and tries to acquire the lock again", "{here:#}休眠结束，再次尝试加锁"),
         });
     }
     if let (StepKind::Disconnected(peer), Some((to, Message::Get { .. } | Message::Load(_)))) =
-        (moment.step().kind, first_sent(moment))
+        (context.step().kind, first_sent(context))
     {
-        let peer = moment.display_name(peer);
+        let peer = context.display_name(peer);
         return Some(say!("{here} cannot reach {peer} and falls back to {to}", "{here:#}连不上{peer:#}，改查{to:#}"));
     }
-    Some(match *moment.delivered()? {
+    Some(match *context.delivered()? {
         _ if sends("refused") => {
             say!("{here} has reached its rate limit and rejects the read", "{here:#}触发限流，拒绝请求")
         }
-        Message::Read(read) => match (first_sent(moment)?, key_of(read)) {
+        Message::Read(read) => match (first_sent(context)?, key_of(read)) {
             ((to, Message::Get { .. }), key) if instance.filter.is_some() => {
                 say!(
                     "The Bloom filter reports that {key} may exist, so {here} checks {to}",
@@ -148,7 +148,7 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text, now: LocalTime
         Message::Locked(_) => {
             say!("{here} acquires the lock and double-checks the cache", "{here:#}拿到锁，先做双重检查")
         }
-        Message::Busy(_) if moment.effects().is_empty() => {
+        Message::Busy(_) if context.effects().is_empty() => {
             say!(
                 "The lock is already held and no read is waiting, so {here} stops trying to acquire it",
                 "锁已被占用，且本地没有请求在等待，{here:#}放弃加锁"
@@ -158,7 +158,7 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text, now: LocalTime
         Message::Loaded { read, .. } if instance.has_given_up(read, now) => {
             say!("The query has timed out, so {here} discards its result", "这次查询早已超时，{here:#}丢弃结果")
         }
-        Message::Loaded { found, .. } => loaded(moment, found, here),
+        Message::Loaded { found, .. } => loaded(context, found, here),
         Message::Inserted(key) if instance.filter.is_some() => {
             say!("{here} adds key {key} to its Bloom filter", "{here:#}把键 {key} 加入布隆过滤器")
         }
@@ -166,9 +166,9 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text, now: LocalTime
     })
 }
 
-fn loaded(moment: &Moment, found: Found, here: &Text) -> Text {
-    let count = |kind| moment.sent::<Message>().filter(|(_, message)| message.kind() == kind).count();
-    match (found, moment.sends("fill")) {
+fn loaded(context: &EventContext, found: Found, here: &Text) -> Text {
+    let count = |kind| context.sent::<Message>().filter(|(_, message)| message.kind() == kind).count();
+    match (found, context.sends("fill")) {
         (Found::Row, true) => match count("value") {
             0 => say!("{here} fills the cache", "{here:#}回填缓存"),
             1 => say!("{here} fills the cache and responds", "{here:#}回填缓存并返回结果"),
@@ -196,9 +196,9 @@ fn loaded(moment: &Moment, found: Found, here: &Text) -> Text {
     }
 }
 
-fn at_cache(moment: &Moment, cache: &Cache, here: &Text, now: LocalTime) -> Option<Text> {
+fn at_cache(context: &EventContext, cache: &Cache, here: &Text, now: LocalTime) -> Option<Text> {
     let name = |key| key_name(key, &cache.settings);
-    Some(match (moment.delivered(), first_sent(moment)) {
+    Some(match (context.delivered(), first_sent(context)) {
         (_, Some((_, Message::Hit { read, item, left, .. }))) => match (item.is_row, name(read.key)) {
             (false, key) => say!("{here} has a cached null for {key}", "{here:#}里缓存的{key:#}是空值"),
             (true, key) if left == Span::ZERO => {
@@ -212,16 +212,16 @@ fn at_cache(moment: &Moment, cache: &Cache, here: &Text, now: LocalTime) -> Opti
         },
         (_, Some((to, Message::Locked(read)))) => match (cache.locks.get(&read.key), name(read.key)) {
             (Some(lock), _) => {
-                let last = moment.display_name(lock.holder);
+                let last = context.display_name(lock.holder);
                 say!("{last}'s lock has expired, so {to} acquires it", "{last:#}的锁已过期，{to:#}拿到了锁")
             }
             (None, key) => say!("{to} acquires the lock for {key}", "{to:#}拿到{key:#}的锁"),
         },
         (_, Some((_, Message::Busy(read)))) => {
-            let holder = moment.display_name(cache.locks.get(&read.key)?.holder);
+            let holder = context.display_name(cache.locks.get(&read.key)?.holder);
             say!("{holder} still holds the lock", "锁仍由{holder:#}持有")
         }
-        (Some(Message::Get { .. }), None) => match moment.runs::<Cache>()?.0.waiting() {
+        (Some(Message::Get { .. }), None) => match context.runs::<Cache>()?.0.waiting() {
             0 => say!("{here} starts the lookup", "{here:#}开始处理这次查询"),
             queued => {
                 say!(
@@ -240,7 +240,7 @@ fn at_cache(moment: &Moment, cache: &Cache, here: &Text, now: LocalTime) -> Opti
             }
             (None, key) => say!("{here} is full and rejects {key}", "{here:#}已满，拒绝写入{key:#}"),
         },
-        (Some(Message::Unlock(_)), _) => match moment.runs::<Cache>()?.0.locks.len() < cache.locks.len() {
+        (Some(Message::Unlock(_)), _) => match context.runs::<Cache>()?.0.locks.len() < cache.locks.len() {
             true => Text::new("The lock is released", "锁已释放"),
             false => Text::new(
                 "The unlock is ignored: its sender no longer holds the lock",
@@ -254,12 +254,12 @@ fn at_cache(moment: &Moment, cache: &Cache, here: &Text, now: LocalTime) -> Opti
     })
 }
 
-fn at_database(moment: &Moment, database: &Database) -> Option<Text> {
-    if moment.step().kind == StepKind::Start {
+fn at_database(context: &EventContext, database: &Database) -> Option<Text> {
+    if context.step().kind == StepKind::Start {
         return Some(Text::new("The database starts with all rows loaded", "数据库启动，数据完整"));
     }
     let key = database.settings.next_key();
-    Some(match (moment.delivered(), first_sent(moment)) {
+    Some(match (context.delivered(), first_sent(context)) {
         (Some(Message::Load(_)), None) => match (database.queries.waiting.len(), database.queries.serving().count()) {
             (0, 1) => Text::new("The database starts the query", "数据库开始查询"),
             (0, running) => say!("The database is now running {running} queries", "数据库同时在执行 {running} 个查询"),

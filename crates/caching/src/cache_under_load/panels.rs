@@ -9,12 +9,12 @@ use faultline_protocol::prelude::*;
 /// The most entries or queries to list. The rest are counted.
 const LISTED: usize = 6;
 
-pub(super) fn panels(moment: &Moment, settings: &Settings) -> Vec<Panel> {
-    let view = &moment.view();
+pub(super) fn panels(context: &EventContext, settings: &Settings) -> Vec<Panel> {
+    let view = &context.view();
     let cached = |(node, cache): (NodeId, Option<&Cache>)| Mailbox {
         node,
         name: Text::new("Recently used keys", "最近使用的键"),
-        letters: cache.map(|cache| entries(moment, cache, view.now(node))).unwrap_or_default(),
+        letters: cache.map(|cache| entries(context, cache, view.now(node))).unwrap_or_default(),
     };
     let mut boxes: Vec<Mailbox> = view.all().map(cached).collect();
     let node = settings.database();
@@ -32,19 +32,19 @@ fn listed(letters: impl Iterator<Item = QueuedMessage>, all: usize) -> Vec<Queue
     letters.take(LISTED).chain((more > 0).then_some(rest)).collect()
 }
 
-fn entries(moment: &Moment, cache: &Cache, now: LocalTime) -> Vec<QueuedMessage> {
+fn entries(context: &EventContext, cache: &Cache, now: LocalTime) -> Vec<QueuedMessage> {
     let entry = |(key, Cached { item, expires, .. }): (u32, &Cached)| {
         let left = expires.since(now).short();
-        let (state, mood) = match item.is_row {
+        let (state, kind) = match item.is_row {
             _ if *expires <= now => (Text::new("expired", "已过期"), StatusKind::Waiting),
             true => (say!("{left} left", "还剩 {left}"), StatusKind::Idle),
             false => (say!("null, {left} left", "空值，还剩 {left}"), StatusKind::Idle),
         };
-        QueuedMessage { name: format!("k{key}"), state, mood }
+        QueuedMessage { name: format!("k{key}"), state, mood: kind }
     };
     let held = cache.locks.iter().filter(|(_, lock)| lock.is_held(now));
     let locks = held.take(LISTED).map(|(key, lock)| {
-        let holder = moment.display_name(lock.holder);
+        let holder = context.display_name(lock.holder);
         QueuedMessage {
             name: format!("lock:k{key}"),
             state: say!("held by {holder}", "{holder:#}持有"),
@@ -55,7 +55,8 @@ fn entries(moment: &Moment, cache: &Cache, now: LocalTime) -> Vec<QueuedMessage>
 }
 
 fn queries(Database { queries, .. }: &Database) -> Vec<QueuedMessage> {
-    let letter = |Read { number, .. }: Read, state, mood| QueuedMessage { name: format!("#{number}"), state, mood };
+    let letter =
+        |Read { number, .. }: Read, state, kind| QueuedMessage { name: format!("#{number}"), state, mood: kind };
     let running = queries.serving().map(|(_, &(_, read @ Read { key, .. }))| {
         letter(read, say!("key {key}, running", "键 {key}，执行中"), StatusKind::Busy)
     });

@@ -10,7 +10,10 @@ use super::settings::Settings;
 use faultline_protocol::prelude::*;
 use std::collections::{BTreeMap, VecDeque};
 
-pub mod claim {
+#[doc(hidden)]
+pub use crate::deprecated::cache_under_load_properties::*;
+
+pub mod property {
     use faultline_protocol::prelude::*;
 
     pub const DATABASE_COPES: PropertySpec =
@@ -60,13 +63,13 @@ pub mod claim {
 }
 
 pub static PROPERTIES: &[Property] = &[
-    claim::DATABASE_COPES.watched(|| watching(VecDeque::new(), database_copes)),
-    claim::ONE_LOAD.watched(|| watching((), one_load)),
-    claim::ONE_PER_PROCESS.watched(|| watching((), one_per_process)),
-    claim::NO_MISS.watched(|| watching((), no_miss)),
-    claim::SERVERS_COPE.watched(|| watching(BTreeMap::new(), servers_cope)),
-    claim::NEVER_DENIED.watched(|| watching((), never_denied)),
-    claim::RECOVERS.watched(|| watching(Outstanding::default(), recovers)),
+    property::DATABASE_COPES.watched(|| watching(VecDeque::new(), database_copes)),
+    property::ONE_LOAD.watched(|| watching((), one_load)),
+    property::ONE_PER_PROCESS.watched(|| watching((), one_per_process)),
+    property::NO_MISS.watched(|| watching((), no_miss)),
+    property::SERVERS_COPE.watched(|| watching(BTreeMap::new(), servers_cope)),
+    property::NEVER_DENIED.watched(|| watching((), never_denied)),
+    property::RECOVERS.watched(|| watching(Outstanding::default(), recovers)),
 ];
 
 /// The role that runs at a node.
@@ -164,7 +167,7 @@ fn recovers(outstanding: &mut Outstanding<u32>, view: &View) -> MonitorOutput {
     if client.is_none() && outstanding.has_begun() {
         return MonitorOutput::Unchanged;
     }
-    outstanding.judge(client.and_then(Client::unrecovered), |_| {
+    outstanding.evaluate(client.and_then(Client::unrecovered), |_| {
         Text::new(
             "too few successful reads since the failures to count as recovered",
             "有请求失败，之后的成功请求数还不足以判定系统已恢复",

@@ -2,7 +2,7 @@
 
 use super::bloom::Bloom;
 use super::message::{HOT_KEY, Key, Read};
-use super::properties::claim;
+use super::properties::property;
 use faultline_protocol::prelude::*;
 use faultline_sim::random::one_of;
 
@@ -20,7 +20,9 @@ const FILTER_ERROR: u32 = 10_000;
 
 settings! {
     pub struct Settings {
-        way: Strategy = choice("way")
+        /// The strategy.
+#[doc(alias = "strategy")]
+way: Strategy = choice("way")
             .named("Stampede protection", "防击穿方案")
             .help("How a missing or expiring key is reloaded.", "键缺失或即将过期时如何回源。")
             .cited("Go singleflight; Nishtala 2013; Vattani 2015"),
@@ -226,28 +228,28 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// no double-check after acquiring the lock
-    #[mistake("no-second-look", "拿到锁后不做双重检查", claim::ONE_LOAD)]
+    #[mistake("no-second-look", "拿到锁后不做双重检查", property::ONE_LOAD)]
     NoSecondLook,
     /// coalesced reads retry separately after an error
-    #[mistake("retry-alone", "合并的回源失败后各自重试", claim::ONE_PER_PROCESS)]
+    #[mistake("retry-alone", "合并的回源失败后各自重试", property::ONE_PER_PROCESS)]
     RetryAlone,
     /// one random number per entry instead of per read
-    #[mistake("one-throw", "每个缓存项只取一次随机数", claim::DATABASE_COPES)]
+    #[mistake("one-throw", "每个缓存项只取一次随机数", property::DATABASE_COPES)]
     OneThrow,
     /// δ is hard-coded to 1 ms
-    #[mistake("guessed-delta", "δ 写死为 1 毫秒", claim::NO_MISS)]
+    #[mistake("guessed-delta", "δ 写死为 1 毫秒", property::NO_MISS)]
     GuessedDelta,
     /// an error is cached as null
-    #[mistake("error-cached", "把查询失败当成空值缓存", claim::NEVER_DENIED)]
+    #[mistake("error-cached", "把查询失败当成空值缓存", property::NEVER_DENIED)]
     ErrorCached,
     /// an insert does not delete the cached null
-    #[mistake("empty-stays", "新增后不删除空值", claim::NEVER_DENIED)]
+    #[mistake("empty-stays", "新增后不删除空值", property::NEVER_DENIED)]
     EmptyStays,
     /// an insert does not update the Bloom filter
-    #[mistake("filter-not-told", "新增后不更新过滤器", claim::NEVER_DENIED)]
+    #[mistake("filter-not-told", "新增后不更新过滤器", property::NEVER_DENIED)]
     FilterNotTold,
     /// the random number takes only 100 values, one of which is 0
-    #[mistake("zero-throw", "随机数只有 100 种取值，且包含 0", claim::DATABASE_COPES)]
+    #[mistake("zero-throw", "随机数只有 100 种取值，且包含 0", property::DATABASE_COPES)]
     ZeroThrow,
 }
 

@@ -3,7 +3,7 @@
 
 use super::bloom::Bloom;
 use super::closed_forms::{ONE, lru_hits};
-use super::properties::claim::{DATABASE_COPES, NEVER_DENIED, ONE_LOAD, ONE_PER_PROCESS, RECOVERS};
+use super::properties::property::{DATABASE_COPES, NEVER_DENIED, ONE_LOAD, ONE_PER_PROCESS, RECOVERS};
 use crate::tests::{can_break, run, scenario};
 use faultline_scenario::run::Run;
 use faultline_search::load_test::{LoadReport, LoadTest};
@@ -11,7 +11,7 @@ use faultline_testkit::{holds, measured, table};
 
 fn under_load(link: &str, requests: u32) -> LoadReport {
     let mut test = LoadTest::new(&scenario(link), requests).unwrap();
-    while !test.go_on(u32::MAX) {}
+    while !test.advance(u32::MAX) {}
     let report = test.report();
     assert_eq!(report.settled, requests, "{link}");
     report
@@ -105,7 +105,7 @@ fn suggested_fixes_work() {
         "no-eviction?eviction=lru",
     ] {
         let run = Run::of(scenario(&format!("1/cache-under-load-{link}")));
-        assert!(run.verdicts.iter().all(|judged| judged.verdict.word() == "holds"), "{link}");
+        assert!(run.verdicts.iter().all(|result| result.verdict.word() == "holds"), "{link}");
     }
 }
 
@@ -119,10 +119,11 @@ fn a_cold_cache_stays_cold_without_rate_limiting() {
 #[test]
 fn protections_hold_when_an_instance_crashes() {
     for seed in 1..=30 {
-        let (way, claim) = [("singleflight", ONE_PER_PROCESS), ("lock", ONE_LOAD), ("serve-stale", ONE_LOAD)][seed % 3];
+        let (strategy, claim) =
+            [("singleflight", ONE_PER_PROCESS), ("lock", ONE_LOAD), ("serve-stale", ONE_LOAD)][seed % 3];
         let (crash, restart, insert) = (40 + 3 * seed, 60 + 5 * seed, 10 * seed);
         let run = Run::of(scenario(&format!(
-            "1/cache-under-load?seed={seed}&way={way}&arrivals=random&requests=50&keys=3&absent=20&filter=10&limit=on\
+            "1/cache-under-load?seed={seed}&way={strategy}&arrivals=random&requests=50&keys=3&absent=20&filter=10&limit=on\
              &load-time=20ms&connections=8&timeout=100ms&lock-ttl=150ms\
              &crash=s1@{crash}ms&restart=s1@{restart}ms&do=db@{insert}ms:insert"
         )));

@@ -1,4 +1,4 @@
-//! The protocol's summary, modelling scope, glossary and interventions.
+//! The protocol's summary, modelling scope, glossary and custom faults.
 
 use super::database::{FAIL, INSERT, NewRow};
 use super::message::{Found, Message, Reply, Timer};
@@ -65,15 +65,15 @@ fn is_database(node: NodeId, topology: &Topology) -> bool {
     topology.name(node) == "db"
 }
 
-pub static INTERVENTIONS: &[Intervention] = &[
-    Intervention {
+pub static CUSTOM_FAULTS: &[CustomFault] = &[
+    CustomFault {
         key: FAIL,
         name: Text::new("Query failure", "查询失败"),
         help: Text::new("Makes the next query that completes return an error.", "下一个执行完的查询将返回错误。"),
         applies: is_database,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: INSERT,
         name: Text::new("Missing row inserted", "插入缺失的记录"),
         help: Text::new(

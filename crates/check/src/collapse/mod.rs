@@ -228,7 +228,7 @@ impl<O: Observer> Nodes<O> {
     }
 
     /// Whether an envelope with any of these marks is in flight.
-    pub fn is_under_way(&self, row: &Row, marks: u8) -> bool {
+    pub fn is_in_progress(&self, row: &Row, marks: u8) -> bool {
         row.numbers[self.count + 1..].iter().any(|envelope| self.envelopes.get(*envelope).marks & marks != 0)
     }
 

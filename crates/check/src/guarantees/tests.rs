@@ -1,5 +1,5 @@
 use super::*;
-use crate::linearizable::{History, Linearizability, Register, RegisterAnswer, RegisterCall, judge};
+use crate::linearizable::{History, Linearizability, Register, RegisterAnswer, RegisterCall, check};
 use proptest::prelude::*;
 
 /// An operation with its invocation and response times.
@@ -20,7 +20,7 @@ fn events(operations: &[Timed]) -> Vec<(u64, bool, Timed)> {
     events
 }
 
-fn breach(guarantee: Guarantee, operations: &[Timed]) -> Option<GuaranteeViolation> {
+fn violation(guarantee: Guarantee, operations: &[Timed]) -> Option<GuaranteeViolation> {
     let mut watch = Watch::of(guarantee);
     for (_, is_answer, Timed { client, writes, value, .. }) in events(operations) {
         match (writes, is_answer) {
@@ -28,8 +28,8 @@ fn breach(guarantee: Guarantee, operations: &[Timed]) -> Option<GuaranteeViolati
             (true, true) => watch.write_answered(NodeId(client), value),
             (false, false) => watch.read_called(NodeId(client)),
             (false, true) => {
-                if let Err(breach) = watch.read_answered(NodeId(client), &[value]) {
-                    return Some(breach);
+                if let Err(violation) = watch.read_answered(NodeId(client), &[value]) {
+                    return Some(violation);
                 }
             }
         }
@@ -56,7 +56,7 @@ fn small_histories_have_their_known_verdicts() {
             (Guarantee::MonotonicReads, "monotonic_reads"),
         ] {
             if let Some(holds) = history[column].as_bool() {
-                assert_eq!(breach(guarantee, &operations).is_none(), holds, "{}: {column}", history["name"]);
+                assert_eq!(violation(guarantee, &operations).is_none(), holds, "{}: {column}", history["name"]);
             }
         }
     }
@@ -66,10 +66,10 @@ fn small_histories_have_their_known_verdicts() {
 fn session_guarantees_apply_per_session() {
     let at = |client, writes, value, called| Timed { client, writes, value, called, answered: Some(called + 1) };
     let history = |last| [at(0, true, 1, 0), at(0, true, 2, 2), at(1, false, 2, 4), at(last, false, 1, 6)];
-    assert_eq!(breach(Guarantee::MonotonicReads, &history(1)), Some(GuaranteeViolation::OlderThan(2)));
-    assert_eq!(breach(Guarantee::MonotonicReads, &history(2)), None);
-    assert_eq!(breach(Guarantee::ReadYourWrites, &history(1)), None);
-    assert_eq!(breach(Guarantee::ReadYourWrites, &history(0)), Some(GuaranteeViolation::OlderThan(2)));
+    assert_eq!(violation(Guarantee::MonotonicReads, &history(1)), Some(GuaranteeViolation::OlderThan(2)));
+    assert_eq!(violation(Guarantee::MonotonicReads, &history(2)), None);
+    assert_eq!(violation(Guarantee::ReadYourWrites, &history(1)), None);
+    assert_eq!(violation(Guarantee::ReadYourWrites, &history(0)), Some(GuaranteeViolation::OlderThan(2)));
 }
 
 #[test]
@@ -99,12 +99,12 @@ proptest! {
             let value = (value != INITIAL).then_some(value);
             match (writes, is_answer) {
                 (true, false) => history.call(client.into(), RegisterCall::Write(value)),
-                (true, true) => history.answer(client.into(), RegisterAnswer::Done),
+                (true, true) => history.respond(client.into(), RegisterAnswer::Done),
                 (false, false) => history.call(client.into(), RegisterCall::Read),
-                (false, true) => history.answer(client.into(), RegisterAnswer::Holds(value)),
+                (false, true) => history.respond(client.into(), RegisterAnswer::Holds(value)),
             }.unwrap();
         }
-        let searched = judge(&Register::default(), &history, u64::MAX).verdict;
-        prop_assert_eq!(breach(Guarantee::Linearizable, &operations).is_none(), matches!(searched, Linearizability::Linearizable(_)));
+        let searched = check(&Register::default(), &history, u64::MAX).verdict;
+        prop_assert_eq!(violation(Guarantee::Linearizable, &operations).is_none(), matches!(searched, Linearizability::Linearizable(_)));
     }
 }

@@ -24,12 +24,12 @@ impl SequentialSpecification for Counter {
         0
     }
 
-    fn after(&self, state: &u32, call: &CounterCall, answer: Option<&u32>) -> Option<u32> {
+    fn after(&self, state: &u32, call: &CounterCall, response: Option<&u32>) -> Option<u32> {
         let next = match call {
             CounterCall::Read => *state,
             CounterCall::Add => state.saturating_add(1),
         };
-        answer.is_none_or(|observed| *observed == next).then_some(next)
+        response.is_none_or(|observed| *observed == next).then_some(next)
     }
 
     fn key(&self, _call: &CounterCall) {}

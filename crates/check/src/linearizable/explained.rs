@@ -1,6 +1,6 @@
 //! The verdict on a growing history: a linearization, or the earliest response after which none exists.
 
-use super::{History, Linearizability, SequentialSpecification, judge};
+use super::{History, Linearizability, SequentialSpecification, check};
 
 /// The explanation of one object's history.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,7 +20,7 @@ pub fn explained<S: SequentialSpecification<Key = ()>>(
     history: &History<S>,
     configurations_max: u64,
 ) -> Explained<S::State> {
-    match judge(specification, history, configurations_max).verdict {
+    match check(specification, history, configurations_max).verdict {
         Linearizability::Linearizable(order) => Explained::InOrder(effects(specification, history, order)),
         Linearizability::Not { operation } => {
             let mut answered: Vec<(u64, usize)> = (0..)
@@ -32,7 +32,7 @@ pub fn explained<S: SequentialSpecification<Key = ()>>(
             // A later response can rule out an earlier one, so check prefixes. Linearizability is prefix-closed, which
             // allows a binary search.
             let first = answered.partition_point(|(at, _)| {
-                let verdict = judge(specification, &history.until(*at), configurations_max).verdict;
+                let verdict = check(specification, &history.until(*at), configurations_max).verdict;
                 !matches!(verdict, Linearizability::Not { .. })
             });
             Explained::Not { operation: answered.get(first).map_or(operation, |(_, index)| *index) }

@@ -9,7 +9,8 @@ pub struct Call<C, A> {
     /// The invoking process, which has at most one pending operation.
     pub process: u64,
     pub call: C,
-    /// None for an indeterminate operation, which may take effect at any later time, or never.
+    /// The response; none for an indeterminate operation, which may take effect at any later time, or never.
+    #[doc(alias = "response")]
     pub answer: Option<A>,
     /// Invocation and response times, in steps of the history; `u64::MAX` if there is no response.
     pub called: u64,
@@ -69,10 +70,10 @@ impl<S: SequentialSpecification> History<S> {
     }
 
     /// Records a response and returns the operation's index. A duplicate or unsolicited response is an error.
-    pub fn answer(&mut self, process: u64, answer: S::Answer) -> Result<usize, Outstanding> {
+    pub fn respond(&mut self, process: u64, response: S::Answer) -> Result<usize, Outstanding> {
         let index = self.outstanding.remove(&process).ok_or(Outstanding::Nothing)?;
         let returned = self.step();
-        self.calls[index].answer = Some(answer);
+        self.calls[index].answer = Some(response);
         self.calls[index].returned = returned;
         Ok(index)
     }

@@ -16,6 +16,8 @@ pub struct Keys {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VersionedAnswer {
     pub version: Option<u64>,
+    /// The response.
+    #[doc(alias = "response")]
     pub answer: RegisterAnswer<String>,
 }
 
@@ -29,9 +31,14 @@ impl SequentialSpecification for Keys {
         (0, self.initial.clone())
     }
 
-    fn after(&self, state: &Self::State, call: &KeyValueCall, answer: Option<&VersionedAnswer>) -> Option<Self::State> {
+    fn after(
+        &self,
+        state: &Self::State,
+        call: &KeyValueCall,
+        response: Option<&VersionedAnswer>,
+    ) -> Option<Self::State> {
         let (version, value) = state;
-        let next = KeyValue::default().after(value, call, answer.map(|versioned| &versioned.answer))?;
+        let next = KeyValue::default().after(value, call, response.map(|versioned| &versioned.answer))?;
         let changes = match call {
             KeyValueCall::Get(_) => false,
             KeyValueCall::Put(..) | KeyValueCall::Append(..) => true,
@@ -39,7 +46,7 @@ impl SequentialSpecification for Keys {
             KeyValueCall::CompareAndSet(_, expected, _) => value == expected,
         };
         let version = version + u64::from(changes && self.versioned);
-        let observed = answer.and_then(|versioned| versioned.version);
+        let observed = response.and_then(|versioned| versioned.version);
         observed.is_none_or(|observed| observed == version).then_some((version, next))
     }
 

@@ -44,7 +44,7 @@ pub trait SequentialSpecification {
     /// The state of a key before any operation.
     fn initial(&self) -> Self::State;
     /// The state after the call; none if it cannot return this response. A missing response matches any.
-    fn after(&self, state: &Self::State, call: &Self::Call, answer: Option<&Self::Answer>) -> Option<Self::State>;
+    fn after(&self, state: &Self::State, call: &Self::Call, response: Option<&Self::Answer>) -> Option<Self::State>;
     /// The key that the call accesses.
     fn key(&self, call: &Self::Call) -> Self::Key;
 }
@@ -95,7 +95,7 @@ impl Effort<'_> {
 }
 
 /// Checks a history, exploring at most `configurations_max` configurations.
-pub fn judge<S: SequentialSpecification>(
+pub fn check<S: SequentialSpecification>(
     specification: &S,
     history: &History<S>,
     configurations_max: u64,

@@ -44,13 +44,13 @@ impl<V: Value> SequentialSpecification for Register<V> {
         self.initial.clone()
     }
 
-    fn after(&self, state: &Option<V>, call: &Self::Call, answer: Option<&Self::Answer>) -> Option<Option<V>> {
+    fn after(&self, state: &Option<V>, call: &Self::Call, response: Option<&Self::Answer>) -> Option<Option<V>> {
         use RegisterAnswer::{Done, Holds, Refused};
-        match (call, answer) {
+        match (call, response) {
             (RegisterCall::Read, None) => Some(state.clone()),
             (RegisterCall::Read, Some(Holds(value))) => (state == value).then(|| state.clone()),
             (RegisterCall::Write(value), None | Some(Done)) => Some(value.clone()),
-            (RegisterCall::CompareAndSet(expected, value), _) => match (state == expected, answer) {
+            (RegisterCall::CompareAndSet(expected, value), _) => match (state == expected, response) {
                 (true, None | Some(Done)) => Some(value.clone()),
                 (false, None | Some(Refused)) => Some(state.clone()),
                 _ => None,
@@ -96,7 +96,7 @@ impl SequentialSpecification for KeyValue {
         &self,
         state: &Option<String>,
         call: &KeyValueCall,
-        answer: Option<&KeyValueAnswer>,
+        response: Option<&KeyValueAnswer>,
     ) -> Option<Option<String>> {
         let register = Register { initial: None };
         let call = match call {
@@ -109,7 +109,7 @@ impl SequentialSpecification for KeyValue {
                 RegisterCall::CompareAndSet(expected.clone(), value.clone())
             }
         };
-        register.after(state, &call, answer)
+        register.after(state, &call, response)
     }
 
     fn key(&self, call: &KeyValueCall) -> String {
@@ -151,9 +151,14 @@ impl<V: Value> SequentialSpecification for Queue<V> {
         VecDeque::new()
     }
 
-    fn after(&self, state: &VecDeque<V>, call: &QueueCall<V>, answer: Option<&QueueAnswer<V>>) -> Option<VecDeque<V>> {
+    fn after(
+        &self,
+        state: &VecDeque<V>,
+        call: &QueueCall<V>,
+        response: Option<&QueueAnswer<V>>,
+    ) -> Option<VecDeque<V>> {
         let mut next = state.clone();
-        match (call, answer) {
+        match (call, response) {
             (QueueCall::Enqueue(value), None | Some(QueueAnswer::Enqueued)) => next.push_back(value.clone()),
             (QueueCall::Dequeue, None) => drop(next.pop_front()),
             (QueueCall::Dequeue, Some(QueueAnswer::Dequeued(value))) if next.front() == value.as_ref() => {
@@ -196,12 +201,12 @@ impl SequentialSpecification for Lock {
         None
     }
 
-    fn after(&self, state: &Option<u64>, call: &LockCall, answer: Option<&LockAnswer>) -> Option<Option<u64>> {
+    fn after(&self, state: &Option<u64>, call: &LockCall, response: Option<&LockAnswer>) -> Option<Option<u64>> {
         let (granted, next) = match call {
             LockCall::Acquire(who) => (state.is_none(), Some(*who)),
             LockCall::Release(who) => (*state == Some(*who), None),
         };
-        match (granted, answer) {
+        match (granted, response) {
             (true, None | Some(LockAnswer::Granted)) => Some(next),
             (false, None | Some(LockAnswer::Refused)) => Some(*state),
             _ => None,

@@ -13,17 +13,17 @@ type Registers = Register<u8>;
 fn register(lines: &[&str]) -> CheckResult {
     let specification = Registers { initial: None };
     let mut history = History::<Registers>::default();
-    let mut answers: BTreeMap<u64, RegisterAnswer<u8>> = BTreeMap::new();
+    let mut responses: BTreeMap<u64, RegisterAnswer<u8>> = BTreeMap::new();
     for line in lines {
         let (process, what) = line.split_once(' ').unwrap();
         let process: u64 = process.parse().unwrap();
         let digits: Vec<Option<u8>> = what.chars().skip(1).map(|c| c.to_digit(10).map(|digit| digit as u8)).collect();
-        let (call, answer) = match what.chars().next().unwrap() {
+        let (call, response) = match what.chars().next().unwrap() {
             'r' => (RegisterCall::Read, RegisterAnswer::Holds(digits[0])),
             'w' => (RegisterCall::Write(digits[0]), RegisterAnswer::Done),
             'c' => (RegisterCall::CompareAndSet(digits[0], digits[1]), RegisterAnswer::Done),
             '!' => {
-                history.answer(process, answers.remove(&process).unwrap()).unwrap();
+                history.respond(process, responses.remove(&process).unwrap()).unwrap();
                 continue;
             }
             'x' => {
@@ -36,9 +36,9 @@ fn register(lines: &[&str]) -> CheckResult {
             }
         };
         history.call(process, call).unwrap();
-        answers.insert(process, answer);
+        responses.insert(process, response);
     }
-    judge(&specification, &history, MANY)
+    check(&specification, &history, MANY)
 }
 
 fn holds(lines: &[&str]) -> bool {
@@ -72,13 +72,13 @@ fn an_indeterminate_operation_may_take_effect_late_or_never() {
 #[test]
 fn an_unsolicited_response_is_rejected() {
     let mut history = History::<Registers>::default();
-    assert_eq!(history.answer(3, RegisterAnswer::Done), Err(Outstanding::Nothing));
+    assert_eq!(history.respond(3, RegisterAnswer::Done), Err(Outstanding::Nothing));
     assert_eq!(history.call(3, RegisterCall::Read), Ok(0));
     assert_eq!(history.call(3, RegisterCall::Read), Err(Outstanding::Operation(0)));
     assert_eq!(history.call(4, RegisterCall::Read), Ok(1));
     assert_eq!(history.fail(3), Ok(0));
     assert_eq!(history.outstanding(4), Some(0), "indices shift down");
-    assert_eq!(history.answer(4, RegisterAnswer::Holds(None)), Ok(0));
+    assert_eq!(history.respond(4, RegisterAnswer::Holds(None)), Ok(0));
 }
 
 #[test]
@@ -96,7 +96,7 @@ fn keys_are_checked_independently() {
     let mut history = History::<KeyValue>::default();
     let text = |text: &str| Some(text.to_owned());
     let key = |key: &str| key.to_owned();
-    for (process, call, answer) in [
+    for (process, call, response) in [
         (0, KeyValueCall::Put(key("x"), text("1")), RegisterAnswer::Done),
         (1, KeyValueCall::Append(key("y"), key("a")), RegisterAnswer::Done),
         (1, KeyValueCall::Append(key("y"), key("b")), RegisterAnswer::Done),
@@ -106,48 +106,48 @@ fn keys_are_checked_independently() {
         (3, KeyValueCall::Get(key("y")), RegisterAnswer::Holds(text("ba"))),
     ] {
         history.call(process, call).unwrap();
-        history.answer(process, answer).unwrap();
+        history.respond(process, response).unwrap();
     }
-    assert_eq!(judge(&KeyValue::default(), &history, MANY).verdict, Linearizability::Not { operation: 5 });
+    assert_eq!(check(&KeyValue::default(), &history, MANY).verdict, Linearizability::Not { operation: 5 });
 }
 
 #[test]
 fn queues_are_first_in_first_out() {
-    let judged = |values: [u8; 2]| {
+    let result = |values: [u8; 2]| {
         let mut history = History::<Queue<u8>>::default();
         // Two concurrent enqueues, two sequential dequeues, then an empty queue.
         history.call(0, QueueCall::Enqueue(1)).unwrap();
         history.call(1, QueueCall::Enqueue(2)).unwrap();
-        history.answer(0, QueueAnswer::Enqueued).unwrap();
-        history.answer(1, QueueAnswer::Enqueued).unwrap();
+        history.respond(0, QueueAnswer::Enqueued).unwrap();
+        history.respond(1, QueueAnswer::Enqueued).unwrap();
         for value in [Some(values[0]), Some(values[1]), None] {
             history.call(2, QueueCall::Dequeue).unwrap();
-            history.answer(2, QueueAnswer::Dequeued(value)).unwrap();
+            history.respond(2, QueueAnswer::Dequeued(value)).unwrap();
         }
-        judge(&Queue::default(), &history, MANY).verdict
+        check(&Queue::default(), &history, MANY).verdict
     };
-    assert!(matches!(judged([1, 2]), Linearizability::Linearizable(_)));
-    assert!(matches!(judged([2, 1]), Linearizability::Linearizable(_)));
-    assert_eq!(judged([1, 1]), Linearizability::Not { operation: 3 });
+    assert!(matches!(result([1, 2]), Linearizability::Linearizable(_)));
+    assert!(matches!(result([2, 1]), Linearizability::Linearizable(_)));
+    assert_eq!(result([1, 1]), Linearizability::Not { operation: 3 });
 }
 
 #[test]
 fn a_lock_has_one_holder() {
-    let judged = |second: LockAnswer| {
+    let result = |second: LockAnswer| {
         let mut history = History::<Lock>::default();
-        for (process, call, answer) in [
+        for (process, call, response) in [
             (0, LockCall::Acquire(0), LockAnswer::Granted),
             (1, LockCall::Acquire(1), second),
             (1, LockCall::Release(1), LockAnswer::Refused),
             (0, LockCall::Release(0), LockAnswer::Granted),
         ] {
             history.call(process, call).unwrap();
-            history.answer(process, answer).unwrap();
+            history.respond(process, response).unwrap();
         }
-        judge(&Lock, &history, MANY).verdict
+        check(&Lock, &history, MANY).verdict
     };
-    assert!(matches!(judged(LockAnswer::Refused), Linearizability::Linearizable(_)));
-    assert_eq!(judged(LockAnswer::Granted), Linearizability::Not { operation: 1 });
+    assert!(matches!(result(LockAnswer::Refused), Linearizability::Linearizable(_)));
+    assert_eq!(result(LockAnswer::Granted), Linearizability::Not { operation: 1 });
 }
 
 #[test]
@@ -157,14 +157,14 @@ fn exceeding_the_budget_is_undecided() {
         history.call(process, RegisterCall::Write(Some(process as u8))).unwrap();
     }
     history.call(20, RegisterCall::Read).unwrap();
-    history.answer(20, RegisterAnswer::Holds(Some(99))).unwrap();
+    history.respond(20, RegisterAnswer::Holds(Some(99))).unwrap();
     // Indeterminate writes are tried one at a time, completed ones in every order.
-    assert_eq!(judge(&Registers { initial: None }, &history, 20).verdict, Linearizability::Not { operation: 20 });
+    assert_eq!(check(&Registers { initial: None }, &history, 20).verdict, Linearizability::Not { operation: 20 });
     for process in 0..20 {
-        history.answer(process, RegisterAnswer::Done).unwrap();
+        history.respond(process, RegisterAnswer::Done).unwrap();
     }
-    let judged = judge(&Registers { initial: None }, &history, 1_000);
-    assert_eq!(judged.verdict, Linearizability::Undecided);
+    let result = check(&Registers { initial: None }, &history, 1_000);
+    assert_eq!(result.verdict, Linearizability::Undecided);
 }
 
 /// A counter history of "process event" words: `+` increments, `?` reads, and a number is a response.
@@ -176,7 +176,7 @@ fn counted(words: &str) -> Explained<u32> {
         match what {
             "+" => history.call(process, CounterCall::Add),
             "?" => history.call(process, CounterCall::Read),
-            observed => history.answer(process, observed.parse().unwrap()),
+            observed => history.respond(process, observed.parse().unwrap()),
         }
         .unwrap();
     }
@@ -209,7 +209,7 @@ fn a_violation_names_clients_in_both_languages() {
             (reader, KeyValueCall::Get(String::new()), RegisterAnswer::Holds(None)),
         ] {
             history.call(process, call).unwrap();
-            history.answer(process, VersionedAnswer { version: None, answer }).unwrap();
+            history.respond(process, VersionedAnswer { version: None, answer }).unwrap();
         }
         let effort = &mut Effort::up_to(MANY);
         let verdict = verdict(&keys, &history, effort);
@@ -244,16 +244,16 @@ fn long_histories_stay_within_the_budget() {
         history.call(0, RegisterCall::Write(Some(value))).unwrap();
         history.call(1, RegisterCall::Read).unwrap();
         history.call(2, RegisterCall::CompareAndSet(Some(value), Some(value))).unwrap();
-        history.answer(2, RegisterAnswer::Done).unwrap();
-        history.answer(1, RegisterAnswer::Holds(Some(value))).unwrap();
-        history.answer(0, RegisterAnswer::Done).unwrap();
+        history.respond(2, RegisterAnswer::Done).unwrap();
+        history.respond(1, RegisterAnswer::Holds(Some(value))).unwrap();
+        history.respond(0, RegisterAnswer::Done).unwrap();
     }
-    let judged = judge(&Registers { initial: None }, &history, 50_000);
-    assert!(matches!(judged.verdict, Linearizability::Linearizable(order) if order.len() == 9_999));
+    let result = check(&Registers { initial: None }, &history, 50_000);
+    assert!(matches!(result.verdict, Linearizability::Linearizable(order) if order.len() == 9_999));
     history.call(0, RegisterCall::Read).unwrap();
-    history.answer(0, RegisterAnswer::Holds(Some(250))).unwrap();
-    let judged = judge(&Registers { initial: None }, &history, 50_000);
-    assert_eq!(judged.verdict, Linearizability::Not { operation: 9_999 });
+    history.respond(0, RegisterAnswer::Holds(Some(250))).unwrap();
+    let result = check(&Registers { initial: None }, &history, 50_000);
+    assert_eq!(result.verdict, Linearizability::Not { operation: 9_999 });
 }
 
 /// Whether any order of the completed operations and some indeterminate ones respects real time and the specification.
@@ -288,12 +288,12 @@ proptest! {
                 (Some(_), 0) => drop(history.fail(process)),
                 (Some(_), 1) => drop(history.give_up(process)),
                 (Some(index), _) => {
-                    let answer = match history.calls()[index].call {
+                    let response = match history.calls()[index].call {
                         RegisterCall::Read => RegisterAnswer::Holds(one.checked_sub(1)),
                         RegisterCall::CompareAndSet(..) if what == 2 => RegisterAnswer::Refused,
                         _ => RegisterAnswer::Done,
                     };
-                    history.answer(process, answer).unwrap();
+                    history.respond(process, response).unwrap();
                 }
                 (None, 0..=2) => drop(history.call(process, RegisterCall::Read)),
                 (None, 3 | 4) => drop(history.call(process, RegisterCall::Write(one.checked_sub(1)))),
@@ -303,10 +303,10 @@ proptest! {
                 }
             }
         }
-        let judged = judge(&Registers { initial: None }, &history, MANY);
-        let linearizable = matches!(judged.verdict, Linearizability::Linearizable(_));
+        let result = check(&Registers { initial: None }, &history, MANY);
+        let linearizable = matches!(result.verdict, Linearizability::Linearizable(_));
         prop_assert_eq!(linearizable, by_brute_force(&history));
-        if let Linearizability::Linearizable(order) = judged.verdict {
+        if let Linearizability::Linearizable(order) = result.verdict {
             let specification = Registers { initial: None };
             let mut state = None;
             for index in order {

@@ -100,7 +100,7 @@ fn words(operation: &Operation) -> (Text, String) {
             format!("{}→{}", short(expected.as_deref()), short(new.as_deref()))
         }
     };
-    let version = operation.answer.as_ref().and_then(|answer| answer.version);
+    let version = operation.answer.as_ref().and_then(|response| response.version);
     let observed = version.map_or_else(|| value.clone(), |version| format!("{value} (v{version})"));
     let says = match &operation.call {
         KeyValueCall::Get(_) if operation.answer.is_none() => Text::new("read", "读"),

@@ -190,8 +190,8 @@ fn different_decisions_diverge_forever() {
 
 #[test]
 fn a_crash_keeps_unsynced_decisions_and_a_power_loss_only_the_first() {
-    use faultline_sim::fault::Place;
-    let place = Place::At(Instant::START);
+    use faultline_sim::fault::InjectionPoint;
+    let place = InjectionPoint::At(Instant::START);
     let builder = |fault: Fault| {
         let mut builder = TraceBuilder::default();
         builder.passes(0, CLIENT, COORDINATOR, Tone::Request);

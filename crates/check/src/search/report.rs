@@ -67,7 +67,8 @@ pub enum Outcome<S> {
     Seen(Path<S>),
     /// `sometimes`: unreachable.
     NotSeen,
-    /// Inconclusive: the search ended early.
+    /// Undecided: the search ended early.
+    #[doc(alias = "Undecided")]
     NotJudged,
 }
 

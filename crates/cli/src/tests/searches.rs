@@ -15,8 +15,8 @@ fn explore_links_to_a_counterexample() {
     let [agreement, irrevocable] = &report["properties"].as_array().unwrap()[..] else { panic!("{out}") };
     assert_eq!((&agreement["verdict"], &irrevocable["verdict"]), (&"violated".into(), &"not-violated".into()));
     let (_, run, _) = cli_with_catalogue(&["run", agreement["link"].as_str().unwrap(), "--json"]);
-    let judged: Vec<Value> = lines(&run).into_iter().filter(|line| line["property"] == "agreement").collect();
-    assert_eq!((&judged[0]["verdict"], &judged[0]["at_event"]), (&"violated".into(), &agreement["at_event"]));
+    let result: Vec<Value> = lines(&run).into_iter().filter(|line| line["property"] == "agreement").collect();
+    assert_eq!((&result[0]["verdict"], &result[0]["at_event"]), (&"violated".into(), &agreement["at_event"]));
     let (code, out, _) = cli_with_catalogue(&["explore", "3pc", "--faults", "crash:c=1"]);
     assert_eq!(code, UNEXPECTED);
     assert!(out.contains("violated      agreement\n    + crash=c@after:pre-commit.1:p1\n"), "{out}");

@@ -25,6 +25,9 @@ pub use algorithms::{Algorithm, Picker, Settings};
 pub use fleet::{Fleet, Provider};
 pub use ring::Ring;
 
+#[doc(hidden)]
+pub use crate::deprecated::balancing::*;
+
 /// A provider's index in its fleet.
 pub type Index = u16;
 
@@ -38,7 +41,7 @@ pub struct Request<'a> {
 
 /// A guarantee that an algorithm may give. None gives all of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Aim {
+pub enum Guarantee {
     /// In every cycle each provider has exactly as many requests as its weight.
     WeightedCycles,
     /// In every cycle each provider has exactly as many requests as any other.
@@ -57,7 +60,8 @@ pub enum Aim {
 /// An algorithm with its state: it picks the provider that a request goes to.
 pub trait Balancer {
     /// The guarantees that the algorithm is checked against.
-    fn aims(&self) -> &'static [Aim];
+    #[doc(alias = "guarantees")]
+    fn aims(&self) -> &'static [Guarantee];
 
     /// Picks an available provider, if there is one.
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index>;

@@ -304,7 +304,7 @@ fn ip_hash_is_sticky_per_network_and_fails_over() {
 
 #[test]
 fn an_algorithm_depends_only_on_its_declared_inputs() {
-    for algorithm in Algorithm::ALL.into_iter().filter(|algorithm| algorithm.looks() == AlgorithmInput::AtKey) {
+    for algorithm in Algorithm::ALL.into_iter().filter(|algorithm| algorithm.input() == AlgorithmInput::AtKey) {
         let (mut one, mut other) = (picker(algorithm), picker(algorithm));
         let fleet = fleet(&[1; 7]);
         for number in 0..50u64 {

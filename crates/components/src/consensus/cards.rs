@@ -1,6 +1,6 @@
 //! Card fields and message labels shared by the replicated logs.
 
-use super::client::{Asks, Client, Response, Setup};
+use super::client::{Client, ClientMessages, Response, Setup};
 use super::voters::{count, nodes};
 use faultline_protocol::prelude::*;
 use faultline_sim::network::NodeSet;
@@ -31,7 +31,7 @@ pub(super) struct ClientState {
 pub struct Clients(Vec<(NodeId, Option<ClientState>)>);
 
 impl Clients {
-    pub fn of<M: Asks>(view: &View) -> Clients {
+    pub fn of<M: ClientMessages>(view: &View) -> Clients {
         Clients(view.all::<Client<M>>().map(|(node, client)| (node, client.map(Client::state))).collect())
     }
 
@@ -89,14 +89,14 @@ pub fn request_label(reads: bool) -> MessageLabel {
 }
 
 /// The label of a response to a client.
-pub fn response_label(answer: Response, moment: &Moment) -> MessageLabel {
+pub fn response_label(response: Response, context: &EventContext) -> MessageLabel {
     let not_leader = Text::new("not leader", "非 Leader");
-    match answer {
+    match response {
         Response::Value { value, .. } => {
             MessageLabel::new(say!("counter = {value}", "计数器 = {value}"), literal(format_args!("= {value}")))
         }
         Response::Elsewhere { leader: Some(leader), .. } => {
-            let leader = moment.display_name(leader);
+            let leader = context.display_name(leader);
             MessageLabel::new(say!("redirect to {leader}", "重定向到{}", leader.zh), not_leader)
         }
         Response::Elsewhere { leader: None, .. } => MessageLabel::of(not_leader),

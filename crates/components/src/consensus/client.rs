@@ -15,16 +15,20 @@ pub enum Response {
     /// The counter's value.
     Value { number: u32, value: u32 },
     /// NotLeader, with a hint if the server knows the leader.
+    #[doc(alias = "NotLeader")]
     Elsewhere { number: u32, leader: Option<NodeId> },
 }
 
 /// The messages and timers that a protocol provides for its clients.
-pub trait Asks: Named {
+pub trait ClientMessages: Named {
     type Timer: Named;
     /// The timer for the next request.
     const NEXT: Self::Timer;
     /// The request timeout.
+    #[doc(alias = "TIMEOUT")]
     const PATIENCE: Self::Timer;
+    /// The message that sends a request.
+    #[doc(alias = "send_request")]
     fn ask(number: u32, reads: bool) -> Self;
     fn answer(&self) -> Option<Response>;
 }
@@ -45,6 +49,7 @@ pub struct Setup {
     /// The think time after each response.
     pub interval: Span,
     /// The request timeout.
+    #[doc(alias = "timeout")]
     pub patience: Span,
     /// The retry delay while there is no leader.
     pub again: Span,
@@ -74,7 +79,7 @@ pub fn after_election(timeout: Span, latency: Span, fsync: Span) -> Span {
     timeout + latency.times(10) + fsync.times(4)
 }
 
-impl<M: Asks> Client<M> {
+impl<M: ClientMessages> Client<M> {
     pub(super) fn state(&self) -> ClientState {
         ClientState { setup: self.setup, number: self.number, is_waiting: self.is_waiting(), recent: self.recent }
     }
@@ -100,7 +105,7 @@ impl<M: Asks> Client<M> {
     }
 }
 
-impl<M: Asks> Role for Client<M> {
+impl<M: ClientMessages> Role for Client<M> {
     type Message = M;
     type Timer = M::Timer;
     type Durable = Diskless;
@@ -158,11 +163,11 @@ impl<M: Asks> Role for Client<M> {
 }
 
 /// Narrates an event at a client; `None` at other nodes. Sentences use display names, so `_name` is ignored.
-pub fn narrate<M: Asks>(moment: &Moment, _name: fn(NodeId) -> &'static str) -> Option<Text> {
-    let (client, _) = moment.runs::<Client<M>>()?;
-    let (me, server) = (moment.display_name(moment.step().node), moment.display_name(client.server));
-    match moment.step().kind {
-        StepKind::Fire(_) if moment.fired::<M::Timer>()?.kind() != M::NEXT.kind() => {
+pub fn narrate<M: ClientMessages>(context: &EventContext, _name: fn(NodeId) -> &'static str) -> Option<Text> {
+    let (client, _) = context.runs::<Client<M>>()?;
+    let (me, server) = (context.display_name(context.step().node), context.display_name(client.server));
+    match context.step().kind {
+        StepKind::Fire(_) if context.fired::<M::Timer>()?.kind() != M::NEXT.kind() => {
             Some(say!("{me} has not received a result and retries on {server}", "{me:#}未收到结果，向{server:#}重试"))
         }
         StepKind::Fire(_) if client.setup.reads => {
@@ -171,14 +176,14 @@ pub fn narrate<M: Asks>(moment: &Moment, _name: fn(NodeId) -> &'static str) -> O
         StepKind::Fire(_) => {
             Some(say!("{me} asks {server} to increment the counter", "{me:#}请求{server:#}给计数器加一"))
         }
-        StepKind::Deliver(_) => match moment.delivered::<M>()?.answer()? {
+        StepKind::Deliver(_) => match context.delivered::<M>()?.answer()? {
             Response::Value { number, .. } if number != client.number => {
                 Some(say!("{me} ignores a response to an earlier request", "{me:#}忽略旧请求的响应"))
             }
             Response::Value { value, .. } => {
                 Some(say!("{me} receives the response: the counter is {value}", "{me:#}收到响应：计数器为 {value}"))
             }
-            Response::Elsewhere { .. } if moment.sent::<M>().next().is_some() => {
+            Response::Elsewhere { .. } if context.sent::<M>().next().is_some() => {
                 Some(say!("{me} follows the redirect and retries on {server}", "{me:#}被重定向到{server:#}并重试"))
             }
             Response::Elsewhere { .. } => {
@@ -227,7 +232,7 @@ pub struct Answers {
 
 /// Checks that no response is below a value returned before its request began, or above the number of increments
 /// invoked.
-pub fn linearizable<M: Asks>(seen: &mut Answers, view: &View) -> MonitorOutput {
+pub fn linearizable<M: ClientMessages>(seen: &mut Answers, view: &View) -> MonitorOutput {
     let Some((Some(client), _)) = view.node::<Client<M>>(view.step.node) else { return MonitorOutput::Unchanged };
     let reads = client.setup.reads;
     let asked = seen.asked.entry(view.step.node).or_default();
@@ -263,12 +268,12 @@ pub fn linearizable<M: Asks>(seen: &mut Answers, view: &View) -> MonitorOutput {
     })
 }
 
-pub fn answered<M: Asks>(seen: &mut Outstanding<&'static str>, view: &View) -> MonitorOutput {
+pub fn answered<M: ClientMessages>(seen: &mut Outstanding<&'static str>, view: &View) -> MonitorOutput {
     if seen.has_begun() && view.node::<Client<M>>(view.step.node).is_none() {
         return MonitorOutput::Unchanged;
     }
     let waits = |(_, state): (NodeId, Option<&Client<M>>)| Some(state.filter(|state| !state.is_done())?.setup.name);
-    seen.judge(view.all::<Client<M>>().find_map(waits), |_| {
+    seen.evaluate(view.all::<Client<M>>().find_map(waits), |_| {
         Text::new("A client is still waiting for a response", "有客户端仍在等待响应")
     })
 }

@@ -1,6 +1,6 @@
 //! The client history of a replicated counter, extracted from the trace and checked for linearizability.
 
-use super::client::{Asks, Client};
+use super::client::{Client, ClientMessages};
 use super::requests::{recorded, requests, steps_until};
 use faultline_check::linearizable::{self, Counter, CounterCall, SequentialSpecification};
 use faultline_protocol::prelude::*;
@@ -12,11 +12,11 @@ const CONFIGURATIONS_MAX: u64 = 100_000;
 pub const TITLE: Text = Text::new("Client history", "客户端操作历史");
 
 /// The history of all clients of `M` up to this moment.
-pub fn history<M: Asks>(moment: &Moment) -> History {
-    let nodes = (0..).zip(moment.after);
+pub fn history<M: ClientMessages>(context: &EventContext) -> History {
+    let nodes = (0..).zip(context.after);
     let clients = nodes.filter_map(|(index, node)| look::<Client<M>>(&**node).map(|_| NodeId(index))).collect();
-    let history = recorded(requests::<M>(moment.trace, steps_until(moment)));
-    let why_not = |index| contradiction(history.calls(), index, &|node| moment.display_name(node));
+    let history = recorded(requests::<M>(context.trace, steps_until(context)));
+    let why_not = |index| contradiction(history.calls(), index, &|node| context.display_name(node));
     History {
         title: TITLE,
         clients,

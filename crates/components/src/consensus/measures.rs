@@ -1,6 +1,6 @@
 //! Measures shared by the consensus protocols, so that they can be compared: cost, latency and failover time.
 
-use super::client::Asks;
+use super::client::ClientMessages;
 use super::requests::{TrackedRequest, requests};
 use crate::leading::Leading;
 use crate::partition;
@@ -12,7 +12,7 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::trace::{Ending, Message, StepIndex, Trace};
 
 /// The measures of a run with clients of `M`. `election` is the kind of message that starts an election.
-pub fn measures<M: Asks>(trace: &Trace, faults: &[Fault], ending: Ending, election: &str) -> Vec<Measure> {
+pub fn measures<M: ClientMessages>(trace: &Trace, faults: &[Fault], ending: Ending, election: &str) -> Vec<Measure> {
     let requests = requests::<M>(trace, trace.steps.len());
     let longest = Total {
         value: requests.iter().map(|request| latency(request, trace)).max(),
@@ -38,7 +38,7 @@ pub fn measures<M: Asks>(trace: &Trace, faults: &[Fault], ending: Ending, electi
 }
 
 /// The clients' requests around the run's first partition, if it has one.
-pub fn timeline<M: Asks>(trace: &Trace, faults: &[Fault]) -> Option<Timeline> {
+pub fn timeline<M: ClientMessages>(trace: &Trace, faults: &[Fault]) -> Option<Timeline> {
     partition::timeline(timed(&requests::<M>(trace, trace.steps.len()), trace), trace, faults)
 }
 

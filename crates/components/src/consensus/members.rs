@@ -6,9 +6,12 @@ use super::voters::{Voters, count, set};
 use faultline_protocol::prelude::*;
 use faultline_sim::network::NodeSet;
 
-/// The intervention that starts a membership change at the leader.
-pub const fn intervention(arguments: &'static [Argument]) -> Intervention {
-    Intervention {
+#[doc(hidden)]
+pub use crate::deprecated::consensus_members::*;
+
+/// The custom fault that starts a membership change at the leader.
+pub const fn custom_fault(arguments: &'static [Argument]) -> CustomFault {
+    CustomFault {
         key: "members",
         name: Text::new("Change membership", "变更成员"),
         help: Text::new(

@@ -2,6 +2,9 @@
 
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::consensus_parameters::*;
+
 /// The one-way network latency.
 pub const LATENCY: Setting<Span> = time("latency", Span::micros(10)..=DURATION_MAX, Span::millis(10))
     .named("Network latency", "网络延迟")
@@ -22,7 +25,7 @@ pub const INTERVAL: Setting<Span> =
     );
 
 /// A client's request timeout.
-pub const PATIENCE: Setting<Span> = time("client-timeout", Span::millis(1)..=DURATION_MAX, Span::millis(500))
+pub const TIMEOUT: Setting<Span> = time("client-timeout", Span::millis(1)..=DURATION_MAX, Span::millis(500))
     .named("Client timeout", "客户端超时")
     .help(
         "How long a client waits for a response before it retries on another server.",

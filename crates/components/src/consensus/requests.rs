@@ -1,6 +1,6 @@
 //! Client requests extracted from a trace, the input of both histories and measures.
 
-use super::client::{Asks, Response};
+use super::client::{ClientMessages, Response};
 use faultline_check::linearizable::{self, Call, CounterCall, SequentialSpecification};
 use faultline_protocol::prelude::*;
 use faultline_sim::name::MessageName;
@@ -16,6 +16,8 @@ pub struct TrackedRequest<C, A> {
     pub client: NodeId,
     pub call: C,
     pub called: StepIndex,
+    /// The response.
+    #[doc(alias = "response")]
     pub answer: Option<(StepIndex, A)>,
 }
 
@@ -28,8 +30,8 @@ impl<C, A: Copy> TrackedRequest<C, A> {
 }
 
 /// The number of steps up to and including this moment.
-pub fn steps_until(moment: &Moment) -> usize {
-    moment.trace.events[moment.event as usize] as usize + moment.trace.steps_of(moment.event).len()
+pub fn steps_until(context: &EventContext) -> usize {
+    context.trace.events[context.event as usize] as usize + context.trace.steps_of(context.event).len()
 }
 
 /// Converts requests to a history for the linearizability checker.
@@ -47,7 +49,7 @@ pub fn recorded<S: SequentialSpecification>(
 }
 
 /// The requests that clients of `M` made in the first `steps` steps.
-pub fn requests<M: Asks>(trace: &Trace, steps: usize) -> Vec<TrackedRequest<CounterCall, u32>> {
+pub fn requests<M: ClientMessages>(trace: &Trace, steps: usize) -> Vec<TrackedRequest<CounterCall, u32>> {
     let [adds, reads] = [false, true].map(|reads| M::ask(0, reads).kind());
     let mut requests: Vec<TrackedRequest<CounterCall, u32>> = Vec::new();
     // Each client's latest request: its serial number and its index in `requests`.

@@ -18,9 +18,9 @@ impl<V: Copy + Eq + Hash + Debug> SequentialSpecification for WriteOnce<V> {
         None
     }
 
-    fn after(&self, state: &Option<V>, proposed: &V, answer: Option<&V>) -> Option<Option<V>> {
+    fn after(&self, state: &Option<V>, proposed: &V, response: Option<&V>) -> Option<Option<V>> {
         let chosen = state.unwrap_or(*proposed);
-        answer.is_none_or(|returned| *returned == chosen).then_some(Some(chosen))
+        response.is_none_or(|returned| *returned == chosen).then_some(Some(chosen))
     }
 
     fn key(&self, _proposed: &V) {}

@@ -6,7 +6,11 @@ use faultline_protocol::prelude::*;
 /// A request or response. The response echoes the request's number, so that a client can discard late ones.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Message {
+    /// A request.
+    #[doc(alias = "Request")]
     Ask { number: u32, command: Command },
+    /// The response.
+    #[doc(alias = "Response")]
     Answer { number: u32, reply: Reply },
 }
 

@@ -40,7 +40,7 @@ pub enum Command {
     },
 }
 
-/// A response.
+/// The response.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Reply {
     /// `VA`, with `X` if it is stale.

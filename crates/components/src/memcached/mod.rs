@@ -74,7 +74,7 @@ impl Command {
     }
 }
 
-/// A response.
+/// The response.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Reply {
     Stored,

@@ -11,7 +11,7 @@ use std::marker::PhantomData;
 pub struct Setup {
     /// Capacity in items.
     pub items_max: u32,
-    /// The key that the intervention `evict` evicts.
+    /// The key that the custom fault `evict` evicts.
     pub evictable: Word,
 }
 

@@ -131,12 +131,12 @@ fn lease_responses_match_a_real_memcached() {
 #[test]
 fn a_lease_ends_with_its_item_and_an_emptied_item_grants_a_new_one() {
     let mut memcached = fresh();
-    let mut ask = |line, now| written(&memcached.execute_meta(&meta_command(line, Some(1)), at(now)), 1);
-    assert_eq!(ask("mg k v c N10", 400), "VA 0 c<x> W");
-    assert_eq!(ask("mg k v c N10", 10_299), "VA 0 c<x> Z");
-    assert_eq!(ask("ms k 2 T60 C / v0", 10_300), "NF");
-    assert_eq!(ask("ms k 2 T60 / v1", 10_300), "HD");
-    assert_eq!(ask("md k I T5 x", 10_300), "HD");
-    assert_eq!(ask("mg k v c", 15_299), "VA 0 c<x+2> X W");
-    assert_eq!(ask("mg k v c", 15_300), "EN");
+    let mut parameters = |line, now| written(&memcached.execute_meta(&meta_command(line, Some(1)), at(now)), 1);
+    assert_eq!(parameters("mg k v c N10", 400), "VA 0 c<x> W");
+    assert_eq!(parameters("mg k v c N10", 10_299), "VA 0 c<x> Z");
+    assert_eq!(parameters("ms k 2 T60 C / v0", 10_300), "NF");
+    assert_eq!(parameters("ms k 2 T60 / v1", 10_300), "HD");
+    assert_eq!(parameters("md k I T5 x", 10_300), "HD");
+    assert_eq!(parameters("mg k v c", 15_299), "VA 0 c<x+2> X W");
+    assert_eq!(parameters("mg k v c", 15_300), "EN");
 }

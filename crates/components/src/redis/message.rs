@@ -10,41 +10,28 @@ use faultline_protocol::prelude::*;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Message {
     /// The reply echoes the client's request number, so that a late reply can be ignored.
-    Ask {
-        number: u32,
-        command: Command,
-    },
-    Answer {
-        number: u32,
-        reply: Reply,
-    },
+    #[doc(alias = "Request")]
+    Ask { number: u32, command: Command },
+    /// The response.
+    #[doc(alias = "Response")]
+    Answer { number: u32, reply: Reply },
     /// A Pub/Sub message.
-    Published {
-        channel: Word,
-        text: Word,
-    },
+    Published { channel: Word, text: Word },
     /// `PSYNC`: a replica requests a full sync and all later changes.
     Synchronise,
     /// A full sync.
-    Everything {
-        keys: Keys,
-    },
+    Everything { keys: Keys },
     /// One replicated change.
-    Changed {
-        record: Record,
-    },
+    Changed { record: Record },
     /// The sender is the new primary, as Sentinel would announce to clients.
     Promoted,
     /// `REPLICAOF`: the sender is the new primary, and the receiver becomes its replica.
     Follow,
     /// `REPLCONF GETACK`.
-    HowFar {
-        number: u32,
-    },
+    #[doc(alias = "GetAck")]
+    HowFar { number: u32 },
     /// `REPLCONF ACK`: the replica has every change sent before that `GETACK`.
-    ThisFar {
-        number: u32,
-    },
+    ThisFar { number: u32 },
 }
 
 impl Named for Message {

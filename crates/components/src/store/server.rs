@@ -6,15 +6,24 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use std::marker::PhantomData;
 
-/// The intervention that deletes the rows that [expire](Row::expires).
+/// The custom fault that deletes the rows that [expire](Row::expires).
 pub const PRUNE: &str = "prune";
 
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Message<R: Row> {
+    /// A request.
     #[named_by(call)]
+    #[doc(alias = "Request")]
     Ask { call: R::Call, query: Query<R> },
+    /// The response.
     #[named_by(answer)]
-    Answer { call: R::Call, answer: Response<R> },
+    #[doc(alias = "Response")]
+    Answer {
+        call: R::Call,
+        /// The response.
+        #[doc(alias = "response")]
+        answer: Response<R>,
+    },
     /// Subscribes to the commit log from a position.
     #[request("follow" = "subscribe", "订阅 binlog", "从指定位点开始订阅，之后提交的事务也会推送过来。")]
     #[about]
@@ -142,7 +151,7 @@ impl<M: Carries<Message<R>>, R: Row> Role for Server<M, R> {
             self.notify_subscribers(turn);
         }
         let Some(Message::Ask { call, query }) = message.carried() else { return };
-        let answer = match query {
+        let response = match query {
             Query::Get(key) => self.tables.get(key).cloned().map_or(Response::Missing, Response::Found),
             Query::Scan => Response::Rows(self.tables.rows().cloned().collect()),
             Query::Transact(writes) => {
@@ -154,7 +163,7 @@ impl<M: Carries<Message<R>>, R: Row> Role for Server<M, R> {
         if self.is_ahead_of(turn.disk()) {
             turn.fsync();
         }
-        turn.send_connected(from, M::carrying(Message::Answer { call: call.clone(), answer }));
+        turn.send_connected(from, M::carrying(Message::Answer { call: call.clone(), answer: response }));
     }
 
     fn synced(&mut self, turn: &mut Turn<Self>) {

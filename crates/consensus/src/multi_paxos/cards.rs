@@ -12,8 +12,8 @@ use faultline_components::consensus::{Number, Request};
 use faultline_components::leading::{running_lease, with_leader_band};
 use faultline_protocol::prelude::*;
 
-pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-    let view = moment.view();
+pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+    let view = context.view();
     let clients = Clients::of::<Message>(&view);
     let servers: Vec<&Server> = view.all::<Server>().filter_map(|(_, server)| server).collect();
     let card = |node| {
@@ -94,7 +94,7 @@ fn alert(server: &Server, servers: &[&Server]) -> Option<Text> {
     servers.iter().any(differs).then(|| Text::new("Diverged", "状态分叉"))
 }
 
-pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> MessageLabel {
+pub(super) fn label(message: &Message, context: &EventContext, settings: &Settings) -> MessageLabel {
     let named = |name: &'static str, content: String| {
         MessageLabel::new(literal(format_args!("{name} {content}")), Text::same(name))
     };
@@ -128,11 +128,11 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
         Message::Snapshot { snapshot, .. } => named("Snapshot", format!("#{}", snapshot.slots)),
         // The logs show a command by its label, so the request introduces it.
         Message::Add { number } => {
-            let command = settings.called(Command::Add(Request { client: moment.step().node, number: *number }));
+            let command = settings.called(Command::Add(Request { client: context.step().node, number: *number }));
             MessageLabel { long: say!("add 1 ({command})", "加 1（{command}）"), ..request_label(false) }
         }
         Message::Read { .. } => request_label(true),
-        &Message::Value { number, value } => response_label(Response::Value { number, value }, moment),
-        &Message::Elsewhere { number, leader } => response_label(Response::Elsewhere { number, leader }, moment),
+        &Message::Value { number, value } => response_label(Response::Value { number, value }, context),
+        &Message::Elsewhere { number, leader } => response_label(Response::Elsewhere { number, leader }, context),
     }
 }

@@ -2,7 +2,7 @@
 
 use super::log::{Command, Proposal, Snapshot};
 use faultline_components::consensus::Number;
-use faultline_components::consensus::client::{Asks, Response};
+use faultline_components::consensus::client::{ClientMessages, Response};
 use faultline_protocol::prelude::*;
 
 /// A datagram, which can be dropped, duplicated or reordered.
@@ -55,11 +55,14 @@ pub enum Message {
     #[word("value", "结果", "计数器的值。")]
     Value { number: u32, value: u32 },
     /// The server is not the leader, and redirects the client to the leader if known.
+    ///
+    /// Known as NotLeader.
     #[word("elsewhere" = "redirect", "重定向", "该服务器不是 Leader；如果已知当前 Leader，则让客户端重定向。")]
+    #[doc(alias = "NotLeader")]
     Elsewhere { number: u32, leader: Option<NodeId> },
 }
 
-impl Asks for Message {
+impl ClientMessages for Message {
     type Timer = Timer;
     const NEXT: Timer = Timer::Next;
     const PATIENCE: Timer = Timer::Patience;
@@ -86,11 +89,15 @@ pub enum Timer {
     Election,
     /// The leader sends its next heartbeat.
     #[word("beat" = "heartbeat timer", "心跳定时器", "Leader 发送下一次心跳。")]
+    #[doc(alias = "Heartbeat")]
     Beat,
     /// The client sends its next request.
     #[word("next" = "next request", "下一个请求", "客户端发送下一个请求。")]
     Next,
     /// The request times out, and the client retries on another server.
+    ///
+    /// The request timeout.
     #[word("patience" = "request timeout", "请求超时", "客户端请求超时，换一台服务器重试。")]
+    #[doc(alias = "Timeout")]
     Patience,
 }

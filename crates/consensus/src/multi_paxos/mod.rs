@@ -63,7 +63,7 @@ fn name(server: NodeId) -> &'static str {
 
 const MEMBERS: &[Argument] = &members::arguments(settings::SERVERS_MAX);
 
-const STAND: Intervention = Intervention {
+const STAND: CustomFault = CustomFault {
     key: "stand",
     name: Text::new("Start an election", "发起选举"),
     help: Text::new(
@@ -82,13 +82,13 @@ impl Definition for MultiPaxos {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [Intervention] = &[STAND, members::intervention(MEMBERS)];
+    const INTERVENTIONS: &'static [CustomFault] = &[STAND, members::custom_fault(MEMBERS)];
     const REQUESTS: &'static [&'static str] = &["members"];
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["answered", "caught-up"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["election", "heartbeat"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)
@@ -126,8 +126,8 @@ impl Definition for MultiPaxos {
         property.kind == PropertyKind::Always && !needs_clocks
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
     fn shown_by(property: &str) -> ShownBy {
@@ -147,15 +147,15 @@ impl Definition for MultiPaxos {
         timeline::<Message>(trace, faults)
     }
 
-    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, world, settings)
+    fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, world, settings)
     }
 
-    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
-        Some(cards::label(message.payload.get()?, moment, settings))
+    fn label(message: &trace::Message, context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, context, settings))
     }
 
-    fn panels(moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
-        vec![Panel::Logs(panels::logs(moment, world, settings)), Panel::History(history::<Message>(moment))]
+    fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
+        vec![Panel::Logs(panels::logs(context, world, settings)), Panel::History(history::<Message>(context))]
     }
 }

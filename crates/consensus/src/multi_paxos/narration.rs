@@ -9,14 +9,14 @@ use faultline_components::consensus::cards::server_numbers;
 use faultline_components::consensus::{Tally, client};
 use faultline_protocol::prelude::*;
 
-pub fn narrate(moment: &Moment) -> Option<Text> {
-    client::narrate::<Message>(moment, name).or_else(|| server(moment))
+pub fn narrate(context: &EventContext) -> Option<Text> {
+    client::narrate::<Message>(context, name).or_else(|| server(context))
 }
 
-fn server(moment: &Moment) -> Option<Text> {
-    let (before, _) = moment.ran::<Server>()?;
-    let (after, _) = moment.runs::<Server>()?;
-    let me = moment.display_name(moment.step().node);
+fn server(context: &EventContext) -> Option<Text> {
+    let (before, _) = context.ran::<Server>()?;
+    let (after, _) = context.runs::<Server>()?;
+    let me = context.display_name(context.step().node);
     if let (None, Some(leadership)) = (before.leadership(), after.leadership()) {
         return Some(becomes_leader(&me, before, after, leadership.number.to_string()));
     }
@@ -28,7 +28,7 @@ fn server(moment: &Moment) -> Option<Text> {
         let (Message::Refuse { promised: new }
         | Message::Prepare { number: new, .. }
         | Message::Accept { number: new, .. }
-        | Message::Heartbeat { number: new, .. }) = moment.delivered::<Message>()?
+        | Message::Heartbeat { number: new, .. }) = context.delivered::<Message>()?
         else {
             return None;
         };
@@ -37,8 +37,8 @@ fn server(moment: &Moment) -> Option<Text> {
             "{me:#}发现提案编号 {new} 大于自己的 {old}，转为 Follower"
         ));
     }
-    match moment.step().kind {
-        StepKind::Fire(_) => match (moment.fired::<Timer>()?, &after.standing) {
+    match context.step().kind {
+        StepKind::Fire(_) => match (context.fired::<Timer>()?, &after.standing) {
             (Timer::Election, ServerState::Candidate(candidacy)) => {
                 let number = candidacy.number;
                 Some(say!(
@@ -49,7 +49,7 @@ fn server(moment: &Moment) -> Option<Text> {
             (Timer::Beat, ServerState::Leader(_)) => {
                 Some(say!("{me} sends a heartbeat to maintain its leadership", "{me:#}发送心跳，维持 Leader 身份"))
             }
-            (Timer::Election, _) if !after.has_vote(moment.step().node) => {
+            (Timer::Election, _) if !after.has_vote(context.step().node) => {
                 Some(say!("{me} is not a voter, so it doesn't start an election", "{me:#}没有投票权，不发起选举"))
             }
             (Timer::Election, _) => Some(say!(
@@ -58,10 +58,10 @@ fn server(moment: &Moment) -> Option<Text> {
             )),
             _ => None,
         },
-        StepKind::Durable(_) => durable(moment, after),
+        StepKind::Durable(_) => durable(context, after),
         StepKind::Deliver(message) => {
-            let message = moment.trace.message(message);
-            delivered(moment, &moment.display_name(message.name.from), message.payload.get()?, before, after)
+            let message = context.trace.message(message);
+            delivered(context, &context.display_name(message.name.from), message.payload.get()?, before, after)
         }
         _ => None,
     }
@@ -136,9 +136,9 @@ fn chosen(before: &Server, after: &Server) -> Option<Text> {
     })
 }
 
-fn delivered(moment: &Moment, from: &Text, message: &Message, before: &Server, after: &Server) -> Option<Text> {
-    let me = moment.display_name(moment.step().node);
-    let response = moment.sent::<Message>().map(|(_, response)| response).next();
+fn delivered(context: &EventContext, from: &Text, message: &Message, before: &Server, after: &Server) -> Option<Text> {
+    let me = context.display_name(context.step().node);
+    let response = context.sent::<Message>().map(|(_, response)| response).next();
     match (message, response) {
         (Message::Prepare { number, .. }, None) if after.number() < Some(*number) => Some(say!(
             "{me} ignores Prepare {number}: the lease it granted has not expired",
@@ -182,7 +182,7 @@ fn delivered(moment: &Moment, from: &Text, message: &Message, before: &Server, a
             "{me:#}被{from:#}拒绝：对方已承诺编号 {promised}"
         )),
         (Message::Add { .. } | Message::Read { .. }, Some(Message::Elsewhere { leader: Some(leader), .. })) => {
-            let leader = moment.display_name(*leader);
+            let leader = context.display_name(*leader);
             Some(say!(
                 "{me} is not the leader and redirects {from} to {leader}",
                 "{me:#}不是 Leader，把{from:#}重定向到{leader:#}"
@@ -244,10 +244,10 @@ fn delivered(moment: &Moment, from: &Text, message: &Message, before: &Server, a
 }
 
 /// Narrates a completed fsync, which releases the messages that waited for it.
-fn durable(moment: &Moment, after: &Server) -> Option<Text> {
-    let me = moment.display_name(moment.step().node);
-    let sent = moment.sent::<Message>().map(|(_, message)| message).next();
-    Some(match (moment.durable::<Record>()?, sent) {
+fn durable(context: &EventContext, after: &Server) -> Option<Text> {
+    let me = context.display_name(context.step().node);
+    let sent = context.sent::<Message>().map(|(_, message)| message).next();
+    Some(match (context.durable::<Record>()?, sent) {
         (_, Some(Message::Prepare { number, .. })) => say!(
             "{me} has persisted its own promise and now sends Prepare {number}",
             "{me:#}自己的承诺已落盘，随后发出 Prepare {number}"

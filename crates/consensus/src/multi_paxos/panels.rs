@@ -59,7 +59,7 @@ fn epoch(number: Option<Number>) -> Epoch {
     })
 }
 
-pub fn logs(moment: &Moment, world: &World, settings: &Settings) -> Logs {
+pub fn logs(context: &EventContext, world: &World, settings: &Settings) -> Logs {
     let nodes = (0..).zip(world.nodes());
     let replicas: Vec<Replica> = nodes
         .filter_map(|(index, node)| {
@@ -73,7 +73,7 @@ pub fn logs(moment: &Moment, world: &World, settings: &Settings) -> Logs {
     Logs {
         title: Text::new("Server logs", "各服务器的日志"),
         epochs: Text::new("number", "编号"),
-        servers: replicas.iter().map(|replica| server_log(replica, leader, &members, settings, moment)).collect(),
+        servers: replicas.iter().map(|replica| server_log(replica, leader, &members, settings, context)).collect(),
         quorums: promised(&replicas, leader, &members)
             .into_iter()
             .chain(chosen(&replicas, &members, settings))
@@ -88,10 +88,10 @@ fn server_log(
     leader: Option<&Replica>,
     members: &Members,
     settings: &Settings,
-    moment: &Moment,
+    context: &EventContext,
 ) -> ServerLog {
     let written = replica.written();
-    let before = moment.before.get(replica.node.index()).and_then(|node| look::<Server>(&**node));
+    let before = context.before.get(replica.node.index()).and_then(|node| look::<Server>(&**node));
     let before = before.and_then(|(server, _)| server).map(|server| &server.written);
     let entry = |slot: u32| {
         let proposal = written.accepted.get(&slot)?;
@@ -109,26 +109,26 @@ fn server_log(
     ServerLog {
         node: replica.node,
         place: match replica.server.map(|server| &server.standing) {
-            None => Place::Down,
-            _ if members.all & set(replica.node) == 0 => Place::Left,
-            _ if members.voters & set(replica.node) == 0 => Place::Learns,
-            Some(ServerState::Follower) => Place::Follows,
-            Some(ServerState::Candidate(_)) => Place::Asks,
-            Some(ServerState::Leader(_)) => Place::Leads,
+            None => ServerRole::Down,
+            _ if members.all & set(replica.node) == 0 => ServerRole::Left,
+            _ if members.voters & set(replica.node) == 0 => ServerRole::Learns,
+            Some(ServerState::Follower) => ServerRole::Follows,
+            Some(ServerState::Candidate(_)) => ServerRole::Asks,
+            Some(ServerState::Leader(_)) => ServerRole::Leads,
         },
         epoch: epoch(written.promised),
         snapshot: written.snapshot.slots,
         entries: (written.snapshot.slots + 1..=replica.last()).map(entry).collect(),
         applied: replica.server.map_or(0, |server| server.applied),
-        lease: lease(replica, settings, moment),
+        lease: lease(replica, settings, context),
     }
 }
 
 /// The leader's remaining lease, by its own clock.
-fn lease(replica: &Replica, settings: &Settings, moment: &Moment) -> Option<Lease> {
+fn lease(replica: &Replica, settings: &Settings, context: &EventContext) -> Option<Lease> {
     let ends = replica.server?.lease()?;
-    let at = moment.step().at;
-    let clocks = moment.trace.clocks.iter().rev();
+    let at = context.step().at;
+    let clocks = context.trace.clocks.iter().rev();
     let mut clocks = clocks.filter(|(since, node, _)| *node == replica.node && *since <= at).map(|(.., clock)| clock);
     let ends = clocks.next().map_or(Clock::default(), Clock::clone).instant_of(ends);
     (ends > at).then_some(Lease { ends, length: settings.lease_used() })

@@ -152,7 +152,7 @@ fn caught_up(seen: &mut Outstanding<NodeId>, view: &View) -> MonitorOutput {
     let is_member = |node| first.groups.all() & set(node) != 0;
     let behind =
         servers().find(|(node, server)| server.applied < first.applied && is_member(*node)).map(|(node, _)| node);
-    seen.judge(behind, |server| {
+    seen.evaluate(behind, |server| {
         let server = server.0;
         say!("Server {server} is lagging", "服务器 {server} 落后")
     })

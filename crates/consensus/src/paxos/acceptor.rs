@@ -12,10 +12,20 @@ use faultline_protocol::prelude::*;
 pub enum Record {
     /// The acceptor persists its promise to reject lower-numbered proposals.
     #[word("promised", "承诺记录", "接受者把承诺落盘：不再接受编号更小的提案。")]
-    Promised { number: Number, kept: AcceptorState },
+    Promised {
+        number: Number,
+        /// The state.
+        #[doc(alias = "state")]
+        kept: AcceptorState,
+    },
     /// The acceptor persists the proposal that it accepted.
     #[word("proposal", "提案记录", "接受者把接受的提案落盘。")]
-    Proposal { number: Number, kept: AcceptorState },
+    Proposal {
+        number: Number,
+        /// The state.
+        #[doc(alias = "state")]
+        kept: AcceptorState,
+    },
 }
 
 impl Durable for AcceptorState {
@@ -38,7 +48,7 @@ pub struct Acceptor {
     #[serde(skip)]
     settings: Settings,
     /// The durable state, including writes that await fsync.
-    kept: AcceptorState,
+    state: AcceptorState,
     /// The learned value. It can be volatile, because any new round finds it again.
     learned: Option<Value>,
 }
@@ -48,8 +58,8 @@ impl Acceptor {
         &self.settings
     }
 
-    pub fn kept(&self) -> &AcceptorState {
-        &self.kept
+    pub fn state(&self) -> &AcceptorState {
+        &self.state
     }
 
     pub fn learned(&self) -> Option<Value> {
@@ -57,8 +67,8 @@ impl Acceptor {
     }
 
     fn prepare(&mut self, from: NodeId, number: Number, value: Option<Value>, turn: &mut Turn<Self>) {
-        let accepted = self.kept.accepted;
-        match self.kept.promise(number) {
+        let accepted = self.state.accepted;
+        match self.state.promise(number) {
             Ok(kept) => {
                 // Only `Mistake::PrepareWithValue` sends a value.
                 let kept =
@@ -75,9 +85,9 @@ impl Acceptor {
         let kept = match self.settings.mistake {
             Mistake::IgnorePromise => AcceptorState::default().accept(proposal),
             Mistake::LowPromise => {
-                self.kept.accept(proposal).map(|kept| AcceptorState { promised: self.kept.promised, ..kept })
+                self.state.accept(proposal).map(|kept| AcceptorState { promised: self.state.promised, ..kept })
             }
-            _ => self.kept.accept(proposal),
+            _ => self.state.accept(proposal),
         };
         match kept {
             Ok(kept) => {
@@ -89,15 +99,15 @@ impl Acceptor {
     }
 
     fn persist(&mut self, kept: AcceptorState, record: Record, turn: &mut Turn<Self>) {
-        if kept != self.kept {
-            self.kept = kept;
+        if kept != self.state {
+            self.state = kept;
             turn.write(record);
         }
     }
 
     /// Responds once all promises and acceptances are durable.
     fn respond(&self, to: NodeId, message: Message, turn: &mut Turn<Self>) {
-        let is_on_disk = *turn.disk() == self.kept;
+        let is_on_disk = *turn.disk() == self.state;
         if !is_on_disk && !self.settings.answers_early {
             turn.fsync();
         }
@@ -115,11 +125,11 @@ impl Role for Acceptor {
     type Setup = Settings;
 
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
-        let kept = match settings.mistake {
+        let state = match settings.mistake {
             Mistake::Forget => AcceptorState::default(),
             _ => *turn.disk(),
         };
-        Acceptor { settings: *settings, kept, learned: None }
+        Acceptor { settings: *settings, state, learned: None }
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
@@ -134,13 +144,13 @@ impl Role for Acceptor {
     /// `garble` reloads the state from disk.
     fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         if key == "garble" {
-            self.kept = *turn.disk();
+            self.state = *turn.disk();
         }
         false
     }
 
     fn face(&self, _disk: &AcceptorState) -> NodeStatus {
-        let (word, mood) = match (self.learned, self.kept) {
+        let (word, kind) = match (self.learned, self.state) {
             (Some(value), _) => (say!("Learned {value}", "得知 {value}"), StatusKind::Decided(Outcome::Commit)),
             (None, AcceptorState { accepted: Some(Proposal { value, .. }), .. }) => {
                 (say!("Accepted {value}", "已接受 {value}"), StatusKind::Busy)
@@ -150,6 +160,6 @@ impl Role for Acceptor {
             }
             (None, _) => (Text::new("Empty", "空"), StatusKind::Idle),
         };
-        NodeStatus { word, mood }
+        NodeStatus { word, mood: kind }
     }
 }

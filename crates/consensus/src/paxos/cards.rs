@@ -7,8 +7,8 @@ use super::rules::{AcceptorState, Proposal, Value};
 use super::settings::{Mistake, Settings};
 use faultline_protocol::prelude::*;
 
-pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
-    let view = moment.view();
+pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
+    let view = context.view();
     let disks = || settings.acceptors().filter_map(|node| view.node::<Acceptor>(node));
     // No node may know it yet: a value is chosen as soon as enough disks have one proposal.
     let is_chosen = |proposal| {
@@ -62,7 +62,7 @@ fn proposer_card(node: NodeId, proposer: Option<&Proposer>, all_learned: &[Value
 }
 
 fn acceptor_card(acceptor: Option<&Acceptor>, disk: &AcceptorState, is_chosen: &dyn Fn(Proposal) -> bool) -> Card {
-    let AcceptorState { promised, accepted } = *acceptor.map_or(disk, Acceptor::kept);
+    let AcceptorState { promised, accepted } = *acceptor.map_or(disk, Acceptor::state);
     let is_corrupted = accepted.is_some_and(|proposal| proposal.value == Value::Garbled);
     let band = match (accepted, promised) {
         (Some(proposal), _) => {

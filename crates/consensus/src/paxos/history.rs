@@ -46,10 +46,10 @@ pub fn requests(trace: &Trace, steps: usize) -> Vec<TrackedRequest<Value, Value>
 }
 
 /// The history up to this moment.
-pub fn history(moment: &Moment, settings: &Settings) -> History {
-    let history = recorded(requests(moment.trace, steps_until(moment)));
+pub fn history(context: &EventContext, settings: &Settings) -> History {
+    let history = recorded(requests(context.trace, steps_until(context)));
     let holds = |value: Option<Value>| value.map_or(NIL.to_owned(), |value| value.to_string());
-    let explain = |index| contradiction(history.calls(), index, moment);
+    let explain = |index| contradiction(history.calls(), index, context);
     History {
         title: TITLE,
         clients: (0..settings.proposers).map(NodeId).collect(),
@@ -75,14 +75,14 @@ fn operation(call: &Call) -> Operation {
 }
 
 /// Why a response is not linearizable: an earlier response differs, or the value was never proposed.
-fn contradiction(calls: &[Call], index: usize, moment: &Moment) -> Contradiction {
+fn contradiction(calls: &[Call], index: usize, context: &EventContext) -> Contradiction {
     let wrong = &calls[index];
-    let (me, returned) = (moment.display_name(client(wrong)), wrong.answer.unwrap_or(wrong.call));
+    let (me, returned) = (context.display_name(client(wrong)), wrong.answer.unwrap_or(wrong.call));
     let before = (0..).zip(calls).filter(|(_, call)| call.returned < wrong.returned);
     let first = before.filter_map(|(index, call)| Some((call.returned, index, client(call), call.answer?))).min();
     let says = match first {
         Some((.., other, value)) => {
-            let other_name = moment.display_name(other);
+            let other_name = context.display_name(other);
             say!(
                 "{me} returned {returned} after {other_name} had returned {value}.",
                 "{other_name:#}已经返回 {value}，此后{me:#}却返回 {returned}。"

@@ -49,7 +49,7 @@ pub struct Paxos;
 
 faultline_protocol::scenarios!(Paxos, "paxos");
 
-static INTERVENTIONS: &[Intervention] = &[Intervention {
+static CUSTOM_FAULTS: &[CustomFault] = &[CustomFault {
     key: "garble",
     name: Text::new("Corrupt the accepted value", "损坏已接受的值"),
     help: Text::new(
@@ -68,11 +68,11 @@ impl Definition for Paxos {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [Intervention] = INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["a-value-is-chosen"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
@@ -105,8 +105,8 @@ impl Definition for Paxos {
     fn shown_by(property: &str) -> ShownBy {
         match property {
             // No single message shows that a value is chosen: only the acceptors' disks do.
-            _ if property == properties::claim::ONE_VALUE.id => ShownBy::Logs,
-            _ if property == properties::claim::LINEARIZABLE.id => ShownBy::History,
+            _ if property == properties::property::ONE_VALUE.id => ShownBy::Logs,
+            _ if property == properties::property::LINEARIZABLE.id => ShownBy::History,
             _ => ShownBy::Messages,
         }
     }
@@ -120,23 +120,23 @@ impl Definition for Paxos {
         settings.acceptors().filter(|_| settings.mistake != Mistake::AnyValue).collect()
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
     fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {
         measures::measures(trace, ending)
     }
 
-    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, settings)
+    fn cards(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, settings)
     }
 
-    fn label(message: &trace::Message, _moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
+    fn label(message: &trace::Message, _context: &EventContext, _settings: &Settings) -> Option<MessageLabel> {
         Some(cards::label(message.payload.get()?))
     }
 
-    fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
-        vec![Panel::Logs(panels::logs(moment, settings)), Panel::History(history::history(moment, settings))]
+    fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {
+        vec![Panel::Logs(panels::logs(context, settings)), Panel::History(history::history(context, settings))]
     }
 }

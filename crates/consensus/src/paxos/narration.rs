@@ -9,39 +9,39 @@ use super::settings::{Mistake, Retry};
 use faultline_protocol::prelude::*;
 
 /// Returns `None` where the generic narration is enough.
-pub fn narrate(moment: &Moment) -> Option<Text> {
-    let event = Event { moment, here: moment.display_name(moment.step().node) };
-    match moment.step().kind {
+pub fn narrate(context: &EventContext) -> Option<Text> {
+    let event = Event { context, here: context.display_name(context.step().node) };
+    match context.step().kind {
         StepKind::Start => event.start(),
         StepKind::Deliver(message) => {
-            let message = moment.trace.message(message);
-            event.deliver(&moment.display_name(message.name.from), message.payload.get()?)
+            let message = context.trace.message(message);
+            event.deliver(&context.display_name(message.name.from), message.payload.get()?)
         }
         StepKind::Durable(record) => {
-            let payload = &moment.trace.local(record).payload;
+            let payload = &context.trace.local(record).payload;
             payload
                 .get::<Record>()
                 .map_or_else(|| event.round_persisted(payload.get()?), |record| event.durable(*record))
         }
-        StepKind::Lose(message, _) => match moment.trace.message(message).payload.get()? {
+        StepKind::Lose(message, _) => match context.trace.message(message).payload.get()? {
             Message::Chosen { value, .. } => event.is_chosen(*value).then(|| event.missed_notification(*value)),
             _ => None,
         },
-        StepKind::Fire(timer) => event.fire(*moment.trace.local(timer).payload.get()?),
+        StepKind::Fire(timer) => event.fire(*context.trace.local(timer).payload.get()?),
         _ => None,
     }
 }
 
 /// An event, with the display name of its node.
 struct Event<'a> {
-    moment: &'a Moment<'a>,
+    context: &'a EventContext<'a>,
     here: Text,
 }
 
 impl Event<'_> {
     fn start(&self) -> Option<Text> {
         let here = &self.here;
-        if let Some((proposer, last)) = self.moment.runs::<Proposer>() {
+        if let Some((proposer, last)) = self.context.runs::<Proposer>() {
             let (own, round) = (proposer.own(), last.0);
             return Some(match (round, proposer.settings().mistake) {
                 (0, _) if proposer.settings().proposers == 1 => {
@@ -61,7 +61,7 @@ impl Event<'_> {
                 ),
             });
         }
-        let (acceptor, disk) = self.moment.runs::<Acceptor>()?;
+        let (acceptor, disk) = self.context.runs::<Acceptor>()?;
         let promised = disk.promised?;
         Some(match (acceptor.settings().mistake, disk.accepted) {
             (Mistake::Forget, _) => say!(
@@ -94,7 +94,7 @@ impl Event<'_> {
 
     fn prepare(&self, from: &Text, number: Number) -> Option<Text> {
         let here = &self.here;
-        let kept = self.moment.ran::<Acceptor>()?.0.kept();
+        let kept = self.context.ran::<Acceptor>()?.0.state();
         Some(match (kept.promised, kept.accepted) {
             (Some(promised), _) if promised > number => say!(
                 "{here} rejects Prepare {number}: it has already promised {promised}",
@@ -120,8 +120,8 @@ impl Event<'_> {
 
     fn accept(&self, from: &Text, proposal: Proposal) -> Option<Text> {
         let (here, Proposal { number, value }) = (&self.here, proposal);
-        let kept = self.moment.ran::<Acceptor>()?.0.kept();
-        let accepts = self.moment.runs::<Acceptor>()?.0.kept().accepted == Some(proposal);
+        let kept = self.context.ran::<Acceptor>()?.0.state();
+        let accepts = self.context.runs::<Acceptor>()?.0.state().accepted == Some(proposal);
         Some(match kept.promised {
             Some(promised) if promised > number && accepts => say!(
                 "{here} accepts {value} ({number}), breaking its promise for {promised}",
@@ -158,9 +158,9 @@ impl Event<'_> {
             }
             Record::Proposal { kept, .. } => kept.accepted?,
         };
-        let (acceptor, _) = self.moment.runs::<Acceptor>()?;
+        let (acceptor, _) = self.context.runs::<Acceptor>()?;
         let (needed, all) = (acceptor.settings().acceptances(), acceptor.settings().acceptors);
-        let acceptances = acceptances(self.moment);
+        let acceptances = acceptances(self.context);
         let have = acceptances.accepted().find(|(proposal, _)| *proposal == Proposal { number, value });
         let count = have.map_or(0, |(_, acceptors)| acceptors.len());
         let other = acceptances.chosen(needed).find(|proposal| proposal.value != value).map(|proposal| proposal.value);
@@ -191,12 +191,12 @@ impl Event<'_> {
 
     /// Decided by the acceptors' disks, not by what any node has learned.
     fn is_chosen(&self, value: Value) -> bool {
-        let view = self.moment.view();
+        let view = self.context.view();
         let acceptors = view.all::<Acceptor>().find_map(|(_, acceptor)| Some(acceptor?.settings()));
         let settings =
             acceptors.or_else(|| view.all::<Proposer>().find_map(|(_, proposer)| Some(proposer?.settings())));
         settings.is_some_and(|settings| {
-            acceptances(self.moment).chosen(settings.acceptances()).any(|chosen| chosen.value == value)
+            acceptances(self.context).chosen(settings.acceptances()).any(|chosen| chosen.value == value)
         })
     }
 
@@ -222,7 +222,7 @@ impl Event<'_> {
     // -- At a proposer -----------------------------------------------------------------------------------------------
 
     fn fire(&self, timer: Timer) -> Option<Text> {
-        let (here, (after, _)) = (&self.here, self.moment.runs::<Proposer>()?);
+        let (here, (after, _)) = (&self.here, self.context.runs::<Proposer>()?);
         let number = after.number()?;
         Some(match timer {
             Timer::NewRound if number.round == 1 => say!(
@@ -242,7 +242,7 @@ impl Event<'_> {
 
     fn round_persisted(&self, Round::Round { number }: &Round) -> Option<Text> {
         let here = &self.here;
-        Some(match self.moment.runs::<Proposer>()?.0.settings().mistake {
+        Some(match self.context.runs::<Proposer>()?.0.settings().mistake {
             Mistake::PrepareWithValue => say!(
                 "{here} sends Prepare with its value, which acceptors will treat as accepted",
                 "{here:#}在 Prepare 中携带了提议值，接受者会将其视为已接受"
@@ -259,7 +259,7 @@ impl Event<'_> {
 
     fn promise(&self, from: &Text, number: Number, accepted: Option<Proposal>) -> Option<Text> {
         let here = &self.here;
-        let (before, after) = (self.moment.ran::<Proposer>()?.0, self.moment.runs::<Proposer>()?.0);
+        let (before, after) = (self.context.ran::<Proposer>()?.0, self.context.runs::<Proposer>()?.0);
         let current = match before.stage() {
             Stage::Prepares { number, .. } => number,
             Stage::Proposes { proposal, .. } if proposal.number == number => {
@@ -330,8 +330,8 @@ impl Event<'_> {
 
     fn accepted(&self, from: &Text, acknowledged: Proposal) -> Option<Text> {
         let (here, value) = (&self.here, acknowledged.value);
-        let after = self.moment.runs::<Proposer>()?.0;
-        let was = self.moment.ran::<Proposer>()?.0.stage();
+        let after = self.context.runs::<Proposer>()?.0;
+        let was = self.context.ran::<Proposer>()?.0.stage();
         Some(match (was, after.stage()) {
             (Stage::Proposes { .. }, Stage::Knows { value }) if !self.is_chosen(*value) => self.chosen(*value),
             (Stage::Proposes { .. }, Stage::Knows { value }) if *value == after.own() => say!(
@@ -365,7 +365,7 @@ impl Event<'_> {
 
     fn rejection(&self, from: &Text, number: Number, promised: Number) -> Option<Text> {
         let here = &self.here;
-        let (before, after) = (self.moment.ran::<Proposer>()?.0, self.moment.runs::<Proposer>()?.0);
+        let (before, after) = (self.context.ran::<Proposer>()?.0, self.context.runs::<Proposer>()?.0);
         if before.number() != Some(number) {
             return Some(say!(
                 "{here} ignores a rejection of {number}: that round is over",

@@ -2,7 +2,7 @@
 
 use super::acceptor::Acceptor;
 use super::properties::{accepted_in, recovered};
-use super::rules::{AcceptorState, Book, Number, Proposal};
+use super::rules::{AcceptanceLog, AcceptorState, Number, Proposal};
 use super::settings::Settings;
 use faultline_protocol::prelude::*;
 use faultline_sim::node::Node;
@@ -17,14 +17,14 @@ pub fn acceptors(nodes: &[Arc<dyn Node>]) -> impl Iterator<Item = (NodeId, Optio
 }
 
 /// All acceptances up to and including this moment.
-pub fn acceptances(moment: &Moment) -> Book {
-    let mut acceptances = Book::default();
-    for step in (0..=moment.event).flat_map(|event| moment.trace.steps_of(event)) {
-        if let Some(proposal) = accepted_in(*step, moment.trace) {
+pub fn acceptances(context: &EventContext) -> AcceptanceLog {
+    let mut acceptances = AcceptanceLog::default();
+    for step in (0..=context.event).flat_map(|event| context.trace.steps_of(event)) {
+        if let Some(proposal) = accepted_in(*step, context.trace) {
             acceptances.note(step.node, proposal);
         }
     }
-    for (node, acceptor, disk) in acceptors(moment.after) {
+    for (node, acceptor, disk) in acceptors(context.after) {
         if let Some(proposal) = recovered((acceptor, disk)) {
             acceptances.note(node, proposal);
         }
@@ -40,10 +40,10 @@ fn epoch(number: Option<Number>) -> Epoch {
 }
 
 /// An acceptor's state as a one-entry log.
-fn server(moment: &Moment, node: NodeId, acceptor: Option<&Acceptor>, disk: &AcceptorState) -> ServerLog {
-    let kept = acceptor.map_or(disk, Acceptor::kept);
+fn server(context: &EventContext, node: NodeId, acceptor: Option<&Acceptor>, disk: &AcceptorState) -> ServerLog {
+    let kept = acceptor.map_or(disk, Acceptor::state);
     let learned = acceptor.and_then(Acceptor::learned);
-    let before = look::<Acceptor>(&*moment.before[node.index()]).and_then(|(acceptor, _)| acceptor);
+    let before = look::<Acceptor>(&*context.before[node.index()]).and_then(|(acceptor, _)| acceptor);
     let entry = kept.accepted.map(|proposal| LogEntry {
         epoch: epoch(Some(proposal.number)),
         value: Some(proposal.value.to_string()),
@@ -52,11 +52,11 @@ fn server(moment: &Moment, node: NodeId, acceptor: Option<&Acceptor>, disk: &Acc
             _ if disk.accepted == kept.accepted => EntryState::OnDisk,
             _ => EntryState::InMemory,
         },
-        is_new: before.is_some_and(|before| before.kept().accepted != kept.accepted),
+        is_new: before.is_some_and(|before| before.state().accepted != kept.accepted),
     });
     ServerLog {
         node,
-        place: if acceptor.is_some() { Place::Follows } else { Place::Down },
+        place: if acceptor.is_some() { ServerRole::Follows } else { ServerRole::Down },
         epoch: epoch(kept.promised),
         snapshot: 0,
         applied: learned.map_or(0, |_| 1),
@@ -66,11 +66,11 @@ fn server(moment: &Moment, node: NodeId, acceptor: Option<&Acceptor>, disk: &Acc
 }
 
 /// The acceptors that promised the highest number.
-fn promised(moment: &Moment, settings: &Settings) -> Option<Quorum> {
-    let number = acceptors(moment.after).filter_map(|(.., disk)| disk.promised).max()?;
+fn promised(context: &EventContext, settings: &Settings) -> Option<Quorum> {
+    let number = acceptors(context.after).filter_map(|(.., disk)| disk.promised).max()?;
     let has_promised = |disk: &AcceptorState| disk.promised == Some(number);
     let servers: Vec<NodeId> =
-        acceptors(moment.after).filter(|(.., disk)| has_promised(disk)).map(|(node, ..)| node).collect();
+        acceptors(context.after).filter(|(.., disk)| has_promised(disk)).map(|(node, ..)| node).collect();
     let (count, all) = (servers.len(), settings.acceptors);
     Some(Quorum {
         on: QuorumOn::Epoch,
@@ -81,7 +81,7 @@ fn promised(moment: &Moment, settings: &Settings) -> Option<Quorum> {
 }
 
 /// The quorum of each chosen value or, if there is none, the acceptors of the highest-numbered proposal.
-fn accepted(acceptances: &Book, settings: &Settings) -> Vec<Quorum> {
+fn accepted(acceptances: &AcceptanceLog, settings: &Settings) -> Vec<Quorum> {
     let is_quorum = |servers: &[NodeId]| servers.len() >= settings.acceptances();
     let mut shown: Vec<(Proposal, Vec<NodeId>)> = Vec::new();
     for (proposal, acceptors) in acceptances.accepted() {
@@ -108,15 +108,15 @@ fn accepted(acceptances: &Book, settings: &Settings) -> Vec<Quorum> {
     shown.into_iter().map(quorum).collect()
 }
 
-pub fn logs(moment: &Moment, settings: &Settings) -> Logs {
-    let acceptances = acceptances(moment);
+pub fn logs(context: &EventContext, settings: &Settings) -> Logs {
+    let acceptances = acceptances(context);
     let accepted = accepted(&acceptances, settings);
     let two_chosen = accepted.iter().filter(|quorum| quorum.decides).count() > 1;
     Logs {
         title: Text::new("Accepted proposals", "各接受者接受的提案"),
         epochs: Text::new("number", "编号"),
-        servers: acceptors(moment.after).map(|(node, acceptor, disk)| server(moment, node, acceptor, disk)).collect(),
-        quorums: promised(moment, settings).into_iter().chain(accepted).collect(),
+        servers: acceptors(context.after).map(|(node, acceptor, disk)| server(context, node, acceptor, disk)).collect(),
+        quorums: promised(context, settings).into_iter().chain(accepted).collect(),
         broken: two_chosen.then_some(1),
     }
 }

@@ -4,15 +4,18 @@ use super::acceptor::{Acceptor, Record};
 use super::history;
 use super::message::Message;
 use super::proposer::Proposer;
-use super::rules::{AcceptorState, Book, Number, Proposal, Value, value_to_propose};
+use super::rules::{AcceptanceLog, AcceptorState, Number, Proposal, Value, value_to_propose};
 use super::settings::{Mistake, Settings};
 use faultline_protocol::prelude::*;
 use faultline_sim::renaming;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::trace::{Step, Trace};
 
+#[doc(hidden)]
+pub use crate::deprecated::paxos_properties::*;
+
 /// The properties, as mistakes and scenarios refer to them.
-pub mod claim {
+pub mod property {
     use faultline_protocol::prelude::*;
 
     pub const ONE_VALUE: PropertySpec = always("one-value", "At most one value is chosen", "最多选定一个值")
@@ -76,15 +79,15 @@ pub mod claim {
 }
 
 pub static PROPERTIES: &[Property] = &[
-    claim::ONE_VALUE.watched(|| watching(Book::default(), one_value)),
-    claim::CHOSEN.watched(|| watching(Default::default(), is_chosen)),
-    claim::PROPOSED.watched(|| watching(Book::default(), only_proposed)),
-    claim::SAFE.watched(|| watching(Default::default(), higher_numbers_agree)),
-    claim::PROMISES.watched(|| watching(Promises::default(), promises_are_kept)),
-    claim::ONE_PER_NUMBER.watched(|| watching(SortedMap::new(), one_value_per_number)),
-    claim::ANNOUNCED.watched(|| watching(Book::default(), announced_is_chosen)),
-    claim::HIGHEST.watched(|| watching(SortedMap::new(), highest_number_decides)),
-    claim::LINEARIZABLE.watched(|| watching(Responses::default(), linearizable)),
+    property::ONE_VALUE.watched(|| watching(AcceptanceLog::default(), one_value)),
+    property::CHOSEN.watched(|| watching(Default::default(), is_chosen)),
+    property::PROPOSED.watched(|| watching(AcceptanceLog::default(), only_proposed)),
+    property::SAFE.watched(|| watching(Default::default(), higher_numbers_agree)),
+    property::PROMISES.watched(|| watching(Promises::default(), promises_are_kept)),
+    property::ONE_PER_NUMBER.watched(|| watching(SortedMap::new(), one_value_per_number)),
+    property::ANNOUNCED.watched(|| watching(AcceptanceLog::default(), announced_is_chosen)),
+    property::HIGHEST.watched(|| watching(SortedMap::new(), highest_number_decides)),
+    property::LINEARIZABLE.watched(|| watching(Responses::default(), linearizable)),
 ];
 
 /// The proposal accepted in this step. It counts once it is durable or acknowledged.
@@ -109,7 +112,7 @@ pub fn recovered((acceptor, disk): (Option<&Acceptor>, &AcceptorState)) -> Optio
     disk.accepted.filter(|proposal| was_accepted && proposal.value != Value::Garbled)
 }
 
-impl Book {
+impl AcceptanceLog {
     /// Records this step's acceptance, and returns the settings if it is new.
     fn record<'a>(&mut self, view: &View<'a>) -> Option<&'a Settings> {
         let node = view.step.node;
@@ -124,7 +127,7 @@ impl Book {
     }
 }
 
-fn one_value(acceptances: &mut Book, view: &View) -> MonitorOutput {
+fn one_value(acceptances: &mut AcceptanceLog, view: &View) -> MonitorOutput {
     let Some(settings) = acceptances.record(view) else { return MonitorOutput::Unchanged };
     let mut chosen = acceptances.chosen(settings.acceptances());
     let Some(first) = chosen.next() else { return MonitorOutput::Unchanged };
@@ -140,18 +143,18 @@ fn one_value(acceptances: &mut Book, view: &View) -> MonitorOutput {
     }
 }
 
-fn is_chosen((acceptances, outstanding): &mut (Book, Outstanding<()>), view: &View) -> MonitorOutput {
+fn is_chosen((acceptances, outstanding): &mut (AcceptanceLog, Outstanding<()>), view: &View) -> MonitorOutput {
     let chosen =
         acceptances.record(view).is_some_and(|settings| acceptances.chosen(settings.acceptances()).next().is_some());
     if outstanding.has_begun() && !chosen {
         return MonitorOutput::Unchanged;
     }
-    outstanding.judge((!chosen).then_some(()), |()| {
+    outstanding.evaluate((!chosen).then_some(()), |()| {
         Text::new("No proposal has been accepted by a quorum", "没有提案被足够多的接受者接受")
     })
 }
 
-fn only_proposed(acceptances: &mut Book, view: &View) -> MonitorOutput {
+fn only_proposed(acceptances: &mut AcceptanceLog, view: &View) -> MonitorOutput {
     let Some(settings) = acceptances.record(view) else { return MonitorOutput::Unchanged };
     let is_proposed = |value| settings.proposers().any(|(proposer, _)| Value::wanted_of(proposer) == value);
     match acceptances.chosen(settings.acceptances()).find(|proposal| !is_proposed(proposal.value)) {
@@ -169,7 +172,10 @@ struct Promises(#[serde(serialize_with = "renaming::keys")] SortedMap<NodeId, Nu
 
 /// P2c: for each accepted proposal, a quorum has promised its number, and the highest lower-numbered proposal that the
 /// quorum accepted, if any, has the same value.
-fn higher_numbers_agree((acceptances, Promises(promised)): &mut (Book, Promises), view: &View) -> MonitorOutput {
+fn higher_numbers_agree(
+    (acceptances, Promises(promised)): &mut (AcceptanceLog, Promises),
+    view: &View,
+) -> MonitorOutput {
     let node = view.step.node;
     let Some((Some(_), kept)) = view.node::<Acceptor>(node) else { return MonitorOutput::Unchanged };
     let latest = promised_in(view).max(kept.promised);
@@ -227,7 +233,7 @@ fn one_value_per_number(values: &mut SortedMap<Number, Value>, view: &View) -> M
     }
 }
 
-fn announced_is_chosen(acceptances: &mut Book, view: &View) -> MonitorOutput {
+fn announced_is_chosen(acceptances: &mut AcceptanceLog, view: &View) -> MonitorOutput {
     acceptances.record(view);
     let Some(Message::Chosen { number, value }) = view.sent().and_then(|sent| sent.payload.get()) else {
         return MonitorOutput::Unchanged;

@@ -230,7 +230,7 @@ impl Role for Proposer {
     }
 
     fn face(&self, _disk: &LastRound) -> NodeStatus {
-        let (word, mood) = match &self.stage {
+        let (word, kind) = match &self.stage {
             Stage::Waits => (Text::new("Idle", "空闲"), StatusKind::Idle),
             Stage::Prepares { number, .. } => (say!("Prepare {number}", "准备 {number}"), StatusKind::Waiting),
             Stage::Proposes { proposal: Proposal { value, .. }, .. } => {
@@ -238,6 +238,6 @@ impl Role for Proposer {
             }
             Stage::Knows { value } => (say!("Learned {value}", "得知 {value}"), StatusKind::Decided(Outcome::Commit)),
         };
-        NodeStatus { word, mood }
+        NodeStatus { word, mood: kind }
     }
 }

@@ -80,12 +80,12 @@ pub fn value_to_propose(reported: impl IntoIterator<Item = Option<Proposal>>, ow
 
 /// Every acceptance in a run, including those that a disk later lost: a value stays chosen even if no node knows.
 #[derive(Clone, Debug, Default, Serialize)]
-pub struct Book(SortedMap<Proposal, Acceptors>);
+pub struct AcceptanceLog(SortedMap<Proposal, Acceptors>);
 
 #[derive(Clone, Debug, Default, Serialize)]
 struct Acceptors(#[serde(serialize_with = "renaming::members")] SortedSet<NodeId>);
 
-impl Book {
+impl AcceptanceLog {
     /// Records an acceptance, and returns whether it is new.
     pub fn note(&mut self, acceptor: NodeId, proposal: Proposal) -> bool {
         self.0.entry(proposal).or_default().0.insert(acceptor)

@@ -1,6 +1,6 @@
 //! Parameters, deliberate mistakes and node layout.
 
-use super::properties::claim;
+use super::properties::property;
 use faultline_components::consensus::{majority, parameters as shared};
 use faultline_protocol::prelude::*;
 
@@ -48,7 +48,7 @@ settings! {
             .help("When Proposer 3 gets its client's request.", "提议者 3 何时收到客户端请求。"),
         answers_early: bool = either("answer", const { &[
             word("after-fsync", "after fsync", "落盘之后"),
-            wrong("before-fsync", "before fsync", "落盘之前", claim::ONE_VALUE),
+            wrong("before-fsync", "before fsync", "落盘之前", property::ONE_VALUE),
         ] })
             .named("Acceptor response timing", "接受者响应时机")
             .help("Whether an acceptor persists its state before it responds.", "接受者是否先落盘再响应。")
@@ -95,34 +95,34 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// a majority is computed as n / 2, rounded down
-    #[mistake("half", "把一半（向下取整）当作多数派", claim::ONE_VALUE)]
+    #[mistake("half", "把一半（向下取整）当作多数派", property::ONE_VALUE)]
     Half,
     /// an acceptor ignores its promise
-    #[mistake("ignore-promise", "接受提案时不检查承诺", claim::PROMISES)]
+    #[mistake("ignore-promise", "接受提案时不检查承诺", property::PROMISES)]
     IgnorePromise,
     /// a proposer always proposes its own value
-    #[mistake("own-value", "总是提议自己的值", claim::ONE_VALUE)]
+    #[mistake("own-value", "总是提议自己的值", property::ONE_VALUE)]
     OwnValue,
     /// a proposer adopts any reported value, not the highest-numbered
-    #[mistake("any-value", "任取一个已接受的值，而非编号最大的", claim::HIGHEST)]
+    #[mistake("any-value", "任取一个已接受的值，而非编号最大的", property::HIGHEST)]
     AnyValue,
     /// a proposer reuses proposal numbers after a restart
-    #[mistake("reuse-number", "提议者重启后重复使用编号", claim::ONE_PER_NUMBER)]
+    #[mistake("reuse-number", "提议者重启后重复使用编号", property::ONE_PER_NUMBER)]
     ReuseNumber,
     /// an acceptor loses its state on restart
-    #[mistake("forget", "接受者重启后丢失状态", claim::ONE_VALUE)]
+    #[mistake("forget", "接受者重启后丢失状态", property::ONE_VALUE)]
     Forget,
     /// a proposer counts stale promises
-    #[mistake("any-answer", "计入旧编号的承诺", claim::ONE_VALUE)]
+    #[mistake("any-answer", "计入旧编号的承诺", property::ONE_VALUE)]
     AnyAnswer,
     /// an acceptor accepts without updating its promised number
-    #[mistake("low-promise", "接受提案时不更新承诺编号", claim::ONE_VALUE)]
+    #[mistake("low-promise", "接受提案时不更新承诺编号", property::ONE_VALUE)]
     LowPromise,
     /// Prepare carries a value that acceptors treat as accepted
-    #[mistake("prepare-with-value", "把 Prepare 携带的值当作已接受的值", claim::SAFE)]
+    #[mistake("prepare-with-value", "把 Prepare 携带的值当作已接受的值", property::SAFE)]
     PrepareWithValue,
     /// acceptances are counted by value, not by proposal number
-    #[mistake("count-by-value", "按值而非提案编号统计多数派", claim::ANNOUNCED)]
+    #[mistake("count-by-value", "按值而非提案编号统计多数派", property::ANNOUNCED)]
     CountByValue,
 }
 

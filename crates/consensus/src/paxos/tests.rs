@@ -1,7 +1,7 @@
 //! Tests against published tables and under random faults.
 
-use super::properties::claim::LINEARIZABLE;
-use super::rules::{AcceptorState, Book, Number, Proposal, Value, value_to_propose};
+use super::properties::property::LINEARIZABLE;
+use super::rules::{AcceptanceLog, AcceptorState, Number, Proposal, Value, value_to_propose};
 use super::scenarios::ENTRIES;
 use crate::tests::scenario;
 use faultline_check::Verdict;
@@ -79,7 +79,7 @@ fn a_value_is_chosen_under_one_number() {
     let mut count = 0;
     for line in rows(include_str!("../../../../tests/vectors/consensus/paxos_chosen.csv")) {
         let (accepted, expected) = (line[0], line[1]);
-        let mut acceptances = Book::default();
+        let mut acceptances = AcceptanceLog::default();
         for (acceptor, all) in (0..).zip(accepted.split(" | ")) {
             for proposal in all.split(' ').filter_map(proposal) {
                 assert!(acceptances.note(NodeId(acceptor), proposal), "{line:?}");

@@ -13,14 +13,14 @@ use faultline_components::consensus::voters::set;
 use faultline_components::leading::{running_lease, with_leader_band};
 use faultline_protocol::prelude::*;
 
-pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-    let view = moment.view();
+pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+    let view = context.view();
     let clients = Clients::of::<Message>(&view);
     let servers: Vec<&Server> = view.all::<Server>().filter_map(|(_, server)| server).collect();
     let card = |node| {
         let Some((server, disk)) = view.node::<Server>(node) else { return clients.card(node, world) };
         let lease = running_lease(world, node, server.and_then(Server::lease), settings.lease);
-        let card = fields(server, disk, moment).lease(Text::new("lease", "租约"), lease);
+        let card = fields(server, disk, context).lease(Text::new("lease", "租约"), lease);
         match server {
             Some(server) => with_band(card, node, server, &servers, lease).alert(alert(server, &servers)),
             None => card,
@@ -29,13 +29,13 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<
     view.nodes().map(card).collect()
 }
 
-fn fields(server: Option<&Server>, disk: &Disk, moment: &Moment) -> Card {
+fn fields(server: Option<&Server>, disk: &Disk, context: &EventContext) -> Card {
     let Disk { term, vote, log } = server.map_or(disk, |server| &server.written);
     let commit = server.map(|server| server.commit);
     Card::new(Icon::Server)
         .log(Text::new("log", "日志"), log.last().index, &|index| Some(cell(log, index, commit.unwrap_or(0))))
         .field(Text::new("term", "任期"), literal(term))
-        .optional(Text::new("voted for", "投票给"), vote.map(|vote| moment.display_name(vote)))
+        .optional(Text::new("voted for", "投票给"), vote.map(|vote| context.display_name(vote)))
         .optional(Text::same("commitIndex"), commit.map(literal))
         .optional(COUNTER, server.map(|server| literal(server.counter.value)))
         .optional(Text::new("voters", "投票成员"), server.map(|server| literal(voters(server.members))))
@@ -109,7 +109,7 @@ fn alert(server: &Server, servers: &[&Server]) -> Option<Text> {
     })
 }
 
-pub(super) fn label(message: &Message, moment: &Moment) -> MessageLabel {
+pub(super) fn label(message: &Message, context: &EventContext) -> MessageLabel {
     let numbered = |name: Text, mark: &str, number: u32| {
         MessageLabel::new(say!("{name} {mark}{number}", "{} {mark}{number}", name.zh), name)
     };
@@ -122,9 +122,9 @@ pub(super) fn label(message: &Message, moment: &Moment) -> MessageLabel {
         Message::Voted { term, granted: false } => numbered(Text::new("denied", "拒绝"), "t", *term),
         Message::Append(append) => append_label(append),
         Message::Heartbeat(_) => heartbeat_label(),
-        Message::Appended { .. } if matches!(moment.delivered(), Some(Message::Heartbeat(_))) => heartbeat_label(),
+        Message::Appended { .. } if matches!(context.delivered(), Some(Message::Heartbeat(_))) => heartbeat_label(),
         Message::Appended { matched, .. } => numbered(Text::same("ack"), "#", *matched),
-        Message::Refused { term, asked, .. } => match moment.delivered().and_then(Message::term) {
+        Message::Refused { term, asked, .. } => match context.delivered().and_then(Message::term) {
             Some(sent) if sent < *term => numbered(Text::new("reject", "拒绝"), "t", *term),
             _ => MessageLabel::new(
                 say!("reject: no match at #{asked}", "拒绝：#{asked} 不匹配"),
@@ -140,8 +140,8 @@ pub(super) fn label(message: &Message, moment: &Moment) -> MessageLabel {
         Message::Index { index, .. } => numbered(Text::same("commitIndex"), "= ", *index),
         Message::Add { .. } => request_label(false),
         Message::Read { .. } => request_label(true),
-        &Message::Value { number, value } => response_label(Response::Value { number, value }, moment),
-        &Message::Elsewhere { number, leader } => response_label(Response::Elsewhere { number, leader }, moment),
+        &Message::Value { number, value } => response_label(Response::Value { number, value }, context),
+        &Message::Elsewhere { number, leader } => response_label(Response::Elsewhere { number, leader }, context),
     }
 }
 

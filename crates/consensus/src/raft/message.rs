@@ -2,7 +2,7 @@
 
 use super::log::{Entry, EntryId, Snapshot};
 use faultline_components::consensus::Request;
-use faultline_components::consensus::client::{Asks, Response};
+use faultline_components::consensus::client::{ClientMessages, Response};
 use faultline_protocol::prelude::*;
 
 /// The arguments of AppendEntries. A heartbeat has no entries and follows the same rules.
@@ -34,7 +34,10 @@ pub enum Message {
     #[word("pre-voted" = "PreVote response", "PreVote 响应", "PreVote 的响应：本节点是否会投赞成票。")]
     PreVoted { term: u32, granted: bool },
     /// A candidate's request for a vote. It carries the candidate's term, lastLogIndex and lastLogTerm.
+    ///
+    /// The paper's RequestVote.
     #[request("vote" = "RequestVote", "RequestVote", "Candidate 请求投票，带上任期、lastLogIndex 和 lastLogTerm。")]
+    #[doc(alias = "RequestVote")]
     Vote {
         term: u32,
         last: EntryId,
@@ -66,6 +69,7 @@ pub enum Message {
     /// TimeoutNow makes the target of a leadership transfer start an election immediately.
     #[request("lead" = "TimeoutNow", "TimeoutNow", "转移 Leader 时，让目标节点立即发起选举。")]
     #[about]
+    #[doc(alias = "TimeoutNow")]
     Lead { term: u32 },
     /// A client request to increment the counter.
     #[request("add", "加一", "客户端请求给计数器加一。")]
@@ -77,7 +81,10 @@ pub enum Message {
     #[word("value" = "response", "响应（response）", "返回给客户端的计数器值。")]
     Value { number: u32, value: u32 },
     /// NotLeader redirects a client to the leader, if the server knows it.
+    ///
+    /// Known as NotLeader.
     #[word("elsewhere" = "NotLeader", "NotLeader", "本节点不是 Leader；若已知当前 Leader，则将客户端重定向到该节点。")]
+    #[doc(alias = "NotLeader")]
     Elsewhere { number: u32, leader: Option<NodeId> },
     /// A follower sends ReadIndex to get the leader's commitIndex before serving a read.
     #[request("ask-index" = "ReadIndex", "ReadIndex", "Follower 处理读请求前，向 Leader 获取 commitIndex。")]
@@ -115,7 +122,7 @@ impl Message {
     }
 }
 
-impl Asks for Message {
+impl ClientMessages for Message {
     type Timer = Timer;
     const NEXT: Timer = Timer::Next;
     const PATIENCE: Timer = Timer::Patience;
@@ -142,6 +149,7 @@ pub enum Timer {
     Election,
     /// The leader's next heartbeat is due.
     #[word("beat" = "heartbeat timer", "心跳定时器", "Leader 发送下一次心跳。")]
+    #[doc(alias = "Heartbeat")]
     Beat,
     /// The leadership transfer didn't finish in time.
     #[word("handover" = "transfer timeout", "转移超时", "Leader 转移没有按时完成。")]
@@ -150,7 +158,10 @@ pub enum Timer {
     #[word("next" = "next request", "下一个请求", "客户端发送下一个请求。")]
     Next,
     /// The request times out, and the client retries on another server.
+    ///
+    /// The request timeout.
     #[word("patience" = "request timeout", "请求超时", "请求超时，客户端换一台服务器重试。")]
+    #[doc(alias = "Timeout")]
     Patience,
 }
 

@@ -65,15 +65,15 @@ fn node_id(server: NodeId) -> &'static str {
 
 const MEMBERS: &[Argument] = &members::arguments(settings::SERVERS_MAX);
 
-static INTERVENTIONS: &[Intervention] = &[
-    Intervention {
+static CUSTOM_FAULTS: &[CustomFault] = &[
+    CustomFault {
         key: "stand",
         name: Text::new("Start an election", "发起选举"),
         help: Text::new("The server's election timeout fires immediately.", "立即触发该服务器的选举超时。"),
         applies: is_server,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: "write",
         name: Text::new("Append an entry", "追加一条日志"),
         help: Text::new(
@@ -83,7 +83,7 @@ static INTERVENTIONS: &[Intervention] = &[
         applies: is_server,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: "hand-over",
         name: Text::new("Transfer leadership", "转移 Leader"),
         help: Text::new(
@@ -93,8 +93,8 @@ static INTERVENTIONS: &[Intervention] = &[
         applies: is_server,
         arguments: &[Argument::number("to", "target server", "目标服务器", 1..=settings::SERVERS_MAX as u32)],
     },
-    members::intervention(MEMBERS),
-    Intervention {
+    members::custom_fault(MEMBERS),
+    CustomFault {
         key: "forget",
         name: Text::new("Lose the last entry on disk", "磁盘丢失最后一条日志"),
         help: Text::new(
@@ -114,14 +114,14 @@ impl Definition for Raft {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [Intervention] = INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
     const REQUESTS: &'static [&'static str] = &["write", "members", "hand-over"];
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["healthy-leader-stays", "answered", "elections-go-on", "replication-goes-on"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["election", "heartbeat"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)
@@ -164,8 +164,8 @@ impl Definition for Raft {
         property.kind == PropertyKind::Always && !depends_on_clocks
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
     fn shown_by(property: &str) -> ShownBy {
@@ -186,15 +186,15 @@ impl Definition for Raft {
         timeline::<Message>(trace, faults)
     }
 
-    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, world, settings)
+    fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, world, settings)
     }
 
-    fn label(message: &trace::Message, moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
-        Some(cards::label(message.payload.get()?, moment))
+    fn label(message: &trace::Message, context: &EventContext, _settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, context))
     }
 
-    fn panels(moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
-        panels::panels(moment, world, settings)
+    fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
+        panels::panels(context, world, settings)
     }
 }

@@ -29,7 +29,7 @@ impl Replica<'_> {
     }
 }
 
-pub fn panels(moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
+pub fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
     let replicas: Vec<Replica> = (0..)
         .zip(world.nodes())
         .filter_map(|(index, node)| {
@@ -39,21 +39,21 @@ pub fn panels(moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel>
         .collect();
     let is_leader = |replica: &&Replica| replica.server.is_some_and(|server| server.leadership().is_some());
     let leader = replicas.iter().filter(is_leader).max_by_key(|replica| replica.term());
-    let before = moment.before.get(moment.step().node.index()).and_then(|node| look::<Server>(&**node));
+    let before = context.before.get(context.step().node.index()).and_then(|node| look::<Server>(&**node));
     let (previous_last, at) =
-        (before.and_then(|(server, _)| server).map(|server| server.written.log.last()), moment.step().node);
+        (before.and_then(|(server, _)| server).map(|server| server.written.log.last()), context.step().node);
     let logs = Panel::Logs(Logs {
         title: Text::new("Server logs", "各服务器的日志"),
         epochs: Text::new("term", "任期"),
         servers: replicas
             .iter()
-            .map(|replica| server_log(replica, leader, previous_last.filter(|_| replica.node == at), settings, moment))
+            .map(|replica| server_log(replica, leader, previous_last.filter(|_| replica.node == at), settings, context))
             .collect(),
-        quorums: quorums(&replicas, leader, moment),
+        quorums: quorums(&replicas, leader, context),
         broken: first_violation(&replicas),
     });
     let has_clients = settings.commands + settings.queries > 0;
-    let history = has_clients.then(|| Panel::History(history::<Message>(moment)));
+    let history = has_clients.then(|| Panel::History(history::<Message>(context)));
     [Some(logs), history].into_iter().flatten().collect()
 }
 
@@ -63,7 +63,7 @@ fn server_log(
     leader: Option<&Replica>,
     previous_last: Option<EntryId>,
     settings: &Settings,
-    moment: &Moment,
+    context: &EventContext,
 ) -> ServerLog {
     let log = replica.log();
     let conflict = leader.map(|leader| leader.log().agrees_up_to(log)).filter(|agreed| {
@@ -87,26 +87,26 @@ fn server_log(
     ServerLog {
         node: replica.node,
         place: match replica.server.map(|server| &server.standing) {
-            None => Place::Down,
-            _ if members.all() >> replica.node.0 & 1 == 0 => Place::Left,
-            _ if members.learners >> replica.node.0 & 1 == 1 => Place::Learns,
-            Some(RaftState::Follower) => Place::Follows,
-            Some(RaftState::PreCandidate { .. } | RaftState::Candidate { .. }) => Place::Asks,
-            Some(RaftState::Leader(_)) => Place::Leads,
+            None => ServerRole::Down,
+            _ if members.all() >> replica.node.0 & 1 == 0 => ServerRole::Left,
+            _ if members.learners >> replica.node.0 & 1 == 1 => ServerRole::Learns,
+            Some(RaftState::Follower) => ServerRole::Follows,
+            Some(RaftState::PreCandidate { .. } | RaftState::Candidate { .. }) => ServerRole::Asks,
+            Some(RaftState::Leader(_)) => ServerRole::Leads,
         },
         epoch: Epoch::of(replica.term()),
         snapshot: log.snapshot.last.index,
         entries: log.entries().map(entry).collect(),
         applied: replica.server.map_or(0, |server| server.applied),
-        lease: lease(replica, settings, moment),
+        lease: lease(replica, settings, context),
     }
 }
 
 /// The server's unexpired read lease, in simulation time.
-fn lease(replica: &Replica, settings: &Settings, moment: &Moment) -> Option<Lease> {
+fn lease(replica: &Replica, settings: &Settings, context: &EventContext) -> Option<Lease> {
     let ends = replica.server?.lease()?;
-    let at = moment.step().at;
-    let clocks = moment.trace.clocks.iter().rev();
+    let at = context.step().at;
+    let clocks = context.trace.clocks.iter().rev();
     let mut clocks = clocks.filter(|(since, node, _)| *node == replica.node && *since <= at).map(|(.., clock)| clock);
     let ends = clocks.next().map_or(Clock::default(), Clock::clone).instant_of(ends);
     (ends > at).then_some(Lease { ends, length: settings.lease })
@@ -117,7 +117,7 @@ fn members(replicas: &[Replica], votes: NodeSet) -> Vec<NodeId> {
 }
 
 /// The votes of each candidate and leader, and the last entry on a majority, which commits only in its own term.
-fn quorums(replicas: &[Replica], leader: Option<&Replica>, moment: &Moment) -> Vec<Quorum> {
+fn quorums(replicas: &[Replica], leader: Option<&Replica>, context: &EventContext) -> Vec<Quorum> {
     let newest = leader.or(replicas.iter().max_by_key(|replica| replica.term())).and_then(|replica| replica.server);
     let configuration = newest.map_or(Members::default(), |server| server.members);
     let voters = configuration.voters | configuration.outgoing;
@@ -134,7 +134,7 @@ fn quorums(replicas: &[Replica], leader: Option<&Replica>, moment: &Moment) -> V
         if decides && leader.is_some_and(|leader| leader.node != replica.node) {
             continue;
         }
-        let (voters, name) = (members(replicas, votes), moment.display_name(replica.node));
+        let (voters, name) = (members(replicas, votes), context.display_name(replica.node));
         let count = voters.len();
         let says = match decides {
             // The cluster may have grown since the election.

@@ -29,7 +29,7 @@ pub static MODELLED: &[Text] = &[
 
 pub static NOT_MODELLED: &[Text] = &[Text::new("Chunked snapshots and session expiry.", "快照分块传输、会话过期。")];
 
-const INTERVENTIONS: &[Term] = &[
+const CUSTOM_FAULTS: &[Term] = &[
     term(
         "hand-over",
         Text::new("transfer", "转移 Leader"),
@@ -44,4 +44,4 @@ const INTERVENTIONS: &[Term] = &[
 ];
 
 pub static TERMS: &[Term] =
-    terms![super::message::Message::TERMS, super::log::Record::TERMS, super::message::Timer::TERMS, INTERVENTIONS];
+    terms![super::message::Message::TERMS, super::log::Record::TERMS, super::message::Timer::TERMS, CUSTOM_FAULTS];

@@ -33,21 +33,22 @@ impl Key {
         let mut operations: Vec<&Operation> = indices.iter().map(|index| &object.operations[*index]).collect();
         let failed = explanation.and_then(|explanation| explanation.failed.as_ref());
         let failed_at = failed.map(|failed| operations.partition_point(|other| other.called < failed.called));
-        failed_at.zip(failed).into_iter().for_each(|(place, failed)| operations.insert(place, failed));
-        let place = |index: usize| {
-            let place = indices.binary_search(&index).ok()?;
-            Some(place as u32 + u32::from(failed_at.is_some_and(|failed| failed <= place)))
+        failed_at.zip(failed).into_iter().for_each(|(position, failed)| operations.insert(position, failed));
+        let position = |index: usize| {
+            let position = indices.binary_search(&index).ok()?;
+            Some(position as u32 + u32::from(failed_at.is_some_and(|failed| failed <= position)))
         };
         let explained = match (&report.verdict, explanation) {
             (Verdict::Linearizable(order), _) => {
-                let order = &order[..order.iter().take_while(|index| place(**index as usize).is_some()).count()];
-                let effects = order.iter().filter_map(|index| place(*index as usize)).zip(object.states(order).1);
+                let order = &order[..order.iter().take_while(|index| position(**index as usize).is_some()).count()];
+                let effects = order.iter().filter_map(|index| position(*index as usize)).zip(object.states(order).1);
                 Explained::InOrder(effects.map(|(operation, holds)| Effect { operation, holds }).collect())
             }
             (Verdict::Violated { operation, .. }, Some(Explanation { says, conflicting, possible, .. })) => {
-                let others = conflicting.iter().filter_map(|index| place(*index)).chain(failed_at.map(|at| at as u32));
+                let others =
+                    conflicting.iter().filter_map(|index| position(*index)).chain(failed_at.map(|at| at as u32));
                 Explained::Not(Contradiction {
-                    operation: place(*operation).unwrap_or_default(),
+                    operation: position(*operation).unwrap_or_default(),
                     excluded_by: others.collect::<BTreeSet<_>>().into_iter().collect(),
                     says: says.clone(),
                     possible: possible.clone(),
@@ -60,9 +61,9 @@ impl Key {
         let steps = Vec::from_iter(operations.iter().map(|it| it.called).chain(responses).collect::<BTreeSet<_>>());
         let step = |step: u32| steps.partition_point(|other| *other <= step) as u32;
         let lanes = Lanes::of(history, &operations)?;
-        let drawn = |(place, (operation, client)): (usize, (&&Operation, &NodeId))| {
+        let drawn = |(position, (operation, client)): (usize, (&&Operation, &NodeId))| {
             let (mut says, value) = object.label(operation);
-            if failed_at == Some(place) {
+            if failed_at == Some(position) {
                 says = say!("{says} (:fail)", "{says:#}（:fail）");
             }
             if lanes.are_shared {

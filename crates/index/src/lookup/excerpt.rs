@@ -68,13 +68,13 @@ impl Excerpt {
     }
 
     /// The text in pieces, each with whether it is marked.
-    pub fn pieces(&self) -> Vec<(&str, bool)> {
-        let (mut pieces, mut from) = (Vec::new(), 0);
+    pub fn spans(&self) -> Vec<(&str, bool)> {
+        let (mut spans, mut from) = (Vec::new(), 0);
         for mark in &self.marks {
-            pieces.extend([(&self.text[from..mark.start], false), (&self.text[mark.clone()], true)]);
+            spans.extend([(&self.text[from..mark.start], false), (&self.text[mark.clone()], true)]);
             from = mark.end;
         }
-        pieces.push((&self.text[from..], false));
-        pieces
+        spans.push((&self.text[from..], false));
+        spans
     }
 }

@@ -94,7 +94,7 @@ pub fn language_of(text: &str) -> Language {
 
 impl Indexer {
     pub fn new(catalogue: Catalogue) -> Indexer {
-        let scenarios: Vec<Listed> = catalogue.entries().collect();
+        let scenarios: Vec<Listed> = catalogue.scenarios().collect();
         let pending = Box::new(passages::passages(catalogue, scenarios.as_slice().into()));
         Indexer { index: Index::new(scenarios), pending }
     }

@@ -70,13 +70,13 @@ impl<'a> Ranker<'a> {
     fn new(index: &'a Index, query: &'a Query) -> Ranker<'a> {
         let required = query.select(|term| term.is_required);
         let (mut evidence, mut rarities) = (vec![Evidence::default(); index.passages.len()], Vec::new());
-        for (place, term) in query.terms.iter().enumerate() {
+        for (position, term) in query.terms.iter().enumerate() {
             let mut frequency = 0;
-            for (forms, literal) in [(&term.forms, 1 << place), (&term.synonyms, 0)] {
+            for (forms, literal) in [(&term.forms, 1 << position), (&term.synonyms, 0)] {
                 for passage in forms.iter().flat_map(|form| index.containing(form)) {
                     let evidence = &mut evidence[passage];
-                    frequency += usize::from(evidence.terms & (1 << place) == 0);
-                    evidence.terms |= 1 << place;
+                    frequency += usize::from(evidence.terms & (1 << position) == 0);
+                    evidence.terms |= 1 << position;
                     evidence.literal |= literal;
                 }
             }
@@ -99,7 +99,7 @@ impl<'a> Ranker<'a> {
 
     /// The total rarity of some terms.
     fn weigh(&self, terms: Terms) -> u32 {
-        self.rarities.iter().enumerate().filter(|(place, _)| terms & (1 << place) != 0).map(|(_, rarity)| rarity).sum()
+        self.rarities.iter().enumerate().filter(|(index, _)| terms & (1 << index) != 0).map(|(_, rarity)| rarity).sum()
     }
 
     fn field(&self, passage: usize) -> Field {
@@ -192,24 +192,24 @@ impl<'a> Ranker<'a> {
     /// The first scenario of each protocol that says that it does not model the query.
     fn not_modelled(&self) -> Vec<Hit> {
         let is_literal = self.query.select(|term| term.is_corrected) == 0;
-        let passages = self.index.passages.iter().enumerate().filter(|(place, passage)| {
-            is_literal && self.evidence[*place].is_phrase && matches!(passage.field, Field::NotModelled)
+        let passages = self.index.passages.iter().enumerate().filter(|(index, passage)| {
+            is_literal && self.evidence[*index].is_phrase && matches!(passage.field, Field::NotModelled)
         });
-        passages.filter_map(|(place, passage)| Some(self.hit(passage.scenarios.first()?.0, vec![place]))).collect()
+        passages.filter_map(|(index, passage)| Some(self.hit(passage.scenarios.first()?.0, vec![index]))).collect()
     }
 
     /// The scenarios that match enough of the query, best first.
     fn candidates(&self) -> Vec<Candidate> {
         let mut links = vec![Vec::new(); self.index.scenarios.len()];
-        for (place, passage) in self.index.passages.iter().enumerate() {
-            if self.evidence[place].terms != 0 && !matches!(passage.field, Field::NotModelled) {
+        for (index, passage) in self.index.passages.iter().enumerate() {
+            if self.evidence[index].terms != 0 && !matches!(passage.field, Field::NotModelled) {
                 for ((scenario, weight), position) in passage.scenarios.iter().zip(0..) {
-                    links[*scenario].push(Link { passage: place, weight: *weight, position });
+                    links[*scenario].push(Link { passage: index, weight: *weight, position });
                 }
             }
         }
         let linked = links.iter().enumerate().filter(|(_, links)| !links.is_empty());
-        let mut candidates: Vec<Candidate> = linked.map(|(place, links)| self.candidate(place, links)).collect();
+        let mut candidates: Vec<Candidate> = linked.map(|(index, links)| self.candidate(index, links)).collect();
         candidates.retain(|candidate| !candidate.reasons.is_empty());
         // An unknown compound is represented by its parts.
         let total = self.weigh(self.query.select(|term| !(term.is_compound && term.is_missing())));
@@ -268,11 +268,11 @@ impl<'a> Ranker<'a> {
 
     fn score(&self, links: &[Link]) -> u32 {
         let (mut score, mut phrase, mut named) = (0, 0, 0);
-        for (place, rarity) in self.rarities.iter().enumerate() {
+        for (index, rarity) in self.rarities.iter().enumerate() {
             let (mut best, mut sum) = (0, 0);
             for Link { passage, weight, .. } in links {
                 let Evidence { terms, literal, .. } = self.evidence[*passage];
-                let value = weight * (3 * ((terms >> place) & 1) + ((literal >> place) & 1));
+                let value = weight * (3 * ((terms >> index) & 1) + ((literal >> index) & 1));
                 (best, sum) = (best.max(value), sum + value);
             }
             // Further passages with the same term add only a little.

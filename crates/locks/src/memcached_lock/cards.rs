@@ -10,25 +10,25 @@ use faultline_components::memcached::message::Message;
 use faultline_components::memcached::{Command, Reply};
 use faultline_protocol::prelude::*;
 
-pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
-    let view = &moment.view();
+pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
+    let view = &context.view();
     let grant = |(node, held): (NodeId, Option<Option<_>>)| Some(Grant::new(view, node, held??));
     let grants: Vec<Grant> = servers(view).filter_map(grant).collect();
-    let cards = cards::cards::<AddState>(moment, Some(&grants), settings.fencing, &|node| {
+    let cards = cards::cards::<AddState>(context, Some(&grants), settings.fencing, &|node| {
         let grant = servers(view).find(|(server, _)| *server == node).and_then(grant);
-        cards::key_server::<AddState>(moment, node, grant, None, settings.lease)
+        cards::key_server::<AddState>(context, node, grant, None, settings.lease)
     });
     let with_server = |(card, node): (Card, NodeId)| {
         if node.0 >= settings.clients || settings.servers == 1 {
             return card;
         }
-        let server = MemcachedLock::client(view, node).map(|client| moment.display_name(client.recipe().server()));
+        let server = MemcachedLock::client(view, node).map(|client| context.display_name(client.recipe().server()));
         card.optional(Text::new("server", "所用服务器"), server)
     };
     cards.into_iter().zip(view.nodes()).map(with_server).collect()
 }
 
-pub(super) fn label(message: &Message, request: Option<&Message>, moment: &Moment) -> MessageLabel {
+pub(super) fn label(message: &Message, request: Option<&Message>, context: &EventContext) -> MessageLabel {
     let word = |word| MessageLabel::of(Text::same(word));
     match message {
         Message::Ask { command, .. } => {
@@ -53,7 +53,7 @@ pub(super) fn label(message: &Message, request: Option<&Message>, moment: &Momen
             (Reply::Deleted, _) => word("DELETED"),
             (Reply::Miss, _) => explained("END", &Text::new("no such key", "键不存在")),
             (Reply::Value(value) | Reply::ValueWithUnique(value, _), _) => {
-                owner(value, moment).unwrap_or_else(|| word("VALUE"))
+                owner(value, context).unwrap_or_else(|| word("VALUE"))
             }
         },
     }

@@ -51,9 +51,9 @@ const SERVER_NAMES: [&str; SERVERS_MAX as usize] = ["m1", "m2", "m3"];
 /// A server's capacity; only the lock is stored.
 const ITEMS_MAX: u32 = 16;
 
-static INTERVENTIONS: &[Intervention] = &[
+static CUSTOM_FAULTS: &[CustomFault] = &[
     parameters::HANG,
-    Intervention {
+    CustomFault {
         key: "evict",
         name: Text::new("The lock is evicted", "内存不足，淘汰了这把锁"),
         help: Text::new(
@@ -74,12 +74,12 @@ impl Definition for MemcachedLock {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [Intervention] = INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = &PROPERTY_LIST;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-client-is-served", "freed-after-a-crash"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)
@@ -95,16 +95,16 @@ impl Definition for MemcachedLock {
         topology::<AddState>(settings, settings.clients, servers, settings.latency, settings.fsync)
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
-    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, settings)
+    fn cards(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, settings)
     }
 
-    fn label(message: &Sent, moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
-        locking::labels::label::<AddState>(message, moment, cards::label)
+    fn label(message: &Sent, context: &EventContext, _settings: &Settings) -> Option<MessageLabel> {
+        locking::labels::label::<AddState>(message, context, cards::label)
     }
 
     fn witnessed(view: &View) -> Vec<(NodeId, Condition)> {
@@ -115,8 +115,8 @@ impl Definition for MemcachedLock {
         measures::measures::<MemcachedLock>(trace, ending)
     }
 
-    fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
-        vec![queue::panel::<MemcachedLock>(moment, settings.lease())]
+    fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {
+        vec![queue::panel::<MemcachedLock>(context, settings.lease())]
     }
 }
 

@@ -14,9 +14,9 @@ use std::sync::Arc;
 
 type Event<'a> = narration::Event<'a, AddState>;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let event = &Event::of(moment);
-    match (moment.step().kind, event.told(), event.timer()) {
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let event = &Event::of(context);
+    match (context.step().kind, event.told(), event.timer()) {
         (_, Some((from, Memcached::Ask { command, .. })), _) => on_request(event, from, command),
         (_, Some((_, Memcached::Answer { reply, .. })), _) => on_response(event, reply),
         (_, _, Some(Timer::Own(_))) => on_timeout(event),

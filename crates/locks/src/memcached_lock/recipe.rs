@@ -79,7 +79,7 @@ impl AddState {
         self.servers.chosen()
     }
 
-    fn ask(&mut self, request: Request, command: Command, attempts: u32, turn: &mut Turn<Self>) -> Progress {
+    fn send_request(&mut self, request: Request, command: Command, attempts: u32, turn: &mut Turn<Self>) -> Progress {
         self.asked += 1;
         let (number, server) = (self.asked, self.servers.choose(turn.now()));
         turn.send(server, Message::Service(Memcached::Ask { number, command: command.clone() }));
@@ -90,18 +90,20 @@ impl AddState {
 
     fn add(&mut self, hold: Hold, attempts: u32, turn: &mut Turn<Self>) -> Progress {
         let command = Command::Add { key: lock(), value: hold.token(), expires: self.settings.expires() };
-        self.ask(Request::Add, command, attempts, turn)
+        self.send_request(Request::Add, command, attempts, turn)
     }
 
     fn on_response(&mut self, request: Request, reply: &Reply, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         match (request, reply) {
             (Request::Add, Reply::Stored) => Progress::Granted(self.until()),
             // An earlier `add` may have succeeded and lost its response.
-            (Request::Add, _) if self.in_doubt => self.ask(Request::IsItMine, Command::Get { key: lock() }, 1, turn),
+            (Request::Add, _) if self.in_doubt => {
+                self.send_request(Request::IsItMine, Command::Get { key: lock() }, 1, turn)
+            }
             (Request::IsItMine, Reply::Value(token)) if *token == hold.token() => Progress::Granted(self.until()),
             (Request::Add | Request::IsItMine, _) => Progress::Refused,
             (Request::Look, Reply::ValueWithUnique(token, unique)) if *token == hold.token() => {
-                self.ask(Request::Remove, self.settings.remove(hold, *unique), 1, turn)
+                self.send_request(Request::Remove, self.settings.remove(hold, *unique), 1, turn)
             }
             (Request::Look | Request::Remove, _) => Progress::Released,
         }
@@ -116,7 +118,7 @@ impl AddState {
                 self.add(hold, attempts, turn)
             }
             Request::Look | Request::Remove if attempts > ATTEMPTS_MAX => Progress::Released,
-            request => self.ask(request, awaited.command, attempts, turn),
+            request => self.send_request(request, awaited.command, attempts, turn),
         }
     }
 
@@ -169,13 +171,15 @@ impl Recipe for AddState {
     }
 
     fn look_again(&mut self, _hold: Hold, turn: &mut Turn<Self>) {
-        self.ask(Request::IsItMine, Command::Get { key: lock() }, 1, turn);
+        self.send_request(Request::IsItMine, Command::Get { key: lock() }, 1, turn);
     }
 
     fn release(&mut self, _hold: Hold, turn: &mut Turn<Self>) {
         match self.settings.release {
-            Release::Always => self.ask(Request::Remove, Command::Delete { key: lock() }, 1, turn),
-            Release::Cas | Release::MetaDelete => self.ask(Request::Look, Command::Gets { key: lock() }, 1, turn),
+            Release::Always => self.send_request(Request::Remove, Command::Delete { key: lock() }, 1, turn),
+            Release::Cas | Release::MetaDelete => {
+                self.send_request(Request::Look, Command::Gets { key: lock() }, 1, turn)
+            }
         };
     }
 

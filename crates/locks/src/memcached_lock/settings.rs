@@ -1,6 +1,6 @@
 //! The protocol's parameters, with their defaults and sources.
 
-use crate::components::locking::{Hold, claim, parameters as shared};
+use crate::components::locking::{Hold, parameters as shared, property};
 use faultline_components::Word;
 use faultline_components::memcached::{Command, RELATIVE_SECONDS_MAX};
 use faultline_protocol::prelude::*;
@@ -40,7 +40,7 @@ settings! {
         heeds_lease: bool = shared::LEASE_END,
         allows_for_tick: bool = unless("tick", const { &[
             word("allowed-for", "one second", "预留一秒"),
-            wrong("ignored", "none", "不预留", claim::ONE_HOLDER),
+            wrong("ignored", "none", "不预留", property::ONE_HOLDER),
         ] })
             .named("Expiry margin", "过期余量")
             .help(
@@ -113,7 +113,7 @@ pub enum Release {
     #[word("meta-delete", "先 gets 再 md")]
     MetaDelete,
     /// delete, no owner check
-    #[mistake("delete", "直接 delete：不校验持有者", claim::OWNER_RELEASES)]
+    #[mistake("delete", "直接 delete：不校验持有者", property::OWNER_RELEASES)]
     Always,
 }
 

@@ -3,7 +3,7 @@
 use super::servers::Servers;
 use super::settings::Settings;
 use super::*;
-use crate::components::locking::claim;
+use crate::components::locking::property;
 use crate::tests::scenario;
 use faultline_check::Verdict;
 use faultline_protocol::setting::Settings as _;
@@ -50,9 +50,9 @@ fn all_properties_hold_without_faults() {
         let (fencing, release) = if seed % 2 == 0 { ("on", "meta-delete") } else { ("off", "cas") };
         let link = "1/memcached-lock?clients=3&turns=3&servers=2";
         let run = Run::of(scenario(&format!("{link}&seed={seed}&fencing={fencing}&release={release}")));
-        for property in [claim::ONE_HOLDER, claim::NO_STALE_WRITE, claim::OWNER_RELEASES, claim::SERVED] {
-            let judged = run.verdicts.iter().find(|judged| judged.property.id == property.id).expect("a property");
-            assert_eq!(judged.verdict, Verdict::Holds, "seed {seed}: {property}");
+        for property in [property::ONE_HOLDER, property::NO_STALE_WRITE, property::OWNER_RELEASES, property::SERVED] {
+            let result = run.verdicts.iter().find(|result| result.property.id == property.id).expect("a property");
+            assert_eq!(result.verdict, Verdict::Holds, "seed {seed}: {property}");
         }
     }
 }

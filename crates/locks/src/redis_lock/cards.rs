@@ -7,11 +7,11 @@ use crate::components::locking::{cards, redis_cards};
 use faultline_components::redis::Value;
 use faultline_protocol::prelude::*;
 
-pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
-    let view = &moment.view();
+pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
+    let view = &context.view();
     let grant = active_primary(view).map(|(node, server)| redis_cards::grant(view, node, server.keys()));
-    cards::cards::<SingleInstance>(moment, grant.as_ref().map(Option::as_slice), settings.fencing, &|node| {
-        let card = redis_cards::card::<SingleInstance>(moment, node, settings.lease, settings.persistence);
+    cards::cards::<SingleInstance>(context, grant.as_ref().map(Option::as_slice), settings.fencing, &|node| {
+        let card = redis_cards::card::<SingleInstance>(context, node, settings.lease, settings.persistence);
         if !settings.fencing {
             return card;
         }

@@ -50,12 +50,12 @@ static PROPERTY_LIST: [Property; PROPERTIES] = locking::properties::<RedisLock>(
 const PRIMARY: &str = "m";
 const REPLICA: &str = "s";
 
-static INTERVENTIONS: &[Intervention] = &[
+static CUSTOM_FAULTS: &[CustomFault] = &[
     parameters::hang(
         "The worker thread never finishes, but the watchdog keeps running.",
         "业务线程永不结束，看门狗照常续期。",
     ),
-    Intervention {
+    CustomFault {
         key: "fail-over",
         name: Text::new("Fail over to the replica", "主从切换"),
         help: Text::new(
@@ -65,7 +65,7 @@ static INTERVENTIONS: &[Intervention] = &[
         applies: |node, topology| topology.name(node) == REPLICA,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: "flush-all",
         name: Text::new("Run FLUSHALL", "执行 FLUSHALL"),
         help: Text::new(
@@ -75,7 +75,7 @@ static INTERVENTIONS: &[Intervention] = &[
         applies: |node, topology| topology.name(node) == PRIMARY,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: "fill",
         name: Text::new("Reach maxmemory", "内存写满"),
         help: Text::new(
@@ -85,14 +85,14 @@ static INTERVENTIONS: &[Intervention] = &[
         applies: |node, topology| topology.name(node) == PRIMARY,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: "make-room",
         name: Text::new("Free memory", "释放内存"),
         help: Text::new("Redis accepts writes again.", "Redis 恢复写入。"),
         applies: |node, topology| topology.name(node) == PRIMARY,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: "min-replicas",
         name: Text::new("Set min-replicas-to-write", "设置 min-replicas-to-write"),
         help: Text::new(
@@ -112,12 +112,12 @@ impl Definition for RedisLock {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [Intervention] = INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = &PROPERTY_LIST;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-client-is-served", "freed-after-a-crash"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
@@ -145,16 +145,16 @@ impl Definition for RedisLock {
         Assumptions::default().excluding(&["flush-all", "min-replicas"])
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
-    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, settings)
+    fn cards(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, settings)
     }
 
-    fn label(message: &Sent, moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
-        locking::labels::label::<SingleInstance>(message, moment, locking::redis_cards::label)
+    fn label(message: &Sent, context: &EventContext, _settings: &Settings) -> Option<MessageLabel> {
+        locking::labels::label::<SingleInstance>(message, context, locking::redis_cards::label)
     }
 
     fn witnessed(view: &View) -> Vec<(NodeId, Condition)> {
@@ -165,8 +165,8 @@ impl Definition for RedisLock {
         measures::measures::<RedisLock>(trace, ending)
     }
 
-    fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
-        vec![queue::panel::<RedisLock>(moment, Some(settings.lease))]
+    fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {
+        vec![queue::panel::<RedisLock>(context, Some(settings.lease))]
     }
 }
 

@@ -1,6 +1,6 @@
 //! Redisson's watchdog during a network outage (`RenewalTask`, `RedisExecutor.isResendAllowed`).
 
-use crate::components::locking::claim::ONE_HOLDER;
+use crate::components::locking::property::ONE_HOLDER;
 use crate::tests::run;
 use faultline_scenario::run::Run;
 use faultline_testkit::holds;

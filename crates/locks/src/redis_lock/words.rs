@@ -45,7 +45,7 @@ pub(super) static NOT_MODELLED: &[Text] = &[
 ];
 
 pub(super) static TERMS: &[Term] =
-    terms![super::recipe::Timer::TERMS, SERVERS, locking::RESOURCE, locking::ASKING, INTERVENTIONS];
+    terms![super::recipe::Timer::TERMS, SERVERS, locking::RESOURCE, locking::ASKING, CUSTOM_FAULTS];
 
 const SERVERS: &[Term] = &[
     redis::SET,
@@ -80,7 +80,7 @@ const SERVERS: &[Term] = &[
     redis::RECONNECT,
 ];
 
-const INTERVENTIONS: &[Term] = &[
+const CUSTOM_FAULTS: &[Term] = &[
     Term {
         kind: "flush-all", label: Text::same("FLUSHALL"), gloss: Text::new("Deletes all keys.", "删除所有 key。")
     },

@@ -8,8 +8,8 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::sort_by_key;
 use std::cmp::Reverse;
 
-pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
-    let view = &moment.view();
+pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
+    let view = &context.view();
     // A key on the disk of a crashed server counts: that server will grant the lock to no other client.
     let key = |node| redis_cards::grant(view, node, redis_cards::keys::<Majority>(view, node)?);
     let mut keys: Vec<Grant> = settings.masters().filter_map(key).collect();
@@ -18,8 +18,8 @@ pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
     let majority = keys.iter().find_map(|key| {
         keys.iter().filter(|other| other.hold == key.hold).nth(usize::from(settings.quorum()) - 1).copied()
     });
-    let server = |node| redis_cards::card::<Majority>(moment, node, settings.lease, settings.persistence);
-    let cards = cards::cards::<Majority>(moment, Some(majority.as_slice()), settings.fencing, &server);
+    let server = |node| redis_cards::card::<Majority>(context, node, settings.lease, settings.persistence);
+    let cards = cards::cards::<Majority>(context, Some(majority.as_slice()), settings.fencing, &server);
     let with_keys = |(card, node): (Card, NodeId)| {
         if node.0 >= settings.clients {
             return card;

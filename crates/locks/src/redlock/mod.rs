@@ -56,7 +56,7 @@ static PROPERTY_LIST: [Property; PROPERTIES] = locking::properties::<RedLock>();
 
 const INSTANCE_IDS: [&str; MASTERS_MAX as usize] = ["m1", "m2", "m3", "m4", "m5", "m6", "m7"];
 
-static INTERVENTIONS: &[Intervention] = &[parameters::HANG];
+static CUSTOM_FAULTS: &[CustomFault] = &[parameters::HANG];
 
 impl Definition for RedLock {
     type Settings = Settings;
@@ -66,12 +66,12 @@ impl Definition for RedLock {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [Intervention] = INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = &PROPERTY_LIST;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-client-is-served", "freed-after-a-crash"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)
@@ -95,16 +95,16 @@ impl Definition for RedLock {
         Topology { links, ..near }
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
-    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, settings)
+    fn cards(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, settings)
     }
 
-    fn label(message: &Sent, moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
-        locking::labels::label::<Majority>(message, moment, locking::redis_cards::label)
+    fn label(message: &Sent, context: &EventContext, _settings: &Settings) -> Option<MessageLabel> {
+        locking::labels::label::<Majority>(message, context, locking::redis_cards::label)
     }
 
     fn witnessed(view: &View) -> Vec<(NodeId, Condition)> {
@@ -115,8 +115,8 @@ impl Definition for RedLock {
         measures::measures::<RedLock>(trace, ending)
     }
 
-    fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
-        vec![queue::panel::<RedLock>(moment, Some(settings.lease))]
+    fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {
+        vec![queue::panel::<RedLock>(context, Some(settings.lease))]
     }
 }
 

@@ -16,9 +16,9 @@ use std::sync::Arc;
 
 type Event<'a> = narration::Event<'a, Majority>;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let event = &Event::of(moment);
-    match moment.step().kind {
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let event = &Event::of(context);
+    match context.step().kind {
         StepKind::Deliver(_) => match event.told() {
             Some((from, Redis::Ask { command, .. })) => on_command(event, from, command),
             Some((from, Redis::Answer { reply, .. })) => on_response(event, from, reply),
@@ -27,7 +27,7 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
         StepKind::Fire(timer) => match event.timer() {
             Some(TimerOf::Own(timer)) => on_client_timer(event, timer),
             Some(TimerOf::Common(_)) => event.common(),
-            None => on_server_timer(event, *moment.trace.local(timer).payload.get()?),
+            None => on_server_timer(event, *context.trace.local(timer).payload.get()?),
         },
         StepKind::Durable(_) => event.common().or_else(|| event.logged()),
         StepKind::Strike(_) => on_fault(event),

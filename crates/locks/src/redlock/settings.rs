@@ -1,6 +1,6 @@
 //! The parameters, and the quorum and validity time that follow from them.
 
-use crate::components::locking::{claim, parameters as shared};
+use crate::components::locking::{parameters as shared, property};
 use faultline_components::redis::log::Persistence;
 use faultline_protocol::prelude::*;
 
@@ -28,7 +28,7 @@ settings! {
             .source("Redis documentation, Distributed locks: 30,000 ms", "Redis 文档 Distributed locks：30,000 ms"),
         checks_validity: bool = unless("validity", const { &[
             word("checked", "checked", "检查"),
-            wrong("unchecked", "unchecked", "不检查", claim::ONE_HOLDER),
+            wrong("unchecked", "unchecked", "不检查", property::ONE_HOLDER),
         ] })
             .named("Validity check", "有效期检查")
             .help(
@@ -42,7 +42,7 @@ settings! {
             ),
         allows_for_drift: bool = unless("drift", const { &[
             word("one-percent", "1 % + 2 ms", "1 % + 2 ms"),
-            wrong("none", "none", "不预留", claim::ONE_HOLDER),
+            wrong("none", "none", "不预留", property::ONE_HOLDER),
         ] })
             .named("Clock drift allowance", "时钟漂移余量")
             .help(
@@ -66,7 +66,7 @@ settings! {
         work: Span = shared::WORK,
         heeds_lease: bool = unless("lease-end", const { &[
             word("heeded", "stop", "停止执行"),
-            wrong("ignored", "keep working", "继续执行", claim::ONE_HOLDER),
+            wrong("ignored", "keep working", "继续执行", property::ONE_HOLDER),
         ] })
             .named("On validity expiry", "有效期结束时")
             .help(

@@ -2,12 +2,12 @@
 
 use super::round::Round;
 use super::*;
-use crate::components::locking::claim;
+use crate::components::locking::property;
 use crate::tests::scenario;
 use faultline_check::Verdict;
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
-use faultline_sim::fault::{Fault, Place};
+use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::random::draw;
 
 fn settings(parameters: &str) -> Settings {
@@ -53,8 +53,8 @@ fn more_than_half_are_a_majority() {
 
 #[track_caller]
 fn holds(run: &Run, property: &str, what: &str) {
-    let judged = run.verdicts.iter().find(|judged| judged.property.id == property).expect("a property");
-    assert_eq!(judged.verdict, Verdict::Holds, "{what}: {property}");
+    let result = run.verdicts.iter().find(|result| result.property.id == property).expect("a property");
+    assert_eq!(result.verdict, Verdict::Holds, "{what}: {property}");
 }
 
 /// Without contention, each instance gets an acquire and a release request, and responds to both.
@@ -89,10 +89,10 @@ fn safety_holds_under_drops_delays_and_minority_crashes() {
         let first = pick("master", 0, 5) as u8;
         for master in [first, (first + 1) % 5] {
             let at = Instant::from_micros(pick("crash", u64::from(master), 1_000_000));
-            scenario.faults.push(Fault::Crash { node: NodeId(3 + master), place: Place::At(at) });
+            scenario.faults.push(Fault::Crash { node: NodeId(3 + master), place: InjectionPoint::At(at) });
         }
         let run = Run::of(scenario);
-        for property in [claim::ONE_HOLDER, claim::NO_STALE_WRITE, claim::OWNER_RELEASES] {
+        for property in [property::ONE_HOLDER, property::NO_STALE_WRITE, property::OWNER_RELEASES] {
             holds(&run, property.id, &format!("seed {seed}"));
         }
     }

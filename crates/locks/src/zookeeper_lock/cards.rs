@@ -14,13 +14,13 @@ use faultline_components::Word;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::sort_by_key;
 
-pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
-    let view = &moment.view();
+pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
+    let view = &context.view();
     // A session ends in an event of its own, so a client's card needs no expiry.
     let grant =
         current_leader(view).map(|_| ZooKeeperLock::held(view).map(|held| Grant { hold: held.hold, ends: None }));
-    let server = |node| server(moment, node, settings);
-    let cards = cards::cards::<Queueing>(moment, grant.as_ref().map(Option::as_slice), settings.fencing, &server);
+    let server = |node| server(context, node, settings);
+    let cards = cards::cards::<Queueing>(context, grant.as_ref().map(Option::as_slice), settings.fencing, &server);
     let with_znode = |(mut card, node): (Card, NodeId)| {
         if node.0 >= settings.clients {
             return card;
@@ -44,13 +44,13 @@ fn queue(tree: &Tree) -> Vec<(Hold, SessionId)> {
     paths.into_iter().filter_map(|path| Some((owner_of(tree, path)?, tree.stat(path)?.owner?))).collect()
 }
 
-fn server(moment: &Moment, node: NodeId, settings: &Settings) -> Card {
-    let view = &moment.view();
+fn server(context: &EventContext, node: NodeId, settings: &Settings) -> Card {
+    let view = &context.view();
     let Some((server, disk)) = view.node::<Server<Message>>(node) else { return Card::default() };
     let (queue, now) = (queue(server.map_or(disk.tree(), Server::tree)), view.step.at);
     let ends = |session| Some(clock(view, node).instant_of(server?.session_ends(session)?));
     let head = queue.first().copied();
-    let holder = head.map(|(hold, _)| moment.display_name(hold.client));
+    let holder = head.map(|(hold, _)| context.display_name(hold.client));
     let lease = head.and_then(|(_, session)| ends(session));
     let card = Card::new(Icon::Coordinator)
         .field(Text::new("lock", "锁"), holder.clone().unwrap_or(Text::new("free", "空闲")))
@@ -75,7 +75,7 @@ fn server(moment: &Moment, node: NodeId, settings: &Settings) -> Card {
     let band = cards::lock_band(holder, remark);
     let first_to_expire = queue.iter().filter_map(|(hold, session)| Some((ends(*session)?, hold.client))).min();
     let expiry = first_to_expire.filter(|(at, _)| *at > now).map(|(at, client)| {
-        let name = moment.display_name(client);
+        let name = context.display_name(client);
         Expiry { at, label: Some(say!("{name}'s session expires", "{name:#}会话过期")), then: Some(band.clone()) }
     });
     card.band(Some(band)).expiry(expiry).alert(blocks_owner.then_some(Text::new("Orphan znode", "孤儿节点")))

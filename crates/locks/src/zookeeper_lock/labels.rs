@@ -13,7 +13,7 @@ pub(super) fn znode(path: &str) -> Text {
     sequence(path).map_or_else(|| literal(name(path)), |number| literal(format_args!("lock-{number}")))
 }
 
-pub(super) fn label(message: &Message, request: Option<&Message>, moment: &Moment) -> MessageLabel {
+pub(super) fn label(message: &Message, request: Option<&Message>, context: &EventContext) -> MessageLabel {
     let routine = |word| MessageLabel::routine(Text::same(word));
     let request = match request {
         Some(Message::FromClient { said, .. }) => Some(said),
@@ -35,9 +35,9 @@ pub(super) fn label(message: &Message, request: Option<&Message>, moment: &Momen
                 _ => MessageLabel::routine(Text::new("connected", "已连接")),
             },
             ToClient::Expired => MessageLabel::new(Text::new("session expired", "会话已过期"), Text::same("Expired")),
-            ToClient::Reply { answer: Ok(answer), .. } => MessageLabel {
+            ToClient::Reply { answer: Ok(response), .. } => MessageLabel {
                 is_routine: matches!(request, Some(FromClient::Ask { request: Request::Close, .. })),
-                ..answer_label(answer)
+                ..response_label(response)
             },
             ToClient::Reply { answer: Err(error), .. } => MessageLabel::of(literal(format_args!("{error:?}"))),
             ToClient::Happened { event, .. } => {
@@ -49,7 +49,7 @@ pub(super) fn label(message: &Message, request: Option<&Message>, moment: &Momen
         },
         Message::Between(said) => routine(match said {
             PeerMessage::Vote { vote, .. } => {
-                let name = moment.display_name(vote.leader);
+                let name = context.display_name(vote.leader);
                 let long = say!("vote for {name}", "投给 {}", name.zh);
                 return MessageLabel { long, ..MessageLabel::routine(Text::new("vote", "投票")) };
             }
@@ -85,8 +85,8 @@ fn request_label(request: &Request) -> MessageLabel {
     MessageLabel::new(literal(format_args!("{verb} {}", znode(path))), Text::same(verb))
 }
 
-fn answer_label(answer: &Response) -> MessageLabel {
-    match answer {
+fn response_label(response: &Response) -> MessageLabel {
+    match response {
         Response::Created(path, _) => {
             let name = znode(path);
             MessageLabel::new(say!("created {name}", "已创建 {name}"), name)

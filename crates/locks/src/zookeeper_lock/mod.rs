@@ -56,12 +56,12 @@ static PROPERTY_LIST: [Property; PROPERTIES] = locking::properties::<ZooKeeperLo
 /// Server IDs. Without faults, the last is elected.
 const SERVER_NAMES: [&str; 5] = ["z1", "z2", "z3", "z4", "z5"];
 
-static INTERVENTIONS: &[Intervention] = &[
+static CUSTOM_FAULTS: &[CustomFault] = &[
     parameters::hang(
         "The worker thread hangs while holding the lock; the process keeps sending heartbeats.",
         "持锁的业务线程卡死；进程照常发送心跳。",
     ),
-    Intervention {
+    CustomFault {
         key: "delete-node",
         name: Text::new("Delete a znode manually", "删除一个节点"),
         help: Text::new(
@@ -85,13 +85,13 @@ impl Definition for ZooKeeperLock {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [Intervention] = INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = &PROPERTY_LIST;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["every-client-is-served", "freed-after-a-crash", "first-come-first-served", "one-woken-per-release"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["session"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     /// The session timeout plays the role of the other locks' lease.
     fn known_as(key: &'static str) -> &'static str {
@@ -115,21 +115,21 @@ impl Definition for ZooKeeperLock {
         Assumptions::default().excluding(&["delete-node"])
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
     fn shown_by(property: &str) -> ShownBy {
         // The queue panel shows all woken waiters at once; messages show them one by one.
-        if property == locking::claim::ONE_WOKEN.id { ShownBy::Queue } else { ShownBy::Messages }
+        if property == locking::property::ONE_WOKEN.id { ShownBy::Queue } else { ShownBy::Messages }
     }
 
-    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, settings)
+    fn cards(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, settings)
     }
 
-    fn label(message: &Sent, moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
-        locking::labels::label::<Queueing>(message, moment, labels::label)
+    fn label(message: &Sent, context: &EventContext, _settings: &Settings) -> Option<MessageLabel> {
+        locking::labels::label::<Queueing>(message, context, labels::label)
     }
 
     fn witnessed(view: &View) -> Vec<(NodeId, Condition)> {
@@ -140,8 +140,8 @@ impl Definition for ZooKeeperLock {
         measures::measures::<ZooKeeperLock>(trace, ending)
     }
 
-    fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
-        vec![queue::panel::<ZooKeeperLock>(moment, Some(settings.granted()))]
+    fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {
+        vec![queue::panel::<ZooKeeperLock>(context, Some(settings.granted()))]
     }
 }
 
@@ -207,14 +207,14 @@ impl Probe for ZooKeeperLock {
         current_leader(view).is_none()
     }
 
-    fn waits_on(moment: &Moment, node: NodeId) -> WaitsOn {
-        let view = moment.view();
+    fn waits_on(context: &EventContext, node: NodeId) -> WaitsOn {
+        let view = context.view();
         let waits = Self::client(&view, node).filter(|client| client.stage() == Stage::Waiting);
         match waits.and_then(|client| client.recipe().watched()) {
             Some(watched) => {
                 WaitsOn::Watch { entry: name(&watched.path).to_string(), of: watched.owner.map(|owner| owner.client) }
             }
-            None => WaitsOn::Reply { until: queue::due(moment, node, "silence") },
+            None => WaitsOn::Reply { until: queue::due(context, node, "silence") },
         }
     }
 

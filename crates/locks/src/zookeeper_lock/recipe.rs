@@ -91,11 +91,11 @@ impl Queueing {
         &self.library
     }
 
-    fn ask(&mut self, request: Request, hold: Hold, turn: &mut Turn<Self>) -> Progress {
+    fn send_request(&mut self, request: Request, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         if self.library.is_connected() {
             let command = self.command(&request, hold);
             // While connected, the response always arrives later.
-            let (number, _) = self.library.ask(command, turn);
+            let (number, _) = self.library.send_request(command, turn);
             self.awaited = Some(Awaited { number, request });
         } else {
             self.postponed = Some(request);
@@ -129,26 +129,26 @@ impl Queueing {
     fn on_response(
         &mut self,
         request: Request,
-        answer: Result<Response, Error>,
+        response: Result<Response, Error>,
         hold: Hold,
         turn: &mut Turn<Self>,
     ) -> Progress {
-        match (request, answer) {
+        match (request, response) {
             (request, Err(Error::ConnectionLoss)) => self.on_connection_loss(request),
             (Request::Create, Ok(Response::Created(path, stat))) => {
                 (self.node, self.created) = (Some(path), Some(stat.created));
-                self.ask(Request::Children, hold, turn)
+                self.send_request(Request::Children, hold, turn)
             }
             (Request::Find, Ok(Response::Children(names))) => {
                 let prefix = self.settings.prefix(hold);
                 let own = names.iter().map(|name| Word::from(format!("{LOCK}{name}")));
                 self.node = own.into_iter().find(|path| path.starts_with(&*prefix));
                 let next = if self.node.is_some() { Request::Stat } else { Request::Create };
-                self.ask(next, hold, turn)
+                self.send_request(next, hold, turn)
             }
             (Request::Stat, Ok(Response::Stat(stat))) => {
                 self.created = Some(stat.created);
-                self.ask(Request::Children, hold, turn)
+                self.send_request(Request::Children, hold, turn)
             }
             (Request::Children, Ok(Response::Children(names))) => self.check_position(names, hold, turn),
             (Request::Watch, Ok(Response::Data(data, _))) => {
@@ -158,11 +158,13 @@ impl Queueing {
                 Progress::Queued(None)
             }
             // The predecessor was deleted before the watch was set.
-            (Request::Watch, Err(Error::NoNode)) => self.ask(Request::Children, hold, turn),
+            (Request::Watch, Err(Error::NoNode)) => self.send_request(Request::Children, hold, turn),
             // Deleted externally.
             (Request::Stat, Err(Error::NoNode)) => Progress::Lost,
             (Request::First, Ok(Response::Children(names))) => match in_order(names).into_iter().next() {
-                Some(first) => self.ask(Request::DeleteFirst { path: format!("{LOCK}{first}").into() }, hold, turn),
+                Some(first) => {
+                    self.send_request(Request::DeleteFirst { path: format!("{LOCK}{first}").into() }, hold, turn)
+                }
                 None => self.released(),
             },
             (Request::Delete | Request::DeleteFirst { .. }, _) => self.released(),
@@ -186,16 +188,16 @@ impl Queueing {
     fn check_position(&mut self, names: Vec<Word>, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         let queue = in_order(names);
         let own = self.node.as_deref().map(zookeeper::name);
-        let place = queue.iter().position(|name| Some(&**name) == own);
-        let watched = match place {
+        let index = queue.iter().position(|name| Some(&**name) == own);
+        let watched = match index {
             // The client's znode was deleted externally.
             None => return Progress::Lost,
             Some(0) => return Progress::Granted(None),
             Some(_) if self.settings.watches_first => 0,
-            Some(place) => place - 1,
+            Some(index) => index - 1,
         };
         self.watched = Some(Watched { path: format!("{LOCK}{}", queue[watched]).into(), owner: None });
-        self.ask(Request::Watch, hold, turn)
+        self.send_request(Request::Watch, hold, turn)
     }
 
     fn released(&mut self) -> Progress {
@@ -206,19 +208,19 @@ impl Queueing {
     // -- The session -------------------------------------------------------------------------------------------------
 
     /// At most one event of a batch affects the client's progress.
-    fn on_events(&mut self, heard: Vec<ClientEvent>, hold: Hold, turn: &mut Turn<Self>) -> Progress {
-        heard.into_iter().fold(Progress::Nothing, |progress, heard| match self.on_event(heard, hold, turn) {
+    fn on_events(&mut self, events: Vec<ClientEvent>, hold: Hold, turn: &mut Turn<Self>) -> Progress {
+        events.into_iter().fold(Progress::Nothing, |progress, events| match self.on_event(events, hold, turn) {
             Progress::Nothing => progress,
             other => other,
         })
     }
 
-    fn on_event(&mut self, heard: ClientEvent, hold: Hold, turn: &mut Turn<Self>) -> Progress {
-        match heard {
+    fn on_event(&mut self, events: ClientEvent, hold: Hold, turn: &mut Turn<Self>) -> Progress {
+        match events {
             // The session is valid, so the znode still exists.
             ClientEvent::Connected => {
                 if let Some(request) = self.postponed.take() {
-                    self.ask(request, hold, turn);
+                    self.send_request(request, hold, turn);
                 }
                 if std::mem::take(&mut self.suspended) { Progress::Resumed } else { Progress::Nothing }
             }
@@ -285,35 +287,35 @@ impl Recipe for Queueing {
     }
 
     fn acquire(&mut self, hold: Hold, turn: &mut Turn<Self>) {
-        self.ask(Request::Create, hold, turn);
+        self.send_request(Request::Create, hold, turn);
     }
 
     /// Keeps the znode and lists the children again.
     fn retry(&mut self, hold: &mut Hold, turn: &mut Turn<Self>) {
-        self.ask(Request::Children, *hold, turn);
+        self.send_request(Request::Children, *hold, turn);
     }
 
     fn release(&mut self, hold: Hold, turn: &mut Turn<Self>) {
-        self.ask(if self.settings.releases_first { Request::First } else { Request::Delete }, hold, turn);
+        self.send_request(if self.settings.releases_first { Request::First } else { Request::Delete }, hold, turn);
     }
 
     fn leave(&mut self, hold: Hold, turn: &mut Turn<Self>) {
-        self.ask(Request::Close, hold, turn);
+        self.send_request(Request::Close, hold, turn);
     }
 
     fn receive(&mut self, from: NodeId, message: &ZooKeeper, hold: Hold, turn: &mut Turn<Self>) -> Progress {
-        let heard = self.library.receive(from, message, turn);
-        self.on_events(heard, hold, turn)
+        let events = self.library.receive(from, message, turn);
+        self.on_events(events, hold, turn)
     }
 
     fn fire(&mut self, timer: &LibraryTimer, hold: Hold, turn: &mut Turn<Self>) -> Progress {
-        let heard = self.library.fire(*timer, turn);
-        self.on_events(heard, hold, turn)
+        let events = self.library.fire(*timer, turn);
+        self.on_events(events, hold, turn)
     }
 
     fn disconnected(&mut self, peer: NodeId, hold: Hold, turn: &mut Turn<Self>) -> Progress {
-        let heard = self.library.disconnected(peer, turn);
-        self.on_events(heard, hold, turn)
+        let events = self.library.disconnected(peer, turn);
+        self.on_events(events, hold, turn)
     }
 
     fn fencing_token(&self) -> Option<u64> {
@@ -331,7 +333,7 @@ impl Recipe for Queueing {
             Stage::Holding(_) if self.suspended => {
                 NodeStatus { word: Text::new("Suspended", "已挂起"), mood: StatusKind::Waiting }
             }
-            _ => stage.face(),
+            _ => stage.status(),
         }
     }
 }

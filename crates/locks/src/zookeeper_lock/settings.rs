@@ -1,6 +1,6 @@
 //! The protocol's parameters, with their defaults and sources.
 
-use crate::components::locking::{Hold, claim, parameters as shared};
+use crate::components::locking::{Hold, parameters as shared, property};
 use crate::components::zookeeper::{SESSION_TICKS_MAX, SESSION_TICKS_MIN, TICK, sequence};
 use faultline_components::Word;
 use faultline_protocol::prelude::*;
@@ -23,7 +23,7 @@ settings! {
             ),
         watches_first: bool = either("watch", const { &[
             word("predecessor", "predecessor", "前一个节点"),
-            wrong("first", "first znode", "都监听第一个节点", claim::ONE_WOKEN),
+            wrong("first", "first znode", "都监听第一个节点", property::ONE_WOKEN),
         ] })
             .named("Watch target", "监听对象")
             .help(
@@ -86,7 +86,7 @@ settings! {
             ),
         releases_first: bool = either("release", const { &[
             word("own", "own znode", "自己创建的节点"),
-            wrong("first", "first znode", "序号最小的节点", claim::OWNER_RELEASES),
+            wrong("first", "first znode", "序号最小的节点", property::OWNER_RELEASES),
         ] })
             .named("Znode to delete on release", "释放方式")
             .help(

@@ -50,9 +50,9 @@ pub(super) static NOT_MODELLED: &[Text] = &[
     ),
 ];
 
-pub(super) static TERMS: &[Term] = terms![zookeeper::ALL, locking::RESOURCE, locking::TOLD, INTERVENTIONS];
+pub(super) static TERMS: &[Term] = terms![zookeeper::ALL, locking::RESOURCE, locking::TOLD, CUSTOM_FAULTS];
 
-const INTERVENTIONS: &[Term] = &[Term {
+const CUSTOM_FAULTS: &[Term] = &[Term {
     kind: "delete-node",
     label: Text::new("delete node", "删除节点"),
     gloss: Text::new("An operator deletes a znode from the queue.", "运维人员手工删除队列中的一个节点。"),

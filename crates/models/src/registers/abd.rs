@@ -1,7 +1,7 @@
 //! The ABD register (Attiya, Bar-Noy and Dolev, "Sharing Memory Robustly in Message-Passing Systems", 1995). Reads and
 //! writes both query a majority for the latest value, then write to a majority.
 
-use super::{INITIAL, Message, NoTimer, Registers, Servers, constants, face};
+use super::{INITIAL, Message, NoTimer, Registers, Servers, constants, status};
 use crate::{ReferenceModel, searched};
 use faultline_sim::payload::{Named, Subject};
 use faultline_sim::role::{Diskless, Role, Turn};
@@ -52,7 +52,7 @@ impl Named for Internal {
 #[derive(Clone, Serialize)]
 enum Phase {
     /// The query phase. `write` is `None` for a read.
-    Asking { request: u32, client: u8, write: Option<char>, answers: BTreeMap<u8, (Timestamp, char)> },
+    Asking { request: u32, client: u8, write: Option<char>, responses: BTreeMap<u8, (Timestamp, char)> },
     /// The write phase. `read` is the value that a read will return.
     Telling { request: u32, client: u8, read: Option<char>, told: BTreeSet<u8> },
 }
@@ -76,8 +76,8 @@ impl Replica {
     fn begin(&mut self, from: NodeId, request: u32, write: Option<char>, turn: &mut Turn<Self>) {
         if self.phase.is_none() {
             self.broadcast(Internal::Query(request), turn);
-            let answers = BTreeMap::from([(turn.me().0, (self.stamp, self.value))]);
-            self.phase = Some(Phase::Asking { request, client: from.0, write, answers });
+            let responses = BTreeMap::from([(turn.me().0, (self.stamp, self.value))]);
+            self.phase = Some(Phase::Asking { request, client: from.0, write, responses });
         }
     }
 
@@ -89,15 +89,15 @@ impl Replica {
 
     fn on_query_ack(&mut self, from: NodeId, request_id: u32, stamp: Timestamp, value: char, turn: &mut Turn<Self>) {
         let majority = Servers { count: self.servers }.majority();
-        let Some(Phase::Asking { request, client, write, answers }) = &mut self.phase else { return };
+        let Some(Phase::Asking { request, client, write, responses }) = &mut self.phase else { return };
         if *request != request_id {
             return;
         }
-        answers.insert(from.0, (stamp, value));
-        if answers.len() != majority {
+        responses.insert(from.0, (stamp, value));
+        if responses.len() != majority {
             return;
         }
-        let (latest, held) = answers.values().copied().max_by_key(|(stamp, _)| *stamp).unwrap_or((stamp, value));
+        let (latest, held) = responses.values().copied().max_by_key(|(stamp, _)| *stamp).unwrap_or((stamp, value));
         let me = turn.me().0;
         let (request, client, write) = (*request, *client, *write);
         let (stamp, value) = write.map_or((latest, held), |value| ((latest.0 + 1, me), value));
@@ -152,6 +152,6 @@ impl Role for Replica {
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {
-        face()
+        status()
     }
 }

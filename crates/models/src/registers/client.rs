@@ -1,6 +1,6 @@
 //! A client that writes once, then reads from the next server.
 
-use super::{Message, NoTimer, face};
+use super::{Message, NoTimer, status};
 use faultline_sim::payload::Named;
 use faultline_sim::role::{Diskless, Role, Turn};
 use faultline_sim::show::NodeStatus;
@@ -60,6 +60,6 @@ impl<I: Named> Role for Client<I> {
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {
-        face()
+        status()
     }
 }

@@ -2,7 +2,7 @@
 //! completed when it was invoked.
 
 use super::{CHOSEN, INITIAL, Message, OBSERVED, Observer, Payload};
-use faultline_check::linearizable::{History, Linearizability, Register, RegisterAnswer, RegisterCall, judge};
+use faultline_check::linearizable::{History, Linearizability, Register, RegisterAnswer, RegisterCall, check};
 use faultline_sim::payload::Named;
 use faultline_sim::trace::NodeId;
 use serde::Serialize;
@@ -22,7 +22,7 @@ struct Called {
     /// For each client, the number of operations completed at invocation.
     before: Vec<u8>,
     /// A read's result; a write has none.
-    answer: Option<char>,
+    response: Option<char>,
 }
 
 /// An envelope's client-visible message.
@@ -94,13 +94,13 @@ impl Clients {
                     })
             };
             if let Some(client) = (0..clients).find(can_respond) {
-                let Called { operation, answer, .. } = &self.operations[client][usize::from(answered[client])];
-                let answer = match operation {
+                let Called { operation, response, .. } = &self.operations[client][usize::from(answered[client])];
+                let response = match operation {
                     Operation::Write(_) => RegisterAnswer::Done,
-                    Operation::Read => RegisterAnswer::Holds(*answer),
+                    Operation::Read => RegisterAnswer::Holds(*response),
                 };
                 answered[client] += 1;
-                let _ = history.answer(client as u64, answer);
+                let _ = history.respond(client as u64, response);
             }
         }
         history
@@ -123,7 +123,7 @@ impl Observer for Clients {
             && self.operations[client].len() > usize::from(self.answered[client])
             && let Some(last) = self.operations[client].last_mut()
         {
-            last.answer = Some(value);
+            last.response = Some(value);
             self.answered[client] += 1;
         }
     }
@@ -134,13 +134,13 @@ impl Observer for Clients {
             let mut before = self.answered.clone();
             // A client's own operations are already ordered.
             before[client] = 0;
-            self.operations[client].push(Called { operation, before, answer: None });
+            self.operations[client].push(Called { operation, before, response: None });
         }
     }
 
     fn is_well(&self) -> bool {
         let register = Register { initial: Some(INITIAL) };
-        let verdict = judge(&register, &self.history(), CONFIGURATIONS_MAX).verdict;
+        let verdict = check(&register, &self.history(), CONFIGURATIONS_MAX).verdict;
         matches!(verdict, Linearizability::Linearizable(_))
     }
 }

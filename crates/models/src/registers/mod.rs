@@ -90,7 +90,7 @@ impl Servers {
 }
 
 /// These nodes are never drawn.
-fn face() -> NodeStatus {
+fn status() -> NodeStatus {
     NodeStatus { word: Text::new("running", "运行中"), mood: StatusKind::Idle }
 }
 
@@ -146,7 +146,7 @@ impl Model for Registers {
                 model.nodes.is_well(state)
             }),
             StateProperty::sometimes("value-chosen", "A read returns a written value", |model, state| {
-                model.nodes.is_under_way(state, CHOSEN)
+                model.nodes.is_in_progress(state, CHOSEN)
             }),
         ]
     }

@@ -1,7 +1,7 @@
 //! A write-once register on single-decree Paxos. The server that receives a write leads a ballot, and proposes the
 //! highest-ballot value reported by a majority, or its own. Reads return once the value is decided.
 
-use super::{Message, NoTimer, Registers, Servers, constants, face};
+use super::{Message, NoTimer, Registers, Servers, constants, status};
 use crate::{ReferenceModel, searched};
 use faultline_sim::payload::{Named, Subject};
 use faultline_sim::role::{Diskless, Role, Turn};
@@ -169,6 +169,6 @@ impl Role for Server {
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {
-        face()
+        status()
     }
 }

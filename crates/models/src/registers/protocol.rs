@@ -1,11 +1,11 @@
-//! Stateright's Paxos as an ordinary protocol, with monitors. It checks [`Worlds`] against Stateright's state counts, and
+//! Stateright's Paxos as an ordinary protocol, with monitors. It checks [`StateSpace`] against Stateright's state counts, and
 //! compares their speed.
 
 use super::client::{self, Client};
 use super::history::Clients;
 use super::paxos::{Internal, Server};
 use super::{CHOSEN, OBSERVED, Observer, Servers};
-use faultline_check::worlds::{Budget, TimerRule, Worlds};
+use faultline_check::state_space::{Budget, StateSpace, TimerRule};
 use faultline_check::{MonitorOutput, Property, View, always, sometimes, watching};
 use faultline_sim::random::Distribution;
 use faultline_sim::time::Span;
@@ -48,7 +48,7 @@ fn linearizable(history: &mut Clients, view: &View) -> MonitorOutput {
 }
 
 /// Three servers and up to three clients. Each node's start adds one state to those of `stateright-paxos`.
-pub fn paxos_as_protocol(clients: usize) -> Worlds {
+pub fn paxos_as_protocol(clients: usize) -> StateSpace {
     let (servers, latency) = (SERVERS.len() as u32, Span::millis(1));
     let (delay, count) = (Distribution::Fixed(latency), servers as u8);
     let server = |name| node::<Server>(name, Text::same(name), Position::Decider, delay, &Servers { count });
@@ -57,7 +57,7 @@ pub fn paxos_as_protocol(clients: usize) -> Worlds {
     };
     let nodes = SERVERS.into_iter().map(server).chain((servers..).zip(CLIENTS).take(clients).map(client)).collect();
     let (topology, properties) = (Topology::of(nodes, delay, latency), vec![&LINEARIZABLE, &VALUE_CHOSEN]);
-    Worlds::new(topology, 0, properties, TimerRule::Patient, Budget::default()).keeping_ignored_messages()
+    StateSpace::new(topology, 0, properties, TimerRule::Patient, Budget::default()).keeping_ignored_messages()
 }
 
 #[cfg(test)]

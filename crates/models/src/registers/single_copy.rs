@@ -1,6 +1,6 @@
 //! An unreplicated register on each server: linearizable only with one server.
 
-use super::{INITIAL, Message, NoTimer, Registers, Servers, constants, face};
+use super::{INITIAL, Message, NoTimer, Registers, Servers, constants, status};
 use crate::{ReferenceModel, searched};
 use faultline_sim::payload::{Named, Subject};
 use faultline_sim::role::{Diskless, Role, Turn};
@@ -65,6 +65,6 @@ impl Role for SingleCopy {
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {
-        face()
+        status()
     }
 }

@@ -1,15 +1,15 @@
 //! Arrows as paths: a shaft, and a head or the cross of a lost message.
 
-use super::draw::{Painter, Piece, cross};
+use super::draw::{MarkPath, Painter, cross};
+use super::flow_layout::FlowLayout;
 use super::lanes::Point;
 use super::marks::{Arrow, End, Leg};
-use super::sheet::Sheet;
 use crate::path::Path;
 
 const HEAD_LENGTH: f64 = 9.0;
 const HEAD_HALF_WIDTH: f64 = 3.6;
 
-impl Sheet<'_> {
+impl FlowLayout<'_> {
     /// Where one leg of an arrow starts and ends: at the edges of the bands that it leaves and reaches.
     pub(super) fn segment(&self, arrow: &Arrow, leg: &Leg) -> (Point, Point) {
         let geometry = self.geometry;
@@ -23,11 +23,11 @@ impl Sheet<'_> {
 }
 
 impl Painter<'_> {
-    pub(super) fn arrow(&self, arrow: &Arrow) -> Vec<Piece> {
+    pub(super) fn arrow(&self, arrow: &Arrow) -> Vec<MarkPath> {
         let [mut shaft, mut dots, mut head, mut ring, mut crosses] = [(); 5].map(|()| Path::default());
-        let geometry = self.sheet.geometry;
+        let geometry = self.flow.geometry;
         for leg in &arrow.legs {
-            let (start, tip) = self.sheet.segment(arrow, leg);
+            let (start, tip) = self.flow.segment(arrow, leg);
             let line = if matches!(leg.end, End::Lost(_)) { &mut dots } else { &mut shaft };
             let mut behind = (start.x, start.y);
             line.to(start.x, start.y);
@@ -55,9 +55,9 @@ impl Painter<'_> {
             let (x, y) = self.at(due, geometry.lane(arrow.receiver));
             ring.circle(x, y, 4.0);
         }
-        let pieces = [("shaft", shaft), ("dots", dots), ("tip", head), ("ring", ring), ("cross", crosses)];
-        let pieces = pieces.into_iter().filter(|(_, path)| !path.is_empty());
-        pieces.map(|(class, path)| Piece { class, path: path.text() }).collect()
+        let paths = [("shaft", shaft), ("dots", dots), ("tip", head), ("ring", ring), ("cross", crosses)];
+        let paths = paths.into_iter().filter(|(_, path)| !path.is_empty());
+        paths.map(|(class, path)| MarkPath { class, path: path.text() }).collect()
     }
 }
 

@@ -4,7 +4,7 @@ use super::labels::Label;
 use super::lanes::{Area, Geometry, Orientation};
 use super::marks::{Mark, Shape};
 use super::place::{Anchor, LABEL_HEIGHT_PX, label_width};
-use super::{Flow, Sheet};
+use super::{Flow, FlowLayout};
 use crate::axis::Axis;
 use faultline_protocol::card::BandKind;
 use faultline_scenario::run::Run;
@@ -83,7 +83,7 @@ impl Flow {
     }
 }
 
-impl Sheet<'_> {
+impl FlowLayout<'_> {
     /// How far from a lifeline an arrow starts or ends: at the edge of the band, if there is one.
     pub(super) fn rim(&self, node: NodeId, along: f64) -> f64 {
         let spans = self.flow.spans(self.run, self.axis, along, along);

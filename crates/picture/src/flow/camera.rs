@@ -1,7 +1,7 @@
 //! The camera: the visible part of the axis. The playhead stays near the far edge, to show as much of the past as
 //! possible.
 
-use super::sheet::{LEAD_PX, TRAIL_PX};
+use super::flow_layout::{LEAD_PX, TRAIL_PX};
 
 #[doc(hidden)]
 pub use crate::deprecated::flow_camera::*;

@@ -1,9 +1,9 @@
 //! Marks as SVG paths. Their classes get colours and widths from `crates/picture/styles/picture.css`.
 
 use super::bands::{band_of, label_class};
+use super::flow_layout::FlowLayout;
 use super::lanes::{Area, Orientation};
 use super::marks::{Mark, Shape, Side, Target};
-use super::sheet::Sheet;
 use crate::path::Path;
 use faultline_protocol::card::BandKind;
 use faultline_sim::payload::{Outcome, Tone};
@@ -20,13 +20,14 @@ pub struct Drawn {
     pub class: &'static str,
     /// Marks of a higher layer lie over those of a lower one.
     pub layer: u32,
-    /// In order, the later over the earlier.
-    pub pieces: Vec<Piece>,
+    /// Its paths, the later over the earlier.
+    #[doc(alias = "paths")]
+    pub pieces: Vec<MarkPath>,
 }
 
 /// One path of a mark.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Piece {
+pub struct MarkPath {
     /// How it is painted.
     pub class: &'static str,
     pub path: String,
@@ -51,37 +52,37 @@ pub fn tone_class(tone: Tone) -> &'static str {
 }
 
 /// Draws a mark on a layer.
-pub fn draw(sheet: &Sheet, mark: &Mark, layer: u32, drawn: &mut Vec<Drawn>) {
-    let painter = Painter { sheet };
-    let (from, to) = (mark.from, mark.to.min(sheet.end()));
+pub fn draw(flow: &FlowLayout, mark: &Mark, layer: u32, drawn: &mut Vec<Drawn>) {
+    let painter = Painter { flow };
+    let (from, to) = (mark.from, mark.to.min(flow.end()));
     let glyph = |class, node, shape: &dyn Fn(&mut Path, f64, f64)| {
-        let (x, y) = painter.at(from, sheet.geometry.lane(node));
-        vec![piece(class, &|path| shape(path, x, y))]
+        let (x, y) = painter.at(from, flow.geometry.lane(node));
+        vec![mark_path(class, &|path| shape(path, x, y))]
     };
-    let (class, pieces) = match mark.shape {
+    let (class, paths) = match mark.shape {
         Shape::Line { node, .. } => {
-            let lane = sheet.geometry.lane(node);
+            let lane = flow.geometry.lane(node);
             (
                 "lifeline",
-                vec![piece("line", &|path| {
+                vec![mark_path("line", &|path| {
                     path.stroke(painter.at(from, lane), painter.at(to, lane));
                 })],
             )
         }
         Shape::Bar { node, kind } => {
-            ("band", painter.band(sheet.geometry.lane(node), band_of(kind), (from, to), [false; 2]))
+            ("band", painter.band(flow.geometry.lane(node), band_of(kind), (from, to), [false; 2]))
         }
         Shape::Band { node, kind, opens, closes, tasks } => {
-            let mut pieces = Vec::new();
+            let mut paths = Vec::new();
             for task in (0..tasks.min(BARS_MAX)).rev() {
-                let lane = sheet.geometry.lane(node) - BAR_OFFSET_PX * f64::from(task);
-                pieces.extend(painter.band(lane, kind, (from, to), [opens, closes]));
+                let lane = flow.geometry.lane(node) - BAR_OFFSET_PX * f64::from(task);
+                paths.extend(painter.band(lane, kind, (from, to), [opens, closes]));
             }
-            ("band", pieces)
+            ("band", paths)
         }
         Shape::Outage { node, opens, closes } => ("outage", painter.outage(node, (from, to), [opens, closes])),
         Shape::Arrow(ref arrow) => {
-            let is_culprit = sheet.run.story().note.as_ref().is_some_and(|note| note.message == Some(arrow.message));
+            let is_culprit = flow.run.story().note.as_ref().is_some_and(|note| note.message == Some(arrow.message));
             (if is_culprit { "arrow culprit" } else { tone_class(arrow.tone) }, painter.arrow(arrow))
         }
         Shape::Fold { lanes, is_lost } => ("fold", painter.fold(lanes, (from, to), is_lost)),
@@ -101,7 +102,7 @@ pub fn draw(sheet: &Sheet, mark: &Mark, layer: u32, drawn: &mut Vec<Drawn>) {
         Shape::Restart { node } => (
             "restart",
             glyph("hollow", node, &|path, x, y| {
-                match sheet.geometry.orientation {
+                match flow.geometry.orientation {
                     Orientation::Right => path.outline(&[(x - 4.0, y - 5.0), (x + 6.0, y), (x - 4.0, y + 5.0)]),
                     Orientation::Down => path.outline(&[(x - 5.0, y - 4.0), (x, y + 6.0), (x + 5.0, y - 4.0)]),
                 };
@@ -125,15 +126,14 @@ pub fn draw(sheet: &Sheet, mark: &Mark, layer: u32, drawn: &mut Vec<Drawn>) {
         }
         Shape::Gap { .. } | Shape::Repeat { .. } => {
             let along = (from + to) / 2.0;
-            let nodes = (0..sheet.geometry.lanes as u8).map(NodeId);
-            let up: Vec<NodeId> =
-                nodes.filter(|node| !sheet.flow.is_down(sheet.run, sheet.axis, *node, along)).collect();
+            let nodes = (0..flow.geometry.lanes as u8).map(NodeId);
+            let up: Vec<NodeId> = nodes.filter(|node| !flow.flow.is_down(flow.run, flow.axis, *node, along)).collect();
             ("gap", vec![painter.slashes(along, &up, "strokes")])
         }
         Shape::Break { event } => {
-            let note = sheet.run.story().note.as_ref();
+            let note = flow.run.story().note.as_ref();
             let class = if note.is_some_and(|note| note.is_violation) { "spot" } else { "spot unmet" };
-            let node = note.map_or(sheet.run.trace.event(event).node, |note| note.node);
+            let node = note.map_or(flow.run.trace.event(event).node, |note| note.node);
             (
                 "break",
                 glyph(class, node, &|path, x, y| {
@@ -142,15 +142,15 @@ pub fn draw(sheet: &Sheet, mark: &Mark, layer: u32, drawn: &mut Vec<Drawn>) {
             )
         }
     };
-    if !pieces.is_empty() {
-        drawn.push(Drawn { target: mark.target, class, layer, pieces });
+    if !paths.is_empty() {
+        drawn.push(Drawn { target: mark.target, class, layer, pieces: paths });
     }
 }
 
-pub(super) fn piece(class: &'static str, draw: &dyn Fn(&mut Path)) -> Piece {
+pub(super) fn mark_path(class: &'static str, draw: &dyn Fn(&mut Path)) -> MarkPath {
     let mut path = Path::default();
     draw(&mut path);
-    Piece { class, path: path.text() }
+    MarkPath { class, path: path.text() }
 }
 
 pub(super) fn cross(path: &mut Path, x: f64, y: f64) {
@@ -168,19 +168,19 @@ pub(super) fn hatch(path: &mut Path, area: Area, phase: f64) {
 }
 
 pub(super) struct Painter<'a> {
-    pub sheet: &'a Sheet<'a>,
+    pub flow: &'a FlowLayout<'a>,
 }
 
 impl Painter<'_> {
     /// A place along and across, as a point.
     pub(super) fn at(&self, along: f64, across: f64) -> (f64, f64) {
-        let point = self.sheet.geometry.point(along, across);
+        let point = self.flow.geometry.point(along, across);
         (point.x, point.y)
     }
 
     /// The outline of a strip around a lane. An end that a tile cuts stays open; the others are rounded.
     fn strip(&self, path: &mut Path, lane: f64, reach: f64, (from, to): (f64, f64), [opens, closes]: [bool; 2]) {
-        let zoom = self.sheet.geometry.zoom;
+        let zoom = self.flow.geometry.zoom;
         let corner = CORNER_PX.min(reach - 1.0).min((to - from) * zoom / 2.0);
         // Goes from one side of the lane around an end to the other side.
         let around = |path: &mut Path, end: f64, inward: f64, side: f64| {
@@ -215,41 +215,41 @@ impl Painter<'_> {
         }
     }
 
-    fn band(&self, lane: f64, kind: BandKind, (from, to): (f64, f64), ends: [bool; 2]) -> Vec<Piece> {
-        let geometry = self.sheet.geometry;
+    fn band(&self, lane: f64, kind: BandKind, (from, to): (f64, f64), ends: [bool; 2]) -> Vec<MarkPath> {
+        let geometry = self.flow.geometry;
         let reach = geometry.band_reach();
         // Neighbouring bands keep apart, and the pieces of one band overlap.
         let to = to + if ends[1] { -1.5 } else { 0.6 } / geometry.zoom;
         let class = label_class(kind).trim_start_matches("label ");
-        let outline = piece(class, &|path| self.strip(path, lane, reach, (from, to), ends));
+        let outline = mark_path(class, &|path| self.strip(path, lane, reach, (from, to), ends));
         if ends != [false; 2] {
             return vec![outline];
         }
         let corners = [(from, -reach), (to, -reach), (to, reach), (from, reach)];
         let corners = corners.map(|(along, across)| self.at(along, lane + across));
         vec![
-            piece(fill_class(kind), &|path| {
+            mark_path(fill_class(kind), &|path| {
                 path.outline(&corners);
             }),
             outline,
         ]
     }
 
-    fn outage(&self, node: NodeId, (from, to): (f64, f64), ends: [bool; 2]) -> Vec<Piece> {
-        let geometry = self.sheet.geometry;
+    fn outage(&self, node: NodeId, (from, to): (f64, f64), ends: [bool; 2]) -> Vec<MarkPath> {
+        let geometry = self.flow.geometry;
         let (lane, reach) = (geometry.lane(node), geometry.outage_reach());
         let area = geometry.area(from, to, lane - reach, lane + reach);
         vec![
-            piece("hatch", &|path| hatch(path, area, geometry.along_px(from))),
-            piece("border", &|path| self.strip(path, lane, reach, (from, to), ends)),
+            mark_path("hatch", &|path| hatch(path, area, geometry.along_px(from))),
+            mark_path("border", &|path| self.strip(path, lane, reach, (from, to), ends)),
         ]
     }
 
-    fn fold(&self, (low, high): (NodeId, NodeId), (from, to): (f64, f64), is_lost: bool) -> Vec<Piece> {
-        let geometry = self.sheet.geometry;
+    fn fold(&self, (low, high): (NodeId, NodeId), (from, to): (f64, f64), is_lost: bool) -> Vec<MarkPath> {
+        let geometry = self.flow.geometry;
         let sides = [geometry.lane(low) + geometry.band_reach(), geometry.lane(high) - geometry.band_reach()];
         let strokes = if geometry.along_px(to - from) >= 32.0 { 6 } else { 4 };
-        vec![piece(if is_lost { "zigzag lost" } else { "zigzag" }, &|path| {
+        vec![mark_path(if is_lost { "zigzag lost" } else { "zigzag" }, &|path| {
             for turn in 0..=strokes {
                 let (x, y) =
                     self.at(from + (to - from) * f64::from(turn) / f64::from(strokes), sides[turn as usize % 2]);
@@ -269,10 +269,10 @@ impl Painter<'_> {
         one_way: Option<Side>,
         slow: bool,
         ends: [bool; 2],
-    ) -> Vec<Piece> {
-        let geometry = self.sheet.geometry;
+    ) -> Vec<MarkPath> {
+        let geometry = self.flow.geometry;
         let across = geometry.at_lane(f64::from(after.0) + 0.5);
-        let line = piece(if slow { "slow" } else { "partition" }, &|path| {
+        let line = mark_path(if slow { "slow" } else { "partition" }, &|path| {
             if slow {
                 path.stroke(self.at(from, across), self.at(to, across));
                 return;
@@ -291,7 +291,7 @@ impl Painter<'_> {
         // A one-way wall has feet on the side whose messages it stops.
         let Some(side) = one_way.filter(|_| ends != [false; 2]) else { return vec![line] };
         let reach = if side == Side::After { -11.0 } else { 11.0 };
-        let feet = piece("feet", &|path| {
+        let feet = mark_path("feet", &|path| {
             for (_, along) in ends.iter().zip([from, to]).filter(|(is_end, _)| **is_end) {
                 path.stroke(self.at(along, across), self.at(along, across + reach));
             }
@@ -300,9 +300,9 @@ impl Painter<'_> {
     }
 
     /// Two slanted strokes across each of these lanes.
-    fn slashes(&self, along: f64, nodes: &[NodeId], class: &'static str) -> Piece {
-        let geometry = self.sheet.geometry;
-        piece(class, &|path| {
+    fn slashes(&self, along: f64, nodes: &[NodeId], class: &'static str) -> MarkPath {
+        let geometry = self.flow.geometry;
+        mark_path(class, &|path| {
             for lane in nodes.iter().map(|node| geometry.lane(*node)) {
                 for by in [-2.0, 2.0] {
                     let end = |lean: f64, across: f64| self.at(along + (by + lean) / geometry.zoom, lane + across);

@@ -1,8 +1,8 @@
 //! Hit testing, and the bounding boxes of selectable targets.
 
+use super::flow_layout::FlowLayout;
 use super::lanes::{Area, Point};
 use super::marks::{Arrow, Mark, Shape, Target};
-use super::sheet::Sheet;
 use crate::path::Path;
 use faultline_sim::sorted::sort_by;
 use faultline_sim::time::Instant;
@@ -26,7 +26,7 @@ pub struct Here {
     pub event: EventIndex,
 }
 
-impl Sheet<'_> {
+impl FlowLayout<'_> {
     /// Converts a point on the sheet to a time, node and event.
     pub fn here(&self, point: Point) -> Here {
         let (along, across) = self.geometry.along_across(point);

@@ -3,11 +3,11 @@
 //! [`super::wanted`] collects them and [`super::place`] positions them. A label that doesn't fit is still shown while
 //! the playhead is at its event, and hides those that it overlaps.
 
+use super::flow_layout::FlowLayout;
+use super::label_candidates::Collector;
 use super::lanes::{Area, Point};
 use super::marks::{Shape, Target};
 use super::place::{Anchor, Placing};
-use super::sheet::Sheet;
-use super::wanted::Collector;
 use faultline_sim::trace::EventIndex;
 
 /// A label with its bounding box.
@@ -51,9 +51,9 @@ pub struct Page {
 impl Page {
     /// The labels visible in a window with the playhead at an event: the event's own first, then past ones that don't
     /// overlap them. Labels that would be clipped or start beyond `until` are omitted.
-    pub fn visible(&self, sheet: &Sheet, at: EventIndex, (from, to): (f64, f64), until: f64) -> Vec<&Label> {
+    pub fn visible(&self, flow: &FlowLayout, at: EventIndex, (from, to): (f64, f64), until: f64) -> Vec<&Label> {
         let inside = |label: &&Label| {
-            let (start, end) = sheet.geometry.along_of(&label.area);
+            let (start, end) = flow.geometry.along_of(&label.area);
             label.event <= at && start >= from && end <= to && (start <= until || label.points_at.is_some())
         };
         let mut shown: Vec<&Label> = self.placed.iter().filter(inside).filter(|label| label.event == at).collect();
@@ -73,14 +73,14 @@ impl Page {
 }
 
 /// Collects a page's labels for placement.
-pub(super) fn placing(sheet: &Sheet, page: usize) -> Placing {
-    let (from, to) = sheet.page_ends(page);
-    let (run, axis, flow) = (sheet.run, sheet.axis, sheet.flow);
+pub(super) fn placing(flow_layout: &FlowLayout, page: usize) -> Placing {
+    let (from, to) = flow_layout.page_ends(page);
+    let (run, axis, flow) = (flow_layout.run, flow_layout.axis, flow_layout.flow);
     let arrows = flow.arrows_starting(run, axis, from, to);
     let entering = flow.arrows_entering(run, axis, from);
     let points = flow.points(run, axis, from, to);
     let lasting = flow.lasting(run, axis, from, to);
-    let mut collector = Collector { sheet, wanted: Vec::new() };
+    let mut collector = Collector { flow: flow_layout, candidates: Vec::new() };
     collector.messages(&arrows);
     for mark in arrows.iter().chain(&entering) {
         if let Shape::Arrow(arrow) = &mark.shape {
@@ -90,8 +90,8 @@ pub(super) fn placing(sheet: &Sheet, page: usize) -> Placing {
     for mark in points.iter().chain(&lasting) {
         collector.mark(mark);
     }
-    let mut wanted = collector.wanted;
-    wanted.retain(|wanted| wanted.along >= from && wanted.along < to);
+    let mut candidate = collector.candidates;
+    candidate.retain(|candidate| candidate.along >= from && candidate.along < to);
     let obstacles = arrows.iter().chain(&entering).chain(&points).chain(&lasting);
-    Placing::new(sheet, (from, to), wanted, obstacles)
+    Placing::new(flow_layout, (from, to), candidate, obstacles)
 }

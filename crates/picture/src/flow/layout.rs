@@ -4,10 +4,10 @@ use super::Flow;
 use super::camera::{Camera, FIT_MAX, NIB_PX};
 use super::cards;
 use super::draw::Drawn;
+use super::flow_layout::{FlowLayout, LEAD_PX};
 use super::lanes::{Area, Geometry, LANE_GAP_PX_MIN, Orientation, Point};
 use super::recap::Recap;
 use super::ruler::{self, RULER_RIGHT_PX};
-use super::sheet::{LEAD_PX, Sheet};
 use crate::axis::{Axis, Scale};
 use crate::panel::{Dock, Painter};
 use crate::path::written;
@@ -186,55 +186,55 @@ impl Layout {
     }
 
     /// The cards and the panel in one scene, each opaque and with its area. Animations overlay them on a still frame.
-    pub fn state(&self, sheet: &Sheet, start: f64, scene: &Scene) -> Vec<(Area, String)> {
+    pub fn state(&self, flow: &FlowLayout, start: f64, scene: &Scene) -> Vec<(Area, String)> {
         let opaque = |class: &str, area: Area, contents: String| {
             let mut text = String::new();
             svg::rect(&mut text, class, area, 0.0);
             (area, text + &contents)
         };
-        let cards = cards::draw(sheet, self.cards, scene).concat();
-        let cards = self.cards_group(&cards, &Recap::of(self, sheet, start, scene.event).svg);
+        let cards = cards::draw(flow, self.cards, scene).concat();
+        let cards = self.cards_group(&cards, &Recap::of(self, flow, start, scene.event).svg);
         let panel = self.panel.map(|panel| {
-            opaque("ground", panel.area, panel.group(&Painter::default().draw(self, sheet, scene).groups.concat()))
+            opaque("ground", panel.area, panel.group(&Painter::default().draw(self, flow, scene).groups.concat()))
         });
         [opaque("column", self.column(), cards)].into_iter().chain(panel).collect()
     }
 
     /// The layers of a still frame: the view that begins at `start` along the axis, with the playhead at a scene.
-    pub fn still(&self, sheet: &Sheet, start: f64, scene: &Scene) -> Layers {
-        let sheet = &Sheet { geometry: self.geometry.from_origin(start), ..*sheet };
-        let (zoom, end) = (self.geometry.zoom, (start + self.camera.view).min(sheet.end()));
-        let playhead = sheet.axis.px(scene.at);
+    pub fn still(&self, flow: &FlowLayout, start: f64, scene: &Scene) -> Layers {
+        let flow = &FlowLayout { geometry: self.geometry.from_origin(start), ..*flow };
+        let (zoom, end) = (self.geometry.zoom, (start + self.camera.view).min(flow.end()));
+        let playhead = flow.axis.px(scene.at);
         let split = (playhead + NIB_PX / zoom).min(end).max(start);
         let marks = |layers: &[Vec<Drawn>]| {
             let mut text = String::new();
             layers.iter().for_each(|layer| svg::marks(&mut text, layer));
             text
         };
-        let (lasting, points) = (sheet.draw_lasting(start, split), sheet.draw_points(start, split));
+        let (lasting, points) = (flow.draw_lasting(start, split), flow.draw_points(start, split));
         // Of the future, a still frame shows only lifelines, bands, walls and messages in flight.
-        let mut ahead = if split < end { sheet.draw_lasting(split, end) } else { Vec::new() };
+        let mut ahead = if split < end { flow.draw_lasting(split, end) } else { Vec::new() };
         ahead.retain(|mark| matches!(mark.class, "lifeline" | "band" | "wall"));
-        let recap = Recap::of(self, sheet, start, scene.event);
+        let recap = Recap::of(self, flow, start, scene.event);
         let mut layers = Layers {
             recap: recap.svg,
-            past: marks(&[lasting, sheet.draw_entering(start), sheet.draw_arrows(start, split), points]),
-            future: marks(&[ahead, sheet.draw_entering(split)]),
+            past: marks(&[lasting, flow.draw_entering(start), flow.draw_arrows(start, split), points]),
+            future: marks(&[ahead, flow.draw_entering(split)]),
             playhead: ruler::playhead(&self.geometry, scene.at)
-                + &sheet.folded_at(scene.event).map_or_else(String::new, |it| super::unfolded::draw(sheet, it)),
-            cards: cards::draw(sheet, self.cards, scene).concat(),
-            panel: Painter::default().draw(self, sheet, scene).groups.concat(),
+                + &flow.folded_at(scene.event).map_or_else(String::new, |it| super::unfolded::draw(flow, it)),
+            cards: cards::draw(flow, self.cards, scene).concat(),
+            panel: Painter::default().draw(self, flow, scene).groups.concat(),
             playhead_px: (playhead - start) * zoom,
             past_px: (split - start) * zoom,
             ..Layers::default()
         };
-        for label in sheet.still_labels(scene.event, (recap.labels_from, end)) {
+        for label in flow.still_labels(scene.event, (recap.labels_from, end)) {
             svg::label(&mut layers.labels, &label);
         }
-        for page in sheet.page_at(start)..=sheet.page_at(end) {
-            for tick in sheet.ruler(page).iter().filter(|tick| tick.is_visible((recap.ticks_from, end), playhead, zoom))
+        for page in flow.page_at(start)..=flow.page_at(end) {
+            for tick in flow.ruler(page).iter().filter(|tick| tick.is_visible((recap.ticks_from, end), playhead, zoom))
             {
-                svg::tick(&mut layers.ruler, &sheet.geometry, tick);
+                svg::tick(&mut layers.ruler, &flow.geometry, tick);
             }
         }
         layers

@@ -7,6 +7,9 @@ use faultline_sim::show::ConditionKind;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, FaultIndex, Loss, MessageIndex, NodeId};
 
+#[doc(hidden)]
+pub use crate::deprecated::flow_marks::*;
+
 /// The object that a click on a mark selects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Target {
@@ -80,7 +83,8 @@ pub enum Shape {
     Restart { node: NodeId },
     /// A clock jump or a change of clock rate.
     Clock { node: NodeId },
-    /// A protocol-specific intervention, such as a failover.
+    /// A custom fault, such as a failover.
+    #[doc(alias = "CustomFault")]
     Intervention { node: NodeId },
     /// The node learns that a connection is broken.
     Disconnected { node: NodeId },
@@ -90,7 +94,8 @@ pub enum Shape {
     Gap { lasting: Span },
     /// The collapsed periodic tail.
     Repeat { period: Span },
-    /// The event that causes a failure.
+    /// The violation marker, at the event that causes a failure.
+    #[doc(alias = "Violation")]
     Break { event: EventIndex },
 }
 
@@ -134,6 +139,7 @@ pub enum End {
     Delivered,
     Lost(Loss),
     /// Still in flight when the run ended.
+    #[doc(alias = "InProgress")]
     UnderWay,
 }
 
@@ -163,6 +169,8 @@ pub enum MarkKind {
     SlowLink,
     ClockJump,
     ClockRate,
+    /// The violation marker.
+    #[doc(alias = "Violation")]
     Break,
 }
 
@@ -190,7 +198,7 @@ impl From<Loss> for MarkKind {
 }
 
 /// The kind of mark for an injected fault, if it has one.
-pub fn struck_kind(fault: &Fault) -> Option<MarkKind> {
+pub fn fault_mark_kind(fault: &Fault) -> Option<MarkKind> {
     match fault {
         Fault::Crash { .. } => Some(MarkKind::Down),
         Fault::PowerLoss { .. } => Some(MarkKind::PowerLoss),

@@ -9,8 +9,10 @@ pub(crate) mod bands;
 pub mod camera;
 pub mod cards;
 pub mod draw;
+pub mod flow_layout;
 mod folds;
 pub mod hit;
+mod label_candidates;
 pub mod labels;
 pub mod lanes;
 pub mod layout;
@@ -22,18 +24,16 @@ pub mod place;
 mod places;
 pub mod recap;
 pub mod ruler;
-pub mod sheet;
 pub mod unfolded;
 mod walls;
-mod wanted;
 pub mod words;
 
 #[doc(hidden)]
 pub use crate::deprecated::flow::*;
+pub use flow_layout::FlowLayout;
 pub use lanes::{Area, Geometry, Orientation, Point};
 pub use layout::{Layers, Layout};
 pub use marks::{Mark, MarkKind, Shape, Target};
-pub use sheet::Sheet;
 
 use super::axis::{Axis, GAP_PX_MAX, Scale};
 use super::interval::Intervals;
@@ -44,7 +44,7 @@ use faultline_sim::sorted::{SortedMap, sort_by};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, NodeId, StepKind, StretchKind};
 use folds::Fold;
-use marks::struck_kind;
+use marks::fault_mark_kind;
 use walls::Wall;
 
 /// The event that violates the scenario's main property. Other violations appear only in the property list.
@@ -57,7 +57,7 @@ pub fn broken_at(run: &Run) -> Option<EventIndex> {
 
 /// The violation marker: the event that causes the main property's violation.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Break {
+pub struct ViolationMarker {
     pub event: EventIndex,
     /// In pixels along the axis.
     pub px: f64,
@@ -76,7 +76,7 @@ pub struct Flow {
     has_note: bool,
     walls: Vec<Wall>,
     /// The violation marker.
-    broken: Option<Break>,
+    broken: Option<ViolationMarker>,
     /// Where each kind of mark first appears: the index of the message, stretch, event or fault.
     first: SortedMap<MarkKind, u32>,
     /// The collapsed periodic interval.
@@ -100,7 +100,7 @@ impl Flow {
         }));
         let story = run.story();
         let event = story.note.as_ref().filter(|note| note.is_violation).map(|note| note.event);
-        let broken = event.map(|event| Break { event, px: axis.px(trace.event(event).at) });
+        let broken = event.map(|event| ViolationMarker { event, px: axis.px(trace.event(event).at) });
         let is_summary = story.is_detailed && axis.scale() == Scale::Folded;
         Flow {
             messages,
@@ -125,7 +125,7 @@ impl Flow {
     }
 
     /// The violation marker, if the run has one.
-    pub fn breaks(&self) -> &[Break] {
+    pub fn breaks(&self) -> &[ViolationMarker] {
         self.broken.as_slice()
     }
 
@@ -240,7 +240,7 @@ impl Flow {
                 }
             };
             let mut drawn = from;
-            for (_, start, end, paused) in interrupted.iter().filter(|piece| piece.0 == node) {
+            for (_, start, end, paused) in interrupted.iter().filter(|path| path.0 == node) {
                 let (start, end) = (start.clamp(drawn, to), end.clamp(drawn, to));
                 line(drawn, start, false);
                 if *paused {
@@ -293,11 +293,11 @@ impl Flow {
                 }
                 StepKind::Disconnected(_) => add(at, Some(here), Shape::Disconnected { node }),
                 StepKind::Strike(fault) => {
-                    let shape = match run.scenario.faults.get(usize::from(fault)).and_then(struck_kind) {
+                    let shape = match run.scenario.faults.get(usize::from(fault)).and_then(fault_mark_kind) {
                         Some(MarkKind::Down | MarkKind::PowerLoss) => Shape::Down { node },
                         Some(MarkKind::Restart) => Shape::Restart { node },
                         Some(MarkKind::ClockJump | MarkKind::ClockRate) => Shape::Clock { node },
-                        None if is_intervention(run, fault) => Shape::Intervention { node },
+                        None if is_custom_fault(run, fault) => Shape::Intervention { node },
                         _ => continue,
                     };
                     add(at, Some(Target::Fault(fault)), shape);
@@ -326,7 +326,7 @@ fn has_visible_effect(run: &Run, axis: &Axis, event: EventIndex) -> bool {
     at > Instant::START && (sends || changes())
 }
 
-fn is_intervention(run: &Run, fault: u16) -> bool {
+fn is_custom_fault(run: &Run, fault: u16) -> bool {
     matches!(run.scenario.faults.get(usize::from(fault)), Some(faultline_sim::fault::Fault::Intervention { .. }))
 }
 
@@ -344,7 +344,7 @@ fn first_appearances(run: &Run) -> SortedMap<MarkKind, u32> {
             StepKind::Fire(_) if trace.event(event as u32).at > Instant::START => see(MarkKind::Timer, event),
             StepKind::Disconnected(_) => see(MarkKind::Disconnected, event),
             StepKind::Strike(fault) => {
-                if let Some(kind) = run.scenario.faults.get(usize::from(fault)).and_then(struck_kind) {
+                if let Some(kind) = run.scenario.faults.get(usize::from(fault)).and_then(fault_mark_kind) {
                     see(kind, event);
                 }
             }

@@ -1,12 +1,12 @@
 //! The note that explains a failure at the event that causes it. Its text is a label's: the heading, an empty line, and
 //! the explanation, all wrapped.
 
+use super::flow_layout::FlowLayout;
 use super::labels::Label;
 use super::lanes::{Area, Orientation};
-use super::sheet::Sheet;
-use crate::letters::{self, BOLD, wrapped};
 use crate::path::Path;
 use crate::svg;
+use crate::text_metrics::{self, BOLD, wrapped};
 use faultline_scenario::story::Note;
 use faultline_text::Text;
 
@@ -24,18 +24,17 @@ pub(super) fn height(lines: usize) -> f64 {
 }
 
 /// The candidate texts of a note: in full if that fits, then its heading alone.
-pub(super) fn texts(sheet: &Sheet, note: &Note) -> Vec<String> {
-    let geometry = sheet.geometry;
+pub(super) fn texts(flow: &FlowLayout, note: &Note) -> Vec<String> {
+    let geometry = flow.geometry;
     let forms = match geometry.orientation {
         Orientation::Right => [(WIDE_PX, 0.3), (NARROW_PX, 0.8)]
             .map(|(width, share)| (width, (geometry.across * share / LINE_PX) as usize))
             .to_vec(),
         Orientation::Down => vec![(geometry.across.min(420.0) - 8.0, LINES_DOWN_MAX)],
     };
-    let wrap = |text: &Text, width: f64, size: f64| {
-        wrapped(text.in_language(sheet.language), width - 2.0 * PADDING_PX.0, size)
-    };
-    let heading = |width: f64| wrap(note.heading, width, letters::LABEL_PX * BOLD);
+    let wrap =
+        |text: &Text, width: f64, size: f64| wrapped(text.in_language(flow.language), width - 2.0 * PADDING_PX.0, size);
+    let heading = |width: f64| wrap(note.heading, width, text_metrics::LABEL_PX * BOLD);
     let whole = forms.iter().filter_map(|&(width, lines_max)| {
         let (heading, body) = (heading(width), wrap(&note.text, width, BODY_PX));
         (heading.len() + body.len() <= lines_max).then(|| format!("{}\n\n{}", heading.join("\n"), body.join("\n")))
@@ -56,7 +55,9 @@ fn lines(text: &str) -> impl Iterator<Item = (&str, bool)> {
 
 /// The width and the height of a note with this text.
 pub(super) fn size(text: &str) -> (f64, f64) {
-    let width = |(line, is_heading)| letters::width(line) * if is_heading { BOLD } else { BODY_PX / letters::LABEL_PX };
+    let width = |(line, is_heading)| {
+        text_metrics::width(line) * if is_heading { BOLD } else { BODY_PX / text_metrics::LABEL_PX }
+    };
     (lines(text).map(width).fold(0.0, f64::max) + 2.0 * PADDING_PX.0, height(lines(text).count()))
 }
 

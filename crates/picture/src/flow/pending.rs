@@ -1,6 +1,6 @@
 //! In-flight messages that can be delivered next, numbered. They are dotted because their arrival time is undecided.
 
-use super::Sheet;
+use super::FlowLayout;
 use crate::path::{Path, written};
 use crate::svg;
 use faultline_sim::trace::{EventIndex, MessageIndex};
@@ -11,13 +11,13 @@ const NEXT_PX: f64 = 30.0;
 const RADIUS_PX: f64 = 9.0;
 
 /// The numbered messages as SVG, with the playhead at an event.
-pub fn pending(sheet: &Sheet, event: EventIndex, numbered: &[(usize, MessageIndex)]) -> String {
-    let (trace, geometry) = (&sheet.run.trace, sheet.geometry);
-    let playhead = sheet.axis.px(trace.event(event).at);
+pub fn pending(flow: &FlowLayout, event: EventIndex, numbered: &[(usize, MessageIndex)]) -> String {
+    let (trace, geometry) = (&flow.run.trace, flow.geometry);
+    let playhead = flow.axis.px(trace.event(event).at);
     let mut text = String::new();
     for ((number, index), place) in numbered.iter().zip(0u32..) {
         let message = trace.message(*index);
-        let sent = sheet.axis.px(trace.steps[message.sent as usize].at);
+        let sent = flow.axis.px(trace.steps[message.sent as usize].at);
         let along = playhead + (FIRST_PX + NEXT_PX * f64::from(place)) / geometry.zoom;
         let from = geometry.point(sent, geometry.lane(message.name.from));
         let to = geometry.point(along, geometry.lane(message.name.to));

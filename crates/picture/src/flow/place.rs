@@ -1,14 +1,14 @@
 //! Deterministic, greedy label placement. Each label takes its cheapest candidate position that stays on the page and
 //! overlaps no other label.
 
+use super::flow_layout::FlowLayout;
+use super::label_candidates::Priority;
 use super::labels::{Label, Page};
 use super::lanes::{Area, Orientation, Point};
 use super::marks::{Mark, Shape, Target};
 use super::note;
 use super::places::places;
-use super::sheet::Sheet;
-use super::wanted::Priority;
-use crate::letters;
+use crate::text_metrics;
 use faultline_sim::sorted::{sort_by, sort_by_key};
 use faultline_sim::trace::EventIndex;
 use std::vec::IntoIter;
@@ -42,7 +42,7 @@ pub(super) enum Spot {
 
 /// A label that is waiting to be placed.
 #[derive(Clone, Debug)]
-pub(super) struct Wanted {
+pub(super) struct LabelCandidate {
     pub event: EventIndex,
     pub target: Option<Target>,
     pub along: f64,
@@ -70,43 +70,45 @@ const LABEL_FONT_PX: f64 = 12.0;
 /// The width of a label with its padding.
 pub(super) fn label_width(text: &str, class: &str) -> f64 {
     let is_regular = matches!(class.split(' ').nth(1), Some("request" | "reply" | "decision" | "elapsed"));
-    letters::width(text) * LABEL_FONT_PX / letters::LABEL_PX * if is_regular { 1.0 } else { letters::BOLD } + 7.0
+    text_metrics::width(text) * LABEL_FONT_PX / text_metrics::LABEL_PX
+        * if is_regular { 1.0 } else { text_metrics::BOLD }
+        + 7.0
 }
 
 /// Label placement in progress. It is incremental, because a dense page takes longer than a frame.
 pub struct Placing {
     /// By priority, then by distance from the decisive event.
-    wanted: IntoIter<Wanted>,
+    candidates: IntoIter<LabelCandidate>,
     room: Occupancy,
     page: Page,
 }
 
 impl Placing {
     pub(super) fn new<'m>(
-        sheet: &Sheet,
+        flow: &FlowLayout,
         ends: (f64, f64),
-        mut wanted: Vec<Wanted>,
+        mut candidate: Vec<LabelCandidate>,
         obstacles: impl Iterator<Item = &'m Mark>,
     ) -> Placing {
-        let distance = |wanted: &Wanted| wanted.event.abs_diff(sheet.run.story().decisive);
-        sort_by(&mut wanted, |a, b| a.priority.cmp(&b.priority).then(distance(a).cmp(&distance(b))));
-        let room = Occupancy::new(sheet, ends, obstacles);
-        Placing { wanted: wanted.into_iter(), room, page: Page::default() }
+        let distance = |candidate: &LabelCandidate| candidate.event.abs_diff(flow.run.story().decisive);
+        sort_by(&mut candidate, |a, b| a.priority.cmp(&b.priority).then(distance(a).cmp(&distance(b))));
+        let room = Occupancy::new(flow, ends, obstacles);
+        Placing { candidates: candidate.into_iter(), room, page: Page::default() }
     }
 
     /// Places up to `count` more labels, and returns whether any remain. `sheet` must be the one they were collected
     /// from.
-    pub fn go_on(&mut self, sheet: &Sheet, count: usize) -> bool {
-        for wanted in self.wanted.by_ref().take(count) {
-            match self.room.best(sheet, &wanted, true) {
+    pub fn advance(&mut self, flow: &FlowLayout, count: usize) -> bool {
+        for candidate in self.candidates.by_ref().take(count) {
+            match self.room.best(flow, &candidate, true) {
                 Some(label) => {
-                    self.room.take(sheet, label.area);
+                    self.room.take(flow, label.area);
                     self.page.placed.push(label);
                 }
-                None => self.page.crowded.extend(self.room.best(sheet, &wanted, false)),
+                None => self.page.crowded.extend(self.room.best(flow, &candidate, false)),
             }
         }
-        self.wanted.len() > 0
+        self.candidates.len() > 0
     }
 
     /// The labels that are placed.
@@ -145,8 +147,8 @@ struct Obstacle<T> {
 }
 
 impl Occupancy {
-    fn new<'m>(sheet: &Sheet, (from, to): (f64, f64), marks: impl Iterator<Item = &'m Mark>) -> Occupancy {
-        let geometry = sheet.geometry;
+    fn new<'m>(flow: &FlowLayout, (from, to): (f64, f64), marks: impl Iterator<Item = &'m Mark>) -> Occupancy {
+        let geometry = flow.geometry;
         let buckets = ((to - from) / BUCKET_PX).ceil().max(1.0) as usize;
         let mut room = Occupancy {
             bounds: geometry.area(from, to, 0.0, geometry.across),
@@ -154,7 +156,7 @@ impl Occupancy {
             from,
         };
         for mark in marks {
-            room.add(sheet, mark);
+            room.add(flow, mark);
         }
         room
     }
@@ -164,14 +166,14 @@ impl Occupancy {
         bucket(from)..=bucket(to).max(bucket(from))
     }
 
-    fn add(&mut self, sheet: &Sheet, mark: &Mark) {
-        let geometry = sheet.geometry;
+    fn add(&mut self, flow: &FlowLayout, mark: &Mark) {
+        let geometry = flow.geometry;
         let around = |Point { x, y }: Point, by: f64| Area { x: x - by, y: y - by, width: 2.0 * by, height: 2.0 * by };
         // Covering the future costs little: it is only drawn faintly in the resting frame.
-        let resting = sheet.axis.px(sheet.run.trace.event(sheet.run.story().decisive).at);
+        let resting = flow.axis.px(flow.run.trace.event(flow.run.story().decisive).at);
         match &mark.shape {
             Shape::Arrow(arrow) => {
-                let is_culprit = sheet.run.story().note.as_ref().is_some_and(|it| it.message == Some(arrow.message));
+                let is_culprit = flow.run.story().note.as_ref().is_some_and(|it| it.message == Some(arrow.message));
                 let weight = if is_culprit {
                     10.0
                 } else if arrow.sent < resting {
@@ -180,14 +182,14 @@ impl Occupancy {
                     0.15
                 };
                 for leg in &arrow.legs {
-                    let (start, end) = sheet.segment(arrow, leg);
+                    let (start, end) = flow.segment(arrow, leg);
                     let buckets = self.buckets_of(arrow.sent, leg.at);
                     let line = Obstacle { shape: ((start, end), weight * OVER_ARROW), first_bucket: *buckets.start() };
                     for bucket in &mut self.buckets[buckets] {
                         bucket.arrows.push(line);
                     }
-                    if arrow.sent < resting && sheet.run.story().is_detailed {
-                        self.add_area(sheet, around(end, 4.0), OVER_MARK);
+                    if arrow.sent < resting && flow.run.story().is_detailed {
+                        self.add_area(flow, around(end, 4.0), OVER_MARK);
                     }
                 }
             }
@@ -201,25 +203,25 @@ impl Occupancy {
                 };
                 // Beyond the playhead, only the room for the band's own label counts.
                 let to = mark.to.min(resting.max(mark.from + 110.0 / geometry.zoom));
-                self.add_area(sheet, geometry.area(mark.from, to, lane - reach, lane + reach), cost);
+                self.add_area(flow, geometry.area(mark.from, to, lane - reach, lane + reach), cost);
             }
             Shape::Timer { node }
             | Shape::Down { node }
             | Shape::Restart { node }
             | Shape::Clock { node }
             | Shape::Intervention { node } => {
-                self.add_area(sheet, around(geometry.point(mark.from, geometry.lane(*node)), 5.0), OVER_MARK);
+                self.add_area(flow, around(geometry.point(mark.from, geometry.lane(*node)), 5.0), OVER_MARK);
             }
             Shape::Break { .. } => {
-                let lane = sheet.run.story().note.as_ref().map_or(0.0, |note| geometry.lane(note.node));
-                self.add_area(sheet, around(geometry.point(mark.from, lane), 7.0), COST_MAX);
+                let lane = flow.run.story().note.as_ref().map_or(0.0, |note| geometry.lane(note.node));
+                self.add_area(flow, around(geometry.point(mark.from, lane), 7.0), COST_MAX);
             }
             _ => {}
         }
     }
 
-    fn add_area(&mut self, sheet: &Sheet, area: Area, cost: f64) {
-        let (from, to) = sheet.geometry.along_of(&area);
+    fn add_area(&mut self, flow: &FlowLayout, area: Area, cost: f64) {
+        let (from, to) = flow.geometry.along_of(&area);
         let buckets = self.buckets_of(from, to);
         let mark = Obstacle { shape: (area, cost), first_bucket: *buckets.start() };
         for bucket in &mut self.buckets[buckets] {
@@ -227,8 +229,8 @@ impl Occupancy {
         }
     }
 
-    fn take(&mut self, sheet: &Sheet, area: Area) {
-        let (from, to) = sheet.geometry.along_of(&area);
+    fn take(&mut self, flow: &FlowLayout, area: Area) {
+        let (from, to) = flow.geometry.along_of(&area);
         let buckets = self.buckets_of(from, to);
         for bucket in &mut self.buckets[buckets] {
             bucket.labels.push(area);
@@ -236,38 +238,38 @@ impl Occupancy {
     }
 
     /// The label at its cheapest position. `None` if all leave the page or, with `among_labels`, overlap a label.
-    fn best(&self, sheet: &Sheet, wanted: &Wanted, among_labels: bool) -> Option<Label> {
-        let is_note = wanted.spot == Spot::Note;
-        let is_vital = wanted.priority <= Priority::Fault;
+    fn best(&self, flow: &FlowLayout, candidate: &LabelCandidate, among_labels: bool) -> Option<Label> {
+        let is_note = candidate.spot == Spot::Note;
+        let is_vital = candidate.priority <= Priority::Fault;
         let (mut limit, mut best) = (if is_vital { f64::INFINITY } else { COST_MAX }, None);
-        for (rank, text) in wanted.texts.iter().enumerate() {
+        for (rank, text) in candidate.texts.iter().enumerate() {
             // A note loses its explanation only if that does not fit at all.
             if is_note && !note::is_whole(text) && best.is_some() {
                 break;
             }
             let (width, height) =
-                if is_note { note::size(text) } else { (label_width(text, wanted.class), LABEL_HEIGHT_PX) };
-            for (area, distance) in places(sheet, wanted, width, height) {
+                if is_note { note::size(text) } else { (label_width(text, candidate.class), LABEL_HEIGHT_PX) };
+            for (area, distance) in places(flow, candidate, width, height) {
                 let least = distance + if is_note { 1.0 } else { SHORTER } * rank as f64;
-                if least < limit && self.is_free(sheet, &area, among_labels) {
-                    let cost = least + self.cost(sheet, &area, limit - least);
+                if least < limit && self.is_free(flow, &area, among_labels) {
+                    let cost = least + self.cost(flow, &area, limit - least);
                     if cost < limit {
                         (limit, best) = (cost, Some((text, area)));
                     }
                 }
             }
         }
-        let ((text, area), &Wanted { event, target, class, .. }) = (best?, wanted);
-        let points_at = is_note.then(|| sheet.geometry.point(wanted.along, wanted.across));
+        let ((text, area), &LabelCandidate { event, target, class, .. }) = (best?, candidate);
+        let points_at = is_note.then(|| flow.geometry.point(candidate.along, candidate.across));
         Some(Label { event, target, text: text.clone(), class, area, anchor: Anchor::Middle, points_at })
     }
 
-    fn is_free(&self, sheet: &Sheet, area: &Area, among_labels: bool) -> bool {
+    fn is_free(&self, flow: &FlowLayout, area: &Area, among_labels: bool) -> bool {
         let within = area.x >= self.bounds.x
             && area.y >= self.bounds.y
             && area.x + area.width <= self.bounds.x + self.bounds.width
             && area.y + area.height <= self.bounds.y + self.bounds.height;
-        let (from, to) = sheet.geometry.along_of(area);
+        let (from, to) = flow.geometry.along_of(area);
         within
             && (!among_labels
                 || self.buckets[self.buckets_of(from, to)]
@@ -276,9 +278,9 @@ impl Occupancy {
     }
 
     /// The cost of a position. The sum stops early once it reaches `limit`.
-    fn cost(&self, sheet: &Sheet, area: &Area, limit: f64) -> f64 {
-        let geometry = sheet.geometry;
-        let (from, to) = sheet.geometry.along_of(area);
+    fn cost(&self, flow: &FlowLayout, area: &Area, limit: f64) -> f64 {
+        let geometry = flow.geometry;
+        let (from, to) = flow.geometry.along_of(area);
         let (low, high) = match geometry.orientation {
             Orientation::Right => (area.y, area.y + area.height),
             Orientation::Down => (area.x, area.x + area.width),

@@ -1,17 +1,17 @@
 //! The candidate positions of a label, in either orientation.
 
+use super::flow_layout::FlowLayout;
 use super::lanes::{Area, Orientation, Point};
-use super::place::{Spot, Wanted};
-use super::sheet::Sheet;
+use super::place::{LabelCandidate, Spot};
 
 /// Where along an arrow its label may sit, the best first.
 const FRACTIONS: [f64; 9] = [0.5, 0.38, 0.62, 0.27, 0.73, 0.18, 0.82, 0.11, 0.89];
 
 /// The candidate areas for a label of this size, each with its penalty.
-pub(super) fn places(sheet: &Sheet, wanted: &Wanted, width: f64, height: f64) -> Vec<(Area, f64)> {
-    let geometry = sheet.geometry;
+pub(super) fn places(flow: &FlowLayout, candidate: &LabelCandidate, width: f64, height: f64) -> Vec<(Area, f64)> {
+    let geometry = flow.geometry;
     let is_down = geometry.orientation == Orientation::Down;
-    let origin = geometry.point(wanted.along, wanted.across);
+    let origin = geometry.point(candidate.along, candidate.across);
     let (half, mut places) = (width / 2.0, Vec::new());
     let mut add = |x: f64, y: f64, cost: f64| {
         // A phone's outer lanes lie close to its edges.
@@ -19,7 +19,7 @@ pub(super) fn places(sheet: &Sheet, wanted: &Wanted, width: f64, height: f64) ->
         places.push((Area { x: left, y: y - height / 2.0, width, height }, cost));
     };
     let Point { x, y } = origin;
-    match wanted.spot {
+    match candidate.spot {
         Spot::Line { start, end } => {
             let is_too_wide = is_down && width > (end.x - start.x).abs() + 28.0;
             for (rank, fraction) in FRACTIONS.into_iter().enumerate() {
@@ -50,7 +50,7 @@ pub(super) fn places(sheet: &Sheet, wanted: &Wanted, width: f64, height: f64) ->
             }
         }
         Spot::Stretch { until } => {
-            let room = geometry.along_px(until.min(sheet.end()) - wanted.along);
+            let room = geometry.along_px(until.min(flow.end()) - candidate.along);
             let clear = geometry.band_reach() + height / 2.0 + 2.0;
             for by in [0.0, 20.0, 44.0, 80.0, 140.0].into_iter().filter(|by| *by == 0.0 || *by < room) {
                 if is_down {
@@ -69,7 +69,7 @@ pub(super) fn places(sheet: &Sheet, wanted: &Wanted, width: f64, height: f64) ->
         }
         Spot::Note if is_down => add(x, y + 26.0 + height / 2.0, 0.0),
         Spot::Note => {
-            let right = x + sheet.trail() - 13.0;
+            let right = x + flow.trail() - 13.0;
             let rows = ((geometry.across - height - 4.0) / 8.0).max(0.0) as u32;
             for column in 0..8 {
                 for row in 0..=rows {

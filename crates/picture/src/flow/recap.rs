@@ -1,11 +1,11 @@
 //! The recap: a label at the edge of the view that names the faults which have scrolled out of it, and the last expiry after them.
 
+use super::flow_layout::{FlowLayout, LEAD_PX};
 use super::lanes::{Area, Orientation};
 use super::layout::Layout;
-use super::sheet::{LEAD_PX, Sheet};
 use super::words::{fault_label, message_word};
-use crate::letters::BOLD;
 use crate::svg::{self, Style};
+use crate::text_metrics::BOLD;
 use faultline_scenario::run::Run;
 use faultline_scenario::story::ExpiryMark;
 use faultline_sim::fault::Fault;
@@ -32,10 +32,10 @@ pub struct Recap {
 impl Recap {
     /// The recap of the view that begins at `start` along the axis, with the playhead at an event. It lies on the ruler, or
     /// below the cards where time runs down.
-    pub fn of(layout: &Layout, sheet: &Sheet, start: f64, at: EventIndex) -> Recap {
-        let (run, zoom) = (sheet.run, layout.geometry.zoom);
+    pub fn of(layout: &Layout, flow: &FlowLayout, start: f64, at: EventIndex) -> Recap {
+        let (run, zoom) = (flow.run, layout.geometry.zoom);
         let edge = if start > -LEAD_PX { start + EDGE_PX / zoom } else { start };
-        let is_gone = |event: EventIndex| event <= at && sheet.axis.px(run.trace.event(event).at) < edge;
+        let is_gone = |event: EventIndex| event <= at && flow.axis.px(run.trace.event(event).at) < edge;
         let gone = run.story().faults.iter().take_while(|(event, _)| is_gone(*event));
         let faults: Vec<FaultIndex> = gone.map(|(_, fault)| *fault).collect();
         let mut recap = Recap { faults, svg: String::new(), labels_from: start, ticks_from: start };
@@ -48,13 +48,13 @@ impl Recap {
             Orientation::Down => (lanes.y, lanes.width),
         };
         let room = room - 2.0 * (MARGIN_PX + PADDING_PX);
-        let mut text = summary(sheet, &recap.faults, room);
+        let mut text = summary(flow, &recap.faults, room);
         let story = run.story();
         let is_consequence = |expiry: &&ExpiryMark| {
-            expiry.event > story.faults[0].0 && expiry.event <= at && sheet.axis.px(expiry.at) < edge
+            expiry.event > story.faults[0].0 && expiry.event <= at && flow.axis.px(expiry.at) < edge
         };
         if let Some(expiry) = story.expiries.iter().rfind(is_consequence) {
-            let longer = format!("{text} · {}", expiry.label.in_language(sheet.language));
+            let longer = format!("{text} · {}", expiry.label.in_language(flow.language));
             if STYLE.width(&longer) <= room {
                 text = longer;
             }
@@ -72,18 +72,18 @@ impl Recap {
 }
 
 /// Names as many faults as fit, but at least the first, and counts the others.
-fn summary(sheet: &Sheet, faults: &[FaultIndex], room: f64) -> String {
+fn summary(flow: &FlowLayout, faults: &[FaultIndex], room: f64) -> String {
     let mut names: Vec<String> = Vec::new();
     let mut summary = String::new();
     for (index, fault) in faults.iter().enumerate() {
-        let name = describe(sheet.run, &sheet.run.scenario.faults[usize::from(*fault)]);
-        names.push(name.in_language(sheet.language).to_owned());
+        let name = describe(flow.run, &flow.run.scenario.faults[usize::from(*fault)]);
+        names.push(name.in_language(flow.language).to_owned());
         let (named, others) = (names.join(" · "), faults.len() - index - 1);
         let longer = match others {
             0 => say!("Earlier: {named}", "此前：{named}"),
             _ => say!("Earlier: {named} · {others} more", "此前：{named} · 另有 {others} 个"),
         };
-        let longer = longer.in_language(sheet.language);
+        let longer = longer.in_language(flow.language);
         if index > 0 && STYLE.width(longer) > room {
             break;
         }

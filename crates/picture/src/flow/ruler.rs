@@ -1,11 +1,11 @@
 //! The ruler above the lanes, and the playhead with its time. Where time runs down there is no ruler.
 
+use super::flow_layout::FlowLayout;
 use super::lanes::{Area, Geometry, Orientation};
-use super::sheet::Sheet;
 use super::words::repeats;
-use crate::letters;
 use crate::path::Path;
 use crate::svg::{self, Style};
+use crate::text_metrics;
 use faultline_scenario::words::instant;
 use faultline_sim::sorted::sort_by;
 use faultline_sim::time::Instant;
@@ -51,28 +51,28 @@ impl Tick {
 }
 
 /// The ticks of a page: instants from the left, where there is room.
-pub(super) fn page(sheet: &Sheet, page: usize) -> Vec<Tick> {
-    let (from, to) = sheet.page_ends(page);
-    if sheet.geometry.orientation == Orientation::Down {
+pub(super) fn page(flow: &FlowLayout, page: usize) -> Vec<Tick> {
+    let (from, to) = flow.page_ends(page);
+    if flow.geometry.orientation == Orientation::Down {
         return Vec::new();
     }
     let tick = |along: f64, stroke: Option<f64>, text: String| Tick {
         along,
-        extent: letters::width(&text) / sheet.geometry.zoom,
+        extent: text_metrics::width(&text) / flow.geometry.zoom,
         stroke,
         text,
     };
     let inside = |tick: &Tick| tick.fits(from, to);
     let mut ticks: Vec<Tick> = Vec::new();
-    if let Some((repeat, px, end)) = sheet.axis.repeat() {
-        ticks.push(tick((px + end) / 2.0, None, repeats(repeat.period).in_language(sheet.language).to_string()));
+    if let Some((repeat, px, end)) = flow.axis.repeat() {
+        ticks.push(tick((px + end) / 2.0, None, repeats(repeat.period).in_language(flow.language).to_string()));
     }
     ticks.retain(inside);
     // Skip ticks with the same text as the previous one, even across pages.
-    let before = sheet.axis.stations(from - EDGE_PX, from).take_while(|(_, px)| *px < from).last();
+    let before = flow.axis.stations(from - EDGE_PX, from).take_while(|(_, px)| *px < from).last();
     let mut last: Option<String> = before.map(|(at, _)| instant(at));
-    let folded = sheet.axis.repeat().map(|(repeat, ..)| repeat.from..repeat.to);
-    for (at, px) in sheet.axis.stations(from, to).filter(|(at, _)| !folded.as_ref().is_some_and(|it| it.contains(at))) {
+    let folded = flow.axis.repeat().map(|(repeat, ..)| repeat.from..repeat.to);
+    for (at, px) in flow.axis.stations(from, to).filter(|(at, _)| !folded.as_ref().is_some_and(|it| it.contains(at))) {
         let next = tick(px, Some(px), instant(at));
         if last.as_ref() == Some(&next.text) {
             continue;

@@ -1,9 +1,9 @@
 //! A folded message that arrives at the playhead. The axis has no room for it, so its arrow lies along the playhead.
 
 use super::draw::tone_class;
+use super::flow_layout::FlowLayout;
 use super::lanes::{Area, Orientation};
 use super::place::{LABEL_HEIGHT_PX, label_width};
-use super::sheet::Sheet;
 use crate::path::Path;
 use crate::svg;
 use faultline_sim::trace::MessageIndex;
@@ -13,8 +13,8 @@ const START_PX: f64 = 16.0;
 const END_PX: f64 = 5.0;
 
 /// Its arrow and its label, in the coordinates of the playhead.
-pub fn draw(sheet: &Sheet, index: MessageIndex) -> String {
-    let (geometry, message) = (sheet.geometry.from_origin(0.0).zoomed(1.0), sheet.run.trace.message(index));
+pub fn draw(flow: &FlowLayout, index: MessageIndex) -> String {
+    let (geometry, message) = (flow.geometry.from_origin(0.0).zoomed(1.0), flow.run.trace.message(index));
     let [from, to] = [message.name.from, message.name.to].map(|node| geometry.lane(node));
     let side = if from < to { 1.0 } else { -1.0 };
     let at = |before: f64, across: f64| {
@@ -29,8 +29,8 @@ pub fn draw(sheet: &Sheet, index: MessageIndex) -> String {
     svg::path(&mut text, &format!("{class} shaft"), shaft);
     svg::path(&mut text, &format!("{class} tip"), head);
 
-    if let Some(arrow) = sheet.run.story().arrows.get(index as usize) {
-        let (words, class) = (arrow.label.short.in_language(sheet.language), class.replacen("arrow", "label", 1));
+    if let Some(arrow) = flow.run.story().arrows.get(index as usize) {
+        let (words, class) = (arrow.label.short.in_language(flow.language), class.replacen("arrow", "label", 1));
         let (width, height) = (label_width(words, &class), LABEL_HEIGHT_PX);
         // In the gap next to the receiver, where no lifeline covers it.
         let across = to - side * geometry.lane_gap / 2.0;

@@ -1,12 +1,15 @@
 //! The names of marks, for their labels and the legend.
 
-use super::marks::{MarkKind, struck_kind};
+use super::marks::{MarkKind, fault_mark_kind};
 use faultline_protocol::Protocol;
 use faultline_scenario::run::Run;
 use faultline_sim::fault::Fault;
 use faultline_sim::name::MessageName;
 use faultline_sim::time::Span;
 use faultline_text::{Language, Text, say};
+
+#[doc(hidden)]
+pub use crate::deprecated::flow_words::*;
 
 impl MarkKind {
     /// The name of the mark.
@@ -116,10 +119,10 @@ pub(super) fn fault_label(run: &Run, fault: &Fault) -> Text {
         }
         Fault::Intervention { key, .. } => {
             let [en, zh] = [Language::English, Language::SimplifiedChinese]
-                .map(|language| intervention(run.scenario.protocol, key, language));
+                .map(|language| custom_fault(run.scenario.protocol, key, language));
             Text { en: en.into(), zh: faultline_text::without_gloss(&zh).to_owned().into() }
         }
-        _ => struck_kind(fault).map_or(Text::NONE, MarkKind::word),
+        _ => fault_mark_kind(fault).map_or(Text::NONE, MarkKind::word),
     }
 }
 
@@ -130,17 +133,17 @@ pub(super) fn message_word(run: &Run, name: &MessageName) -> Text {
     found.map_or(Text::same(name.kind), |(_, arrow)| arrow.label.short.clone())
 }
 
-/// The protocol's label for a message, record, timer or intervention kind, or else the kind itself.
+/// The protocol's label for a message, record, timer or custom fault kind, or else the kind itself.
 pub fn term(protocol: &dyn Protocol, kind: &str, language: Language) -> String {
     let term = protocol.terms().iter().find(|term| term.kind == kind);
     term.map_or_else(|| kind.to_string(), |term| term.label.in_language(language).to_string())
 }
 
-/// An intervention's name: its short term, or else its button's label.
-pub fn intervention(protocol: &dyn Protocol, key: &str, language: Language) -> String {
-    let named = faultline_protocol::disk::intervention(protocol.interventions(), key);
+/// A custom fault's name: its short term, or else its button's label.
+pub fn custom_fault(protocol: &dyn Protocol, key: &str, language: Language) -> String {
+    let named = faultline_protocol::disk::custom_fault(protocol.interventions(), key);
     match (protocol.terms().iter().any(|term| term.kind == key), named) {
-        (false, Some(intervention)) => intervention.name.in_language(language).to_string(),
+        (false, Some(custom_fault)) => custom_fault.name.in_language(language).to_string(),
         _ => term(protocol, key, language),
     }
 }

@@ -45,16 +45,16 @@ pub enum Weight {
 pub(super) fn bars(shown: &Shown, frame: &Frame) -> Vec<Bar> {
     let history = shown.history;
     let not = shown.contradiction();
-    let weight = |place: u32| match not {
+    let weight = |index: u32| match not {
         None => Weight::Plain,
-        Some(not) if not.operation == place => Weight::Wrong,
-        Some(not) if not.excluded_by.contains(&place) => Weight::Excludes,
+        Some(not) if not.operation == index => Weight::Wrong,
+        Some(not) if not.excluded_by.contains(&index) => Weight::Excludes,
         Some(_) if frame.violation.is_none() => Weight::Plain,
         Some(_) => Weight::Aside,
     };
     let mut next: SortedMap<NodeId, f64> = SortedMap::new();
     let mut bars = Vec::new();
-    for (place, operation) in history.operations.iter().enumerate().rev() {
+    for (index, operation) in history.operations.iter().enumerate().rev() {
         if operation.called > frame.last {
             continue;
         }
@@ -71,7 +71,7 @@ pub(super) fn bars(shown: &Shown, frame: &Frame) -> Vec<Bar> {
             // It ended before the window.
             continue;
         }
-        let operation = place as u32;
+        let operation = index as u32;
         bars.push(Bar { operation, lane, from, to, next, look, weight: weight(operation) });
     }
     bars.reverse();

@@ -30,12 +30,12 @@ impl Effects {
             gaps.push(called.max(gaps.last().copied().unwrap_or(0)));
         }
         let (mut at, mut values) = (Vec::new(), vec![(frame.lanes, history.initially.as_str())]);
-        for (place, (effect, gap)) in order.iter().zip(&gaps).take_while(|(_, gap)| **gap <= frame.last).enumerate() {
+        for (index, (effect, gap)) in order.iter().zip(&gaps).take_while(|(_, gap)| **gap <= frame.last).enumerate() {
             let share = gaps.partition_point(|other| other <= gap) - gaps.partition_point(|other| other < gap);
-            let before = place - gaps.partition_point(|other| other < gap);
+            let before = index - gaps.partition_point(|other| other < gap);
             let x = frame.x(*gap) + frame.step * (before + 1) as f64 / (share + 1) as f64;
             let is_drawn = *gap >= frame.first;
-            let bar = bars.binary_search_by_key(&effect.operation, |bar| bar.operation).map(|place| &bars[place]);
+            let bar = bars.binary_search_by_key(&effect.operation, |bar| bar.operation).map(|index| &bars[index]);
             if let (true, Ok(bar)) = (is_drawn, bar) {
                 at.push((x, frame.y(bar.lane, 0.0)));
             }

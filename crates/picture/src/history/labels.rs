@@ -47,9 +47,9 @@ pub(super) fn labels(shown: &Shown, bars: &[Bar], frame: &Frame) -> Vec<Label> {
 fn place<'a>(bar: &Bar, words: &str, frame: &Frame, taken: impl Iterator<Item = &'a Label> + Clone) -> Option<Label> {
     let width = frame.wide(words);
     // Labels don't cross the violation marker.
-    let tear = frame.violation.filter(|tear| bar.from <= *tear).map_or(frame.width, |tear| tear - 5.0);
+    let marker = frame.violation.filter(|marker| bar.from <= *marker).map_or(frame.width, |marker| marker - 5.0);
     let behind = taken.clone().filter(|other| other.x >= bar.from).map(|other| other.x - APART);
-    let end = behind.fold(tear, f64::min);
+    let end = behind.fold(marker, f64::min);
     // An emphasized label may start before its bar. Others must end before the client's next operation.
     let (x, end) = match bar.weight > Weight::Plain {
         true => (bar.from.min(end - width), end),

@@ -13,9 +13,9 @@ impl Picture {
     pub fn marks(&self) -> Vec<Group> {
         let bars = self.bars.iter().map(|bar| self.bar(bar));
         let effects = self.effects.as_ref().map(|_| self.order());
-        let tear = self.tear.as_ref().map(|tear| self.tear(tear));
+        let marker = self.tear.as_ref().map(|marker| self.violation_marker(marker));
         let bands = (!self.bands.is_empty()).then(|| self.faults());
-        bands.into_iter().chain([self.lanes()]).chain(bars).chain(effects).chain(tear).chain([self.words()]).collect()
+        bands.into_iter().chain([self.lanes()]).chain(bars).chain(effects).chain(marker).chain([self.words()]).collect()
     }
 
     fn faults(&self) -> Group {
@@ -37,7 +37,7 @@ impl Picture {
         }
         marks.path("lane", |path| {
             for lane in 0..self.clients.len() {
-                pieces(frame, frame.lanes, self.width, |from, to| {
+                segments(frame, frame.lanes, self.width, |from, to| {
                     let y = frame.y(lane, to);
                     path.stroke((from, y), (to, y));
                 });
@@ -57,7 +57,7 @@ impl Picture {
             BarStyle::Open => "open",
         };
         marks.path(class, |path| {
-            pieces(frame, bar.from, bar.to, |from, to| {
+            segments(frame, bar.from, bar.to, |from, to| {
                 let y = frame.y(bar.lane, to);
                 match bar.look {
                     BarStyle::Open => hatch(path, from, to, y, half),
@@ -99,17 +99,17 @@ impl Picture {
         marks.group(u32::MAX, "effects".to_owned())
     }
 
-    fn tear(&self, tear: &ViolationMarker) -> Group {
+    fn violation_marker(&self, marker: &ViolationMarker) -> Group {
         let mut marks = Marks::default();
         marks.path("why", |path| {
-            for [from, to] in &tear.why {
+            for [from, to] in &marker.why {
                 path.stroke(*from, *to);
             }
         });
         marks.path("break", |path| {
-            path.stroke((tear.x, 0.0), (tear.x, tear.foot));
+            path.stroke((marker.x, 0.0), (marker.x, marker.foot));
         });
-        if let Some(possible) = &tear.possible {
+        if let Some(possible) = &marker.possible {
             self.label(&mut marks, possible);
         }
         marks.group(u32::MAX, "tear".to_owned())
@@ -137,11 +137,11 @@ fn weight(weight: Weight) -> &'static str {
 }
 
 /// Splits a span at the violation marker.
-fn pieces(frame: &Frame, from: f64, to: f64, mut draw: impl FnMut(f64, f64)) {
-    match frame.violation.filter(|tear| from < *tear && *tear < to) {
-        Some(tear) => {
-            draw(from, tear);
-            draw(tear, to);
+fn segments(frame: &Frame, from: f64, to: f64, mut draw: impl FnMut(f64, f64)) {
+    match frame.violation.filter(|marker| from < *marker && *marker < to) {
+        Some(marker) => {
+            draw(from, marker);
+            draw(marker, to);
         }
         None => draw(from, to),
     }

@@ -33,7 +33,7 @@ pub use window::Window;
 #[doc(hidden)]
 pub use crate::deprecated::history::*;
 
-use super::letters;
+use super::text_metrics;
 use faultline_sim::show::{Contradiction, Explained, History};
 use faultline_sim::trace::NodeId;
 use faultline_text::{Language, Text};
@@ -98,7 +98,7 @@ struct Size {
 const SIZES: [Size; 3] = [
     Size { pitch: 96.0, step: 40.0, font_px: 24.0, class: "huge ", half: 9.0 },
     Size { pitch: 64.0, step: 14.0, font_px: 18.0, class: "large ", half: 7.0 },
-    Size { pitch: 0.0, step: 0.0, font_px: letters::LABEL_PX, class: "", half: 4.5 },
+    Size { pitch: 0.0, step: 0.0, font_px: text_metrics::LABEL_PX, class: "", half: 4.5 },
 ];
 
 static VALUE: Text = Text::new("value", "值");
@@ -130,7 +130,7 @@ impl Frame {
     fn of(shown: &Shown, room: &Room) -> Frame {
         let history = shown.history;
         let names = history.clients.iter().map(|client| bold((shown.name)(*client), 15.0));
-        let lanes = names.fold(letters::width(VALUE.in_language(shown.language)), f64::max) + 10.0;
+        let lanes = names.fold(text_metrics::width(VALUE.in_language(shown.language)), f64::max) + 10.0;
         let wrong = shown.contradiction().and_then(|not| history.operations.get(not.operation as usize)?.answered);
         // Keep the violation in view by omitting steps long after it.
         let last = history.steps().min(wrong.map_or(u32::MAX, |wrong| wrong.saturating_add(STEPS_MAX / 2)));
@@ -175,7 +175,7 @@ impl Frame {
 
 /// An upper bound on the width of a text at a font size, bold or not.
 fn bold(words: &str, size: f64) -> f64 {
-    letters::width(words) / letters::LABEL_PX * size * 1.1
+    text_metrics::width(words) / text_metrics::LABEL_PX * size * 1.1
 }
 
 /// The violation marker.
@@ -203,6 +203,8 @@ pub struct Picture {
     pub bands: Vec<Band>,
     /// `None` without a linearization.
     pub effects: Option<Effects>,
+    /// The violation marker.
+    #[doc(alias = "violation_marker")]
     pub tear: Option<ViolationMarker>,
     /// The label of the row of values.
     pub value: Option<&'static str>,
@@ -224,7 +226,7 @@ impl Picture {
         Picture {
             width: frame.width,
             height: frame.values(clients.len()) + 12.0,
-            tear: tear(shown, &bars, &frame),
+            tear: violation_marker(shown, &bars, &frame),
             clients,
             bars,
             labels,
@@ -237,9 +239,9 @@ impl Picture {
     }
 }
 
-fn tear(shown: &Shown, bars: &[Bar], frame: &Frame) -> Option<ViolationMarker> {
+fn violation_marker(shown: &Shown, bars: &[Bar], frame: &Frame) -> Option<ViolationMarker> {
     let (not, x) = (shown.contradiction()?, frame.violation?);
-    let bar = |place: u32| bars.iter().find(|bar| bar.operation == place);
+    let bar = |index: u32| bars.iter().find(|bar| bar.operation == index);
     let few: Vec<&Bar> = not.excluded_by.iter().chain([&not.operation]).copied().filter_map(bar).collect();
     let pairs =
         few.iter().zip(few.iter().skip(1)).filter(|(one, next)| one.look != BarStyle::Open && one.to < next.from);

@@ -29,7 +29,7 @@ fn each(mut look: impl FnMut(&str, &Picture)) {
 
 fn all_labels(picture: &Picture) -> Vec<&Label> {
     let held = picture.effects.iter().flat_map(|effects| &effects.held).filter_map(|held| held.value.as_ref());
-    let possible = picture.tear.iter().filter_map(|tear| tear.possible.as_ref());
+    let possible = picture.tear.iter().filter_map(|marker| marker.possible.as_ref());
     picture.labels.iter().chain(held).chain(possible).collect()
 }
 
@@ -38,10 +38,10 @@ fn labels_neither_overlap_nor_leave_the_picture() {
     each(|name, picture| {
         let all = all_labels(picture);
         let size = picture.frame.size.font_px;
-        for (place, one) in all.iter().enumerate() {
+        for (index, one) in all.iter().enumerate() {
             assert!(one.x >= 0.0 && one.x + one.width <= picture.width, "{name}: {one:?}");
             assert!(one.y - size >= 0.0 && one.y + 4.0 <= picture.height, "{name}: {one:?}");
-            for other in &all[place + 1..] {
+            for other in &all[index + 1..] {
                 let apart = one.x + one.width <= other.x || other.x + other.width <= one.x;
                 assert!(apart || (one.y - other.y).abs() >= size + 7.0, "{name}: {one:?} covers {other:?}");
             }
@@ -54,10 +54,11 @@ fn labels_avoid_bars_and_the_violation_marker() {
     each(|name, picture| {
         let frame = &picture.frame;
         for label in all_labels(picture) {
-            if let Some(tear) = &picture.tear {
-                let is_apart =
-                    label.x > tear.x || label.x + label.width < tear.x || label.y - frame.size.font_px >= tear.foot;
-                assert!(is_apart, "{name}: {label:?} is torn at {}", tear.x);
+            if let Some(marker) = &picture.tear {
+                let is_apart = label.x > marker.x
+                    || label.x + label.width < marker.x
+                    || label.y - frame.size.font_px >= marker.foot;
+                assert!(is_apart, "{name}: {label:?} is torn at {}", marker.x);
             }
             for bar in &picture.bars {
                 let y = frame.y(bar.lane, bar.from);
@@ -74,9 +75,9 @@ fn labels_avoid_bars_and_the_violation_marker() {
 #[test]
 fn a_client_does_one_thing_at_a_time() {
     each(|name, picture| {
-        for (place, bar) in picture.bars.iter().enumerate() {
+        for (index, bar) in picture.bars.iter().enumerate() {
             assert!(bar.from < bar.to && bar.to <= picture.width, "{name}: {bar:?}");
-            for other in picture.bars[place + 1..].iter().filter(|other| other.lane == bar.lane) {
+            for other in picture.bars[index + 1..].iter().filter(|other| other.lane == bar.lane) {
                 assert!(bar.to <= other.from, "{name}: {bar:?} and {other:?}");
             }
         }
@@ -127,8 +128,8 @@ fn a_non_linearizable_history_has_a_violation_marker() {
     for width in WIDTHS {
         let history = fixture::broken();
         let picture = Picture::of(&shown(&history, Language::English), &Room::new(width, None, 4, history.steps()));
-        let tear = picture.tear.as_ref().expect("a violation marker");
-        assert!(picture.effects.is_none() && tear.why.len() == 1);
+        let marker = picture.tear.as_ref().expect("a violation marker");
+        assert!(picture.effects.is_none() && marker.why.len() == 1);
         let strong: Vec<_> = picture.labels.iter().filter(|label| label.weight > Weight::Plain).collect();
         let said: Vec<_> = strong.iter().map(|label| (label.words.as_str(), label.weight)).collect();
         assert_eq!(said[0], ("read 9", Weight::Wrong), "{width}");
@@ -165,10 +166,10 @@ fn a_window_opens_on_the_operations_that_contradict_each_other() {
     let history = History { explained: Explained::Not(not), ..fixture::long(10_000) };
     for width in WIDTHS {
         let window = Window::opening(&history, width);
-        let tear =
+        let marker =
             |window: Window| Picture::of(&shown(&history, Language::English), &window.room(&history, width)).tear;
-        assert_eq!(tear(window).expect("a violation marker").why.len(), 1);
-        assert_eq!([tear(window.around(100)), tear(window.around(19_000))], [None, None]);
+        assert_eq!(marker(window).expect("a violation marker").why.len(), 1);
+        assert_eq!([marker(window.around(100)), marker(window.around(19_000))], [None, None]);
     }
 }
 
@@ -177,13 +178,13 @@ fn a_window_opens_on_the_operations_that_contradict_each_other() {
 fn each_picture_exports_as_standalone_svg() {
     let folder = std::env::var_os("FAULTLINE_PICTURES").map(std::path::PathBuf::from);
     for (name, history) in fixture::all() {
-        for (width, inks, language) in
+        for (width, colour_scheme, language) in
             [(1100.0, ColourScheme::Light, Language::English), (328.0, ColourScheme::Dark, Language::SimplifiedChinese)]
         {
             let shown = shown(&history, language);
             let height = (width > 700.0).then_some(400.0);
             let picture = Picture::of(&shown, &Room::new(width, height, history.clients.len(), history.steps()));
-            let text = write(&picture, told(&shown).in_language(language), inks);
+            let text = write(&picture, told(&shown).in_language(language), colour_scheme);
             assert!(text.contains("<title>") && text.ends_with("</svg>\n"));
             if let Some(folder) = &folder {
                 std::fs::write(folder.join(format!("history_{name}-{width}.svg")), text).expect("a folder to write to");

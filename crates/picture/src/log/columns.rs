@@ -136,9 +136,9 @@ fn stretches(logs: &Logs, end: u32, gaps: &[u32]) -> Vec<Stretch> {
         for entry in [server.snapshot, server.applied, last(server)] {
             begin(entry + 1);
         }
-        for (place, pair) in server.entries.windows(2).enumerate() {
+        for (index, pair) in server.entries.windows(2).enumerate() {
             if look(&pair[0]) != look(&pair[1]) {
-                begin(server.snapshot + place as u32 + 2);
+                begin(server.snapshot + index as u32 + 2);
             }
         }
     }
@@ -190,8 +190,8 @@ fn place(stretches: &[Stretch], after: &[u32], entry: f64, shrunk: f64) -> Colum
             true => (1, count, (stretch.width(entry) * shrunk).floor()),
             false => (count, 1, entry),
         };
-        for place in 0..columns_of_it {
-            columns.all.push(Column { first: first + place, count: count_of_one, is_mixed, x, width });
+        for index in 0..columns_of_it {
+            columns.all.push(Column { first: first + index, count: count_of_one, is_mixed, x, width });
             x += width;
         }
     }

@@ -2,7 +2,7 @@
 
 use super::Shown;
 use super::columns::last;
-use faultline_sim::show::{EntryState, Place, Quorum, QuorumOn, ServerLog};
+use faultline_sim::show::{EntryState, Quorum, QuorumOn, ServerLog, ServerRole};
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
 use faultline_text::grouped;
@@ -29,7 +29,7 @@ fn joined(all: impl Iterator<Item = Text>, en: &str, zh: &str) -> Text {
 }
 
 fn leader(shown: &Shown, name: &dyn Fn(NodeId) -> Text) -> Text {
-    let Some(leader) = shown.logs.servers.iter().find(|server| server.place == Place::Leads) else {
+    let Some(leader) = shown.logs.servers.iter().find(|server| server.place == ServerRole::Leads) else {
         return Text::new("There is no leader.", "当前没有 Leader。");
     };
     let (name, number, epochs) = (name(leader.node), &leader.epoch.name, &shown.logs.epochs);
@@ -59,11 +59,11 @@ fn server_summary(shown: &Shown, server: &ServerLog, name: &Text) -> Text {
     let snapshot = (server.snapshot > 0).then(|| grouped(server.snapshot.into()));
     let applied = (server.applied > 0).then(|| grouped(server.applied.into()));
     let place = match server.place {
-        Place::Follows | Place::Leads => None,
-        Place::Asks => Some(Text::new("candidate", "Candidate")),
-        Place::Learns => Some(Text::new("non-voting", "暂无投票权")),
-        Place::Left => Some(Text::new("removed from the cluster", "已移出集群")),
-        Place::Down => Some(Text::new("down", "已宕机")),
+        ServerRole::Follows | ServerRole::Leads => None,
+        ServerRole::Asks => Some(Text::new("candidate", "Candidate")),
+        ServerRole::Learns => Some(Text::new("non-voting", "暂无投票权")),
+        ServerRole::Left => Some(Text::new("removed from the cluster", "已移出集群")),
+        ServerRole::Down => Some(Text::new("down", "已宕机")),
     };
     let all = [
         Some(say!("last index {count}", "最新索引 {count}")),

@@ -1,6 +1,6 @@
 //! Test logs: Figures 7 and 8 of the Raft paper, slots with a hole, a split vote and 10,000 entries.
 
-use faultline_sim::show::{EntryState, Epoch, Lease, LogEntry, Logs, Place, Quorum, QuorumOn, ServerLog};
+use faultline_sim::show::{EntryState, Epoch, Lease, LogEntry, Logs, Quorum, QuorumOn, ServerLog, ServerRole};
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
@@ -12,7 +12,7 @@ pub const NOW: Instant = Instant::from_micros(6_000);
 /// indices.
 #[derive(Clone, Copy)]
 pub struct Server {
-    pub place: Place,
+    pub place: ServerRole,
     pub epoch: u32,
     pub entries: &'static [(u32, u32)],
     pub snapshot: u32,
@@ -26,7 +26,7 @@ pub struct Server {
 }
 
 pub const SERVER: Server = Server {
-    place: Place::Follows,
+    place: ServerRole::Follows,
     epoch: 1,
     entries: &[],
     snapshot: 0,
@@ -94,11 +94,11 @@ fn committed(entry: u32, on: &'static [u8], of: u8) -> Agreed {
 pub fn eight() -> Logs {
     let follower = Server { epoch: 4, entries: &[(1, 1), (2, 1)], decided: 1, ..SERVER };
     let servers = [
-        Server { place: Place::Leads, entries: &[(1, 1), (2, 1), (4, 1)], new: &[3], ..follower },
+        Server { place: ServerRole::Leads, entries: &[(1, 1), (2, 1), (4, 1)], new: &[3], ..follower },
         follower,
         Server { new: &[2], ..follower },
         Server { epoch: 3, entries: &[(1, 1)], ..follower },
-        Server { epoch: 3, place: Place::Down, entries: &[(1, 1), (3, 1)], ..follower },
+        Server { epoch: 3, place: ServerRole::Down, entries: &[(1, 1), (3, 1)], ..follower },
     ];
     let held = Text::new("on 3 of 5, older term", "3/5 台，旧任期");
     let agreed =
@@ -110,11 +110,11 @@ pub fn eight() -> Logs {
 pub fn eight_broken() -> Logs {
     let follower = Server { epoch: 5, entries: &[(1, 1), (2, 1)], decided: 2, ..SERVER };
     let servers = [
-        Server { epoch: 4, place: Place::Down, entries: &[(1, 1), (2, 1), (4, 1)], ..follower },
+        Server { epoch: 4, place: ServerRole::Down, entries: &[(1, 1), (2, 1), (4, 1)], ..follower },
         follower,
         follower,
         Server { entries: &[(1, 1), (3, 1)], decided: 1, new: &[2], ..follower },
-        Server { place: Place::Leads, entries: &[(1, 1), (3, 1)], decided: 1, ..follower },
+        Server { place: ServerRole::Leads, entries: &[(1, 1), (3, 1)], decided: 1, ..follower },
     ];
     let agreed = vec![elected(&[1, 2, 3, 4], 5), committed(1, &[0, 1, 2, 3, 4], 5)];
     Logs { broken: Some(2), ..logs(&servers, agreed) }
@@ -124,7 +124,7 @@ pub fn eight_broken() -> Logs {
 pub fn seven() -> Logs {
     let server = Server { epoch: 8, ..SERVER };
     let servers = [
-        Server { place: Place::Leads, entries: &[(1, 3), (4, 2), (5, 2), (6, 3)], decided: 9, ..server },
+        Server { place: ServerRole::Leads, entries: &[(1, 3), (4, 2), (5, 2), (6, 3)], decided: 9, ..server },
         Server { entries: &[(1, 3), (4, 2), (5, 2), (6, 2)], decided: 7, ..server },
         Server { entries: &[(1, 3), (4, 1)], decided: 3, ..server },
         Server { entries: &[(1, 3), (4, 2), (5, 2), (6, 4)], decided: 9, ..server },
@@ -138,8 +138,11 @@ pub fn seven() -> Logs {
 /// Slots with values and a hole.
 pub fn slots() -> Logs {
     let acceptor = Server { epoch: 2, entries: &[(1, 1), (0, 1), (1, 1)], decided: 1, chosen: &[3], ..SERVER };
-    let servers =
-        [Server { place: Place::Leads, ..acceptor }, acceptor, Server { epoch: 1, entries: &[(1, 1)], ..acceptor }];
+    let servers = [
+        Server { place: ServerRole::Leads, ..acceptor },
+        acceptor,
+        Server { epoch: 1, entries: &[(1, 1)], ..acceptor },
+    ];
     let promised = (QuorumOn::Epoch, &[0, 1][..], true, Text::new("promised by 2 of 3", "2/3 台已承诺"));
     let chosen = (QuorumOn::Entry(1), &[0, 1, 2][..], true, Text::new("chosen: on 3 of 3", "已选定：3/3 台"));
     let mut logs = Logs { epochs: Text::new("round", "轮次"), ..logs(&servers, vec![promised, chosen]) };
@@ -152,7 +155,7 @@ pub fn slots() -> Logs {
 /// Two candidates with two votes each.
 pub fn split() -> Logs {
     let server = Server { epoch: 2, entries: &[(1, 2)], decided: 2, ..SERVER };
-    let candidate = Server { place: Place::Asks, ..server };
+    let candidate = Server { place: ServerRole::Asks, ..server };
     let servers = [candidate, server, candidate, Server { entries: &[(1, 1)], decided: 1, ..server }];
     let votes = |by: &'static [u8], who: &str| (QuorumOn::Epoch, by, false, say!("2 of 4 for {who}", "{who}：2/4 票"));
     logs(&servers, vec![votes(&[0, 1], "s1"), votes(&[2, 3], "s3"), committed(2, &[0, 1, 2], 4)])
@@ -163,7 +166,7 @@ pub fn long() -> Logs {
     const ALL: &[(u32, u32)] = &[(1, 312), (2, 1), (4, 2587), (7, 4), (9, 4096), (11, 2995), (12, 5)];
     let server = Server { epoch: 12, entries: ALL, decided: 9_997, ..SERVER };
     let servers = [
-        Server { place: Place::Leads, decided: 9_998, has_lease: true, ..server },
+        Server { place: ServerRole::Leads, decided: 9_998, has_lease: true, ..server },
         Server { on_disk: 9_999, new: &[10_000], ..server },
         Server { entries: &[(1, 312), (2, 1), (4, 2587), (7, 4), (9, 4096), (11, 2995), (12, 3)], ..server },
         Server { entries: &[(9, 1214)], decided: 6_200, snapshot: 5_000, ..server },
@@ -176,10 +179,10 @@ pub fn long() -> Logs {
 pub fn changed() -> Logs {
     let server = Server { epoch: 3, entries: &[(1, 3), (3, 3)], ..SERVER };
     let servers = [
-        Server { place: Place::Leads, decided: 5, has_lease: true, ..server },
+        Server { place: ServerRole::Leads, decided: 5, has_lease: true, ..server },
         Server { decided: 4, on_disk: 5, new: &[6], ..server },
-        Server { place: Place::Left, entries: &[(1, 3), (3, 1)], decided: 3, ..server },
-        Server { place: Place::Learns, entries: &[(1, 2)], decided: 2, new: &[2], ..server },
+        Server { place: ServerRole::Left, entries: &[(1, 3), (3, 1)], decided: 3, ..server },
+        Server { place: ServerRole::Learns, entries: &[(1, 2)], decided: 2, new: &[2], ..server },
     ];
     logs(&servers, vec![elected(&[0, 1], 3), committed(5, &[0, 1], 3)])
 }

@@ -4,7 +4,7 @@ use super::rows::{Bar, BarStyle, Cell, EntryChange, EntryColour, Row};
 use super::{Frame, Handle, Picture, QuorumLine, Turn, VIOLATION_OFFSET, ViolationMarker, bold};
 use crate::marks::{Group, Mark, Marks, corners};
 use crate::path::Path;
-use faultline_sim::show::{EntryState, Place};
+use faultline_sim::show::{EntryState, ServerRole};
 
 /// Epochs cycle through this many colours. After the first cycle they also get a stripe.
 const COLOURS: u32 = 4;
@@ -29,7 +29,8 @@ impl Picture {
         for index in &self.indexes {
             over.words(if index.is_decided { "index decided" } else { "index" }, index.x, 16.0, &index.number);
         }
-        let joined = self.combs.iter().map(comb).chain(self.tear.as_ref().map(|tear| self.tear(tear)));
+        let joined =
+            self.combs.iter().map(quorum_line).chain(self.tear.as_ref().map(|marker| self.violation_marker(marker)));
         over.0.extend(joined.map(Mark::Group));
         groups.push(over.group(groups.len() as u32, "over".to_owned()));
         groups
@@ -49,14 +50,14 @@ impl Picture {
         let Frame { height, plate, log, epoch, .. } = self.frame;
         let (top, middle) = (row.top, row.top + height / 2.0);
         let mut marks = Marks::default();
-        if matches!(row.place, Place::Leads | Place::Asks) {
+        if matches!(row.place, ServerRole::Leads | ServerRole::Asks) {
             marks.path("plate", |path| {
                 path.outline(&corners(0.0, middle - 13.0, plate, 26.0));
             });
         }
         marks.words("name", plate / 2.0, middle + 5.0, &self.names[key as usize]);
         marks.words(format!("epoch {}", colour_class(row.epoch.0)), epoch, middle + 6.0, &row.epoch.1);
-        if row.place != Place::Down {
+        if row.place != ServerRole::Down {
             marks.path("lane", |path| {
                 path.stroke((log - 28.0, middle), (log + self.columns.width, middle));
             });
@@ -88,12 +89,12 @@ impl Picture {
             }
         });
         let place = match row.place {
-            Place::Follows => "follows",
-            Place::Leads => "leader",
-            Place::Asks => "asks",
-            Place::Learns => "learns",
-            Place::Left => "left",
-            Place::Down => "down",
+            ServerRole::Follows => "follows",
+            ServerRole::Leads => "leader",
+            ServerRole::Asks => "asks",
+            ServerRole::Learns => "learns",
+            ServerRole::Left => "left",
+            ServerRole::Down => "down",
         };
         marks.group(key, format!("server {place}"))
     }
@@ -154,36 +155,37 @@ impl Picture {
             EntryState::OnDisk => "disk",
             EntryState::Decided => "decided",
         };
-        let news = match bar.news {
+        let change = match bar.news {
             EntryChange::None => "",
             EntryChange::Came => " comes",
             EntryChange::Decided => " passes",
         };
-        marks.group(bar.first, format!("{} {state}{news}", colour_class(colour)))
+        marks.group(bar.first, format!("{} {state}{change}", colour_class(colour)))
     }
 
-    fn tear(&self, tear: &ViolationMarker) -> Group {
+    fn violation_marker(&self, marker: &ViolationMarker) -> Group {
         let mut marks = Marks::default();
-        marks.path("line", |path| lead(path, tear.x, tear.top, &tear.handle));
-        say(&mut marks, &tear.handle);
+        marks.path("line", |path| lead(path, marker.x, marker.top, &marker.handle));
+        say(&mut marks, &marker.handle);
         marks.group(0, "tear".to_owned())
     }
 }
 
-fn comb(comb: &QuorumLine) -> Group {
+fn quorum_line(quorum_line: &QuorumLine) -> Group {
     let mut marks = Marks::default();
-    let (first, last) = (comb.teeth.first().copied().unwrap_or(0.0), comb.teeth.last().copied().unwrap_or(0.0));
+    let (first, last) =
+        (quorum_line.teeth.first().copied().unwrap_or(0.0), quorum_line.teeth.last().copied().unwrap_or(0.0));
     marks.path("casing", |path| {
-        path.stroke((comb.x, first), (comb.x, last));
+        path.stroke((quorum_line.x, first), (quorum_line.x, last));
     });
-    marks.path("line", |path| lead(path, comb.x, first, &comb.handle));
+    marks.path("line", |path| lead(path, quorum_line.x, first, &quorum_line.handle));
     marks.path("teeth", |path| {
-        for y in &comb.teeth {
-            path.circle(comb.x, *y, 5.0);
+        for y in &quorum_line.teeth {
+            path.circle(quorum_line.x, *y, 5.0);
         }
     });
-    say(&mut marks, &comb.handle);
-    marks.group(0, if comb.decides { "comb" } else { "comb void" }.to_owned())
+    say(&mut marks, &quorum_line.handle);
+    marks.group(0, if quorum_line.decides { "comb" } else { "comb void" }.to_owned())
 }
 
 /// The line down to a label.

@@ -24,7 +24,7 @@ pub use svg::write;
 #[doc(hidden)]
 pub use crate::deprecated::log::*;
 
-use super::letters;
+use super::text_metrics;
 use faultline_sim::show::{Logs, ServerLog};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::NodeId;
@@ -130,7 +130,7 @@ impl Frame {
 
 /// The width of bold text at a font size.
 fn bold(words: &str, size: f64) -> f64 {
-    letters::width(words) / letters::LABEL_PX * size * 1.1
+    text_metrics::width(words) / text_metrics::LABEL_PX * size * 1.1
 }
 
 /// A log index above its column.
@@ -152,6 +152,7 @@ pub struct Picture {
     pub indexes: Vec<Index>,
     pub combs: Vec<QuorumLine>,
     /// The violation marker for a lost committed entry.
+    #[doc(alias = "violation_marker")]
     pub tear: Option<ViolationMarker>,
     /// The position and text of the epoch column's heading.
     pub epochs: (f64, String),
@@ -170,14 +171,14 @@ impl Picture {
     pub fn named(shown: &Shown, room: &Room, name: &dyn Fn(NodeId) -> Text) -> Picture {
         let name = |server: &ServerLog| {
             let name = name(server.node);
-            let short = letters::abbreviated(&name).filter(|_| room.width < FULL_NAMES_WIDTH_MIN);
+            let short = text_metrics::abbreviated(&name).filter(|_| room.width < FULL_NAMES_WIDTH_MIN);
             short.unwrap_or_else(|| name.in_language(shown.language).to_owned())
         };
         let names: Vec<String> = shown.logs.servers.iter().map(name).collect();
         let frame = Frame::of(shown, &names, room);
         let lines = quorums::Lines::of(shown.logs);
         let columns = Columns::of(shown.logs, &lines.gaps, room.width - frame.log, &frame, room.entries);
-        let (combs, tear) = lines.drawn(shown, &columns, &frame);
+        let (combs, marker) = lines.drawn(shown, &columns, &frame);
         let servers = shown.logs.servers.len();
         Picture {
             width: room.width,
@@ -185,7 +186,7 @@ impl Picture {
             rows: (0..servers).map(|row| Row::of(shown, row, &columns, &frame)).collect(),
             indexes: indexes(shown.logs, &columns, &frame),
             combs,
-            tear,
+            tear: marker,
             columns,
             epochs: (frame.epoch, shown.logs.epochs.in_language(shown.language).to_owned()),
             names,
@@ -203,7 +204,7 @@ fn indexes(logs: &Logs, columns: &Columns, frame: &Frame) -> Vec<Index> {
     let first = columns.all.iter().filter(|column| Some(column.first) == decided);
     for column in first.chain(columns.all.last().filter(single)).chain(&columns.all) {
         let number = grouped(column.first.into());
-        let half = bold(&number, letters::LABEL_PX) / 2.0;
+        let half = bold(&number, text_metrics::LABEL_PX) / 2.0;
         // A folded range's index is left-aligned.
         let middle = if column.is_folded() { half + 2.0 } else { column.width / 2.0 };
         let x = frame.log + column.x + middle;

@@ -3,7 +3,7 @@
 
 use super::columns::Columns;
 use super::{Frame, HANDLE_PITCH, HANDLES_MAX, Shown, TOP, bold};
-use crate::letters::LABEL_PX;
+use crate::text_metrics::LABEL_PX;
 use faultline_sim::show::{Logs, Quorum, QuorumOn};
 use faultline_text::say;
 
@@ -64,7 +64,7 @@ pub(super) struct Lines<'a> {
     /// Each with the index of its gap. Election quorums have none.
     quorums: Vec<(&'a Quorum, Option<usize>)>,
     /// The lost entry and the index of its gap.
-    tear: Option<(u32, usize)>,
+    violation_marker: Option<(u32, usize)>,
     /// The log indices that are followed by a gap.
     pub gaps: Vec<u32>,
 }
@@ -82,8 +82,8 @@ impl Lines<'_> {
             QuorumOn::Entry(entry) => (quorum, Some(gap(entry))),
         });
         let quorums = quorums.collect();
-        let tear = logs.broken.map(|lost| (lost, gap(lost.saturating_sub(1))));
-        Lines { quorums, tear, gaps }
+        let violation_marker = logs.broken.map(|lost| (lost, gap(lost.saturating_sub(1))));
+        Lines { quorums, violation_marker, gaps }
     }
 
     pub fn drawn(&self, shown: &Shown, columns: &Columns, frame: &Frame) -> (Vec<QuorumLine>, Option<ViolationMarker>) {
@@ -98,7 +98,7 @@ impl Lines<'_> {
         let said = |quorum: &Quorum| quorum.says.in_language(shown.language).to_owned();
         let mut lines: Vec<(f64, String)> =
             self.quorums.iter().map(|(quorum, gap)| (place(*gap), said(quorum))).collect();
-        lines.extend(self.tear.map(|(lost, gap)| {
+        lines.extend(self.violation_marker.map(|(lost, gap)| {
             let words = say!("entry {lost} is lost", "日志 {lost} 丢失");
             (place(Some(gap)), words.in_language(shown.language).to_owned())
         }));
@@ -110,8 +110,8 @@ impl Lines<'_> {
             QuorumLine { x: *x, teeth, decides: quorum.decides, handle }
         });
         let combs = combs.collect();
-        let tear = self.tear.and(lines.last()).zip(handles.next());
-        (combs, tear.map(|((x, _), handle)| ViolationMarker { x: *x, top: TOP - 8.0, handle }))
+        let marker = self.violation_marker.and(lines.last()).zip(handles.next());
+        (combs, marker.map(|((x, _), handle)| ViolationMarker { x: *x, top: TOP - 8.0, handle }))
     }
 }
 
@@ -123,26 +123,26 @@ fn handles(lines: &[(f64, String)], room: f64, first: f64) -> Vec<Handle> {
     faultline_sim::sorted::sort_by(&mut rest, |one, other| lines[*one].0.total_cmp(&lines[*other].0));
     let mut handles: Vec<(usize, Handle)> = Vec::new();
     while !rest.is_empty() {
-        let beside = |place: usize| {
-            let before = place.checked_sub(1).map_or(0.0, |before| lines[rest[before]].0 + CLEAR);
-            let after = rest.get(place + 1).map_or(room, |after| lines[*after].0 - CLEAR);
+        let beside = |index: usize| {
+            let before = index.checked_sub(1).map_or(0.0, |before| lines[rest[before]].0 + CLEAR);
+            let after = rest.get(index + 1).map_or(room, |after| lines[*after].0 - CLEAR);
             (before, after)
         };
-        let fits = |place: usize| {
-            let ((from, to), x, width) = (beside(place), lines[rest[place]].0, width(rest[place]));
+        let fits = |index: usize| {
+            let ((from, to), x, width) = (beside(index), lines[rest[index]].0, width(rest[index]));
             match () {
-                () if x + TO_WORDS + width <= to => Some((place, Turn::Right, x + TO_WORDS)),
-                () if x - TO_WORDS - width >= from => Some((place, Turn::Left, x - TO_WORDS - width)),
-                () if width <= to - from => Some((place, Turn::Under, (x - width / 2.0).max(from).min(to - width))),
+                () if x + TO_WORDS + width <= to => Some((index, Turn::Right, x + TO_WORDS)),
+                () if x - TO_WORDS - width >= from => Some((index, Turn::Left, x - TO_WORDS - width)),
+                () if width <= to - from => Some((index, Turn::Under, (x - width / 2.0).max(from).min(to - width))),
                 () => None,
             }
         };
         let last = rest.len() - 1;
-        let (place, turn, x) = (0..=last).rev().find_map(fits).unwrap_or_else(|| {
+        let (index, turn, x) = (0..=last).rev().find_map(fits).unwrap_or_else(|| {
             // No label fits: draw this one with a halo, over the remaining lines.
             (last, Turn::Under, (room - width(rest[last])).max(0.0))
         });
-        let line = rest.remove(place);
+        let line = rest.remove(index);
         let y = first + handles.len() as f64 * HANDLE_PITCH;
         handles.push((line, Handle { words: lines[line].1.clone(), turn, x, width: width(line), y }));
     }

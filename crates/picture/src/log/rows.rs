@@ -2,7 +2,7 @@
 
 use super::columns::{Column, Columns, label, last};
 use super::{Frame, Shown, VIOLATION_OFFSET};
-use faultline_sim::show::{EntryState, LogEntry, Logs, Place, ServerLog};
+use faultline_sim::show::{EntryState, LogEntry, Logs, ServerLog, ServerRole};
 use faultline_sim::time::Instant;
 use faultline_text::grouped;
 
@@ -10,13 +10,14 @@ use faultline_text::grouped;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     pub name: &'static str,
-    pub place: Place,
+    pub place: ServerRole,
     /// Its current epoch.
     pub epoch: (EntryColour, String),
     pub bars: Vec<Bar>,
     /// The lines under its applied entries: start, end and vertical offset.
     pub applied: Vec<(f64, f64, f64)>,
     /// The positions of its new entries.
+    #[doc(alias = "change")]
     pub news: Vec<f64>,
     /// The position and text of its last index, if that is in a folded range.
     pub end: Option<(f64, String)>,
@@ -33,6 +34,8 @@ pub struct Bar {
     pub x: f64,
     pub width: f64,
     pub look: BarStyle,
+    /// The change.
+    #[doc(alias = "change")]
     pub news: EntryChange,
     /// Whether it is at or after a lost entry.
     pub is_torn: bool,
@@ -96,7 +99,7 @@ fn look(server: &ServerLog, column: &Column) -> Option<(BarStyle, f64)> {
 }
 
 /// The change to a column's entries in this step.
-fn news(server: &ServerLog, before: Option<&ServerLog>, column: &Column) -> EntryChange {
+fn change(server: &ServerLog, before: Option<&ServerLog>, column: &Column) -> EntryChange {
     let numbers = || column.first.max(server.snapshot + 1)..=column.last().min(last(server));
     let decided = |number: &u32| {
         let is_decided = |entry: Option<&LogEntry>| entry.map(|entry| entry.state == EntryState::Decided);
@@ -114,11 +117,11 @@ fn bars(server: &ServerLog, logs: &Logs, before: Option<&ServerLog>, columns: &C
     let mut bars: Vec<Bar> = Vec::new();
     for column in &columns.all {
         let Some((look, share)) = look(server, column) else { continue };
-        let news = news(server, before, column);
+        let changes = change(server, before, column);
         let is_torn = logs.broken.is_some_and(|broken| column.first >= broken);
         let (x, width) = (from + column.x, column.width * share);
         let joins = |bar: &&mut Bar| {
-            let is_alike = bar.look == look && bar.news == news && bar.is_torn == is_torn;
+            let is_alike = bar.look == look && bar.news == changes && bar.is_torn == is_torn;
             is_alike && (bar.x + bar.width - x).abs() < 0.1
         };
         let own = entry(server, column.first).filter(|_| !column.is_mixed);
@@ -138,7 +141,9 @@ fn bars(server: &ServerLog, logs: &Logs, before: Option<&ServerLog>, columns: &C
                 bar.width += width;
                 bar.cells.push(cell(false));
             }
-            None => bars.push(Bar { first: column.first, x, width, look, news, is_torn, cells: vec![cell(true)] }),
+            None => {
+                bars.push(Bar { first: column.first, x, width, look, news: changes, is_torn, cells: vec![cell(true)] })
+            }
         }
     }
     bars
@@ -151,13 +156,13 @@ impl Row {
         let bars = bars(server, shown.logs, before, columns, frame.log);
         let right = bars.last().map_or(frame.log, |bar| bar.x + bar.width);
         let ends_in = columns.all.iter().find(|column| (column.first..=column.last()).contains(&last(server)));
-        let news = |bar: &&Bar| bar.news == EntryChange::Came;
+        let change = |bar: &&Bar| bar.news == EntryChange::Came;
         Row {
             name: (shown.name)(server.node),
             place: server.place,
             epoch: (EntryColour::Epoch(server.epoch.number), server.epoch.name.clone()),
             applied: applied(server, shown.logs, columns, frame, right),
-            news: bars.iter().filter(news).flat_map(|bar| &bar.cells).map(|cell| cell.x + cell.width / 2.0).collect(),
+            news: bars.iter().filter(change).flat_map(|bar| &bar.cells).map(|cell| cell.x + cell.width / 2.0).collect(),
             end: ends_in.filter(|column| column.is_folded()).map(|_| (right + 4.0, grouped(last(server).into()))),
             lease: server.lease.map(|lease| left(lease.ends, lease.length.as_micros(), shown.now)),
             top: frame.top(row),

@@ -5,9 +5,9 @@ use crate::marks::File;
 use crate::svg::ColourScheme;
 
 /// Writes a picture, with its description as the title.
-pub fn write(picture: &Picture, shown: &Shown, inks: ColourScheme) -> String {
+pub fn write(picture: &Picture, shown: &Shown, colour_scheme: ColourScheme) -> String {
     let (title, style) = (told(shown), include_str!("../../styles/logs.css"));
     let title = title.in_language(shown.language);
     let file = File { class: "replicas", width: picture.width, height: picture.height, title, style };
-    file.write(&picture.marks(), inks)
+    file.write(&picture.marks(), colour_scheme)
 }

@@ -53,7 +53,8 @@ fn columns_fit_their_room_and_follow_each_other() {
 #[test]
 fn quorum_lines_cover_no_entry() {
     each(|name, _, picture| {
-        let lines = picture.combs.iter().map(|comb| comb.x).chain(picture.tear.iter().map(|tear| tear.x));
+        let lines =
+            picture.combs.iter().map(|quorum_line| quorum_line.x).chain(picture.tear.iter().map(|marker| marker.x));
         for x in lines {
             for bar in picture.rows.iter().flat_map(|row| &row.bars) {
                 assert!(x + 5.0 <= bar.x + 2.0 || x - 5.0 >= bar.x + bar.width - 3.0, "{name}: {x} covers {bar:?}");
@@ -65,13 +66,14 @@ fn quorum_lines_cover_no_entry() {
 #[test]
 fn quorum_lines_cross_no_label() {
     each(|name, _, picture| {
-        let combs = picture.combs.iter().map(|comb| (comb.x, &comb.handle));
-        let lines: Vec<(f64, &Handle)> = combs.chain(picture.tear.iter().map(|tear| (tear.x, &tear.handle))).collect();
-        for (place, (x, handle)) in lines.iter().enumerate() {
+        let combs = picture.combs.iter().map(|quorum_line| (quorum_line.x, &quorum_line.handle));
+        let lines: Vec<(f64, &Handle)> =
+            combs.chain(picture.tear.iter().map(|marker| (marker.x, &marker.handle))).collect();
+        for (index, (x, handle)) in lines.iter().enumerate() {
             let (from, to) = reach(handle);
             assert!(from >= 0.0 && to <= picture.width, "{name}: {handle:?}");
             assert!(handle.y + 8.0 <= picture.height, "{name}: {handle:?}");
-            for (other_x, other) in lines.iter().enumerate().filter(|(other, _)| *other != place).map(|(_, line)| line)
+            for (other_x, other) in lines.iter().enumerate().filter(|(other, _)| *other != index).map(|(_, line)| line)
             {
                 let passes = other.y >= handle.y && *other_x > from - 3.0 && *other_x < to + 3.0;
                 assert!(!passes, "{name}: the line of {:?} goes through {handle:?} of {x}", other.words);
@@ -107,8 +109,8 @@ fn ten_thousand_entries_are_a_few_columns_and_few_marks() {
 fn entries_that_differ_everywhere_still_fit() {
     let mut logs = fixture::long();
     for server in &mut logs.servers {
-        for (place, entry) in server.entries.iter_mut().enumerate() {
-            *entry = entry.take().filter(|_| place % 3 > 0);
+        for (index, entry) in server.entries.iter_mut().enumerate() {
+            *entry = entry.take().filter(|_| index % 3 > 0);
         }
     }
     for width in WIDTHS {
@@ -136,20 +138,20 @@ fn figure_7_shows_what_each_follower_has() {
 #[test]
 fn figure_8_shows_a_majority_that_does_not_commit() {
     let picture = picture(&fixture::eight(), 440.0);
-    let void = picture.combs.iter().find(|comb| !comb.decides).expect("a comb that decides nothing");
+    let void = picture.combs.iter().find(|quorum_line| !quorum_line.decides).expect("a comb that decides nothing");
     assert_eq!((void.teeth.len(), void.handle.words.as_str()), (3, "on 3 of 5, older term"));
-    let news: Vec<usize> = picture.rows.iter().map(|row| row.news.len()).collect();
-    assert_eq!(news, [1, 0, 1, 0, 0]);
+    let change: Vec<usize> = picture.rows.iter().map(|row| row.news.len()).collect();
+    assert_eq!(change, [1, 0, 1, 0, 0]);
 }
 
 #[test]
 fn a_lost_entry_displaces_what_comes_after_it() {
     let picture = picture(&fixture::eight_broken(), 440.0);
-    let tear = picture.tear.as_ref().expect("a violation marker");
+    let marker = picture.tear.as_ref().expect("a violation marker");
     for bar in picture.rows.iter().flat_map(|row| &row.bars) {
-        assert_eq!(bar.is_torn, bar.x > tear.x, "{bar:?}");
+        assert_eq!(bar.is_torn, bar.x > marker.x, "{bar:?}");
     }
-    assert_eq!(tear.handle.words, "entry 2 is lost");
+    assert_eq!(marker.handle.words, "entry 2 is lost");
 }
 
 #[test]
@@ -160,8 +162,8 @@ fn newly_committed_entries_are_animated() {
     }
     let shown = Shown { before: Some(&before), ..shown(&logs, Language::English) };
     let picture = Picture::of(&shown, &Room::new(440.0, None, 5, 0));
-    let news: Vec<EntryChange> = picture.rows[0].bars.iter().map(|bar| bar.news).collect();
-    assert_eq!(news, [EntryChange::None, EntryChange::Decided, EntryChange::Decided]);
+    let change: Vec<EntryChange> = picture.rows[0].bars.iter().map(|bar| bar.news).collect();
+    assert_eq!(change, [EntryChange::None, EntryChange::Decided, EntryChange::Decided]);
 }
 
 #[test]
@@ -229,13 +231,13 @@ fn the_description_is_in_both_languages() {
 fn each_picture_exports_as_standalone_svg() {
     let folder = std::env::var_os("FAULTLINE_PICTURES").map(std::path::PathBuf::from);
     for (name, logs) in fixture::all() {
-        for (width, inks, language) in
+        for (width, colour_scheme, language) in
             [(860.0, ColourScheme::Light, Language::English), (328.0, ColourScheme::Dark, Language::SimplifiedChinese)]
         {
             let shown = shown(&logs, language);
             let height = (width > 700.0).then_some(500.0);
             let picture = Picture::of(&shown, &Room::new(width, height, logs.servers.len(), 0));
-            let text = write(&picture, &shown, inks);
+            let text = write(&picture, &shown, colour_scheme);
             assert!(text.contains("<title>") && text.ends_with("</svg>\n"));
             if let Some(folder) = &folder {
                 std::fs::write(folder.join(format!("logs_{name}-{width}.svg")), text).expect("a folder to write to");

@@ -1,8 +1,8 @@
 //! SVG text for a panel, with a copy of its words for screen readers.
 
-use crate::flow::Sheet;
-use crate::letters::BOLD;
+use crate::flow::FlowLayout;
 use crate::svg::Style;
+use crate::text_metrics::BOLD;
 use faultline_scenario::run::Run;
 use faultline_sim::trace::NodeId;
 use faultline_text::{Language, Text};
@@ -18,8 +18,8 @@ pub(super) struct Canvas<'a> {
 }
 
 impl<'a> Canvas<'a> {
-    pub fn new(sheet: &Sheet<'a>) -> Canvas<'a> {
-        Canvas { run: sheet.run, language: sheet.language, svg: String::new(), description: Vec::new() }
+    pub fn new(flow: &FlowLayout<'a>) -> Canvas<'a> {
+        Canvas { run: flow.run, language: flow.language, svg: String::new(), description: Vec::new() }
     }
 
     pub fn name(&self, node: NodeId) -> Text {

@@ -2,7 +2,7 @@
 
 use super::canvas::{self, Canvas};
 use super::{Dock, Kind, queue, ring, shards, sum, views};
-use crate::flow::{Layout, Orientation, Sheet};
+use crate::flow::{FlowLayout, Layout, Orientation};
 use faultline_scenario::run::Scene;
 use faultline_sim::show::Panel;
 use faultline_text::Text;
@@ -23,12 +23,12 @@ pub struct Painter {
 }
 
 impl Painter {
-    pub fn draw(&mut self, layout: &Layout, sheet: &Sheet, scene: &Scene) -> Drawing {
+    pub fn draw(&mut self, layout: &Layout, flow: &FlowLayout, scene: &Scene) -> Drawing {
         let Some(Dock { kind, area, .. }) = layout.panel else { return Drawing::default() };
-        let mut canvas = Canvas::new(sheet);
+        let mut canvas = Canvas::new(flow);
         // A strip's title lines up with the column of cards, where there is one.
         let column = if layout.geometry.orientation == Orientation::Right { layout.cards } else { 0.0 };
-        let mut background = Canvas::new(sheet);
+        let mut background = Canvas::new(flow);
         let drawn = scene.panels.iter().find_map(|panel| {
             match (panel, kind) {
                 (Panel::Queue(queue), Kind::Queue | Kind::Lock) => {

@@ -108,9 +108,12 @@ impl Tile {
 fn tiles(canvas: &Canvas, queue: &Queue, scene: &Scene) -> Vec<Tile> {
     let is_down = |node: NodeId| scene.nodes.get(node.index()).is_some_and(|node| node.status == Status::Down);
     let mut tiles = Vec::new();
-    for believer in &queue.believers {
+    for stale_holder in &queue.believers {
         let state = [Text::new("thinks it holds the lock", "误以为持有锁"), Text::new("stale", "已失效")];
-        tiles.push(Tile { tag: token(believer.fencing_token), ..Tile::of(canvas, believer.node, "wrong", state) });
+        tiles.push(Tile {
+            tag: token(stale_holder.fencing_token),
+            ..Tile::of(canvas, stale_holder.node, "wrong", state)
+        });
     }
     let (holder, tile) = match &queue.lock {
         LockState::Held(holder) => (Some(holder.node), Tile::holder(canvas, holder, is_down(holder.node))),

@@ -55,8 +55,8 @@ pub(super) fn draw(canvas: &mut Canvas, area: Area, Shards { shards, .. }: &Shar
     let greatest = shards.iter().flat_map(|shard| &shard.rows).map(|(key, _)| *key).max().unwrap_or(0);
     let pitch = MUTED.width(&greatest.to_string()).max(12.0) + 8.0;
     let is_counted = shards.iter().any(|shard| shard.rows.len() as f64 * pitch > room);
-    for (place, shard) in shards.iter().enumerate() {
-        let (x, y) = (MARGIN_PX + (place % columns) as f64 * width, LEGEND_PX + (place / columns) as f64 * LINE_PX);
+    for (index, shard) in shards.iter().enumerate() {
+        let (x, y) = (MARGIN_PX + (index % columns) as f64 * width, LEGEND_PX + (index / columns) as f64 * LINE_PX);
         canvas.say(STRONG, (x, y + 13.0), &canvas.name(shard.node), name_px);
         let mut area = Area { x: x + name_px, y, width: pitch - 2.0, height: 18.0 };
         let states = counts(shard).count() as f64;

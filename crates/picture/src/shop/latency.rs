@@ -1,8 +1,8 @@
 //! The response-time strip: one bar per sampled request over ten seconds, with a violation marker at the first timeout.
 
 use super::Room;
-use crate::letters;
 use crate::marks::{Group, Marks};
+use crate::text_metrics;
 use faultline_shop::{BUYERS, Findings, LASTS, Load, Outcome, SALE_BEGINS, SALE_LASTS, SLOTS, Wait};
 use faultline_sim::time::Span;
 use faultline_text::Text;
@@ -67,7 +67,7 @@ impl Strip {
     fn label_marker(&mut self, x: f64, micros: u64) {
         let (seconds, tenth) = (micros / 1_000_000, micros / 100_000 % 10);
         let text = say!("first request timeout: {seconds}.{tenth} s", "首次请求超时：第 {seconds}.{tenth} 秒");
-        let wide = letters::width(text.in_language(self.room.language)) * 1.1;
+        let wide = text_metrics::width(text.in_language(self.room.language)) * 1.1;
         let from =
             if x > self.room.width / 2.0 { (x - 6.0 - wide).max(0.0) } else { (x + 8.0).min(self.room.width - wide) };
         self.label("cased bad", from, self.base - tallest(self.room) / 2.0, &text);

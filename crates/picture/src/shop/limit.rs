@@ -1,8 +1,8 @@
 //! The throughput limit, on the logarithmic scale of the load presets.
 
 use super::Room;
-use crate::letters;
 use crate::marks::{Group, Marks};
+use crate::text_metrics;
 use faultline_shop::{Findings, Layout, Load, rounded_down};
 use faultline_text::Language;
 use faultline_text::say;
@@ -38,7 +38,7 @@ pub fn draw(findings: &Findings, room: Room) -> Group {
             path.stroke((0.0, LINE_Y), (x, LINE_Y)).stroke((x, 1.0), (x, 11.0));
         });
     }
-    let (least, most) = (letters::width(&limit), room.width - letters::width(&machines));
+    let (least, most) = (text_metrics::width(&limit), room.width - text_metrics::width(&machines));
     marks.words("end", x.min(most - 12.0).max(least), WORDS_Y, &limit);
     marks.words("muted end", room.width, WORDS_Y, &machines);
     marks.group(0, "limit".to_owned())

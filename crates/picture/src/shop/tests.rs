@@ -1,6 +1,6 @@
 use super::*;
-use crate::letters;
 use crate::marks::Mark;
+use crate::text_metrics;
 use faultline_shop::{Design, Study};
 
 fn findings(link: &str) -> Findings {
@@ -17,7 +17,7 @@ fn texts(picture: &Picture) -> Vec<(&str, f64, f64, f64)> {
     let marks = picture.groups.iter().flat_map(|group| &group.marks);
     let placed = marks.filter_map(|mark| {
         let Mark::Words { class, x, y, words } = mark else { return None };
-        let width = letters::width(words);
+        let width = text_metrics::width(words);
         let before = [("end", 1.0), ("middle", 0.5)].into_iter().find(|(anchor, _)| class.contains(anchor));
         let left = x - width * before.map_or(0.0, |(_, share)| share);
         Some((&**words, *y, left, left + width))
@@ -61,9 +61,9 @@ fn labels_neither_overlap_nor_overflow() {
             for width in [328.0, 880.0] {
                 let picture = Picture::of(&findings, Room { width, language });
                 let texts = texts(&picture);
-                for (place, (words, y, left, right)) in texts.iter().enumerate() {
+                for (index, (words, y, left, right)) in texts.iter().enumerate() {
                     assert!(*left >= -0.5 && *right <= width + 0.5, "{link} at {width}: {words}");
-                    let covered = texts[..place].iter().find(|(_, at, from, to)| at == y && from < right && left < to);
+                    let covered = texts[..index].iter().find(|(_, at, from, to)| at == y && from < right && left < to);
                     assert_eq!(covered, None, "{link} at {width}: {words}");
                 }
             }

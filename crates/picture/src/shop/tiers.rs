@@ -2,8 +2,8 @@
 //! adding one moves nothing else.
 
 use super::Room;
-use crate::letters;
 use crate::marks::{Group, Marks, corners};
+use crate::text_metrics;
 use faultline_shop::{Data, Findings, Kind, Layout, Request, Saturation, Technique, TierKind, Usage};
 use faultline_text::Text;
 use faultline_text::grouped;
@@ -54,7 +54,7 @@ pub fn height(room: Room) -> f64 {
 
 /// A tier and its position.
 struct Placed<'a> {
-    part: TierKind,
+    tier: TierKind,
     left: f64,
     right: f64,
     row: usize,
@@ -69,7 +69,7 @@ impl Placed<'_> {
 
     /// For an overloaded database: the span of its width that represents one request type's load.
     fn load_span(&self, kind: Kind) -> Option<(f64, f64)> {
-        let usage = self.usage.filter(|usage| usage.is_full() && self.part.is_database())?;
+        let usage = self.usage.filter(|usage| usage.is_full() && self.tier.is_database())?;
         let x = |kinds: usize| {
             self.left
                 + (self.right - self.left) * usage.offered[..kinds].iter().sum::<u64>() as f64
@@ -90,7 +90,7 @@ struct Drawing<'a> {
 /// The streams, then a group for each tier.
 pub fn draw(findings: &Findings, room: Room, top: f64) -> Vec<Group> {
     let drawing = Drawing { findings, layout: Layout(&findings.design), room, sizes: sizes(room), top };
-    let boxes = drawing.layout.parts().into_iter().map(|part| drawing.boxed(&drawing.place(part)));
+    let boxes = drawing.layout.tiers().into_iter().map(|tier| drawing.boxed(&drawing.place(tier)));
     [drawing.streams()].into_iter().chain(boxes).collect()
 }
 
@@ -110,14 +110,14 @@ impl Drawing<'_> {
         self.top + HEAD + row as f64 * self.sizes.row_height
     }
 
-    fn place(&self, part: TierKind) -> Placed<'_> {
+    fn place(&self, tier: TierKind) -> Placed<'_> {
         let ([pages, searches, orders], lane) = (self.columns(), self.sizes.lane);
         let side = |data| match data {
             Data::All => (pages.0, orders.1),
             Data::Goods => (pages.0, searches.1),
             Data::Orders => orders,
         };
-        let (row, (left, right)) = match part {
+        let (row, (left, right)) = match tier {
             TierKind::Servers(data) => (0, side(data)),
             TierKind::Cache => (1, pages),
             TierKind::Index => (1, (searches.0, searches.1 - self.stock_lane())),
@@ -125,7 +125,7 @@ impl Drawing<'_> {
             TierKind::Copies(data) => (2, (side(data).0, side(data).1 - lane)),
             TierKind::Database(data) => (3, side(data)),
         };
-        Placed { part, left, right, row, usage: self.findings.outcome.as_ref().and_then(|outcome| outcome.usage(part)) }
+        Placed { tier, left, right, row, usage: self.findings.outcome.as_ref().and_then(|outcome| outcome.usage(tier)) }
     }
 
     /// The share of all requests of this type whose route matches.
@@ -165,7 +165,7 @@ impl Drawing<'_> {
         let (name, percent) = (name.in_language(self.room.language), 100.0 * self.share(kind, |_| true));
         let share =
             if percent > 0.0 && percent < 0.5 { "<1%".to_owned() } else { format!("{}%", percent.round() as u32) };
-        let x = x.min(self.room.width - letters::width(name).max(letters::width(&share)) / 2.0);
+        let x = x.min(self.room.width - text_metrics::width(name).max(text_metrics::width(&share)) / 2.0);
         words.words("middle", x, self.y(0) - 20.0 - LINE, name);
         words.words("middle muted", x, self.y(0) - 20.0, &share);
     }
@@ -174,7 +174,7 @@ impl Drawing<'_> {
     /// front of an overloaded database it widens to its share of that load.
     fn stream(&self, kind: Kind, x: f64, mut from: f64, stops: &[Placed], (marks, words): (&mut Marks, &mut Marks)) {
         for stop in stops {
-            let (to, share) = (self.y(stop.row), self.share(kind, |route| route.contains(&stop.part)));
+            let (to, share) = (self.y(stop.row), self.share(kind, |route| route.contains(&stop.tier)));
             let widest = if matches!(kind, Kind::Page | Kind::Search) { self.sizes.stream } else { self.sizes.lane };
             let half = (share * self.sizes.stream).clamp(2.0, widest) / 2.0;
             let load_span = stop.load_span(kind);
@@ -198,7 +198,7 @@ impl Drawing<'_> {
             }
             if let Some(usage) = stop.usage.filter(|_| load_span.is_some()) {
                 let offered = grouped(usage.offered[kind as usize]);
-                if right - left > letters::width(&offered).max(44.0) {
+                if right - left > text_metrics::width(&offered).max(44.0) {
                     words.words("middle cased", (left + right) / 2.0, to - 6.0, &offered);
                 }
             }
@@ -207,7 +207,7 @@ impl Drawing<'_> {
     }
 
     fn boxed(&self, placed: &Placed) -> Group {
-        let Placed { part, left, right, row, usage } = *placed;
+        let Placed { tier, left, right, row, usage } = *placed;
         let (y, Sizes { box_height, inset, .. }) = (self.y(row), self.sizes);
         let mut marks = Marks::default();
         let mut rectangle = |class, share: f64| {
@@ -228,23 +228,27 @@ impl Drawing<'_> {
             Some(usage) => format!("{}%", grouped(usage.percent())),
             None => String::new(),
         };
-        let (name, machines) = (label(part, self.layout), self.layout.machines(part));
+        let (name, machines) = (label(tier, self.layout), self.layout.machines(tier));
         let counted = say!("{name} ×{machines}", "{} ×{machines}", name.zh);
         let spare = |text: &Text| {
-            right - left - letters::width(text.in_language(self.room.language)) - letters::width(&percent) - 2.0 * inset
+            right
+                - left
+                - text_metrics::width(text.in_language(self.room.language))
+                - text_metrics::width(&percent)
+                - 2.0 * inset
         };
         let name = if machines > 1 && spare(&counted) > inset { counted } else { name };
         // In a narrow box the percentage goes below the name.
         let (baseline, offset) = (y + box_height / 2.0 + 5.0, if spare(&name) > 0.0 { 0.0 } else { LINE / 2.0 });
         marks.words("name", left + inset, baseline - offset, name.in_language(self.room.language));
         marks.words(figure, right - inset, baseline + offset, &percent);
-        marks.group(key(part), "part".to_owned())
+        marks.group(key(tier), "part".to_owned())
     }
 }
 
 /// A tier's group key, which is stable across designs.
-fn key(part: TierKind) -> u32 {
-    match part {
+fn key(tier: TierKind) -> u32 {
+    match tier {
         TierKind::Cache => 3,
         TierKind::Index => 4,
         TierKind::Queue => 5,
@@ -255,8 +259,8 @@ fn key(part: TierKind) -> u32 {
 }
 
 /// Short enough for a box on a phone.
-fn label(part: TierKind, layout: Layout) -> Text {
-    match part {
+fn label(tier: TierKind, layout: Layout) -> Text {
+    match tier {
         TierKind::Servers(Data::All) if layout.0.has(Technique::Balancer) => {
             Text::new("Load balancer → servers", "负载均衡 → 服务器")
         }

@@ -5,7 +5,7 @@
 mod roles;
 
 use faultline_check::search::{Options, Search};
-use faultline_check::worlds::{Budget, TimerRule, Worlds};
+use faultline_check::state_space::{Budget, StateSpace, TimerRule};
 use faultline_program::examples::EXAMPLES;
 use faultline_protocol::{Value, Values};
 use std::env;
@@ -16,7 +16,7 @@ use std::time::Instant;
 const STATES: u32 = 20_000;
 const VARIANTS: [&str; 2] = ["roles", "program"];
 
-fn worlds(variant: &str) -> Worlds {
+fn state_space(variant: &str) -> StateSpace {
     let (topology, properties) = if variant == "roles" {
         (roles::topology(), vec![&roles::ONE_VALUE])
     } else {
@@ -26,13 +26,13 @@ fn worlds(variant: &str) -> Worlds {
         values.set("majority", Value::Choice("on"));
         (program.topology(&values), vec![&program.properties()[0]])
     };
-    Worlds::new(topology, 1, properties, TimerRule::Patient, Budget::default())
+    StateSpace::new(topology, 1, properties, TimerRule::Patient, Budget::default())
 }
 
 /// Returns the number of transitions.
 fn search(variant: &str) -> u64 {
-    let (worlds, start) = (worlds(variant), Instant::now());
-    let report = Search::new(&worlds, Options { states_max: STATES, ..Options::default() }).run();
+    let (space, start) = (state_space(variant), Instant::now());
+    let report = Search::new(&space, Options { states_max: STATES, ..Options::default() }).run();
     println!("{variant:<8} {} states, {} transitions, {:.2?}", report.distinct, report.generated, start.elapsed());
     report.generated
 }

@@ -4,7 +4,7 @@ use super::{Description, NodeView, find};
 use faultline_check::{Property, VerdictTexts};
 use faultline_lang::System;
 use faultline_protocol::parameter::Choice;
-use faultline_protocol::{Intervention, Parameter, ParameterKind};
+use faultline_protocol::{CustomFault, Parameter, ParameterKind};
 
 impl Description {
     pub(crate) fn describe_parameter(&self, parameter: &mut Parameter) {
@@ -27,7 +27,7 @@ impl Description {
         (property.title, property.source) = (text.title.clone(), text.source);
     }
 
-    pub(crate) fn describe_action(&self, action: &mut Intervention) {
+    pub(crate) fn describe_action(&self, action: &mut CustomFault) {
         if let Some(text) = find(self.actions, action.key) {
             (action.name, action.help) = (text.name.clone(), text.help.clone());
         }

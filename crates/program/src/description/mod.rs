@@ -10,7 +10,7 @@ use faultline_check::VerdictTexts;
 use faultline_check::measure::Measure;
 use faultline_protocol::card::{BandKind, Icon};
 use faultline_protocol::parameter::Choice;
-use faultline_protocol::{Entry, Incident};
+use faultline_protocol::{Incident, ScenarioSpec};
 use faultline_sim::fault::Fault;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::{Ending, Trace};
@@ -44,7 +44,7 @@ pub struct Description {
     pub words: Table<Text>,
     pub expressions: &'static [Expression],
     pub measures: Measures,
-    pub entries: &'static [Entry],
+    pub entries: &'static [ScenarioSpec],
 }
 
 pub struct Expression {

@@ -133,13 +133,13 @@ impl Renderer<'_, '_> {
 
     /// Whether the template has expressions, and all their values are empty.
     pub fn is_absent(&mut self, Template(text): &Template) -> bool {
-        let mut queries = pieces(&text.en).filter_map(|(_, query)| query).peekable();
+        let mut queries = segments(&text.en).filter_map(|(_, query)| query).peekable();
         queries.peek().is_some() && queries.all(|query| self.value(query).is_empty())
     }
 
     fn fill(&mut self, template: &str, write: fn(Text) -> String) -> String {
         let mut text = String::new();
-        for (words, query) in pieces(template) {
+        for (words, query) in segments(template) {
             text += words;
             text.extend(query.map(|query| write(self.presentation.show(&self.value(query)))));
         }
@@ -148,9 +148,9 @@ impl Renderer<'_, '_> {
 }
 
 /// A template's literal parts, each with the expression that follows it.
-fn pieces(template: &str) -> impl Iterator<Item = (&str, Option<Query>)> {
-    template.split('}').map(|piece| match piece.split_once('{') {
+fn segments(template: &str) -> impl Iterator<Item = (&str, Option<Query>)> {
+    template.split('}').map(|slice| match slice.split_once('{') {
         Some((words, index)) => (words, index.parse().ok().map(Query)),
-        None => (piece, None),
+        None => (slice, None),
     })
 }

@@ -23,8 +23,8 @@ struct Cluster<'a> {
     settings: &'a Settings,
 }
 
-pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-    let view = moment.view();
+pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+    let view = context.view();
     let servers = || view.all::<Server>().filter_map(|(_, server)| server);
     let term = servers().map(|server| server.term).max();
     let primary = servers().find(|server| server.leads() && Some(server.term) == term);

@@ -2,7 +2,7 @@
 
 use super::log::{LogPosition, Record, Write};
 use super::message::{ClientMessage, Message, Request, Session, Timer};
-use super::routing::answer;
+use super::routing::respond;
 use super::server::{Server, ServerState};
 use super::settings::{Failover, Mistake, SyncMode};
 use faultline_protocol::prelude::*;
@@ -33,7 +33,7 @@ impl PrimaryState {
 }
 
 impl Server {
-    pub(super) fn lead(&mut self, lease_begins: LocalTime, turn: &mut Turn<Self>) {
+    pub(super) fn become_leader(&mut self, lease_begins: LocalTime, turn: &mut Turn<Self>) {
         self.state = ServerState::Leads(PrimaryState {
             inherited: self.log.end(),
             shipped: SortedMap::new(),
@@ -51,7 +51,7 @@ impl Server {
         if self.leads() {
             return;
         }
-        self.lead(lease_begins, turn);
+        self.become_leader(lease_begins, turn);
         turn.cancel(Timer::Reconnect);
         self.schedule_heartbeat(turn);
         self.save_term(Some(turn.me()), turn);
@@ -64,7 +64,7 @@ impl Server {
         turn.cancel(Timer::Beat);
         for &(index, request) in &primary.writers {
             turn.cancel(Timer::WaitLimit { index });
-            answer(request, ClientMessage::Error { number: request.number }, turn);
+            respond(request, ClientMessage::Error { number: request.number }, turn);
         }
     }
 
@@ -143,7 +143,7 @@ impl Server {
             }
             let session =
                 Session { position: self.log.position(index), last_write: Some(turn.wall()), first_read_at: None };
-            answer(request, ClientMessage::Done { number: request.number, session }, turn);
+            respond(request, ClientMessage::Done { number: request.number, session }, turn);
         }
         let visible = if self.settings.way == SyncMode::AfterCommit { durable } else { done };
         if visible > self.applied {
@@ -161,7 +161,7 @@ impl Server {
 
     pub(super) fn schedule_heartbeat(&self, turn: &mut Turn<Self>) {
         if self.settings.has_monitor() {
-            turn.set(Timer::Beat, self.settings.beat());
+            turn.set(Timer::Beat, self.settings.heartbeat_interval());
         }
     }
 

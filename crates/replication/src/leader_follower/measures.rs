@@ -123,6 +123,6 @@ fn reads_served(trace: &Trace) -> SortedMap<NodeId, u64> {
 /// Measured from the first request to the last response.
 fn served_per_second(trace: &Trace) -> Option<u64> {
     let calls = calls::<Message>(trace);
-    let answers = || calls.iter().filter_map(Call::answered);
-    (answers().count() as u64 * 1_000_000).checked_div(answers().max()?.since(calls.first()?.called).as_micros())
+    let responses = || calls.iter().filter_map(Call::answered);
+    (responses().count() as u64 * 1_000_000).checked_div(responses().max()?.since(calls.first()?.called).as_micros())
 }

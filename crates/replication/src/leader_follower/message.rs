@@ -1,7 +1,7 @@
 //! Messages and timers. Replication uses connections; other messages may be dropped or reordered.
 
 use super::log::{LogPosition, Write};
-use crate::components::register::{self, Keeps, Verb};
+use crate::components::register::{self, CarriesRegister, Verb};
 use faultline_components::carries;
 use faultline_protocol::prelude::*;
 
@@ -17,7 +17,13 @@ pub enum Message {
     PassOn(Request),
     /// The response to a forwarded request, relayed to the client.
     #[word("pass-back" = "forwarded response", "转发响应", "被转发请求的响应，沿原路返回客户端。")]
-    PassBack { number: u32, client: NodeId, answer: ClientMessage },
+    PassBack {
+        number: u32,
+        client: NodeId,
+        /// The response.
+        #[doc(alias = "response")]
+        answer: ClientMessage,
+    },
 
     /// The primary tells a server to replicate from it, like CHANGE REPLICATION SOURCE TO.
     #[request("follow" = "change source", "切换复制源", "主库通知其他实例将复制源切换到该主库，相当于 CHANGE REPLICATION SOURCE TO。")]
@@ -58,7 +64,7 @@ carries!(Message {
     Client: ClientMessage;
 });
 
-impl Keeps for Message {
+impl CarriesRegister for Message {
     type Session = Session;
 }
 
@@ -104,18 +110,28 @@ pub enum Timer {
     Apply { index: u32 },
     /// The server finishes processing a queued request.
     #[word("served", "处理完成", "排队的请求处理完毕。")]
-    Served { ticket: u32, request: Request },
+    Served {
+        /// The request ID.
+        #[doc(alias = "request_id")]
+        ticket: u32,
+        request: Request,
+    },
     /// The primary stops waiting for a replica's ACK.
     #[word("wait-limit" = "ACK timeout", "ACK 超时", "主库等待从库 ACK 超时。")]
     WaitLimit { index: u32 },
     /// A read times out while waiting for the replica to reach the required log position.
     #[word("read-wait" = "read wait timeout", "等待位点超时", "读请求等待从库回放到指定位点，等待超时。")]
-    ReadWait { ticket: u32 },
+    ReadWait {
+        /// The request ID.
+        #[doc(alias = "request_id")]
+        ticket: u32,
+    },
     /// The server retries a broken connection.
     #[word("reconnect", "重连", "连接断开后尝试重连。")]
     Reconnect,
     /// The primary sends its next heartbeat.
     #[word("beat" = "next heartbeat", "下一次心跳", "主库发送下一次心跳。")]
+    #[doc(alias = "Heartbeat")]
     Beat,
     /// The monitor has received no heartbeat within the failure-detection timeout.
     #[word("silence" = "heartbeat timeout", "心跳超时", "监控节点在故障检测超时内没有收到主库的心跳。")]

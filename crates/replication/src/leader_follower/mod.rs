@@ -50,7 +50,7 @@ use faultline_sim::fault::Fault;
 use faultline_sim::trace::{self, Ending, Trace};
 use message::Message;
 use monitor::FailoverMonitor;
-use properties::claim;
+use properties::property;
 use server::Server;
 use settings::Settings;
 
@@ -74,12 +74,12 @@ impl Definition for LeaderFollower {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
-    const INTERVENTIONS: &'static [Intervention] = words::INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["available"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["wait-limit", "timeout"];
     const NATURAL_LIMITS: &'static [&'static str] = &["writes"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)
@@ -115,15 +115,15 @@ impl Definition for LeaderFollower {
         Assumptions::with_clients::<Client>(topology)
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
     fn shown_by(property: &str) -> ShownBy {
         let is_among = |claims: &[PropertySpec]| claims.iter().any(|claim| claim.id == property);
-        if is_among(&[claim::MONOTONIC_READS, claim::LINEARIZABLE]) {
+        if is_among(&[property::MONOTONIC_READS, property::LINEARIZABLE]) {
             ShownBy::History
-        } else if is_among(&[claim::WRITES_KEPT, claim::READS_KEPT, claim::COPIES_EQUAL]) {
+        } else if is_among(&[property::WRITES_KEPT, property::READS_KEPT, property::COPIES_EQUAL]) {
             ShownBy::Logs
         } else {
             ShownBy::Messages
@@ -142,15 +142,15 @@ impl Definition for LeaderFollower {
         register::timeline::<Message>(trace, faults, &measures::lost(trace))
     }
 
-    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, world, settings)
+    fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, world, settings)
     }
 
-    fn label(message: &trace::Message, _moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
+    fn label(message: &trace::Message, _context: &EventContext, _settings: &Settings) -> Option<MessageLabel> {
         Some(cards::label(message.payload.get()?))
     }
 
-    fn panels(moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
-        vec![Panel::Logs(panels::logs(moment, world, settings)), Panel::History(register::history::<Message>(moment))]
+    fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
+        vec![Panel::Logs(panels::logs(context, world, settings)), Panel::History(register::history::<Message>(context))]
     }
 }

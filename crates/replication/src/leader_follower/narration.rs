@@ -10,25 +10,25 @@ use super::settings::{Failover, Mistake, Reads};
 use crate::components::register::{self, Verb};
 use faultline_protocol::prelude::*;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    if let Some((monitor, _)) = moment.runs::<FailoverMonitor>() {
-        return at_monitor(moment, monitor);
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    if let Some((monitor, _)) = context.runs::<FailoverMonitor>() {
+        return at_monitor(context, monitor);
     }
-    let Some((after, _)) = moment.runs::<Server>() else { return register::narrate::<Message>(moment) };
-    let before = moment.ran::<Server>().map_or(after, |(before, _)| before);
-    let scene = AtServer { moment, before, after, me: server_name(moment, moment.step().node, Some(before)) };
-    match moment.step().kind {
+    let Some((after, _)) = context.runs::<Server>() else { return register::narrate::<Message>(context) };
+    let before = context.ran::<Server>().map_or(after, |(before, _)| before);
+    let scene = AtServer { context, before, after, me: server_name(context, context.step().node, Some(before)) };
+    match context.step().kind {
         StepKind::Start => Some(scene.started()),
-        StepKind::Deliver(_) => scene.received(moment.delivered()?, &sender(moment)),
-        StepKind::Fire(_) => scene.fired(*moment.fired()?),
-        StepKind::Durable(_) => scene.synced(moment.durable()?),
+        StepKind::Deliver(_) => scene.received(context.delivered()?, &sender(context)),
+        StepKind::Fire(_) => scene.fired(*context.fired()?),
+        StepKind::Durable(_) => scene.synced(context.durable()?),
         _ => None,
     }
 }
 
 /// A server's display name is its initial role, so it is qualified once a failover has changed that role.
-fn server_name(moment: &Moment, node: NodeId, server: Option<&Server>) -> Text {
-    let name = moment.display_name(node);
+fn server_name(context: &EventContext, node: NodeId, server: Option<&Server>) -> Text {
+    let name = context.display_name(node);
     match server.map(|server| (node == server.settings.server(0), server.leads())) {
         Some((true, false)) => say!("{name} (demoted)", "{name:#}（已降级）"),
         Some((false, true)) => say!("{name} (promoted)", "{name:#}（已升主）"),
@@ -36,25 +36,25 @@ fn server_name(moment: &Moment, node: NodeId, server: Option<&Server>) -> Text {
     }
 }
 
-fn name(moment: &Moment, node: NodeId) -> Text {
-    server_name(moment, node, moment.view().node::<Server>(node).and_then(|(server, _)| server))
+fn name(context: &EventContext, node: NodeId) -> Text {
+    server_name(context, node, context.view().node::<Server>(node).and_then(|(server, _)| server))
 }
 
 /// The name of the delivered message's sender.
-fn sender(moment: &Moment) -> Text {
-    let StepKind::Deliver(message) = moment.step().kind else { return Text::NONE };
-    name(moment, moment.trace.message(message).name.from)
+fn sender(context: &EventContext) -> Text {
+    let StepKind::Deliver(message) = context.step().kind else { return Text::NONE };
+    name(context, context.trace.message(message).name.from)
 }
 
-fn at_monitor(moment: &Moment, monitor: &FailoverMonitor) -> Option<Text> {
-    let (from, term) = (sender(moment), monitor.term);
-    if moment.fired::<Timer>().is_some() {
+fn at_monitor(context: &EventContext, monitor: &FailoverMonitor) -> Option<Text> {
+    let (from, term) = (sender(context), monitor.term);
+    if context.fired::<Timer>().is_some() {
         return Some(say!(
             "The monitor times out waiting for a heartbeat and starts a failover in term {term}",
             "心跳超时，监控节点发起主从切换，进入任期 {term}"
         ));
     }
-    Some(match (moment.delivered(), moment.sent().next()) {
+    Some(match (context.delivered(), context.sent().next()) {
         (None, Some((_, Message::Poll { .. }))) => {
             say!("The monitor asks every server for its log position", "监控节点查询各库的位点")
         }
@@ -69,7 +69,7 @@ fn at_monitor(moment: &Moment, monitor: &FailoverMonitor) -> Option<Text> {
         }
         (Some(Message::Position { term_ends, .. }), sent) => {
             let end = term_ends.last().map_or(0, |end| end.index);
-            match sent.map(|(primary, _)| name(moment, primary)) {
+            match sent.map(|(primary, _)| name(context, primary)) {
                 Some(primary) => say!(
                     "{from} is at log position {end}. The monitor promotes {primary}",
                     "{from:#}的位点是 {end}。监控节点把{primary:#}提升为新主库"
@@ -92,7 +92,7 @@ fn at_monitor(moment: &Moment, monitor: &FailoverMonitor) -> Option<Text> {
 
 /// An event at a server.
 struct AtServer<'a> {
-    moment: &'a Moment<'a>,
+    context: &'a EventContext<'a>,
     before: &'a Server,
     after: &'a Server,
     me: Text,
@@ -101,18 +101,18 @@ struct AtServer<'a> {
 impl AtServer<'_> {
     /// The responses that it sends in this event, directly or through another server.
     fn responses(&self) -> impl Iterator<Item = &ClientMessage> {
-        self.moment.sent().filter_map(|(_, message)| match message {
+        self.context.sent().filter_map(|(_, message)| match message {
             Message::Client(answer) | Message::PassBack { answer, .. } => Some(answer),
             _ => None,
         })
     }
 
     fn acknowledges(&self) -> bool {
-        self.responses().any(|answer| matches!(answer, ClientMessage::Done { .. }))
+        self.responses().any(|response| matches!(response, ClientMessage::Done { .. }))
     }
 
     fn is_fenced(&self) -> bool {
-        self.after.is_fenced(self.moment.view().now(self.moment.step().node))
+        self.after.is_fenced(self.context.view().now(self.context.step().node))
     }
 
     /// The value at this index of its log.
@@ -122,7 +122,7 @@ impl AtServer<'_> {
 
     fn started(&self) -> Text {
         let (me, term, value) = (&self.me, self.after.term, value_text(self.after.value));
-        match (self.moment.step().at == Instant::START, self.after.leads()) {
+        match (self.context.step().at == Instant::START, self.after.leads()) {
             (true, true) => say!("{me} starts and accepts writes", "{me:#}启动，开始接受写入"),
             (true, false) => say!("{me} starts and replicates from the primary", "{me:#}启动，开始从主库复制"),
             (false, true) => say!(
@@ -148,7 +148,7 @@ impl AtServer<'_> {
                 self.request(verb)?
             }
             Message::PassBack { client, .. } => {
-                let client = name(self.moment, client);
+                let client = name(self.context, client);
                 say!("{me} relays the response to {client}", "{me:#}把响应转发给{client:#}")
             }
             Message::Follow { term: old } | Message::Log { term: old, .. } if old < term => {
@@ -158,7 +158,7 @@ impl AtServer<'_> {
                 )
             }
             Message::Follow { .. } => say!("{me} starts replicating from {from}", "{me:#}开始从{from:#}复制"),
-            Message::Subscribe { .. } if self.moment.sends("log") => {
+            Message::Subscribe { .. } if self.context.sends("log") => {
                 say!(
                     "{me} sends its binlog to {from}, starting at their last common position",
                     "{me:#}从双方日志一致的位点开始，向{from:#}发送 binlog"
@@ -219,14 +219,14 @@ impl AtServer<'_> {
                     "读请求需要位点 {wanted}，但{me:#}只回放到 {applied}，因此请求进入等待"
                 )
             }
-            _ if after.tickets > before.tickets => say!("{me} queues the request", "请求在{me:#}排队"),
+            _ if after.request_ids > before.request_ids => say!("{me} queues the request", "请求在{me:#}排队"),
             _ => return None,
         })
     }
 
     fn forwarded_to(&self) -> Option<Text> {
-        let forwarded = self.moment.sent().find(|(_, message)| matches!(message, Message::PassOn(_)));
-        forwarded.map(|(server, _)| name(self.moment, server))
+        let forwarded = self.context.sent().find(|(_, message)| matches!(message, Message::PassOn(_)));
+        forwarded.map(|(server, _)| name(self.context, server))
     }
 
     fn read(&self) -> Text {
@@ -265,7 +265,7 @@ impl AtServer<'_> {
     }
 
     fn log(&self, end: u32, from: &Text) -> Option<Text> {
-        let AtServer { me, before, after, moment } = self;
+        let AtServer { me, before, after, context } = self;
         let dropped = before.log.between(before.log.shared(&after.log), before.log.end());
         let last = self.value(end);
         Some(if !dropped.is_empty() {
@@ -274,16 +274,16 @@ impl AtServer<'_> {
                 "{me} truncates the writes that {from} doesn't have: {values}",
                 "{me:#}截断日志，丢弃{from:#}上没有的写入：{values:#}"
             )
-        } else if moment.writes("entry")
-            && moment.sends("received")
+        } else if context.writes("entry")
+            && context.sends("received")
             && after.settings.mistake == Mistake::ReceivedBeforeFsync
         {
             say!("{me} acknowledges x = {last} before its fsync", "x = {last} 还没刷盘，{me:#}就返回了 ACK")
-        } else if moment.writes("entry") {
+        } else if context.writes("entry") {
             say!("{me} receives the binlog up to x = {last}", "{me:#}收到 binlog，最新一条是 x = {last}")
         } else if matches!(after.state, ServerState::Follows(ReplicaState { is_streaming: true, .. })) {
             say!("{me} is up to date with {from}", "{me:#}已与{from:#}同步")
-        } else if moment.sends("subscribe") {
+        } else if context.sends("subscribe") {
             return None;
         } else {
             say!("{me} has diverged from {from} and can't replicate", "{me:#}的日志与{from:#}分叉，无法继续复制")
@@ -310,14 +310,14 @@ impl AtServer<'_> {
 
     fn synced(&self, record: &Record) -> Option<Text> {
         let me = &self.me;
-        if self.moment.sends("position") {
+        if self.context.sends("position") {
             return Some(say!("{me} reports its log position", "{me:#}上报自己的位点"));
-        } else if self.moment.sends("follow") {
+        } else if self.context.sends("follow") {
             return Some(say!(
                 "{me} tells the other servers to replicate from it",
                 "{me:#}通知其他实例切换复制源，改从本实例复制"
             ));
-        } else if self.moment.sends("subscribe") {
+        } else if self.context.sends("subscribe") {
             return Some(say!("{me} reports its position and requests the binlog", "{me:#}上报位点，请求 binlog"));
         }
         let Record::Entry { write: Write { value, .. }, .. } = *record else { return None };
@@ -333,7 +333,7 @@ impl AtServer<'_> {
             )
         } else if self.after.leads() {
             say!("{me} persists x = {value}, but doesn't commit it yet", "{me:#}持久化 x = {value}，但暂不提交")
-        } else if self.moment.sends("received") {
+        } else if self.context.sends("received") {
             say!("{me} persists x = {value} and sends an ACK", "{me:#}持久化 x = {value}，返回 ACK")
         } else {
             say!(

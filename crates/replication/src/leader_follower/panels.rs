@@ -6,8 +6,8 @@ use super::server::{Server, ServerState};
 use super::settings::{Failover, Settings};
 use faultline_protocol::prelude::*;
 
-pub(super) fn logs(moment: &Moment, world: &World, settings: &Settings) -> Logs {
-    let primary = moment
+pub(super) fn logs(context: &EventContext, world: &World, settings: &Settings) -> Logs {
+    let primary = context
         .view()
         .all::<Server>()
         .filter_map(|(_, server)| server)
@@ -16,17 +16,17 @@ pub(super) fn logs(moment: &Moment, world: &World, settings: &Settings) -> Logs 
     Logs {
         title: Text::new("Binlogs", "各库的 binlog"),
         epochs: Text::new("term", "任期"),
-        servers: settings.servers().filter_map(|node| server_log(node, primary, moment, world)).collect(),
+        servers: settings.servers().filter_map(|node| server_log(node, primary, context, world)).collect(),
         quorums: Vec::new(),
         broken: None,
     }
 }
 
-fn server_log(node: NodeId, primary: Option<&Server>, moment: &Moment, world: &World) -> Option<ServerLog> {
-    let view = moment.view();
+fn server_log(node: NodeId, primary: Option<&Server>, context: &EventContext, world: &World) -> Option<ServerLog> {
+    let view = context.view();
     let ((server, disk), log) = (view.node::<Server>(node)?, log_of(&view, node)?);
     let before =
-        log_of(&View::new(moment.step(), moment.trace, moment.before), node).map_or(0, |before| log.shared(before));
+        log_of(&View::new(context.step(), context.trace, context.before), node).map_or(0, |before| log.shared(before));
     let (durable, applied) = (log.shared(&disk.log), server.map_or(0, |server| server.applied));
     let entries = (1..).zip(&log.0).map(|(index, write)| {
         let is_divergent =
@@ -44,7 +44,8 @@ fn server_log(node: NodeId, primary: Option<&Server>, moment: &Moment, world: &W
             is_new: index > before,
         })
     });
-    let place = server.map_or(Place::Down, |server| if server.leads() { Place::Leads } else { Place::Follows });
+    let place =
+        server.map_or(ServerRole::Down, |server| if server.leads() { ServerRole::Leads } else { ServerRole::Follows });
     let term = server.map_or(disk.term.map_or(FIRST_TERM, |(term, _)| term), |server| server.term);
     let lease = server.and_then(|server| lease(server, node, world));
     Some(ServerLog { node, place, epoch: Epoch::of(term), snapshot: 0, entries: entries.collect(), applied, lease })

@@ -8,7 +8,10 @@ use crate::components::register::{Verb, properties as register};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-pub mod claim {
+#[doc(hidden)]
+pub use crate::deprecated::leader_follower_properties::*;
+
+pub mod property {
     pub use crate::components::register::properties::{AVAILABLE, LINEARIZABLE, MONOTONIC_READS, READ_YOUR_WRITES};
     use faultline_protocol::prelude::*;
 
@@ -44,10 +47,10 @@ pub mod claim {
 pub static PROPERTIES: &[Property] = &[
     register::read_your_writes::<Message>(),
     register::monotonic_reads::<Message>(),
-    claim::WRITES_KEPT.watched(|| watching(Observed::default(), writes_kept)),
-    claim::READS_KEPT.watched(|| watching(Observed::default(), reads_kept)),
-    claim::ONE_LEADER.watched(|| watching(Accepted::default(), one_leader)),
-    claim::COPIES_EQUAL.watched(|| watching(Outstanding::default(), copies_equal)),
+    property::WRITES_KEPT.watched(|| watching(Observed::default(), writes_kept)),
+    property::READS_KEPT.watched(|| watching(Observed::default(), reads_kept)),
+    property::ONE_LEADER.watched(|| watching(Accepted::default(), one_leader)),
+    property::COPIES_EQUAL.watched(|| watching(Outstanding::default(), copies_equal)),
     register::linearizable::<Message>(),
     register::available::<Message>(),
 ];
@@ -143,7 +146,7 @@ fn one_leader(accepted: &mut Accepted, view: &View) -> MonitorOutput {
 fn copies_equal(outstanding: &mut Outstanding<(Option<u32>, Option<u32>)>, view: &View) -> MonitorOutput {
     let mut values = view.all::<Server>().filter_map(|(_, server)| Some(server?.value));
     let differing = values.next().and_then(|one| Some((one, values.find(|other| *other != one)?)));
-    outstanding.judge(differing, |(one, other)| {
+    outstanding.evaluate(differing, |(one, other)| {
         let (one, other) = (value_text(one), value_text(other));
         say!("One server has {one}, but another has {other}", "一个库的值是 {one}，另一个却是 {other}")
     })

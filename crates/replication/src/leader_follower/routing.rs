@@ -60,12 +60,12 @@ impl Server {
             Route::Local if self.settings.service == Span::ZERO => self.serve(request, turn),
             Route::Local => {
                 let done = self.enqueue_work(turn.now());
-                turn.set(Timer::Served { ticket: self.next_ticket(), request }, done.since(turn.now()));
+                turn.set(Timer::Served { ticket: self.next_request_id(), request }, done.since(turn.now()));
             }
             Route::Wait => {
-                let ticket = self.next_ticket();
-                self.waiting_reads.push((ticket, request));
-                turn.set(Timer::ReadWait { ticket }, self.settings.read_wait);
+                let request_id = self.next_request_id();
+                self.waiting_reads.push((request_id, request));
+                turn.set(Timer::ReadWait { ticket: request_id }, self.settings.read_wait);
             }
             elsewhere => forward_or_reject(request, elsewhere, turn),
         }
@@ -86,13 +86,13 @@ impl Server {
             Verb::Read => {
                 let position = self.log.position(self.applied);
                 let session = Session { position, first_read_at: Some(turn.me()), last_write: None };
-                answer(
+                respond(
                     request,
                     ClientMessage::Value { number, values: self.value.into_iter().collect(), session },
                     turn,
                 );
             }
-            Verb::Delete => answer(request, ClientMessage::Refused { number }, turn),
+            Verb::Delete => respond(request, ClientMessage::Refused { number }, turn),
         }
     }
 
@@ -100,14 +100,14 @@ impl Server {
     pub(super) fn wake_reads(&mut self, turn: &mut Turn<Self>) {
         let applied = self.log.position(self.applied);
         let due: Vec<_> = self.waiting_reads.extract_if(.., |(_, read)| read.session.position <= applied).collect();
-        for (ticket, read) in due {
-            turn.cancel(Timer::ReadWait { ticket });
+        for (request_id, read) in due {
+            turn.cancel(Timer::ReadWait { ticket: request_id });
             self.dispatch(read, turn);
         }
     }
 
-    pub(super) fn on_read_timeout(&mut self, ticket: u32, turn: &mut Turn<Self>) {
-        let read = self.waiting_reads.extract_if(.., |(waiting, _)| *waiting == ticket).next();
+    pub(super) fn on_read_timeout(&mut self, request_id: u32, turn: &mut Turn<Self>) {
+        let read = self.waiting_reads.extract_if(.., |(waiting, _)| *waiting == request_id).next();
         if let Some((_, read)) = read {
             forward_or_reject(read, self.route_to_primary(), turn);
         }
@@ -119,9 +119,9 @@ impl Server {
         self.busy_until
     }
 
-    fn next_ticket(&mut self) -> u32 {
-        self.tickets += 1;
-        self.tickets
+    fn next_request_id(&mut self) -> u32 {
+        self.request_ids += 1;
+        self.request_ids
     }
 }
 
@@ -129,14 +129,16 @@ impl Server {
 fn forward_or_reject(request: Request, route: Route, turn: &mut Turn<Server>) {
     match (route, request.via) {
         (Route::Forward(server), None) => turn.send(server, Message::PassOn(request)),
-        _ => answer(request, ClientMessage::Refused { number: request.number }, turn),
+        _ => respond(request, ClientMessage::Refused { number: request.number }, turn),
     }
 }
 
 /// Sends a response back along its request's path.
-pub(super) fn answer(request: Request, answer: ClientMessage, turn: &mut Turn<Server>) {
+pub(super) fn respond(request: Request, response: ClientMessage, turn: &mut Turn<Server>) {
     match request.via {
-        Some(server) => turn.send(server, Message::PassBack { number: request.number, client: request.client, answer }),
-        None => turn.send(request.client, Message::Client(answer)),
+        Some(server) => {
+            turn.send(server, Message::PassBack { number: request.number, client: request.client, answer: response })
+        }
+        None => turn.send(request.client, Message::Client(response)),
     }
 }

@@ -38,7 +38,7 @@ pub struct Server {
     pub(super) busy_until: LocalTime,
     /// Reads waiting for their log position, each with its timer's ticket.
     pub(super) waiting_reads: Vec<(u32, Request)>,
-    pub(super) tickets: u32,
+    pub(super) request_ids: u32,
     /// Each client's latest request number, for deduplication.
     pub(super) newest_requests: SortedMap<NodeId, u32>,
 }
@@ -72,12 +72,12 @@ impl Role for Server {
             locked_until: beginning,
             busy_until: beginning,
             waiting_reads: Vec::new(),
-            tickets: 0,
+            request_ids: 0,
             newest_requests: SortedMap::new(),
         };
         if leader == Some(turn.me()) {
             // The first lease starts at time zero, like the monitor's first timeout.
-            server.lead(beginning, turn);
+            server.become_leader(beginning, turn);
         }
         if turn.now() == beginning {
             server.begin_connected(turn);
@@ -160,7 +160,7 @@ impl Role for Server {
     }
 
     fn face(&self, _disk: &Disk) -> NodeStatus {
-        let (en, zh, mood) = match &self.state {
+        let (en, zh, kind) = match &self.state {
             ServerState::Leads(primary) if self.applied < primary.inherited => {
                 ("Catching up", "追赶主库中", StatusKind::Busy)
             }
@@ -170,7 +170,7 @@ impl Role for Server {
             ServerState::Follows(_) if self.applied < self.log.end() => ("Lagging", "复制延迟", StatusKind::Busy),
             ServerState::Follows(_) => ("Replica", "从库", StatusKind::Idle),
         };
-        NodeStatus::new(en, zh, mood)
+        NodeStatus::new(en, zh, kind)
     }
 
     fn conditions(&self, _disk: &Disk, _now: LocalTime) -> Vec<Condition> {

@@ -1,7 +1,7 @@
 //! Settings and node IDs.
 
 use super::plans::Clients;
-use super::properties::claim;
+use super::properties::property;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 use faultline_sim::time::TIME_MAX_MICROS;
@@ -11,7 +11,9 @@ pub use crate::deprecated::leader_follower_settings::*;
 
 settings! {
     pub struct Settings {
-        way: SyncMode = choice("way")
+        /// The strategy.
+#[doc(alias = "strategy")]
+way: SyncMode = choice("way")
             .named("Replication mode", "复制模式")
             .help(
                 "Whether the primary acknowledges a write only after one replica has received or applied it.", "主库返回成功之前，是否等待一个从库收到或回放这次写入。",
@@ -56,7 +58,9 @@ settings! {
             .help(
                 "Whether a monitor replaces an unresponsive primary, and whether the old primary is fenced.", "主库失联后是否由监控节点切换，以及是否隔离旧主库。",
             ),
-        patience: Span = time("failover-after", Span::millis(30)..=DURATION_MAX, Span::seconds(3))
+        /// The request timeout.
+#[doc(alias = "timeout")]
+patience: Span = time("failover-after", Span::millis(30)..=DURATION_MAX, Span::seconds(3))
             .named("Failure-detection timeout", "故障检测超时")
             .help(
                 "How long the monitor waits for a heartbeat. The heartbeat interval is a third of this timeout, and the lease is 90% of it.", "监控节点超过该时长未收到心跳，就发起主从切换。心跳间隔是该时长的 1/3，租约是该时长的 90%。",
@@ -145,19 +149,19 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// the primary treats “sent” as “received”
-    #[mistake("done-on-send", "主库把“已发出”当成“已收到”", claim::WRITES_KEPT)]
+    #[mistake("done-on-send", "主库把“已发出”当成“已收到”", property::WRITES_KEPT)]
     DoneOnSend,
     /// a replica ACKs before its fsync
-    #[mistake("received-before-fsync", "从库刷盘前就返回 ACK", claim::WRITES_KEPT)]
+    #[mistake("received-before-fsync", "从库刷盘前就返回 ACK", property::WRITES_KEPT)]
     ReceivedBeforeFsync,
     /// the first replica to respond is promoted
-    #[mistake("promote-quickest", "提升最先响应的从库", claim::WRITES_KEPT)]
+    #[mistake("promote-quickest", "提升最先响应的从库", property::WRITES_KEPT)]
     PromoteQuickest,
     /// the term is not persisted
-    #[mistake("term-in-memory", "任期不持久化", claim::ONE_LEADER)]
+    #[mistake("term-in-memory", "任期不持久化", property::ONE_LEADER)]
     TermInMemory,
     /// parallel apply, out of order
-    #[mistake("unordered-apply", "并行回放，不保证顺序", claim::MONOTONIC_READS)]
+    #[mistake("unordered-apply", "并行回放，不保证顺序", property::MONOTONIC_READS)]
     UnorderedApply,
 }
 
@@ -181,7 +185,7 @@ impl Settings {
     }
 
     /// The heartbeat interval.
-    pub fn beat(&self) -> Span {
+    pub fn heartbeat_interval(&self) -> Span {
         Span::micros(self.patience.as_micros() / 3)
     }
 

@@ -2,7 +2,7 @@
 
 use super::measures::lost;
 use super::message::Message;
-use super::properties::claim::*;
+use super::properties::property::*;
 use crate::components::register::calls::{Call, Reply, calls};
 use crate::tests::scenario;
 use faultline_protocol::prelude::*;

@@ -58,8 +58,8 @@ fn is_server(node: NodeId, topology: &Topology) -> bool {
     topology.name(node).starts_with('s')
 }
 
-pub static INTERVENTIONS: &[Intervention] = &[
-    Intervention {
+pub static CUSTOM_FAULTS: &[CustomFault] = &[
+    CustomFault {
         key: LARGE_WRITE,
         name: Text::new("Make the next write a large transaction", "将下一次写入设为大事务"),
         help: Text::new(
@@ -69,7 +69,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         applies: is_server,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: REPORT,
         name: Text::new("A reporting query takes a lock", "报表查询加锁"),
         help: Text::new(

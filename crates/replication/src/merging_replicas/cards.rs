@@ -12,8 +12,8 @@ use crate::components::causality::Dot;
 use crate::components::register::cards::named;
 use faultline_protocol::prelude::*;
 
-pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
-    let view = moment.view();
+pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
+    let view = context.view();
     let replicas = || view.nodes().filter_map(|node| Some((node, view.node::<Replica>(node)?)));
     // A sale counts before any other replica receives it.
     let mut all = History::default();

@@ -8,11 +8,11 @@ use super::state::State;
 use super::value::{Item, Update, Value};
 use faultline_protocol::prelude::*;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let step = moment.step();
-    let here = &moment.display_name(step.node);
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let step = context.step();
+    let here = &context.display_name(step.node);
     // After a crash between two effects there is no state to read, so the generic narration applies.
-    let (replica, disk) = moment.runs::<Replica>()?;
+    let (replica, disk) = context.runs::<Replica>()?;
     let after = replica.snapshot();
     if step.kind == StepKind::Start {
         let Text { en, zh } = after.state.value().text();
@@ -21,13 +21,13 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
             Some(_) => say!("{here} restarts and recovers its state: {en}", "{here:#}重启，从磁盘恢复状态：{zh}"),
         });
     }
-    if let Some(record) = moment.durable::<Record>() {
+    if let Some(record) = context.durable::<Record>() {
         return Some(durable(here, record.cause));
     }
-    let before = moment.ran::<Replica>()?.0.snapshot();
+    let before = context.ran::<Replica>()?.0.snapshot();
     if let StepKind::Deliver(message) = step.kind {
-        let from = &moment.display_name(moment.trace.message(message).name.from);
-        return Some(match moment.delivered()? {
+        let from = &context.display_name(context.trace.message(message).name.from);
+        return Some(match context.delivered()? {
             Message::State(theirs) | Message::StateBack(theirs) => merged(here, from, before, theirs, after),
             Message::Operation(made) => applied(here, from, *made, before, after),
             Message::Ack(seen) if seen.includes(after.history.seen()) => {
@@ -42,8 +42,8 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
             ),
         });
     }
-    match (step.kind, moment.fired(), cause(moment, after).filter(|_| before != after)) {
-        (_, Some(Timer::Round), _) => round(moment, here, disk.snapshot()?),
+    match (step.kind, context.fired(), cause(context, after).filter(|_| before != after)) {
+        (_, Some(Timer::Round), _) => round(context, here, disk.snapshot()?),
         (StepKind::Fire(_) | StepKind::Strike(_), _, Some(Cause::Update(update))) => {
             Some(updated(here, update, &before.state, &after.state))
         }
@@ -54,10 +54,10 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
 }
 
 /// The cause of this snapshot's write, if it happens in this event.
-fn cause(moment: &Moment, snapshot: &Snapshot) -> Option<Cause> {
-    moment.effects().iter().find_map(|effect| match effect.kind {
+fn cause(context: &EventContext, snapshot: &Snapshot) -> Option<Cause> {
+    context.effects().iter().find_map(|effect| match effect.kind {
         StepKind::Write(record) => {
-            let record: &Record = moment.trace.local(record).payload.get()?;
+            let record: &Record = context.trace.local(record).payload.get()?;
             (record.snapshot == *snapshot).then_some(record.cause)
         }
         _ => None,
@@ -75,9 +75,9 @@ fn durable(here: &Text, cause: Cause) -> Text {
     }
 }
 
-fn round(moment: &Moment, here: &Text, saved: &Snapshot) -> Option<Text> {
-    let peers: Vec<NodeId> = moment.sent::<Message>().map(|(to, _)| to).collect();
-    let (to, Text { en, zh }) = (moment.names(&peers), saved.state.value().text());
+fn round(context: &EventContext, here: &Text, saved: &Snapshot) -> Option<Text> {
+    let peers: Vec<NodeId> = context.sent::<Message>().map(|(to, _)| to).collect();
+    let (to, Text { en, zh }) = (context.names(&peers), saved.state.value().text());
     (!peers.is_empty()).then(|| {
         say!(
             "{here} has no ACK from {to} and sends its full state: {en}",

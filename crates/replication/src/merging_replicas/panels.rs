@@ -19,8 +19,8 @@ pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {
 }
 
 fn entries(state: &State, object: Object) -> Vec<QueuedMessage> {
-    let marked = |items: &[Item], mark: &str, mood| -> Vec<QueuedMessage> {
-        items.iter().map(|item| QueuedMessage { name: mark.to_owned(), state: item.text(), mood }).collect()
+    let marked = |items: &[Item], mark: &str, kind| -> Vec<QueuedMessage> {
+        items.iter().map(|item| QueuedMessage { name: mark.to_owned(), state: item.text(), mood: kind }).collect()
     };
     match state {
         State::AddWins(set) => tagged(set, Item::text),

@@ -7,8 +7,11 @@ use super::settings::display_name;
 use super::value::{Object, Value};
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::merging_replicas_properties::*;
+
 /// The property names that mistakes and scenarios refer to.
-pub mod claim {
+pub mod property {
     use faultline_protocol::prelude::*;
 
     pub const CONVERGES: PropertySpec =
@@ -67,23 +70,23 @@ pub mod claim {
 
 /// The properties, in the order in which the page lists them.
 pub const PROPERTIES: &[Property] = &[
-    claim::NOTHING_LOST.watched(|| watching((), |(), view| check_replica(view, nothing_lost))),
-    claim::ADD_WINS.watched(|| watching((), |(), view| check_replica(view, add_wins))),
-    claim::STAYS_REMOVED.watched(|| watching((), |(), view| check_replica(view, stays_removed))),
-    claim::EXACT.watched(|| watching((), |(), view| check_replica(view, exact))),
-    claim::NOT_OVERSOLD.watched(|| watching(History::default(), not_oversold)),
-    claim::IDEMPOTENT.watched(|| watching(Vec::new(), idempotent)),
-    claim::CONVERGES.watched(|| watching(Outstanding::default(), converges)),
-    claim::ARRIVES.watched(|| watching(Default::default(), arrives)),
+    property::NOTHING_LOST.watched(|| watching((), |(), view| check_replica(view, nothing_lost))),
+    property::ADD_WINS.watched(|| watching((), |(), view| check_replica(view, add_wins))),
+    property::STAYS_REMOVED.watched(|| watching((), |(), view| check_replica(view, stays_removed))),
+    property::EXACT.watched(|| watching((), |(), view| check_replica(view, exact))),
+    property::NOT_OVERSOLD.watched(|| watching(History::default(), not_oversold)),
+    property::IDEMPOTENT.watched(|| watching(Vec::new(), idempotent)),
+    property::CONVERGES.watched(|| watching(Outstanding::default(), converges)),
+    property::ARRIVES.watched(|| watching(Default::default(), arrives)),
 ];
 
 /// Whether the property applies to this object.
 pub fn concerns(property: &Property, object: Object) -> bool {
     match property.id {
-        id if id == claim::NOTHING_LOST.id => matches!(object, Object::List | Object::Name),
-        id if id == claim::ADD_WINS.id || id == claim::STAYS_REMOVED.id => object == Object::List,
-        id if id == claim::EXACT.id => matches!(object, Object::Likes | Object::Stock),
-        id if id == claim::NOT_OVERSOLD.id => object == Object::Stock,
+        id if id == property::NOTHING_LOST.id => matches!(object, Object::List | Object::Name),
+        id if id == property::ADD_WINS.id || id == property::STAYS_REMOVED.id => object == Object::List,
+        id if id == property::EXACT.id => matches!(object, Object::Likes | Object::Stock),
+        id if id == property::NOT_OVERSOLD.id => object == Object::Stock,
         _ => true,
     }
 }
@@ -193,7 +196,7 @@ fn converges(outstanding: &mut Outstanding<(NodeId, bool)>, view: &View) -> Moni
     let first = state(NodeId(0));
     let differing = view.nodes().find(|node| state(*node) != first);
     let same_value = |node| state(node).zip(first).is_some_and(|(one, other)| one.value() == other.value());
-    outstanding.judge(differing.map(|node| (node, same_value(node))), |(node, same_value)| {
+    outstanding.evaluate(differing.map(|node| (node, same_value(node))), |(node, same_value)| {
         let (one, other) = (name(view, NodeId(0)), name(view, node));
         if same_value {
             say!(
@@ -218,7 +221,7 @@ fn arrives((all, outstanding): &mut (History, Outstanding<(NodeId, DottedUpdate)
         let made = all.updates().iter().find(|made| !history.is_some_and(|history| history.contains(made.dot)))?;
         Some((node, *made))
     });
-    outstanding.judge(missing, |(node, made)| {
+    outstanding.evaluate(missing, |(node, made)| {
         let (here, author, Text { en, zh }) = (name(view, node), name(view, made.dot.replica), made.update.text());
         say!("{here} is missing {en}, which {author} saved", "{here:#}缺少{author:#}保存的{zh}")
     })

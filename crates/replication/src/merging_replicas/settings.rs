@@ -1,7 +1,7 @@
 //! Parameters, their constraints, and replica names.
 
 use super::plans::Plan;
-use super::properties::claim;
+use super::properties::property;
 use super::value::Object;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
@@ -79,13 +79,13 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// a merge adds the counts
-    #[mistake("sum-on-merge", "合并时把计数相加", claim::IDEMPOTENT)]
+    #[mistake("sum-on-merge", "合并时把计数相加", property::IDEMPOTENT)]
     SumOnMerge,
     /// a merge simply takes the union of two lists
-    #[mistake("union", "合并时只取两份清单的并集", claim::STAYS_REMOVED)]
+    #[mistake("union", "合并时只取两份清单的并集", property::STAYS_REMOVED)]
     Union,
     /// a replica reuses its ID after data loss
-    #[mistake("same-identity", "数据丢失后沿用原来的副本 ID", claim::NOTHING_LOST)]
+    #[mistake("same-identity", "数据丢失后沿用原来的副本 ID", property::NOTHING_LOST)]
     SameIdentity,
 }
 

@@ -15,7 +15,7 @@ pub enum Object {
 }
 
 impl Object {
-    /// The title of its replicas. Interventions use it to identify the object.
+    /// The title of its replicas. Custom faults use it to identify the object.
     pub fn title(self) -> Text {
         match self {
             Object::List => Text::new("Phone", "手机"),

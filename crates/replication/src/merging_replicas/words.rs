@@ -45,10 +45,10 @@ pub const NOT_MODELLED: &[Text] = &[
     Text::new("Maps, sequences and collaborative text editing.", "Map、序列和协同文本编辑。"),
 ];
 
-/// Declares each intervention and its term from a key, the objects it applies to, a name and help text.
-macro_rules! interventions {
+/// Declares each custom fault and its term from a key, the objects it applies to, a name and help text.
+macro_rules! custom_faults {
     ($($key:literal at $($object:path),+: ($en:literal, $zh:literal), ($help:literal, $help_zh:literal);)*) => {
-        pub const INTERVENTIONS: &[Intervention] = &[$(Intervention {
+        pub const INTERVENTIONS: &[CustomFault] = &[$(CustomFault {
             key: $key,
             name: Text::new($en, $zh),
             help: Text::new($help, $help_zh),
@@ -59,7 +59,7 @@ macro_rules! interventions {
     };
 }
 
-interventions! {
+custom_faults! {
     "add-milk" at Object::List: ("Add milk", "添加牛奶"),
         ("The user adds milk to the list.", "用户把牛奶加入清单。");
     "remove-milk" at Object::List: ("Remove milk", "删除牛奶"),

@@ -12,8 +12,8 @@ use crate::components::register::cards::{self, Clients, KEY, assignment, named, 
 use faultline_components::leading::{running_lease, with_leader_band};
 use faultline_protocol::prelude::*;
 
-pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-    let view = moment.view();
+pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+    let view = context.view();
     let (clients, replicas) = (Clients::of::<Message>(&view, world), replicas(&view));
     let is_lost = |value| !clients.is_load && is_lost(value, &replicas, &clients);
     let card = |node| {
@@ -23,7 +23,7 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<
         let replica =
             replicas.iter().find(|replica| replica.node == node && (settings.way != Strategy::OneCopy || node == S2));
         let Some(StoredReplica { disk, .. }) = replica else {
-            return Card::new(Icon::Server).field(Text::new("forwards to", "转发给"), moment.display_name(S2));
+            return Card::new(Icon::Server).field(Text::new("forwards to", "转发给"), context.display_name(S2));
         };
         let stored = disk.content.values();
         let card = Card::new(Icon::Database).field(KEY, listed(&stored));

@@ -20,11 +20,11 @@ pub struct Server {
 impl Server {
     fn serve(&mut self, request: Request, sender: NodeId, turn: &mut Turn<Self>) {
         match request.writes {
-            None if self.stores_data => request.answer(sender, turn.disk().content.values(), turn),
+            None if self.stores_data => request.respond(sender, turn.disk().content.values(), turn),
             Some(value) if turn.me() == LEADER => {
                 let version = Version::after(self.replica.latest.version, value, 0, Some(LEADER));
                 self.replica.write(Content::of(Some(version)), request, turn);
-                request.answer(sender, Vec::new(), turn);
+                request.respond(sender, Vec::new(), turn);
                 self.replicator.send(&self.replica.latest, turn);
             }
             _ => turn.send(LEADER, Message::Forward { request }),
@@ -52,7 +52,7 @@ impl Role for Server {
                     self.serve(request, from, turn);
                 }
             }
-            (Message::Answer { request, values }, _) => request.answer(request.client, values.clone(), turn),
+            (Message::Answer { request, values }, _) => request.respond(request.client, values.clone(), turn),
             _ => Replicator::receive(from, message, &mut self.replica, turn),
         }
     }
@@ -66,6 +66,6 @@ impl Role for Server {
     }
 
     fn face(&self, disk: &Disk) -> NodeStatus {
-        if self.stores_data { disk.face() } else { NodeStatus::new("Proxy", "代理", StatusKind::Idle) }
+        if self.stores_data { disk.status() } else { NodeStatus::new("Proxy", "代理", StatusKind::Idle) }
     }
 }

@@ -64,7 +64,7 @@ impl Server {
         let LeaseState::Leads(leader) = &self.state else { return };
         match (request.writes, leader.lease) {
             (None, Some((ends, version))) if turn.now() < ends || self.settings.mistake == Mistake::NoLease => {
-                return request.answer(sender, values(version), turn);
+                return request.respond(sender, values(version), turn);
             }
             (None, _) => {}
             (Some(value), _) => {
@@ -103,7 +103,7 @@ impl Server {
         // An acknowledged round also covers all earlier ones.
         let done = leader.rounds.iter().filter(|(earlier, _)| **earlier <= number);
         for (request, sender) in done.filter_map(|(_, round)| round.serves) {
-            request.answer(sender, values(version), turn);
+            request.respond(sender, values(version), turn);
         }
         leader.rounds.retain(|later, _| *later > number);
     }
@@ -230,7 +230,7 @@ impl Role for Server {
             Message::Answer { request, ref values } => {
                 self.retryable.take_if(|retryable| *retryable == request);
                 self.cancel_leader_timeout(turn);
-                request.answer(request.client, values.clone(), turn);
+                request.respond(request.client, values.clone(), turn);
             }
             _ => match Request::of(from, message).filter(|(request, _)| self.replica.takes(*request)) {
                 Some((request, _)) if leads => self.serve(request, from, turn),
@@ -251,7 +251,7 @@ impl Role for Server {
 
     fn face(&self, disk: &Disk) -> NodeStatus {
         match self.state {
-            LeaseState::Follows => disk.face(),
+            LeaseState::Follows => disk.status(),
             LeaseState::Asks { .. } => NodeStatus::new("Candidate", "Candidate", StatusKind::Waiting),
             LeaseState::Leads(_) => NodeStatus::new("Leader", "Leader", StatusKind::Holding),
         }

@@ -19,7 +19,7 @@ pub struct Server {
 impl Server {
     fn read(request: Request, turn: &mut Turn<Self>) {
         let content = &turn.disk().content;
-        request.answer_with(content.values(), content.siblings.context().clone(), turn);
+        request.respond_with(content.values(), content.siblings.context().clone(), turn);
     }
 
     fn write(&mut self, request: Request, value: u32, context: &VersionVector, turn: &mut Turn<Self>) {
@@ -34,7 +34,7 @@ impl Server {
         let has_no_siblings = content.siblings.values().len() == 1;
         let context = if has_no_siblings { content.siblings.context().clone() } else { VersionVector::default() };
         self.replica.write(content, request, turn);
-        request.answer_with(Vec::new(), context, turn);
+        request.respond_with(Vec::new(), context, turn);
         self.replicator.send(&self.replica.latest, turn);
     }
 }
@@ -75,6 +75,6 @@ impl Role for Server {
     }
 
     fn face(&self, disk: &Disk) -> NodeStatus {
-        disk.face()
+        disk.status()
     }
 }

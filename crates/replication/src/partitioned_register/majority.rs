@@ -23,7 +23,7 @@ pub struct Server {
 
 #[derive(Clone, Serialize)]
 pub(super) enum Phase {
-    Asking { answers: Responses },
+    Asking { responses: Responses },
     Storing { version: Version, holders: SortedSet<NodeId> },
 }
 
@@ -34,24 +34,24 @@ impl Server {
         if self.settings.read_quorum() > 1 {
             self.settings.peers(turn.me()).for_each(|peer| turn.send(peer, Message::Ask { request }));
         }
-        self.enter(request, Phase::Asking { answers: map_of([(turn.me(), self.version(turn))]) }, turn);
+        self.enter(request, Phase::Asking { responses: map_of([(turn.me(), self.version(turn))]) }, turn);
     }
 
-    fn finish_query(&mut self, request: Request, answers: &Responses, turn: &mut Turn<Self>) {
-        let newest = answers.values().copied().fold(self.version(turn), newer);
+    fn finish_query(&mut self, request: Request, responses: &Responses, turn: &mut Turn<Self>) {
+        let newest = responses.values().copied().fold(self.version(turn), newer);
         if let Some(value) = request.writes {
             let writer = (self.settings.mistake != Mistake::NoWriter).then_some(turn.me());
             let version = Version::after(newer(newest, self.replica.latest.version), value, 0, writer);
             self.replica.write(Content::of(Some(version)), request, turn);
             return self.store(request, version, turn);
         }
-        let holders = answers.values().filter(|answer| tag(**answer) == tag(newest)).count();
+        let holders = responses.values().filter(|response| tag(**response) == tag(newest)).count();
         match newest {
             Some(version) if self.settings.way == Strategy::WriteBack && holders < self.settings.write_quorum() => {
                 self.replica.keep(&Content::of(newest), turn);
                 self.store(request, version, turn);
             }
-            _ => request.answer(request.client, values(newest), turn),
+            _ => request.respond(request.client, values(newest), turn),
         }
     }
 
@@ -73,7 +73,7 @@ impl Server {
 
     fn advance_if_quorum(&mut self, turn: &mut Turn<Self>) {
         let has_quorum = |(_, phase): &mut (Request, Phase)| match phase {
-            Phase::Asking { answers } => answers.len() >= self.settings.read_quorum(),
+            Phase::Asking { responses } => responses.len() >= self.settings.read_quorum(),
             Phase::Storing { holders, .. } => holders.len() >= self.settings.write_quorum(),
         };
         if let Some((request, phase)) = self.open.take_if(has_quorum) {
@@ -86,8 +86,8 @@ impl Server {
 
     fn advance(&mut self, request: Request, phase: Phase, turn: &mut Turn<Self>) {
         match phase {
-            Phase::Asking { answers } => self.finish_query(request, &answers, turn),
-            Phase::Storing { version, .. } => request.answer(request.client, vec![version.value], turn),
+            Phase::Asking { responses } => self.finish_query(request, &responses, turn),
+            Phase::Storing { version, .. } => request.respond(request.client, vec![version.value], turn),
         }
     }
 
@@ -134,8 +134,8 @@ impl Role for Server {
         match (message, &mut self.open) {
             (&Message::Ask { request }, _) => turn.send(from, Message::Have { request, version: self.version(turn) }),
             (&Message::Store { request, version }, _) => self.on_store(from, request, version, turn),
-            (Message::Have { request, version }, Some((open, Phase::Asking { answers }))) if request == open => {
-                answers.insert(from, *version);
+            (Message::Have { request, version }, Some((open, Phase::Asking { responses }))) if request == open => {
+                responses.insert(from, *version);
                 self.advance_if_quorum(turn);
             }
             (Message::Stored { request, tag }, Some((open, Phase::Storing { version, holders })))
@@ -158,13 +158,13 @@ impl Role for Server {
         let Some((request, phase)) = self.open.take() else { return };
         match (self.settings.mistake, request.writes) {
             (Mistake::Reachable, _) => self.advance(request, phase, turn),
-            (_, None) => request.answer(request.client, values(self.version(turn)), turn),
+            (_, None) => request.respond(request.client, values(self.version(turn)), turn),
             // The timer belongs to an earlier read.
             (_, Some(_)) => self.open = Some((request, phase)),
         }
     }
 
     fn face(&self, disk: &Disk) -> NodeStatus {
-        NodeStatus { mood: if self.open.is_some() { StatusKind::Waiting } else { StatusKind::Idle }, ..disk.face() }
+        NodeStatus { mood: if self.open.is_some() { StatusKind::Waiting } else { StatusKind::Idle }, ..disk.status() }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::replica::{Content, Tag, Version};
 use crate::components::causality::VersionVector;
-use crate::components::register::{self, Keeps, Verb};
+use crate::components::register::{self, CarriesRegister, Verb};
 use faultline_components::carries;
 use faultline_protocol::prelude::*;
 
@@ -16,10 +16,14 @@ pub enum Message {
     Forward { request: Request },
     /// The leader's response to a forwarded request.
     #[word("answer" = "response", "Leader 响应", "Leader 处理转发来的请求后返回的响应。")]
+    #[doc(alias = "Response")]
     Answer { request: Request, values: Vec<u32> },
 
     /// Asks a replica for its current version.
+    ///
+    /// A request.
     #[request("ask" = "query", "查询版本", "查询副本的当前版本。")]
+    #[doc(alias = "Request")]
     Ask { request: Request },
     /// The version on this replica's disk.
     #[word("have" = "query response", "返回版本", "这个副本已落盘的版本。")]
@@ -62,7 +66,7 @@ carries!(Message {
 });
 
 /// Only `way=versions` uses the client's causal context.
-impl Keeps for Message {
+impl CarriesRegister for Message {
     type Session = VersionVector;
 }
 
@@ -72,7 +76,10 @@ pub enum Timer {
     #[word("reconnect", "重连", "连接断开后尝试重连。")]
     Reconnect(u32),
     /// The server stops waiting for a quorum.
+    ///
+    /// The request timeout.
     #[word("patience" = "quorum timeout", "多数派超时", "服务器等待多数派响应超时。")]
+    #[doc(alias = "Timeout")]
     Patience,
     /// The leader is unresponsive and its lease has expired.
     #[word("suspect" = "leader timeout", "Leader 超时", "Leader 无响应，且租约已到期。")]
@@ -110,18 +117,23 @@ impl Request {
     }
 
     /// Acknowledges a write, or returns these values to a read.
-    pub fn answer_with<R: Role<Message = Message>>(self, values: Vec<u32>, session: VersionVector, turn: &mut Turn<R>) {
-        let answer = match self.writes {
+    pub fn respond_with<R: Role<Message = Message>>(
+        self,
+        values: Vec<u32>,
+        session: VersionVector,
+        turn: &mut Turn<R>,
+    ) {
+        let response = match self.writes {
             Some(_) => register::Message::Done { number: self.number, session },
             None => register::Message::Value { number: self.number, values, session },
         };
-        turn.send(self.client, Message::Client(answer));
+        turn.send(self.client, Message::Client(response));
     }
 
     /// Responds through `sender`: the client itself, or the server that forwarded the request.
-    pub fn answer<R: Role<Message = Message>>(self, sender: NodeId, values: Vec<u32>, turn: &mut Turn<R>) {
+    pub fn respond<R: Role<Message = Message>>(self, sender: NodeId, values: Vec<u32>, turn: &mut Turn<R>) {
         if sender == self.client {
-            self.answer_with(values, VersionVector::default(), turn);
+            self.respond_with(values, VersionVector::default(), turn);
         } else {
             turn.send(sender, Message::Answer { request: self, values });
         }

@@ -11,33 +11,33 @@ use crate::components::register::{self, calls::listed};
 use faultline_protocol::prelude::*;
 use faultline_sim::trace::Loss;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let here = &moment.display_name(moment.step().node);
-    register::narrate::<Message>(moment)
-        .or_else(|| dropped(moment, here))
-        .or_else(|| synced(moment, here))
-        .or_else(|| quorum_event(moment, here))
-        .or_else(|| lease_event(moment, here))
-        .or_else(|| local_event(moment, here))
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let here = &context.display_name(context.step().node);
+    register::narrate::<Message>(context)
+        .or_else(|| dropped(context, here))
+        .or_else(|| synced(context, here))
+        .or_else(|| quorum_event(context, here))
+        .or_else(|| lease_event(context, here))
+        .or_else(|| local_event(context, here))
 }
 
 /// The delivered message and its sender.
-fn arrival<'a>(moment: &'a Moment) -> Option<(NodeId, &'a Message)> {
-    let StepKind::Deliver(message) = moment.step().kind else { return None };
-    Some((moment.trace.message(message).name.from, moment.delivered()?))
+fn arrival<'a>(context: &'a EventContext) -> Option<(NodeId, &'a Message)> {
+    let StepKind::Deliver(message) = context.step().kind else { return None };
+    Some((context.trace.message(message).name.from, context.delivered()?))
 }
 
 /// The delivered request, whether direct or forwarded.
-fn request(moment: &Moment) -> Option<Request> {
-    match arrival(moment)? {
+fn request(context: &EventContext) -> Option<Request> {
+    match arrival(context)? {
         (_, Message::Forward { request }) => Some(*request),
         (from, message) => Some(Request::of(from, message)?.0),
     }
 }
 
 /// The read result sent in this event.
-fn read_result(moment: &Moment) -> Option<Text> {
-    moment.sent().find_map(|(_, message)| match message {
+fn read_result(context: &EventContext) -> Option<Text> {
+    context.sent().find_map(|(_, message)| match message {
         Message::Client(register::Message::Value { values, .. })
         | Message::Answer { request: Request { writes: None, .. }, values } => Some(listed(values)),
         _ => None,
@@ -49,15 +49,15 @@ fn value_text(version: Option<Version>) -> Text {
 }
 
 /// The server's durable data before the event.
-fn disk_before(moment: &Moment) -> Option<Content> {
-    let view = View::new(moment.step(), moment.trace, moment.before);
-    Some(replicas(&view).iter().find(|replica| replica.node == moment.step().node)?.disk.content.clone())
+fn disk_before(context: &EventContext) -> Option<Content> {
+    let view = View::new(context.step(), context.trace, context.before);
+    Some(replicas(&view).iter().find(|replica| replica.node == context.step().node)?.disk.content.clone())
 }
 
 /// These runs drop many messages, so each gets a short sentence.
-fn dropped(moment: &Moment, here: &Text) -> Option<Text> {
-    let StepKind::Lose(message, loss) = moment.step().kind else { return None };
-    let sender = &moment.display_name(moment.trace.message(message).name.from);
+fn dropped(context: &EventContext, here: &Text) -> Option<Text> {
+    let StepKind::Lose(message, loss) = context.step().kind else { return None };
+    let sender = &context.display_name(context.trace.message(message).name.from);
     match loss {
         Loss::Partitioned => {
             Some(say!("The partition drops {sender}'s message to {here}", "{sender:#}发给{here:#}的消息因分区丢失"))
@@ -69,30 +69,30 @@ fn dropped(moment: &Moment, here: &Text) -> Option<Text> {
     }
 }
 
-fn synced(moment: &Moment, here: &Text) -> Option<Text> {
-    let content = match moment.durable()? {
+fn synced(context: &EventContext, here: &Text) -> Option<Text> {
+    let content = match context.durable()? {
         Record::Copy { content, .. } => content,
         Record::Epoch(epoch) => return Some(say!("{here} persists epoch {epoch}", "{here:#}持久化任期 {epoch}")),
     };
-    let mut merged = disk_before(moment)?;
+    let mut merged = disk_before(context)?;
     merged.merge(content);
     let has = listed(&merged.values());
-    Some(if moment.sends("update") {
+    Some(if context.sends("update") {
         say!(
             "{here} persists x = {has} and acknowledges without waiting for other replicas",
             "{here:#}持久化 x = {has:#}，不等其他副本就返回成功"
         )
-    } else if moment.sends("store") || moment.sends("replicate") {
+    } else if context.sends("store") || context.sends("replicate") {
         say!("{here} persists x = {has} and replicates it", "{here:#}持久化 x = {has:#}，并复制给其他副本")
     } else {
         say!("{here} persists x = {has}", "{here:#}持久化 x = {has:#}")
     })
 }
 
-fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
-    let ((before, _), (after, _)) = (moment.ran::<majority::Server>()?, moment.runs::<majority::Server>()?);
-    if moment.fired::<Timer>().is_some() {
-        return match (after.settings.mistake, read_result(moment)) {
+fn quorum_event(context: &EventContext, here: &Text) -> Option<Text> {
+    let ((before, _), (after, _)) = (context.ran::<majority::Server>()?, context.runs::<majority::Server>()?);
+    if context.fired::<Timer>().is_some() {
+        return match (after.settings.mistake, read_result(context)) {
             (Mistake::Reachable, _) => Some(say!(
                 "{here} has no quorum, but incorrectly proceeds with only the reachable replicas",
                 "{here:#}收到的响应未达到 Quorum，却仅凭可达的副本继续执行"
@@ -105,10 +105,10 @@ fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
             }),
         };
     }
-    let (from, message) = arrival(moment)?;
-    let sender = &moment.display_name(from);
+    let (from, message) = arrival(context)?;
+    let sender = &context.display_name(from);
     Some(match (message, &before.open, &after.open) {
-        (Message::Client(_), ..) if moment.sends("ask") => {
+        (Message::Client(_), ..) if context.sends("ask") => {
             let (needed, all) = (after.settings.read_quorum(), after.settings.replicas);
             say!(
                 "{here} queries the other replicas. It needs {needed} of {all} to respond, including itself",
@@ -116,12 +116,12 @@ fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
             )
         }
         (Message::Ask { .. }, ..) => {
-            let (_, Message::Have { version, .. }) = moment.sent().next()? else { return None };
+            let (_, Message::Have { version, .. }) = context.sent().next()? else { return None };
             let value = value_text(*version);
             say!("{here} reports x = {value} to {sender}", "{here:#}向{sender:#}返回 x = {value}")
         }
         (Message::Store { version: Version { value, .. }, .. }, ..) => {
-            match (moment.writes("copy"), moment.sends("stored")) {
+            match (context.writes("copy"), context.sends("stored")) {
                 (true, true) => {
                     say!(
                         "{here} acknowledges x = {value} before its fsync",
@@ -136,7 +136,7 @@ fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
             }
         }
         (Message::Have { request, .. }, Some((open, Phase::Asking { .. })), now) if request == open => {
-            match (now, request.writes, read_result(moment)) {
+            match (now, request.writes, read_result(context)) {
                 (Some((_, Phase::Asking { .. })), ..) => {
                     say!(
                         "{here} receives {sender}'s version, but has no quorum yet",
@@ -188,8 +188,8 @@ fn late_response(here: &Text, sender: &Text) -> Text {
     say!("{here} ignores {sender}'s late response", "{here:#}忽略{sender:#}迟到的响应")
 }
 
-fn lease_event(moment: &Moment, here: &Text) -> Option<Text> {
-    let ((before, _), (after, _)) = (moment.ran::<lease::Server>()?, moment.runs::<lease::Server>()?);
+fn lease_event(context: &EventContext, here: &Text) -> Option<Text> {
+    let ((before, _), (after, _)) = (context.ran::<lease::Server>()?, context.runs::<lease::Server>()?);
     let epoch = after.epoch;
     let votes = || {
         say!(
@@ -197,7 +197,7 @@ fn lease_event(moment: &Moment, here: &Text) -> Option<Text> {
             "{here:#}授予的租约已到期，于是它在任期 {epoch} 中投票"
         )
     };
-    match moment.fired() {
+    match context.fired() {
         Some(Timer::Suspect) => {
             return Some(say!(
                 "{here} can't reach the leader and considers the lease expired, so it starts an election",
@@ -207,13 +207,13 @@ fn lease_event(moment: &Moment, here: &Text) -> Option<Text> {
         Some(_) => return before.deferred_vote.map(|_| votes()),
         None => {}
     }
-    let (from, message) = arrival(moment)?;
-    let sender = &moment.display_name(from);
+    let (from, message) = arrival(context)?;
+    let sender = &context.display_name(from);
     let lease =
         |server: &lease::Server| if let LeaseState::Leads(leader) = &server.state { leader.lease } else { None };
     let leads = |server: &lease::Server| matches!(server.state, LeaseState::Leads(_));
     Some(match message {
-        _ if moment.sends("superseded") => {
+        _ if context.sends("superseded") => {
             say!(
                 "{here} is in epoch {epoch}, and rejects {sender}'s stale request",
                 "{here:#}已进入任期 {epoch}，拒绝{sender:#}的过期请求"
@@ -251,8 +251,8 @@ fn lease_event(moment: &Moment, here: &Text) -> Option<Text> {
                 "{here:#}收到{sender:#}的响应，状态不变"
             )
         }
-        Message::Client(_) | Message::Forward { .. } if leads(after) => match read_result(moment) {
-            Some(value) if moment.view().now(moment.step().node) < lease(after)?.0 => {
+        Message::Client(_) | Message::Forward { .. } if leads(after) => match read_result(context) {
+            Some(value) if context.view().now(context.step().node) < lease(after)?.0 => {
                 say!(
                     "By its own clock {here} still holds the lease, so it returns x = {value} locally",
                     "按本地时钟租约仍有效，{here:#}直接返回 x = {value}"
@@ -262,7 +262,7 @@ fn lease_event(moment: &Moment, here: &Text) -> Option<Text> {
                 "{here}'s lease has expired, but it still returns x = {value} locally",
                 "{here:#}的租约已到期，却仍直接返回 x = {value}"
             ),
-            None if request(moment)?.writes.is_none() && moment.sends("replicate") => {
+            None if request(context)?.writes.is_none() && context.sends("replicate") => {
                 say!(
                     "{here} has no valid lease, so it must contact a majority first",
                     "{here:#}没有有效的租约，必须先向多数派确认"
@@ -275,20 +275,20 @@ fn lease_event(moment: &Moment, here: &Text) -> Option<Text> {
 }
 
 /// Events that involve no quorum: local reads and writes, forwarding and asynchronous replication.
-fn local_event(moment: &Moment, here: &Text) -> Option<Text> {
-    let (from, message) = arrival(moment)?;
-    let sender = &moment.display_name(from);
-    if let Some((leader, Message::Forward { .. })) = moment.sent().next() {
-        let leader = &moment.display_name(leader);
+fn local_event(context: &EventContext, here: &Text) -> Option<Text> {
+    let (from, message) = arrival(context)?;
+    let sender = &context.display_name(from);
+    if let Some((leader, Message::Forward { .. })) = context.sent().next() {
+        let leader = &context.display_name(leader);
         return Some(say!("{here} forwards the request to {leader}", "{here:#}把请求转发给{leader:#}"));
     }
     match message {
         Message::Answer { .. } => {
             Some(say!("{here} relays {sender}'s response to the client", "{here:#}把{sender:#}的响应转发给客户端"))
         }
-        Message::Update { content } | Message::CatchUp { content } => merge_event(moment, here, sender, content),
-        _ => match (request(moment)?.writes, read_result(moment)) {
-            (Some(value), _) if moment.writes("copy") => {
+        Message::Update { content } | Message::CatchUp { content } => merge_event(context, here, sender, content),
+        _ => match (request(context)?.writes, read_result(context)) {
+            (Some(value), _) if context.writes("copy") => {
                 Some(say!("{here} writes x = {value} to disk", "{here:#}把 x = {value} 写入磁盘"))
             }
             (None, Some(values)) => Some(say!(
@@ -300,12 +300,12 @@ fn local_event(moment: &Moment, here: &Text) -> Option<Text> {
     }
 }
 
-fn merge_event(moment: &Moment, here: &Text, sender: &Text, content: &Content) -> Option<Text> {
-    let before = disk_before(moment)?;
+fn merge_event(context: &EventContext, here: &Text, sender: &Text, content: &Content) -> Option<Text> {
+    let before = disk_before(context)?;
     let mut after = before.clone();
     after.merge(content);
     let (had, received, has) = (listed(&before.values()), listed(&content.values()), listed(&after.values()));
-    let by_timestamps = moment.runs::<local::Server>().is_some_and(|(server, _)| !server.keeps_siblings);
+    let by_timestamps = context.runs::<local::Server>().is_some_and(|(server, _)| !server.keeps_siblings);
     let is_conflict = by_timestamps && before.version.is_some() && content.version.is_some() && had != received;
     Some(match () {
         () if is_conflict && after == before => {

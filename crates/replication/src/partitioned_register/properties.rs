@@ -70,7 +70,7 @@ fn converged(outstanding: &mut Outstanding<(ServerValues, ServerValues)>, view: 
     let up = replicas(view).into_iter().filter(|replica| replica.is_up);
     let mut values = up.map(|replica| (replica.node, replica.disk.content.values()));
     let differing = values.next().and_then(|first| values.find(|other| other.1 != first.1).map(|other| (first, other)));
-    outstanding.judge(differing, |((one, has), (other, other_has))| {
+    outstanding.evaluate(differing, |((one, has), (other, other_has))| {
         let (one, has, other, other_has) = (display_name(one), listed(&has), display_name(other), listed(&other_has));
         say!("{one} has {has}, but {other} has {other_has}", "{one:#}的值是 {has:#}，{other:#}却是 {other_has:#}")
     })
@@ -82,7 +82,7 @@ fn nothing_lost((writes, outstanding): &mut (Writes, Outstanding<u32>), view: &V
         return MonitorOutput::Unchanged;
     }
     let lost = writes.lost(replicas(view).iter().map(|replica| &replica.disk.content));
-    outstanding.judge(lost.first().copied(), |value| {
+    outstanding.evaluate(lost.first().copied(), |value| {
         say!(
             "The write of {value} was acknowledged, then overwritten by a write that had not seen it",
             "已确认写入的值 {value} 被覆盖，而覆盖方从未读到过该值"

@@ -113,7 +113,7 @@ impl Durable for Disk {
 
 impl Disk {
     /// The status of a server that has no special role.
-    pub fn face(&self) -> NodeStatus {
+    pub fn status(&self) -> NodeStatus {
         let values = listed(&self.content.values());
         NodeStatus { word: say!("Has {values}", "值为 {}", values.zh), mood: StatusKind::Idle }
     }

@@ -14,8 +14,8 @@ use faultline_protocol::prelude::*;
 
 const TOMBSTONE: Text = Text::new("tombstone", "墓碑");
 
-pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-    let view = moment.view();
+pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+    let view = context.view();
     let clients = Clients::of::<Message>(&view, world);
     let disks = settings.all_servers().filter_map(|node| view.node::<Server>(node));
     let stored: Vec<u32> = disks.flat_map(|(_, disk)| disk.values()).collect();
@@ -38,14 +38,14 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<
             true => Some(Text::new("tombstone gone", "墓碑已清除")),
             false => (settings.pending(world.monotonic(node)) == Some(node)).then(|| Text::new("joining", "加入中")),
         };
-        let band = band(disk, is_resurrected, why_empty, moment).filter(|_| !clients.is_load);
+        let band = band(disk, is_resurrected, why_empty, context).filter(|_| !clients.is_load);
         let alert = is_resurrected.then(|| Text::new("Resurrected", "数据复活"));
-        fields(node, disk, moment, settings).band(band).alert(alert)
+        fields(node, disk, context, settings).band(band).alert(alert)
     };
     view.nodes().map(card).collect()
 }
 
-fn fields(node: NodeId, disk: &Disk, moment: &Moment, settings: &Settings) -> Card {
+fn fields(node: NodeId, disk: &Disk, context: &EventContext, settings: &Settings) -> Card {
     let values = disk.versions.values();
     let value = if disk.versions.is_tombstone() { TOMBSTONE } else { listed(&values) };
     let mut card = Card::new(Icon::Database).field(KEY, value);
@@ -57,14 +57,14 @@ fn fields(node: NodeId, disk: &Disk, moment: &Moment, settings: &Settings) -> Ca
         true => card.field(Text::new("siblings", "并发版本"), literal(values.len())),
         false => card.optional(Text::new("timestamp", "时间戳"), disk.versions.stamp().map(clock_reading).map(literal)),
     };
-    card.optional(Text::new("hint for", "hint 目标"), hinted(disk, moment))
+    card.optional(Text::new("hint for", "hint 目标"), hinted(disk, context))
 }
 
 /// The replicas for which a server keeps hints.
-fn hinted(disk: &Disk, moment: &Moment) -> Option<Text> {
+fn hinted(disk: &Disk, context: &EventContext) -> Option<Text> {
     let (replica, _) = disk.hints.first()?;
     Some(match disk.hints.len() {
-        1 => moment.display_name(*replica),
+        1 => context.display_name(*replica),
         count => say!("{count} replicas", "{count} 个副本"),
     })
 }
@@ -73,7 +73,7 @@ fn content(versions: &Versions) -> Text {
     if versions.is_tombstone() { TOMBSTONE } else { assignment(&versions.values()) }
 }
 
-fn band(disk: &Disk, is_resurrected: bool, why_empty: Option<Text>, moment: &Moment) -> Option<Band> {
+fn band(disk: &Disk, is_resurrected: bool, why_empty: Option<Text>, context: &EventContext) -> Option<Band> {
     let value = content(&disk.versions);
     if is_resurrected {
         return Some(Band::new(BandKind::Wrong, say!("{value} resurrected", "已删除的 {} 复活", value.zh), value));
@@ -81,7 +81,7 @@ fn band(disk: &Disk, is_resurrected: bool, why_empty: Option<Text>, moment: &Mom
     if disk.versions != Versions::Nothing {
         return Some(Band::new(BandKind::Value, value.clone(), value));
     }
-    if let Some(replicas) = hinted(disk, moment) {
+    if let Some(replicas) = hinted(disk, context) {
         let hint = content(&Versions::merged(disk.hints.values().map(|hint| &hint.versions)));
         let label = say!("hint for {replicas}: {hint}", "替{replicas:#}暂存{hint:#}");
         return Some(Band::new(BandKind::Held, label, Text::same("hint")));

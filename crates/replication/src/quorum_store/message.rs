@@ -18,22 +18,52 @@ pub enum Message {
     Client(ClientMessage),
     /// The coordinator sends a write to a replica.
     #[request("store", "写副本", "协调节点把写入发给副本。")]
-    Store { ticket: RequestId, versions: Versions },
+    Store {
+        /// The request ID.
+        #[doc(alias = "request_id")]
+        ticket: RequestId,
+        versions: Versions,
+    },
     /// Asks a fallback node to store a write as a hint for an unresponsive replica.
     #[request("stand-in" = "fallback write", "代写", "请求备用节点把写入暂存为 hint，之后补发给无响应的副本。")]
-    StandIn { ticket: RequestId, replica: NodeId, versions: Versions },
+    StandIn {
+        /// The request ID.
+        #[doc(alias = "request_id")]
+        ticket: RequestId,
+        replica: NodeId,
+        versions: Versions,
+    },
     /// The write is on disk.
     #[word("ack", "确认", "写入已落盘。")]
-    Ack { ticket: RequestId },
+    Ack {
+        /// The request ID.
+        #[doc(alias = "request_id")]
+        ticket: RequestId,
+    },
     /// The coordinator reads a node's versions.
     #[request("fetch", "读副本", "协调节点读取某个节点上的数据版本。")]
-    Fetch { ticket: RequestId, of_stand_in: bool },
+    Fetch {
+        /// The request ID.
+        #[doc(alias = "request_id")]
+        ticket: RequestId,
+        of_stand_in: bool,
+    },
     /// The versions on the node's disk.
     #[word("copy" = "read response", "副本数据", "该节点磁盘上的版本。")]
-    Copy { ticket: RequestId, versions: Versions },
+    Copy {
+        /// The request ID.
+        #[doc(alias = "request_id")]
+        ticket: RequestId,
+        versions: Versions,
+    },
     /// The merged versions, sent to a stale replica.
     #[request("repair", "修复", "把合并后的结果写回落后的副本。")]
-    Repair { ticket: RequestId, versions: Versions },
+    Repair {
+        /// The request ID.
+        #[doc(alias = "request_id")]
+        ticket: RequestId,
+        versions: Versions,
+    },
     /// Replays a write that the replica missed (hinted handoff).
     #[request("hint", "补发 hint", "把副本错过的写入补发给它（hinted handoff）。")]
     #[about]
@@ -51,7 +81,7 @@ carries!(Message {
     Client: ClientMessage;
 });
 
-impl register::Keeps for Message {
+impl register::CarriesRegister for Message {
     type Session = VersionVector;
 }
 
@@ -74,7 +104,11 @@ impl About for RequestId {
 pub enum Timer {
     /// The coordinator stops waiting for unresponsive nodes.
     #[word("silence" = "replica timeout", "副本超时", "协调节点不再等待未响应的节点。")]
-    Silence { ticket: RequestId },
+    Silence {
+        /// The request ID.
+        #[doc(alias = "request_id")]
+        ticket: RequestId,
+    },
     /// The next hint replay attempt is due.
     #[word("hand-off" = "handoff", "定时补发", "再次尝试补发 hint。")]
     HandOff { number: u32, replica: NodeId },

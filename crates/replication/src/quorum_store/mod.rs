@@ -45,7 +45,7 @@ use faultline_sim::topology::LinkSpec;
 use faultline_sim::trace::{self, Ending, Trace};
 use message::Message;
 use plans::Clients;
-use properties::claim;
+use properties::property;
 use server::Server;
 use settings::Settings;
 
@@ -66,11 +66,11 @@ impl Definition for QuorumStore {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
-    const INTERVENTIONS: &'static [Intervention] = words::INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["available", "no-hints-left"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["hint-window", "gc-grace"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
@@ -80,9 +80,9 @@ impl Definition for QuorumStore {
         let deletes = settings.clients == Clients::Delete;
         match property.id {
             id if id == LINEARIZABLE.id => !deletes && settings.has_short_history(),
-            id if id == claim::KEPT.id => settings.has_short_history(),
-            id if id == claim::FRESH.id => !deletes,
-            id if id == claim::STAYS_DELETED.id => deletes,
+            id if id == property::KEPT.id => settings.has_short_history(),
+            id if id == property::FRESH.id => !deletes,
+            id if id == property::STAYS_DELETED.id => deletes,
             _ => true,
         }
     }
@@ -119,8 +119,8 @@ impl Definition for QuorumStore {
         Assumptions::with_clients::<Client<Message>>(topology).excluding(&["lose-disk"])
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        register::narrate::<Message>(moment).or_else(|| narration::narrate(moment))
+    fn narrate(context: &EventContext) -> Option<Text> {
+        register::narrate::<Message>(context).or_else(|| narration::narrate(context))
     }
 
     fn shown_by(property: &str) -> ShownBy {
@@ -143,16 +143,16 @@ impl Definition for QuorumStore {
         register::timeline::<Message>(trace, faults, &measures::lost(trace))
     }
 
-    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, world, settings)
+    fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, world, settings)
     }
 
-    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+    fn label(message: &trace::Message, _context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
         Some(cards::label(message.payload.get()?, settings))
     }
 
-    fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
-        panels::panels(moment, settings)
+    fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {
+        panels::panels(context, settings)
     }
 }
 

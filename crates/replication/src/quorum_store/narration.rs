@@ -12,20 +12,20 @@ use faultline_protocol::prelude::*;
 
 /// An event at a server that is up before and after it.
 struct Scene<'a> {
-    moment: &'a Moment<'a>,
+    context: &'a EventContext<'a>,
     me: &'a Text,
     before: &'a Server,
     after: &'a Server,
 }
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let ((before, _), (after, _)) = (moment.ran::<Server>()?, moment.runs::<Server>()?);
-    let me = &moment.display_name(moment.step().node);
-    let scene = Scene { moment, me, before, after };
-    let event = match moment.step().kind {
-        StepKind::Deliver(index) => scene.delivered(moment.trace.message(index).name.from, moment.delivered()?),
-        StepKind::Fire(_) => scene.fired(moment.fired()?),
-        StepKind::Durable(_) => Some(scene.persisted(moment.durable()?)),
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let ((before, _), (after, _)) = (context.ran::<Server>()?, context.runs::<Server>()?);
+    let me = &context.display_name(context.step().node);
+    let scene = Scene { context, me, before, after };
+    let event = match context.step().kind {
+        StepKind::Deliver(index) => scene.delivered(context.trace.message(index).name.from, context.delivered()?),
+        StepKind::Fire(_) => scene.fired(context.fired()?),
+        StepKind::Durable(_) => Some(scene.persisted(context.durable()?)),
         _ => None,
     };
     sentences([event, scene.response(), scene.repairs()])
@@ -42,13 +42,13 @@ impl Scene<'_> {
     }
 
     fn receivers(&self, kind: &str) -> Option<Text> {
-        let sent = self.moment.sent::<Message>().filter(|(_, message)| message.kind() == kind);
+        let sent = self.context.sent::<Message>().filter(|(_, message)| message.kind() == kind);
         let nodes: Vec<NodeId> = sent.map(|(to, _)| to).collect();
-        (!nodes.is_empty()).then(|| self.moment.names(&nodes))
+        (!nodes.is_empty()).then(|| self.context.names(&nodes))
     }
 
     fn delivered(&self, sender: NodeId, message: &Message) -> Option<Text> {
-        let (me, from) = (self.me, &self.moment.display_name(sender));
+        let (me, from) = (self.me, &self.context.display_name(sender));
         Some(match message {
             Message::Client(ClientMessage::Request { verb, .. }) => self.coordinates(*verb),
             Message::Hint { versions } if self.has_mistake(Mistake::RestampedHint) && versions.stamp().is_some() => {
@@ -59,7 +59,7 @@ impl Scene<'_> {
                 self.merges(from, versions)
             }
             Message::StandIn { replica, .. } => {
-                let replica = self.moment.display_name(*replica);
+                let replica = self.context.display_name(*replica);
                 say!(
                     "{me} acts as the fallback for {replica} and stores the write as a hint",
                     "{me:#}代替{replica:#}接收写入，存为 hint"
@@ -67,7 +67,7 @@ impl Scene<'_> {
             }
             Message::Ack { ticket } => self.acknowledged(from, *ticket),
             Message::Fetch { .. } => {
-                let (_, Message::Copy { versions, .. }) = self.moment.sent().next()? else { return None };
+                let (_, Message::Copy { versions, .. }) = self.context.sent().next()? else { return None };
                 let contents = versions.told();
                 say!("{me} returns {contents} to {from}", "{me:#}向{from:#}返回{contents:#}")
             }
@@ -87,10 +87,10 @@ impl Scene<'_> {
                     say!("The response from {from} arrives too late and is ignored", "{from:#}的响应来得太晚，被忽略")
                 }
             },
-            Message::Taken { .. } if self.moment.writes("hint-removed") => {
+            Message::Taken { .. } if self.context.writes("hint-removed") => {
                 say!("{from} acknowledges the hint, and {me} deletes it", "{from:#}已确认 hint，{me:#}将其删除")
             }
-            Message::Up if self.moment.sends("hint") => {
+            Message::Up if self.context.sends("hint") => {
                 say!("{me} learns that {from} is back and replays its hint", "{me:#}得知{from:#}已恢复，补发 hint")
             }
             Message::Up => say!("{me} learns that {from} is back", "{me:#}得知{from:#}已恢复"),
@@ -99,8 +99,8 @@ impl Scene<'_> {
     }
 
     /// Whether comparing only timestamps misses a difference from an earlier response.
-    fn misses_difference(&self, ticket: RequestId, versions: &Versions) -> bool {
-        let mut earlier = self.before.read(ticket).into_iter().flat_map(|read| &read.copies);
+    fn misses_difference(&self, request_id: RequestId, versions: &Versions) -> bool {
+        let mut earlier = self.before.read(request_id).into_iter().flat_map(|read| &read.copies);
         self.has_mistake(Mistake::TimestampDigest)
             && versions.stamp().is_some()
             && earlier.any(|(_, other)| other != versions && other.stamp() == versions.stamp())
@@ -108,12 +108,12 @@ impl Scene<'_> {
 
     fn coordinates(&self, verb: Verb) -> Text {
         let (me, settings) = (self.me, self.after.settings());
-        let Some(ticket) = self.after.opened_since(self.before) else {
+        let Some(request_id) = self.after.opened_since(self.before) else {
             return say!("{me} ignores a duplicate or stale request", "{me:#}忽略重复或过期的请求");
         };
-        let Some(write) = self.after.write(ticket).filter(|_| verb != Verb::Read) else {
+        let Some(write) = self.after.write(request_id).filter(|_| verb != Verb::Read) else {
             let r = settings.r;
-            if self.moment.sends("value") {
+            if self.context.sends("value") {
                 return say!(
                     "{me} queries all replicas, but with R = {r} its local read is sufficient",
                     "{me:#}向所有副本发起查询；由于 R = {r}，读到本地副本即可返回"
@@ -124,7 +124,7 @@ impl Scene<'_> {
                 "{me:#}查询所有副本，等待 R = {r} 个响应"
             );
         };
-        let (needed, to) = (write.needed, self.moment.names(write.missing.iter().map(|(replica, _)| replica)));
+        let (needed, to) = (write.needed, self.context.names(write.missing.iter().map(|(replica, _)| replica)));
         let made = match (write.versions.stamp().map(clock_reading), verb) {
             (Some(stamp), Verb::Write(value)) => {
                 say!("{me} assigns {value} the timestamp {stamp}", "{me:#}给 {value} 打上时间戳 {stamp}")
@@ -133,7 +133,7 @@ impl Scene<'_> {
                 say!("{me} creates a tombstone with timestamp {stamp}", "{me:#}生成墓碑，时间戳 {stamp}")
             }
             (None, _) => {
-                let vector = write.versions.context().written(|server| self.moment.name(server));
+                let vector = write.versions.context().written(|server| self.context.name(server));
                 say!("{me} creates a version with version vector {vector}", "{me:#}生成新版本，版本向量为 {vector}")
             }
         };
@@ -167,8 +167,8 @@ impl Scene<'_> {
         }
     }
 
-    fn acknowledged(&self, from: &Text, ticket: RequestId) -> Text {
-        match self.before.write(ticket).zip(self.after.write(ticket)) {
+    fn acknowledged(&self, from: &Text, request_id: RequestId) -> Text {
+        match self.before.write(request_id).zip(self.after.write(request_id)) {
             Some((_, write)) if write.confirmed <= write.needed => {
                 let (confirmed, needed) = (write.confirmed, write.needed);
                 say!(
@@ -185,9 +185,9 @@ impl Scene<'_> {
         match timer {
             Timer::Silence { ticket } => Some(self.times_out(*ticket)),
             Timer::HandOff { replica, .. } => {
-                let replica = self.moment.display_name(*replica);
+                let replica = self.context.display_name(*replica);
                 let replayed = self
-                    .moment
+                    .context
                     .sends("hint")
                     .then(|| say!("{me} replays its hint to {replica}", "{me:#}向{replica:#}补发 hint"));
                 let dropped = || {
@@ -196,9 +196,9 @@ impl Scene<'_> {
                         "给{replica:#}的 hint 已过期，{me:#}把它丢弃"
                     )
                 };
-                replayed.or_else(|| self.moment.writes("hint-removed").then(dropped))
+                replayed.or_else(|| self.context.writes("hint-removed").then(dropped))
             }
-            Timer::Purge => self.moment.writes("purged").then(|| {
+            Timer::Purge => self.context.writes("purged").then(|| {
                 say!(
                     "{me} purges the tombstone, its only record of the delete",
                     "{me:#}清除墓碑，这次删除不再留有任何记录"
@@ -212,10 +212,10 @@ impl Scene<'_> {
         }
     }
 
-    fn times_out(&self, ticket: RequestId) -> Text {
+    fn times_out(&self, request_id: RequestId) -> Text {
         let me = self.me;
-        let Some(write) = self.before.write(ticket) else {
-            return match self.after.read(ticket) {
+        let Some(write) = self.before.write(request_id) else {
+            return match self.after.read(request_id) {
                 Some(_) => {
                     say!(
                         "{me} has too few responses and tries fallback nodes",
@@ -225,8 +225,8 @@ impl Scene<'_> {
                 None => say!("{me} stops waiting for the other replicas", "{me:#}不再等待其余副本"),
             };
         };
-        let unresponsive = self.moment.names(write.missing.iter().map(|(replica, _)| replica));
-        let then = match (self.after.write(ticket), self.moment.writes("hinted")) {
+        let unresponsive = self.context.names(write.missing.iter().map(|(replica, _)| replica));
+        let then = match (self.after.write(request_id), self.context.writes("hinted")) {
             (Some(_), true) => Text::new("tries fallback nodes, including itself", "转而写入备用节点（含自身）"),
             (Some(_), false) => Text::new("tries fallback nodes", "转而写入备用节点"),
             (None, true) => Text::new("stores the write as a hint", "把这次写入存成 hint"),
@@ -249,8 +249,8 @@ impl Scene<'_> {
     /// Narrates the response to a client in this event.
     fn response(&self) -> Option<Text> {
         let me = self.me;
-        self.moment.sent::<Message>().find_map(|(client, message)| {
-            let client = self.moment.display_name(client);
+        self.context.sent::<Message>().find_map(|(client, message)| {
+            let client = self.context.display_name(client);
             match message {
                 Message::Client(ClientMessage::Done { .. }) => {
                     Some(say!("Quorum is reached, so {me} acknowledges the write", "已达到 Quorum，{me:#}返回写入成功"))
@@ -280,11 +280,11 @@ impl Scene<'_> {
     /// The repairs that a read or anti-entropy starts in this event.
     fn repairs(&self) -> Option<Text> {
         let me = self.me;
-        let is_reading = matches!(self.moment.delivered(), Some(Message::Copy { .. }));
+        let is_reading = matches!(self.context.delivered(), Some(Message::Copy { .. }));
         let others = self
             .receivers("repair")
             .map(|to| say!("{me} sends the merged version to {to}", "{me:#}把合并结果写回{to:#}"));
-        let own = (is_reading && self.moment.writes("stored"))
+        let own = (is_reading && self.context.writes("stored"))
             .then(|| say!("{me} repairs its local data", "{me:#}修复本地数据"));
         sentences([own, others])
     }

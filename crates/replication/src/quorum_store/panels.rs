@@ -8,20 +8,20 @@ use super::versions::Versions;
 use crate::components::register;
 use faultline_protocol::prelude::*;
 
-pub(super) fn panels(moment: &Moment, settings: &Settings) -> Vec<Panel> {
-    let view = moment.view();
+pub(super) fn panels(context: &EventContext, settings: &Settings) -> Vec<Panel> {
+    let view = context.view();
     let mailbox = |node| {
         let (_, disk) = view.node::<Server>(node)?;
-        Some(Mailbox { node, name: Text::new("On disk", "磁盘上"), letters: entries(disk, moment) })
+        Some(Mailbox { node, name: Text::new("On disk", "磁盘上"), letters: entries(disk, context) })
     };
     let boxes = settings.all_servers().filter_map(mailbox).collect();
     let disks =
         Panel::Mailboxes(Mailboxes { title: Text::new("Versions and hints", "各节点的版本与 hint"), boxes });
-    let history = settings.has_short_history().then(|| Panel::History(register::history::<Message>(moment)));
+    let history = settings.has_short_history().then(|| Panel::History(register::history::<Message>(context)));
     history.into_iter().chain([disks]).collect()
 }
 
-fn entries(disk: &Disk, moment: &Moment) -> Vec<QueuedMessage> {
+fn entries(disk: &Disk, context: &EventContext) -> Vec<QueuedMessage> {
     let version = |value: Option<u32>, state: Text| match value {
         Some(value) => QueuedMessage { name: value.to_string(), state, mood: StatusKind::Decided(Outcome::Commit) },
         None => QueuedMessage {
@@ -38,13 +38,13 @@ fn entries(disk: &Disk, moment: &Moment) -> Vec<QueuedMessage> {
         }
         Versions::Concurrent(siblings) => (siblings.versions().iter())
             .map(|(dot, value)| {
-                let (server, counter) = (moment.name(dot.replica), dot.counter);
+                let (server, counter) = (context.name(dot.replica), dot.counter);
                 version(*value, say!("version {server}:{counter}", "版本 {server}:{counter}"))
             })
             .collect(),
     };
     entries.extend(disk.hints.iter().map(|(replica, hint)| {
-        let replica = moment.display_name(*replica);
+        let replica = context.display_name(*replica);
         let name = if hint.versions.is_tombstone() { "†".into() } else { hint.versions.told().en.into_owned() };
         QueuedMessage { name, state: say!("hint for {replica}", "给{replica:#}的 hint"), mood: StatusKind::Waiting }
     }));

@@ -12,7 +12,10 @@ use faultline_protocol::prelude::*;
 use faultline_sim::bookkeeping;
 use faultline_sim::sorted::SortedSet;
 
-pub mod claim {
+#[doc(hidden)]
+pub use crate::deprecated::quorum_store_properties::*;
+
+pub mod property {
     use faultline_protocol::prelude::*;
 
     pub const FRESH: PropertySpec =
@@ -47,13 +50,13 @@ pub mod claim {
 }
 
 pub static PROPERTIES: &[Property] = &[
-    claim::FRESH.watched(|| watching(Freshness::default(), fresh)),
+    property::FRESH.watched(|| watching(Freshness::default(), fresh)),
     linearizable::<Message>(),
-    claim::KEPT.watched(|| watching(Default::default(), kept)),
-    claim::STAYS_DELETED.watched(|| watching(SortedSet::new(), stays_deleted)),
+    property::KEPT.watched(|| watching(Default::default(), kept)),
+    property::STAYS_DELETED.watched(|| watching(SortedSet::new(), stays_deleted)),
     available::<Message>(),
-    claim::CONVERGED.watched(|| watching(Default::default(), converged)),
-    claim::NO_HINTS.watched(|| watching(Outstanding::default(), no_hints)),
+    property::CONVERGED.watched(|| watching(Default::default(), converged)),
+    property::NO_HINTS.watched(|| watching(Outstanding::default(), no_hints)),
 ];
 
 /// The run's settings, cached from the first server that starts.
@@ -125,7 +128,7 @@ fn converged((known, outstanding): &mut (Known, Outstanding<[Vec<u32>; 2]>), vie
     let replicas = known.settings(view).map(|settings| settings.replicas(now)).unwrap_or_default();
     let mut values = replicas.iter().filter_map(|replica| disk(view, *replica)).map(|disk| disk.versions.values());
     let differing = values.next().and_then(|first| values.find(|other| *other != first).map(|other| [first, other]));
-    outstanding.judge(differing, |[one, other]| {
+    outstanding.evaluate(differing, |[one, other]| {
         let (one, other) = (listed(&one), listed(&other));
         say!("One replica has {one}, another has {other}", "一个副本上的值是 {}，另一个副本上却是 {}", one.zh, other.zh)
     })
@@ -133,7 +136,7 @@ fn converged((known, outstanding): &mut (Known, Outstanding<[Vec<u32>; 2]>), vie
 
 fn no_hints(outstanding: &mut Outstanding<()>, view: &View) -> MonitorOutput {
     let has_hints = view.nodes().filter_map(|node| disk(view, node)).any(|disk| !disk.hints.is_empty());
-    outstanding.judge(has_hints.then_some(()), |()| {
+    outstanding.evaluate(has_hints.then_some(()), |()| {
         Text::new("A node still has a hint for a replica that missed a write", "有副本错过了写入，对应的 hint 仍未补发")
     })
 }

@@ -2,7 +2,7 @@
 
 use super::delays::Delays;
 use super::plans::{Clients, JOINED};
-use super::properties::claim;
+use super::properties::property;
 use crate::components::register::properties::LINEARIZABLE;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
@@ -156,22 +156,22 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// a write is sent to W replicas only
-    #[mistake("only-w", "写入只发给 W 个副本", claim::FRESH)]
+    #[mistake("only-w", "写入只发给 W 个副本", property::FRESH)]
     OnlyW,
     /// a hint gets a new timestamp
-    #[mistake("restamped-hint", "补发 hint 时换了时间戳", claim::FRESH)]
+    #[mistake("restamped-hint", "补发 hint 时换了时间戳", property::FRESH)]
     RestampedHint,
     /// a delete does not keep a tombstone
-    #[mistake("no-tombstone", "删除后不保留墓碑", claim::STAYS_DELETED)]
+    #[mistake("no-tombstone", "删除后不保留墓碑", property::STAYS_DELETED)]
     NoTombstone,
     /// a read returns only the first sibling
-    #[mistake("first-sibling", "并发版本只取第一个", claim::KEPT)]
+    #[mistake("first-sibling", "并发版本只取第一个", property::KEPT)]
     FirstSibling,
     /// repair compares only timestamps
     #[mistake("timestamp-digest", "比对副本时只看时间戳", LINEARIZABLE)]
     TimestampDigest,
     /// W is not raised while a node joins
-    #[mistake("pending-ignored", "节点加入期间不增加 W", claim::FRESH)]
+    #[mistake("pending-ignored", "节点加入期间不增加 W", property::FRESH)]
     PendingIgnored,
 }
 

@@ -3,7 +3,7 @@
 use super::disk::{Change, Record};
 use super::measures::lost;
 use super::message::Message;
-use super::properties::claim::{CONVERGED, FRESH, KEPT, NO_HINTS};
+use super::properties::property::{CONVERGED, FRESH, KEPT, NO_HINTS};
 use super::versions::Cell;
 use crate::components::register::calls::{Reply, calls};
 use crate::components::register::properties::LINEARIZABLE;

@@ -59,8 +59,8 @@ fn is_server(node: NodeId, topology: &Topology) -> bool {
     matches!(topology.nodes[node.index()].position, Position::Service(_))
 }
 
-pub static INTERVENTIONS: &[Intervention] = &[
-    Intervention {
+pub static CUSTOM_FAULTS: &[CustomFault] = &[
+    CustomFault {
         key: RUN_REPAIR,
         name: Text::new("Run a repair", "发起反熵修复"),
         help: Text::new(
@@ -70,7 +70,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         applies: is_server,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: LOSE_DISK,
         name: Text::new("Wipe the disk", "磁盘损坏，换上空盘"),
         help: Text::new(

@@ -8,8 +8,8 @@ use super::message::{Receipt, Reply};
 use super::properties::{charges_at, times_charged};
 use super::redis_value::RedisValue;
 use super::settings::Settings;
+use super::strategy::{Step, Strategy};
 use super::tables::{self, Key, Payment, Row, State, Store};
-use super::way::{Step, Strategy};
 use crate::show::{instant_of, joined};
 use faultline_components::redis::Value;
 use faultline_components::store::{Log, Tables};
@@ -19,8 +19,8 @@ const KEYS: Text = Text::new("keys", "幂等键");
 const IN_PROGRESS: Text = Text::new("in progress", "处理中");
 const PAID: Text = Text::new("paid", "已支付");
 
-pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-    let view = &moment.view();
+pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+    let view = &context.view();
     let card = |node| {
         if let Some((client, _)) = view.node::<Client>(node) {
             client_card(view, client)

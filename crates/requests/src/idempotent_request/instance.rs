@@ -4,17 +4,17 @@ mod in_redis;
 
 use super::message::{Call, Message, Receipt, Reply, Request, Verb};
 use super::settings::{Errors, Mistake, Settings};
+use super::strategy::Step;
 use super::tables::{Key, Payment, Row, State};
-use super::way::Step;
 use faultline_components::NoTimer;
 use faultline_components::redis::message::Message as Redis;
 use faultline_components::store::{self, Query, Response, Write};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// The intervention after which the next step throws an exception.
+/// The custom fault after which the next step throws an exception.
 pub const THROW: &str = "throw";
-/// The intervention that runs the job which finishes abandoned payments.
+/// The custom fault that runs the job which finishes abandoned payments.
 pub const SWEEP: &str = "sweep";
 
 /// More keys than a client ever uses, so the keys of two customers never collide at the provider.
@@ -188,8 +188,8 @@ impl Instance {
         self.call(self.settings.provider(), collect, handler, turn);
     }
 
-    fn on_store_response(&mut self, step: Step, handler: Handler, answer: &Response<Row>, turn: &mut Turn<Instance>) {
-        match (step, answer) {
+    fn on_store_response(&mut self, step: Step, handler: Handler, response: &Response<Row>, turn: &mut Turn<Instance>) {
+        match (step, response) {
             (_, Response::Found(Row::Payment(row)) | Response::RolledBack(Some(Row::Payment(row)))) => {
                 self.on_duplicate(step, handler, *row, turn)
             }

@@ -2,8 +2,8 @@
 
 use super::cards::{redis_state, state};
 use super::message::{Message, Receipt, Reply, Request, Verb};
+use super::strategy::Step;
 use super::tables::{Key, Row};
-use super::way::Step;
 use faultline_components::redis::{self, Command, log::Record, message::Message as Redis};
 use faultline_components::store::{self, Query, Response, Write};
 use faultline_protocol::prelude::*;
@@ -35,7 +35,7 @@ pub(super) fn response(reply: Reply) -> MessageLabel {
     )
 }
 
-pub(super) fn label(message: &Message, moment: &Moment) -> Option<MessageLabel> {
+pub(super) fn label(message: &Message, context: &EventContext) -> Option<MessageLabel> {
     Some(match message {
         Message::Request(request) => request_label(*request),
         Message::Reply { request, reply: Reply::Paid(Receipt { customer, .. }) } if *customer != request.customer => {
@@ -48,7 +48,7 @@ pub(super) fn label(message: &Message, moment: &Moment) -> Option<MessageLabel> 
             say!("charge {amount}", "扣款 {amount}"),
         ),
         // A new charge is confirmed after its fsync, a repeated one at once.
-        Message::Collected { .. } if moment.delivered::<Message>().is_some() => {
+        Message::Collected { .. } if context.delivered::<Message>().is_some() => {
             MessageLabel::new(Text::new("already charged", "此前已扣款"), Text::new("repeat", "重复调用"))
         }
         Message::Collected { receipt: Receipt { number, .. }, .. } => MessageLabel::new(

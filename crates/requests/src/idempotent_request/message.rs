@@ -1,7 +1,7 @@
 //! Messages and timers. The subject of each is the client's request number.
 
+use super::strategy::Step;
 use super::tables::Row;
-use super::way::Step;
 use faultline_components::{carries, redis, store};
 use faultline_protocol::prelude::*;
 

@@ -32,10 +32,10 @@ pub mod properties;
 pub mod provider;
 mod redis_value;
 pub mod settings;
+pub mod strategy;
 pub mod tables;
 #[cfg(test)]
 mod tests;
-pub mod way;
 mod words;
 
 use client::Client;
@@ -46,10 +46,13 @@ use faultline_sim::fault::Fault;
 use faultline_sim::trace::{self, Ending, Trace};
 use instance::Instance;
 use message::Message;
-use properties::claim;
+use properties::property;
 use provider::Provider;
 use settings::{OnTimeout, Plan, Settings};
 use tables::Store;
+
+#[doc(hidden)]
+pub use crate::deprecated::idempotent_request::*;
 
 type Redis = redis::Server<Message>;
 
@@ -67,11 +70,11 @@ impl Definition for IdempotentRequest {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
-    const INTERVENTIONS: &'static [Intervention] = words::INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["not-locked-out"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease", "timeout"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
@@ -79,9 +82,9 @@ impl Definition for IdempotentRequest {
 
     fn is_judged(settings: &Settings, property: &Property) -> bool {
         match property.id {
-            id if id == claim::RIGHT_AMOUNT.id => settings.plan == Plan::OtherAmount,
-            id if id == claim::OWN_RECEIPT.id => settings.plan == Plan::TwoCustomers,
-            id if id == claim::UNPAID_IS_TRUE.id => settings.on_timeout != OnTimeout::Retry,
+            id if id == property::RIGHT_AMOUNT.id => settings.plan == Plan::OtherAmount,
+            id if id == property::OWN_RECEIPT.id => settings.plan == Plan::TwoCustomers,
+            id if id == property::UNPAID_IS_TRUE.id => settings.on_timeout != OnTimeout::Retry,
             _ => true,
         }
     }
@@ -137,36 +140,38 @@ impl Definition for IdempotentRequest {
     }
 
     fn depends_on_clocks(settings: &Settings) -> bool {
-        use way::Strategy::*;
+        use strategy::Strategy::*;
         !matches!(settings.way, Transaction | Memory | LookFirst | ChargeFirst | RowFirst | TokenFirst | TokenLast)
     }
 
     fn applies(settings: &Settings, key: &str) -> bool {
         match key {
-            "lease" | "errors" => settings.way.steps().contains(&way::Step::Claim) || settings.way.claims_in_redis(),
+            "lease" | "errors" => {
+                settings.way.steps().contains(&strategy::Step::Claim) || settings.way.claims_in_redis()
+            }
             "retention-hours" => settings.way.claims_in_redis(),
-            "provider" => settings.way.steps().contains(&way::Step::CallProvider),
+            "provider" => settings.way.steps().contains(&strategy::Step::CallProvider),
             _ => true,
         }
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
-    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, world, settings)
+    fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, world, settings)
     }
 
-    fn label(message: &trace::Message, moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
-        labels::label(message.payload.get()?, moment)
+    fn label(message: &trace::Message, context: &EventContext, _settings: &Settings) -> Option<MessageLabel> {
+        labels::label(message.payload.get()?, context)
     }
 
     fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {
         measures::measures(trace, ending)
     }
 
-    fn panels(moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
-        panels::panels(&moment.view(), world, settings)
+    fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
+        panels::panels(&context.view(), world, settings)
     }
 }

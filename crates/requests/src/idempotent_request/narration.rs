@@ -7,24 +7,24 @@ use super::client::{Belief, Client};
 use super::instance::Instance;
 use super::message::{Message, Receipt, Reply, Request, Timer, Verb};
 use super::properties::{charges_at, times_charged};
+use super::strategy::Step;
 use super::tables::{Row, Store};
-use super::way::Step;
 use faultline_components::redis::{self, message::Message as Redis};
 use faultline_components::store::{self, Query, Response};
 use faultline_protocol::prelude::*;
 use faultline_sim::trace;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    match moment.step().kind {
-        StepKind::Lose(message, _) => lost(moment, moment.trace.message(message)),
-        _ => at_node(moment).map(|sentence| note_duplicate(moment, sentence)),
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    match context.step().kind {
+        StepKind::Lose(message, _) => lost(context, context.trace.message(message)),
+        _ => at_node(context).map(|sentence| note_duplicate(context, sentence)),
     }
 }
 
-fn lost(moment: &Moment, message: &trace::Message) -> Option<Text> {
+fn lost(context: &EventContext, message: &trace::Message) -> Option<Text> {
     let Message::Reply { reply: Reply::Paid(_), .. } = message.payload.get()? else { return None };
-    let to = moment.display_name(message.name.to);
-    Some(match moment.view().node::<Client>(message.name.to).and_then(|(client, _)| client).map(Client::belief) {
+    let to = context.display_name(message.name.to);
+    Some(match context.view().node::<Client>(message.name.to).and_then(|(client, _)| client).map(Client::belief) {
         Some(Belief::Waiting | Belief::Unknown) => say!(
             "The “paid” response is lost, so {to} can't tell whether the payment succeeded",
             "“支付成功”的响应丢失，{to:#}不知道是否已扣款"
@@ -33,23 +33,24 @@ fn lost(moment: &Moment, message: &trace::Message) -> Option<Text> {
     })
 }
 
-fn at_node(moment: &Moment) -> Option<Text> {
-    let here = &moment.display_name(moment.step().node);
+fn at_node(context: &EventContext) -> Option<Text> {
+    let here = &context.display_name(context.step().node);
     // Its disk need not be empty: tokens are there from the start.
-    if matches!(moment.step().kind, StepKind::Start) && moment.runs::<Store>().is_some_and(|(_, log)| log.0.is_empty())
+    if matches!(context.step().kind, StepKind::Start)
+        && context.runs::<Store>().is_some_and(|(_, log)| log.0.is_empty())
     {
         return Some(say!("{here} starts with no payment records", "{here:#}启动，还没有支付记录"));
     }
-    if let Some((client, _)) = moment.runs::<Client>() {
-        return at_client(moment, client, here);
+    if let Some((client, _)) = context.runs::<Client>() {
+        return at_client(context, client, here);
     }
-    if let Some((instance, _)) = moment.runs::<Instance>() {
-        return at_instance(moment, instance, here);
+    if let Some((instance, _)) = context.runs::<Instance>() {
+        return at_instance(context, instance, here);
     }
-    let writes = moment.written().next().is_some();
-    match moment.delivered() {
+    let writes = context.written().next().is_some();
+    match context.delivered() {
         Some(Message::Store(store::Message::Ask { call, query: Query::Transact(_) })) => transaction(call.step, writes),
-        Some(Message::Store(store::Message::Ask { query: Query::Get(_), .. })) if moment.sends("no-row") => {
+        Some(Message::Store(store::Message::Ask { query: Query::Get(_), .. })) if context.sends("no-row") => {
             Some(Text::new("The database finds no matching row", "数据库没查到对应的记录"))
         }
         Some(Message::Collect { .. }) if writes => Some(Text::new(
@@ -60,19 +61,19 @@ fn at_node(moment: &Moment) -> Option<Text> {
             "The provider recognises the key and returns the original charge",
             "支付渠道发现幂等键重复，返回首次扣款的结果",
         )),
-        Some(Message::Redis(Redis::Ask { command, .. })) => in_redis::executes(moment, command, here),
+        Some(Message::Redis(Redis::Ask { command, .. })) => in_redis::executes(context, command, here),
         Some(Message::Redis(Redis::Everything { .. } | Redis::Changed { .. })) => {
             Some(say!("{here} replicates its master's data", "主库的数据同步到了{here:#}"))
         }
-        _ => charged(moment),
+        _ => charged(context),
     }
 }
 
 /// A charge has become durable.
-fn charged(moment: &Moment) -> Option<Text> {
-    let (step, after) = (moment.step(), moment.view());
+fn charged(context: &EventContext) -> Option<Text> {
+    let (step, after) = (context.step(), context.view());
     let StepKind::Durable(_) = step.kind else { return None };
-    let before = charges_at(&View::new(step, moment.trace, moment.before), step.node).count();
+    let before = charges_at(&View::new(step, context.trace, context.before), step.node).count();
     let Receipt { customer, amount, .. } = charges_at(&after, step.node).nth(before)?;
     Some(match times_charged(&after, customer) {
         1 => say!("The charge of {amount} is now durable", "扣款 {amount} 已落盘"),
@@ -128,15 +129,15 @@ fn transaction(step: Step, commits: bool) -> Option<Text> {
     Some(Text::new(en, zh))
 }
 
-fn at_instance(moment: &Moment, instance: &Instance, here: &Text) -> Option<Text> {
-    let received = moment.delivered::<Message>()?;
-    if moment.ran::<Instance>()?.0.throws() && !instance.throws() {
+fn at_instance(context: &EventContext, instance: &Instance, here: &Text) -> Option<Text> {
+    let received = context.delivered::<Message>()?;
+    if context.ran::<Instance>()?.0.throws() && !instance.throws() {
         return Some(say!("{here} throws an exception", "{here:#}抛出异常，处理中断"));
     }
     if let Message::Redis(Redis::Promoted) = received {
         return Some(say!("{here} switches to the new primary", "{here:#}改连新的主库"));
     }
-    let step = match moment.sent().next()?.1 {
+    let step = match context.sent().next()?.1 {
         Message::Reply { reply, .. } => return replies(received, *reply, here),
         Message::Store(store::Message::Ask { call, .. }) | Message::Collect { call, .. } => call.step,
         Message::Redis(Redis::Ask { command, .. }) => return in_redis::sends(received, command, here),
@@ -231,12 +232,12 @@ fn replies(received: &Message, reply: Reply, here: &Text) -> Option<Text> {
     })
 }
 
-fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
-    let mut requests = moment.sent().filter_map(|(to, message)| match message {
-        Message::Request(request) => Some((moment.display_name(to), *request)),
+fn at_client(context: &EventContext, client: &Client, here: &Text) -> Option<Text> {
+    let mut requests = context.sent().filter_map(|(to, message)| match message {
+        Message::Request(request) => Some((context.display_name(to), *request)),
         _ => None,
     });
-    let timed_out = matches!(moment.fired(), Some(Timer::Timeout));
+    let timed_out = matches!(context.fired(), Some(Timer::Timeout));
     if let Some((to, Request { verb, key: Some(key), amount, .. })) = requests.next() {
         return Some(match verb {
             Verb::Query => say!(
@@ -265,14 +266,14 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
             ),
         });
     }
-    let (before, _) = moment.ran::<Client>()?;
+    let (before, _) = context.ran::<Client>()?;
     if (before.belief(), client.belief()) == (Belief::Waiting, Belief::Unknown) {
         return Some(say!(
             "{here} exhausts its retries, and the outcome is unknown",
             "{here:#}重试次数用尽，支付结果未知"
         ));
     }
-    let Message::Reply { request, reply } = moment.delivered()? else { return None };
+    let Message::Reply { request, reply } = context.delivered()? else { return None };
     Some(match (reply, client.belief()) {
         _ if !before.awaits(request) => {
             say!("{here} ignores a response that it is no longer waiting for", "{here:#}收到已不再需要的响应，直接忽略")

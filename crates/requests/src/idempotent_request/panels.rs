@@ -6,8 +6,8 @@ use super::message::{Receipt, Reply};
 use super::properties::charges_at;
 use super::redis_value::RedisValue;
 use super::settings::Settings;
+use super::strategy::Strategy;
 use super::tables::{self, Key, Payment, Row, State, Store};
-use super::way::Strategy;
 use faultline_components::Word;
 use faultline_components::redis::{Entry as RedisEntry, Value};
 use faultline_components::store::Tables;
@@ -44,14 +44,14 @@ fn keys(view: &View, world: &World, settings: &Settings) -> Vec<Mailbox> {
 fn in_redis(redis: &Redis, now: WallTime) -> Vec<QueuedMessage> {
     let letter = |(key, entry): (&Word, &RedisEntry)| {
         let value = if let Value::Text(text) = &entry.value { RedisValue::decode(text) } else { None };
-        let (state, mood) = match value.map(RedisValue::response) {
+        let (state, kind) = match value.map(RedisValue::response) {
             _ if redis.keys().get(key, now).is_none() => (Text::new("expired", "已过期"), StatusKind::Idle),
             Some(Some(reply)) => stored(reply),
             Some(None) => (Text::new("in progress", "处理中"), StatusKind::Holding),
             // The bare marker of `keys-in=redis`.
             None => (Text::new("paid", "已支付"), StatusKind::Holding),
         };
-        QueuedMessage { name: key.to_string(), state, mood }
+        QueuedMessage { name: key.to_string(), state, mood: kind }
     };
     redis.keys().all().map(letter).collect()
 }
@@ -69,12 +69,12 @@ fn row(row: &Row) -> QueuedMessage {
 }
 
 fn payment(&Payment { key, version, state, .. }: &Payment) -> QueuedMessage {
-    let (state, mood) = match state {
+    let (state, kind) = match state {
         State::Claimed { .. } => (say!("claimed, version {version}", "处理中，版本 {version}"), StatusKind::Holding),
         State::Released => (Text::new("released", "已释放"), StatusKind::Waiting),
         State::Done(reply) => stored(reply),
     };
-    QueuedMessage { name: key.to_string(), state, mood }
+    QueuedMessage { name: key.to_string(), state, mood: kind }
 }
 
 fn stored(reply: Reply) -> (Text, StatusKind) {

@@ -7,7 +7,10 @@ use super::tables::{self, Store};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-pub mod claim {
+#[doc(hidden)]
+pub use crate::deprecated::idempotent_request_properties::*;
+
+pub mod property {
     use faultline_protocol::prelude::*;
 
     pub const ONCE: PropertySpec = always("charged-once", "An order is charged at most once", "一笔订单最多扣款一次")
@@ -54,13 +57,13 @@ pub mod claim {
 }
 
 pub static PROPERTIES: &[Property] = &[
-    claim::ONCE.watched(|| watching((), charged_once)),
-    claim::PAID_IS_TRUE.watched(|| watching(Default::default(), confirmed_is_charged)),
-    claim::NOT_LOCKED_OUT.watched(|| watching(Outstanding::default(), not_locked_out)),
-    claim::SAME_ANSWER.watched(|| watching(SortedMap::new(), same_response)),
-    claim::RIGHT_AMOUNT.watched(|| watching((), right_amount)),
-    claim::OWN_RECEIPT.watched(|| watching((), own_receipt)),
-    claim::UNPAID_IS_TRUE.watched(|| watching((), unpaid_is_uncharged)),
+    property::ONCE.watched(|| watching((), charged_once)),
+    property::PAID_IS_TRUE.watched(|| watching(Default::default(), confirmed_is_charged)),
+    property::NOT_LOCKED_OUT.watched(|| watching(Outstanding::default(), not_locked_out)),
+    property::SAME_ANSWER.watched(|| watching(SortedMap::new(), same_response)),
+    property::RIGHT_AMOUNT.watched(|| watching((), right_amount)),
+    property::OWN_RECEIPT.watched(|| watching((), own_receipt)),
+    property::UNPAID_IS_TRUE.watched(|| watching((), unpaid_is_uncharged)),
 ];
 
 /// The durable charges on a node.
@@ -102,7 +105,7 @@ fn confirmed_is_charged((confirmed, outstanding): &mut (SortedSet<u8>, Outstandi
         confirmed.insert(customer);
     }
     confirmed.retain(|customer| times_charged(view, *customer) == 0);
-    outstanding.judge(confirmed.first().copied(), |customer| {
+    outstanding.evaluate(confirmed.first().copied(), |customer| {
         say!(
             "customer {customer} received “paid” but was not charged",
             "用户 {customer} 收到“支付成功”，实际却没有扣款"
@@ -112,7 +115,7 @@ fn confirmed_is_charged((confirmed, outstanding): &mut (SortedSet<u8>, Outstandi
 
 fn not_locked_out(outstanding: &mut Outstanding<u8>, view: &View) -> MonitorOutput {
     let unpaid = shown(view, Belief::TurnedAway).find(|customer| times_charged(view, *customer) == 0);
-    outstanding.judge(unpaid, |customer| {
+    outstanding.evaluate(unpaid, |customer| {
         say!(
             "customer {customer}'s retry is rejected as a duplicate, but the original request never resulted in a charge",
             "用户 {customer} 的重试被判为重复请求，但原请求并未扣款"

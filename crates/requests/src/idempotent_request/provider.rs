@@ -47,6 +47,6 @@ impl Role for Provider {
     }
 
     fn face(&self, disk: &Records<Booking>) -> NodeStatus {
-        tables::face(disk.0.len())
+        tables::status(disk.0.len())
     }
 }

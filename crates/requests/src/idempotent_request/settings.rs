@@ -1,13 +1,15 @@
 //! Parameters, node layout and parameter validation.
 
-use super::properties::claim;
-use super::way::Strategy;
+use super::properties::property;
+use super::strategy::Strategy;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 
 settings! {
     pub struct Settings {
-        way: Strategy = choice("way")
+        /// The strategy.
+#[doc(alias = "strategy")]
+way: Strategy = choice("way")
             .named("Strategy", "幂等方案")
             .help("How the service detects a duplicate payment request.", "服务如何识别重复的支付请求。"),
         plan: Plan = choice("customer")
@@ -140,22 +142,22 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// a new key for each attempt
-    #[mistake("key-per-attempt", "每次重试换新幂等键", claim::ONCE)]
+    #[mistake("key-per-attempt", "每次重试换新幂等键", property::ONCE)]
     KeyPerAttempt,
     /// use a new key after HTTP 500
-    #[mistake("key-after-error", "收到 500 就换键", claim::ONCE)]
+    #[mistake("key-after-error", "收到 500 就换键", property::ONCE)]
     KeyAfterError,
     /// payloads are not compared
-    #[mistake("no-fingerprint", "不比对请求参数", claim::RIGHT_AMOUNT)]
+    #[mistake("no-fingerprint", "不比对请求参数", property::RIGHT_AMOUNT)]
     NoFingerprint,
     /// keys are not scoped by customer
-    #[mistake("shared-keys", "幂等键不区分用户", claim::OWN_RECEIPT)]
+    #[mistake("shared-keys", "幂等键不区分用户", property::OWN_RECEIPT)]
     SharedKeys,
     /// a retry returns only a “duplicate” error
-    #[mistake("no-reply", "重试只返回“重复提交”", claim::SAME_ANSWER)]
+    #[mistake("no-reply", "重试只返回“重复提交”", property::SAME_ANSWER)]
     NoReply,
     /// releases a claim without an owner check
-    #[mistake("release-any", "释放占位时不校验持有者", claim::ONCE)]
+    #[mistake("release-any", "释放占位时不校验持有者", property::ONCE)]
     ReleaseAny,
 }
 

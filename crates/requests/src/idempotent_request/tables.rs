@@ -6,6 +6,9 @@ use faultline_components::store::{self, Log, unread};
 use faultline_protocol::prelude::*;
 use std::fmt;
 
+#[doc(hidden)]
+pub use crate::deprecated::idempotent_request_tables::*;
+
 pub type Store = store::Server<Message, Row>;
 
 #[derive(Clone, Copy, Debug, Serialize)]
@@ -90,7 +93,7 @@ impl store::Row for Row {
     }
 
     fn face(log: &Log<Row>) -> NodeStatus {
-        face(charges(log).count())
+        status(charges(log).count())
     }
 
     fn expires(&self) -> bool {
@@ -108,7 +111,7 @@ pub fn charges(log: &Log<Row>) -> impl Iterator<Item = Receipt> {
 }
 
 /// The status of a node that has recorded this many charges.
-pub fn face(charges: usize) -> NodeStatus {
+pub fn status(charges: usize) -> NodeStatus {
     match charges {
         0 => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
         _ => NodeStatus::new("Charged", "已扣款", StatusKind::Decided(Outcome::Commit)),

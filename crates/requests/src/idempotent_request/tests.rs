@@ -1,7 +1,7 @@
 //! Fault searches over the safe strategies, and conformance of responses to `tests/vectors/data`.
 
 use super::message::{Message, Receipt, Reply};
-use super::properties::claim::{NOT_LOCKED_OUT, ONCE, PAID_IS_TRUE, SAME_ANSWER, UNPAID_IS_TRUE};
+use super::properties::property::{NOT_LOCKED_OUT, ONCE, PAID_IS_TRUE, SAME_ANSWER, UNPAID_IS_TRUE};
 use super::provider::Booking;
 use super::redis_value::RedisValue;
 use super::tables::{Row, State};
@@ -17,10 +17,10 @@ const SAFE_STRATEGIES: [&str; 3] = ["transaction", "fenced", "provider-key"];
 /// Crashes and pauses, for the ten strategies without Redis, are the chapter's table and tested with it.
 #[test]
 fn safe_strategies_tolerate_power_loss_and_network_faults() {
-    for way in SAFE_STRATEGIES {
+    for strategy in SAFE_STRATEGIES {
         for claim in [ONCE, PAID_IS_TRUE, NOT_LOCKED_OUT, SAME_ANSWER] {
             for faults in ["power=1,restart=1", "drop=1,twice=1", "do.throw=1,drop=1"] {
-                assert_eq!(can_break(&format!("1/idempotent-request?way={way}"), claim, faults), None, "{claim}");
+                assert_eq!(can_break(&format!("1/idempotent-request?way={strategy}"), claim, faults), None, "{claim}");
             }
         }
     }
@@ -28,9 +28,9 @@ fn safe_strategies_tolerate_power_loss_and_network_faults() {
 
 #[test]
 fn not_found_is_final_only_after_closing_the_payment() {
-    for way in SAFE_STRATEGIES {
-        let link = |then| format!("1/idempotent-request?way={way}&on-timeout=query-{then}");
-        assert!(can_break(&link("give-up"), UNPAID_IS_TRUE, "pause=1").is_some(), "{way}");
+    for strategy in SAFE_STRATEGIES {
+        let link = |then| format!("1/idempotent-request?way={strategy}&on-timeout=query-{then}");
+        assert!(can_break(&link("give-up"), UNPAID_IS_TRUE, "pause=1").is_some(), "{strategy}");
         assert_eq!(can_break(&link("close"), UNPAID_IS_TRUE, "crash=1,pause=1"), None);
     }
 }
@@ -129,7 +129,7 @@ fn redis_strategies_respond_according_to_the_state_of_the_key() {
     let paid = |number| Reply::Paid(Receipt { number, customer: 1, amount: 100 });
     // The claim expires, the retry completes the payment, and then the first request throws.
     const LATE_ERROR: &str = "do=s1@2ms:throw&pause=s1@before:r1:ok.1+4s&drop=s2:paid.3:c";
-    for way in ["redis-claim", "redis-provider"] {
+    for strategy in ["redis-claim", "redis-provider"] {
         for (history, expected) in [
             ("drop=s1:paid.1:c", &[paid(1), paid(1)][..]),
             ("pause=s1@before:r1:ok.1+1.5s", &[InProgress, paid(1), paid(1)]),
@@ -142,7 +142,7 @@ fn redis_strategies_respond_according_to_the_state_of_the_key() {
             ("lease=1001ms&crash=s1@before:r1:ok.1", &[paid(2)]),
             ("attempts=1&crash=r1@0.5ms", &[Failed]),
         ] {
-            let link = format!("1/idempotent-request?way={way}&{history}");
+            let link = format!("1/idempotent-request?way={strategy}&{history}");
             let replies: Vec<Reply> = handled(&link).iter().map(|handled| handled.reply).collect();
             assert_eq!(replies, expected, "{link}");
         }
@@ -169,12 +169,17 @@ fn the_provider_deduplicates_when_redis_loses_the_key() {
 
 #[test]
 fn the_redis_conflict_error_lists_exactly_the_supported_strategies() {
-    let read = |way: &str| Link::read(&format!("1/idempotent-request?way={way}&keys-in=redis"), FAMILY);
+    let read = |strategy: &str| Link::read(&format!("1/idempotent-request?way={strategy}&keys-in=redis"), FAMILY);
     let error = read("transaction").unwrap_err().sentence();
-    for way in super::way::Strategy::ALL {
+    for strategy in super::strategy::Strategy::ALL {
         for text in [&error.en, &error.zh] {
             let (_, accepted) = text.rsplit_once("keys-in=redis ").unwrap();
-            assert_eq!(accepted.contains(&format!("way={}", way.key)), read(way.key).is_ok(), "{}: {text}", way.key);
+            assert_eq!(
+                accepted.contains(&format!("way={}", strategy.key)),
+                read(strategy.key).is_ok(),
+                "{}: {text}",
+                strategy.key
+            );
         }
     }
 }

@@ -1,10 +1,10 @@
-//! The protocol's summary, model scope, glossary and interventions.
+//! The protocol's summary, model scope, glossary and custom faults.
 
 use super::instance::{SWEEP, THROW};
 use super::message::{Message, Reply, Timer, Verb};
 use super::provider::Booking;
+use super::strategy::Step;
 use super::tables::Row;
-use super::way::Step;
 use faultline_components::redis::terms as redis;
 use faultline_components::store::{Commit, PRUNE, Response};
 use faultline_protocol::prelude::*;
@@ -79,22 +79,22 @@ fn is_instance(node: NodeId, topology: &Topology) -> bool {
     topology.name(node).starts_with('s')
 }
 
-pub static INTERVENTIONS: &[Intervention] = &[
-    Intervention {
+pub static CUSTOM_FAULTS: &[CustomFault] = &[
+    CustomFault {
         key: THROW,
         name: Text::new("The next step throws an exception", "下一步将抛出异常"),
         help: Text::new("The request fails; committed writes are not undone.", "请求失败，已提交的写入不会回滚。"),
         applies: is_instance,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: SWEEP,
         name: Text::new("The sweeper runs", "执行补偿任务"),
         help: Text::new("Completes payments whose claims have expired.", "继续处理占位已过期的支付。"),
         applies: is_instance,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: PRUNE,
         name: Text::new("Old keys are pruned", "清理过期的幂等记录"),
         help: Text::new(
@@ -104,7 +104,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         applies: |node, topology| topology.name(node) == "db",
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: "fail-over",
         name: Text::new("Fail over to the replica", "升为主库"),
         help: Text::new(
@@ -114,7 +114,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         applies: |node, topology| topology.name(node) == "r2",
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: "evict",
         name: Text::new("Redis evicts a key", "内存不足，淘汰一个键"),
         help: Text::new(

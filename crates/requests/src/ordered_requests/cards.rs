@@ -17,8 +17,8 @@ use faultline_protocol::prelude::*;
 /// Up to this many steps or orders are named; more are counted.
 const NAMED_MAX: usize = 3;
 
-pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-    let view = &moment.view();
+pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+    let view = &context.view();
     let store = view.node::<Store>(settings.store());
     let applied: Vec<Step> = store.map(|(_, log)| applied(log, &mut 0).collect()).unwrap_or_default();
     let is_committing = store.is_some_and(|(store, log)| store.is_some_and(|store| store.is_ahead_of(log)));
@@ -56,13 +56,13 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<
             with_lost(card, &mut router.filter(|_| !is_committing).into_iter().flat_map(|router| &router.orphaned))
         } else if let Some((broker, disk)) = view.node::<Broker>(node) {
             let log = broker.map_or(disk, Broker::log);
-            let card = partitioned::card(moment, world, node, log, broker.map(Broker::owners));
+            let card = partitioned::card(context, world, node, log, broker.map(Broker::owners));
             let mut committed = log.used().flat_map(|(it, steps)| steps.iter().take(log.committed(it) as usize));
             with_lost(card, &mut committed)
         } else if let Some((instance, _)) = view.node::<Instance>(node) {
             instance_card(view, world, node, instance.map_or(&[], Instance::jobs), settings)
         } else if let Some((redis, _)) = view.node::<redis::Server<Message>>(node) {
-            redis_card(moment, world, node, redis, settings)
+            redis_card(context, world, node, redis, settings)
         } else {
             database_card(&applied, settings)
         }
@@ -169,7 +169,7 @@ fn database_card(applied: &[Step], settings: &Settings) -> Card {
 }
 
 fn redis_card(
-    moment: &Moment,
+    context: &EventContext,
     world: &World,
     node: NodeId,
     redis: Option<&redis::Server<Message>>,
@@ -184,7 +184,7 @@ fn redis_card(
     if settings.orders > 1 {
         return card.field(Text::new("locks held", "持锁数"), literal(holders.count()));
     }
-    let (holder, ends) = holders.map(|(holder, ends)| (moment.display_name(holder), ends)).next().unzip();
+    let (holder, ends) = holders.map(|(holder, ends)| (context.display_name(holder), ends)).next().unzip();
     let band = holder.clone().map(|it| Band::new(BandKind::Held, say!("lock = {it}", "锁 = {}", it.zh), it));
     let expiry = ends.map(|at| Expiry { at, label: Some(Text::new("TTL expires", "锁过期")), then: None });
     card.optional(Text::new("lock", "锁"), holder).band(band).expiry(expiry)

@@ -43,7 +43,7 @@ use faultline_sim::fault::Fault;
 use faultline_sim::trace::{self, Ending, Trace};
 use instance::Instance;
 use message::{Message, Step};
-use properties::claim;
+use properties::property;
 use router::Router;
 use settings::{CLIENT, Failing, Guard, INSTANCE_NAMES, Settings, Strategy};
 use tables::Store;
@@ -64,11 +64,11 @@ impl Definition for OrderedRequests {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
-    const INTERVENTIONS: &'static [Intervention] = words::INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["others-go-on"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["session"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
@@ -77,9 +77,9 @@ impl Definition for OrderedRequests {
     /// Races are harmless under a sequence or version check, and a version check skips steps on purpose.
     fn is_judged(settings: &Settings, property: &Property) -> bool {
         match property.id {
-            id if id == claim::ONE_AT_A_TIME.id => matches!(settings.guard, Guard::None | Guard::Generation),
-            id if id == claim::ALL_APPLIED.id => settings.guard != Guard::Version,
-            id if id == claim::OTHERS_GO_ON.id => settings.failing == Failing::Always,
+            id if id == property::ONE_AT_A_TIME.id => matches!(settings.guard, Guard::None | Guard::Generation),
+            id if id == property::ALL_APPLIED.id => settings.guard != Guard::Version,
+            id if id == property::OTHERS_GO_ON.id => settings.failing == Failing::Always,
             _ => true,
         }
     }
@@ -137,15 +137,15 @@ impl Definition for OrderedRequests {
         matches!(settings.way, Strategy::Lock | Strategy::LockedQueue)
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
-    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, world, settings)
+    fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, world, settings)
     }
 
-    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+    fn label(message: &trace::Message, _context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
         labels::label(message.payload.get()?, settings)
     }
 
@@ -153,7 +153,7 @@ impl Definition for OrderedRequests {
         measures::measures(trace, ending)
     }
 
-    fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
-        panels::panels(&moment.view(), settings)
+    fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {
+        panels::panels(&context.view(), settings)
     }
 }

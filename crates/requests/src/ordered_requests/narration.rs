@@ -15,26 +15,26 @@ use faultline_components::store::{self, Response};
 use faultline_protocol::prelude::*;
 use std::ops::Range;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let sentence = match moment.step().node {
-        CLIENT => at_client(moment),
-        FRONT if moment.runs::<Router>().is_some() => at_router(moment),
-        FRONT => at_broker(moment),
-        node => at_instance(moment, &moment.display_name(node)).or_else(|| at_store(moment)),
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let sentence = match context.step().node {
+        CLIENT => at_client(context),
+        FRONT if context.runs::<Router>().is_some() => at_router(context),
+        FRONT => at_broker(context),
+        node => at_instance(context, &context.display_name(node)).or_else(|| at_store(context)),
     };
-    sentence.map(|sentence| note_duplicate(moment, sentence))
+    sentence.map(|sentence| note_duplicate(context, sentence))
 }
 
-fn at_client(moment: &Moment) -> Option<Text> {
-    if let Some(message) = moment.delivered() {
+fn at_client(context: &EventContext) -> Option<Text> {
+    if let Some(message) = context.delivered() {
         return client_receives(message);
     }
-    let (_, Message::Do(step) | Message::Broker(BrokerMessage::Produce { body: step, .. })) = moment.sent().next()?
+    let (_, Message::Do(step) | Message::Broker(BrokerMessage::Produce { body: step, .. })) = context.sent().next()?
     else {
         return None;
     };
     let step = step.name();
-    Some(match moment.fired()? {
+    Some(match context.fired()? {
         ClientTimer::Next(_) => say!("The client sends {step}", "客户端接着发出{step:#}"),
         ClientTimer::Resend { .. } => {
             say!("The client gets no acknowledgement and resends {step}", "客户端未收到确认，重发{step:#}")
@@ -62,19 +62,20 @@ fn client_receives(message: &Message) -> Option<Text> {
 }
 
 /// The display name of the delivered message's sender.
-fn sender(moment: &Moment) -> Option<Text> {
-    let StepKind::Deliver(message) = moment.step().kind else { return None };
-    Some(moment.display_name(moment.trace.message(message).name.from))
+fn sender(context: &EventContext) -> Option<Text> {
+    let StepKind::Deliver(message) = context.step().kind else { return None };
+    Some(context.display_name(context.trace.message(message).name.from))
 }
 
-fn at_router(moment: &Moment) -> Option<Text> {
-    if let StepKind::Disconnected(peer) = moment.step().kind {
-        let peer = moment.display_name(peer);
+fn at_router(context: &EventContext) -> Option<Text> {
+    if let StepKind::Disconnected(peer) = context.step().kind {
+        let peer = context.display_name(peer);
         return Some(say!("The router stops routing to {peer}", "接入服务摘除{peer:#}"));
     }
-    let from = sender(moment)?;
-    let to = moment.sent().find_map(|(to, message)| matches!(message, Message::Do(_)).then(|| moment.display_name(to)));
-    Some(match (moment.delivered()?, to) {
+    let from = sender(context)?;
+    let to =
+        context.sent().find_map(|(to, message)| matches!(message, Message::Do(_)).then(|| context.display_name(to)));
+    Some(match (context.delivered()?, to) {
         (Message::Do(step), Some(to)) => {
             let step = step.name();
             say!("The router accepts {step} and forwards it to {to}", "接入服务受理{step:#}，转给{to:#}")
@@ -97,24 +98,24 @@ fn at_router(moment: &Moment) -> Option<Text> {
     })
 }
 
-fn at_broker(moment: &Moment) -> Option<Text> {
-    if let Some(session) = moment.fired::<Session>() {
-        let consumer = moment.display_name(session.1);
+fn at_broker(context: &EventContext) -> Option<Text> {
+    if let Some(session) = context.fired::<Session>() {
+        let consumer = context.display_name(session.1);
         return Some(say!(
             "{consumer} is removed from the consumer group after a session timeout",
             "{consumer:#}会话超时，被移出消费组"
         ));
     }
-    if let Some(Record::<Step>::Generation(number)) = moment.durable().filter(|_| moment.sends("assigned")) {
+    if let Some(Record::<Step>::Generation(number)) = context.durable().filter(|_| context.sends("assigned")) {
         return Some(say!(
             "Generation {number} starts from the committed offsets",
             "消费组进入 generation {number}，从已提交的位移开始消费"
         ));
     }
-    let Message::Broker(message) = moment.delivered()? else { return None };
-    let (from, has_response) = (sender(moment)?, moment.sent::<Message>().next().is_some());
+    let Message::Broker(message) = context.delivered()? else { return None };
+    let (from, has_response) = (sender(context)?, context.sent::<Message>().next().is_some());
     Some(match message {
-        BrokerMessage::Join if moment.writes("generation") => {
+        BrokerMessage::Join if context.writes("generation") => {
             say!("{from} joins the consumer group, and all members have now joined", "{from:#}加入，消费组成员已到齐")
         }
         BrokerMessage::Join if !has_response => {
@@ -128,7 +129,7 @@ fn at_broker(moment: &Moment) -> Option<Text> {
         }
         BrokerMessage::Produce { body, partition, .. } => {
             let step = body.name();
-            match (moment.writes("append"), moment.sends("out-of-sequence")) {
+            match (context.writes("append"), context.sends("out-of-sequence")) {
                 (true, _) => {
                     say!("The broker appends {step} to partition {partition}", "{step:#}追加到分区 {partition}")
                 }
@@ -138,7 +139,7 @@ fn at_broker(moment: &Moment) -> Option<Text> {
                 _ => say!("The broker discards {step} as a duplicate", "{step:#}是重复消息，不再追加"),
             }
         }
-        BrokerMessage::Commit { partition, offset, .. } if moment.writes("offset") => say!(
+        BrokerMessage::Commit { partition, offset, .. } if context.writes("offset") => say!(
             "The committed offset of partition {partition} advances to {offset}",
             "分区 {partition} 的消费位移推进到 {offset}"
         ),
@@ -147,7 +148,7 @@ fn at_broker(moment: &Moment) -> Option<Text> {
             "消息队列拒绝这次位移提交，但无法阻止数据库写入",
         ),
         BrokerMessage::Lock { acquire, .. } if !acquire.is_empty() => {
-            let (_, Message::Broker(BrokerMessage::Locked { acquired, .. })) = moment.sent().next()? else {
+            let (_, Message::Broker(BrokerMessage::Locked { acquired, .. })) = context.sent().next()? else {
                 return None;
             };
             match acquired == acquire {
@@ -164,17 +165,17 @@ fn at_broker(moment: &Moment) -> Option<Text> {
     })
 }
 
-fn at_instance(moment: &Moment, here: &Text) -> Option<Text> {
-    let (before, after) = (moment.ran::<Instance>()?.0.jobs(), moment.runs::<Instance>()?.0.jobs());
+fn at_instance(context: &EventContext, here: &Text) -> Option<Text> {
+    let (before, after) = (context.ran::<Instance>()?.0.jobs(), context.runs::<Instance>()?.0.jobs());
     let job = |jobs: &[Job], number: u32| jobs.iter().copied().find(|job| job.number == number);
-    if let Some(Timer::Work { job: number, step }) = moment.fired() {
+    if let Some(Timer::Work { job: number, step }) = context.fired() {
         return Some(work_finished(step.name(), job(after, *number).map(|job| job.phase), here));
     }
-    if let Some(Timer::Retry { job: number }) = moment.fired() {
+    if let Some(Timer::Retry { job: number }) = context.fired() {
         let step = job(after, *number)?.step.name();
         return Some(say!("{here} retries {step}", "{here:#}重试{step:#}"));
     }
-    match moment.delivered()? {
+    match context.delivered()? {
         Message::Broker(BrokerMessage::Assigned { partitions, .. }) => Some(assigned(partitions, here)),
         Message::Broker(BrokerMessage::Locked { acquired, renewed }) if acquired.len() + renewed.len() > 0 => {
             Some(say!("{here} gets confirmation that it holds its queue locks", "{here:#}收到队列加锁成功的响应"))
@@ -254,11 +255,11 @@ fn work_finished(step: Text, phase: Option<Phase>, here: &Text) -> Text {
     }
 }
 
-fn at_store(moment: &Moment) -> Option<Text> {
-    let (before, after) = (moment.ran::<Store>()?.1, moment.runs::<Store>()?.1);
-    if let Some(Message::Store(store::Message::Ask { call, .. })) = moment.delivered() {
+fn at_store(context: &EventContext) -> Option<Text> {
+    let (before, after) = (context.ran::<Store>()?.1, context.runs::<Store>()?.1);
+    if let Some(Message::Store(store::Message::Ask { call, .. })) = context.delivered() {
         let step = call.step.name();
-        return Some(match moment.writes("transaction") {
+        return Some(match context.writes("transaction") {
             true => say!("The database applies {step}", "数据库执行{step:#}"),
             false => say!("The database rejects {step}: the write condition fails", "条件不满足，数据库拒绝{step:#}"),
         });

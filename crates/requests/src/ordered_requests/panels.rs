@@ -20,12 +20,13 @@ pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {
     vec![Panel::Mailboxes(Mailboxes { title: Text::new("Pending and applied steps", "步骤处理进度"), boxes })]
 }
 
-fn letter(step: &Step) -> QueuedMessage {
+fn queued_message(step: &Step) -> QueuedMessage {
     QueuedMessage { name: format!("#{}", step.order), state: step.action.name(), mood: StatusKind::Waiting }
 }
 
 fn front(view: &View) -> Vec<Mailbox> {
-    let mailbox = |name, steps: &[Step]| Mailbox { node: FRONT, name, letters: steps.iter().map(letter).collect() };
+    let mailbox =
+        |name, steps: &[Step]| Mailbox { node: FRONT, name, letters: steps.iter().map(queued_message).collect() };
     let Some((broker, disk)) = view.node::<Broker>(FRONT) else {
         let held = view.node::<Router>(FRONT).and_then(|(router, _)| router).map_or(&[][..], Router::held);
         return vec![mailbox(Text::new("Buffered", "暂存"), held)];
@@ -36,14 +37,14 @@ fn front(view: &View) -> Vec<Mailbox> {
 }
 
 fn job(job: &Job) -> QueuedMessage {
-    let (en, zh, mood) = match job.phase {
+    let (en, zh, kind) = match job.phase {
         Phase::Queued => ("queued", "排队", StatusKind::Idle),
         Phase::Locking => ("awaiting lock", "等锁", StatusKind::Waiting),
         Phase::Working | Phase::Writing | Phase::Ended => ("running", "处理中", StatusKind::Busy),
         Phase::Suspended | Phase::SetAside => ("awaiting retry", "等待重试", StatusKind::Waiting),
     };
     let action = job.step.action.name();
-    QueuedMessage { state: say!("{action}, {en}", "{}，{zh}", action.zh), mood, ..letter(&job.step) }
+    QueuedMessage { state: say!("{action}, {en}", "{}，{zh}", action.zh), mood: kind, ..queued_message(&job.step) }
 }
 
 fn orders(view: &View, node: NodeId) -> Option<Mailbox> {

@@ -7,7 +7,10 @@ use faultline_components::store::Commit;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-pub mod claim {
+#[doc(hidden)]
+pub use crate::deprecated::ordered_requests_properties::*;
+
+pub mod property {
     use faultline_protocol::prelude::*;
 
     pub const IN_ORDER: PropertySpec =
@@ -43,11 +46,11 @@ pub mod claim {
 }
 
 pub static PROPERTIES: &[Property] = &[
-    claim::IN_ORDER.watched(|| watching(Default::default(), in_order)),
-    claim::ONE_AT_A_TIME.watched(|| watching(SortedMap::new(), one_at_a_time)),
-    claim::ALL_APPLIED.watched(|| watching(Progress::default(), all_applied)),
-    claim::ENDS_RIGHT.watched(|| watching(Progress::default(), ends_right)),
-    claim::OTHERS_GO_ON.watched(|| watching(Progress::default(), others_go_on)),
+    property::IN_ORDER.watched(|| watching(Default::default(), in_order)),
+    property::ONE_AT_A_TIME.watched(|| watching(SortedMap::new(), one_at_a_time)),
+    property::ALL_APPLIED.watched(|| watching(Progress::default(), all_applied)),
+    property::ENDS_RIGHT.watched(|| watching(Progress::default(), ends_right)),
+    property::OTHERS_GO_ON.watched(|| watching(Progress::default(), others_go_on)),
 ];
 
 /// The steps that became durable since the monitor last read the log.
@@ -104,7 +107,7 @@ struct Progress {
 
 impl Progress {
     /// The property stays pending while any accepted step is.
-    fn judge(
+    fn evaluate(
         &mut self,
         view: &View,
         is_pending: fn(&Progress, &Step) -> bool,
@@ -121,7 +124,7 @@ impl Progress {
             return MonitorOutput::Unchanged;
         }
         let pending = self.accepted.iter().copied().find(|step| is_pending(self, step));
-        self.outstanding.judge(pending, |step| reason(step.name()))
+        self.outstanding.evaluate(pending, |step| reason(step.name()))
     }
 
     fn is_behind(&self, step: &Step) -> bool {
@@ -131,15 +134,15 @@ impl Progress {
 
 fn all_applied(progress: &mut Progress, view: &View) -> MonitorOutput {
     let reason = |step: Text| say!("{step} was accepted but has not been applied", "{step:#}已受理，但没有执行");
-    progress.judge(view, |progress, step| !progress.applied.contains(step), reason)
+    progress.evaluate(view, |progress, step| !progress.applied.contains(step), reason)
 }
 
 fn ends_right(progress: &mut Progress, view: &View) -> MonitorOutput {
-    progress.judge(view, Progress::is_behind, behind)
+    progress.evaluate(view, Progress::is_behind, behind)
 }
 
 fn others_go_on(progress: &mut Progress, view: &View) -> MonitorOutput {
-    progress.judge(view, |progress, step| step.order != FAILING_ORDER && progress.is_behind(step), behind)
+    progress.evaluate(view, |progress, step| step.order != FAILING_ORDER && progress.is_behind(step), behind)
 }
 
 fn behind(step: Text) -> Text {

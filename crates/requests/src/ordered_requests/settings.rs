@@ -1,7 +1,7 @@
 //! Parameters, node layout and parameter validation.
 
 use super::message::Action;
-use super::properties::claim;
+use super::properties::property;
 use faultline_components::broker::partitioned::server::Ownership;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
@@ -17,8 +17,8 @@ pub const PARTITIONS_MAX: u32 = 16;
 /// The order whose update fails, if one does.
 pub const FAILING_ORDER: u32 = 1;
 
-pub fn instance(place: u8) -> NodeId {
-    NodeId(FRONT.0 + 1 + place)
+pub fn instance(index: u8) -> NodeId {
+    NodeId(FRONT.0 + 1 + index)
 }
 
 pub fn place(instance: NodeId) -> u8 {
@@ -27,7 +27,9 @@ pub fn place(instance: NodeId) -> u8 {
 
 settings! {
     pub struct Settings {
-        way: Strategy = choice("way")
+        /// The strategy.
+#[doc(alias = "strategy")]
+way: Strategy = choice("way")
             .named("Strategy", "分发方式")
             .help("How steps are dispatched to threads.", "请求如何分发到线程。"),
         guard: Guard = choice("guard")
@@ -214,10 +216,10 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// updates are partitioned by CRC-32
-    #[mistake("two-partitioners", "修改消息按 CRC-32 分区", claim::IN_ORDER)]
+    #[mistake("two-partitioners", "修改消息按 CRC-32 分区", property::IN_ORDER)]
     TwoPartitioners,
     /// commits the highest finished offset
-    #[mistake("commit-highest", "提交已完成的最大位移", claim::ALL_APPLIED)]
+    #[mistake("commit-highest", "提交已完成的最大位移", property::ALL_APPLIED)]
     CommitHighest,
 }
 

@@ -1,7 +1,7 @@
 //! Conformance of the broker to Kafka's test vectors (`tests/vectors/data`), fault tolerance and throughput.
 
 use super::message::{Action, BrokerMessage, Message, Step};
-use super::properties::claim::{ALL_APPLIED, IN_ORDER};
+use super::properties::property::{ALL_APPLIED, IN_ORDER};
 use super::scenarios::ENTRIES;
 use super::settings::{Guard, Strategy, instance};
 use super::tables::{Row, writes};
@@ -90,7 +90,7 @@ fn a_generation_fences_offset_commits_but_only_guarded_database_writes() {
 /// Injects faults into every node but the client, from before the first assignment to after the last step.
 #[test]
 fn a_broker_loses_nothing_under_restarts_pauses_and_partitions() {
-    for way in [Strategy::Partitions, Strategy::LockedQueue].map(Strategy::key) {
+    for strategy in [Strategy::Partitions, Strategy::LockedQueue].map(Strategy::key) {
         for (seed, at) in (1..).zip([1, 2, 3, 4, 10, 35, 37, 50, 60]) {
             for node in ["mq", "s1", "s2", "db"] {
                 let others = ["c", "mq", "s1", "s2", "db"].into_iter().filter(|other| *other != node);
@@ -101,10 +101,10 @@ fn a_broker_loses_nothing_under_restarts_pauses_and_partitions() {
                     format!("cut={node}/{others}@{at}ms+50s"),
                 ] {
                     let load = "guard=sequence&orders=4&latency-model=uniform&heartbeat=15s&until=5min";
-                    let link = format!("1/ordered-requests?way={way}&{load}&seed={seed}&{fault}");
+                    let link = format!("1/ordered-requests?way={strategy}&{load}&seed={seed}&{fault}");
                     let verdicts = Run::of(scenario(&link)).verdicts;
-                    assert!(verdicts.iter().any(|judged| judged.property.id == ALL_APPLIED.id));
-                    assert!(verdicts.iter().all(|judged| judged.verdict == Verdict::Holds), "{link}");
+                    assert!(verdicts.iter().any(|result| result.property.id == ALL_APPLIED.id));
+                    assert!(verdicts.iter().all(|result| result.verdict == Verdict::Holds), "{link}");
                 }
             }
         }
@@ -137,26 +137,26 @@ fn the_suggested_lock_does_not_prevent_reordering() {
 
 #[test]
 fn a_suggested_broker_redelivers_a_crashed_consumers_step() {
-    for way in [Strategy::Partitions, Strategy::LockedQueue].map(Strategy::key) {
-        let run = suggested("instance-dies", "way", way);
+    for strategy in [Strategy::Partitions, Strategy::LockedQueue].map(Strategy::key) {
+        let run = suggested("instance-dies", "way", strategy);
         let recipients = run.trace.steps.iter().filter_map(|step| {
             let StepKind::Deliver(message) = step.kind else { return None };
             let message = run.trace.message(message).payload.get();
             matches!(message, Some(Message::Broker(BrokerMessage::Deliver { offset: 0, .. }))).then_some(step.node)
         });
-        assert_eq!(recipients.collect::<Vec<_>>(), [instance(0), instance(1)], "{way}");
-        assert!(holds(&run, ALL_APPLIED) && holds(&run, IN_ORDER), "{way}");
+        assert_eq!(recipients.collect::<Vec<_>>(), [instance(0), instance(1)], "{strategy}");
+        assert!(holds(&run, ALL_APPLIED) && holds(&run, IN_ORDER), "{strategy}");
     }
 }
 
 #[test]
 fn a_suggested_broker_runs_until_every_step_is_applied() {
-    for (id, way) in [
+    for (id, strategy) in [
         ("instance-joins", Strategy::Partitions),
         ("consumer-dies", Strategy::LockedQueue),
         ("consumer-pauses", Strategy::LockedQueue),
     ] {
-        assert!(holds(&suggested(id, "way", way.key()), ALL_APPLIED), "{id}");
+        assert!(holds(&suggested(id, "way", strategy.key()), ALL_APPLIED), "{id}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! The protocol's summary, model scope, glossary and interventions.
+//! The protocol's summary, model scope, glossary and custom faults.
 
 use super::instance::JOIN;
 use super::message::{Action, BrokerMessage, ClientTimer, Message, Step, Timer};
@@ -76,8 +76,8 @@ pub const TERMS: &[Term] = terms![
     &[redis::SET, redis::OK, redis::NIL, redis::EVAL_UNLOCK, redis::INTEGER],
 ];
 
-pub static INTERVENTIONS: &[Intervention] = &[
-    Intervention {
+pub static CUSTOM_FAULTS: &[CustomFault] = &[
+    CustomFault {
         key: JOIN,
         name: Text::new("The instance joins", "加入"),
         help: Text::new(
@@ -87,7 +87,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         applies: |node, topology| topology.name(node).starts_with('s'),
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: GROW,
         name: Text::new("Partitions are added", "增加分区"),
         help: Text::new(

@@ -14,10 +14,20 @@ const HOPS: u64 = 6;
 pub enum QueueRecord {
     /// An order enters the queue.
     #[word("enqueued", "入队", "订单进入队列。")]
-    Enqueued { ticket: RequestId, offset: Offset },
+    Enqueued {
+        /// The request ID.
+        #[doc(alias = "request_id")]
+        ticket: RequestId,
+        offset: Offset,
+    },
     /// An order leaves the queue, either acknowledged or dropped.
     #[word("removed", "出队", "订单已确认，或被丢弃。")]
-    Removed { ticket: RequestId, offset: Offset },
+    Removed {
+        /// The request ID.
+        #[doc(alias = "request_id")]
+        ticket: RequestId,
+        offset: Offset,
+    },
 }
 
 /// The durable state: the orders that are neither acknowledged nor dropped.
@@ -50,6 +60,8 @@ impl Durable for QueueLog {
 /// An order in the queue.
 #[derive(Clone, Copy, Serialize)]
 pub struct Queued {
+    /// The request ID.
+    #[doc(alias = "request_id")]
     pub ticket: RequestId,
     offset: Offset,
     since: LocalTime,
@@ -99,13 +111,13 @@ impl Broker {
     }
 
     /// The removal is not fsynced: losing it only causes a redelivery.
-    fn on_ack(&mut self, ticket: RequestId, offset: Offset, turn: &mut Turn<Self>) {
+    fn on_ack(&mut self, request_id: RequestId, offset: Offset, turn: &mut Turn<Self>) {
         // After a power loss an offset that was not durable is reused, so it doesn't identify an order by itself.
-        let is_acked = |order: &Option<Queued>| order.is_some_and(|it| (it.ticket, it.offset) == (ticket, offset));
+        let is_acked = |order: &Option<Queued>| order.is_some_and(|it| (it.ticket, it.offset) == (request_id, offset));
         let Some(slot) = self.handed_out.iter().position(is_acked) else { return };
         self.handed_out[slot] = None;
         turn.cancel(redeliver(slot));
-        turn.write(QueueRecord::Removed { ticket, offset });
+        turn.write(QueueRecord::Removed { ticket: request_id, offset });
         let dropped = self.drop_late(turn);
         self.dispatch(turn);
         if !dropped.is_empty() {

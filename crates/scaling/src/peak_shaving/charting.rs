@@ -114,9 +114,9 @@ impl Sale {
         }
     }
 
-    fn on_response(&mut self, ticket: RequestId, reply: Reply, at: Instant) {
-        let Some(state) = self.buyers.get_mut(&ticket.buyer) else { return };
-        if state.attempt.take_if(|attempt| reply.ends_wait(ticket, *attempt, self.has_queue)).is_none() {
+    fn on_response(&mut self, request_id: RequestId, reply: Reply, at: Instant) {
+        let Some(state) = self.buyers.get_mut(&request_id.buyer) else { return };
+        if state.attempt.take_if(|attempt| reply.ends_wait(request_id, *attempt, self.has_queue)).is_none() {
             return;
         }
         let took = at.since(state.first_sent);
@@ -130,12 +130,12 @@ impl Sale {
             self.answered += 1;
             self.traffic.answered(at, took);
         }
-        self.settle(ticket.buyer);
+        self.settle(request_id.buyer);
     }
 
-    fn on_decision(&mut self, ticket: RequestId, decision: Decision, at: Instant) {
+    fn on_decision(&mut self, request_id: RequestId, decision: Decision, at: Instant) {
         let mut is_useful = false;
-        if let Some(state) = self.buyers.get_mut(&ticket.buyer) {
+        if let Some(state) = self.buyers.get_mut(&request_id.buyer) {
             state.has_order |= decision != Decision::NoStock;
             if !std::mem::replace(&mut state.is_decided, true) {
                 is_useful = !state.has_given_up;
@@ -149,25 +149,25 @@ impl Sale {
                 self.wasted.count(at);
             }
         }
-        self.leaves_backlog(ticket, at);
+        self.leaves_backlog(request_id, at);
     }
 
-    fn enters_backlog(&mut self, ticket: RequestId, at: Instant) {
-        self.open.insert(ticket);
+    fn enters_backlog(&mut self, request_id: RequestId, at: Instant) {
+        self.open.insert(request_id);
         self.backlog.set(at, self.open.len() as u64);
     }
 
-    fn leaves_backlog(&mut self, ticket: RequestId, at: Instant) {
-        self.open.remove(&ticket);
+    fn leaves_backlog(&mut self, request_id: RequestId, at: Instant) {
+        self.open.remove(&request_id);
         self.backlog.set(at, self.open.len() as u64);
-        self.settle(ticket.buyer);
+        self.settle(request_id.buyer);
     }
 
     /// Retires a buyer who has stopped waiting and has nothing in the backlog, so a load test lasts until that drains.
     fn settle(&mut self, buyer: u32) {
         let next_open = self.open.range(RequestId { buyer, attempt: 0, click: 0 }..).next();
         let Some(state) = self.buyers.get(&buyer) else { return };
-        if state.attempt.is_none() && next_open.is_none_or(|ticket| ticket.buyer != buyer) {
+        if state.attempt.is_none() && next_open.is_none_or(|request_id| request_id.buyer != buyer) {
             self.false_confirmations += u64::from(state.is_confirmed && !state.has_order);
             self.buyers.remove(&buyer);
             self.settled += 1;

@@ -7,7 +7,7 @@ use faultline_components::load::{Pool, Worker};
 use faultline_protocol::prelude::*;
 use faultline_sim::random::one_of;
 
-/// The interventions: a payment callback, expiry of unpaid orders, and reconciliation of Redis.
+/// The custom faults: a payment callback, expiry of unpaid orders, and reconciliation of Redis.
 pub const PAY: &str = "pay";
 pub const EXPIRE: &str = "expire";
 pub const RECONCILE: &str = "reconcile";
@@ -17,6 +17,8 @@ pub const RECONCILE: &str = "reconcile";
 pub struct Job {
     /// From 1, since the database started.
     number: u32,
+    /// The request ID.
+    #[doc(alias = "request_id")]
     pub ticket: RequestId,
     offset: Option<Offset>,
     pub row: u32,
@@ -126,12 +128,12 @@ impl OrderDatabase {
     }
 
     /// Responds to the gateway, and releases the reservation of a request that has no active order.
-    fn respond(&self, ticket: RequestId, decision: Decision, turn: &mut Turn<Self>) {
-        turn.send(GATE, Message::Decided { ticket, decision, sold: self.tables.sold });
+    fn respond(&self, request_id: RequestId, decision: Decision, turn: &mut Turn<Self>) {
+        turn.send(GATE, Message::Decided { ticket: request_id, decision, sold: self.tables.sold });
         let keeps_reservation =
-            self.tables.orders_of(ticket.buyer).any(|(_, order)| order.ticket == ticket && !order.is_closed);
+            self.tables.orders_of(request_id.buyer).any(|(_, order)| order.ticket == request_id && !order.is_closed);
         if self.settings.way == Strategy::InAdvance && !keeps_reservation {
-            turn.send(self.master, Message::PutBack(ticket));
+            turn.send(self.master, Message::PutBack(request_id));
         }
     }
 
@@ -176,7 +178,7 @@ impl OrderDatabase {
         if !closed.is_empty() {
             turn.fsync();
         }
-        closed.into_iter().for_each(|ticket| self.respond(ticket, Decision::Expired, turn));
+        closed.into_iter().for_each(|request_id| self.respond(request_id, Decision::Expired, turn));
     }
 
     /// Ignores orders in flight, so it is exact only when there are none.

@@ -12,23 +12,23 @@ pub struct Gate {
 }
 
 impl Gate {
-    fn buy(&self, ticket: RequestId, turn: &mut Turn<Self>) {
+    fn buy(&self, request_id: RequestId, turn: &mut Turn<Self>) {
         let settings = &self.settings;
         match settings.way {
-            Strategy::Direct => turn.send(settings.database(), Message::Order { ticket, offset: None }),
-            Strategy::Queue | Strategy::BoundedQueue => turn.send(settings.broker(), Message::Publish(ticket)),
+            Strategy::Direct => turn.send(settings.database(), Message::Order { ticket: request_id, offset: None }),
+            Strategy::Queue | Strategy::BoundedQueue => turn.send(settings.broker(), Message::Publish(request_id)),
             Strategy::InAdvance if settings.mistake == Mistake::TwoCommands => {
-                turn.send(self.master, Message::Get(ticket))
+                turn.send(self.master, Message::Get(request_id))
             }
-            Strategy::InAdvance => turn.send(self.master, Message::Take(ticket)),
+            Strategy::InAdvance => turn.send(self.master, Message::Take(request_id)),
         }
     }
 
-    fn on_rejected(&self, ticket: RequestId, turn: &mut Turn<Self>) {
+    fn on_rejected(&self, request_id: RequestId, turn: &mut Turn<Self>) {
         if self.settings.way == Strategy::InAdvance {
-            turn.send(self.master, Message::PutBack(ticket));
+            turn.send(self.master, Message::PutBack(request_id));
         }
-        respond(ticket, Reply::Busy, turn);
+        respond(request_id, Reply::Busy, turn);
     }
 
     fn reply_to(&self, decision: Decision) -> Reply {
@@ -41,8 +41,8 @@ impl Gate {
     }
 }
 
-fn respond(ticket: RequestId, reply: Reply, turn: &mut Turn<Gate>) {
-    turn.send(BUYERS, Message::Answer { ticket, reply });
+fn respond(request_id: RequestId, reply: Reply, turn: &mut Turn<Gate>) {
+    turn.send(BUYERS, Message::Answer { ticket: request_id, reply });
 }
 
 impl Role for Gate {

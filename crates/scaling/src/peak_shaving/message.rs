@@ -30,8 +30,15 @@ pub enum Message {
     /// A buyer's request for one unit.
     #[request("buy", "抢购", "买家的抢购请求。")]
     Buy(RequestId),
+    /// The response.
     #[named_by(reply)]
-    Answer { ticket: RequestId, reply: Reply },
+    #[doc(alias = "Response")]
+    Answer {
+        /// The request ID.
+        #[doc(alias = "request_id")]
+        ticket: RequestId,
+        reply: Reply,
+    },
 
     /// An atomic Lua script: if stock remains and the buyer has no dedup marker, it decrements the stock and sets the
     /// marker.
@@ -83,16 +90,32 @@ pub enum Message {
     ///
     /// It has an offset if it comes from the broker.
     #[request("order", "下单", "为这个请求创建订单。")]
-    Order { ticket: RequestId, offset: Option<Offset> },
+    Order {
+        /// The request ID.
+        #[doc(alias = "request_id")]
+        ticket: RequestId,
+        offset: Option<Offset>,
+    },
     /// The broker may delete this order and deliver the next.
     #[word("ack", "ack", "消费确认：消息队列可以删除该订单，并投递下一条。")]
-    Ack { ticket: RequestId, offset: Offset },
+    Ack {
+        /// The request ID.
+        #[doc(alias = "request_id")]
+        ticket: RequestId,
+        offset: Offset,
+    },
     /// After a restart, the database requests redelivery of its unacknowledged orders.
     #[request("subscribe", "重新订阅", "数据库已重启，请求重新投递未确认的订单。")]
     Subscribe,
     /// `sold` is the number of active orders after this transaction.
     #[named_by(decision)]
-    Decided { ticket: RequestId, decision: Decision, sold: u32 },
+    Decided {
+        /// The request ID.
+        #[doc(alias = "request_id")]
+        ticket: RequestId,
+        decision: Decision,
+        sold: u32,
+    },
 }
 
 /// The outcome of an order's transaction.
@@ -141,8 +164,8 @@ pub enum Reply {
 impl Reply {
     /// Whether it is final for a buyer at that attempt. The result of a queued order is pushed, so it counts for any
     /// attempt. Without a queue it is the response to one request, and is ignored once that request has timed out.
-    pub fn ends_wait(self, ticket: RequestId, attempt: u8, has_queue: bool) -> bool {
-        !matches!(self, Reply::Accepted | Reply::Repeated) && (has_queue || ticket.attempt == attempt)
+    pub fn ends_wait(self, request_id: RequestId, attempt: u8, has_queue: bool) -> bool {
+        !matches!(self, Reply::Accepted | Reply::Repeated) && (has_queue || request_id.attempt == attempt)
     }
 }
 

@@ -50,7 +50,7 @@ use faultline_protocol::{Value, Values};
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::{self, Ending, Trace};
 use gate::Gate;
-use properties::claim;
+use properties::property;
 use redis::Redis;
 use settings::{FSYNC, Settings, Strategy};
 
@@ -68,10 +68,10 @@ impl Definition for PeakShaving {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
-    const INTERVENTIONS: &'static [Intervention] = words::INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["in-time", "not-overrun", "answered", "last-pieces-found"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
@@ -79,12 +79,12 @@ impl Definition for PeakShaving {
 
     fn is_judged(settings: &Settings, property: &Property) -> bool {
         let is = |claim: PropertySpec| claim.id == property.id;
-        if is(claim::COUNTS_AGREE) || is(claim::PUT_BACK_ONCE) {
+        if is(property::COUNTS_AGREE) || is(property::PUT_BACK_ONCE) {
             settings.way == Strategy::InAdvance
-        } else if is(claim::ANSWERED) || is(claim::NOT_LOST) {
+        } else if is(property::ANSWERED) || is(property::NOT_LOST) {
             settings.way != Strategy::Direct
         } else {
-            !is(claim::LAST_PIECES_FOUND) || settings.rows > 1
+            !is(property::LAST_UNITS_FOUND) || settings.rows > 1
         }
     }
 
@@ -113,19 +113,19 @@ impl Definition for PeakShaving {
         Assumptions::with_clients::<Buyers>(topology)
     }
 
-    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(&moment.view(), world, settings)
+    fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(&context.view(), world, settings)
     }
 
-    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+    fn label(message: &trace::Message, _context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
         Some(cards::label(message.payload.get()?, settings))
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
-    fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
+    fn panels(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
         panels::panels(world, settings)
     }
 

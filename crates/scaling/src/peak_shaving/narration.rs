@@ -10,26 +10,26 @@ use super::settings::Update;
 use super::tables::Transaction;
 use faultline_protocol::prelude::*;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    match moment.step().kind {
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    match context.step().kind {
         StepKind::Lose(..) | StepKind::Heal(_) | StepKind::Disconnected(_) => None,
-        _ => at_buyers(moment)
-            .or_else(|| at_gateway(moment))
-            .or_else(|| at_redis(moment))
-            .or_else(|| at_broker(moment))
-            .or_else(|| at_database(moment)),
+        _ => at_buyers(context)
+            .or_else(|| at_gateway(context))
+            .or_else(|| at_redis(context))
+            .or_else(|| at_broker(context))
+            .or_else(|| at_database(context)),
     }
 }
 
-fn first_sent<'a>(moment: &'a Moment) -> Option<&'a Message> {
-    moment.sent().next().map(|(_, message)| message)
+fn first_sent<'a>(context: &'a EventContext) -> Option<&'a Message> {
+    context.sent().next().map(|(_, message)| message)
 }
 
-fn at_buyers(moment: &Moment) -> Option<Text> {
-    let (before, _) = moment.ran::<Buyers>()?;
-    let (after, _) = moment.runs::<Buyers>()?;
-    let requests = moment.sent::<Message>().count();
-    match moment.fired() {
+fn at_buyers(context: &EventContext) -> Option<Text> {
+    let (before, _) = context.ran::<Buyers>()?;
+    let (after, _) = context.runs::<Buyers>()?;
+    let requests = context.sent::<Message>().count();
+    match context.fired() {
         Some(Timer::Arrival(buyer)) if requests > 1 => {
             return Some(say!(
                 "Buyer {buyer} submits the same request {requests} times",
@@ -45,7 +45,7 @@ fn at_buyers(moment: &Moment) -> Option<Text> {
         }
         _ => {}
     }
-    let &Message::Answer { ticket: RequestId { buyer, .. }, reply } = moment.delivered()? else { return None };
+    let &Message::Answer { ticket: RequestId { buyer, .. }, reply } = context.delivered()? else { return None };
     Some(match reply {
         Reply::Closed => say!("Buyer {buyer} is notified that the order is closed", "通知买家 {buyer}：订单已关闭"),
         _ if !before.waits(buyer) => {
@@ -68,11 +68,11 @@ fn at_buyers(moment: &Moment) -> Option<Text> {
     })
 }
 
-fn at_gateway(moment: &Moment) -> Option<Text> {
-    moment.runs::<Gate>()?;
-    let message = moment.delivered::<Message>()?;
+fn at_gateway(context: &EventContext) -> Option<Text> {
+    context.runs::<Gate>()?;
+    let message = context.delivered::<Message>()?;
     let Subject(buyer) = message.subject();
-    let Some(sent) = first_sent(moment) else {
+    let Some(sent) = first_sent(context) else {
         return match message {
             Message::NewMaster => Some(Text::new("The gateway switches to the new primary", "网关切换到新主库")),
             Message::Taken(_) => Some(say!(
@@ -135,16 +135,16 @@ fn at_gateway(moment: &Moment) -> Option<Text> {
     })
 }
 
-fn at_redis(moment: &Moment) -> Option<Text> {
-    let (redis, _) = moment.runs::<Redis>()?;
-    let (here, left) = (moment.display_name(moment.step().node), redis.left);
-    if moment.step().kind == StepKind::Start {
+fn at_redis(context: &EventContext) -> Option<Text> {
+    let (redis, _) = context.runs::<Redis>()?;
+    let (here, left) = (context.display_name(context.step().node), redis.left);
+    if context.step().kind == StepKind::Start {
         return Some(say!("{here} starts with a stock of {left}", "{here:#}启动，库存是 {left}"));
     }
-    let (before, _) = moment.ran::<Redis>()?;
-    let message = moment.delivered::<Message>()?;
+    let (before, _) = context.ran::<Redis>()?;
+    let message = context.delivered::<Message>()?;
     let Subject(buyer) = message.subject();
-    Some(match (message, first_sent(moment)) {
+    Some(match (message, first_sent(context)) {
         (Message::Replicate(_), _) if !redis.is_master => {
             say!("The replica applies the write: {left} left", "从库完成同步，剩余库存 {left} 件")
         }
@@ -191,24 +191,24 @@ fn at_redis(moment: &Moment) -> Option<Text> {
     })
 }
 
-fn at_broker(moment: &Moment) -> Option<Text> {
-    let (broker, _) = moment.runs::<Broker>()?;
+fn at_broker(context: &EventContext) -> Option<Text> {
+    let (broker, _) = context.runs::<Broker>()?;
     let backlog = broker.backlog();
-    if let (Some(Timer::Redeliver(_)), Some(order)) = (moment.fired(), first_sent(moment)) {
+    if let (Some(Timer::Redeliver(_)), Some(order)) = (context.fired(), first_sent(context)) {
         let Subject(buyer) = order.subject();
         return Some(say!(
             "The ack for buyer {buyer}'s order times out, so the queue redelivers it",
             "买家 {buyer} 的订单超时未收到 ack，队列重新投递"
         ));
     }
-    if matches!(moment.step().kind, StepKind::Durable(_)) {
-        let Subject(buyer) = first_sent(moment)?.subject();
-        return Some(match moment.sends("rejected") {
+    if matches!(context.step().kind, StepKind::Durable(_)) {
+        let Subject(buyer) = first_sent(context)?.subject();
+        return Some(match context.sends("rejected") {
             true => say!("The queue drops buyer {buyer}'s order unprocessed", "队列丢弃买家 {buyer} 尚未处理的订单"),
             false => say!("The queue persists buyer {buyer}'s order", "队列将买家 {buyer} 的订单落盘"),
         });
     }
-    Some(match (moment.delivered()?, first_sent(moment)) {
+    Some(match (context.delivered()?, first_sent(context)) {
         (Message::Publish(RequestId { buyer, .. }), Some(Message::Rejected(_))) => {
             say!(
                 "The queue is full, so it rejects buyer {buyer}'s order immediately",
@@ -237,7 +237,7 @@ fn at_broker(moment: &Moment) -> Option<Text> {
                 "队列投递买家 {buyer} 的订单，积压 {backlog} 单"
             )
         }
-        (Message::Ack { ticket: RequestId { buyer, .. }, .. }, _) if moment.writes("removed") => {
+        (Message::Ack { ticket: RequestId { buyer, .. }, .. }, _) if context.writes("removed") => {
             say!(
                 "The queue receives the ack and deletes buyer {buyer}'s order",
                 "队列收到 ack，删除买家 {buyer} 的订单"
@@ -247,10 +247,10 @@ fn at_broker(moment: &Moment) -> Option<Text> {
     })
 }
 
-fn at_database(moment: &Moment) -> Option<Text> {
-    let (database, disk) = moment.runs::<OrderDatabase>()?;
+fn at_database(context: &EventContext) -> Option<Text> {
+    let (database, disk) = context.runs::<OrderDatabase>()?;
     let left = database.tables.left();
-    match (moment.step().kind, first_sent(moment)) {
+    match (context.step().kind, first_sent(context)) {
         (StepKind::Start, _) => Some(say!("The database starts with a stock of {left}", "数据库启动，库存是 {left}")),
         (StepKind::Durable(_), Some(&Message::Decided { ticket: RequestId { buyer, .. }, decision, .. })) => {
             let left = disk.left();
@@ -275,24 +275,24 @@ fn at_database(moment: &Moment) -> Option<Text> {
                 }
             })
         }
-        (StepKind::Durable(_), _) => match moment.durable()? {
+        (StepKind::Durable(_), _) => match context.durable()? {
             Transaction::Stocked { .. } => Some(Text::new("The initial stock is persisted", "初始库存已落盘")),
             Transaction::Payment { buyer, .. } => {
                 Some(say!("Buyer {buyer}'s order is paid", "买家 {buyer} 的订单已支付"))
             }
             _ => None,
         },
-        (StepKind::Fire(_), _) => fired_at_database(moment, database),
-        _ if matches!(moment.delivered(), Some(Message::NewMaster)) => Some(Text::new(
+        (StepKind::Fire(_), _) => fired_at_database(context, database),
+        _ if matches!(context.delivered(), Some(Message::NewMaster)) => Some(Text::new(
             "The database's workers switch to the new Redis primary",
             "数据库的工作线程切换到新的 Redis 主库",
         )),
-        _ => order_arrives(moment, database),
+        _ => order_arrives(context, database),
     }
 }
 
-fn order_arrives(moment: &Moment, database: &OrderDatabase) -> Option<Text> {
-    let &Message::Order { ticket, .. } = moment.delivered()? else { return None };
+fn order_arrives(context: &EventContext, database: &OrderDatabase) -> Option<Text> {
+    let &Message::Order { ticket, .. } = context.delivered()? else { return None };
     let (buyer, waiting) = (ticket.buyer, database.pool.waiting.len());
     let row = database.jobs().find(|job| job.ticket == ticket)?.row;
     let left = database.tables.rows.get(row as usize)?;
@@ -301,7 +301,7 @@ fn order_arrives(moment: &Moment, database: &OrderDatabase) -> Option<Text> {
             "All workers are busy, so buyer {buyer}'s order waits at position {waiting}",
             "没有空闲线程，买家 {buyer} 的订单排在队列第 {waiting} 位"
         )
-    } else if moment.sends("ack") {
+    } else if context.sends("ack") {
         say!(
             "A worker acks buyer {buyer}'s order before starting the transaction",
             "线程先 ack 买家 {buyer} 的消息，再开始事务"
@@ -313,11 +313,11 @@ fn order_arrives(moment: &Moment, database: &OrderDatabase) -> Option<Text> {
     })
 }
 
-fn fired_at_database(moment: &Moment, database: &OrderDatabase) -> Option<Text> {
-    let (before, _) = moment.ran::<OrderDatabase>()?;
-    let worker = match *moment.fired()? {
+fn fired_at_database(context: &EventContext, database: &OrderDatabase) -> Option<Text> {
+    let (before, _) = context.ran::<OrderDatabase>()?;
+    let worker = match *context.fired()? {
         Timer::Update(_, worker) | Timer::Unlock(_, worker) => worker,
-        _ if moment.writes("closure") => {
+        _ if context.writes("closure") => {
             return Some(Text::new(
                 "The expiry job closes the orders that its earlier query found unpaid",
                 "关单任务关闭刚才查到的未支付订单",
@@ -332,14 +332,14 @@ fn fired_at_database(moment: &Moment, database: &OrderDatabase) -> Option<Text> 
         say!("Buyer {buyer}'s transaction waits for the row lock", "买家 {buyer} 的事务等待行锁")
     } else if lock.serving().any(|(_, holder)| *holder == worker) {
         say!("Buyer {buyer}'s transaction acquires the row lock", "买家 {buyer} 的事务拿到行锁")
-    } else if moment.writes("sale") && before.tables.has_order(buyer) {
+    } else if context.writes("sale") && before.tables.has_order(buyer) {
         say!("Without a unique key, buyer {buyer} gets a duplicate order", "由于没有唯一键，买家 {buyer} 重复下单")
-    } else if moment.writes("sale") {
+    } else if context.writes("sale") {
         say!(
             "Buyer {buyer}'s transaction decrements the stock row to {left}",
             "买家 {buyer} 的事务把该行的库存扣减到 {left}"
         )
-    } else if moment.writes("refusal") {
+    } else if context.writes("refusal") {
         say!(
             "The item is out of stock, so buyer {buyer}'s order is rejected",
             "该行的库存不足，买家 {buyer} 的订单被拒绝"

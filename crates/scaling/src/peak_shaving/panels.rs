@@ -25,7 +25,8 @@ pub(super) fn panels(world: &World, settings: &Settings) -> Vec<Panel> {
     }
     databases.push(stock_table(settings.database(), Text::new("Database", "数据库"), stock(running, disk, settings)));
 
-    let (in_progress, waiting) = (|ticket| letter(ticket, RUNNING), |ticket| letter(ticket, WAITING));
+    let (in_progress, waiting) =
+        (|request_id| queued_message(request_id, RUNNING), |request_id| queued_message(request_id, WAITING));
     let mut boxes = Vec::new();
     if let Some((Some(broker), _)) = look::<Broker>(at(settings.broker())) {
         let handed_out = broker.handed_out.iter().flatten().map(|order| in_progress(order.ticket));
@@ -67,8 +68,8 @@ fn stock(running: Option<&OrderDatabase>, disk: &Tables, settings: &Settings) ->
 const RUNNING: NodeStatus = NodeStatus::new("running", "处理中", StatusKind::Busy);
 const WAITING: NodeStatus = NodeStatus::new("waiting", "排队中", StatusKind::Waiting);
 
-fn letter(RequestId { buyer, .. }: RequestId, NodeStatus { word, mood }: NodeStatus) -> QueuedMessage {
-    QueuedMessage { name: format!("#{buyer}"), state: word, mood }
+fn queued_message(RequestId { buyer, .. }: RequestId, NodeStatus { word, mood: kind }: NodeStatus) -> QueuedMessage {
+    QueuedMessage { name: format!("#{buyer}"), state: word, mood: kind }
 }
 
 fn order(order: &Order) -> QueuedMessage {
@@ -78,7 +79,7 @@ fn order(order: &Order) -> QueuedMessage {
         (false, true) => NodeStatus::new("closed", "已关闭", StatusKind::Decided(Outcome::Abort)),
         (true, true) => NodeStatus::new("paid but closed", "已支付，却被关闭", StatusKind::Decided(Outcome::Abort)),
     };
-    letter(order.ticket, state)
+    queued_message(order.ticket, state)
 }
 
 fn mailbox(node: NodeId, name: Text, letters: impl Iterator<Item = QueuedMessage>, count: usize) -> Mailbox {

@@ -7,7 +7,13 @@ use super::tables::{Tables, Transaction};
 use faultline_protocol::prelude::*;
 use std::collections::BTreeSet;
 
-pub mod claim {
+#[doc(hidden)]
+pub use crate::deprecated::peak_shaving_properties::*;
+
+pub mod property {
+    #[doc(hidden)]
+    pub use crate::deprecated::peak_shaving_properties_property::*;
+
     use faultline_protocol::prelude::*;
 
     pub const NOT_OVERSOLD: PropertySpec = always("not-oversold", "Sales never exceed the stock", "销量不超过库存")
@@ -70,7 +76,7 @@ pub mod claim {
         .broken("A paid order was closed", "已支付的订单被关闭")
         .held("No paid order was closed", "没有误关订单")
         .source("its unit would be sold twice");
-    pub const LAST_PIECES_FOUND: PropertySpec =
+    pub const LAST_UNITS_FOUND: PropertySpec =
         always("last-pieces-found", "No order is rejected while any bucket has stock", "只要还有分桶有库存，就不拒单")
             .so_far("No false “sold out” so far", "目前没有误报售罄")
             .broken("An order was rejected while in stock", "仍有库存时订单被拒绝")
@@ -79,17 +85,17 @@ pub mod claim {
 }
 
 pub static PROPERTIES: &[Property] = &[
-    claim::NOT_OVERSOLD.watched(|| watching((), not_oversold)),
-    claim::ONE_EACH.watched(|| watching(0, one_each)),
-    claim::BOUGHT_IS_TRUE.watched(|| watching(Default::default(), bought_is_true)),
-    claim::IN_TIME.watched(|| watching((), in_time)),
-    claim::NOT_OVERRUN.watched(|| watching((), not_overrun)),
-    claim::NOT_LOST.watched(|| watching(BTreeSet::new(), not_lost)),
-    claim::ANSWERED.watched(|| watching(PendingOrders::default(), answered)),
-    claim::COUNTS_AGREE.watched(|| watching(Outstanding::default(), counts_agree)),
-    claim::PUT_BACK_ONCE.watched(|| watching((), put_back_once)),
-    claim::PAID_STAYS.watched(|| watching((), paid_stays)),
-    claim::LAST_PIECES_FOUND.watched(|| watching((), last_pieces_found)),
+    property::NOT_OVERSOLD.watched(|| watching((), not_oversold)),
+    property::ONE_EACH.watched(|| watching(0, one_each)),
+    property::BOUGHT_IS_TRUE.watched(|| watching(Default::default(), bought_is_true)),
+    property::IN_TIME.watched(|| watching((), in_time)),
+    property::NOT_OVERRUN.watched(|| watching((), not_overrun)),
+    property::NOT_LOST.watched(|| watching(BTreeSet::new(), not_lost)),
+    property::ANSWERED.watched(|| watching(PendingOrders::default(), answered)),
+    property::COUNTS_AGREE.watched(|| watching(Outstanding::default(), counts_agree)),
+    property::PUT_BACK_ONCE.watched(|| watching((), put_back_once)),
+    property::PAID_STAYS.watched(|| watching((), paid_stays)),
+    property::LAST_UNITS_FOUND.watched(|| watching((), last_units_found)),
 ];
 
 /// The database, or `None` while it is down, and its durable state.
@@ -214,7 +220,7 @@ fn answered(PendingOrders { open, dropped, decided, outstanding }: &mut PendingO
         }
         _ => {}
     }
-    outstanding.judge(open.first().map(|ticket| ticket.buyer), |buyer| {
+    outstanding.evaluate(open.first().map(|ticket| ticket.buyer), |buyer| {
         say!("buyer {buyer}'s order was queued but has no result", "买家 {buyer} 的订单已入队，却没有结果")
     })
 }
@@ -224,7 +230,7 @@ fn counts_agree(outstanding: &mut Outstanding<(i64, i64)>, view: &View) -> Monit
     let stocked = database(view).filter(|(_, disk)| !disk.rows.is_empty());
     let Some((redis, (_, disk))) = primary(view).zip(stocked) else { return MonitorOutput::Unchanged };
     let differing = Some((redis.left, disk.left())).filter(|(cached, left)| cached != left);
-    outstanding.judge(differing, |(cached, left)| {
+    outstanding.evaluate(differing, |(cached, left)| {
         say!(
             "the stock is {cached} in Redis but {left} in the database",
             "Redis 里剩 {cached} 件，数据库里剩 {left} 件"
@@ -251,7 +257,7 @@ fn paid_stays(_: &mut (), view: &View) -> MonitorOutput {
     }))
 }
 
-fn last_pieces_found(_: &mut (), view: &View) -> MonitorOutput {
+fn last_units_found(_: &mut (), view: &View) -> MonitorOutput {
     let Some(Transaction::Refusal(buyer)) = view.wrote().and_then(|record| record.get()) else {
         return MonitorOutput::Unchanged;
     };

@@ -5,7 +5,7 @@ use super::settings::{FIRST_MASTER, GATE, Mistake, REPLICA, Settings};
 use faultline_protocol::prelude::*;
 use std::collections::BTreeMap;
 
-/// The intervention that promotes the replica.
+/// The custom fault that promotes the replica.
 pub const FAIL_OVER: &str = "fail-over";
 
 #[derive(Clone, Serialize)]
@@ -21,29 +21,29 @@ pub struct Redis {
 
 impl Redis {
     /// The response to a request that can't reserve a unit.
-    fn rejection(&self, ticket: RequestId) -> Option<Message> {
-        if self.marks.contains_key(&ticket.buyer) {
-            return Some(Message::Marked(ticket));
+    fn rejection(&self, request_id: RequestId) -> Option<Message> {
+        if self.marks.contains_key(&request_id.buyer) {
+            return Some(Message::Marked(request_id));
         }
-        (self.left <= 0).then_some(Message::NoneLeft(ticket))
+        (self.left <= 0).then_some(Message::NoneLeft(request_id))
     }
 
     /// Applies a write command, and returns whether it changed anything.
     fn apply(&mut self, command: &Message) -> bool {
         match command {
-            Message::Decrement(ticket) => {
+            Message::Decrement(request_id) => {
                 self.left -= 1;
-                self.marks.insert(ticket.buyer, *ticket);
+                self.marks.insert(request_id.buyer, *request_id);
             }
             // Removing the marker makes the release idempotent.
-            Message::PutBack(ticket) if self.marks.get(&ticket.buyer) == Some(ticket) => {
-                self.marks.remove(&ticket.buyer);
+            Message::PutBack(request_id) if self.marks.get(&request_id.buyer) == Some(request_id) => {
+                self.marks.remove(&request_id.buyer);
                 self.left += 1;
             }
             Message::PutBack(_) if self.settings.mistake == Mistake::PutBackBlindly => self.left += 1,
             Message::Reset { left, orders } => {
                 self.left = *left;
-                self.marks = orders.iter().map(|ticket| (ticket.buyer, *ticket)).collect();
+                self.marks = orders.iter().map(|request_id| (request_id.buyer, *request_id)).collect();
             }
             _ => return false,
         }
@@ -56,9 +56,9 @@ impl Redis {
         }
     }
 
-    fn reserve(&mut self, from: NodeId, ticket: RequestId, turn: &mut Turn<Self>) {
-        turn.send(from, Message::Taken(ticket));
-        self.write(&Message::Decrement(ticket), turn);
+    fn reserve(&mut self, from: NodeId, request_id: RequestId, turn: &mut Turn<Self>) {
+        turn.send(from, Message::Taken(request_id));
+        self.write(&Message::Decrement(request_id), turn);
     }
 }
 
@@ -76,14 +76,14 @@ impl Role for Redis {
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match (message, self.is_master) {
-            (Message::Take(ticket), true) => match self.rejection(*ticket) {
+            (Message::Take(request_id), true) => match self.rejection(*request_id) {
                 Some(rejection) => turn.send(from, rejection),
-                None => self.reserve(from, *ticket, turn),
+                None => self.reserve(from, *request_id, turn),
             },
-            (Message::Get(ticket), true) => {
-                turn.send(from, self.rejection(*ticket).unwrap_or(Message::SomeLeft(*ticket)))
+            (Message::Get(request_id), true) => {
+                turn.send(from, self.rejection(*request_id).unwrap_or(Message::SomeLeft(*request_id)))
             }
-            (Message::Decrement(ticket), true) => self.reserve(from, *ticket, turn),
+            (Message::Decrement(request_id), true) => self.reserve(from, *request_id, turn),
             (Message::PutBack(_) | Message::Reset { .. }, true) => self.write(message, turn),
             (Message::Replicate(command), false) => _ = self.apply(command),
             _ => {}

@@ -1,6 +1,6 @@
 //! The protocol's parameters, node layout and derived timings.
 
-use super::properties::claim;
+use super::properties::property;
 use faultline_components::timing::LATENCY;
 use faultline_protocol::prelude::*;
 use faultline_sim::time::TIME_MAX_MICROS;
@@ -13,7 +13,9 @@ pub const FSYNC: Span = Span::micros(500);
 
 settings! {
     pub struct Settings {
-        way: Strategy = choice("way")
+        /// The strategy.
+#[doc(alias = "strategy")]
+way: Strategy = choice("way")
             .named("Strategy", "削峰方案")
             .help("How requests reach the database.", "请求以什么方式到达数据库。"),
         stock: u32 = number("stock", 1..=1_000_000, 100)
@@ -135,7 +137,7 @@ pub enum Update {
     #[word("conditional", "条件更新：WHERE stock > 0")]
     Conditional,
     /// check-then-act: read, then decrement
-    #[mistake("read-then-write", "先查库存，再扣减", claim::NOT_OVERSOLD)]
+    #[mistake("read-then-write", "先查库存，再扣减", property::NOT_OVERSOLD)]
     ReadThenWrite,
     /// none: trust Redis
     #[word("unchecked", "不校验，信任 Redis")]
@@ -148,22 +150,22 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// GET, then DECR: two commands
-    #[mistake("two-commands", "先 GET 再 DECR，分成两条命令", claim::NOT_OVERSOLD)]
+    #[mistake("two-commands", "先 GET 再 DECR，分成两条命令", property::NOT_OVERSOLD)]
     TwoCommands,
     /// no unique key on orders
-    #[mistake("no-unique-key", "订单表没有唯一键", claim::ONE_EACH)]
+    #[mistake("no-unique-key", "订单表没有唯一键", property::ONE_EACH)]
     NoUniqueKey,
     /// reports “bought” as soon as the order is queued
-    #[mistake("bought-at-once", "一入队就显示“抢购成功”", claim::BOUGHT_IS_TRUE)]
+    #[mistake("bought-at-once", "一入队就显示“抢购成功”", property::BOUGHT_IS_TRUE)]
     BoughtAtOnce,
     /// releases a reservation without checking its marker
-    #[mistake("put-back-blindly", "回补库存时不检查去重标记", claim::PUT_BACK_ONCE)]
+    #[mistake("put-back-blindly", "回补库存时不检查去重标记", property::PUT_BACK_ONCE)]
     PutBackBlindly,
     /// acks before the transaction
-    #[mistake("ack-first", "先 ack，再执行事务", claim::NOT_LOST)]
+    #[mistake("ack-first", "先 ack，再执行事务", property::NOT_LOST)]
     AckFirst,
     /// closes an order without rechecking its status
-    #[mistake("close-blindly", "关单时不再校验订单状态", claim::PAID_STAYS)]
+    #[mistake("close-blindly", "关单时不再校验订单状态", property::PAID_STAYS)]
     CloseBlindly,
 }
 

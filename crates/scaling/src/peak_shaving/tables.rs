@@ -12,10 +12,20 @@ pub enum Transaction {
     /// The stock is loaded before the sale.
     #[word("stocked", "录入库存", "开售前录入库存。")]
     #[about]
-    Stocked { pieces: u32, rows: u32 },
+    Stocked {
+        /// The number of units.
+        #[doc(alias = "units")]
+        pieces: u32,
+        rows: u32,
+    },
     /// An order is inserted, and the stock is decremented.
     #[commit("sale", "成交", "插入订单，库存减一。")]
-    Sale { ticket: RequestId, row: u32 },
+    Sale {
+        /// The request ID.
+        #[doc(alias = "request_id")]
+        ticket: RequestId,
+        row: u32,
+    },
     /// The order is rejected, as are any redeliveries of it.
     #[abort("refusal" = "rejection", "拒单", "拒绝该买家的订单，消息重复投递时也会拒绝。")]
     Refusal(u32),
@@ -29,6 +39,8 @@ pub enum Transaction {
 
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Order {
+    /// The request ID.
+    #[doc(alias = "request_id")]
     pub ticket: RequestId,
     row: u32,
     pub is_paid: bool,
@@ -61,8 +73,8 @@ pub(super) enum Anomaly {
 }
 
 /// A row's initial stock.
-pub fn share(pieces: u32, rows: u32, row: u32) -> i64 {
-    i64::from(pieces / rows + u32::from(row < pieces % rows))
+pub fn share(units: u32, rows: u32, row: u32) -> i64 {
+    i64::from(units / rows + u32::from(row < units % rows))
 }
 
 impl Tables {

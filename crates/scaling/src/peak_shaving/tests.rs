@@ -3,7 +3,7 @@
 
 use super::closed_forms::{Burst, ONE, blocking_probability};
 use super::comparison::COMPARISON;
-use super::properties::claim::*;
+use super::properties::property::*;
 use super::settings::Settings;
 use crate::tests::{run, scenario};
 use faultline_protocol::Value;
@@ -17,7 +17,7 @@ use faultline_testkit::{holds, measured, table};
 
 fn under_load(link: &str, requests: u32) -> LoadReport {
     let mut test = LoadTest::new(&scenario(link), requests).unwrap();
-    while !test.go_on(u32::MAX) {}
+    while !test.advance(u32::MAX) {}
     let report = test.report();
     assert_eq!(report.settled, requests, "{link}");
     report
@@ -38,11 +38,12 @@ fn burst_backlog_matches_the_reference_table() {
     for line in table(include_str!("../../../../tests/vectors/data/burst_backlog.csv")) {
         let [rate, seconds, capacity, limit, backlog, wait, over, refused] = line.map(|it| it.parse().unwrap_or(0.0));
         let link = |scale: f64| {
-            let way = if limit > 0.0 { format!("bounded-queue&limit={}", limit / scale) } else { "queue".to_owned() };
+            let strategy =
+                if limit > 0.0 { format!("bounded-queue&limit={}", limit / scale) } else { "queue".to_owned() };
             let (rate, service) = (rate / scale, 1e6 * 100.0 / capacity);
             let workers = 100.0 / scale;
             format!(
-                "1/peak-shaving?way={way}&arrivals={rate}&workers={workers}&service={service}us&latency=10us&timeout=1h"
+                "1/peak-shaving?way={strategy}&arrivals={rate}&workers={workers}&service={service}us&latency=10us&timeout=1h"
             )
         };
         let mut values = scenario(&link(1.0)).values;
@@ -84,8 +85,8 @@ fn bounded_queue_rejections_match_the_reference_table() {
 
 #[test]
 fn outcomes_of_500_buyers_competing_for_100_units() {
-    let outcome = |way: &str| {
-        let report = under_load(&format!("1/peak-shaving?{way}"), 500);
+    let outcome = |strategy: &str| {
+        let report = under_load(&format!("1/peak-shaving?{strategy}"), 500);
         ["transactions", "oversold", "undersold", "bought-in-vain"].map(|id| figure(&report, id))
     };
     assert_eq!(outcome("way=in-advance"), [100, 0, 0, 0]);
@@ -144,11 +145,11 @@ fn the_default_strategy_is_safe_under_faults() {
 #[test]
 fn the_comparison_advice_matches_its_figures() {
     let mut tabulation = Tabulation::new(&COMPARISON, 5, Share::WHOLE, Catalogue(crate::PROTOCOLS)).unwrap();
-    while !tabulation.go_on(100_000) {}
+    while !tabulation.advance(100_000) {}
     let table = tabulation.table();
     let medians = |trial, id: &str| {
-        [0, 1, 2, 3].map(|way| {
-            let costs = &table.cell(&COMPARISON, trial, way, 0).unwrap().costs;
+        [0, 1, 2, 3].map(|strategy| {
+            let costs = &table.cell(&COMPARISON, trial, strategy, 0).unwrap().costs;
             costs.iter().find(|spread| spread.id == id).unwrap().quantiles.unwrap().median
         })
     };

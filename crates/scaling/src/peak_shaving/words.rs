@@ -1,4 +1,4 @@
-//! The protocol's summary, scope, terms and interventions.
+//! The protocol's summary, scope, terms and custom faults.
 
 use super::broker::QueueRecord;
 use super::database::{EXPIRE, PAY, RECONCILE};
@@ -70,8 +70,8 @@ fn is_database(node: NodeId, topology: &Topology) -> bool {
     topology.name(node) == "db"
 }
 
-pub const INTERVENTIONS: &[Intervention] = &[
-    Intervention {
+pub const CUSTOM_FAULTS: &[CustomFault] = &[
+    CustomFault {
         key: RECONCILE,
         name: Text::new("Reconcile Redis", "对账，校准 Redis"),
         help: Text::new(
@@ -81,7 +81,7 @@ pub const INTERVENTIONS: &[Intervention] = &[
         applies: |node, topology| is_database(node, topology) && topology.named("r").is_some(),
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: FAIL_OVER,
         name: Text::new("Fail over to the replica", "主从切换"),
         help: Text::new(
@@ -91,7 +91,7 @@ pub const INTERVENTIONS: &[Intervention] = &[
         applies: |node, topology| topology.name(node) == "r2",
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: EXPIRE,
         name: Text::new("Expire unpaid orders", "超时关单"),
         help: Text::new(
@@ -101,7 +101,7 @@ pub const INTERVENTIONS: &[Intervention] = &[
         applies: is_database,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: PAY,
         name: Text::new("Payment callback", "支付回调"),
         help: Text::new(

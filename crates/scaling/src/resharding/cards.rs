@@ -71,13 +71,13 @@ impl EditedRow {
         }
     }
 
-    fn card(&self, place: u8, map: &Map) -> Card {
-        let (row, name) = (map.row(place, self.key), row_name(self.key));
-        let is_home = place == self.home;
+    fn card(&self, index: u8, map: &Map) -> Card {
+        let (row, name) = (map.row(index, self.key), row_name(self.key));
+        let is_home = index == self.home;
         let is_stale = is_home && row != self.latest && !self.is_being_written;
         let alert = match self.latest {
             None if is_stale => Some(Text::new("Resurrected", "删除后复活")),
-            _ if is_stale || self.diverged == Some(place) => Some(Text::new("Lost write", "写入丢失")),
+            _ if is_stale || self.diverged == Some(index) => Some(Text::new("Lost write", "写入丢失")),
             _ => None,
         };
         let value = (row.is_some() || is_home).then(|| row_value(row));
@@ -93,15 +93,15 @@ impl EditedRow {
     }
 }
 
-fn shard_card(place: u8, map: &Map, edited: Option<&EditedRow>, copied_up_to: Key) -> Card {
-    let (layout, settings, index) = (map.layout, &map.layout.settings, usize::from(place));
+fn shard_card(position: u8, map: &Map, edited: Option<&EditedRow>, copied_up_to: Key) -> Card {
+    let (layout, settings, index) = (map.layout, &map.layout.settings, usize::from(position));
     let mut card = Card::new(Icon::Database);
     let (Some(store), Some(share)) = (map.stores.get(index), layout.shares().get(index)) else { return card };
     let owned = share.rows[store.epoch as usize % 2];
     if let Some(edited) = edited {
-        card = edited.card(place, map);
+        card = edited.card(position, map);
     } else if settings.work == Work::Insert {
-        let mut others = (0..).zip(&map.stores).filter(|(other, _)| *other != place);
+        let mut others = (0..).zip(&map.stores).filter(|(other, _)| *other != position);
         let collides = others.any(|(_, other)| other.inserted.iter().any(|id| store.inserted.contains(id)));
         let ids = (!store.inserted.is_empty()).then(|| listed(&mut store.inserted.iter().map(|id| (*id).into()), ", "));
         return card
@@ -111,14 +111,14 @@ fn shard_card(place: u8, map: &Map, edited: Option<&EditedRow>, copied_up_to: Ke
         card.band = Some(Band::new(BandKind::Value, say!("owns {owned} rows", "负责 {owned} 行"), literal(owned)));
     }
     if settings.work == Work::Count && settings.tables > 1 {
-        let tables = counts(layout, layout.keys().filter(|key| layout.owner(store.epoch, *key) == place));
+        let tables = counts(layout, layout.keys().filter(|key| layout.owner(store.epoch, *key) == position));
         let used = tables.iter().filter(|rows| **rows > 0).count() as u32;
         card = card.field(Text::new("tables used", "非空的表"), fraction(used, settings.tables));
     }
     card = card.field(Text::new("rows owned", "归属行数"), fraction(owned, settings.rows));
     if settings.added > 0 {
         let copied = |keys: &[Key]| literal(keys.partition_point(|key| *key <= copied_up_to));
-        if place < settings.shards {
+        if position < settings.shards {
             card = card.field(Text::new("copied out", "已迁出"), copied(&share.leaving));
         }
         card = card.field(Text::new("copied in", "已迁入"), copied(&share.arriving));

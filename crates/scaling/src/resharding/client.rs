@@ -85,8 +85,8 @@ impl Client {
         cached.copied().unwrap_or_else(|| self.layout.owner(self.epoch, key))
     }
 
-    fn send(&mut self, place: u8, request: Request, turn: &mut Turn<Client>) {
-        let (shard, request) = (self.layout.settings.shard(place), Request { epoch: self.epoch, ..request });
+    fn send(&mut self, index: u8, request: Request, turn: &mut Turn<Client>) {
+        let (shard, request) = (self.layout.settings.shard(index), Request { epoch: self.epoch, ..request });
         self.pending = Some((shard, request));
         turn.send_connected(shard, Message::Request(request));
     }

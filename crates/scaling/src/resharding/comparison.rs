@@ -22,13 +22,13 @@ pub static COMPARISON: Comparison = Comparison {
         "首选全量复制加增量同步：数据不丢，停写时间只有毫秒级。停写迁移同样可靠，但整个复制期间都不能写入。三种双写方案都可能让已删除的数据复活。使用一致性哈希或哈希槽，迁移量可从五分之四降到五分之一。",
     ),
     ways: &[
-        way(Text::new("Stop writes", "停写迁移"), &["way=stop"]),
-        way(Text::new("Dual writes, UPDATE", "双写 UPDATE"), &["way=update"]),
-        way(Text::new("Dual writes, upsert", "双写 upsert"), &["way=upsert"]),
-        way(Text::new("Dual writes, versioned", "双写 + 版本校验"), &["way=newer"]),
-        way(Text::new("Backfill + CDC", "全量 + 增量"), &["way=log"]),
-        way(Text::new("Backfill + CDC, hash ring", "全量 + 增量，哈希环"), &["way=log", "placement=ring"]),
-        way(Text::new("Redis slots", "Redis 槽迁移"), &["way=slots"]),
+        strategy(Text::new("Stop writes", "停写迁移"), &["way=stop"]),
+        strategy(Text::new("Dual writes, UPDATE", "双写 UPDATE"), &["way=update"]),
+        strategy(Text::new("Dual writes, upsert", "双写 upsert"), &["way=upsert"]),
+        strategy(Text::new("Dual writes, versioned", "双写 + 版本校验"), &["way=newer"]),
+        strategy(Text::new("Backfill + CDC", "全量 + 增量"), &["way=log"]),
+        strategy(Text::new("Backfill + CDC, hash ring", "全量 + 增量，哈希环"), &["way=log", "placement=ring"]),
+        strategy(Text::new("Redis slots", "Redis 槽迁移"), &["way=slots"]),
     ],
     searched: None,
     trials: &[
@@ -50,6 +50,6 @@ pub static COMPARISON: Comparison = Comparison {
     ],
 };
 
-const fn way(name: Text, parameters: &'static [&'static str]) -> ComparedStrategy {
+const fn strategy(name: Text, parameters: &'static [&'static str]) -> ComparedStrategy {
     ComparedStrategy::of(name, "resharding", parameters)
 }

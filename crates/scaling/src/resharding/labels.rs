@@ -37,8 +37,8 @@ fn changes(changes: &[RowChange], settings: &Settings) -> Text {
     if rest.is_empty() { text } else { joined(&text, ", ", &Text::same("…")) }
 }
 
-pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> MessageLabel {
-    let redirect = |word, place| with(Text::same(word), &moment.display_name(settings.shard(place)));
+pub(super) fn label(message: &Message, context: &EventContext, settings: &Settings) -> MessageLabel {
+    let redirect = |word, place| with(Text::same(word), &context.display_name(settings.shard(place)));
     match message {
         Message::Request(request) => request_label(request, settings),
         Message::Reply { reply, .. } => match *reply {
@@ -71,7 +71,7 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
         },
         Message::Table(1) => plain("new routing", "新路由"),
         Message::Table(_) => plain("old routing", "旧路由"),
-        Message::Query(query) => query_label(*query, moment).unwrap_or(plain("MGET", "MGET")),
+        Message::Query(query) => query_label(*query, context).unwrap_or(plain("MGET", "MGET")),
         Message::Found(Found::Rows(ids)) if settings.work == Work::Insert => {
             with(Text::new("IDs", "ID"), &listed(&mut ids.iter().map(|id| (*id).into()), ", "))
         }
@@ -97,14 +97,14 @@ fn request_label(request: &Request, settings: &Settings) -> MessageLabel {
     if request.is_asking { with(Text::same("ASKING"), &label.long) } else { label }
 }
 
-fn query_label(query: Query, moment: &Moment) -> Option<MessageLabel> {
+fn query_label(query: Query, context: &EventContext) -> Option<MessageLabel> {
     let (verb, content) = match query {
         Query::List { seller } => ("SELECT", format!("WHERE seller = {seller}")),
         Query::First(rows) => ("SELECT", format!("LIMIT {rows}")),
         Query::Count => return Some(plain("COUNT(*)", "COUNT(*)")),
         Query::Insert => return Some(plain("INSERT", "INSERT")),
         Query::Both([one, other]) => {
-            let layout = &moment.runs::<Analyst>()?.0.layout;
+            let layout = &context.runs::<Analyst>()?.0.layout;
             ("MGET", format!("{} {}", layout.redis_key(one), layout.redis_key(other)))
         }
     };

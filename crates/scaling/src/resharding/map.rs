@@ -25,8 +25,8 @@ impl<'a> Map<'a> {
         Map { layout, epoch: stores.iter().map(|store| store.epoch).max().unwrap_or(0), stores }
     }
 
-    pub fn row(&self, place: u8, key: Key) -> Option<Row> {
-        self.stores[usize::from(place)].row(self.layout, place, key)
+    pub fn row(&self, index: u8, key: Key) -> Option<Row> {
+        self.stores[usize::from(index)].row(self.layout, index, key)
     }
 
     /// The shard that serves a row: its owner in the newest routing table, or that owner's `ASK` target.

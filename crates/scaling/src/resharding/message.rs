@@ -122,7 +122,12 @@ pub enum Order {
     Follow { position: Option<u32> },
     /// Write these rows.
     #[request("load", "导入", "写入这些行。")]
-    Load { changes: Vec<RowChange>, manner: WriteMode },
+    Load {
+        changes: Vec<RowChange>,
+        /// The write mode.
+        #[doc(alias = "mode")]
+        manner: WriteMode,
+    },
     /// Block writes.
     #[request("stop" = "stop writes", "停写", "暂停处理写入。")]
     Stop { position: Option<u32> },

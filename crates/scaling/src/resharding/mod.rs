@@ -47,7 +47,7 @@ use faultline_sim::fault::Fault;
 use faultline_sim::trace::{self, Ending, Trace};
 use mover::Mover;
 use placement::Layout;
-use properties::claim;
+use properties::property;
 use queries::Analyst;
 use settings::{Settings, Work};
 use shard::Shard;
@@ -74,7 +74,7 @@ impl Definition for Resharding {
     const TERMS: &'static [Term] = words::TERMS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["short-wait"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
@@ -82,8 +82,8 @@ impl Definition for Resharding {
 
     fn is_judged(settings: &Settings, property: &Property) -> bool {
         match property.id {
-            id if id == claim::ROWS_INTACT.id => true,
-            id if id == claim::UNIQUE_IDS.id => settings.work == Work::Insert,
+            id if id == property::ROWS_INTACT.id => true,
+            id if id == property::UNIQUE_IDS.id => settings.work == Work::Insert,
             _ => settings.writers() > 0,
         }
     }
@@ -125,17 +125,17 @@ impl Definition for Resharding {
         false
     }
 
-    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
-        let view = moment.view();
+    fn cards(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Card> {
+        let view = context.view();
         cards::cards(&view, &layout(&view, settings))
     }
 
-    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
-        Some(labels::label(message.payload.get()?, moment, settings))
+    fn label(message: &trace::Message, context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
+        Some(labels::label(message.payload.get()?, context, settings))
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
     fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {
@@ -157,8 +157,8 @@ impl Definition for Resharding {
         measures::expected_share(settings)
     }
 
-    fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
-        let view = moment.view();
+    fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {
+        let view = context.view();
         vec![panels::panel(&map::Map::of(&view, &layout(&view, settings)))]
     }
 }

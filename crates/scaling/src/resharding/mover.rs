@@ -125,19 +125,19 @@ impl Mover {
     }
 
     /// The binlog position to request from a shard, if any.
-    fn position(&self, place: u8) -> Option<u32> {
+    fn position(&self, index: u8) -> Option<u32> {
         let Settings { way, back, mistake, .. } = self.layout.settings;
         let is_skipped = match self.at.stage {
             Stage::Stop => mistake == Mistake::SwitchEarly || (self.at.epoch == 1 && back == Back::WithoutLog),
             _ => mistake == Mistake::LogFromEnd,
         };
-        (way == Strategy::Log && !is_skipped).then(|| self.at.positions.get(&place).copied().unwrap_or(0))
+        (way == Strategy::Log && !is_skipped).then(|| self.at.positions.get(&index).copied().unwrap_or(0))
     }
 
     /// This stage's command to a shard.
-    fn order_for(&self, place: u8) -> Option<Order> {
-        let is_serving = place < self.layout.shards(self.at.epoch);
-        let position = self.position(place);
+    fn order_for(&self, index: u8) -> Option<Order> {
+        let is_serving = index < self.layout.shards(self.at.epoch);
+        let position = self.position(index);
         Some(match (self.at.stage, is_serving) {
             (Stage::Import, false) => Order::Importing,
             (Stage::Migrate, true) => Order::Migrating,
@@ -207,26 +207,26 @@ impl Mover {
         self.awaited.keys().copied().find(|place| self.layout.settings.shard(*place) == node)
     }
 
-    fn on_report(&mut self, place: u8, report: &Report) {
+    fn on_report(&mut self, index: u8, report: &Report) {
         match report {
             Report::Rows { log, rows, .. } => {
-                self.append_log(place, log);
+                self.append_log(index, log);
                 self.changes.extend(rows);
                 self.rows += rows.len() as u32;
             }
-            Report::Log(log) | Report::Stopped(log) => self.append_log(place, log),
+            Report::Log(log) | Report::Stopped(log) => self.append_log(index, log),
             Report::Listed(rows) => {
                 for &RowChange { key, row } in rows {
-                    self.compared.entry(key).or_default()[usize::from(self.layout.owner(0, key) != place)] = row;
+                    self.compared.entry(key).or_default()[usize::from(self.layout.owner(0, key) != index)] = row;
                 }
             }
             Report::Done => {}
         }
     }
 
-    fn append_log(&mut self, place: u8, log: &Tail) {
+    fn append_log(&mut self, index: u8, log: &Tail) {
         self.changes.extend(&log.changes);
-        self.at.positions.insert(place, log.end);
+        self.at.positions.insert(index, log.end);
     }
 
     /// The repairs for the mismatches that verification covers.
@@ -262,19 +262,19 @@ impl Mover {
         self.start_round(Round::Load, Mover::load_command, turn);
     }
 
-    fn load_command(&self, place: u8) -> Option<Order> {
-        let (epoch, manner) = match (self.at.stage, self.layout.settings.way) {
+    fn load_command(&self, index: u8) -> Option<Order> {
+        let (epoch, mode) = match (self.at.stage, self.layout.settings.way) {
             (Stage::Compare, _) => (1, WriteMode::Overwrite),
             (_, Strategy::Upsert | Strategy::Newer) => (1, WriteMode::IfAbsentOrNewer),
             _ => (self.at.epoch + 1, WriteMode::Overwrite),
         };
-        let changes = self.changes.iter().filter(|change| self.layout.owner(epoch, change.key) == place);
+        let changes = self.changes.iter().filter(|change| self.layout.owner(epoch, change.key) == index);
         let changes: Vec<RowChange> = changes.copied().collect();
-        (!changes.is_empty()).then_some(Order::Load { changes, manner })
+        (!changes.is_empty()).then_some(Order::Load { changes, manner: mode })
     }
 
-    fn delete_command(&self, place: u8) -> Option<Order> {
-        let has_sent = self.changes.iter().any(|change| self.layout.owner(0, change.key) == place);
+    fn delete_command(&self, index: u8) -> Option<Order> {
+        let has_sent = self.changes.iter().any(|change| self.layout.owner(0, change.key) == index);
         has_sent.then(|| Order::Forget(self.batch()))
     }
 

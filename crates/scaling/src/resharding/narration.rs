@@ -9,16 +9,16 @@ use super::shard::Shard;
 use super::store::{Row, RowChange};
 use faultline_protocol::prelude::*;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let here = &moment.display_name(moment.step().node);
-    if let Some((shard, _)) = moment.runs::<Shard>() {
-        at_shard(moment, shard, here)
-    } else if let Some((mover, _)) = moment.runs::<Mover>() {
-        at_mover(moment, mover)
-    } else if let Some((analyst, _)) = moment.runs::<Analyst>() {
-        at_analyst(moment, analyst)
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let here = &context.display_name(context.step().node);
+    if let Some((shard, _)) = context.runs::<Shard>() {
+        at_shard(context, shard, here)
+    } else if let Some((mover, _)) = context.runs::<Mover>() {
+        at_mover(context, mover)
+    } else if let Some((analyst, _)) = context.runs::<Analyst>() {
+        at_analyst(context, analyst)
     } else {
-        at_client(moment, moment.runs::<Client>()?.0, here)
+        at_client(context, context.runs::<Client>()?.0, here)
     }
 }
 
@@ -27,13 +27,13 @@ fn counted(count: usize, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
-fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
-    if moment.fired() == Some(&Timer::Limit) {
+fn at_client(context: &EventContext, client: &Client, here: &Text) -> Option<Text> {
+    if context.fired() == Some(&Timer::Limit) {
         return Some(say!("A blocked write from {here} hits the wait limit", "{here:#}的写入等待时间达到上限"));
     }
-    if let Some((to, &Message::Request(Request { key, verb, .. }))) = moment.sent().next() {
-        let to = moment.display_name(to);
-        return Some(match (moment.delivered(), verb) {
+    if let Some((to, &Message::Request(Request { key, verb, .. }))) = context.sent().next() {
+        let to = context.display_name(to);
+        return Some(match (context.delivered(), verb) {
             (Some(Message::Reply { reply: Reply::Moved { .. }, .. }), _) => {
                 say!(
                     "{here} gets MOVED, updates its routing and retries on {to}",
@@ -61,7 +61,7 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
             }
         });
     }
-    match *moment.delivered()? {
+    match *context.delivered()? {
         Message::Table(_) => Some(say!("{here} receives the routing update", "{here:#}收到切换路由的通知")),
         Message::Reply { request: Request { key, verb, .. }, reply } if client.pending.is_none() => match (verb, reply)
         {
@@ -82,22 +82,22 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
     }
 }
 
-fn at_shard(moment: &Moment, shard: &Shard, here: &Text) -> Option<Text> {
-    if moment.step().kind == StepKind::Start && shard.store.records == 0 {
+fn at_shard(context: &EventContext, shard: &Shard, here: &Text) -> Option<Text> {
+    if context.step().kind == StepKind::Start && shard.store.records == 0 {
         let count = shard.layout.keys().filter(|key| shard.row(*key).is_some()).count();
         let rows = counted(count, "row");
         return Some(say!("{here} starts with {rows}", "{here:#}启动，有 {count} 行数据"));
     }
-    let (before, _) = moment.ran::<Shard>()?;
-    match moment.delivered()? {
-        Message::Request(request) => on_request(moment, request, before, shard, here),
-        Message::Order { order, .. } => on_order(moment, order, before, shard, here),
+    let (before, _) = context.ran::<Shard>()?;
+    match context.delivered()? {
+        Message::Request(request) => on_request(context, request, before, shard, here),
+        Message::Order { order, .. } => on_order(context, order, before, shard, here),
         Message::Query(Query::Insert) => {
             let ids = shard.store.inserted.get(before.store.inserted.len()..)?;
             let ids = ids.iter().map(u32::to_string).collect::<Vec<_>>().join(", ");
             Some(say!("{here} assigns IDs {ids} to its new rows", "{here:#}给新行分配 ID：{ids}"))
         }
-        Message::Query(_) => Some(match moment.sent().next()? {
+        Message::Query(_) => Some(match context.sent().next()? {
             (_, Message::Found(Found::Rows(rows))) => {
                 let (count, rows) = (rows.len(), counted(rows.len(), "row"));
                 say!("{here} returns {rows}", "{here:#}返回 {count} 行")
@@ -116,7 +116,7 @@ fn at_shard(moment: &Moment, shard: &Shard, here: &Text) -> Option<Text> {
     }
 }
 
-fn on_request(moment: &Moment, request: &Request, before: &Shard, shard: &Shard, here: &Text) -> Option<Text> {
+fn on_request(context: &EventContext, request: &Request, before: &Shard, shard: &Shard, here: &Text) -> Option<Text> {
     let key = request.key;
     if shard.held.len() > before.held.len() {
         return Some(match (shard.store.is_read_only, shard.store.has_open_slots) {
@@ -128,16 +128,16 @@ fn on_request(moment: &Moment, request: &Request, before: &Shard, shard: &Shard,
             ),
         });
     }
-    match moment.sent().next() {
+    match context.sent().next() {
         Some((_, Message::Reply { reply: Reply::Moved { owner, .. }, .. })) => {
-            let owner = moment.display_name(shard.layout.settings.shard(*owner));
+            let owner = context.display_name(shard.layout.settings.shard(*owner));
             return Some(say!(
                 "{here} redirects the request: row {key} belongs to {owner}",
                 "{here:#}返回重定向：第 {key} 行属于{owner:#}"
             ));
         }
         Some((_, Message::Reply { reply: Reply::Ask(target), .. })) => {
-            let target = moment.display_name(shard.layout.settings.shard(*target));
+            let target = context.display_name(shard.layout.settings.shard(*target));
             return Some(say!(
                 "The slot is migrating to {target}, and {here} doesn't have key {key}",
                 "这个槽正迁往{target:#}，{here:#}上没有键 {key}"
@@ -166,8 +166,8 @@ fn on_request(moment: &Moment, request: &Request, before: &Shard, shard: &Shard,
     })
 }
 
-fn on_order(moment: &Moment, order: &Order, before: &Shard, shard: &Shard, here: &Text) -> Option<Text> {
-    let report = moment.sent().find_map(|(_, message)| match message {
+fn on_order(context: &EventContext, order: &Order, before: &Shard, shard: &Shard, here: &Text) -> Option<Text> {
+    let report = context.sent().find_map(|(_, message)| match message {
         Message::Report { report, .. } => Some(report),
         _ => None,
     });
@@ -179,7 +179,7 @@ fn on_order(moment: &Moment, order: &Order, before: &Shard, shard: &Shard, here:
                 "{here:#}扫描 {count} 行，其中 {moving} 行要迁走"
             )
         }
-        (Order::Copy { .. }, _) if moment.writes("locked") => {
+        (Order::Copy { .. }, _) if context.writes("locked") => {
             say!("{here} locks the keys being migrated", "{here:#}锁定这批要迁移的键")
         }
         (Order::Follow { position: None }, _) => {
@@ -189,7 +189,7 @@ fn on_order(moment: &Moment, order: &Order, before: &Shard, shard: &Shard, here:
             let (count, changes) = (log.changes.len(), counted(log.changes.len(), "change"));
             say!("{here} returns {changes} from its binlog", "{here:#}的 binlog 里有 {count} 条变更要同步")
         }
-        (Order::Load { changes, .. }, _) => loaded(moment, changes, before, shard, here),
+        (Order::Load { changes, .. }, _) => loaded(context, changes, before, shard, here),
         (Order::Stop { .. }, _) => say!("{here} starts blocking writes", "{here:#}停止接受写入"),
         (Order::Switch(1), _) => say!("{here} switches to the new routing table", "{here:#}改用新路由"),
         (Order::Switch(_), _) => say!("{here} reverts to the old routing table", "{here:#}改回旧路由"),
@@ -214,12 +214,12 @@ fn on_order(moment: &Moment, order: &Order, before: &Shard, shard: &Shard, here:
 }
 
 /// Narrates the most significant row of a load, if there is one.
-fn loaded(moment: &Moment, changes: &[RowChange], before: &Shard, shard: &Shard, here: &Text) -> Text {
-    let view = moment.view();
+fn loaded(context: &EventContext, changes: &[RowChange], before: &Shard, shard: &Shard, here: &Text) -> Text {
+    let view = context.view();
     for &RowChange { key, .. } in changes {
         let old_shard = shard.layout.owner(0, key);
         let (name, old) = (
-            moment.display_name(shard.layout.settings.shard(old_shard)),
+            context.display_name(shard.layout.settings.shard(old_shard)),
             view.node::<Shard>(shard.layout.settings.shard(old_shard)),
         );
         let at_old = old.and_then(|(_, store)| store.row(&shard.layout, old_shard, key));
@@ -259,12 +259,12 @@ fn loaded(moment: &Moment, changes: &[RowChange], before: &Shard, shard: &Shard,
     say!("{here} loads {rows}", "{here:#}导入 {count} 行")
 }
 
-fn at_mover(moment: &Moment, mover: &Mover) -> Option<Text> {
+fn at_mover(context: &EventContext, mover: &Mover) -> Option<Text> {
     let count = mover.changes.len();
-    if !moment.writes("checkpoint") {
-        let is_new = moment.ran::<Mover>().is_some_and(|(before, _)| before.changes.len() < count);
+    if !context.writes("checkpoint") {
+        let is_new = context.ran::<Mover>().is_some_and(|(before, _)| before.changes.len() < count);
         let (changes, rows) = (counted(count, "change"), counted(count, "row"));
-        return match (mover.at.stage, moment.sends("load")) {
+        return match (mover.at.stage, context.sends("load")) {
             (Stage::Copy, true) => Some(Text::new(
                 "The migrator sends the batch, a snapshot of the rows at read time",
                 "迁移程序发出这批数据，内容是读取时的快照",
@@ -280,7 +280,7 @@ fn at_mover(moment: &Moment, mover: &Mover) -> Option<Text> {
                 "Writes stay blocked until the migrator has replayed the last {changes}",
                 "还剩 {count} 条增量变更，追平之前保持停写"
             )),
-            _ => reported(moment, mover),
+            _ => reported(context, mover),
         };
     }
     Some(match mover.at.stage {
@@ -292,15 +292,15 @@ fn at_mover(moment: &Moment, mover: &Mover) -> Option<Text> {
 }
 
 /// Narrates an awaited response that does not start a new stage.
-fn reported(moment: &Moment, mover: &Mover) -> Option<Text> {
-    let (before, _) = moment.ran::<Mover>()?;
-    if moment.sends("forget") {
+fn reported(context: &EventContext, mover: &Mover) -> Option<Text> {
+    let (before, _) = context.ran::<Mover>()?;
+    if context.sends("forget") {
         return Some(Text::new(
             "The keys have been migrated, so the source nodes can delete them",
             "键已迁到新节点，可以从旧节点上删除了",
         ));
     }
-    match (before.answers_awaited(), mover.answers_awaited(), moment.delivered()?) {
+    match (before.answers_awaited(), mover.answers_awaited(), context.delivered()?) {
         (was, is, _) if was <= is => None,
         (_, 0, Message::Report { report: Report::Rows { .. }, .. }) => {
             let (count, rows) = (mover.rows, counted(mover.rows as usize, "row"));
@@ -348,10 +348,10 @@ fn entered(stage: Stage, epoch: u32) -> Text {
     Text::new(en, zh)
 }
 
-fn at_analyst(moment: &Moment, analyst: &Analyst) -> Option<Text> {
+fn at_analyst(context: &EventContext, analyst: &Analyst) -> Option<Text> {
     let (work, asked) = (analyst.layout.settings.work, analyst.asked);
     let shards = counted(asked.into(), "shard");
-    if moment.step().kind == StepKind::Start {
+    if context.step().kind == StepKind::Start {
         return Some(match work {
             Work::List if asked > 1 => say!(
                 "The seller is not the shard key, so the query fans out to all {asked} shards",
@@ -375,7 +375,7 @@ fn at_analyst(moment: &Moment, analyst: &Analyst) -> Option<Text> {
             _ => say!("The statement goes to {shards}", "语句发给 {asked} 个分片"),
         });
     }
-    match (moment.delivered()?, analyst.awaited.len()) {
+    match (context.delivered()?, analyst.awaited.len()) {
         (Message::Found(Found::Rows(_)), 0) => {}
         (Message::Found(Found::Counts(_)), 0) => {
             return Some(Text::new("All shards have returned their counts", "所有分片均已返回统计结果"));

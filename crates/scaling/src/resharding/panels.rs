@@ -39,8 +39,8 @@ pub(super) fn panel(map: &Map) -> Panel {
     }
 }
 
-fn keys_at<'a>(map: &'a Map, place: u8) -> impl Iterator<Item = Key> + 'a {
-    map.layout.keys().filter(move |key| map.row(place, *key).is_some())
+fn keys_at<'a>(map: &'a Map, index: u8) -> impl Iterator<Item = Key> + 'a {
+    map.layout.keys().filter(move |key| map.row(index, *key).is_some())
 }
 
 /// The values written to each row, on any shard.
@@ -54,26 +54,26 @@ fn written(map: &Map) -> Written {
     written
 }
 
-fn rows(map: &Map, place: u8, written: &Written) -> ShardRows {
+fn rows(map: &Map, index: u8, written: &Written) -> ShardRows {
     let settings = &map.layout.settings;
     // Two shards that both accept writes to a row assign the same version.
     let lacks = |row: Row, write: &Row| {
         row.version < write.version || (map.epoch == 1 && row.version == write.version && row != *write)
     };
-    let state = |key: Key| match (written.get(&key), map.row(place, key)) {
+    let state = |key: Key| match (written.get(&key), map.row(index, key)) {
         (Some(writes), _) if writes.contains(&None) => RowState::Deleted,
         (Some(writes), Some(row)) if writes.iter().flatten().any(|write| lacks(row, write)) => RowState::Stale,
         _ if !map.layout.moves(key) => RowState::Stays,
-        _ if map.home(key) != place => RowState::Copied,
-        _ if map.epoch > 0 || map.layout.owner(1, key) == place => RowState::Moved,
+        _ if map.home(key) != index => RowState::Copied,
+        _ if map.epoch > 0 || map.layout.owner(1, key) == index => RowState::Moved,
         _ => RowState::WillMove(settings.shard(map.layout.owner(1, key))),
     };
-    let (mut keys, copies): (Vec<Key>, Vec<Key>) = keys_at(map, place).partition(|key| map.home(*key) == place);
+    let (mut keys, copies): (Vec<Key>, Vec<Key>) = keys_at(map, index).partition(|key| map.home(*key) == index);
     // After cutover, rows left on the old shard are never read.
     if map.epoch == 0 {
         keys.extend(copies);
     }
-    ShardRows { node: settings.shard(place), rows: keys.into_iter().map(|key| (key, state(key))).collect() }
+    ShardRows { node: settings.shard(index), rows: keys.into_iter().map(|key| (key, state(key))).collect() }
 }
 
 fn tables(counts: &[u32]) -> Vec<QueuedMessage> {

@@ -10,7 +10,10 @@ use faultline_sim::bookkeeping;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use std::sync::Arc;
 
-pub mod claim {
+#[doc(hidden)]
+pub use crate::deprecated::resharding_properties::*;
+
+pub mod property {
     use faultline_protocol::prelude::*;
 
     pub const ROWS_INTACT: PropertySpec = eventually(
@@ -57,12 +60,12 @@ pub mod claim {
 }
 
 pub static PROPERTIES: &[Property] = &[
-    claim::ROWS_INTACT.watched(|| watching(Default::default(), rows_intact)),
-    claim::STAYS_DELETED.watched(|| watching(Default::default(), stays_deleted)),
-    claim::ONE_WRITER.watched(|| watching(Commits::default(), one_writer)),
-    claim::NO_STEP_BACK.watched(|| watching(Default::default(), no_step_back)),
-    claim::SHORT_WAIT.watched(|| watching((), short_wait)),
-    claim::UNIQUE_IDS.watched(|| watching((), unique_ids)),
+    property::ROWS_INTACT.watched(|| watching(Default::default(), rows_intact)),
+    property::STAYS_DELETED.watched(|| watching(Default::default(), stays_deleted)),
+    property::ONE_WRITER.watched(|| watching(Commits::default(), one_writer)),
+    property::NO_STEP_BACK.watched(|| watching(Default::default(), no_step_back)),
+    property::SHORT_WAIT.watched(|| watching((), short_wait)),
+    property::UNIQUE_IDS.watched(|| watching((), unique_ids)),
 ];
 
 /// Each row's writes across all shards, in the order they became durable.
@@ -133,7 +136,7 @@ fn rows_intact((commits, outstanding): &mut Wrong, view: &View) -> MonitorOutput
         return MonitorOutput::Unchanged;
     }
     let wrong = commits.first_wrong(view, |key, row| !commits.is_deleted(key) && row != commits.last(key));
-    outstanding.judge(wrong.or_else(|| commits.first_missed(view)), |(key, _)| {
+    outstanding.evaluate(wrong.or_else(|| commits.first_missed(view)), |(key, _)| {
         say!("the shard that owns row {key} is missing its last write", "第 {key} 行所在的分片缺少该行的最新写入")
     })
 }
@@ -143,7 +146,7 @@ fn stays_deleted((commits, outstanding): &mut Wrong, view: &View) -> MonitorOutp
         return MonitorOutput::Unchanged;
     }
     let wrong = commits.first_wrong(view, |key, row| commits.is_deleted(key) && row.is_some());
-    outstanding.judge(wrong, |(key, _)| {
+    outstanding.evaluate(wrong, |(key, _)| {
         say!("row {key} was deleted, but its shard still serves it", "第 {key} 行已被删除，在所属分片上却还能查到")
     })
 }

@@ -10,6 +10,9 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::sort_by_key;
 use std::sync::Arc;
 
+#[doc(hidden)]
+pub use crate::deprecated::resharding_queries::*;
+
 const PAGE_SIZE: u32 = 10;
 const ROWS_INSERTED: u32 = 3;
 
@@ -48,7 +51,7 @@ pub enum Found {
 }
 
 /// Executes a query on one shard.
-pub fn answer(shard: &mut Shard, query: Query, turn: &mut Turn<Shard>) -> Found {
+pub fn respond(shard: &mut Shard, query: Query, turn: &mut Turn<Shard>) -> Found {
     let layout = shard.layout.clone();
     let local = layout.keys().filter(|key| shard.row(*key).is_some());
     match query {

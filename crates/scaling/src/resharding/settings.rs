@@ -1,6 +1,6 @@
 //! Settings, node layout and validation.
 
-use super::properties::claim;
+use super::properties::property;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 
@@ -9,7 +9,9 @@ pub use crate::deprecated::resharding_settings::*;
 
 settings! {
     pub struct Settings {
-        way: Strategy = choice("way")
+        /// The strategy.
+#[doc(alias = "strategy")]
+way: Strategy = choice("way")
             .named("Strategy", "迁移方案")
             .help("How rows are migrated to their new shards.", "将数据迁移到新分片的方式。")
             .cited("Vitess, VReplication"),
@@ -227,16 +229,16 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// shards skip the ownership check
-    #[mistake("unchecked", "分片不校验路由", claim::ONE_WRITER)]
+    #[mistake("unchecked", "分片不校验路由", property::ONE_WRITER)]
     Unchecked,
     /// binlog replay starts after the backfill
-    #[mistake("log-from-end", "全量复制结束后才取 binlog 位点", claim::NO_STEP_BACK)]
+    #[mistake("log-from-end", "全量复制结束后才取 binlog 位点", property::NO_STEP_BACK)]
     LogFromEnd,
     /// cut over before catching up
-    #[mistake("switch-early", "增量没追平就切换", claim::NO_STEP_BACK)]
+    #[mistake("switch-early", "增量没追平就切换", property::NO_STEP_BACK)]
     SwitchEarly,
     /// differences are repaired after cutover
-    #[mistake("repair-late", "切换后仍以旧库为准修复", claim::NO_STEP_BACK)]
+    #[mistake("repair-late", "切换后仍以旧库为准修复", property::NO_STEP_BACK)]
     RepairLate,
 }
 
@@ -259,8 +261,8 @@ impl Settings {
     }
 
     /// The node of the shard with this zero-based index.
-    pub fn shard(&self, place: u8) -> NodeId {
-        NodeId(self.writers() + u8::from(self.is_query()) + u8::from(self.added > 0) + place)
+    pub fn shard(&self, index: u8) -> NodeId {
+        NodeId(self.writers() + u8::from(self.is_query()) + u8::from(self.added > 0) + index)
     }
 
     /// The effective placement.

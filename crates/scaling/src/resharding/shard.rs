@@ -82,12 +82,12 @@ impl Shard {
     }
 
     fn write_second(&mut self, change: RowChange, turn: &mut Turn<Shard>) -> Reply {
-        let manner = match self.layout.settings.way {
+        let mode = match self.layout.settings.way {
             Strategy::Update => WriteMode::IfPresent,
             Strategy::Newer => WriteMode::IfAbsentOrNewer,
             _ => WriteMode::Overwrite,
         };
-        if !manner.affects(self.row(change.key), change.row) {
+        if !mode.affects(self.row(change.key), change.row) {
             return Reply::ZeroRows;
         }
         self.record(Record::Carried(vec![change]), turn);
@@ -180,7 +180,7 @@ impl Role for Shard {
             Message::Order { call, order } => {
                 responses.push((from, Message::Report { call: *call, report: self.execute(order, turn) }));
             }
-            Message::Query(query) => responses.push((from, Message::Found(queries::answer(self, *query, turn)))),
+            Message::Query(query) => responses.push((from, Message::Found(queries::respond(self, *query, turn)))),
             _ => return,
         }
         responses.extend(self.release(turn));

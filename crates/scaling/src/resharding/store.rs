@@ -98,8 +98,8 @@ pub struct Store {
 
 impl Store {
     /// The row, if the shard with index `place` has it.
-    pub fn row(&self, layout: &Layout, place: u8, key: Key) -> Option<Row> {
-        self.changed.get(&key).copied().unwrap_or_else(|| (layout.owner(0, key) == place).then_some(Row::FIRST))
+    pub fn row(&self, layout: &Layout, index: u8, key: Key) -> Option<Row> {
+        self.changed.get(&key).copied().unwrap_or_else(|| (layout.owner(0, key) == index).then_some(Row::FIRST))
     }
 }
 

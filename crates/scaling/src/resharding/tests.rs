@@ -1,7 +1,7 @@
 //! Tests of each strategy's guarantees, the share of rows moved, and Redis rules against `tests/vectors/data`.
 
 use super::comparison::COMPARISON;
-use super::properties::claim::{NO_STEP_BACK, ONE_WRITER, ROWS_INTACT, STAYS_DELETED};
+use super::properties::property::{NO_STEP_BACK, ONE_WRITER, ROWS_INTACT, STAYS_DELETED};
 use super::slots::{Route, Slot, hashed_part, slot};
 use crate::tests::{can_break, run};
 use faultline_protocol::prelude::*;
@@ -19,25 +19,26 @@ fn search_finds_each_strategys_anomalies_under_concurrent_writes() {
         ("newer", [true, false, true]),
         ("log", [true, true, true]),
     ];
-    for (way, expected) in strategies {
-        let is_safe = |(work, claim)| can_break(&format!("{SMALL}&way={way}&work={work}"), claim, "delay=1").is_none();
-        assert_eq!(workloads.map(is_safe), expected, "{way}");
+    for (strategy, expected) in strategies {
+        let is_safe =
+            |(work, claim)| can_break(&format!("{SMALL}&way={strategy}&work={work}"), claim, "delay=1").is_none();
+        assert_eq!(workloads.map(is_safe), expected, "{strategy}");
     }
 }
 
 #[test]
 fn correct_strategies_are_safe_under_faults() {
-    for way in ["log", "log&back=with-log", "stop", "slots"] {
+    for strategy in ["log", "log&back=with-log", "stop", "slots"] {
         for seed in 0..12_u64 {
             let (node, at) = (["m", "s1", "s3", "c1"][seed as usize % 4], 3 + 9 * seed);
             let run = run(&format!(
-                "1/resharding?way={way}&shards=2&rows=8&batch=3&work=steady&requests=14&latency-model=uniform&\
+                "1/resharding?way={strategy}&shards=2&rows=8&batch=3&work=steady&requests=14&latency-model=uniform&\
                  seed={seed}&power={node}@{at}ms&restart={node}@{}ms&pause=s2@{}ms+15ms",
                 at + 4,
                 100 - 7 * seed
             ));
-            assert!(SAFETY.iter().all(|claim| holds(&run, *claim)), "{way}, seed {seed}");
-            assert!(measured(&run, "move-time") > 0, "{way}, seed {seed}: the migration must finish");
+            assert!(SAFETY.iter().all(|claim| holds(&run, *claim)), "{strategy}, seed {seed}");
+            assert!(measured(&run, "move-time") > 0, "{strategy}, seed {seed}: the migration must finish");
         }
     }
 }
@@ -138,13 +139,13 @@ fn migrating_slots_are_routed_as_redis_specifies() {
 #[test]
 fn comparison_advice_matches_its_measures() {
     let [quiet, busy] = [0, 1].map(|trial| &COMPARISON.trials[trial].loads[0]);
-    for way in COMPARISON.ways {
-        let (name, quiet) = (&way.name.en, run(&way.under(quiet)));
+    for strategy in COMPARISON.ways {
+        let (name, quiet) = (&strategy.name.en, run(&strategy.under(quiet)));
         let is_modulo = !name.contains("ring") && !name.contains("slots");
         assert!(measured(&quiet, "share-moved").abs_diff(if is_modulo { 80 } else { 20 }) <= 3, "{name}");
         let stopped = measured(&quiet, "writes-stopped");
         assert!(if name.contains("Stop") { stopped >= 8_000_000 } else { stopped < 20_000 }, "{name}");
-        let mut runs = (1..=6).map(|seed| run(&format!("{}&seed={seed}", way.under(busy))));
+        let mut runs = (1..=6).map(|seed| run(&format!("{}&seed={seed}", strategy.under(busy))));
         match name.contains("Dual writes") {
             true => assert!(runs.any(|run| !holds(&run, STAYS_DELETED)), "{name}"),
             false => assert!(runs.all(|run| SAFETY.iter().all(|claim| holds(&run, *claim))), "{name}"),

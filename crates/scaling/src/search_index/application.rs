@@ -8,7 +8,7 @@ use faultline_components::store::{self, Query, Response, Write};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// The intervention that reconciles the index with the database.
+/// The custom fault that reconciles the index with the database.
 pub const RECONCILE: &str = "reconcile";
 
 /// The continuation to run when the database or the index responds.
@@ -176,8 +176,8 @@ impl Application {
         }
     }
 
-    fn on_database_response(&mut self, number: u32, answer: &Response<Row>, turn: &mut Turn<Application>) {
-        match (self.statements.then.remove(&number), answer) {
+    fn on_database_response(&mut self, number: u32, response: &Response<Row>, turn: &mut Turn<Application>) {
+        match (self.statements.then.remove(&number), response) {
             (Some(Then::Index(edit)), Response::Committed) => {
                 let changes = self.products.apply(edit);
                 self.index(changes, Then::Saved(edit), turn);

@@ -6,7 +6,7 @@ use super::tables::{Products, Row};
 use faultline_components::store::{self, Write};
 use faultline_protocol::prelude::*;
 
-/// The intervention by which the indexer loses its next change.
+/// The custom fault by which the indexer loses its next change.
 pub const SKIP: &str = "skip";
 /// The maximum number of attempts, with exponential backoff. A real indexer retries forever; a run must end.
 pub const ATTEMPTS_MAX: u8 = 7;

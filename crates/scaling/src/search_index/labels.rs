@@ -55,9 +55,9 @@ fn with(short: Text, content: &Text) -> MessageLabel {
     MessageLabel::new(joined(&short, " ", content), short)
 }
 
-pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> MessageLabel {
+pub(super) fn label(message: &Message, context: &EventContext, settings: &Settings) -> MessageLabel {
     let primary = |routing: &Routing| {
-        let (short, name) = (Text::new("primary", "主分片"), moment.display_name(routing.primary));
+        let (short, name) = (Text::new("primary", "主分片"), context.display_name(routing.primary));
         MessageLabel::new(joined(&short, " = ", &name), short)
     };
     match message {

@@ -5,7 +5,7 @@ use super::settings::Settings;
 use faultline_components::NoTimer;
 use faultline_protocol::prelude::*;
 
-/// The intervention that promotes the replica.
+/// The custom fault that promotes the replica.
 pub const FAIL_OVER: &str = "fail-over";
 
 /// The primary term, primary and in-sync replica, as set by the master.

@@ -48,7 +48,7 @@ use follower::Follower;
 use index::Index;
 use master::Master;
 use plans::Plan;
-use properties::claim;
+use properties::property;
 use settings::{DATABASE, Settings};
 use tables::{Products, Store};
 
@@ -66,11 +66,11 @@ impl Definition for SearchIndex {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
-    const INTERVENTIONS: &'static [Intervention] = words::INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["bounded-lag"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["gc-deletes"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
@@ -78,10 +78,10 @@ impl Definition for SearchIndex {
 
     fn is_judged(settings: &Settings, property: &Property) -> bool {
         match property.id {
-            id if id == claim::STAYS_DELETED.id => settings.plan == Plan::Delete,
-            id if id == claim::FRESH.id => settings.plan != Plan::Rebuild,
-            id if id == claim::FINDS.id => !settings.plan.after_saving().is_empty(),
-            id if id == claim::NO_DIRTY_READ.id => settings.replicas > 0,
+            id if id == property::STAYS_DELETED.id => settings.plan == Plan::Delete,
+            id if id == property::FRESH.id => settings.plan != Plan::Rebuild,
+            id if id == property::FINDS.id => !settings.plan.after_saving().is_empty(),
+            id if id == property::NO_DIRTY_READ.id => settings.replicas > 0,
             _ => true,
         }
     }
@@ -112,16 +112,16 @@ impl Definition for SearchIndex {
         Topology { links, ..Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency) }
     }
 
-    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, settings)
+    fn cards(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, settings)
     }
 
-    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
-        Some(labels::label(message.payload.get()?, moment, settings))
+    fn label(message: &trace::Message, context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
+        Some(labels::label(message.payload.get()?, context, settings))
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
     fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {
@@ -136,7 +136,7 @@ impl Definition for SearchIndex {
         }
     }
 
-    fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
-        panels::panels(&moment.view(), settings)
+    fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {
+        panels::panels(&context.view(), settings)
     }
 }

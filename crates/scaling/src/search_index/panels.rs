@@ -9,7 +9,8 @@ use faultline_protocol::prelude::*;
 
 pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {
     let Some(tables) = history(view, settings).pop() else { return Vec::new() };
-    let rows = tables.documents().map(|document| letter(document.product.id, described(document), StatusKind::Idle));
+    let rows =
+        tables.documents().map(|document| queued_message(document.product.id, described(document), StatusKind::Idle));
     let mut boxes =
         vec![Mailbox { node: DATABASE, name: Text::new("Rows", "数据库记录"), letters: rows.collect() }];
     for node in (0..=settings.replicas).map(|place| settings.copy(place)) {
@@ -33,11 +34,15 @@ fn stored(operation: &Operation, tables: &Products) -> QueuedMessage {
         Content::Marked => say!("v{version}: soft-deleted", "v{version}：已逻辑删除"),
         Content::Deleted(_) => say!("v{version}: deleted", "v{version}：已删除"),
     };
-    letter(id, state, if operation.document() == tables.document(id) { StatusKind::Idle } else { StatusKind::Waiting })
+    queued_message(
+        id,
+        state,
+        if operation.document() == tables.document(id) { StatusKind::Idle } else { StatusKind::Waiting },
+    )
 }
 
-fn letter(id: u8, state: Text, mood: StatusKind) -> QueuedMessage {
-    QueuedMessage { name: format!("#{id}"), state, mood }
+fn queued_message(id: u8, state: Text, kind: StatusKind) -> QueuedMessage {
+    QueuedMessage { name: format!("#{id}"), state, mood: kind }
 }
 
 fn described(Document { product: Product { version, price, stock, .. }, category }: Document) -> Text {

@@ -12,7 +12,10 @@ use faultline_sim::bookkeeping;
 use faultline_sim::sorted::SortedSet;
 use faultline_sim::trace::Step;
 
-pub mod claim {
+#[doc(hidden)]
+pub use crate::deprecated::search_index_properties::*;
+
+pub mod property {
     use faultline_protocol::prelude::*;
 
     pub const AGREES: PropertySpec =
@@ -66,13 +69,13 @@ pub mod claim {
 }
 
 pub static PROPERTIES: &[Property] = &[
-    claim::AGREES.watched(|| watching(Default::default(), agrees)),
-    claim::STAYS_DELETED.watched(|| watching(Default::default(), stays_deleted)),
-    claim::FRESH.watched(|| watching(Default::default(), fresh)),
-    claim::FINDS.watched(|| watching((), finds)),
-    claim::COMMITTED.watched(|| watching(Default::default(), committed)),
-    claim::KEPT.watched(|| watching(Default::default(), kept)),
-    claim::NO_DIRTY_READ.watched(|| watching(Default::default(), no_dirty_read)),
+    property::AGREES.watched(|| watching(Default::default(), agrees)),
+    property::STAYS_DELETED.watched(|| watching(Default::default(), stays_deleted)),
+    property::FRESH.watched(|| watching(Default::default(), fresh)),
+    property::FINDS.watched(|| watching((), finds)),
+    property::COMMITTED.watched(|| watching(Default::default(), committed)),
+    property::KEPT.watched(|| watching(Default::default(), kept)),
+    property::NO_DIRTY_READ.watched(|| watching(Default::default(), no_dirty_read)),
 ];
 
 /// The run's settings, remembered from the first node that runs.
@@ -143,7 +146,7 @@ fn was_committed(history: &[Products], Document { product, .. }: Document) -> bo
 fn agrees((known, outstanding): &mut (CachedSettings, Outstanding<u8>), view: &View) -> MonitorOutput {
     let Some(settings) = known.if_relevant(view) else { return MonitorOutput::Unchanged };
     let Some(tables) = history(view, &settings).pop() else { return MonitorOutput::Unchanged };
-    outstanding.judge(differing(&tables, &hits(view, &settings)).first().map(|(id, _)| *id), |id| {
+    outstanding.evaluate(differing(&tables, &hits(view, &settings)).first().map(|(id, _)| *id), |id| {
         say!("index and database differ on product {id}", "商品 {id} 在索引和数据库里不一致")
     })
 }
@@ -152,7 +155,7 @@ fn stays_deleted((known, outstanding): &mut (CachedSettings, Outstanding<u8>), v
     let Some(settings) = known.if_relevant(view) else { return MonitorOutput::Unchanged };
     let Some(tables) = history(view, &settings).pop() else { return MonitorOutput::Unchanged };
     let found = hits(view, &settings).into_iter().map(|hit| hit.product.id).find(|id| tables.document(*id).is_none());
-    outstanding.judge(found, |id| {
+    outstanding.evaluate(found, |id| {
         say!("product {id} is deleted in the database but still searchable", "商品 {id} 在数据库里已删除，却还能搜到")
     })
 }

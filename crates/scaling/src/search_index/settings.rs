@@ -1,7 +1,7 @@
 //! Settings, node layout and validation.
 
 use super::plans::Plan;
-use super::properties::claim;
+use super::properties::property;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 
@@ -10,7 +10,9 @@ pub use crate::deprecated::search_index_settings::*;
 
 settings! {
     pub struct Settings {
-        way: Strategy = choice("way")
+        /// The strategy.
+#[doc(alias = "strategy")]
+way: Strategy = choice("way")
             .named("Strategy", "同步方案")
             .help("How a change gets from the database into the index.", "数据库的变更怎样进入索引。"),
         plan: Plan = choice("plan")
@@ -90,7 +92,7 @@ pub enum Strategy {
     #[word("two-writes", "双写：先数据库，后索引")]
     TwoWrites,
     /// dual writes: index, then database
-    #[mistake("index-first", "双写：先索引，后数据库", claim::COMMITTED)]
+    #[mistake("index-first", "双写：先索引，后数据库", property::COMMITTED)]
     IndexFirst,
 }
 
@@ -138,19 +140,19 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// the version is updated_at, in seconds
-    #[mistake("seconds", "用秒级的 updated_at 当版本号", claim::FRESH)]
+    #[mistake("seconds", "用秒级的 updated_at 当版本号", property::FRESH)]
     Seconds,
     /// the indexer treats a conflict as a failure
-    #[mistake("conflict-fails", "同步程序把版本冲突当成失败", claim::FRESH)]
+    #[mistake("conflict-fails", "同步程序把版本冲突当成失败", property::FRESH)]
     ConflictFails,
     /// deletes carry no version
-    #[mistake("bare-delete", "删除时不带版本号", claim::FRESH)]
+    #[mistake("bare-delete", "删除时不带版本号", property::FRESH)]
     BareDelete,
     /// only the changed fields are sent
-    #[mistake("partial", "只发送变化的字段", claim::FRESH)]
+    #[mistake("partial", "只发送变化的字段", property::FRESH)]
     Partial,
     /// the primary removes its replica without asking the master
-    #[mistake("alone", "主分片绕过主节点剔除副本", claim::KEPT)]
+    #[mistake("alone", "主分片绕过主节点剔除副本", property::KEPT)]
     Alone,
 }
 
@@ -161,8 +163,8 @@ pub const DATABASE: NodeId = NodeId(1);
 
 impl Settings {
     /// The node of a shard copy. Index 0 is the initial primary.
-    pub fn copy(&self, place: u8) -> NodeId {
-        NodeId(2 + u8::from(self.way.has_follower()) + place)
+    pub fn copy(&self, index: u8) -> NodeId {
+        NodeId(2 + u8::from(self.way.has_follower()) + index)
     }
 
     pub fn master(&self) -> NodeId {

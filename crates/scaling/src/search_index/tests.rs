@@ -1,6 +1,6 @@
 //! Tests of version checks against `tests/vectors/data`, fault tolerance and refresh cost.
 
-use super::properties::claim::*;
+use super::properties::property::*;
 use super::shard::{Condition, Content, Operation, Shard, Stamp};
 use crate::tests::{can_break, scenario};
 use faultline_protocol::prelude::*;
@@ -94,9 +94,9 @@ fn a_renamed_category_is_one_write_for_each_product() {
 
 #[test]
 fn versioned_indexer_tolerates_drops_and_duplicates() {
-    for way in ["log", "outbox"] {
-        let link = format!("1/search-index?way={way}&plan=two-changes&workers=4");
-        assert_eq!(can_break(&link, AGREES, "drop=1,twice=1"), None, "{way}");
+    for strategy in ["log", "outbox"] {
+        let link = format!("1/search-index?way={strategy}&plan=two-changes&workers=4");
+        assert_eq!(can_break(&link, AGREES, "drop=1,twice=1"), None, "{strategy}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! Protocol summary, scope, glossary and interventions.
+//! Protocol summary, scope, glossary and custom faults.
 
 use super::application::RECONCILE;
 use super::follower::{Checkpoint, SKIP};
@@ -79,8 +79,8 @@ pub const TERMS: &[Term] = terms![
     Timer::TERMS,
 ];
 
-pub static INTERVENTIONS: &[Intervention] = &[
-    Intervention {
+pub static CUSTOM_FAULTS: &[CustomFault] = &[
+    CustomFault {
         key: RECONCILE,
         name: Text::new("Reconcile the index with the database", "执行对账"),
         help: Text::new(
@@ -90,7 +90,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         applies: |node, topology| topology.name(node) == "app",
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: SKIP,
         name: Text::new("The next change is skipped", "将跳过下一条变更"),
         help: Text::new(
@@ -100,7 +100,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         applies: |node, topology| topology.name(node) == "f",
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: FAIL_OVER,
         name: Text::new("Promote the replica", "把副本分片升为主分片"),
         help: Text::new(

@@ -2,7 +2,7 @@
 
 use super::guards::Breaker;
 use super::message::{Call, Deadline, Message};
-use super::properties::{claim, owed_to_users};
+use super::properties::{owed_to_users, property};
 use super::service::Service;
 use super::settings::{SecondPath, Settings, USERS};
 use super::store::{Store, StoreFault};
@@ -33,7 +33,7 @@ fn users_card(users: Option<&Users>, settings: &Settings) -> Card {
     let is_load = settings.is_load() && settings.second_path == SecondPath::None;
     match users.filter(|_| is_load) {
         Some(users) if users.is_in_outage() => {
-            let has_lasted = users.clicks == settings.clicks && owed_to_users(settings) == claim::RECOVERS;
+            let has_lasted = users.clicks == settings.clicks && owed_to_users(settings) == property::RECOVERS;
             card.band(band(BandKind::Wrong, ["most requests fail", "outage"], ["多数请求失败", "故障"]))
                 .alert(has_lasted.then_some(Text::new("No recovery", "未恢复")))
         }

@@ -71,8 +71,10 @@ impl Charting for Tally {
                 }
             }
             (StepKind::Send(_), ..) => self.change_backlog(node, at, |calls| calls.saturating_sub(1)),
-            (StepKind::Deliver(_), Some((_, message)), _) => match message.answer() {
-                Some((ticket, answer)) => self.complete(Origin { caller: node, ticket }, answer == Response::Reply, at),
+            (StepKind::Deliver(_), Some((_, message)), _) => match message.response() {
+                Some((ticket, response)) => {
+                    self.complete(Origin { caller: node, ticket }, response == Response::Reply, at)
+                }
                 None => self.change_backlog(node, at, |calls| calls + 1),
             },
             (StepKind::Fire(_), _, Some(&Timer::TimeOut(ticket))) => {

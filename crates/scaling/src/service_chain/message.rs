@@ -17,12 +17,16 @@ pub struct CallId {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Origin {
     pub caller: NodeId,
+    /// The request ID.
+    #[doc(alias = "request_id")]
     pub ticket: CallId,
 }
 
 /// One attempt by one layer.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Call {
+    /// The request ID.
+    #[doc(alias = "request_id")]
     pub ticket: CallId,
     /// From 1.
     pub attempt: u32,
@@ -94,22 +98,22 @@ pub enum Response {
 
 impl Message {
     /// `None` for a call.
-    pub fn answer(&self) -> Option<(CallId, Response)> {
+    pub fn response(&self) -> Option<(CallId, Response)> {
         match *self {
             Message::Call(_) => None,
-            Message::Reply(ticket) => Some((ticket, Response::Reply)),
-            Message::Error(ticket) => Some((ticket, Response::Error)),
-            Message::Overloaded(ticket) => Some((ticket, Response::Overloaded)),
-            Message::Late(ticket) => Some((ticket, Response::Late)),
-            Message::BreakerOpen(ticket) => Some((ticket, Response::BreakerOpen)),
+            Message::Reply(request_id) => Some((request_id, Response::Reply)),
+            Message::Error(request_id) => Some((request_id, Response::Error)),
+            Message::Overloaded(request_id) => Some((request_id, Response::Overloaded)),
+            Message::Late(request_id) => Some((request_id, Response::Late)),
+            Message::BreakerOpen(request_id) => Some((request_id, Response::BreakerOpen)),
         }
     }
 }
 
 impl Origin {
     /// Responds to the caller.
-    pub fn answer<R: Role<Message = Message>>(self, answer: Response, turn: &mut Turn<R>) {
-        let message = match answer {
+    pub fn respond<R: Role<Message = Message>>(self, response: Response, turn: &mut Turn<R>) {
+        let message = match response {
             Response::Reply => Message::Reply,
             Response::Error => Message::Error,
             Response::Overloaded => Message::Overloaded,
@@ -124,7 +128,10 @@ impl Origin {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Timer {
     /// A user sends a request.
+    ///
+    /// A request.
     #[word("click" = "request", "请求", "用户发起一次请求。")]
+    #[doc(alias = "Request")]
     Click(u32),
     /// The caller stops waiting. The callee is not notified.
     #[word("time-out" = "timeout", "超时", "调用方等待超时，但被调用方并不知情。")]

@@ -46,7 +46,7 @@ use faultline_protocol::{Value, Values};
 use faultline_sim::fault::Fault;
 use faultline_sim::time::TIME_MAX_MICROS;
 use faultline_sim::trace::{self, Ending, Trace};
-use properties::claim;
+use properties::property;
 use service::Service;
 use settings::{Breakers, LATENCY, SecondPath, Settings};
 use store::Store;
@@ -70,13 +70,13 @@ impl Definition for ServiceChain {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
-    const INTERVENTIONS: &'static [Intervention] = words::INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["few-calls", "no-work-for-nobody", "recovers", "goodput", "answered", "contained", "breaker-probes"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["timeout", "patience"];
     const NATURAL_LIMITS: &'static [&'static str] = &["budget", "errors"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)
@@ -111,27 +111,27 @@ impl Definition for ServiceChain {
 
     fn is_judged(settings: &Settings, property: &Property) -> bool {
         match property.id {
-            id if id == claim::FEW_CALLS.id || id == claim::NO_WASTE.id => true,
-            id if id == claim::ONE_ORDER.id => settings.creates_orders,
-            id if id == claim::BREAKER_PROBES.id => settings.breakers != Breakers::Off,
+            id if id == property::FEW_CALLS.id || id == property::NO_WASTE.id => true,
+            id if id == property::ONE_ORDER.id => settings.creates_orders,
+            id if id == property::BREAKER_PROBES.id => settings.breakers != Breakers::Off,
             id => id == properties::owed_to_users(settings).id,
         }
     }
 
-    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(&moment.view(), settings)
+    fn cards(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(&context.view(), settings)
     }
 
-    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+    fn label(message: &trace::Message, _context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
         Some(cards::label(message.payload.get()?, settings))
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
-    fn panels(moment: &Moment, _world: &World, _settings: &Settings) -> Vec<Panel> {
-        panels::panels(&moment.view())
+    fn panels(context: &EventContext, _world: &World, _settings: &Settings) -> Vec<Panel> {
+        panels::panels(&context.view())
     }
 
     fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
@@ -158,7 +158,7 @@ impl Definition for ServiceChain {
         let mut values = values.clone();
         values.set("clicks", Value::Number(requests));
         // Leaves a margin for slow random arrivals.
-        let lasting = settings.between_clicks().times(2 * u64::from(requests) + 20) + settings.patience;
+        let lasting = settings.think_time().times(2 * u64::from(requests) + 20) + settings.patience;
         Some((values, lasting.min(Span::micros(TIME_MAX_MICROS))))
     }
 }

@@ -8,22 +8,22 @@ use super::users::Users;
 use super::worker_limit;
 use faultline_protocol::prelude::*;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let here = &moment.display_name(moment.step().node);
-    if let Some((before, _)) = moment.ran::<Users>() {
-        return at_users(moment, before);
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let here = &context.display_name(context.step().node);
+    if let Some((before, _)) = context.ran::<Users>() {
+        return at_users(context, before);
     }
-    if let Some(((before, _), (after, _))) = moment.ran::<Service>().zip(moment.runs::<Service>()) {
-        return at_service(moment, before, after, here);
+    if let Some(((before, _), (after, _))) = context.ran::<Service>().zip(context.runs::<Service>()) {
+        return at_service(context, before, after, here);
     }
-    at_database(moment, moment.runs::<Store>()?.0, here)
+    at_database(context, context.runs::<Store>()?.0, here)
 }
 
 /// The call that completes in this event, with its response, or `None` for a timeout.
-fn completed(moment: &Moment) -> Option<(CallId, Option<Response>)> {
-    match moment.fired() {
-        Some(&Timer::TimeOut(ticket)) => Some((ticket, None)),
-        _ => moment.delivered::<Message>()?.answer().map(|(ticket, answer)| (ticket, Some(answer))),
+fn completed(context: &EventContext) -> Option<(CallId, Option<Response>)> {
+    match context.fired() {
+        Some(&Timer::TimeOut(request_id)) => Some((request_id, None)),
+        _ => context.delivered::<Message>()?.response().map(|(request_id, response)| (request_id, Some(response))),
     }
 }
 
@@ -31,8 +31,8 @@ fn both(first: &Text, second: &Text) -> Text {
     say!("{first}. {second}", "{first:#}。{second:#}")
 }
 
-fn at_users(moment: &Moment, before: &Users) -> Option<Text> {
-    if let Some(&Timer::Click(request)) = moment.fired() {
+fn at_users(context: &EventContext, before: &Users) -> Option<Text> {
+    if let Some(&Timer::Click(request)) = context.fired() {
         return Some(match before.settings.takes_second_path(request) {
             true => say!(
                 "A user sends request {request}, which takes the second path",
@@ -41,20 +41,20 @@ fn at_users(moment: &Moment, before: &Users) -> Option<Text> {
             false => say!("A user sends request {request}", "用户发起请求 {request}"),
         });
     }
-    let (ticket, answer) = completed(moment)?;
-    let request = ticket.click;
-    let Some(since) = before.waiting_since(ticket) else {
+    let (request_id, response) = completed(context)?;
+    let request = request_id.click;
+    let Some(since) = before.waiting_since(request_id) else {
         return Some(say!(
             "The user is no longer waiting for request {request}",
             "用户已不再等待请求 {request} 的响应"
         ));
     };
-    let took = moment.view().now(moment.step().node).since(since).short();
-    Some(match answer {
+    let took = context.view().now(context.step().node).since(since).short();
+    Some(match response {
         Some(Response::Reply) => {
             let outcome = say!("Request {request} succeeds after {took}", "请求 {request} 成功，耗时 {took}");
             let is_last = request == before.settings.clicks;
-            match is_last.then(|| worker_limit::explanation(moment, &before.settings)).flatten() {
+            match is_last.then(|| worker_limit::explanation(context, &before.settings)).flatten() {
                 Some(explanation) => both(&outcome, &explanation),
                 None => outcome,
             }
@@ -64,8 +64,8 @@ fn at_users(moment: &Moment, before: &Users) -> Option<Text> {
     })
 }
 
-fn at_service(moment: &Moment, before: &Service, after: &Service, here: &Text) -> Option<Text> {
-    if let Some(Message::Call(Call { ticket, .. })) = moment.delivered() {
+fn at_service(context: &EventContext, before: &Service, after: &Service, here: &Text) -> Option<Text> {
+    if let Some(Message::Call(Call { ticket, .. })) = context.delivered() {
         let (request, waiting) = (ticket.click, after.waiting());
         if waiting > before.waiting() {
             return Some(say!(
@@ -73,20 +73,20 @@ fn at_service(moment: &Moment, before: &Service, after: &Service, here: &Text) -
                 "{here:#}没有空闲线程处理请求 {request}，已有 {waiting} 个调用在排队"
             ));
         }
-        return match moment.sent().next()?.1 {
+        return match context.sent().next()?.1 {
             Message::Error(_) => Some(say!(
                 "{here} fails request {request} with an internal error",
                 "{here:#}内部出错，请求 {request} 的调用失败"
             )),
             Message::Overloaded(_) => Some(queue_is_full(here, request)),
-            _ => next_attempt(moment, after, here),
+            _ => next_attempt(context, after, here),
         };
     }
-    if let Some(Timer::BackOff(_)) = moment.fired() {
-        return next_attempt(moment, after, here);
+    if let Some(Timer::BackOff(_)) = context.fired() {
+        return next_attempt(context, after, here);
     }
-    let (ticket, answer) = completed(moment)?;
-    let (request, me) = (ticket.click, moment.step().node);
+    let (ticket, response) = completed(context)?;
+    let (request, me) = (ticket.click, context.step().node);
     let Some(job) = before.awaiting(ticket) else {
         return Some(say!(
             "{here} discards a late response for request {request}",
@@ -94,7 +94,7 @@ fn at_service(moment: &Moment, before: &Service, after: &Service, here: &Text) -
         ));
     };
     let attempt = job.tries;
-    let mut outcome = match answer {
+    let mut outcome = match response {
         Some(Response::Reply) => {
             say!("{here} returns the result of request {request}", "{here:#}把请求 {request} 的结果返回上游")
         }
@@ -112,11 +112,11 @@ fn at_service(moment: &Moment, before: &Service, after: &Service, here: &Text) -
         (false, true) => outcome = both(&outcome, &Text::new("The circuit breaker closes", "熔断器关闭，调用恢复")),
         _ => {}
     }
-    let (answer, settings) = (answer.unwrap_or(Response::Error), &before.settings);
-    let reaction = match moment.sent().next().map(|(_, message)| message) {
-        _ if answer == Response::Reply => return Some(outcome),
+    let (response, settings) = (response.unwrap_or(Response::Error), &before.settings);
+    let reaction = match context.sent().next().map(|(_, message)| message) {
+        _ if response == Response::Reply => return Some(outcome),
         _ if after.backs_off(ticket) => say!("{here} backs off", "{here:#}开始退避"),
-        _ if !settings.is_retried(answer) => Text::new(
+        _ if !settings.is_retried(response) => Text::new(
             "The rejection is propagated upstream without a retry",
             "调用被拒绝后不重试，直接把错误返回给上游",
         ),
@@ -128,7 +128,7 @@ fn at_service(moment: &Moment, before: &Service, after: &Service, here: &Text) -
         }
         Some(Message::Call(_)) => say!("{here} retries", "{here:#}发起重试"),
         Some(Message::BreakerOpen(_)) => Text::new("The circuit breaker blocks the retry", "重试被熔断器拦截"),
-        Some(Message::Late(_)) if answer != Response::Late => {
+        Some(Message::Late(_)) if response != Response::Late => {
             Text::new("The deadline leaves no time for a retry", "剩余时间不足，不再重试")
         }
         Some(Message::Error(_) | Message::Overloaded(_)) => {
@@ -139,9 +139,9 @@ fn at_service(moment: &Moment, before: &Service, after: &Service, here: &Text) -
     Some(both(&outcome, &reaction))
 }
 
-fn next_attempt(moment: &Moment, after: &Service, here: &Text) -> Option<Text> {
-    let (to, message) = moment.sent::<Message>().next()?;
-    let (to, Subject(request)) = (moment.display_name(to), Named::subject(message));
+fn next_attempt(context: &EventContext, after: &Service, here: &Text) -> Option<Text> {
+    let (to, message) = context.sent::<Message>().next()?;
+    let (to, Subject(request)) = (context.display_name(to), Named::subject(message));
     Some(match *message {
         Message::Call(_) if matches!(after.breaker(request), Breaker::HalfOpen { .. }) => say!(
             "{here}'s circuit breaker goes half-open and probes {to}",
@@ -174,14 +174,14 @@ fn deadline_exceeded(here: &Text, request: u32) -> Text {
     )
 }
 
-fn at_database(moment: &Moment, after: &Store, here: &Text) -> Option<Text> {
-    if let StepKind::Strike(_) = moment.step().kind {
-        return fault_begins(moment, after, here);
+fn at_database(context: &EventContext, after: &Store, here: &Text) -> Option<Text> {
+    if let StepKind::Strike(_) = context.step().kind {
+        return fault_begins(context, after, here);
     }
     let (number, waiting) = (after.received, after.waiting());
-    if let Some(Message::Call(Call { ticket, .. })) = moment.delivered() {
+    if let Some(Message::Call(Call { ticket, .. })) = context.delivered() {
         let request = ticket.click;
-        return Some(match moment.sent().next().map(|(_, message)| message) {
+        return Some(match context.sent().next().map(|(_, message)| message) {
             Some(Message::Error(_)) => {
                 say!("{here} receives call {number} and returns an error", "{here:#}收到第 {number} 次调用，返回错误")
             }
@@ -203,10 +203,10 @@ fn at_database(moment: &Moment, after: &Store, here: &Text) -> Option<Text> {
             }
         });
     }
-    let outcome = match *moment.fired()? {
+    let outcome = match *context.fired()? {
         Timer::Done(Origin { caller, ticket }) => {
-            let (request, name) = (ticket.click, moment.display_name(caller));
-            let service = moment.view().node::<Service>(caller).and_then(|(service, _)| service);
+            let (request, name) = (ticket.click, context.display_name(caller));
+            let service = context.view().node::<Service>(caller).and_then(|(service, _)| service);
             match service.and_then(|service| service.awaiting(ticket)) {
                 Some(_) => {
                     say!("{here} finishes a call for request {request}", "{here:#}执行完请求 {request} 的一次调用")
@@ -223,7 +223,7 @@ fn at_database(moment: &Moment, after: &Store, here: &Text) -> Option<Text> {
         }
         _ => return None,
     };
-    Some(match moment.sent().filter(|(_, message)| matches!(message, Message::Late(_))).count() {
+    Some(match context.sent().filter(|(_, message)| matches!(message, Message::Late(_))).count() {
         0 => outcome,
         late => both(
             &outcome,
@@ -235,10 +235,10 @@ fn at_database(moment: &Moment, after: &Store, here: &Text) -> Option<Text> {
     })
 }
 
-/// Only an intervention sets a timer, and that timer ends the fault.
-fn fault_begins(moment: &Moment, after: &Store, here: &Text) -> Option<Text> {
-    let StepKind::Set(timer) = moment.effects().first()?.kind else { return None };
-    let duration = moment.trace.local(timer).due.since(moment.step().at).short();
+/// Only a custom fault sets a timer, and that timer ends the fault.
+fn fault_begins(context: &EventContext, after: &Store, here: &Text) -> Option<Text> {
+    let StepKind::Set(timer) = context.effects().first()?.kind else { return None };
+    let duration = context.trace.local(timer).due.since(context.step().at).short();
     Some(match after.trouble? {
         StoreFault::Stalled => {
             say!("{here} stalls for {duration}, so calls queue up", "{here:#}卡顿 {duration}，调用只排队、不执行")

@@ -9,7 +9,10 @@ use super::users::Users;
 use faultline_protocol::prelude::*;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub mod claim {
+#[doc(hidden)]
+pub use crate::deprecated::service_chain_properties::*;
+
+pub mod property {
     use faultline_protocol::prelude::*;
 
     pub const FEW_CALLS: PropertySpec = always(
@@ -71,14 +74,14 @@ pub mod claim {
 }
 
 pub static PROPERTIES: &[Property] = &[
-    claim::FEW_CALLS.watched(|| watching(0, few_calls)),
-    claim::NO_WASTE.watched(|| watching(BTreeMap::new(), no_waste)),
-    claim::RECOVERS.watched(|| watching(Outstanding::default(), recovers)),
-    claim::GOODPUT.watched(|| watching((0, 0), goodput)),
-    claim::ANSWERED.watched(|| watching((), answered)),
-    claim::CONTAINED.watched(|| watching((), contained)),
-    claim::ONE_ORDER.watched(|| watching(BTreeSet::new(), one_order)),
-    claim::BREAKER_PROBES.watched(|| watching((), breaker_probes)),
+    property::FEW_CALLS.watched(|| watching(0, few_calls)),
+    property::NO_WASTE.watched(|| watching(BTreeMap::new(), no_waste)),
+    property::RECOVERS.watched(|| watching(Outstanding::default(), recovers)),
+    property::GOODPUT.watched(|| watching((0, 0), goodput)),
+    property::ANSWERED.watched(|| watching((), answered)),
+    property::CONTAINED.watched(|| watching((), contained)),
+    property::ONE_ORDER.watched(|| watching(BTreeSet::new(), one_order)),
+    property::BREAKER_PROBES.watched(|| watching((), breaker_probes)),
 ];
 
 /// Goodput is evaluated over windows of this many calls.
@@ -87,13 +90,13 @@ const GOODPUT_CALLS: u32 = 20;
 /// The one of four user-facing properties that applies under these settings.
 pub fn owed_to_users(settings: &Settings) -> PropertySpec {
     if settings.second_path != SecondPath::None {
-        claim::CONTAINED
+        property::CONTAINED
     } else if !settings.is_load() || settings.errors > 0 {
-        claim::ANSWERED
+        property::ANSWERED
     } else if settings.rate > settings.capacity {
-        claim::GOODPUT
+        property::GOODPUT
     } else {
-        claim::RECOVERS
+        property::RECOVERS
     }
 }
 
@@ -153,7 +156,7 @@ fn started_for(view: &View) -> Option<Origin> {
 }
 
 fn recovers(outage: &mut Outstanding<()>, view: &View) -> MonitorOutput {
-    outage.judge(users(view).is_some_and(Users::is_in_outage).then_some(()), |()| {
+    outage.evaluate(users(view).is_some_and(Users::is_in_outage).then_some(()), |()| {
         Text::new("Most of the last five completed requests failed", "最近完成的五个请求多数失败")
     })
 }

@@ -79,17 +79,17 @@ impl Role for Service {
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn) {
         if let Message::Call(call) = message {
             self.accept(from, call, turn);
-        } else if let Some((ticket, answer)) = message.answer() {
-            self.complete_attempt(ticket, answer, turn);
+        } else if let Some((request_id, response)) = message.response() {
+            self.complete_attempt(request_id, response, turn);
         }
         self.dispatch(turn);
     }
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn) {
         match *timer {
-            Timer::TimeOut(ticket) => self.complete_attempt(ticket, Response::Error, turn),
-            Timer::BackOff(ticket) => {
-                if let Some(job) = self.backing_off.remove(ticket) {
+            Timer::TimeOut(request_id) => self.complete_attempt(request_id, Response::Error, turn),
+            Timer::BackOff(request_id) => {
+                if let Some(job) = self.backing_off.remove(request_id) {
                     self.call(job, turn);
                 }
             }
@@ -118,12 +118,12 @@ impl Service {
         let origin = Origin { caller, ticket: call.ticket };
         let random = turn.draw("error", &[self.me.0.into(), call.ticket.click.into(), call.ticket.serial]);
         if one_of(random, 1_000) < u64::from(self.settings.errors) {
-            return origin.answer(Response::Error, turn);
+            return origin.respond(Response::Error, turn);
         }
         let size = self.pool_size();
         let pool = &mut self.pools[self.pool_of(call.ticket.click)];
         if pool.busy >= size && pool.waiting.len() >= self.settings.queue as usize {
-            return origin.answer(Response::Overloaded, turn);
+            return origin.respond(Response::Overloaded, turn);
         }
         pool.waiting.push_back(Job { origin, deadline: call.deadline.map(|deadline| deadline.here(turn)), tries: 0 });
     }
@@ -167,34 +167,34 @@ impl Service {
     }
 
     /// Handles an attempt's response or timeout. A late response is discarded.
-    fn complete_attempt(&mut self, ticket: CallId, answer: Response, turn: &mut Turn) {
-        let Some(job) = self.calling.remove(ticket) else { return };
+    fn complete_attempt(&mut self, request_id: CallId, response: Response, turn: &mut Turn) {
+        let Some(job) = self.calling.remove(request_id) else { return };
         let (settings, now) = (self.settings, turn.now());
         if settings.breakers != Breakers::Off {
-            self.breakers[self.breaker_of(ticket.click)].record(ticket, answer != Response::Reply, now);
+            self.breakers[self.breaker_of(request_id.click)].record(request_id, response != Response::Reply, now);
         }
-        if !settings.is_retried(answer) || job.tries >= settings.tries_at(self.me) {
-            return self.finish(job, answer, turn);
+        if !settings.is_retried(response) || job.tries >= settings.tries_at(self.me) {
+            return self.finish(job, response, turn);
         }
         let mut pause = settings.back_off_after(job.tries);
         if settings.jitter {
-            let draw = turn.draw("jitter", &[self.me.0.into(), ticket.serial]);
+            let draw = turn.draw("jitter", &[self.me.0.into(), request_id.serial]);
             pause = Distribution::Uniform { from: Span::ZERO, to: pause }.sample(draw);
         }
         if job.is_late(now.after(pause)) {
             self.finish(job, Response::Late, turn);
-        } else if settings.retries == Retries::Budget && !self.budgets[self.branch(ticket.click)].spend() {
-            self.finish(job, answer, turn);
+        } else if settings.retries == Retries::Budget && !self.budgets[self.branch(request_id.click)].spend() {
+            self.finish(job, response, turn);
         } else if pause == Span::ZERO {
             self.call(job, turn);
         } else {
-            self.backing_off.add(Timer::BackOff, ticket, now.after(pause), job);
+            self.backing_off.add(Timer::BackOff, request_id, now.after(pause), job);
         }
     }
 
-    fn finish(&mut self, job: Job, answer: Response, turn: &mut Turn) {
+    fn finish(&mut self, job: Job, response: Response, turn: &mut Turn) {
         self.pools[self.pool_of(job.origin.ticket.click)].busy -= 1;
-        job.origin.answer(answer, turn);
+        job.origin.respond(response, turn);
     }
 
     fn branch(&self, click: u32) -> usize {
@@ -229,13 +229,13 @@ impl Service {
     }
 
     /// The job that is waiting for this attempt.
-    pub fn awaiting(&self, ticket: CallId) -> Option<&Job> {
-        self.calling.get(ticket)
+    pub fn awaiting(&self, request_id: CallId) -> Option<&Job> {
+        self.calling.get(request_id)
     }
 
     /// Whether a job is backing off after this attempt.
-    pub fn backs_off(&self, ticket: CallId) -> bool {
-        self.backing_off.get(ticket).is_some()
+    pub fn backs_off(&self, request_id: CallId) -> bool {
+        self.backing_off.get(request_id).is_some()
     }
 
     /// The breaker that this request's calls must pass.

@@ -1,7 +1,7 @@
 //! The protocol's parameters, call graph and timeouts.
 
 use super::message::Response;
-use super::properties::claim;
+use super::properties::property;
 use faultline_protocol::prelude::*;
 
 /// The one-way latency of every message.
@@ -103,7 +103,9 @@ settings! {
         rate: u32 = number("load", 1..=10_000, 3)
             .named("Request rate (requests/s)", "请求速率（QPS）")
             .help("Open-loop load: requests keep arriving regardless of response time.", "开环负载：无论系统多慢，请求都照常到达。"),
-        clicks: u32 = number("clicks", 1..=1_000_000, 30)
+        /// The number of requests.
+#[doc(alias = "requests")]
+clicks: u32 = number("clicks", 1..=1_000_000, 30)
             .named("Requests", "请求总数")
             .help("With 10 or more requests, the run can be scaled up into a load test.", "请求数不少于 10 个时，可放大规模进行压测。"),
         is_random: bool = either("timing", const { &[
@@ -115,7 +117,9 @@ settings! {
                 "Random: inter-arrival times and database service times are exponentially distributed, as in M/M/1.",
                 "随机：请求间隔和数据库耗时都服从指数分布，即 M/M/1。",
             ),
-        patience: Span = time("patience", Span::millis(10)..=DURATION_MAX, Span::seconds(4))
+        /// The request timeout.
+#[doc(alias = "timeout")]
+patience: Span = time("patience", Span::millis(10)..=DURATION_MAX, Span::seconds(4))
             .named("Client timeout", "客户端超时")
             .help("How long a user waits for a response.", "用户等待响应的最长时间。"),
         errors: u32 = number("errors", 0..=1_000, 0)
@@ -179,16 +183,16 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// retries on “overloaded” errors
-    #[mistake("retry-overloaded", "收到“过载”也重试", claim::FEW_CALLS)]
+    #[mistake("retry-overloaded", "收到“过载”也重试", property::FEW_CALLS)]
     RetryOverloaded,
     /// retries are unlimited
-    #[mistake("no-limit", "重试不限次数", claim::FEW_CALLS)]
+    #[mistake("no-limit", "重试不限次数", property::FEW_CALLS)]
     NoLimit,
     /// deadlines use the wall clock
-    #[mistake("wall-clock", "截止时间用墙上时钟", claim::ANSWERED)]
+    #[mistake("wall-clock", "截止时间用墙上时钟", property::ANSWERED)]
     WallClock,
     /// the circuit breaker counts its own rejections as failures
-    #[mistake("count-refusals", "熔断器把自己拒绝的调用也算作失败", claim::BREAKER_PROBES)]
+    #[mistake("count-refusals", "熔断器把自己拒绝的调用也算作失败", property::BREAKER_PROBES)]
     CountRefusals,
 }
 
@@ -246,8 +250,8 @@ impl Settings {
 }
 
 impl Settings {
-    pub fn is_retried(&self, answer: Response) -> bool {
-        match answer {
+    pub fn is_retried(&self, response: Response) -> bool {
+        match response {
             Response::Error | Response::Late => true,
             Response::Overloaded => self.mistake == Mistake::RetryOverloaded,
             Response::Reply | Response::BreakerOpen => false,
@@ -278,15 +282,15 @@ impl Settings {
     }
 
     /// The most database calls that this many requests may cause: one layer's attempts, or what all budgets allow.
-    pub fn calls_allowed(&self, clicks: u32) -> u64 {
+    pub fn calls_allowed(&self, requests: u32) -> u64 {
         if self.retries != Retries::Budget {
-            return u64::from(clicks) * u64::from(self.tries);
+            return u64::from(requests) * u64::from(self.tries);
         }
         let layers = if self.side_service().is_some() { self.depth.max(2) } else { self.depth };
-        (0..layers).fold(clicks.into(), |calls, _| calls + calls * u64::from(self.budget) / 100)
+        (0..layers).fold(requests.into(), |calls, _| calls + calls * u64::from(self.budget) / 100)
     }
 
-    pub fn between_clicks(&self) -> Span {
+    pub fn think_time(&self) -> Span {
         interval_at(self.rate)
     }
 

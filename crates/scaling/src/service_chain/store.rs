@@ -11,9 +11,9 @@ pub use crate::deprecated::service_chain_store::*;
 
 type Turn<'a> = RoleTurn<'a, Store>;
 
-/// The intervention that makes it queue calls but execute none, for a number of milliseconds.
+/// The custom fault that makes it queue calls but execute none, for a number of milliseconds.
 pub const STALL: &str = "stall";
-/// The intervention that makes it fail every new call, for a number of milliseconds.
+/// The custom fault that makes it fail every new call, for a number of milliseconds.
 pub const FAIL: &str = "fail";
 
 /// An injected fault.
@@ -34,6 +34,8 @@ pub struct Store {
     #[serde(skip)]
     settings: Settings,
     pool: Pool<Query>,
+    /// The injected fault.
+    #[doc(alias = "fault")]
     pub trouble: Option<StoreFault>,
     /// Calls since it started.
     pub received: u32,
@@ -57,10 +59,10 @@ impl Role for Store {
         self.received = self.received.saturating_add(1);
         let origin = Origin { caller, ticket: call.ticket };
         if self.trouble == Some(StoreFault::Failing) {
-            return origin.answer(Response::Error, turn);
+            return origin.respond(Response::Error, turn);
         }
         if (self.is_busy() || self.trouble.is_some()) && self.waiting() >= self.settings.queue {
-            return origin.answer(Response::Overloaded, turn);
+            return origin.respond(Response::Overloaded, turn);
         }
         self.pool.waiting.push_back(Query { origin, deadline: call.deadline.map(|deadline| deadline.here(turn)) });
         self.begin_next(turn);
@@ -71,7 +73,7 @@ impl Role for Store {
             Timer::Done(origin) => {
                 self.pool.finish(0);
                 self.executed = self.executed.saturating_add(1);
-                origin.answer(Response::Reply, turn);
+                origin.respond(Response::Reply, turn);
             }
             Timer::WellAgain => self.trouble = None,
             Timer::Click(_) | Timer::TimeOut(_) | Timer::BackOff(_) => {}
@@ -80,12 +82,12 @@ impl Role for Store {
     }
 
     fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn) -> bool {
-        let (trouble, millis) = match (key, arguments) {
+        let (fault, millis) = match (key, arguments) {
             (STALL, &[millis]) => (StoreFault::Stalled, millis),
             (FAIL, &[millis]) => (StoreFault::Failing, millis),
             _ => return false,
         };
-        self.trouble = Some(trouble);
+        self.trouble = Some(fault);
         turn.set(Timer::WellAgain, Span::millis(millis.into()));
         self.begin_next(turn);
         true
@@ -111,7 +113,7 @@ impl Store {
         while let Some((worker, Query { origin, deadline })) = self.pool.start_next() {
             if deadline.is_some_and(|deadline| deadline.since(turn.now()) < mean) {
                 self.pool.finish(worker);
-                origin.answer(Response::Late, turn);
+                origin.respond(Response::Late, turn);
             } else {
                 let draw = turn.draw("service", &[origin.ticket.click.into(), origin.ticket.serial]);
                 turn.set(Timer::Done(origin), self.settings.around(mean).sample(draw));

@@ -1,6 +1,6 @@
 //! Retry amplification, queueing against the closed forms, and the mitigations under faults.
 
-use super::properties::claim::{ANSWERED, BREAKER_PROBES, CONTAINED, FEW_CALLS, GOODPUT, NO_WASTE, RECOVERS};
+use super::properties::property::{ANSWERED, BREAKER_PROBES, CONTAINED, FEW_CALLS, GOODPUT, NO_WASTE, RECOVERS};
 use crate::tests::{can_break, scenario};
 use faultline_scenario::run::Run;
 use faultline_search::load_test::{LoadReport, LoadTest};
@@ -11,11 +11,11 @@ fn run(rest: &str) -> Run {
     Run::of(scenario(&format!("1/service-chain{rest}")))
 }
 
-fn loaded(rest: &str, clicks: u32) -> LoadReport {
-    let mut test = LoadTest::new(&scenario(&format!("1/service-chain{rest}")), clicks).unwrap();
-    while !test.go_on(u32::MAX) {}
+fn loaded(rest: &str, requests: u32) -> LoadReport {
+    let mut test = LoadTest::new(&scenario(&format!("1/service-chain{rest}")), requests).unwrap();
+    while !test.advance(u32::MAX) {}
     let report = test.report();
-    assert_eq!(report.settled, clicks, "{rest}");
+    assert_eq!(report.settled, requests, "{rest}");
     report
 }
 
@@ -47,7 +47,7 @@ fn each_retry_budget_adds_ten_percent() {
 #[test]
 fn events_per_request_match_the_help_text() {
     for (depth, events) in [(2, 8), (5, 14)] {
-        let cost = |clicks| loaded(&format!("?depth={depth}"), clicks).events;
+        let cost = |requests| loaded(&format!("?depth={depth}"), requests).events;
         assert_eq!(cost(20) - cost(10), 10 * events);
     }
 }

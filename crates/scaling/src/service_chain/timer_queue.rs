@@ -18,18 +18,18 @@ impl<T> TimerQueue<T> {
         TimerQueue { waits: BTreeMap::new(), by_time: BTreeMap::new(), armed: None }
     }
 
-    pub fn add(&mut self, timer: fn(CallId) -> Timer, ticket: CallId, due: LocalTime, value: T) {
-        self.waits.insert(ticket, (due, value));
-        self.by_time.insert((due, ticket), timer(ticket));
+    pub fn add(&mut self, timer: fn(CallId) -> Timer, request_id: CallId, due: LocalTime, value: T) {
+        self.waits.insert(request_id, (due, value));
+        self.by_time.insert((due, request_id), timer(request_id));
     }
 
-    pub fn get(&self, ticket: CallId) -> Option<&T> {
-        self.waits.get(&ticket).map(|(_, value)| value)
+    pub fn get(&self, request_id: CallId) -> Option<&T> {
+        self.waits.get(&request_id).map(|(_, value)| value)
     }
 
-    pub fn remove(&mut self, ticket: CallId) -> Option<T> {
-        let (due, value) = self.waits.remove(&ticket)?;
-        self.by_time.remove(&(due, ticket));
+    pub fn remove(&mut self, request_id: CallId) -> Option<T> {
+        let (due, value) = self.waits.remove(&request_id)?;
+        self.by_time.remove(&(due, request_id));
         Some(value)
     }
 

@@ -20,6 +20,8 @@ pub struct Users {
     pub settings: Settings,
     /// The start time of each pending request.
     awaited: TimerQueue<LocalTime>,
+    /// The number of requests.
+    #[doc(alias = "requests")]
     pub clicks: u32,
     pub answered: u32,
     /// The latest failed request.
@@ -57,8 +59,8 @@ impl Role for Users {
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn) {
-        if let Some((ticket, answer)) = message.answer() {
-            self.complete(ticket, answer == Response::Reply);
+        if let Some((request_id, response)) = message.response() {
+            self.complete(request_id, response == Response::Reply);
         }
         self.awaited.arm(turn);
     }
@@ -66,7 +68,7 @@ impl Role for Users {
     fn fire(&mut self, timer: &Timer, turn: &mut Turn) {
         match *timer {
             Timer::Click(click) => self.send_request(click, turn),
-            Timer::TimeOut(ticket) => self.complete(ticket, false),
+            Timer::TimeOut(request_id) => self.complete(request_id, false),
             Timer::BackOff(_) | Timer::Done(_) | Timer::WellAgain => {}
         }
         self.awaited.arm(turn);
@@ -91,20 +93,20 @@ impl Users {
         turn.send(FIRST_SERVICE, Message::Call(Call { ticket, attempt: 1, deadline, parent: None }));
         self.awaited.add(Timer::TimeOut, ticket, turn.now().after(settings.patience), turn.now());
         if click < settings.clicks {
-            let gap = settings.around(settings.between_clicks()).sample(turn.draw("click", &[click.into()]));
+            let gap = settings.around(settings.think_time()).sample(turn.draw("click", &[click.into()]));
             turn.set(Timer::Click(click + 1), gap);
         }
     }
 
-    fn complete(&mut self, ticket: CallId, is_answered: bool) {
-        if self.awaited.remove(ticket).is_none() {
+    fn complete(&mut self, request_id: CallId, is_answered: bool) {
+        if self.awaited.remove(request_id).is_none() {
             return;
         }
         self.failures = self.failures << 1 | u32::from(!is_answered);
         if is_answered {
             self.answered += 1;
         } else {
-            self.failed = Some(ticket.click);
+            self.failed = Some(request_id.click);
             self.failed_count += 1;
             self.had_outage |= self.is_in_outage();
         }
@@ -116,7 +118,7 @@ impl Users {
     }
 
     /// The start time of a request that is still pending.
-    pub fn waiting_since(&self, ticket: CallId) -> Option<LocalTime> {
-        self.awaited.get(ticket).copied()
+    pub fn waiting_since(&self, request_id: CallId) -> Option<LocalTime> {
+        self.awaited.get(request_id).copied()
     }
 }

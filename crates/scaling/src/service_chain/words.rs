@@ -1,4 +1,4 @@
-//! The protocol's summary, scope, terms and interventions.
+//! The protocol's summary, scope, terms and custom faults.
 
 use super::is_database;
 use super::message::{Message, Timer};
@@ -50,8 +50,8 @@ pub const TERMS: &[Term] = terms![Message::TERMS, Timer::TERMS];
 
 const DURATION: &[Argument] = &[Argument::number("milliseconds", "milliseconds", "持续时长（毫秒）", 1..=600_000)];
 
-pub static INTERVENTIONS: &[Intervention] = &[
-    Intervention {
+pub static CUSTOM_FAULTS: &[CustomFault] = &[
+    CustomFault {
         key: STALL,
         name: Text::new("Database stall", "数据库卡顿"),
         help: Text::new(
@@ -61,7 +61,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         applies: is_database,
         arguments: DURATION,
     },
-    Intervention {
+    CustomFault {
         key: FAIL,
         name: Text::new("Database errors", "数据库报错"),
         help: Text::new("For this duration, every new call returns an error.", "在此期间，所有新调用都返回错误。"),

@@ -5,7 +5,7 @@
 
 use super::is_database;
 use super::message::{Message, Timer};
-use super::properties::{claim, owed_to_users};
+use super::properties::{owed_to_users, property};
 use super::settings::{Settings, USERS};
 use faultline_protocol::prelude::*;
 use faultline_sim::trace::{EventIndex, Trace};
@@ -13,7 +13,7 @@ use faultline_sim::trace::{EventIndex, Trace};
 /// The database time for one call from every worker, if the run is about recovery and that is less than the timeout.
 pub(super) fn below_timeout(settings: &Settings) -> Option<Span> {
     let work = settings.service_time().times(settings.workers.into());
-    (owed_to_users(settings) == claim::RECOVERS && work < settings.timeout).then_some(work)
+    (owed_to_users(settings) == property::RECOVERS && work < settings.timeout).then_some(work)
 }
 
 /// How many calls found every worker of a service busy: the service neither responded nor called the next layer.
@@ -48,9 +48,9 @@ pub(super) fn work_of(calls: u64, trace: &Trace) -> Option<Span> {
 }
 
 /// Explains a recovery, if the run reached the limit.
-pub(super) fn explanation(moment: &Moment, settings: &Settings) -> Option<Text> {
+pub(super) fn explanation(context: &EventContext, settings: &Settings) -> Option<Text> {
     let (workers, work, timeout) = (settings.workers, below_timeout(settings)?.short(), settings.timeout.short());
-    (queued_calls(moment.trace, moment.topology) > 0).then(|| {
+    (queued_calls(context.trace, context.topology) > 0).then(|| {
         say!(
             "The pool of {workers} workers acted as a concurrency limit: the database needs only {work} to serve their concurrent calls, which is within the {timeout} timeout",
             "{workers} 个线程相当于限制了并发数：数据库处理完这些并发调用只需 {work}，未达到 {timeout} 的超时时间"

@@ -18,8 +18,8 @@ const RECENT_MESSAGES: usize = 64;
 
 const LAST_ID: Text = Text::new("last ID", "最新 ID");
 
-pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-    let (view, recent) = (moment.view(), recent_ids(moment));
+pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+    let (view, recent) = (context.view(), recent_ids(context));
     let card = |node: NodeId| {
         if let Some((client, _)) = view.node::<Client>(node) {
             client_card(client, settings)
@@ -51,8 +51,8 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<
 
 /// The latest IDs with their generators, the newest first. They come from a bounded tail of the trace, because a
 /// generator that restarts has forgotten the ID that it repeats.
-fn recent_ids(moment: &Moment) -> Vec<(NodeId, Id)> {
-    let (trace, event) = (moment.trace, moment.event);
+fn recent_ids(context: &EventContext) -> Vec<(NodeId, Id)> {
+    let (trace, event) = (context.trace, context.event);
     let sent = trace.messages.partition_point(|message| trace.event_of(message.sent) <= event);
     let recent = trace.messages[..sent].iter().rev().take(RECENT_MESSAGES);
     recent

@@ -19,8 +19,8 @@ impl Counter {
     pub const FROM_ONE: Counter = Counter { next: 1, increment: 1 };
 
     /// The counter of one of several databases. Offsets repeat once there are more databases than the increment.
-    pub fn in_steps(place: u8, increment: u8) -> Counter {
-        Counter { next: u64::from(place % increment) + 1, increment: increment.into() }
+    pub fn in_steps(index: u8, increment: u8) -> Counter {
+        Counter { next: u64::from(index % increment) + 1, increment: increment.into() }
     }
 }
 

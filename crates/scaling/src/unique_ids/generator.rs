@@ -77,11 +77,11 @@ pub struct Generator {
 }
 
 /// The configured worker ID of the generator at this index.
-pub fn configured_worker(settings: &Settings, place: u8) -> u32 {
+pub fn configured_worker(settings: &Settings, index: u8) -> u32 {
     match settings.mistake {
         Mistake::CopiedWorker => IMAGE_WORKER_ID,
-        Mistake::AddressByte => ADDRESSES[usize::from(place)][3].into(),
-        _ => u32::from(place) + 1,
+        Mistake::AddressByte => ADDRESSES[usize::from(index)][3].into(),
+        _ => u32::from(index) + 1,
     }
 }
 

@@ -43,7 +43,7 @@ use faultline_protocol::{Value, Values};
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::{self, Ending, Trace};
 use generator::Generator;
-use properties::claim;
+use properties::property;
 use random::RandomGenerator;
 use registry::Registry;
 use segments::SegmentGenerator;
@@ -70,15 +70,15 @@ impl Definition for UniqueIds {
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["in-time", "even"];
     const NATURAL_LIMITS: &'static [&'static str] = &["per-millisecond"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn is_judged(settings: &Settings, property: &Property) -> bool {
         match property.id {
-            id if id == claim::ORDERED.id => settings.generator_count() > 1,
-            id if id == claim::ROUGHLY_ORDERED.id => settings.way.reads_clock(),
-            id if id == claim::EVEN.id => settings.fills_shards(),
-            id if id == claim::EXACT.id => settings.format != Format::Integer,
-            id if id == claim::DISCREET.id => settings.has_competitor,
+            id if id == property::ORDERED.id => settings.generator_count() > 1,
+            id if id == property::ROUGHLY_ORDERED.id => settings.way.reads_clock(),
+            id if id == property::EVEN.id => settings.fills_shards(),
+            id if id == property::EXACT.id => settings.format != Format::Integer,
+            id if id == property::DISCREET.id => settings.has_competitor,
             _ => true,
         }
     }
@@ -117,20 +117,20 @@ impl Definition for UniqueIds {
         Assumptions::with_clients::<Client>(topology)
     }
 
-    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, world, settings)
+    fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, world, settings)
     }
 
-    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+    fn label(message: &trace::Message, _context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
         Some(cards::label(message.payload.get()?, settings))
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
-    fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
-        panels::panels(moment, settings)
+    fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {
+        panels::panels(context, settings)
     }
 
     fn measures(trace: &Trace, topology: &Topology, _faults: &[Fault], _ending: Ending) -> Vec<Measure> {

@@ -11,24 +11,24 @@ use super::settings::{Mistake, Strategy};
 use super::snowflake::IdFields;
 use faultline_protocol::prelude::*;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    if matches!(moment.step().kind, StepKind::Lose(..) | StepKind::Strike(_) | StepKind::Heal(_)) {
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    if matches!(context.step().kind, StepKind::Lose(..) | StepKind::Strike(_) | StepKind::Heal(_)) {
         return None;
     }
-    let here = &moment.display_name(moment.step().node);
-    if let Some((client, _)) = moment.runs::<Client>() {
-        return at_client(moment, client, here);
+    let here = &context.display_name(context.step().node);
+    if let Some((client, _)) = context.runs::<Client>() {
+        return at_client(context, client, here);
     }
-    responded(moment, here)
-        .or_else(|| at_generator(moment, here))
-        .or_else(|| at_segments(moment, here))
-        .or_else(|| at_store(moment, here))
+    responded(context, here)
+        .or_else(|| at_generator(context, here))
+        .or_else(|| at_segments(context, here))
+        .or_else(|| at_store(context, here))
 }
 
-fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
-    if let Some((to, Message::Next { request })) = moment.sent().next() {
-        let to = moment.display_name(to);
-        return Some(match moment.sent::<Message>().count() {
+fn at_client(context: &EventContext, client: &Client, here: &Text) -> Option<Text> {
+    if let Some((to, Message::Next { request })) = context.sent().next() {
+        let to = context.display_name(to);
+        return Some(match context.sent::<Message>().count() {
             1 => {
                 say!(
                     "{here} requests an ID from {to} for order {request}",
@@ -38,17 +38,19 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
             count => say!("{here} requests IDs for {count} orders at once", "{here:#} 同时为 {count} 笔订单取号"),
         });
     }
-    if let Some(Timer::Timeout(request)) = moment.fired() {
+    if let Some(Timer::Timeout(request)) = context.fired() {
         return Some(say!(
             "{here} times out: order {request} has no ID",
             "{here:#} 请求超时：订单 {request} 没拿到 ID"
         ));
     }
-    let (Message::Issued { request, .. } | Message::Refused { request, .. }) = moment.delivered()? else { return None };
-    if !moment.ran::<Client>()?.0.awaits(*request) {
+    let (Message::Issued { request, .. } | Message::Refused { request, .. }) = context.delivered()? else {
+        return None;
+    };
+    if !context.ran::<Client>()?.0.awaits(*request) {
         return Some(say!("{here} ignores the late response", "{here:#} 忽略迟到的响应"));
     }
-    let Message::Issued { id, .. } = moment.delivered()? else {
+    let Message::Issued { id, .. } = context.delivered()? else {
         return Some(say!("Order {request} gets no ID", "订单 {request} 没拿到 ID"));
     };
     Some(match (client.reads(*id), competitors_guess(client)) {
@@ -62,15 +64,15 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
 }
 
 /// An event that issues IDs or rejects requests.
-fn responded(moment: &Moment, here: &Text) -> Option<Text> {
-    let count = moment.sent().filter(|(_, message)| matches!(message, Message::Issued { .. })).count();
+fn responded(context: &EventContext, here: &Text) -> Option<Text> {
+    let count = context.sent().filter(|(_, message)| matches!(message, Message::Issued { .. })).count();
     if count == 0 {
-        return moment.sent().find_map(|(_, message)| match message {
-            Message::Refused { reason, .. } => Some(refused(moment, *reason, here)),
+        return context.sent().find_map(|(_, message)| match message {
+            Message::Refused { reason, .. } => Some(refused(context, *reason, here)),
             _ => None,
         });
     }
-    let all = issued(moment);
+    let all = issued(context);
     let (earlier, now) = all.split_at_checked(all.len().checked_sub(count)?)?;
     let IssuedId { id, by, .. } = *now.first()?;
     let short = id.short();
@@ -93,10 +95,10 @@ fn responded(moment: &Moment, here: &Text) -> Option<Text> {
         }
         (Id::Snowflake(value), _) => snowflake(IdFields::of(value), None, here),
         (Id::Random(..), _) => say!("{here} generates the random ID {short}", "{here:#} 随机生成 {short}"),
-        _ if moment.runs::<SegmentGenerator>().is_none() => {
+        _ if context.runs::<SegmentGenerator>().is_none() => {
             say!("The counter is persisted: {here} issues {id}", "计数器已落盘，{here:#} 发出 {id}")
         }
-        _ if moment.sends("reserve") => {
+        _ if context.sends("reserve") => {
             say!("{here} issues {id} and prefetches the next segment", "{here:#} 发出 {id}，同时预取下一个号段")
         }
         (_, Some(before)) if id.value() > before.value() + 1 => {
@@ -127,8 +129,8 @@ fn snowflake(parts: IdFields, before: Option<IdFields>, here: &Text) -> Text {
     }
 }
 
-fn refused(moment: &Moment, reason: Reason, here: &Text) -> Text {
-    let has_issued = moment.runs::<Generator>().is_some_and(|(generator, _)| generator.latest.is_some());
+fn refused(context: &EventContext, reason: Reason, here: &Text) -> Text {
+    let has_issued = context.runs::<Generator>().is_some_and(|(generator, _)| generator.latest.is_some());
     match reason {
         Reason::ClockBehind(by) if has_issued => {
             let by = by.short();
@@ -154,9 +156,9 @@ fn refused(moment: &Moment, reason: Reason, here: &Text) -> Text {
     }
 }
 
-fn at_generator(moment: &Moment, here: &Text) -> Option<Text> {
-    let (generator, disk) = moment.runs::<Generator>()?;
-    let (step, settings) = (moment.step(), &generator.settings);
+fn at_generator(context: &EventContext, here: &Text) -> Option<Text> {
+    let (generator, disk) = context.runs::<Generator>()?;
+    let (step, settings) = (context.step(), &generator.settings);
     if step.kind == StepKind::Start {
         let place = step.node.0 - settings.generator(0).0;
         let (worker, [a, b, c, d]) = (configured_worker(settings, place), ADDRESSES[usize::from(place)]);
@@ -182,10 +184,10 @@ fn at_generator(moment: &Moment, here: &Text) -> Option<Text> {
             ),
         });
     }
-    if let Some(&Message::Worker { worker, reported }) = moment.delivered() {
-        return match (reported, moment.writes("worker-file"), generator.is_running()) {
+    if let Some(&Message::Worker { worker, reported }) = context.delivered() {
+        return match (reported, context.writes("worker-file"), generator.is_running()) {
             (_, _, false) => Some(say!("{here} fails to start", "{here:#} 启动失败")),
-            _ if moment.ran::<Generator>()?.0.is_running() => None,
+            _ if context.ran::<Generator>()?.0.is_running() => None,
             (None, true, _) => Some(say!(
                 "{here} caches worker ID {worker} in a local file",
                 "{here:#} 把机器号 {worker} 缓存到本地文件"
@@ -201,20 +203,20 @@ fn at_generator(moment: &Moment, here: &Text) -> Option<Text> {
             _ => None,
         };
     }
-    if let Some(Record::Limit(_)) = moment.durable() {
+    if let Some(Record::Limit(_)) = context.durable() {
         return Some(say!("{here} has persisted its timestamp limit", "{here:#} 的时间上限已落盘"));
     }
-    if let (Some(Timer::Clock), Some(Wait::Millisecond)) = (moment.fired(), generator.wait) {
+    if let (Some(Timer::Clock), Some(Wait::Millisecond)) = (context.fired(), generator.wait) {
         return Some(say!(
             "{here} keeps waiting for the next millisecond",
             "{here:#} 的序列号已耗尽，继续等待下一毫秒"
         ));
     }
-    if moment.sends("report") {
+    if context.sends("report") {
         return Some(say!("{here} reports its local time", "{here:#} 上报本机时间"));
     }
-    let Message::Next { request } = moment.delivered()? else { return None };
-    Some(match (moment.ran::<Generator>()?.0.wait, generator.wait?) {
+    let Message::Next { request } = context.delivered()? else { return None };
+    Some(match (context.ran::<Generator>()?.0.wait, generator.wait?) {
         (Some(_), _) => say!("Order {request} queues behind a blocked request", "订单 {request} 排在等待中的请求后面"),
         (None, Wait::Sleep(span)) => {
             let span = span.short();
@@ -235,9 +237,9 @@ fn at_generator(moment: &Moment, here: &Text) -> Option<Text> {
     })
 }
 
-fn at_segments(moment: &Moment, here: &Text) -> Option<Text> {
-    let left = moment.runs::<SegmentGenerator>()?.0.left();
-    match (moment.step().kind, moment.delivered()) {
+fn at_segments(context: &EventContext, here: &Text) -> Option<Text> {
+    let left = context.runs::<SegmentGenerator>()?.0.left();
+    match (context.step().kind, context.delivered()) {
         (StepKind::Start, _) => Some(say!("{here} starts without a segment", "{here:#} 启动，尚无号段")),
         (StepKind::Disconnected(_), _) => Some(say!(
             "{here} loses its database connection; IDs left in memory: {left}",
@@ -256,9 +258,9 @@ fn at_segments(moment: &Moment, here: &Text) -> Option<Text> {
 }
 
 /// Narrates an event at a database or the registry.
-fn at_store(moment: &Moment, here: &Text) -> Option<Text> {
-    if let Some((to, message)) = moment.sent().next() {
-        let to = moment.display_name(to);
+fn at_store(context: &EventContext, here: &Text) -> Option<Text> {
+    if let Some((to, message)) = context.sent().next() {
+        let to = context.display_name(to);
         return match message {
             Message::Segment { ids } => {
                 let (first, last) = (ids.start, ids.end - 1);
@@ -277,8 +279,8 @@ fn at_store(moment: &Moment, here: &Text) -> Option<Text> {
             _ => None,
         };
     }
-    moment.written().next()?;
-    match moment.delivered()? {
+    context.written().next()?;
+    match context.delivered()? {
         Message::Next { .. } => Some(say!("{here} advances its counter and persists it", "{here:#} 递增计数器并落盘")),
         Message::Reserve { length } => {
             Some(say!("{here} advances its counter by {length}", "{here:#} 将计数器增加 {length}"))

@@ -19,9 +19,9 @@ pub(super) struct IssuedId {
 }
 
 /// All IDs issued up to and including this event, in order.
-pub(super) fn issued(moment: &Moment) -> Vec<IssuedId> {
-    let last = moment.trace.events[moment.event as usize] + moment.effects().len() as u32;
-    let sent = moment.trace.messages.iter().take_while(|message| message.sent <= last);
+pub(super) fn issued(context: &EventContext) -> Vec<IssuedId> {
+    let last = context.trace.events[context.event as usize] + context.effects().len() as u32;
+    let sent = context.trace.messages.iter().take_while(|message| message.sent <= last);
     sent.filter_map(|message| match *message.payload.get()? {
         Message::Issued { request, id } => Some(IssuedId { by: message.name.from, request, id }),
         _ => None,
@@ -29,8 +29,8 @@ pub(super) fn issued(moment: &Moment) -> Vec<IssuedId> {
     .collect()
 }
 
-pub(super) fn panels(moment: &Moment, settings: &Settings) -> Vec<Panel> {
-    let all = issued(moment);
+pub(super) fn panels(context: &EventContext, settings: &Settings) -> Vec<Panel> {
+    let all = issued(context);
     let generators = (0..settings.generator_count()).map(|place| settings.generator(place));
     let mut boxes: Vec<Mailbox> = generators.map(|node| latest(node, &all, settings)).collect();
     if settings.fills_shards() {
@@ -41,11 +41,11 @@ pub(super) fn panels(moment: &Moment, settings: &Settings) -> Vec<Panel> {
 
 fn latest(node: NodeId, all: &[IssuedId], settings: &Settings) -> Mailbox {
     let letter = |&IssuedId { request, id, .. }: &IssuedId| {
-        let (state, mood) = match all.iter().filter(|other| other.id == id).count() {
+        let (state, kind) = match all.iter().filter(|other| other.id == id).count() {
             1 => (say!("order {request}", "订单 {request}"), StatusKind::Idle),
             _ => (say!("order {request}, duplicate", "订单 {request}，重复"), StatusKind::Decided(Outcome::Abort)),
         };
-        QueuedMessage { name: id.short(), state, mood }
+        QueuedMessage { name: id.short(), state, mood: kind }
     };
     let mut letters: Vec<QueuedMessage> =
         all.iter().rev().filter(|id| id.by == node).take(IDS_SHOWN).map(letter).collect();

@@ -10,7 +10,10 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use std::collections::BTreeMap;
 
-pub mod claim {
+#[doc(hidden)]
+pub use crate::deprecated::unique_ids_properties::*;
+
+pub mod property {
     use faultline_protocol::prelude::*;
 
     pub const UNIQUE: PropertySpec = always("unique", "IDs are unique", "ID 不重复")
@@ -60,14 +63,14 @@ pub mod claim {
 }
 
 pub static PROPERTIES: &[Property] = &[
-    claim::UNIQUE.watched(|| watching(BTreeMap::new(), unique)),
-    claim::GROWING.watched(|| watching(SortedMap::new(), growing)),
-    claim::ORDERED.watched(|| watching(None, ordered)),
-    claim::ROUGHLY_ORDERED.watched(|| watching(Default::default(), roughly_ordered)),
-    claim::IN_TIME.watched(|| watching((), in_time)),
-    claim::EVEN.watched(|| watching(None, even)),
-    claim::EXACT.watched(|| watching((), exact)),
-    claim::DISCREET.watched(|| watching((), discreet)),
+    property::UNIQUE.watched(|| watching(BTreeMap::new(), unique)),
+    property::GROWING.watched(|| watching(SortedMap::new(), growing)),
+    property::ORDERED.watched(|| watching(None, ordered)),
+    property::ROUGHLY_ORDERED.watched(|| watching(Default::default(), roughly_ordered)),
+    property::IN_TIME.watched(|| watching((), in_time)),
+    property::EVEN.watched(|| watching(None, even)),
+    property::EXACT.watched(|| watching((), exact)),
+    property::DISCREET.watched(|| watching((), discreet)),
 ];
 
 /// The ID issued in this step, with its request.

@@ -1,7 +1,7 @@
 //! Parameters and node layout.
 
-use super::properties::claim;
-use super::shards::JUDGED_FROM_MEAN;
+use super::properties::property;
+use super::shards::CHECKED_FROM_MEAN;
 use super::snowflake::SEQUENCES;
 use faultline_protocol::prelude::*;
 
@@ -15,7 +15,9 @@ pub const SEGMENT_MAX: u32 = 1_000_000;
 
 settings! {
     pub struct Settings {
-        way: Strategy = choice("way")
+        /// The strategy.
+#[doc(alias = "strategy")]
+way: Strategy = choice("way")
             .named("Strategy", "发号方案")
             .help("How IDs are generated.", "ID 的生成方式。"),
         generators: u8 = number("generators", 1..=4, 3)
@@ -140,16 +142,16 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// a rejected request resets the sequence
-    #[mistake("reset-sequence", "拒绝时把序列号清零", claim::UNIQUE)]
+    #[mistake("reset-sequence", "拒绝时把序列号清零", property::UNIQUE)]
     ResetSequence,
     /// an exhausted sequence wraps around without waiting
-    #[mistake("wrap-around", "序列号耗尽时不等待下一毫秒", claim::UNIQUE)]
+    #[mistake("wrap-around", "序列号耗尽时不等待下一毫秒", property::UNIQUE)]
     WrapAround,
     /// cloning the container duplicates the worker ID
-    #[mistake("copied-worker", "机器号随容器一起复制", claim::UNIQUE)]
+    #[mistake("copied-worker", "机器号随容器一起复制", property::UNIQUE)]
     CopiedWorker,
     /// the worker ID is the last byte of the IP address
-    #[mistake("address-byte", "用 IP 的最后一段作机器号", claim::UNIQUE)]
+    #[mistake("address-byte", "用 IP 的最后一段作机器号", property::UNIQUE)]
     AddressByte,
 }
 
@@ -159,8 +161,8 @@ impl Settings {
         if self.way == Strategy::Sequence { 1 } else { self.generators }
     }
 
-    pub fn generator(&self, place: u8) -> NodeId {
-        NodeId(1 + place)
+    pub fn generator(&self, index: u8) -> NodeId {
+        NodeId(1 + index)
     }
 
     pub fn store(&self) -> NodeId {
@@ -174,7 +176,7 @@ impl Settings {
 
     /// Whether there are enough IDs to check their distribution.
     pub fn fills_shards(&self) -> bool {
-        self.requests >= JUDGED_FROM_MEAN * self.shards
+        self.requests >= CHECKED_FROM_MEAN * self.shards
     }
 
     /// Whether the parameter can affect a run, given the others.

@@ -6,8 +6,11 @@ use super::snowflake::SEQUENCES;
 use faultline_protocol::prelude::*;
 use std::iter::successors;
 
+#[doc(hidden)]
+pub use crate::deprecated::unique_ids_shards::*;
+
 /// From this mean per shard, a uniform distribution almost never gives one shard twice the mean.
-pub const JUDGED_FROM_MEAN: u32 = 25;
+pub const CHECKED_FROM_MEAN: u32 = 25;
 
 /// How many IDs each shard has.
 #[derive(Clone, Serialize)]
@@ -39,7 +42,7 @@ impl Spread {
     /// Whether there are enough IDs to tell, and one shard has more than twice the mean.
     pub fn is_skewed(&self) -> bool {
         let shards = self.counts.len() as u32;
-        self.total >= JUDGED_FROM_MEAN * shards && self.most * shards > 2 * self.total
+        self.total >= CHECKED_FROM_MEAN * shards && self.most * shards > 2 * self.total
     }
 }
 

@@ -3,7 +3,7 @@
 use super::charting::{FULLEST, FULLEST_EXPECTED};
 use super::id::Id;
 use super::message::Message;
-use super::properties::claim::{EVEN, GROWING, IN_TIME, ORDERED, ROUGHLY_ORDERED, UNIQUE};
+use super::properties::property::{EVEN, GROWING, IN_TIME, ORDERED, ROUGHLY_ORDERED, UNIQUE};
 use super::segments::next_length;
 use super::settings::Settings;
 use super::snowflake::{EPOCH, IdFields, Millisecond, Next, Snowflake};
@@ -31,7 +31,7 @@ fn ids(run: &Run) -> Vec<Id> {
 /// Runs a load test, and returns a lookup of its figures by ID.
 fn under_load(query: &str, requests: u32) -> impl Fn(&str) -> u64 + use<> {
     let mut test = LoadTest::new(&scenario(&format!("1/unique-ids-skew?{query}")), requests).unwrap();
-    while !test.go_on(u32::MAX) {}
+    while !test.advance(u32::MAX) {}
     let report = test.report();
     assert_eq!(report.settled, requests, "{query}");
     move |id| report.figures.iter().find(|figure| figure.id == id).unwrap().value.unwrap()
@@ -132,11 +132,11 @@ const SAFE_STRATEGIES: [&str; 5] =
 
 #[test]
 fn safe_strategies_survive_restarts_and_clock_jumps() {
-    for (way, seed) in SAFE_STRATEGIES.into_iter().flat_map(|way| (0..20).map(move |seed| (way, seed))) {
-        let mut link = format!("?{way}&seed={seed}&arrivals=random&requests=30&every=200ms&timeout=1s");
-        let store = if way.contains("leaf") {
+    for (strategy, seed) in SAFE_STRATEGIES.into_iter().flat_map(|strategy| (0..20).map(move |seed| (strategy, seed))) {
+        let mut link = format!("?{strategy}&seed={seed}&arrivals=random&requests=30&every=200ms&timeout=1s");
+        let store = if strategy.contains("leaf") {
             "zk"
-        } else if way.contains("segments") {
+        } else if strategy.contains("segments") {
             "db"
         } else {
             "g1"
@@ -154,8 +154,8 @@ fn safe_strategies_survive_restarts_and_clock_jumps() {
 
 #[test]
 fn no_power_loss_at_any_step_repeats_an_id() {
-    for way in SAFE_STRATEGIES {
-        let link = format!("1/unique-ids?{way}&generators=1&requests=2&every=700us");
+    for strategy in SAFE_STRATEGIES {
+        let link = format!("1/unique-ids?{strategy}&generators=1&requests=2&every=700us");
         assert_eq!(can_break(&link, UNIQUE, "power=1,restart=1"), None);
     }
 }

@@ -5,8 +5,8 @@
 use super::{Link, VERSION};
 use crate::Scenario;
 use crate::catalogue::Catalogue;
-use crate::parsing::{Piece, Read};
-use faultline_protocol::Entry;
+use crate::parsing::{InputSlice, Read};
+use faultline_protocol::ScenarioSpec;
 use faultline_text::Text;
 
 /// Replaces `?` and `&` in the nested link. No value contains it.
@@ -14,15 +14,16 @@ const SEPARATOR: &str = ";";
 
 /// The value of `beside`. It is relative to the outer link's catalogue scenario if both have the same headline
 /// property.
-pub fn write(scenario: &Scenario, entry: Option<&'static Entry>) -> String {
-    let has_same_headline = |entry: &&Entry| scenario.about.as_ref().is_some_and(|about| about.property == entry.about);
-    let link = Link { entry: entry.filter(has_same_headline), ..Link::of(scenario.clone()) }.to_string();
+pub fn write(scenario: &Scenario, spec: Option<&'static ScenarioSpec>) -> String {
+    let has_same_headline =
+        |spec: &&ScenarioSpec| scenario.about.as_ref().is_some_and(|about| about.property == spec.about);
+    let link = Link { entry: spec.filter(has_same_headline), ..Link::of(scenario.clone()) }.to_string();
     let nested = link.strip_prefix(VERSION).and_then(|rest| rest.strip_prefix('/')).unwrap_or(&link);
     nested.replacen('?', SEPARATOR, 1).replace('&', SEPARATOR)
 }
 
 /// The inverse of [`write()`].
-pub fn read(value: Piece, catalogue: Catalogue) -> Read<Scenario> {
+pub fn read(value: InputSlice, catalogue: Catalogue) -> Read<Scenario> {
     let (id, rest) = value.text().split_once(SEPARATOR).unwrap_or((value.text(), ""));
     let text = format!("{VERSION}/{id}?{}", rest.replace(SEPARATOR, "&"));
     if text.contains("beside=") {

@@ -13,7 +13,7 @@ use super::catalogue::{Catalogue, Listed};
 use super::notation::{Notation, is_fault_key};
 pub use super::parsing::ParseError;
 use super::run::{Digest, Run};
-use faultline_protocol::{Entry, Protocol};
+use faultline_protocol::{Protocol, ScenarioSpec};
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Instant;
 use faultline_text::say;
@@ -77,7 +77,8 @@ pub struct Link {
     pub scenario: Scenario,
     /// The catalogue scenario that the link is based on, which supplies the question and the suggestions. It has the
     /// same protocol.
-    pub entry: Option<&'static Entry>,
+    #[doc(alias = "scenario_spec")]
+    pub entry: Option<&'static ScenarioSpec>,
     /// Opens paused at this instant.
     pub at: Option<Instant>,
     pub play: Option<Range>,
@@ -126,13 +127,13 @@ impl Link {
     }
 
     /// A link to a scenario of the catalogue.
-    pub fn of_entry(listed: Listed) -> Link {
+    pub fn of_scenario(listed: Listed) -> Link {
         Link { entry: Some(listed.entry), ..Link::of(listed.scenario()) }
     }
 
     /// Whether the run is an unmodified catalogue scenario, so that the scenario's answer applies.
     pub fn is_as_written(&self, catalogue: Catalogue) -> bool {
-        let original = self.entry.and_then(|entry| catalogue.scenario_of(entry));
+        let original = self.entry.and_then(|spec| catalogue.scenario_of(spec));
         original.is_some_and(|original| Scenario { version: self.scenario.version, ..original } == self.scenario)
     }
 
@@ -192,7 +193,7 @@ impl PartialEq for Link {
     fn eq(&self, other: &Link) -> bool {
         let ids = |link: &Link| link.compare.iter().map(|protocol| protocol.id()).collect::<Vec<_>>();
         self.scenario == other.scenario
-            && self.entry.map(|entry| entry.id) == other.entry.map(|entry| entry.id)
+            && self.entry.map(|spec| spec.id) == other.entry.map(|spec| spec.id)
             && self.at == other.at
             && self.play == other.play
             && self.view == other.view
@@ -213,6 +214,6 @@ impl fmt::Debug for Link {
 }
 
 /// A catalogue scenario's faults in a topology that parameters may have changed. Faults on missing nodes are dropped.
-fn faults_of(entry: &Entry, notation: &Notation) -> Vec<Fault> {
-    entry.faults.iter().filter_map(|fault| notation.fault(fault).ok()).collect()
+fn faults_of(spec: &ScenarioSpec, notation: &Notation) -> Vec<Fault> {
+    spec.faults.iter().filter_map(|fault| notation.fault(fault).ok()).collect()
 }

@@ -7,7 +7,7 @@ use super::{
 use crate::assumed::{self, Assumed};
 use crate::catalogue::Catalogue;
 use crate::notation::{FAULTS, Notation, is_fault_key};
-use crate::parsing::{ParseError, Piece, Read, is_near, listed, nearest};
+use crate::parsing::{InputSlice, ParseError, Read, is_near, listed, nearest};
 use crate::{About, Scenario, alias, program};
 use faultline_protocol::{Parameter, Protocol};
 use faultline_sim::fault::FAULTS_MAX;
@@ -21,17 +21,17 @@ impl Link {
     pub fn read(text: &str, catalogue: Catalogue) -> Read<Link> {
         if text.len() > BYTES_MAX {
             let limit = BYTES_MAX / 1024;
-            let mut bad = Piece::of(text).bad(
+            let mut bad = InputSlice::of(text).bad(
                 say!("longer than {limit} KB", "长度超过 {limit} KB"),
                 Text::new("Remove some faults", "请减少故障数量"),
             );
-            bad.nearest = catalogue.entries().next().map(|listed| listed.entry.id);
+            bad.nearest = catalogue.scenarios().next().map(|listed| listed.entry.id);
             return Err(bad);
         }
         let start = text.find('#').map_or(0, |at| at + 1);
         let raw = &text[start..];
         let decoded = percent_decoded(raw);
-        read_link(Piece::of(&decoded), catalogue).or_else(|bad| {
+        read_link(InputSlice::of(&decoded), catalogue).or_else(|bad| {
             read_sanitized(text, &decoded, catalogue).unwrap_or_else(|| {
                 let [from, to] = [bad.range.start, bad.range.end].map(|at| start + offset_in_encoded(raw, at));
                 Err(Box::new(ParseError { range: from..to, ..*bad }))
@@ -44,13 +44,13 @@ impl Link {
 fn read_sanitized(text: &str, decoded: &str, catalogue: Catalogue) -> Option<Read<Link>> {
     let sanitized = Sanitized::of(text, catalogue);
     let plain = sanitized.text();
-    (plain != decoded || sanitized.is_truncated()).then(|| match read_link(Piece::of(&plain), catalogue) {
+    (plain != decoded || sanitized.is_truncated()).then(|| match read_link(InputSlice::of(&plain), catalogue) {
         Ok(link) => Ok(Link { note: sanitized.note().map(Box::new), ..link }),
         Err(bad) => Err(sanitized.locate(bad)),
     })
 }
 
-fn read_link(whole: Piece, catalogue: Catalogue) -> Read<Link> {
+fn read_link(whole: InputSlice, catalogue: Catalogue) -> Read<Link> {
     let (path, query) = match whole.split('?') {
         Some((path, query)) => (path, Some(query)),
         None => (whole, None),
@@ -62,9 +62,9 @@ fn read_link(whole: Piece, catalogue: Catalogue) -> Read<Link> {
     })?;
     // Looking for a scenario that does not exist would load every protocol's chunk.
     let protocol = catalogue.protocol(id.text());
-    let listed = if protocol.is_some() || id.text() == program::ID { None } else { catalogue.entry(id.text()) };
+    let listed = if protocol.is_some() || id.text() == program::ID { None } else { catalogue.find(id.text()) };
     let mut link = match (listed, protocol) {
-        (Some(listed), _) => Link::of_entry(listed),
+        (Some(listed), _) => Link::of_scenario(listed),
         (None, Some(protocol)) => Link::of(Scenario::of(protocol)),
         (None, None) if id.text() == program::ID => Link::of(Scenario::of(program::read(id, query, catalogue)?)),
         (None, None) => {
@@ -90,7 +90,7 @@ fn read_link(whole: Piece, catalogue: Catalogue) -> Read<Link> {
 }
 
 /// Checks the format version and returns the rest of the path.
-fn read_version(path: Piece) -> Read<Piece> {
+fn read_version(path: InputSlice) -> Read<InputSlice> {
     let Some((version, id)) = path.split('/') else {
         return Err(path.bad(
             Text::new("missing format version", "缺少格式版本号"),
@@ -116,12 +116,12 @@ fn read_version(path: Piece) -> Read<Piece> {
 }
 
 /// Parses the query. Faults and assumptions are parsed last, because parameters determine which nodes exist.
-fn read_query(link: &mut Link, query: Piece, catalogue: Catalogue) -> Read<()> {
+fn read_query(link: &mut Link, query: InputSlice, catalogue: Catalogue) -> Read<()> {
     let protocol = link.scenario.protocol;
     let mut seen: Vec<&str> = Vec::new();
-    let mut faults: Vec<(Piece, Piece)> = Vec::new();
+    let mut faults: Vec<(InputSlice, InputSlice)> = Vec::new();
     let (mut no_faults, mut order, mut assumptions) = (false, None, Vec::new());
-    for part in query.pieces('&') {
+    for part in query.split_all('&') {
         if part.text().is_empty() {
             continue;
         }
@@ -169,8 +169,8 @@ fn read_query(link: &mut Link, query: Piece, catalogue: Catalogue) -> Read<()> {
     if !faults.is_empty() || no_faults {
         let read = faults.into_iter().map(|(key, value)| notation.read_fault(key, value));
         link.scenario.faults = read.collect::<Read<Vec<_>>>()?;
-    } else if let Some(entry) = link.entry {
-        link.scenario.faults = faults_of(entry, &notation);
+    } else if let Some(spec) = link.entry {
+        link.scenario.faults = faults_of(spec, &notation);
     }
     for (key, value) in assumptions {
         let assumed = Assumed::read(key, value, &link.scenario, &topology)?;
@@ -182,7 +182,7 @@ fn read_query(link: &mut Link, query: Piece, catalogue: Catalogue) -> Read<()> {
     Ok(())
 }
 
-fn set_parameter(scenario: &mut Scenario, parameter: &'static Parameter, value: Piece) -> Read<()> {
+fn set_parameter(scenario: &mut Scenario, parameter: &'static Parameter, value: InputSlice) -> Read<()> {
     match crate::settings::parse(scenario.protocol, parameter, value.text()) {
         Ok(read) => {
             scenario.values.set(parameter.key, read);
@@ -196,7 +196,12 @@ fn set_parameter(scenario: &mut Scenario, parameter: &'static Parameter, value: 
 }
 
 /// Parses a key that is neither a fault nor a parameter.
-fn read_option(link: &mut Link, part: Piece, (key, value): (Piece, Piece), catalogue: Catalogue) -> Read<()> {
+fn read_option(
+    link: &mut Link,
+    part: InputSlice,
+    (key, value): (InputSlice, InputSlice),
+    catalogue: Catalogue,
+) -> Read<()> {
     match key.text() {
         "seed" => link.scenario.seed = value.number(0, u64::MAX)?,
         "until" => link.scenario.until = value.time()?,
@@ -231,7 +236,7 @@ fn known_keys(protocol: &'static dyn Protocol) -> impl Iterator<Item = &'static 
     parameters.chain(options).chain(FAULTS.iter().map(|(key, _)| *key))
 }
 
-fn unknown_key(protocol: &'static dyn Protocol, part: Piece, key: Piece) -> Box<ParseError> {
+fn unknown_key(protocol: &'static dyn Protocol, part: InputSlice, key: InputSlice) -> Box<ParseError> {
     let name = crate::words::referred_to(protocol);
     let what = say!("not a fault, a link option or a parameter of {name}", "不是故障、链接选项或{name:#}的参数");
     match nearest(key.text(), known_keys(protocol)).filter(|suggestion| is_near(key.text(), suggestion)) {
@@ -242,7 +247,7 @@ fn unknown_key(protocol: &'static dyn Protocol, part: Piece, key: Piece) -> Box<
     }
 }
 
-fn one_of<T: Copy>(value: Piece, words: &[(&str, T)]) -> Read<T> {
+fn one_of<T: Copy>(value: InputSlice, words: &[(&str, T)]) -> Read<T> {
     words.iter().find(|(word, _)| *word == value.text()).map(|(_, meaning)| *meaning).ok_or_else(|| {
         let words = listed(words.iter().map(|(word, _)| *word));
         value.bad(Text::new("invalid value", "取值无效"), say!("Expected one of: {words}", "可选值：{words:#}"))
@@ -250,7 +255,7 @@ fn one_of<T: Copy>(value: Piece, words: &[(&str, T)]) -> Read<T> {
 }
 
 /// `5ms-20ms`, `5ms-`, `-20ms`
-fn read_range(value: Piece) -> Read<Range> {
+fn read_range(value: InputSlice) -> Read<Range> {
     let bad = || {
         value.bad(
             Text::new("invalid time range", "时间范围无效"),
@@ -258,7 +263,7 @@ fn read_range(value: Piece) -> Read<Range> {
         )
     };
     let (from, to) = value.split('-').ok_or_else(bad)?;
-    let end = |piece: Piece| if piece.text().is_empty() { Ok(None) } else { piece.time::<Instant>().map(Some) };
+    let end = |slice: InputSlice| if slice.text().is_empty() { Ok(None) } else { slice.time::<Instant>().map(Some) };
     let range = Range { from: end(from)?, to: end(to)? };
     if range.from.unwrap_or(Instant::START) > range.to.unwrap_or(Instant::from_micros(u64::MAX)) {
         return Err(bad());
@@ -267,9 +272,9 @@ fn read_range(value: Piece) -> Read<Range> {
 }
 
 /// `table,ledger`
-fn read_sections(value: Piece) -> Read<Vec<String>> {
+fn read_sections(value: InputSlice) -> Read<Vec<String>> {
     let mut sections: Vec<String> = Vec::new();
-    for section in value.pieces(',') {
+    for section in value.split_all(',') {
         let word = section.text();
         let plain = word.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-');
         if word.is_empty() || word.len() > SECTION_BYTES_MAX || !plain || sections.len() == SECTIONS_MAX {
@@ -289,9 +294,9 @@ fn read_sections(value: Piece) -> Read<Vec<String>> {
 }
 
 /// `3pc,saga`
-fn read_protocols(value: Piece, catalogue: Catalogue) -> Read<Vec<&'static dyn Protocol>> {
+fn read_protocols(value: InputSlice, catalogue: Catalogue) -> Read<Vec<&'static dyn Protocol>> {
     let mut protocols = Vec::new();
-    for id in value.pieces(',') {
+    for id in value.split_all(',') {
         let known = catalogue.protocol(id.text()).filter(|_| protocols.len() < SECTIONS_MAX);
         protocols.push(known.ok_or_else(|| {
             let ids = listed(catalogue.protocols().map(|protocol| protocol.id()));
@@ -305,7 +310,7 @@ fn read_protocols(value: Piece, catalogue: Catalogue) -> Read<Vec<&'static dyn P
 }
 
 /// Eight hexadecimal digits.
-fn read_digest(value: Piece) -> Read<u32> {
+fn read_digest(value: InputSlice) -> Read<u32> {
     let digits = value.text();
     match u32::from_str_radix(digits, 16) {
         Ok(digest) if digits.len() == 8 && !digits.starts_with('+') => Ok(digest),
@@ -388,7 +393,7 @@ mod tests {
 
     #[test]
     fn a_time_range_may_be_open_ended() {
-        let read = |text| read_range(Piece::of(text)).ok().map(|range| (range.from, range.to));
+        let read = |text| read_range(InputSlice::of(text)).ok().map(|range| (range.from, range.to));
         let at = |micros| Some(Instant::from_micros(micros));
         assert_eq!(read("5ms-20ms"), Some((at(5_000), at(20_000))));
         assert_eq!(read("5ms-"), Some((at(5_000), None)));

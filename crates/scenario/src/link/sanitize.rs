@@ -6,7 +6,7 @@
 
 use super::VERSION;
 use crate::catalogue::Catalogue;
-use crate::parsing::{ParseError, Piece};
+use crate::parsing::{InputSlice, ParseError};
 use faultline_text::Text;
 use faultline_text::say;
 
@@ -121,7 +121,7 @@ impl Sanitized {
         let text = self.text();
         if self.is_truncated() {
             let start = text.trim_end_matches(['.', '…']).len();
-            let dots = Piece::of(&text).after(start);
+            let dots = InputSlice::of(&text).after(start);
             error = Box::new(ParseError {
                 nearest: error.nearest,
                 ..*dots.bad(
@@ -175,7 +175,7 @@ impl Sanitized {
     fn strip_page_path(&mut self, catalogue: Catalogue) {
         let ends = self.position_of(&['?']).unwrap_or(self.chars.len());
         let path: Vec<&[Char]> = self.chars[..ends].split(|ch| ch.value == '/').collect();
-        let is_page = |pair: &[&[Char]]| to_string(pair[0]) == "s" && catalogue.entry(&to_string(pair[1])).is_some();
+        let is_page = |pair: &[&[Char]]| to_string(pair[0]) == "s" && catalogue.find(&to_string(pair[1])).is_some();
         let Some(page) = path.windows(2).find(|pair| is_page(pair)) else { return };
         let tail = &self.chars[ends..];
         self.chars = [page[1], tail].concat();
@@ -260,7 +260,7 @@ impl Sanitized {
     fn normalize_path(&mut self, catalogue: Catalogue) {
         let ends = self.position_of(&['?']).unwrap_or(self.chars.len());
         let path = to_string(&self.chars[..ends]);
-        if catalogue.entry(&path).is_some() || catalogue.protocol(&path).is_some() {
+        if catalogue.find(&path).is_some() || catalogue.protocol(&path).is_some() {
             let from = self.chars.first().map_or(0, |ch| ch.from);
             let version = VERSION.chars().chain(['/']).map(|value| Char { value, from, to: from });
             self.chars.splice(..0, version);

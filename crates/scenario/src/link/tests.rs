@@ -31,7 +31,7 @@ fn a_bare_protocol_id_uses_the_defaults() {
 
 #[test]
 fn a_bare_scenario_id_opens_that_scenario() {
-    for listed in CATALOGUE.entries() {
+    for listed in CATALOGUE.scenarios() {
         let text = format!("1/{}", listed.entry.id);
         let link = read(&text);
         assert_eq!(link.scenario, listed.scenario());
@@ -243,7 +243,7 @@ fn link() -> impl Strategy<Value = Link> {
                 (language, theme, digest, version),
                 schedule,
             )| {
-                let entry = CATALOGUE.entries().nth(entry).map(|listed| listed.entry);
+                let entry = CATALOGUE.scenarios().nth(entry).map(|listed| listed.entry);
                 let mut scenario = Scenario { seed, until: Span::micros(until), ..Scenario::of(&Errand) };
                 scenario.version = version;
                 scenario.values.set("workers", Value::Number(values.0));

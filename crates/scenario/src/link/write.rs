@@ -1,7 +1,7 @@
 //! The canonical text form of a link.
 
 use super::{Link, Picture, Theme, VERSION, beside, faults_of};
-use crate::catalogue::{Listed, entries_of};
+use crate::catalogue::{Listed, scenarios_of};
 use crate::notation::Notation;
 use crate::program::CODE;
 use crate::{About, SEED_DEFAULT, UNTIL_DEFAULT};
@@ -26,7 +26,7 @@ impl Link {
     /// The catalogue scenario that the text is relative to, if it has the same protocol.
     fn listed(&self) -> Option<Listed> {
         let protocol = self.scenario.protocol;
-        self.entry.and_then(|entry| entries_of(protocol).find(|own| own.entry.id == entry.id))
+        self.entry.and_then(|spec| scenarios_of(protocol).find(|own| own.entry.id == spec.id))
     }
 
     /// The `key=value` pairs that differ from the catalogue scenario, or else from the protocol's defaults.

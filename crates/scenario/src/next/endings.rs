@@ -23,13 +23,13 @@ pub struct Endings {
 }
 
 impl Endings {
-    pub fn new(run: &Run, prospects: &[PossibleEvent]) -> Endings {
-        let faults = prospects.iter().map(|prospect| prospect.fault.clone()).collect();
+    pub fn new(run: &Run, possible_events: &[PossibleEvent]) -> Endings {
+        let faults = possible_events.iter().map(|possible| possible.fault.clone()).collect();
         Endings { scenario: run.scenario.clone(), faults, ends: Vec::new(), simulation: None }
     }
 
     /// Advances by this many actions of a run; returns whether all outcomes are known.
-    pub fn go_on(&mut self, actions: u32) -> bool {
+    pub fn advance(&mut self, actions: u32) -> bool {
         let Some(fault) = self.faults.get(self.ends.len()) else { return true };
         let limits = Limits { events_max: EVENTS_MAX, ..Limits::default() };
         let simulation = self.simulation.get_or_insert_with(|| {
@@ -37,13 +37,13 @@ impl Endings {
             scenario.faults.extend(fault.clone());
             IncrementalRun::new(long_enough(scenario), limits)
         });
-        if simulation.go_on(actions)
+        if simulation.advance(actions)
             && let Some(simulation) = self.simulation.take()
         {
             let run = simulation.finish();
             let is_complete = !run.ending.is_limit();
             let asked = run.asked().filter(|_| is_complete);
-            self.ends.push(asked.map(|judged| (judged.clone(), run.says(judged, run.len().saturating_sub(1)))));
+            self.ends.push(asked.map(|result| (result.clone(), run.verdict_text(result, run.len().saturating_sub(1)))));
         }
         self.ends.len() == self.faults.len()
     }

@@ -3,7 +3,7 @@
 
 use crate::run::Run;
 use faultline_sim::driver::{Choice, Driver, Next};
-use faultline_sim::fault::{FAULTS_MAX, Fault, Place};
+use faultline_sim::fault::{FAULTS_MAX, Fault, InjectionPoint};
 use faultline_sim::recorder::Status;
 use faultline_sim::schedule::{Scheduled, pace};
 use faultline_sim::time::TICK;
@@ -49,11 +49,11 @@ pub(super) fn suggested(run: &Run, driver: &Driver, listed: &[Choice]) -> Vec<Fa
 
 /// A trigger that precedes every other event. `None` if the next event is at another node at the same instant, because
 /// timed faults precede all events of their instant.
-fn before_all(run: &Run, driver: &Driver, node: NodeId) -> Option<Place> {
+fn before_all(run: &Run, driver: &Driver, node: NodeId) -> Option<InjectionPoint> {
     match driver.next() {
-        Next::Act(act) if act.at > driver.now() => Some(Place::At(act.at)),
-        Next::Act(act) => act.moment.filter(|moment| moment.node() == node).map(Place::Before),
-        Next::Fault { at, .. } => Some(driver.now() + TICK).filter(|soon| *soon < at).map(Place::At),
-        Next::End(_) => Some(Place::At(driver.now() + pace(&run.topology))),
+        Next::Act(act) if act.at > driver.now() => Some(InjectionPoint::At(act.at)),
+        Next::Act(act) => act.moment.filter(|anchor| anchor.node() == node).map(InjectionPoint::Before),
+        Next::Fault { at, .. } => Some(driver.now() + TICK).filter(|soon| *soon < at).map(InjectionPoint::At),
+        Next::End(_) => Some(InjectionPoint::At(driver.now() + pace(&run.topology))),
     }
 }

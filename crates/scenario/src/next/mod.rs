@@ -8,7 +8,7 @@ mod tests;
 mod trail;
 
 pub use endings::{End, Endings};
-pub use trail::{Before, Trail, struck_at};
+pub use trail::{Before, Trail, injected_at};
 
 #[doc(hidden)]
 pub use crate::deprecated::next::*;
@@ -27,6 +27,8 @@ const LISTED_MAX: usize = 12;
 /// The section of the list that an event belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
+    /// In progress.
+    #[doc(alias = "InProgress")]
     UnderWay,
     Timers,
     Faults,
@@ -45,7 +47,8 @@ pub struct PossibleEvent {
 /// The possible next events.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Next {
-    /// The first is the run's default next event, if any. Each group is contiguous.
+    /// The possible events. The first is the run's default next event, if any. Each group is contiguous.
+    #[doc(alias = "possible_events")]
     pub prospects: Vec<PossibleEvent>,
     /// The number of later events omitted.
     pub left_out: usize,
@@ -63,21 +66,21 @@ impl Next {
         let left_out = choices.len().saturating_sub(LISTED_MAX);
         let listed = &choices[..choices.len().min(LISTED_MAX)];
         let own = forced_next(run, event, choices.first(), &words);
-        let mut prospects: Vec<PossibleEvent> = own.into_iter().collect();
-        prospects.extend(listed.iter().map(|choice| PossibleEvent {
+        let mut possible_events: Vec<PossibleEvent> = own.into_iter().collect();
+        possible_events.extend(listed.iter().map(|choice| PossibleEvent {
             group: group(&choice.action),
             name: words.action(&choice.action),
             fault: Some(choice.fault()),
         }));
-        prospects.extend(faults::suggested(run, &driver, listed).into_iter().map(|fault| PossibleEvent {
+        possible_events.extend(faults::suggested(run, &driver, listed).into_iter().map(|fault| PossibleEvent {
             group: Group::Faults,
             name: words.step(&fault),
             fault: Some(fault),
         }));
-        let order: Vec<Group> = prospects.iter().map(|prospect| prospect.group).collect();
-        let place = |group| order.iter().position(|other| *other == group);
-        prospects.sort_by_key(|prospect| place(prospect.group));
-        Some(Next { prospects, left_out })
+        let order: Vec<Group> = possible_events.iter().map(|possible| possible.group).collect();
+        let index = |group| order.iter().position(|other| *other == group);
+        possible_events.sort_by_key(|possible| index(possible.group));
+        Some(Next { prospects: possible_events, left_out })
     }
 }
 

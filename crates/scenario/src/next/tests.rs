@@ -3,7 +3,7 @@ use crate::Scenario;
 use crate::catalogue::Catalogue;
 use crate::link::Link;
 use faultline_catalogue::CATALOGUE;
-use faultline_sim::fault::Place;
+use faultline_sim::fault::InjectionPoint;
 use faultline_sim::trace::Step;
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
@@ -59,11 +59,11 @@ fn a_choice_happens_next_and_preserves_the_prefix() {
     for link in RUNS {
         let run = Run::of(scenario(link));
         for event in sampled_events(&run) {
-            for prospect in Next::after(&run, event).unwrap().prospects {
-                let Some(fault) = prospect.fault else { continue };
+            for possible in Next::after(&run, event).unwrap().prospects {
+                let Some(fault) = possible.fault else { continue };
                 let other = chosen(&run, &fault);
                 let end = run.end_of(event) as usize;
-                let what = &prospect.name;
+                let what = &possible.name;
                 assert!(other.trace.steps[..end] == run.trace.steps[..end], "{link} after {event}: {what}");
                 let next = other.trace.steps.get(end).copied();
                 match &fault {
@@ -106,11 +106,11 @@ const TWO_WRITES: &str = "1/redis-lock-pause?seed=18&retry=45s&pause=c1@before:w
 /// The run, the first event after which both writes are in flight, and the choice that delivers each.
 fn two_writes() -> (Run, EventIndex, [Fault; 2]) {
     let run = Run::of(scenario(TWO_WRITES));
-    let is_write = |prospect: &PossibleEvent| matches!(&prospect.fault, Some(Fault::First { action: Scheduled::Arrives(name), .. }) if name.kind == "write");
+    let is_write = |possible: &PossibleEvent| matches!(&possible.fault, Some(Fault::First { action: Scheduled::Arrives(name), .. }) if name.kind == "write");
     let found = (0..run.len()).find_map(|event| {
         let next = Next::after(&run, event)?;
         let writes: Vec<Fault> =
-            next.prospects.into_iter().filter(is_write).filter_map(|prospect| prospect.fault).collect();
+            next.prospects.into_iter().filter(is_write).filter_map(|possible| possible.fault).collect();
         Some((event, <[Fault; 2]>::try_from(writes).ok()?))
     });
     let (event, writes) = found.expect("two writes in flight");
@@ -137,7 +137,7 @@ fn undoing_a_choice_restores_the_run() {
     let mut other = chosen(&run, &second);
     // Make a second choice, then undo both.
     let then = Next::after(&other, event + 1).unwrap();
-    let then = then.prospects.iter().filter_map(|prospect| prospect.fault.clone()).nth(1).unwrap();
+    let then = then.prospects.iter().filter_map(|possible| possible.fault.clone()).nth(1).unwrap();
     let before = Before::of(&run.scenario);
     other = Run::of(Trail { run: &other, before, event: event + 1 }.and_then(then));
     for at in [event + 2, event + 1] {
@@ -162,18 +162,18 @@ fn choosing_again_discards_later_choices() {
 #[test]
 fn each_outcome_matches_its_full_run() {
     let (run, event, _) = two_writes();
-    let prospects = Next::after(&run, event).unwrap().prospects;
-    let mut endings = Endings::new(&run, &prospects);
+    let possible_events = Next::after(&run, event).unwrap().prospects;
+    let mut endings = Endings::new(&run, &possible_events);
     let mut slices = 0;
-    while !endings.go_on(20) {
+    while !endings.advance(20) {
         slices += 1;
     }
-    assert!(slices > prospects.len());
-    for (prospect, end) in prospects.iter().zip(endings.known()) {
+    assert!(slices > possible_events.len());
+    for (possible, end) in possible_events.iter().zip(endings.known()) {
         let (end, _) = end.as_ref().expect("a short run");
-        let own = prospect.fault.as_ref().map_or_else(|| Run::of(run.scenario.clone()), |fault| chosen(&run, fault));
-        let verdict = own.verdicts.iter().find(|judged| judged.property.id == end.property.id).unwrap();
-        assert_eq!(verdict.verdict.word(), end.verdict.word(), "{}", prospect.name);
+        let own = possible.fault.as_ref().map_or_else(|| Run::of(run.scenario.clone()), |fault| chosen(&run, fault));
+        let verdict = own.verdicts.iter().find(|result| result.property.id == end.property.id).unwrap();
+        assert_eq!(verdict.verdict.word(), end.verdict.word(), "{}", possible.name);
     }
 }
 
@@ -183,5 +183,8 @@ fn a_choice_whose_message_is_never_sent_changes_nothing() {
     let idle = Run::of(scenario("1/2pc?first=c:commit.9:p1@1ms"));
     assert_eq!(idle.digest, run.digest);
     assert!(!idle.trace.applied(0));
-    assert_eq!(idle.scenario.faults[0].place(), Some(Place::At(faultline_sim::time::Instant::from_micros(1_000))));
+    assert_eq!(
+        idle.scenario.faults[0].injection_point(),
+        Some(InjectionPoint::At(faultline_sim::time::Instant::from_micros(1_000)))
+    );
 }

@@ -38,7 +38,7 @@ impl<'a> Trail<'a> {
     pub fn chosen(&self) -> impl DoubleEndedIterator<Item = (EventIndex, &'a Fault)> {
         let Trail { run, before, event } = *self;
         let later = run.scenario.faults.iter().enumerate().skip(before.faults);
-        let triggered = later.filter_map(move |(index, fault)| Some((struck_at(run, index as FaultIndex)?, fault)));
+        let triggered = later.filter_map(move |(index, fault)| Some((injected_at(run, index as FaultIndex)?, fault)));
         triggered.filter(move |(triggered, _)| *triggered <= event)
     }
 
@@ -69,7 +69,7 @@ impl<'a> Trail<'a> {
 }
 
 /// The event at which a fault first took effect.
-pub fn struck_at(run: &Run, fault: FaultIndex) -> Option<EventIndex> {
+pub fn injected_at(run: &Run, fault: FaultIndex) -> Option<EventIndex> {
     let step = run.trace.struck.get(usize::from(fault))?.first()?;
     Some(run.trace.event_of(*step))
 }

@@ -31,10 +31,10 @@ pub use order::ACTIONS;
 
 pub(crate) use write::qualified_kind;
 
-use super::parsing::{Piece, Read};
+use super::parsing::{InputSlice, Read};
 use faultline_protocol::Protocol;
-use faultline_sim::fault::{Fault, Place};
-use faultline_sim::name::Moment;
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::name::Anchor;
 use faultline_sim::time::Instant;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
@@ -77,8 +77,8 @@ impl<'a> Notation<'a> {
 
     /// Parses one fault: `crash=c@12ms`.
     pub fn fault(&self, text: &str) -> Read<Fault> {
-        let piece = Piece::of(text);
-        let (key, value) = piece.split('=').unwrap_or((piece, Piece::of("")));
+        let slice = InputSlice::of(text);
+        let (key, value) = slice.split('=').unwrap_or((slice, InputSlice::of("")));
         self.read_fault(key, value)
     }
 
@@ -92,14 +92,14 @@ impl<'a> Notation<'a> {
             Fault::First { action, .. } => self.knows_nodes_of_action(action),
             _ => true,
         };
-        let place = match fault.place() {
-            Some(Place::Before(moment) | Place::After(moment)) => match moment {
-                Moment::Sends(name) | Moment::Receives(name) => known(name.from) && known(name.to),
-                Moment::Writes(_) | Moment::Durable(_) | Moment::Fires(_) => true,
+        let point = match fault.injection_point() {
+            Some(InjectionPoint::Before(anchor) | InjectionPoint::After(anchor)) => match anchor {
+                Anchor::Sends(name) | Anchor::Receives(name) => known(name.from) && known(name.to),
+                Anchor::Writes(_) | Anchor::Durable(_) | Anchor::Fires(_) => true,
             },
-            Some(Place::At(_)) | None => true,
+            Some(InjectionPoint::At(_)) | None => true,
         };
-        message && link && place && fault.node().is_none_or(known)
+        message && link && point && fault.node().is_none_or(known)
     }
 }
 

@@ -2,7 +2,7 @@
 //! prefix.
 
 use super::Notation;
-use crate::parsing::{Piece, Read};
+use crate::parsing::{InputSlice, Read};
 use faultline_sim::fault::Fault;
 use faultline_sim::schedule::{SCHEDULE_MAX, Schedule, Scheduled};
 use faultline_sim::trace::NodeId;
@@ -46,61 +46,61 @@ impl Notation<'_> {
     }
 
     /// Parses a schedule of at most [`SCHEDULE_MAX`] actions.
-    pub(crate) fn read_schedule(&self, value: Piece) -> Read<Schedule> {
-        let mut pieces = value.pieces(',').peekable();
-        let prefix = pieces.next_if(|piece| piece.text().starts_with('@'));
-        let from = match prefix.and_then(|piece| piece.split('@')) {
+    pub(crate) fn read_schedule(&self, value: InputSlice) -> Read<Schedule> {
+        let mut slices = value.split_all(',').peekable();
+        let prefix = slices.next_if(|slice| slice.text().starts_with('@'));
+        let from = match prefix.and_then(|slice| slice.split('@')) {
             Some((_, instant)) => Some(instant.time()?),
             None => None,
         };
         let mut actions = Vec::new();
-        for piece in pieces.filter(|_| !value.text().is_empty()) {
+        for slice in slices.filter(|_| !value.text().is_empty()) {
             if actions.len() == SCHEDULE_MAX {
-                return Err(piece.bad(
+                return Err(slice.bad(
                     say!("more than {SCHEDULE_MAX} actions", "动作超过 {SCHEDULE_MAX} 个"),
                     Text::new("Remove the rest", "请删除多余的部分"),
                 ));
             }
-            actions.push(self.action(piece)?);
+            actions.push(self.action(slice)?);
         }
         Ok(Schedule { from, actions: actions.into() })
     }
 
     /// `c:prepare.1:p1@12ms`, or `c:prepare.1:p1@12ms*2` for the second action at that instant
-    pub(super) fn first(&self, value: Piece) -> Read<Fault> {
+    pub(super) fn first(&self, value: InputSlice) -> Read<Fault> {
         let (action, when) = value.split('@').ok_or_else(|| super::read::incomplete("first", value))?;
         let (at, ordinal) = super::read::ordinal(when)?;
         Ok(Fault::First { action: self.action(action)?, at: self.instant(at)?, after: ordinal - 1 })
     }
 
     /// `c:prepare.1:p1*2`, `timer:c:votes.1`, `sync:p1`, `gone:p1:c`, `break:c:p1`
-    fn action(&self, piece: Piece) -> Read<Scheduled> {
-        let Some((first, rest)) = piece.split(':') else { return Err(invalid_action(piece)) };
+    fn action(&self, slice: InputSlice) -> Read<Scheduled> {
+        let Some((first, rest)) = slice.split(':') else { return Err(invalid_action(slice)) };
         match first.text() {
             "timer" => {
-                let (node, what) = rest.split(':').ok_or_else(|| invalid_action(piece))?;
+                let (node, what) = rest.split(':').ok_or_else(|| invalid_action(slice))?;
                 let node = self.node(node)?;
                 let (kind, subject) = self.kind_and_subject(what)?;
                 Ok(Scheduled::Fires { node, kind, subject })
             }
             "sync" => Ok(Scheduled::Syncs(self.node(rest)?)),
             "gone" => {
-                let (node, peer) = rest.split(':').ok_or_else(|| invalid_action(piece))?;
+                let (node, peer) = rest.split(':').ok_or_else(|| invalid_action(slice))?;
                 Ok(Scheduled::Disconnects { node: self.node(node)?, peer: self.node(peer)? })
             }
             "break" => {
-                let (one, other) = rest.split(':').ok_or_else(|| invalid_action(piece))?;
+                let (one, other) = rest.split(':').ok_or_else(|| invalid_action(slice))?;
                 Ok(Scheduled::Breaks { one: self.node(one)?, other: self.node(other)? })
             }
-            _ => self.message(piece).map(Scheduled::Arrives),
+            _ => self.message(slice).map(Scheduled::Arrives),
         }
     }
 }
 
-fn invalid_action(piece: Piece) -> Box<crate::parsing::ParseError> {
+fn invalid_action(slice: InputSlice) -> Box<crate::parsing::ParseError> {
     let examples = ACTIONS.map(|(_, example)| example).join(", ");
     let examples_zh = ACTIONS.map(|(_, example)| example).join("、");
-    piece.bad(
+    slice.bad(
         Text::new("invalid action", "动作无效"),
         say!(
             "Expected a message delivery, such as c:commit.1:p1, or one of: {examples}",

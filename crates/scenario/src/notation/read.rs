@@ -2,11 +2,11 @@
 
 use super::{FAULTS, Notation};
 use crate::alias;
-use crate::parsing::{ParseError, Piece, Read, is_near, listed, nearest};
+use crate::parsing::{InputSlice, ParseError, Read, is_near, listed, nearest};
 use faultline_protocol::disk;
 use faultline_sim::clock::RATE_ERROR_MAX_PPM;
-use faultline_sim::fault::{Fault, GROUPS_MAX, Place};
-use faultline_sim::name::{LocalName, MessageName, Moment};
+use faultline_sim::fault::{Fault, GROUPS_MAX, InjectionPoint};
+use faultline_sim::name::{Anchor, LocalName, MessageName};
 use faultline_sim::payload::Subject;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::NodeId;
@@ -14,22 +14,22 @@ use faultline_text::Text;
 use faultline_text::say;
 
 impl Notation<'_> {
-    pub(crate) fn read_fault(&self, key: Piece, value: Piece) -> Read<Fault> {
+    pub(crate) fn read_fault(&self, key: InputSlice, value: InputSlice) -> Read<Fault> {
         let keys = FAULTS.iter().map(|(key, _)| *key);
         match alias::resolve(key.text(), keys.clone()).unwrap_or(key.text()) {
-            "crash" => self.target(value).map(|(node, place)| Fault::Crash { node, place }),
-            "restart" => self.target(value).map(|(node, place)| Fault::Restart { node, place }),
+            "crash" => self.target(value).map(|(node, point)| Fault::Crash { node, place: point }),
+            "restart" => self.target(value).map(|(node, point)| Fault::Restart { node, place: point }),
             "power" => {
                 let (value, kept) = match value.split_last('~') {
                     Some((value, kept)) => (value, kept.number(0, u64::from(u32::MAX))? as u32),
                     None => (value, 0),
                 };
-                self.target(value).map(|(node, place)| Fault::PowerLoss { node, place, kept })
+                self.target(value).map(|(node, point)| Fault::PowerLoss { node, place: point, kept })
             }
             "pause" => {
                 let (value, lasting) = value.split_last('+').ok_or_else(|| incomplete("pause", value))?;
                 let lasting = lasting.time()?;
-                self.target(value).map(|(node, place)| Fault::Pause { node, place, lasting })
+                self.target(value).map(|(node, point)| Fault::Pause { node, place: point, lasting })
             }
             "cut" => self.partition(value, false),
             "oneway" => self.partition(value, true),
@@ -46,16 +46,16 @@ impl Notation<'_> {
             "jump" => {
                 let (value, plus, by) = signed("jump", value)?;
                 let by = by.time::<Span>()?.as_micros() as i64;
-                let (node, place) = self.target(value)?;
-                Ok(Fault::ClockJump { node, place, by_micros: if plus { by } else { -by } })
+                let (node, point) = self.target(value)?;
+                Ok(Fault::ClockJump { node, place: point, by_micros: if plus { by } else { -by } })
             }
             "rate" => {
                 let (value, fast, error) = signed("rate", value)?;
                 let error = error.number(0, RATE_ERROR_MAX_PPM as u64)? as i32;
-                let (node, place) = self.target(value)?;
-                Ok(Fault::ClockRate { node, place, error_ppm: if fast { error } else { -error } })
+                let (node, point) = self.target(value)?;
+                Ok(Fault::ClockRate { node, place: point, error_ppm: if fast { error } else { -error } })
             }
-            "do" => self.intervention(value),
+            "do" => self.custom_fault(value),
             "first" => self.first(value),
             other => {
                 let suggestion = nearest(other, keys).unwrap_or("crash");
@@ -72,8 +72,8 @@ impl Notation<'_> {
     }
 
     /// `node@place`
-    fn target(&self, value: Piece) -> Read<(NodeId, Place)> {
-        let (node, place) = value.split('@').ok_or_else(|| {
+    fn target(&self, value: InputSlice) -> Read<(NodeId, InjectionPoint)> {
+        let (node, point) = value.split('@').ok_or_else(|| {
             value.bad(
                 Text::new("missing time", "缺少故障时间"),
                 Text::new(
@@ -83,24 +83,24 @@ impl Notation<'_> {
             )
         })?;
         let node = self.node(node)?;
-        Ok((node, self.place(place, node)?))
+        Ok((node, self.injection_point(point, node)?))
     }
 
     /// A node ID, such as `p1`.
-    pub(super) fn node(&self, piece: Piece) -> Read<NodeId> {
-        self.topology.named(piece.text()).ok_or_else(|| self.unknown_node(piece))
+    pub(super) fn node(&self, slice: InputSlice) -> Read<NodeId> {
+        self.topology.named(slice.text()).ok_or_else(|| self.unknown_node(slice))
     }
 
-    fn unknown_node(&self, piece: Piece) -> Box<ParseError> {
+    fn unknown_node(&self, slice: InputSlice) -> Box<ParseError> {
         let names = listed(self.topology.nodes.iter().map(|node| node.name));
-        piece.bad(Text::new("unknown node", "节点不存在"), say!("Expected one of: {names}", "可选值：{names:#}"))
+        slice.bad(Text::new("unknown node", "节点不存在"), say!("Expected one of: {names}", "可选值：{names:#}"))
     }
 
     /// `12ms`, `before:…`, `after:…`
-    fn place(&self, piece: Piece, node: NodeId) -> Read<Place> {
-        match piece.split(':') {
-            Some((when, moment)) if when.text() == "before" => Ok(Place::Before(self.moment(moment, node)?)),
-            Some((when, moment)) if when.text() == "after" => Ok(Place::After(self.moment(moment, node)?)),
+    fn injection_point(&self, slice: InputSlice, node: NodeId) -> Read<InjectionPoint> {
+        match slice.split(':') {
+            Some((when, anchor)) if when.text() == "before" => Ok(InjectionPoint::Before(self.anchor(anchor, node)?)),
+            Some((when, anchor)) if when.text() == "after" => Ok(InjectionPoint::After(self.anchor(anchor, node)?)),
             Some((when, _)) => Err(when.bad(
                 Text::new("invalid injection point", "注入点无效"),
                 Text::new(
@@ -108,20 +108,20 @@ impl Notation<'_> {
                     "请填写时刻（如 12ms），或在 before:、after: 后加上该节点的事件",
                 ),
             )),
-            None => self.instant(piece).map(Place::At),
+            None => self.instant(slice).map(InjectionPoint::At),
         }
     }
 
     /// `12ms`, or `now` after [`Notation::with_now`]
-    pub(super) fn instant(&self, piece: Piece) -> Read<Instant> {
+    pub(super) fn instant(&self, slice: InputSlice) -> Read<Instant> {
         match self.now {
-            Some(now) if piece.text() == "now" => Ok(now),
-            _ => piece.time(),
+            Some(now) if slice.text() == "now" => Ok(now),
+            _ => slice.time(),
         }
     }
 
     /// `5ms+10ms`, or `5ms` for a permanent fault
-    fn interval(&self, when: Piece) -> Read<(Instant, Option<Span>)> {
+    fn interval(&self, when: InputSlice) -> Read<(Instant, Option<Span>)> {
         match when.split('+') {
             Some((at, lasting)) => Ok((self.instant(at)?, Some(lasting.time()?))),
             None => Ok((self.instant(when)?, None)),
@@ -129,10 +129,10 @@ impl Notation<'_> {
     }
 
     /// An event of `node`: `commit.1:p1`, `c:prepare.1`, `write:…`, `durable:…` or `timer:…`, optionally with `*2`.
-    fn moment(&self, piece: Piece, node: NodeId) -> Read<Moment> {
-        let (piece, ordinal) = ordinal(piece)?;
-        let (left, right) = piece.split(':').ok_or_else(|| {
-            piece.bad(
+    fn anchor(&self, slice: InputSlice, node: NodeId) -> Read<Anchor> {
+        let (slice, ordinal) = ordinal(slice)?;
+        let (left, right) = slice.split(':').ok_or_else(|| {
+            slice.bad(
                 Text::new("invalid event", "事件无效"),
                 Text::new(
                     "Use commit.1:p1 for a send, c:prepare.1 for a receive, or “write:”, “durable:” or “timer:” followed by a name",
@@ -143,30 +143,30 @@ impl Notation<'_> {
         // Node IDs and kinds never collide, so the side that names a node distinguishes a send from a receive.
         if let Some(to) = self.topology.named(right.text()) {
             let (kind, subject) = self.kind_and_subject(left)?;
-            return Ok(Moment::Sends(MessageName { from: node, to, kind, subject, ordinal }));
+            return Ok(Anchor::Sends(MessageName { from: node, to, kind, subject, ordinal }));
         }
         if let Some(from) = self.topology.named(left.text()) {
             let (kind, subject) = self.kind_and_subject(right)?;
-            return Ok(Moment::Receives(MessageName { from, to: node, kind, subject, ordinal }));
+            return Ok(Anchor::Receives(MessageName { from, to: node, kind, subject, ordinal }));
         }
-        let local = |of: fn(LocalName) -> Moment| {
+        let local = |of: fn(LocalName) -> Anchor| {
             let (kind, subject) = self.kind_and_subject(right)?;
             Ok(of(LocalName { node, kind, subject, ordinal }))
         };
         match left.text() {
-            "write" => local(Moment::Writes),
-            "durable" => local(Moment::Durable),
-            "timer" => local(Moment::Fires),
+            "write" => local(Anchor::Writes),
+            "durable" => local(Anchor::Durable),
+            "timer" => local(Anchor::Fires),
             _ if self.kind_and_subject(left).is_ok() => Err(self.unknown_node(right)),
             _ => Err(self.unknown_node(left)),
         }
     }
 
     /// `commit.1`, or `commit` without a subject
-    pub(super) fn kind_and_subject(&self, piece: Piece) -> Read<(&'static str, Subject)> {
-        let (kind, subject) = match piece.split('.') {
+    pub(super) fn kind_and_subject(&self, slice: InputSlice) -> Read<(&'static str, Subject)> {
+        let (kind, subject) = match slice.split('.') {
             Some((kind, subject)) => (kind, Subject(subject.number(0, u64::from(u32::MAX))? as u32)),
-            None => (piece, Subject::NONE),
+            None => (slice, Subject::NONE),
         };
         let terms = self.protocol.terms();
         match terms.iter().find(|term| term.kind == kind.text()) {
@@ -175,8 +175,8 @@ impl Notation<'_> {
         }
     }
 
-    fn unknown<'c>(&self, piece: Piece, known: impl Iterator<Item = &'c str> + Clone) -> Box<ParseError> {
-        let suggestion = nearest(piece.text(), known.clone());
+    fn unknown<'c>(&self, slice: InputSlice, known: impl Iterator<Item = &'c str> + Clone) -> Box<ParseError> {
+        let suggestion = nearest(slice.text(), known.clone());
         let name = crate::words::referred_to(self.protocol);
         let what = say!("not defined in {name}", "{name:#}中没有这个名称");
         let known = listed(known);
@@ -187,19 +187,19 @@ impl Notation<'_> {
             ),
             None => Text::new("Remove it", "请删除"),
         };
-        let error = piece.bad(what, fix);
-        match suggestion.filter(|suggestion| is_near(piece.text(), suggestion)) {
+        let error = slice.bad(what, fix);
+        match suggestion.filter(|suggestion| is_near(slice.text(), suggestion)) {
             Some(suggestion) => error.meaning(suggestion),
             None => error,
         }
     }
 
     /// `c:commit.1:p1*2`
-    pub(super) fn message(&self, piece: Piece) -> Read<MessageName> {
-        let (named, ordinal) = ordinal(piece)?;
-        let parts: Vec<Piece> = named.pieces(':').take(4).collect();
+    pub(super) fn message(&self, slice: InputSlice) -> Read<MessageName> {
+        let (named, ordinal) = ordinal(slice)?;
+        let parts: Vec<InputSlice> = named.split_all(':').take(4).collect();
         let [from, what, to] = parts[..] else {
-            return Err(piece.bad(
+            return Err(slice.bad(
                 Text::new("invalid message", "消息格式无效"),
                 Text::new(
                     "Use sender:message:receiver, as in c:commit.1:p1; add *2 for the second occurrence",
@@ -213,14 +213,14 @@ impl Notation<'_> {
     }
 
     /// `c/p1,p2@5ms+10ms`
-    fn partition(&self, value: Piece, one_way: bool) -> Read<Fault> {
+    fn partition(&self, value: InputSlice, one_way: bool) -> Read<Fault> {
         let key = if one_way { "oneway" } else { "cut" };
         let (sides, when) = value.split('@').ok_or_else(|| incomplete(key, value))?;
         let (at, lasting) = self.interval(when)?;
         let mut groups: Vec<Vec<NodeId>> = Vec::new();
-        for side in sides.pieces('/') {
+        for side in sides.split_all('/') {
             let mut group = Vec::new();
-            for name in side.pieces(',') {
+            for name in side.split_all(',') {
                 let node = self.node(name)?;
                 if group.contains(&node) || groups.iter().flatten().any(|other| *other == node) {
                     return Err(name.bad(
@@ -248,7 +248,7 @@ impl Notation<'_> {
     }
 
     /// `c:p1@5ms+10ms~3ms`
-    fn slow_link(&self, value: Piece) -> Read<Fault> {
+    fn slow_link(&self, value: InputSlice) -> Read<Fault> {
         let (rest, by) = value.split_last('~').ok_or_else(|| incomplete("slow", value))?;
         let (nodes, when) = rest.split('@').ok_or_else(|| incomplete("slow", value))?;
         let (from, to) = nodes.split(':').ok_or_else(|| incomplete("slow", value))?;
@@ -257,16 +257,16 @@ impl Notation<'_> {
     }
 
     /// `p1@12ms:abort.1.2`
-    fn intervention(&self, value: Piece) -> Read<Fault> {
+    fn custom_fault(&self, value: InputSlice) -> Read<Fault> {
         let (target, what) = value.split_last(':').ok_or_else(|| incomplete("do", value))?;
-        let (node, place) = self.target(target)?;
-        let mut parts = what.pieces('.');
+        let (node, point) = self.target(target)?;
+        let mut parts = what.split_all('.');
         let key = parts.next().unwrap_or(what);
         let declared = self.protocol.interventions();
-        let keys = declared.iter().map(|intervention| intervention.key);
-        let intervention = disk::intervention(declared, alias::resolve(key.text(), keys.clone()).unwrap_or(key.text()))
+        let keys = declared.iter().map(|custom_fault| custom_fault.key);
+        let custom_fault = disk::custom_fault(declared, alias::resolve(key.text(), keys.clone()).unwrap_or(key.text()))
             .ok_or_else(|| self.unknown(key, keys))?;
-        if !(intervention.applies)(node, self.topology) {
+        if !(custom_fault.applies)(node, self.topology) {
             let name = self.topology.display_name(node);
             return Err(target.bad(
                 say!("this fault does not apply to {name}", "该故障不适用于{name:#}"),
@@ -274,34 +274,34 @@ impl Notation<'_> {
             ));
         }
         let mut arguments = Vec::new();
-        for argument in intervention.arguments {
-            let Some(piece) = parts.next() else {
+        for argument in custom_fault.arguments {
+            let Some(slice) = parts.next() else {
                 let name = argument.key;
                 return Err(what.bad(
                     say!("missing argument “{name}”", "缺少参数“{name}”"),
                     Text::new("Append the argument after a dot", "请在点号后加上该参数"),
                 ));
             };
-            arguments.push(piece.number(u64::from(argument.minimum), u64::from(argument.maximum))? as u32);
+            arguments.push(slice.number(u64::from(argument.minimum), u64::from(argument.maximum))? as u32);
         }
-        if let Some(piece) = parts.next() {
-            return Err(piece
+        if let Some(slice) = parts.next() {
+            return Err(slice
                 .bad(Text::new("too many arguments", "参数过多"), Text::new("Remove the extra argument", "请删除")));
         }
-        Ok(Fault::Intervention { node, place, key: intervention.key, arguments })
+        Ok(Fault::Intervention { node, place: point, key: custom_fault.key, arguments })
     }
 }
 
 /// Splits off an ordinal such as `*2`. The default is 1.
-pub(super) fn ordinal(piece: Piece) -> Read<(Piece, u32)> {
-    match piece.split_last('*') {
+pub(super) fn ordinal(slice: InputSlice) -> Read<(InputSlice, u32)> {
+    match slice.split_last('*') {
         Some((rest, ordinal)) => Ok((rest, ordinal.number(1, u64::from(u32::MAX))? as u32)),
-        None => Ok((piece, 1)),
+        None => Ok((slice, 1)),
     }
 }
 
 /// Splits at the last sign: the prefix, whether the sign is `+`, and the amount.
-fn signed<'a>(key: &str, value: Piece<'a>) -> Read<(Piece<'a>, bool, Piece<'a>)> {
+fn signed<'a>(key: &str, value: InputSlice<'a>) -> Read<(InputSlice<'a>, bool, InputSlice<'a>)> {
     let plus = value.split_last('+');
     let minus = value.split_last('-');
     match (plus, minus) {
@@ -320,7 +320,7 @@ fn example(key: &str) -> &'static str {
     FAULTS.iter().find(|(known, _)| *known == key).map_or("", |(_, example)| example)
 }
 
-pub(super) fn incomplete(key: &str, value: Piece) -> Box<ParseError> {
+pub(super) fn incomplete(key: &str, value: InputSlice) -> Box<ParseError> {
     let example = example(key);
     value.bad(Text::new("incomplete fault", "故障描述不完整"), say!("Example: {example}", "示例：{example}"))
 }

@@ -2,8 +2,8 @@ use super::*;
 use crate::fixture::Errand;
 use faultline_protocol::Values;
 use faultline_sim::clock::RATE_ERROR_MAX_PPM;
-use faultline_sim::fault::{GROUPS_MAX, Place};
-use faultline_sim::name::{LocalName, MessageName, Moment};
+use faultline_sim::fault::{GROUPS_MAX, InjectionPoint};
+use faultline_sim::name::{Anchor, LocalName, MessageName};
 use faultline_sim::payload::Subject;
 use faultline_sim::schedule::Scheduled;
 use faultline_sim::time::{Span, TIME_MAX_MICROS};
@@ -165,26 +165,26 @@ fn message() -> impl Strategy<Value = MessageName> {
     )
 }
 
-fn moment(node: NodeId) -> impl Strategy<Value = Moment> {
+fn anchor(node: NodeId) -> impl Strategy<Value = Anchor> {
     let local = (prop_oneof![Just("noted"), Just("patience")], 0u32..3, 1u32..3)
         .prop_map(move |(kind, subject, ordinal)| LocalName { node, kind, subject: Subject(subject), ordinal });
     (message(), local, 0..5).prop_map(move |(message, local, which)| match which {
-        0 => Moment::Sends(MessageName { from: node, ..message }),
-        1 => Moment::Receives(MessageName { to: node, ..message }),
-        2 => Moment::Writes(local),
-        3 => Moment::Durable(local),
-        _ => Moment::Fires(local),
+        0 => Anchor::Sends(MessageName { from: node, ..message }),
+        1 => Anchor::Receives(MessageName { to: node, ..message }),
+        2 => Anchor::Writes(local),
+        3 => Anchor::Durable(local),
+        _ => Anchor::Fires(local),
     })
 }
 
-fn target() -> impl Strategy<Value = (NodeId, Place)> {
+fn target() -> impl Strategy<Value = (NodeId, InjectionPoint)> {
     node().prop_flat_map(|node| {
-        let place = prop_oneof![
-            instant().prop_map(Place::At),
-            moment(node).prop_map(Place::Before),
-            moment(node).prop_map(Place::After)
+        let point = prop_oneof![
+            instant().prop_map(InjectionPoint::At),
+            anchor(node).prop_map(InjectionPoint::Before),
+            anchor(node).prop_map(InjectionPoint::After)
         ];
-        (Just(node), place)
+        (Just(node), point)
     })
 }
 
@@ -214,10 +214,10 @@ fn action() -> impl Strategy<Value = Scheduled> {
 pub(crate) fn fault() -> impl Strategy<Value = Fault> {
     let lasting = || prop::option::of(span());
     prop_oneof![
-        target().prop_map(|(node, place)| Fault::Crash { node, place }),
-        (target(), any::<u32>()).prop_map(|((node, place), kept)| Fault::PowerLoss { node, place, kept }),
-        target().prop_map(|(node, place)| Fault::Restart { node, place }),
-        (target(), span()).prop_map(|((node, place), lasting)| Fault::Pause { node, place, lasting }),
+        target().prop_map(|(node, point)| Fault::Crash { node, place: point }),
+        (target(), any::<u32>()).prop_map(|((node, point), kept)| Fault::PowerLoss { node, place: point, kept }),
+        target().prop_map(|(node, point)| Fault::Restart { node, place: point }),
+        (target(), span()).prop_map(|((node, point), lasting)| Fault::Pause { node, place: point, lasting }),
         (groups(), any::<bool>(), instant(), lasting()).prop_map(|(groups, one_way, at, lasting)| Fault::Partition {
             groups,
             one_way,
@@ -235,15 +235,15 @@ pub(crate) fn fault() -> impl Strategy<Value = Fault> {
             by
         }),
         (target(), -(TIME_MAX_MICROS as i64)..=TIME_MAX_MICROS as i64)
-            .prop_map(|((node, place), by_micros)| Fault::ClockJump { node, place, by_micros }),
-        (target(), -RATE_ERROR_MAX_PPM..=RATE_ERROR_MAX_PPM).prop_map(|((node, place), error_ppm)| Fault::ClockRate {
+            .prop_map(|((node, point), by_micros)| Fault::ClockJump { node, place: point, by_micros }),
+        (target(), -RATE_ERROR_MAX_PPM..=RATE_ERROR_MAX_PPM).prop_map(|((node, point), error_ppm)| Fault::ClockRate {
             node,
-            place,
+            place: point,
             error_ppm
         }),
         (1u8..5, instant(), 1u32..=9).prop_map(|(node, at, errand)| Fault::Intervention {
             node: NodeId(node),
-            place: Place::At(at),
+            place: InjectionPoint::At(at),
             key: "lose-note",
             arguments: vec![errand],
         }),

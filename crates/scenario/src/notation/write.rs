@@ -1,8 +1,8 @@
 //! The canonical text form of faults.
 
 use super::Notation;
-use faultline_sim::fault::{Fault, Place};
-use faultline_sim::name::{LocalName, MessageName, Moment};
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::name::{Anchor, LocalName, MessageName};
 use faultline_sim::payload::Subject;
 use faultline_sim::time::Span;
 use faultline_sim::trace::NodeId;
@@ -68,9 +68,9 @@ impl Notation<'_> {
     }
 
     /// Formats a node's event: `commit.1:p1`, `c:prepare.1`, `write:prepared.1`.
-    pub fn moment_name(&self, moment: &Moment) -> String {
-        match moment {
-            Moment::Sends(name) => {
+    pub fn anchor_name(&self, anchor: &Anchor) -> String {
+        match anchor {
+            Anchor::Sends(name) => {
                 format!(
                     "{}:{}{}",
                     qualified_kind(name.kind, name.subject),
@@ -78,7 +78,7 @@ impl Notation<'_> {
                     ordinal_suffix(name.ordinal)
                 )
             }
-            Moment::Receives(name) => {
+            Anchor::Receives(name) => {
                 format!(
                     "{}:{}{}",
                     self.name(name.from),
@@ -86,18 +86,18 @@ impl Notation<'_> {
                     ordinal_suffix(name.ordinal)
                 )
             }
-            Moment::Writes(name) => format!("write:{}", self.local_name(name)),
-            Moment::Durable(name) => format!("durable:{}", self.local_name(name)),
-            Moment::Fires(name) => format!("timer:{}", self.local_name(name)),
+            Anchor::Writes(name) => format!("write:{}", self.local_name(name)),
+            Anchor::Durable(name) => format!("durable:{}", self.local_name(name)),
+            Anchor::Fires(name) => format!("timer:{}", self.local_name(name)),
         }
     }
 
-    fn format_target(&self, node: NodeId, place: &Place) -> String {
+    fn format_target(&self, node: NodeId, point: &InjectionPoint) -> String {
         let node = self.name(node);
-        match place {
-            Place::At(at) => format!("{node}@{at}"),
-            Place::Before(moment) => format!("{node}@before:{}", self.moment_name(moment)),
-            Place::After(moment) => format!("{node}@after:{}", self.moment_name(moment)),
+        match point {
+            InjectionPoint::At(at) => format!("{node}@{at}"),
+            InjectionPoint::Before(anchor) => format!("{node}@before:{}", self.anchor_name(anchor)),
+            InjectionPoint::After(anchor) => format!("{node}@after:{}", self.anchor_name(anchor)),
         }
     }
 

@@ -48,7 +48,7 @@ pub(super) fn decisive(run: &Run, observation: Option<&Observation>) -> EventInd
     if let Some((_, at)) = failure.filter(|(asked, _)| asked.property.kind == PropertyKind::Always) {
         return at;
     }
-    let Some(observation) = observation else { return run.beats.last().map_or(last, |beat| beat.event) };
+    let Some(observation) = observation else { return run.beats.last().map_or(last, |key_event| key_event.event) };
     // A liveness failure is established long after its cause, which is where the state went wrong.
     if let Some((_, at)) = failure {
         return observation.last_alert(at).map_or(at, |alert| alert.from);
@@ -70,8 +70,8 @@ pub(super) fn select(run: &Run, observation: &Observation, decisive: EventIndex)
         let is_healing = matches!(run.trace.event(event).kind, StepKind::Heal(_));
         scores[event as usize] += FAULT / (1 + u32::from(is_healing) + rank as u32 / 2);
     }
-    for judged in &run.verdicts {
-        if let (Verdict::Violated { at, .. }, PropertyKind::Always) = (&judged.verdict, judged.property.kind) {
+    for result in &run.verdicts {
+        if let (Verdict::Violated { at, .. }, PropertyKind::Always) = (&result.verdict, result.property.kind) {
             scores[(*at).min(run.len() - 1) as usize] += VIOLATION;
         }
     }
@@ -98,7 +98,7 @@ pub(super) fn select(run: &Run, observation: &Observation, decisive: EventIndex)
 
 /// The key steps of a run that was not replayed: faults, decisions and verdicts.
 pub(super) fn from_trace(run: &Run, decisive: EventIndex) -> Vec<EventIndex> {
-    let mut steps: Vec<EventIndex> = run.beats.iter().map(|beat| beat.event).collect();
+    let mut steps: Vec<EventIndex> = run.beats.iter().map(|key_event| key_event.event).collect();
     if let Err(index) = steps.binary_search(&decisive) {
         steps.insert(index, decisive);
     }

@@ -3,7 +3,7 @@
 use super::{ArrowStory, BandSpan, Change, EVENTS_MAX, ExpiryMark};
 use crate::Scenario;
 use crate::run::Run;
-use faultline_protocol::Moment;
+use faultline_protocol::EventContext;
 use faultline_protocol::card::{Band, Card, FieldValue, MessageLabel};
 use faultline_sim::show::NodeStatus;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -50,7 +50,7 @@ pub(super) struct Observation {
 #[derive(Default)]
 struct Tracked {
     card: Card,
-    face: Option<NodeStatus>,
+    status: Option<NodeStatus>,
     /// Hashes of the statuses that it has had.
     statuses: SortedSet<u32>,
     /// Indices into the observation's bands and alerts.
@@ -81,12 +81,12 @@ impl Observation {
         for event in 0..run.len() {
             let before = driver.nodes().to_vec();
             driver.replay_to(run.end_of(event));
-            let moment = Moment { trace, event, before: &before, after: driver.nodes(), topology };
+            let context = EventContext { trace, event, before: &before, after: driver.nodes(), topology };
             observation.scores.push(0);
-            observation.messages(run, &moment, &mut nodes[moment.step().node.index()]);
-            let mut cards = protocol.cards(&moment, driver.world(), values).into_iter();
+            observation.messages(run, &context, &mut nodes[context.step().node.index()]);
+            let mut cards = protocol.cards(&context, driver.world(), values).into_iter();
             for (index, tracked) in nodes.iter_mut().enumerate() {
-                observation.node(&moment, NodeId(index as u8), tracked, cards.next().unwrap_or_default());
+                observation.node(&context, NodeId(index as u8), tracked, cards.next().unwrap_or_default());
             }
         }
         Some(observation)
@@ -119,34 +119,34 @@ impl Observation {
         *count
     }
 
-    fn messages(&mut self, run: &Run, moment: &Moment, node: &mut Tracked) {
+    fn messages(&mut self, run: &Run, context: &EventContext, node: &mut Tracked) {
         let Scenario { protocol, values, .. } = &run.scenario;
-        let kind = moment.step().kind;
+        let kind = context.step().kind;
         let handled = match kind {
             StepKind::Deliver(message) => Some(message),
             StepKind::Durable(_) => node.handling,
             _ => None,
         };
-        if moment.effects().iter().any(|effect| effect.kind == StepKind::Fsync) {
+        if context.effects().iter().any(|effect| effect.kind == StepKind::Fsync) {
             node.handling = handled;
         }
         self.handled.push(handled);
         if let StepKind::Deliver(message) | StepKind::Lose(message, _) = kind
             && let Some(arrow) = self.arrows.get(message as usize).filter(|arrow| !arrow.label.is_routine)
         {
-            self.score(moment.event, MESSAGE, category(u32::from(handled.is_some()), &arrow.label.short.en));
+            self.score(context.event, MESSAGE, category(u32::from(handled.is_some()), &arrow.label.short.en));
         }
-        for effect in moment.effects() {
+        for effect in context.effects() {
             let StepKind::Send(index) = effect.kind else { continue };
             let message = run.trace.message(index);
-            let label = protocol.label(message, moment, values);
+            let label = protocol.label(message, context, values);
             let label = label.unwrap_or_else(|| MessageLabel::of(term(run, message.name.kind)));
             self.arrows.push(ArrowStory { label, parent: handled, is_folded: false });
         }
     }
 
-    fn node(&mut self, moment: &Moment, node: NodeId, tracked: &mut Tracked, card: Card) {
-        let (event, at) = (moment.event, moment.step().at);
+    fn node(&mut self, context: &EventContext, node: NodeId, tracked: &mut Tracked, card: Card) {
+        let (event, at) = (context.event, context.step().at);
         if let Some(expiry) = tracked.card.expiry.take().filter(|expiry| expiry.at <= at && tracked.band.is_some()) {
             self.set_band(tracked, node, expiry.then, event, expiry.at);
             if let Some(label) = expiry.label {
@@ -155,7 +155,7 @@ impl Observation {
             }
         }
         // A node's initial state does not count as a change.
-        let is_notable = !(moment.step().kind == StepKind::Start && at == Instant::START);
+        let is_notable = !(context.step().kind == StepKind::Start && at == Instant::START);
         let mut is_changed = self.set_band(tracked, node, card.band.clone(), event, at);
         if let Some(band) = card.band.as_ref().filter(|_| is_changed && is_notable) {
             self.score(event, BAND, category(band.kind as u32, &band.label.en));
@@ -171,14 +171,14 @@ impl Observation {
                 is_changed = true;
             }
         }
-        if node == moment.step().node {
-            let face = moment.after[node.index()].face();
-            if let Some(now) = face.as_ref().filter(|_| is_notable && face != tracked.face) {
+        if node == context.step().node {
+            let status = context.after[node.index()].face();
+            if let Some(now) = status.as_ref().filter(|_| is_notable && status != tracked.status) {
                 self.score(event, STATUS, category(0, &now.word.en));
                 // A node that polls goes through the same statuses again and again.
                 is_changed |= tracked.statuses.insert(category(0, &now.word.en));
             }
-            tracked.face = face;
+            tracked.status = status;
         }
         let mut fields = 0;
         for (index, (now, before)) in card.fields.iter().zip(&tracked.card.fields).enumerate().take(32) {

@@ -3,7 +3,7 @@
 use super::key_steps::fault_events;
 use super::observation::{category, trigger};
 use crate::Scenario;
-use crate::catalogue::{Listed, entries_of};
+use crate::catalogue::{Listed, scenarios_of};
 use crate::node_map::NodeMap;
 use crate::run::{Run, Scene};
 use faultline_check::{PropertyKind, Verdict};
@@ -34,7 +34,7 @@ fn declared(run: &Run) -> Option<EventIndex> {
             && listed.entry.faults.len() == scenario.faults.len()
             && Scenario { until: scenario.until, ..listed.scenario() } == *scenario
     };
-    let listed = scenario.origin.into_iter().chain(entries_of(scenario.protocol)).find(is_this)?;
+    let listed = scenario.origin.into_iter().chain(scenarios_of(scenario.protocol)).find(is_this)?;
     run.find_event(listed.entry.rests_on?, 0)
 }
 
@@ -73,7 +73,7 @@ impl<'a> Comparison<'a> {
     fn with_unfixed(fixed: &'a Run) -> Option<Comparison<'a>> {
         // A fixed interleaving belongs to the settings that it was found with.
         let is_comparable =
-            fixed.len() <= COMPARED_EVENTS_MAX && !fixed.is_elsewhere() && fixed.scenario.schedule.is_none();
+            fixed.len() <= COMPARED_EVENTS_MAX && !fixed.is_remote() && fixed.scenario.schedule.is_none();
         if !is_comparable || fixed.failed().is_some() {
             return None;
         }

@@ -10,7 +10,7 @@ fn scenario(link: &str) -> Scenario {
 }
 
 fn verdict(run: &Run, property: &str) -> Verdict {
-    run.verdicts.iter().find(|judged| judged.property.id == property).expect("a property").verdict.clone()
+    run.verdicts.iter().find(|result| result.property.id == property).expect("a property").verdict.clone()
 }
 
 /// A coordinator that lacks a vote aborts on its timeout, so no participant blocks forever.

@@ -89,7 +89,7 @@ fn faults_are_described_in_both_languages() {
 
 #[test]
 fn every_catalogue_fault_names_its_nodes_by_display_name() {
-    for listed in Catalogue(CATALOGUE).entries() {
+    for listed in Catalogue(CATALOGUE).scenarios() {
         let scenario = listed.scenario();
         let topology = listed.protocol.topology(&scenario.values);
         for fault in &scenario.faults {

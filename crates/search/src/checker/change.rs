@@ -45,7 +45,7 @@ impl<'a> Change<'a> {
 
     /// Returns `None` if the move is impossible or has no effect.
     pub fn apply(&mut self, step: Move) -> Option<()> {
-        if !matches!(step, Move::Happen(Action::Start(_), _) | Move::Inject(_)) {
+        if !matches!(step, Move::Apply(Action::Start(_), _) | Move::Inject(_)) {
             self.state.now = self.state.now.max(AFTER_START);
         }
         match step {
@@ -55,7 +55,7 @@ impl<'a> Change<'a> {
                 self.remove(Key::Deadline(deadline));
                 self.state.timing.missed.push(deadline);
             }
-            Move::Happen(action, effects) => self.happen(action, effects)?,
+            Move::Apply(action, effects) => self.apply_action(action, effects)?,
             Move::Lose(message) => self.lose_doomed(message),
             Move::Inject(injection) => self.inject(injection)?,
             Move::Recover(hold) => self.recover(hold)?,
@@ -85,7 +85,7 @@ impl<'a> Change<'a> {
         }
     }
 
-    fn happen(&mut self, action: Action, effects: Option<u8>) -> Option<()> {
+    fn apply_action(&mut self, action: Action, effects: Option<u8>) -> Option<()> {
         let (node, event) = match action {
             Action::Start(node) => {
                 self.state.starting &= !(1 << node.0);
@@ -217,10 +217,10 @@ impl<'a> Change<'a> {
                     self.delay(self.state.network.flights.len() - 1)?;
                 }
             }
-            Injection::Intervention(index) => {
-                let node = self.model.space.interventions[usize::from(index)].node;
+            Injection::Custom(index) => {
+                let node = self.model.space.custom_faults[usize::from(index)].node;
                 (!self.state.is_paused(node)).then_some(())?;
-                self.react(node, Event::Intervention(index), Extent::UpToFsync)?;
+                self.react(node, Event::Custom(index), Extent::UpToFsync)?;
             }
             Injection::Drift(node) => self.state.drifting |= 1 << node.0,
         }

@@ -3,7 +3,7 @@
 //! This follows the simulator's `happen` module. A call is numbered by the task that waits for it, and all calls that no
 //! task waits for are alike, so that a retry loop returns to an earlier state.
 
-use faultline_check::worlds::Intervention;
+use faultline_check::state_space::CustomFaultCall;
 use faultline_sim::calls::CallId;
 use faultline_sim::fingerprint::Hasher;
 use faultline_sim::node::Node;
@@ -52,7 +52,7 @@ pub(super) enum Input<'a> {
     Fire(&'a dyn Payload),
     Sync,
     Disconnect(NodeId),
-    Intervene(&'a Intervention),
+    Custom(&'a CustomFaultCall),
     Resume,
     /// With the number of unsynced writes that survive, unless all do.
     Crash(Option<u8>),
@@ -179,7 +179,7 @@ impl Turn {
                 local.node_mut().disconnected(now, peer, &mut effects);
                 (StepKind::Disconnected(peer), None)
             }
-            Input::Intervene(Intervention { key, arguments, .. }) => {
+            Input::Custom(CustomFaultCall { key, arguments, .. }) => {
                 local.node_mut().intervene(now, key, arguments, &mut effects).then_some((StepKind::Strike(0), None))?
             }
             Input::Resume => (StepKind::Heal(0), None),

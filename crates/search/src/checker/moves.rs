@@ -3,7 +3,7 @@
 use super::space::Space;
 use super::tables::TimerId;
 use faultline_sim::clock::RATE_ERROR_MAX_PPM;
-use faultline_sim::fault::{Fault, Place};
+use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::MessageName;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::NodeId;
@@ -15,7 +15,7 @@ pub(super) enum Move {
     /// This deadline is now.
     Reach(Deadline),
     /// An action, stopped after this many of its sends and writes if a fault interrupts it.
-    Happen(Action, Option<u8>),
+    Apply(Action, Option<u8>),
     /// A deadline passes while its node is paused.
     Miss(Deadline),
     /// A datagram is lost to a crash or a partition just before that ends.
@@ -82,8 +82,8 @@ pub(super) enum Injection {
         message: InFlight,
         is_late: bool,
     },
-    /// By its index among the space's interventions.
-    Intervention(u16),
+    /// By its index among the space's custom faults.
+    Custom(u16),
     /// Each of the node's timers may be as early or as late as the largest drift makes it.
     Drift(NodeId),
 }
@@ -150,7 +150,7 @@ impl Hold {
 impl Injection {
     /// The fault, without its time.
     pub fn fault(self, space: &Space, name: impl FnOnce(InFlight) -> MessageName) -> Fault {
-        let place = Place::At(Instant::START);
+        let place = InjectionPoint::At(Instant::START);
         match self {
             Injection::Crash(node) => Fault::Crash { node, place },
             Injection::PowerLoss(node, kept) => Fault::PowerLoss { node, place, kept: kept.into() },
@@ -163,8 +163,8 @@ impl Injection {
             Injection::Drop(message) => Fault::Drop { message: name(message) },
             Injection::Delay(message) => Fault::Delay { message: name(message), by: Span::ZERO },
             Injection::Duplicate { message, .. } => Fault::Duplicate { message: name(message), after: Span::ZERO },
-            Injection::Intervention(index) => {
-                let own = &space.interventions[usize::from(index)];
+            Injection::Custom(index) => {
+                let own = &space.custom_faults[usize::from(index)];
                 Fault::Intervention { node: own.node, place, key: own.key, arguments: own.arguments.clone() }
             }
             Injection::Drift(node) => Fault::ClockRate { node, place, error_ppm: RATE_ERROR_MAX_PPM },

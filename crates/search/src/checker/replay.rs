@@ -17,8 +17,8 @@ use faultline_scenario::assumptions::breach;
 use faultline_scenario::durations::Durations;
 use faultline_scenario::window::plain;
 use faultline_sim::driver::{Driver, Limits};
-use faultline_sim::fault::{Fault, Place};
-use faultline_sim::name::{LocalName, MessageName, Moment};
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::name::{Anchor, LocalName, MessageName};
 use faultline_sim::recorder::Silent;
 use faultline_sim::role::Effect;
 use faultline_sim::schedule::Scheduled;
@@ -137,7 +137,7 @@ struct ScriptWriter<'a> {
     /// The same for the duplicates that arrive in the instant of their original.
     copies: Vec<(MessageName, usize)>,
     /// The effect before which the latest action was interrupted.
-    interrupted: Option<Moment>,
+    interrupted: Option<Anchor>,
 }
 
 impl<'a> ScriptWriter<'a> {
@@ -158,7 +158,7 @@ impl<'a> ScriptWriter<'a> {
         self.mark(latest);
         for (number, step) in (1..).zip(moves.iter().copied()) {
             let count = self.script.cues.len();
-            if matches!((step, moves.get(number as usize)), (Move::Reach(_), Some(Move::Happen(..)))) {
+            if matches!((step, moves.get(number as usize)), (Move::Reach(_), Some(Move::Apply(..)))) {
                 self.script.cues.push(Cue::Instant);
             }
             self.follow(step)?;
@@ -199,11 +199,11 @@ impl<'a> ScriptWriter<'a> {
         let outcome = change.outcome;
         self.holds.extend(outcome.hold.map(|hold| (hold, self.script.faults.len() - 1)));
         self.interrupted = None;
-        if let (Move::Happen(action, _), Some(reaction)) = (step, outcome.reaction) {
+        if let (Move::Apply(action, _), Some(reaction)) = (step, outcome.reaction) {
             let (node, reaction) = (action.node()?, self.model.tables.reaction(reaction));
             self.script.cues.extend((0..reaction.syncs).map(|_| Cue::Event(Scheduled::Syncs(node))));
             let effect = reaction.interrupted.as_ref().zip(self.model.ordinals.as_mut());
-            self.interrupted = effect.and_then(|(effect, ordinals)| moment(node, effect, ordinals));
+            self.interrupted = effect.and_then(|(effect, ordinals)| anchor(node, effect, ordinals));
         }
         for (_, deadline) in self.state.timing.deadlines().filter(|(_, deadline)| !timing.has(*deadline)) {
             let Deadline::Break { from, to } = deadline else { continue };
@@ -221,32 +221,33 @@ impl<'a> ScriptWriter<'a> {
         let name = |message: InFlight| state.network.flight(message).name(tables);
         let arrives = |message| Cue::Event(Scheduled::Arrives(name(message)));
         match step {
-            Move::Reach(_) | Move::Miss(_) | Move::Happen(Action::Start(_) | Action::Arrive(_), _) => {}
+            Move::Reach(_) | Move::Miss(_) | Move::Apply(Action::Start(_) | Action::Arrive(_), _) => {}
             Move::Wait(_) => {
                 let doomed = state.network.in_flight().filter(|(_, flight)| state.is_doomed(space, flight));
                 cues.extend(doomed.map(|(message, _)| arrives(message)));
             }
-            Move::Lose(message) | Move::Happen(Action::Deliver(message), _) => {
+            Move::Lose(message) | Move::Apply(Action::Deliver(message), _) => {
                 let is_copy = cues.contains(&arrives(message));
                 let ended = self.copies.iter().filter(|(copied, _)| is_copy && *copied == name(message));
                 cues.extend(ended.map(|(_, index)| Cue::End(*index, Span::ZERO)));
                 cues.push(arrives(message));
             }
-            Move::Happen(Action::Sync(node), _) => cues.push(Cue::Event(Scheduled::Syncs(node))),
-            Move::Happen(Action::Notice { node, peer } | Action::Expire(Deadline::Disconnect { node, peer }), _) => {
+            Move::Apply(Action::Sync(node), _) => cues.push(Cue::Event(Scheduled::Syncs(node))),
+            Move::Apply(Action::Notice { node, peer } | Action::Expire(Deadline::Disconnect { node, peer }), _) => {
                 cues.push(Cue::Event(Scheduled::Disconnects { node, peer }))
             }
-            Move::Happen(Action::Expire(Deadline::Timer(node, timer)), _) => {
+            Move::Apply(Action::Expire(Deadline::Timer(node, timer)), _) => {
                 let (kind, subject) = (tables.timer(timer).kind(), tables.timer(timer).subject());
                 cues.push(Cue::Event(Scheduled::Fires { node, kind, subject }));
             }
-            Move::Happen(Action::Expire(Deadline::Break { from, to }), _) => {
+            Move::Apply(Action::Expire(Deadline::Break { from, to }), _) => {
                 cues.push(Cue::Event(Scheduled::Breaks { one: from.min(to), other: from.max(to) }))
             }
             Move::Inject(injection) => {
                 let fault = injection.fault(space, name);
-                let anchored = self.interrupted.and_then(|moment| fault.at_place(Place::Before(moment)));
-                if anchored.is_none() && fault.place().is_some() && !matches!(injection, Injection::Drift(_)) {
+                let anchored = self.interrupted.and_then(|anchor| fault.at_point(InjectionPoint::Before(anchor)));
+                if anchored.is_none() && fault.injection_point().is_some() && !matches!(injection, Injection::Drift(_))
+                {
                     cues.push(Cue::Begin(faults.len(), Span::ZERO));
                 }
                 if let Injection::Duplicate { message, is_late: false } = injection {
@@ -263,7 +264,7 @@ impl<'a> ScriptWriter<'a> {
 }
 
 /// The name that a node's next send or write will have.
-fn moment(node: NodeId, effect: &Effect, ordinals: &mut Ordinals) -> Option<Moment> {
+fn anchor(node: NodeId, effect: &Effect, ordinals: &mut Ordinals) -> Option<Anchor> {
     let (to, payload) = match effect {
         Effect::Send { to, payload, .. } => (Some(*to), payload),
         Effect::Write { record } => (None, record),
@@ -272,7 +273,7 @@ fn moment(node: NodeId, effect: &Effect, ordinals: &mut Ordinals) -> Option<Mome
     let (kind, subject, ordinal) =
         (payload.kind(), payload.subject(), u32::from(*ordinals.count(node, to, &**payload)) + 1);
     Some(match to {
-        Some(to) => Moment::Sends(MessageName { to, kind, subject, from: node, ordinal }),
-        None => Moment::Writes(LocalName { node, kind, subject, ordinal }),
+        Some(to) => Anchor::Sends(MessageName { to, kind, subject, from: node, ordinal }),
+        None => Anchor::Writes(LocalName { node, kind, subject, ordinal }),
     })
 }

@@ -2,13 +2,13 @@
 
 use super::local::{Item, LocalStep};
 use crate::budget::Budget;
-use crate::model_check::every_intervention;
-use faultline_check::worlds::Intervention;
+use crate::model_check::every_custom_fault;
+use faultline_check::state_space::CustomFaultCall;
 use faultline_protocol::Assumptions;
 use faultline_scenario::Scenario;
 use faultline_scenario::durations::Durations;
-use faultline_sim::cuts::{self, Sides};
 use faultline_sim::network::NodeSet;
+use faultline_sim::partitions::{self, Sides};
 use faultline_sim::payload::Tone;
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
@@ -29,7 +29,7 @@ pub(super) struct Space {
     pub links: Links,
     /// One of each class of partitions that block the same links.
     pub cuts: Vec<Cut>,
-    pub interventions: Vec<Intervention>,
+    pub custom_faults: Vec<CustomFaultCall>,
     /// The nodes whose clock drift can matter.
     pub drifting: NodeSet,
     is_program: bool,
@@ -141,8 +141,8 @@ impl Observations {
 impl Space {
     pub fn new(scenario: Scenario, assumptions: Assumptions, budget: Budget) -> Space {
         let topology = scenario.protocol.topology(&scenario.values);
-        let has_interventions = !scenario.protocol.interventions().is_empty();
-        let interventions = if has_interventions { every_intervention(&scenario, &topology) } else { Vec::new() };
+        let has_custom_faults = !scenario.protocol.interventions().is_empty();
+        let custom_faults = if has_custom_faults { every_custom_fault(&scenario, &topology) } else { Vec::new() };
         let links = Links::new(topology.nodes.len());
         Space {
             is_program: scenario.protocol.source().is_some(),
@@ -153,7 +153,7 @@ impl Space {
             time: Time::Symbolic,
             links,
             cuts: Vec::new(),
-            interventions,
+            custom_faults,
             drifting: 0,
         }
     }
@@ -182,8 +182,8 @@ impl Space {
 
     fn distinct_cuts(&self) -> Vec<Cut> {
         let count = self.topology.nodes.len();
-        let both_ways = cuts::both_ways(count).into_iter().map(|sides| Cut::new(sides, false));
-        let one_way = cuts::one_way(count).into_iter().map(|sides| Cut::new(sides, true));
+        let both_ways = partitions::both_ways(count).into_iter().map(|sides| Cut::new(sides, false));
+        let one_way = partitions::one_way(count).into_iter().map(|sides| Cut::new(sides, true));
         let pairs = self.nodes().flat_map(|from| self.nodes().map(move |to| (from, to)));
         let links: Vec<_> = pairs.filter(|(from, to)| self.links.joins(*from, *to)).collect();
         let mut cuts = Vec::new();

@@ -3,7 +3,7 @@
 use super::replay::{Cue, Script};
 use faultline_scenario::Scenario;
 use faultline_sim::driver::{Choice, Driver, Limits, Next};
-use faultline_sim::fault::{FAULTS_MAX, Fault, Place};
+use faultline_sim::fault::{FAULTS_MAX, Fault, InjectionPoint};
 use faultline_sim::name::MessageName;
 use faultline_sim::node::Node;
 use faultline_sim::recorder::Recorder;
@@ -35,7 +35,7 @@ pub(super) fn steered(
     for (index, fault) in plan.faults.iter_mut().enumerate() {
         set_length(fault, OPEN);
         if script.cues.iter().any(|cue| matches!(cue, Cue::Begin(other, _) if *other == index)) {
-            *fault = fault.at_place(Place::At(Instant::START + OPEN))?;
+            *fault = fault.at_point(InjectionPoint::At(Instant::START + OPEN))?;
         }
     }
     while plan.faults.len() < FAULTS_MAX {
@@ -280,14 +280,14 @@ impl Attempt<'_> {
     fn begin(&mut self, position: usize, index: usize, at: Instant) -> Result<(), Stop> {
         let fault = &self.plan.faults[index];
         // Something else happens at this very instant, so only an anchor can put the fault before the node's next event.
-        let place = match self.driver.next() {
+        let point = match self.driver.next() {
             Next::Act(act) if act.at < at && Some(act.node) == fault.node() && act.at <= self.driver.now() => {
-                act.moment.map_or(Place::At(act.at), Place::Before)
+                act.moment.map_or(InjectionPoint::At(act.at), InjectionPoint::Before)
             }
-            _ => Place::At(at),
+            _ => InjectionPoint::At(at),
         };
-        self.plan.faults[index] = fault.at_place(place).ok_or(Stop::Failed)?;
-        let at = if let Place::At(at) = place { at } else { self.driver.now() };
+        self.plan.faults[index] = fault.at_point(point).ok_or(Stop::Failed)?;
+        let at = if let InjectionPoint::At(at) = point { at } else { self.driver.now() };
         self.plan.instants[position] = Some(at);
         Err(Stop::Amended)
     }
@@ -296,7 +296,7 @@ impl Attempt<'_> {
         let fault = &mut self.plan.faults[index];
         let began = match *fault {
             Fault::Crash { node, .. } | Fault::PowerLoss { node, .. } => {
-                return self.plan.faults.push(Fault::Restart { node, place: Place::At(at) });
+                return self.plan.faults.push(Fault::Restart { node, place: InjectionPoint::At(at) });
             }
             Fault::Delay { message, .. } | Fault::Duplicate { message, .. } => {
                 self.log.trace.messages.iter().find(|sent| sent.name == message).map(|sent| sent.due)

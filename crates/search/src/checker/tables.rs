@@ -36,8 +36,8 @@ pub(super) enum Event {
     Fire(TimerId),
     Sync,
     Disconnect(NodeId),
-    /// By its index among the space's interventions.
-    Intervention(u16),
+    /// By its index among the space's custom faults.
+    Custom(u16),
     Resume,
     Crash(Option<u8>),
 }
@@ -293,7 +293,7 @@ impl Tables {
             Event::Fire(id) => Input::Fire(self.timer(id)),
             Event::Sync => Input::Sync,
             Event::Disconnect(peer) => Input::Disconnect(peer),
-            Event::Intervention(index) => Input::Intervene(&space.interventions[usize::from(index)]),
+            Event::Custom(index) => Input::Custom(&space.custom_faults[usize::from(index)]),
             Event::Resume => Input::Resume,
             Event::Crash(kept) => Input::Crash(kept),
         };

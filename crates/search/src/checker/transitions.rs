@@ -112,7 +112,7 @@ impl Expansion<'_> {
     }
 
     fn start(&mut self, node: NodeId) {
-        self.happen(&[], Action::Start(node));
+        self.apply(&[], Action::Start(node));
         self.inject(&[], Injection::Pause(node), &[]);
         // A drift that begins later changes fewer timers, each of which may also keep its time.
         if contains(self.model.space.drifting & !self.state.drifting, node) {
@@ -124,10 +124,7 @@ impl Expansion<'_> {
     fn reduced(&mut self) -> bool {
         let state = self.state;
         for isolated @ Isolated { node, .. } in isolated_nodes(self.model, state, self.urgent) {
-            self.urgent
-                .iter()
-                .filter(|action| action.node() == Some(node))
-                .for_each(|action| self.happen(&[], *action));
+            self.urgent.iter().filter(|action| action.node() == Some(node)).for_each(|action| self.apply(&[], *action));
             let deadlines = state.timing.deadlines().filter(|(_, deadline)| deadline.node() == Some(node));
             deadlines.for_each(|(variable, deadline)| self.reach(variable, deadline));
             if self.transitions.iter().all(|next| isolated.admits(self.model, state, next.outcome)) {
@@ -140,7 +137,7 @@ impl Expansion<'_> {
 
     fn all(&mut self) {
         let state = self.state;
-        self.urgent.iter().for_each(|action| self.happen(&[], *action));
+        self.urgent.iter().for_each(|action| self.apply(&[], *action));
         state.timing.deadlines().for_each(|(variable, deadline)| self.reach(variable, deadline));
         if state.holds.is_empty() && state.faults_left == 0 {
             return;
@@ -154,8 +151,8 @@ impl Expansion<'_> {
         self.duplicate();
         for wait in self.is_busy().then_some(&[][..]).into_iter().chain(waits.chunks(1)) {
             self.model.space.nodes().for_each(|node| self.crash(wait, node, None));
-            let interventions = 0..self.model.space.interventions.len() as u16;
-            interventions.for_each(|own| self.inject(wait, Injection::Intervention(own), &[]));
+            let custom_faults = 0..self.model.space.custom_faults.len() as u16;
+            custom_faults.for_each(|own| self.inject(wait, Injection::Custom(own), &[]));
         }
     }
 
@@ -195,8 +192,8 @@ impl Expansion<'_> {
     }
 
     /// An action, and the same with a crash or a pause before each of its sends and writes.
-    fn happen(&mut self, before: &[Move], action: Action) {
-        let Some(whole) = self.add(joined(before, &[Move::Happen(action, None)])) else { return };
+    fn apply(&mut self, before: &[Move], action: Action) {
+        let Some(whole) = self.add(joined(before, &[Move::Apply(action, None)])) else { return };
         let injected = before.iter().filter(|step| matches!(step, Move::Inject(_))).count();
         let (Some(node), Some(reaction), true) =
             (action.node(), whole.reaction, usize::from(self.state.faults_left) > injected)
@@ -204,7 +201,7 @@ impl Expansion<'_> {
             return;
         };
         for effects in 0..self.model.tables.reaction(reaction).effects {
-            let partly = joined(before, &[Move::Happen(action, Some(effects))]);
+            let partly = joined(before, &[Move::Apply(action, Some(effects))]);
             self.inject(&partly, Injection::Pause(node), &[]);
             self.crash_after(&partly, node);
         }
@@ -225,11 +222,11 @@ impl Expansion<'_> {
 
     fn expire(&mut self, before: &[Move], deadline: Deadline) {
         let (state, action) = (self.state, Action::Expire(deadline));
-        let Some(node) = deadline.node() else { return self.happen(before, action) };
+        let Some(node) = deadline.node() else { return self.apply(before, action) };
         if state.is_paused(node) {
             self.add(joined(before, &[Move::Miss(deadline)]));
         } else if state.timing.missed.iter().all(|missed| missed.node() != Some(node)) {
-            self.happen(before, action);
+            self.apply(before, action);
             let others = self.mask(|action| action.node() != Some(node));
             if self.allows(Injection::Pause(node)) && self.can_withhold(others, state.faults_left - 1) {
                 self.inject(before, Injection::Pause(node), &[Move::Miss(deadline)]);
@@ -274,7 +271,7 @@ impl Expansion<'_> {
             let Action::Deliver(message) = *action else { continue };
             for injection in [false, true].map(|is_late| Injection::Duplicate { message, is_late }) {
                 if !self.state.network.flight(message).is_connected && self.allows(injection) {
-                    self.happen(&[Move::Inject(injection)], *action);
+                    self.apply(&[Move::Inject(injection)], *action);
                 }
             }
         }
@@ -296,14 +293,14 @@ impl Expansion<'_> {
     /// Each fault that withholds an urgent action, with all that it withholds.
     fn withholding(&self) -> Withholding {
         let (state, space, mut faults) = (self.state, &self.model.space, Withholding::new());
-        let under_way = |action: Action| match action {
+        let in_progress = |action: Action| match action {
             Action::Deliver(message) | Action::Arrive(message) if !state.network.flight(message).has_arrived => {
                 Some(message)
             }
             _ => None,
         };
-        for message in self.urgent.iter().copied().filter_map(under_way) {
-            let mask = self.mask(|action| under_way(action) == Some(message));
+        for message in self.urgent.iter().copied().filter_map(in_progress) {
+            let mask = self.mask(|action| in_progress(action) == Some(message));
             faults.extend((!state.network.flight(message).is_connected).then_some((Injection::Drop(message), mask)));
             faults.push((Injection::Delay(message), mask));
         }
@@ -311,7 +308,7 @@ impl Expansion<'_> {
             faults.push((Injection::Pause(node), self.mask(|action| action.node() == Some(node))));
         }
         for cut in self.new_cuts() {
-            let is_blocked = |action| under_way(action).is_some_and(|it| space.cut(cut).blocks(it.from, it.to));
+            let is_blocked = |action| in_progress(action).is_some_and(|it| space.cut(cut).blocks(it.from, it.to));
             faults.push((Injection::Partition(cut), self.mask(is_blocked)));
         }
         faults.retain(|(_, mask)| *mask != 0);

@@ -4,7 +4,7 @@ use super::sites::{Site, rank_of};
 use super::source::Source;
 use faultline_scenario::durations::Durations;
 use faultline_sim::disk::{RESUME, STALL};
-use faultline_sim::fault::{Fault, Place};
+use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::time::{Instant, Span, TICK};
 
 /// How long after a threshold a fault ends.
@@ -34,11 +34,11 @@ pub(super) struct Candidate {
 }
 
 /// The entry of a fault list that ends this fault, if it takes one.
-fn recovery(fault: &Fault, place: Place) -> Option<Fault> {
+fn recovery(fault: &Fault, point: InjectionPoint) -> Option<Fault> {
     match *fault {
-        Fault::Crash { node, .. } | Fault::PowerLoss { node, .. } => Some(Fault::Restart { node, place }),
+        Fault::Crash { node, .. } | Fault::PowerLoss { node, .. } => Some(Fault::Restart { node, place: point }),
         Fault::Intervention { node, key: STALL, .. } => {
-            Some(Fault::Intervention { node, place, key: RESUME, arguments: Vec::new() })
+            Some(Fault::Intervention { node, place: point, key: RESUME, arguments: Vec::new() })
         }
         _ => None,
     }
@@ -49,7 +49,8 @@ impl Candidate {
     /// A comparison with the clock changes its result without any event, so it also ends just after each of `thresholds`.
     pub fn endings(&self, sites: &[Site], thresholds: Option<&Durations>) -> Vec<Candidate> {
         let is_permanent = self.faults.last().is_some_and(|last| {
-            matches!(last, Fault::Partition { lasting: None, .. }) || recovery(last, Place::At(self.begins)).is_some()
+            matches!(last, Fault::Partition { lasting: None, .. })
+                || recovery(last, InjectionPoint::At(self.begins)).is_some()
         });
         let events = sites.iter().filter(|site| site.is_event() && site.rank == 0).map(|site| site.step.at);
         let flips = thresholds.into_iter().flat_map(Durations::iter).map(|threshold| self.begins + threshold + MARGIN);
@@ -94,7 +95,7 @@ impl Candidate {
             | Fault::SlowLink { by: span, .. } => *span = duration,
             Fault::Partition { lasting, .. } => *lasting = Some(duration),
             last => {
-                let recovery = recovery(last, Place::At(at))?;
+                let recovery = recovery(last, InjectionPoint::At(at))?;
                 faults.push(recovery);
             }
         }

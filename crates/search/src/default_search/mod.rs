@@ -35,7 +35,9 @@ mod target;
 mod tests;
 mod workload;
 
+#[doc(hidden)]
+pub use crate::deprecated::default_search::*;
 pub use coverage::{Coverage, KindCoverage, PropertyCoverage, PropertyResult};
-pub use report::{Counterexample, Report, Status};
+pub use report::{ExplainedCounterexample, Report, Status};
 pub use request::{Options, Outage, OutageKind, Request, STEPS_DEFAULT};
 pub use search::Search;

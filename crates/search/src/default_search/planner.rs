@@ -10,7 +10,7 @@ use faultline_scenario::assumptions::Breach;
 use faultline_scenario::durations::Durations;
 use faultline_sim::fault::Fault;
 use faultline_sim::fault_kind::FaultKind;
-use faultline_sim::name::Moment;
+use faultline_sim::name::Anchor;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{NodeId, StepKind};
 use std::collections::BTreeSet;
@@ -233,7 +233,7 @@ fn is_second(source: Source) -> bool {
 /// finish. The model checker tries these too.
 fn is_redundant(second: &Candidate, site: &Site) -> bool {
     match &second.faults[..] {
-        [Fault::PowerLoss { .. }] => !matches!(site.moment, Moment::Writes(_)),
+        [Fault::PowerLoss { .. }] => !matches!(site.anchor, Anchor::Writes(_)),
         [Fault::Partition { groups, .. }] => groups.iter().all(|side| side.len() > 1),
         _ => false,
     }

@@ -5,7 +5,7 @@ use super::planner::Section;
 use super::search::Search;
 use crate::Search as _;
 use crate::checker::{Checker, End};
-use crate::fault_injection::{Break, Found};
+use crate::fault_injection::{Counterexample, Found};
 use crate::verdicts::{Row, Verdict, Verdicts};
 use faultline_check::{Property, PropertyKind};
 use faultline_scenario::words::{Words, instant};
@@ -26,13 +26,13 @@ pub enum Status {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Counterexample {
+pub struct ExplainedCounterexample {
     /// What goes wrong, in a few words.
     pub violation: Text,
     /// The added faults, one sentence each.
     pub faults: Vec<Text>,
     /// Its link, and the cause in one sentence.
-    pub run: Break,
+    pub run: Counterexample,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -45,11 +45,11 @@ pub struct Report {
     /// The answer in one line.
     pub summary: Text,
     /// What the scenario violates without a further fault.
-    pub already: Vec<Counterexample>,
+    pub already: Vec<ExplainedCounterexample>,
     /// A violation of the headline property, or else one that loses, duplicates or corrupts data.
-    pub answer: Option<Counterexample>,
+    pub answer: Option<ExplainedCounterexample>,
     /// The other violations inside the assumptions, the worst first.
-    pub others: Vec<Counterexample>,
+    pub others: Vec<ExplainedCounterexample>,
     /// A warning that one of the scenario's own faults never triggered, so the search did not test what it describes.
     pub untriggered: Option<Text>,
     pub coverage: Coverage,
@@ -65,7 +65,7 @@ impl Report {
     }
 
     /// The answer, if it violates the headline property.
-    pub fn headline_violation(&self) -> Option<&Counterexample> {
+    pub fn headline_violation(&self) -> Option<&ExplainedCounterexample> {
         let headline = self.coverage.properties.first()?;
         self.answer.as_ref().filter(|answer| answer.run.property == headline.id)
     }
@@ -75,7 +75,7 @@ impl Report {
         self.status == Status::Complete && self.verdicts.is_complete()
     }
 
-    pub fn counterexamples(&self) -> impl Iterator<Item = &Counterexample> {
+    pub fn counterexamples(&self) -> impl Iterator<Item = &ExplainedCounterexample> {
         self.already.iter().chain(&self.answer).chain(&self.others)
     }
 
@@ -139,10 +139,14 @@ impl Search {
         }
     }
 
-    fn counterexample(&self, found: &Found) -> Counterexample {
+    fn counterexample(&self, found: &Found) -> ExplainedCounterexample {
         let words = Words::new(found.scenario.protocol, &self.setup.topology);
         let faults = found.added.iter().map(|fault| words.fault(fault)).collect();
-        Counterexample { violation: found.property.says.broken.clone(), faults, run: Break::of(found) }
+        ExplainedCounterexample {
+            violation: found.property.says.broken.clone(),
+            faults,
+            run: Counterexample::of(found),
+        }
     }
 
     fn severity(&self, index: usize, found: &Found) -> Severity {
@@ -175,7 +179,7 @@ impl Search {
         ))
     }
 
-    fn line(&self, verdicts: &Verdicts, answer: Option<&Counterexample>, others: usize) -> Text {
+    fn line(&self, verdicts: &Verdicts, answer: Option<&ExplainedCounterexample>, others: usize) -> Text {
         let (runs, runs_zh) = (counted(self.runs, "run"), grouped(self.runs));
         let (headline, finding) = (&self.setup.properties[0].title, &self.findings.0[0]);
         let violation = answer.map(|answer| &answer.violation);
@@ -244,7 +248,7 @@ enum Severity {
     Service,
 }
 
-fn already_line(already: &[Counterexample]) -> Text {
-    let Some(Counterexample { violation, .. }) = already.first() else { return Text::NONE };
+fn already_line(already: &[ExplainedCounterexample]) -> Text {
+    let Some(ExplainedCounterexample { violation, .. }) = already.first() else { return Text::NONE };
     say!("This run already violates a property. {violation}. ", "这次运行本身已经违反性质：{}。", violation.zh)
 }

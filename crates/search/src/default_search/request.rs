@@ -8,7 +8,7 @@ use faultline_check::{Property, PropertyKind};
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::parsing::{Piece, Read};
+use faultline_scenario::parsing::{InputSlice, Read};
 use faultline_sim::fault::Fault;
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::time::{Instant, Span, TIME_MAX_MICROS};
@@ -134,7 +134,7 @@ impl Request {
         }
         let mut properties: Vec<_> = scenario.properties().filter(|it| it.kind != PropertyKind::Sometimes).collect();
         // A bare protocol is about what its deliberate mistake breaks, or else what most of its scenarios are about.
-        let entries = || catalogue.entries_in(scenario.protocol);
+        let entries = || catalogue.scenarios_in(scenario.protocol);
         let weight = |property: &Property| match &scenario.about {
             Some(about) if about.property == property.id => usize::MAX,
             _ if mistakes(scenario).any(|(_, mistake)| mistake.breaks == Some(property.id)) => usize::MAX - 1,
@@ -145,7 +145,7 @@ impl Request {
                 "this protocol has no property that a single run can violate",
                 "该协议的性质都无法通过单次运行找到反例",
             );
-            Piece::of(scenario.protocol.id()).bad(what, Text::new("Use model checking instead", "请改用模型检查"))
+            InputSlice::of(scenario.protocol.id()).bad(what, Text::new("Use model checking instead", "请改用模型检查"))
         })?;
         properties[..=headline].rotate_right(1);
         Ok(properties)

@@ -4,7 +4,7 @@ use super::findings::Finding;
 use super::report::Status;
 use super::search::Search;
 use crate::checker::End;
-use crate::fault_injection::{Break, SearchRequest};
+use crate::fault_injection::{Counterexample, SearchRequest};
 use crate::random_walk::mistakes;
 use crate::verdicts::{Beyond, Row, Verdict, Verdicts};
 use faultline_check::{Property, PropertyKind};
@@ -16,7 +16,7 @@ use faultline_text::{Text, counted, grouped, say};
 
 impl crate::Search for Search {
     fn advance(&mut self, steps: u32) -> bool {
-        self.go_on(steps)
+        self.run_slice(steps)
     }
 
     fn verdicts(&self) -> Verdicts {
@@ -26,7 +26,7 @@ impl crate::Search for Search {
             let ((found, breach), title) = (finding.beyond.as_ref()?, &property.title);
             let condition = breach.condition(scenario, topology);
             let sentence = say!("“{title}” is violated {condition}.", "{condition:#}，“{title:#}”就不成立。");
-            Some(Beyond { sentence, counterexample: Break::of(found) })
+            Some(Beyond { sentence, counterexample: Counterexample::of(found) })
         });
         let warnings = match self.status {
             Status::Searching => Vec::new(),
@@ -53,7 +53,10 @@ impl Search {
 
     fn row(&self, index: usize, property: &Property, finding: &Finding) -> Row {
         if let Some(found) = &finding.counterexample {
-            return Row { threshold: finding.threshold.clone(), ..Row::violated(property, Some(Break::of(found))) };
+            return Row {
+                threshold: finding.threshold.clone(),
+                ..Row::violated(property, Some(Counterexample::of(found)))
+            };
         }
         let (proof, is_finished) = (self.proof(index), self.status != Status::Found && self.is_finished());
         let verified_faults = proof.map(|(faults, _)| faults);

@@ -164,8 +164,8 @@ impl Search {
         self.checker.as_ref().map(Checker::statistics)
     }
 
-    /// Goes on for about this many steps, and at least one run. Says whether the search is over.
-    pub fn go_on(&mut self, steps: u32) -> bool {
+    /// Advances by about this many steps, and at least one run. Returns whether the search is over.
+    pub(super) fn run_slice(&mut self, steps: u32) -> bool {
         let pause = self.work() + u64::from(steps) * STEP_COST;
         while self.status == Status::Searching && self.work() < pause {
             match self.next_work() {
@@ -261,7 +261,7 @@ impl Search {
 
     fn walk(&mut self) {
         let Some(walker) = &mut self.walker else { return };
-        let status = walker.go_on(1);
+        let status = walker.run_slice(1);
         (self.walks, self.spent.walks) = (walker.walks(), walker.steps() * WALK_STEP_COST);
         for found in walker.found() {
             let index = self.setup.properties.iter().position(|property| property.id == found.property.id);

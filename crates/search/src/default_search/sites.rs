@@ -1,7 +1,7 @@
 //! The steps of a run at which a fault can be injected, ranked so that every class of step comes before its repetitions.
 
 use faultline_sim::fingerprint::mix;
-use faultline_sim::name::Moment;
+use faultline_sim::name::Anchor;
 use faultline_sim::time::{Instant, TICK};
 use faultline_sim::trace::{NodeId, Step, StepKind, Trace};
 use std::collections::BTreeMap;
@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 /// A send, a delivery, a write, an fsync or a timeout.
 #[derive(Clone, Copy)]
 pub(super) struct Site {
-    pub moment: Moment,
+    pub anchor: Anchor,
     pub step: Step,
     /// Just after the previous instant at which anything happened.
     pub gap: Instant,
@@ -34,22 +34,22 @@ pub(super) fn class_of(trace: &Trace, step: Step) -> Option<u64> {
     let (tag, kind, peer) = match step.kind {
         StepKind::Start => (0, "", step.node),
         StepKind::Disconnected(peer) => (1, "", peer),
-        kind => match trace.moment(kind)? {
-            Moment::Sends(name) => (2, name.kind, name.to),
-            Moment::Receives(name) => (3, name.kind, name.from),
-            Moment::Writes(name) => (4, name.kind, step.node),
-            Moment::Durable(name) => (5, name.kind, step.node),
-            Moment::Fires(name) => (6, name.kind, step.node),
+        kind => match trace.anchor(kind)? {
+            Anchor::Sends(name) => (2, name.kind, name.to),
+            Anchor::Receives(name) => (3, name.kind, name.from),
+            Anchor::Writes(name) => (4, name.kind, step.node),
+            Anchor::Durable(name) => (5, name.kind, step.node),
+            Anchor::Fires(name) => (6, name.kind, step.node),
         },
     };
     let start = u64::from_le_bytes([tag, step.node.0, peer.0, 0, 0, 0, 0, 0]);
     Some(mix(kind.bytes().fold(mix(start), |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into()))))
 }
 
-pub(super) fn subject_of(moment: Moment) -> u32 {
-    match moment {
-        Moment::Sends(name) | Moment::Receives(name) => name.subject.0,
-        Moment::Writes(name) | Moment::Durable(name) | Moment::Fires(name) => name.subject.0,
+pub(super) fn subject_of(anchor: Anchor) -> u32 {
+    match anchor {
+        Anchor::Sends(name) | Anchor::Receives(name) => name.subject.0,
+        Anchor::Writes(name) | Anchor::Durable(name) | Anchor::Fires(name) => name.subject.0,
     }
 }
 
@@ -70,13 +70,13 @@ pub(super) fn sites(trace: &Trace, first: usize, to: Instant) -> Vec<Site> {
         if step.at > now {
             (gap, now) = (now + TICK, step.at);
         }
-        let (Some(moment), Some(class)) = (trace.moment(step.kind), class_of(trace, step)) else { continue };
-        let (subject, count) = counts.entry((class, subject_of(moment))).or_insert_with(|| {
+        let (Some(anchor), Some(class)) = (trace.anchor(step.kind), class_of(trace, step)) else { continue };
+        let (subject, count) = counts.entry((class, subject_of(anchor))).or_insert_with(|| {
             let seen = subjects.entry(class).or_default();
             *seen += 1;
             (*seen - 1, 0)
         });
-        sites.push(Site { moment, step, gap, class, rank: rank_of(*subject) + rank_of(*count) });
+        sites.push(Site { anchor, step, gap, class, rank: rank_of(*subject) + rank_of(*count) });
         *count += 1;
     }
     sites

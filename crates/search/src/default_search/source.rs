@@ -1,6 +1,6 @@
 //! The kinds of faults that the timed search injects, each of which has its own queue.
 
-use faultline_protocol::{Intervention, Protocol};
+use faultline_protocol::{CustomFault, Protocol};
 use faultline_sim::fault_kind::FaultKind;
 use faultline_text::Text;
 
@@ -8,7 +8,7 @@ use faultline_text::Text;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Source {
     pub kind: FaultKind,
-    /// The index among the protocol's interventions.
+    /// The index among the protocol's custom faults.
     own: Option<usize>,
 }
 
@@ -32,13 +32,13 @@ impl Source {
         common.map(Source::from).into_iter().chain(own).chain(rare.map(Source::from)).collect()
     }
 
-    pub fn intervention(self, protocol: &dyn Protocol) -> Option<&'static Intervention> {
+    pub fn custom_fault(self, protocol: &dyn Protocol) -> Option<&'static CustomFault> {
         protocol.interventions().get(self.own?)
     }
 
     /// Its key in links and in `--faults`, and its name.
     pub fn described(self, protocol: &dyn Protocol) -> (String, Text) {
-        match self.intervention(protocol) {
+        match self.custom_fault(protocol) {
             Some(own) => (format!("do.{}", own.key), own.name.clone()),
             None => (self.kind.key().to_owned(), self.kind.name(2)),
         }

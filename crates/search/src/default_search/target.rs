@@ -5,11 +5,11 @@ use super::execution::Setup;
 use super::sites::{Site, rank_of, subject_of};
 use super::source::Source;
 use crate::injection::{Magnitudes, Point};
-use faultline_protocol::Intervention;
+use faultline_protocol::CustomFault;
 use faultline_protocol::protocol::{Argument, ArgumentKind};
-use faultline_sim::fault::{Fault, Place};
+use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::fault_kind::FaultKind;
-use faultline_sim::name::Moment;
+use faultline_sim::name::Anchor;
 use faultline_sim::time::{Span, TICK};
 use faultline_sim::trace::{NodeId, StepKind, Trace};
 use std::collections::BTreeSet;
@@ -31,15 +31,15 @@ pub(super) struct Target<'a> {
 }
 
 /// Where a node's fault can be injected. Just after an event is the same as before its first effect.
-fn place(site: &Site) -> Place {
-    if site.is_event() { Place::Before(site.moment) } else { Place::After(site.moment) }
+fn injection_point(site: &Site) -> InjectionPoint {
+    if site.is_event() { InjectionPoint::Before(site.anchor) } else { InjectionPoint::After(site.anchor) }
 }
 
 impl Target<'_> {
     /// Every single fault of a kind, each with the site that it aims at.
     pub fn faults(&self, source: Source) -> Vec<(Candidate, &Site)> {
-        let own = source.intervention(self.setup.scenario.protocol).map(|own| own.key);
-        let subjects = self.sites.iter().filter(|_| own.is_some()).map(|site| subject_of(site.moment)).collect();
+        let own = source.custom_fault(self.setup.scenario.protocol).map(|own| own.key);
+        let subjects = self.sites.iter().filter(|_| own.is_some()).map(|site| subject_of(site.anchor)).collect();
         let (magnitudes, mut all, mut seen) = (Longest { target: self, own, subjects }, Vec::new(), BTreeSet::new());
         for site in self.sites {
             for (point, penalty) in self.points(source.kind, site) {
@@ -58,16 +58,16 @@ impl Target<'_> {
     /// The points at which a kind of fault aims at a site, each with its penalty in rank.
     fn points(&self, kind: FaultKind, site: &Site) -> Vec<(Point, u32)> {
         use FaultKind::*;
-        let (here, later) = (Point::Node(site.node(), place(site)), Place::At(site.step.at + TICK));
-        let points = match (kind, site.moment, site.step.kind) {
-            (Drop | Duplicate | Delay, Moment::Sends(name), StepKind::Send(index)) => {
+        let (here, later) = (Point::Node(site.node(), injection_point(site)), InjectionPoint::At(site.step.at + TICK));
+        let points = match (kind, site.anchor, site.step.kind) {
+            (Drop | Duplicate | Delay, Anchor::Sends(name), StepKind::Send(index)) => {
                 vec![Point::Message { name, is_connected: self.trace.message(index).connected }]
             }
-            (SlowLink, Moment::Sends(name), _) => vec![Point::Link { from: name.from, to: name.to, at: site.gap }],
-            (Partition | OneWayPartition, Moment::Receives(_), _) => vec![Point::Network(site.gap)],
+            (SlowLink, Anchor::Sends(name), _) => vec![Point::Link { from: name.from, to: name.to, at: site.gap }],
+            (Partition | OneWayPartition, Anchor::Receives(_), _) => vec![Point::Network(site.gap)],
             // Between reading its clock or a response and acting on it.
-            (Pause, Moment::Sends(_), _) => vec![Point::Node(site.node(), Place::Before(site.moment)), here],
-            (Crash | PowerLoss | Pause, ..) | (DiskStall, Moment::Writes(_), _) => vec![here],
+            (Pause, Anchor::Sends(_), _) => vec![Point::Node(site.node(), InjectionPoint::Before(site.anchor)), here],
+            (Crash | PowerLoss | Pause, ..) | (DiskStall, Anchor::Writes(_), _) => vec![here],
             // A handler reads the clock when it starts.
             (ClockJump | ClockRate, ..) if site.is_event() => vec![here],
             // Of the nodes that the scenario's own faults have taken down.
@@ -91,8 +91,8 @@ impl Target<'_> {
 
     fn candidate(&self, source: Source, fault: Fault, site: &Site, penalty: u32) -> Candidate {
         let kind = source.kind;
-        let begins = match (fault.place(), site.step.kind) {
-            (Some(Place::At(at)), _) if kind != FaultKind::SlowLink => at,
+        let begins = match (fault.injection_point(), site.step.kind) {
+            (Some(InjectionPoint::At(at)), _) if kind != FaultKind::SlowLink => at,
             (_, StepKind::Send(message)) if fault.node().is_none() => self.trace.message(message).due,
             _ => site.step.at,
         };
@@ -122,7 +122,7 @@ impl Target<'_> {
 
 /// A partition matters from the first message that would cross it.
 fn affects(fault: &Fault, site: &Site) -> bool {
-    let (Fault::Partition { groups, one_way, .. }, Moment::Receives(message)) = (fault, site.moment) else {
+    let (Fault::Partition { groups, one_way, .. }, Anchor::Receives(message)) = (fault, site.anchor) else {
         return true;
     };
     let (from, to) = (groups[0].contains(&message.from), groups[0].contains(&message.to));
@@ -168,8 +168,8 @@ impl Magnitudes for Longest<'_> {
         1
     }
 
-    fn tries(&self, intervention: &Intervention) -> bool {
-        self.own == Some(intervention.key)
+    fn tries(&self, custom_fault: &CustomFault) -> bool {
+        self.own == Some(custom_fault.key)
     }
 
     fn values(&self, argument: &Argument) -> Vec<u32> {

@@ -1,5 +1,5 @@
 use super::*;
-use crate::fault_injection::{Break, SearchRequest};
+use crate::fault_injection::{Counterexample, SearchRequest};
 use crate::markdown::Review;
 use crate::{Search as _, Verdict, Verdicts};
 use faultline_catalogue::CATALOGUE;
@@ -21,18 +21,18 @@ fn begin(request: &Request) -> Search {
 
 fn searched(request: &Request) -> Report {
     let mut search = begin(request);
-    while !search.go_on(10_000) {}
+    while !search.advance(10_000) {}
     let report = search.report();
     report.counterexamples().for_each(|found| replays(&found.run));
     report
 }
 
 /// A counterexample's link is a run that violates its property.
-fn replays(found: &Break) {
+fn replays(found: &Counterexample) {
     let link = Link::read(&found.link, KNOWN).unwrap_or_else(|bad| panic!("{}: {}", found.link, bad.sentence()));
     let run = Run::of(link.scenario);
-    let judged = run.verdicts.iter().find(|judged| judged.property.id == found.property).expect("a verdict");
-    assert!(["violated", "not-yet"].contains(&judged.verdict.word()), "{}", found.link);
+    let result = run.verdicts.iter().find(|result| result.property.id == found.property).expect("a verdict");
+    assert!(["violated", "not-yet"].contains(&result.verdict.word()), "{}", found.link);
     assert_eq!(link.digest, Some(run.digest.short()), "{}", found.link);
 }
 
@@ -137,7 +137,7 @@ fn a_review_links_its_counterexamples_and_keeps_text_from_acting_as_markup() {
 fn the_result_does_not_depend_on_the_slices() {
     let request = request("redis-lock-pause?faults=none");
     let mut search = begin(&request);
-    while !search.go_on(1) {}
+    while !search.advance(1) {}
     assert_eq!(search.report(), searched(&request));
 }
 
@@ -202,7 +202,7 @@ mod full {
     fn finds(link: &Link, known: &[&str]) -> bool {
         let mut search = begin(&Request::of(link));
         loop {
-            let is_over = search.go_on(20_000);
+            let is_over = search.advance(20_000);
             let Verdicts { rows, beyond, .. } = search.verdicts();
             let inside = rows.iter().filter_map(|row| row.counterexample.as_ref());
             let mut both = inside.chain(beyond.iter().map(|beyond| &beyond.counterexample));
@@ -242,7 +242,7 @@ mod full {
 
     #[test]
     fn the_default_search_rediscovers_the_violations_of_the_catalogue() {
-        let scenarios = KNOWN.entries().map(|listed| (listed, known_violations(listed)));
+        let scenarios = KNOWN.scenarios().map(|listed| (listed, known_violations(listed)));
         let scenarios: Vec<_> = scenarios.filter(|(_, known)| !known.is_empty()).collect();
         let missed = scenarios.iter().filter(|(listed, known)| !is_rediscovered(*listed, known));
         let missed: Vec<&str> = missed.map(|(listed, _)| listed.entry.id).collect();

@@ -7,15 +7,15 @@
 use super::candidate::Candidate;
 use super::sites::class_of;
 use faultline_protocol::Assumptions;
-use faultline_sim::fault::{Fault, Place};
-use faultline_sim::name::Moment;
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::name::Anchor;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{NodeId, Step, StepKind, Trace};
 use std::collections::BTreeSet;
 
 /// Whether a fault only postpones a client's next request.
 pub(super) fn is_postponement(assumptions: &Assumptions, fault: &Fault) -> bool {
-    matches!(fault, Fault::Pause { node, place: Place::Before(Moment::Fires(_)), .. } if assumptions.clients.contains(node))
+    matches!(fault, Fault::Pause { node, place: InjectionPoint::Before(Anchor::Fires(_)), .. } if assumptions.clients.contains(node))
 }
 
 /// The timers at which a client sends a message.
@@ -44,7 +44,7 @@ impl Candidate {
         let next: Vec<&Step> = later.iter().filter(is_usual).filter(|step| paused.insert(step.node)).collect();
         let lasting = resumes.since(next.first()?.at);
         let pause = |step: &&Step| {
-            Some(Fault::Pause { node: step.node, place: Place::Before(trace.moment(step.kind)?), lasting })
+            Some(Fault::Pause { node: step.node, place: InjectionPoint::Before(trace.anchor(step.kind)?), lasting })
         };
         Some(Candidate {
             faults: next.iter().filter_map(pause).chain(self.faults.iter().cloned()).collect(),

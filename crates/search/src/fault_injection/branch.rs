@@ -1,15 +1,15 @@
 //! A node of the search tree: a run that forks at each injection point.
 
-use super::places::Places;
+use super::injection_points::InjectionPoints;
 use crate::budget::Remaining;
 use crate::cycles::{self, CycleDetector};
 use crate::injection::Subjects;
 use crate::watch::{Mark, Record, Tape, Watch};
 use faultline_sim::driver::{Act, Driver, Next};
-use faultline_sim::fault::{Fault, Place};
+use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::fingerprint::{Hasher, hash_into};
-use faultline_sim::name::Moment;
+use faultline_sim::name::Anchor;
 use faultline_sim::network::NodeSet;
 use faultline_sim::recorder::Status;
 use faultline_sim::time::{Instant, Span, TICK};
@@ -111,13 +111,13 @@ impl Branch {
     pub fn with(
         &mut self,
         candidate: Candidate,
-        places: &Places,
+        points: &InjectionPoints,
         unsettled: &[bool],
         mark: Mark,
         depth: usize,
     ) -> Option<Branch> {
         let left = match &candidate {
-            Candidate::Inject(fault) => self.left.after(fault, &places.budget)?,
+            Candidate::Inject(fault) => self.left.after(fault, &points.budget)?,
             Candidate::End(..) => self.left.clone(),
         };
         let mut driver = self.driver.snapshot();
@@ -134,7 +134,7 @@ impl Branch {
                 let open_fault = |due| OpenFault { fault: driver.faults().len() as FaultIndex, due };
                 match &fault {
                     Fault::Pause { .. } | Fault::Partition { .. } => lasting.push(open_fault(None)),
-                    Fault::Delay { by: span, .. } | Fault::Duplicate { after: span, .. } if *span == places.forever => {
+                    Fault::Delay { by: span, .. } | Fault::Duplicate { after: span, .. } if *span == points.forever => {
                         lasting.push(open_fault(Some(Instant::START)));
                     }
                     _ => {}
@@ -167,9 +167,9 @@ impl Branch {
     }
 
     /// Advances to the next injection point.
-    pub fn go_on(
+    pub fn advance(
         &mut self,
-        places: &Places,
+        points: &InjectionPoints,
         from: Option<Instant>,
         record: &mut Record,
         broken: &mut Vec<usize>,
@@ -185,7 +185,7 @@ impl Branch {
                 self.stage = Stage::Before;
                 let now = self.driver.now();
                 let first = self.driver.steps() == 0;
-                if now > places.to {
+                if now > points.to {
                     self.left.spend();
                     self.gaps = 0;
                 }
@@ -209,7 +209,7 @@ impl Branch {
                 }
                 self.stage = Stage::Executing;
                 if let Next::Act(act) = self.next {
-                    self.before(act, places, record);
+                    self.before(act, points, record);
                 }
                 Advance::Continued
             }
@@ -224,7 +224,7 @@ impl Branch {
                 let ending = self.driver.advance(&mut tape);
                 self.stage = Stage::Between;
                 match next {
-                    Next::Act(act) if act.counts && ran => self.after(act, places, record),
+                    Next::Act(act) if act.counts && ran => self.after(act, points, record),
                     Next::Fault { fault, .. } => {
                         if let Some(node) = self.driver.faults()[usize::from(fault)].node() {
                             self.gaps |= bit(node);
@@ -232,7 +232,7 @@ impl Branch {
                     }
                     _ => {}
                 }
-                self.resolve_held_messages(places);
+                self.resolve_held_messages(points);
                 ending.map_or(Advance::Continued, Advance::Ended)
             }
         }
@@ -258,7 +258,7 @@ impl Branch {
     }
 
     /// Queues the candidates between two instants.
-    pub fn between_instants(&mut self, places: &Places, from: Option<Instant>, record: &Record) {
+    pub fn between_instants(&mut self, points: &InjectionPoints, from: Option<Instant>, record: &Record) {
         if !self.can_inject || self.is_closed() {
             return;
         }
@@ -280,65 +280,65 @@ impl Branch {
         if self.left.in_all == 0 {
             return;
         }
-        let subjects = self.subjects(places, record);
+        let subjects = self.subjects(points, record);
         let gaps = std::mem::take(&mut self.gaps);
         for node in (0..self.driver.nodes().len() as u8).map(NodeId).filter(|node| gaps & bit(*node) != 0) {
-            let faults = places.at_node(node, Place::At(early), &self.driver, &self.left, &subjects);
+            let faults = points.at_node(node, InjectionPoint::At(early), &self.driver, &self.left, &subjects);
             self.untried.extend(faults.into_iter().map(Candidate::Inject));
         }
-        let faults = places.between(early, late, &self.driver, &self.left);
+        let faults = points.between(early, late, &self.driver, &self.left);
         self.untried.extend(faults.into_iter().map(Candidate::Inject));
     }
 
     /// Queues the candidates just before an action.
-    fn before(&mut self, act: Act, places: &Places, record: &Record) {
+    fn before(&mut self, act: Act, points: &InjectionPoints, record: &Record) {
         if !self.can_inject || self.left.in_all == 0 {
             return;
         }
-        let Some(moment) = act.moment else { return };
+        let Some(anchor) = act.moment else { return };
         if self.gaps & bit(act.node) != 0 {
             self.gaps &= !bit(act.node);
-            let subjects = self.subjects(places, record);
-            let faults = places.at_node(act.node, Place::Before(moment), &self.driver, &self.left, &subjects);
+            let subjects = self.subjects(points, record);
+            let faults = points.at_node(act.node, InjectionPoint::Before(anchor), &self.driver, &self.left, &subjects);
             self.untried.extend(faults.into_iter().map(Candidate::Inject));
         }
-        if let Moment::Sends(message) = moment {
-            let faults = places.on_message(message, act.connected, &self.driver, &self.left);
+        if let Anchor::Sends(message) = anchor {
+            let faults = points.on_message(message, act.connected, &self.driver, &self.left);
             self.untried.extend(faults.into_iter().map(Candidate::Inject));
         }
     }
 
     /// Queues the candidates just after an action.
-    fn after(&mut self, act: Act, places: &Places, record: &Record) {
-        let Some(moment) = act.moment.filter(|_| self.can_inject) else {
+    fn after(&mut self, act: Act, points: &InjectionPoints, record: &Record) {
+        let Some(anchor) = act.moment.filter(|_| self.can_inject) else {
             self.gaps |= bit(act.node);
             return;
         };
         self.gaps &= !bit(act.node);
         if self.left.in_all > 0 {
-            let subjects = self.subjects(places, record);
-            let faults = places.at_node(act.node, Place::After(moment), &self.driver, &self.left, &subjects);
+            let subjects = self.subjects(points, record);
+            let faults = points.at_node(act.node, InjectionPoint::After(anchor), &self.driver, &self.left, &subjects);
             self.untried.extend(faults.into_iter().map(Candidate::Inject));
         }
     }
 
     /// Records the normal arrival time of each held message that has been sent.
-    fn resolve_held_messages(&mut self, places: &Places) {
+    fn resolve_held_messages(&mut self, points: &InjectionPoints) {
         let driver = &self.driver;
         self.lasting.retain_mut(|lasting| {
             let Some(Instant::START) = lasting.due else { return true };
             let fault = &driver.faults()[usize::from(lasting.fault)];
             let Some(due) = fault.message().and_then(|message| driver.world().due_of(&message)) else { return false };
             // The original of a duplicated message arrives on time.
-            let delay = if matches!(fault, Fault::Delay { .. }) { places.forever } else { Span::ZERO };
+            let delay = if matches!(fault, Fault::Delay { .. }) { points.forever } else { Span::ZERO };
             let normal = due.since(Instant::START) - delay;
             lasting.due = Some(Instant::START + normal);
             true
         });
     }
 
-    fn subjects(&self, places: &Places, record: &Record) -> Subjects {
-        if self.left.has(FaultKind::Intervention, &places.budget) { record.subjects() } else { Subjects::default() }
+    fn subjects(&self, points: &InjectionPoints, record: &Record) -> Subjects {
+        if self.left.has(FaultKind::Intervention, &points.budget) { record.subjects() } else { Subjects::default() }
     }
 
     /// Adds to a shape what else determines the rest of this subtree. The current time is included unless

@@ -1,6 +1,6 @@
 //! Bounded exhaustive fault search: the fewest faults within a fault budget that violate a property.
 //!
-//! It branches from the scenario's own run at every injection point (see [`places`]), and again from each faulted run.
+//! It branches from the scenario's own run at every injection point (see [`injection_points`]), and again from each faulted run.
 //! Iterative deepening on the number of faults makes the first counterexample minimal. A run is pruned if an earlier
 //! one reached the same state with the same remaining budget (see [`visited`]).
 //!
@@ -10,7 +10,7 @@
 //! liveness property is pending, and while the budget allows a delay or a clock jump, whose sizes come from deadlines.
 
 mod branch;
-mod places;
+mod injection_points;
 mod reach;
 mod request;
 mod rows;
@@ -25,7 +25,7 @@ mod words;
 pub use crate::budget::{Allowance, Budget, FAULTS_IN_ALL_MAX, IN_ALL_DEFAULT};
 pub use crate::counterexample::Found;
 pub use reach::{Reach, Reached};
-pub use request::{Account, BY_ORDER, Break, SearchRequest};
+pub use request::{BY_ORDER, Counterexample, Report, SearchRequest};
 pub(crate) use request::{breakable, timed};
 pub use search::Search;
 pub use summary::{in_words, kinds_of, memory};
@@ -40,6 +40,9 @@ use faultline_sim::time::Instant;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
+#[doc(hidden)]
+pub use crate::deprecated::fault_injection::*;
+
 /// The parameters of a search.
 #[derive(Clone)]
 pub struct SearchParameters {
@@ -52,6 +55,8 @@ pub struct SearchParameters {
     /// The safety and liveness properties to check.
     pub properties: Vec<&'static Property>,
     pub budget: Budget,
+    /// The stop condition.
+    #[doc(alias = "stop_condition")]
     pub aim: StopCondition,
     pub bounds: Bounds,
     /// Whether to prune runs that reach a visited state. Tests turn it off to check that the result is the same.
@@ -113,7 +118,7 @@ impl SearchParameters {
     /// Extends the injection window to cover the scenario's activity, and each run until the faults have had their
     /// effect.
     #[must_use]
-    pub fn watched_out(self) -> SearchParameters {
+    pub fn with_extended_horizon(self) -> SearchParameters {
         let scenario = long_enough(self.scenario);
         let to = Some(Instant::START + scenario.until);
         let until = with_more_faults(&scenario, self.budget.in_all());
@@ -136,6 +141,8 @@ pub enum SearchStatus {
 /// Search statistics.
 #[derive(Clone, Debug)]
 pub struct Progress {
+    /// The status.
+    #[doc(alias = "status")]
     pub standing: SearchStatus,
     /// Runs started, each with its own fault list.
     pub runs: u64,

@@ -17,13 +17,14 @@ pub enum Reached {
     Breaks(u8),
     /// No violation in any run within the fault budget.
     Stands,
-    /// The search reached a resource limit.
+    /// Undecided: the search reached a resource limit.
+    #[doc(alias = "Undecided")]
     NotJudged,
 }
 
 /// One search per instant. [`Reach::go_on`] advances it in slices.
 pub struct Reach {
-    ask: SearchParameters,
+    parameters: SearchParameters,
     /// In order.
     instants: Vec<Instant>,
     reached: Vec<Reached>,
@@ -32,10 +33,10 @@ pub struct Reach {
 
 impl Reach {
     /// Ignores the `from` and `aim` of `ask`.
-    pub fn new(ask: SearchParameters, mut instants: Vec<Instant>) -> Reach {
+    pub fn new(parameters: SearchParameters, mut instants: Vec<Instant>) -> Reach {
         instants.sort_unstable();
         instants.dedup();
-        Reach { ask, reached: vec![Reached::NotYet; instants.len()], instants, search: None }
+        Reach { parameters, reached: vec![Reached::NotYet; instants.len()], instants, search: None }
     }
 
     /// The results so far, by instant.
@@ -44,19 +45,19 @@ impl Reach {
     }
 
     /// Advances by about this many steps of runs; returns whether it is done.
-    pub fn go_on(&mut self, steps: u32) -> bool {
+    pub fn advance(&mut self, steps: u32) -> bool {
         let Some(index) = self.reached.iter().position(|reached| *reached == Reached::NotYet) else { return true };
         let from = self.instants[index];
-        let ask = || SearchParameters { from: Some(from), aim: StopCondition::First, ..self.ask.clone() };
-        let search = self.search.get_or_insert_with(|| Search::new(ask()));
-        let standing = search.go_on(steps);
+        let parameters = || SearchParameters { from: Some(from), aim: StopCondition::First, ..self.parameters.clone() };
+        let search = self.search.get_or_insert_with(|| Search::new(parameters()));
+        let status = search.run_slice(steps);
         // A run that already violates a property needs no fault, so the search can stop.
-        if standing == SearchStatus::Searching && search.found().is_empty() {
+        if status == SearchStatus::Searching && search.found().is_empty() {
             return false;
         }
         let found = search.found().first().map(|found| (found.added.len() as u8, found.begins));
         self.search = None;
-        match (standing, found) {
+        match (status, found) {
             (_, Some((faults, begins))) => {
                 for (instant, reached) in self.instants.iter().zip(&mut self.reached).skip(index) {
                     if *instant == from || begins.is_none_or(|begins| *instant < begins) {

@@ -7,7 +7,7 @@ use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::notation::Notation;
-use faultline_scenario::parsing::{Piece, Read, listed};
+use faultline_scenario::parsing::{InputSlice, Read, listed};
 use faultline_scenario::program::unreached_lines;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
@@ -33,6 +33,8 @@ pub struct SearchRequest {
     pub faults: String,
     /// The maximum number of faults per run; see [`Budget::read`] for the default.
     pub at_most: Option<u8>,
+    /// The stop condition.
+    #[doc(alias = "stop_condition")]
     pub aim: StopCondition,
     pub bounds: Bounds,
     /// Whether to try random walks first, where they apply; see [`crate::random_walk`].
@@ -54,25 +56,26 @@ impl SearchRequest {
     }
 
     /// Parses and validates the request.
-    pub fn ask(&self, catalogue: Catalogue) -> Read<SearchParameters> {
+    pub fn parameters(&self, catalogue: Catalogue) -> Read<SearchParameters> {
         let link = timed(&self.link, catalogue)?;
-        let mut ask = SearchParameters {
+        let mut parameters = SearchParameters {
             from: link.at,
             aim: self.aim,
             bounds: self.bounds,
             ..SearchParameters::of(link.scenario)
         };
-        let protocol = ask.scenario.protocol;
+        let protocol = parameters.scenario.protocol;
         if !self.properties.is_empty() {
-            ask.properties = self.properties.iter().map(|id| breakable(&ask.scenario, id)).collect::<Read<_>>()?;
+            parameters.properties =
+                self.properties.iter().map(|id| breakable(&parameters.scenario, id)).collect::<Read<_>>()?;
         }
         if !self.faults.is_empty() {
-            let topology = protocol.topology(&ask.scenario.values);
-            ask.budget = Budget::read(&self.faults, self.at_most, protocol, &topology)?;
+            let topology = protocol.topology(&parameters.scenario.values);
+            parameters.budget = Budget::read(&self.faults, self.at_most, protocol, &topology)?;
         } else if let Some(at_most) = self.at_most {
-            ask.budget = ask.budget.with_in_all(at_most);
+            parameters.budget = parameters.budget.with_in_all(at_most);
         }
-        Ok(ask.watched_out())
+        Ok(parameters.with_extended_horizon())
     }
 }
 
@@ -80,9 +83,8 @@ impl SearchRequest {
 pub(crate) fn timed(link: &str, catalogue: Catalogue) -> Read<Link> {
     let link = Link::read(link, catalogue)?;
     if link.scenario.schedule.is_some() {
-        return Err(
-            Piece::of("order").bad(BY_ORDER, Text::new("Remove “order” from the link", "请从链接中去掉 order 参数"))
-        );
+        return Err(InputSlice::of("order")
+            .bad(BY_ORDER, Text::new("Remove “order” from the link", "请从链接中去掉 order 参数")));
     }
     Ok(link)
 }
@@ -96,13 +98,16 @@ pub(crate) fn breakable(scenario: &Scenario, id: &str) -> Read<&'static Property
     });
     property.map_err(|why| {
         let known = listed(scenario.properties().filter(is_breakable).map(|property| property.id));
-        Piece::of(id).bad(say!("this {why}", "{}", why.zh), say!("Expected one of: {known}", "可选值：{}", known.zh))
+        InputSlice::of(id)
+            .bad(say!("this {why}", "{}", why.zh), say!("Expected one of: {known}", "可选值：{}", known.zh))
     })
 }
 
 /// A progress report or final result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Account {
+pub struct Report {
+    /// The status.
+    #[doc(alias = "status")]
     pub standing: SearchStatus,
     pub runs: u64,
     pub merged: u64,
@@ -119,7 +124,9 @@ pub struct Account {
     pub trying: Vec<String>,
     /// Coverage or progress, in one sentence.
     pub sentence: Text,
-    pub breaks: Vec<Break>,
+    /// The counterexamples.
+    #[doc(alias = "counterexamples")]
+    pub breaks: Vec<Counterexample>,
     /// The current iteration and the position within it; `found_at` has the same for each counterexample.
     pub at: (u8, u64),
     pub found_at: Vec<(u8, u64)>,
@@ -130,7 +137,7 @@ pub struct Account {
 
 /// A counterexample.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Break {
+pub struct Counterexample {
     /// The property's ID.
     pub property: String,
     /// The run, paused where the property is violated; its last faults are those that were added.
@@ -144,22 +151,22 @@ pub struct Break {
     pub why: Text,
 }
 
-impl Account {
+impl Report {
     /// The search's current report.
-    pub fn of(search: &Search) -> Account {
-        let breaks = search.found().iter().map(Break::of).collect();
-        Account { found_at: search.found_at().to_vec(), ..Account::new(&search.progress(), search.ask(), breaks) }
+    pub fn of(search: &Search) -> Report {
+        let breaks = search.found().iter().map(Counterexample::of).collect();
+        Report { found_at: search.found_at().to_vec(), ..Report::new(&search.progress(), search.parameters(), breaks) }
     }
 
-    pub(crate) fn new(progress: &Progress, ask: &SearchParameters, breaks: Vec<Break>) -> Account {
-        let protocol = ask.scenario.protocol;
-        let topology = protocol.topology(&ask.scenario.values);
+    pub(crate) fn new(progress: &Progress, parameters: &SearchParameters, breaks: Vec<Counterexample>) -> Report {
+        let protocol = parameters.scenario.protocol;
+        let topology = protocol.topology(&parameters.scenario.values);
         let notation = Notation::new(protocol, &topology);
-        let Progress { standing, runs, merged, repeating, cut, candidates, steps, states, .. } = *progress;
+        let Progress { standing: status, runs, merged, repeating, cut, candidates, steps, states, .. } = *progress;
         let Progress { depth, place, covered, memory_bytes, ref trying, ref open, .. } = *progress;
-        let found_nothing = standing != SearchStatus::Searching && breaks.is_empty();
-        Account {
-            standing,
+        let found_nothing = status != SearchStatus::Searching && breaks.is_empty();
+        Report {
+            standing: status,
             runs,
             merged,
             repeating,
@@ -172,23 +179,23 @@ impl Account {
             covered,
             memory_bytes,
             trying: trying.iter().map(|fault| notation.write(fault)).collect(),
-            sentence: progress.sentence(ask, breaks.len()),
-            table: progress.verdicts(ask, &breaks),
+            sentence: progress.sentence(parameters, breaks.len()),
+            table: progress.verdicts(parameters, &breaks),
             breaks,
             at: (1 + depth, place),
             found_at: Vec::new(),
-            unreached: if found_nothing { unreached_lines(&ask.scenario) } else { Vec::new() },
+            unreached: if found_nothing { unreached_lines(&parameters.scenario) } else { Vec::new() },
         }
     }
 }
 
-impl Break {
+impl Counterexample {
     /// The serialisable form of a counterexample.
-    pub fn of(found: &Found) -> Break {
+    pub fn of(found: &Found) -> Counterexample {
         let Scenario { protocol, values, .. } = &found.scenario;
         let topology = protocol.topology(values);
         let notation = Notation::new(*protocol, &topology);
-        Break {
+        Counterexample {
             property: found.property.id.to_owned(),
             link: found.link().to_string(),
             added: found.added.iter().map(|fault| notation.write(fault)).collect(),

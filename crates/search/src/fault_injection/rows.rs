@@ -1,13 +1,13 @@
 //! The verdicts of a search of chosen faults.
 
-use super::{Account, Break, Progress, Search, SearchParameters, SearchStatus};
+use super::{Counterexample, Progress, Report, Search, SearchParameters, SearchStatus};
 use crate::verdicts::{Row, Verdicts};
 use faultline_check::{Property, PropertyKind};
 use faultline_scenario::words::span;
 use faultline_text::{counted, grouped, say};
 
 impl Progress {
-    pub fn verdicts(&self, parameters: &SearchParameters, found: &[Break]) -> Verdicts {
+    pub fn verdicts(&self, parameters: &SearchParameters, found: &[Counterexample]) -> Verdicts {
         let (scenario, is_covered) = (&parameters.scenario, self.standing == SearchStatus::Covered);
         let limit = scenario.protocol.source().and_then(|source| source.limit(&scenario.values));
         let (runs, number) = (counted(self.runs, "run"), grouped(self.runs));
@@ -38,10 +38,10 @@ impl Progress {
 
 impl crate::Search for Search {
     fn advance(&mut self, steps: u32) -> bool {
-        self.go_on(steps) != SearchStatus::Searching
+        self.run_slice(steps) != SearchStatus::Searching
     }
 
     fn verdicts(&self) -> Verdicts {
-        Account::of(self).table
+        Report::of(self).table
     }
 }

@@ -1,7 +1,7 @@
 //! The search loop: depth-first, with iterative deepening on the number of faults.
 
 use super::branch::{Advance, Branch};
-use super::places::Places;
+use super::injection_points::InjectionPoints;
 use super::sharing;
 use super::visited::{StateKey, Visited};
 use super::{Progress, SearchParameters, SearchStatus, StopCondition};
@@ -20,8 +20,8 @@ const FIRST_FAULT_SHIFT: u32 = 32;
 
 /// A search in progress. [`Search::go_on`] advances it in slices, so that its caller can report and cancel.
 pub struct Search {
-    ask: SearchParameters,
-    places: Places,
+    parameters: SearchParameters,
+    points: InjectionPoints,
     trial: Trial,
     /// The depth-first stack; the current run is last.
     branches: Vec<Branch>,
@@ -41,22 +41,27 @@ pub struct Search {
 
 impl Search {
     /// Caps the budget at the number of faults that the scenario can still hold.
-    pub fn new(mut ask: SearchParameters) -> Search {
-        ask.budget = ask.budget.capped_at(FAULTS_MAX.saturating_sub(ask.scenario.faults.len()));
-        let protocol = ask.scenario.protocol;
-        let topology = protocol.topology(&ask.scenario.values);
-        let trial = Trial::new(&ask, topology.clone());
-        let places =
-            Places::new(protocol, topology, ask.budget.clone(), ask.scenario.until, ask.to.unwrap_or(trial.until()));
+    pub fn new(mut parameters: SearchParameters) -> Search {
+        parameters.budget = parameters.budget.capped_at(FAULTS_MAX.saturating_sub(parameters.scenario.faults.len()));
+        let protocol = parameters.scenario.protocol;
+        let topology = protocol.topology(&parameters.scenario.values);
+        let trial = Trial::new(&parameters, topology.clone());
+        let points = InjectionPoints::new(
+            protocol,
+            topology,
+            parameters.budget.clone(),
+            parameters.scenario.until,
+            parameters.to.unwrap_or(trial.until()),
+        );
         // A drifting clock rounds its timers differently at different instants.
-        let drifts = ask.scenario.faults.iter().any(|fault| matches!(fault, Fault::ClockRate { .. }));
+        let drifts = parameters.scenario.faults.iter().any(|fault| matches!(fault, Fault::ClockRate { .. }));
         let mut search = Search {
-            unsettled: vec![true; ask.properties.len()],
+            unsettled: vec![true; parameters.properties.len()],
             branches: Vec::new(),
             record: Record::default(),
             visited: Visited::default(),
-            is_time_invariant: !drifts && !protocol.depends_on_clocks(&ask.scenario.values),
-            keeps_deadlines: ask.scenario.faults.iter().any(|fault| matches!(fault, Fault::First { .. })),
+            is_time_invariant: !drifts && !protocol.depends_on_clocks(&parameters.scenario.values),
+            keeps_deadlines: parameters.scenario.faults.iter().any(|fault| matches!(fault, Fault::First { .. })),
             found: Vec::new(),
             found_at: Vec::new(),
             progress: Progress {
@@ -77,16 +82,16 @@ impl Search {
                 not_replayed: 0,
             },
             trial,
-            places,
-            ask,
+            points,
+            parameters,
         };
         search.begin_iteration();
         search
     }
 
     /// The search's parameters.
-    pub fn ask(&self) -> &SearchParameters {
-        &self.ask
+    pub fn parameters(&self) -> &SearchParameters {
+        &self.parameters
     }
 
     /// The minimal counterexamples so far, at most one per property.
@@ -106,18 +111,18 @@ impl Search {
 
     pub fn progress(&self) -> Progress {
         let faults = self.branches.last().map_or(&[][..], |branch| branch.driver.faults());
-        let trying = faults.get(self.ask.scenario.faults.len()..).unwrap_or_default().to_vec();
+        let trying = faults.get(self.parameters.scenario.faults.len()..).unwrap_or_default().to_vec();
         Progress { states: self.visited.len(), trying, memory_bytes: self.memory_bytes(), ..self.progress.clone() }
     }
 
     /// Searches to the end.
     pub fn finish(mut self) -> (Progress, Vec<Found>) {
-        while self.go_on(u32::MAX) == SearchStatus::Searching {}
+        while self.run_slice(u32::MAX) == SearchStatus::Searching {}
         (self.progress(), self.found)
     }
 
     /// Advances by about this many steps of runs.
-    pub fn go_on(&mut self, steps: u32) -> SearchStatus {
+    pub fn run_slice(&mut self, steps: u32) -> SearchStatus {
         for _ in 0..steps {
             if self.progress.standing != SearchStatus::Searching {
                 break;
@@ -128,13 +133,13 @@ impl Search {
     }
 
     fn begin_iteration(&mut self) {
-        let ask = &self.ask;
-        let scenario = &ask.scenario;
+        let parameters = &self.parameters;
+        let scenario = &parameters.scenario;
         let driver =
             Driver::new(self.trial.topology(), scenario.seed, &scenario.faults, self.trial.until(), Limits::default())
                 .without_digest();
-        let watch = Watch::new(&ask.properties).branch(&self.unsettled);
-        let left = self.places.budget.left(self.progress.depth);
+        let watch = Watch::new(&parameters.properties).branch(&self.unsettled);
+        let left = self.points.budget.left(self.progress.depth);
         self.record.cut_back(Mark::default());
         self.branches.push(Branch::root(driver, watch, left));
         self.progress.runs += 1;
@@ -153,14 +158,14 @@ impl Search {
                 2 => self.progress.place += 1,
                 _ => {}
             }
-            let added = &branch.driver.faults()[self.ask.scenario.faults.len()..];
+            let added = &branch.driver.faults()[self.parameters.scenario.faults.len()..];
             let first = self.progress.place >> FIRST_FAULT_SHIFT;
             let unit = sharing::unit(&candidate, added, self.progress.depth, first, self.record.trace());
-            if unit.is_some_and(|unit| !self.ask.share.has(unit)) {
+            if unit.is_some_and(|unit| !self.parameters.share.has(unit)) {
                 return self.visited.keep_deadlines(&branch.driver);
             }
             let mark = self.record.mark();
-            if let Some(next) = branch.with(candidate, &self.places, &self.unsettled, mark, self.visited.depth()) {
+            if let Some(next) = branch.with(candidate, &self.points, &self.unsettled, mark, self.visited.depth()) {
                 self.progress.candidates += 1;
                 self.progress.runs += 1;
                 self.branches.push(next);
@@ -170,7 +175,7 @@ impl Search {
         }
         let mut broken = Vec::new();
         let before = branch.driver.steps();
-        let advance = branch.go_on(&self.places, self.ask.from, &mut self.record, &mut broken);
+        let advance = branch.advance(&self.points, self.parameters.from, &mut self.record, &mut broken);
         self.progress.steps += u64::from(branch.driver.steps() - before);
         for place in broken {
             self.on_violation(place);
@@ -184,14 +189,15 @@ impl Search {
 
     fn on_instant_boundary(&mut self) {
         let Some(branch) = self.branches.last_mut() else { return };
-        if self.ask.merging {
+        if self.parameters.merging {
             let (shape, now) = (branch.shape_without_deadlines(), branch.driver.now());
             // The time still matters if the run must close a cycle to violate a property, or wait for the window.
-            let is_time_invariant =
-                self.is_time_invariant && !branch.watch.is_pending() && self.ask.from.is_none_or(|from| now > from);
+            let is_time_invariant = self.is_time_invariant
+                && !branch.watch.is_pending()
+                && self.parameters.from.is_none_or(|from| now > from);
             let (state, deadlines) = (branch.state(shape, is_time_invariant), branch.driver.deadlines_hash());
             let needs_deadlines =
-                !is_time_invariant || self.keeps_deadlines || self.places.reads_deadlines(&branch.left);
+                !is_time_invariant || self.keeps_deadlines || self.points.reads_deadlines(&branch.left);
             let key = StateKey { exact: state ^ deadlines, without_deadlines: (!needs_deadlines).then_some(state) };
             let is_new = self.visited.insert(&key, &branch.driver, branch.next_instant().unwrap_or(now));
             let shape = shape ^ deadlines;
@@ -210,7 +216,7 @@ impl Search {
                 _ => {}
             }
         }
-        branch.between_instants(&self.places, self.ask.from, &self.record);
+        branch.between_instants(&self.points, self.parameters.from, &self.record);
     }
 
     fn on_cycle(&mut self, since: usize) {
@@ -255,7 +261,7 @@ impl Search {
             return;
         }
         self.progress.covered = Some(self.progress.depth);
-        if self.progress.depth == self.ask.budget.in_all() {
+        if self.progress.depth == self.parameters.budget.in_all() {
             self.progress.standing = SearchStatus::Covered;
         } else {
             self.progress.depth += 1;
@@ -264,21 +270,21 @@ impl Search {
     }
 
     /// Shrinks and records a violation in the current run.
-    fn on_violation(&mut self, place: usize) {
+    fn on_violation(&mut self, index: usize) {
         let Some(branch) = self.branches.last_mut() else { return };
-        branch.watch.forget(place);
-        if !self.unsettled[place] {
+        branch.watch.forget(index);
+        if !self.unsettled[index] {
             return;
         }
-        let added = branch.driver.faults()[self.ask.scenario.faults.len()..].to_vec();
-        match self.trial.minimised(added, self.ask.properties[place]) {
+        let added = branch.driver.faults()[self.parameters.scenario.faults.len()..].to_vec();
+        match self.trial.minimised(added, self.parameters.properties[index]) {
             None => self.progress.not_replayed += 1,
             Some(found) => {
                 // A violation that needs no added fault does not end the search.
-                let can_stop = self.ask.aim == StopCondition::First && !found.added.is_empty();
+                let can_stop = self.parameters.aim == StopCondition::First && !found.added.is_empty();
                 self.found.push(found);
                 self.found_at.push((1 + self.progress.depth, self.progress.place));
-                self.unsettled[place] = false;
+                self.unsettled[index] = false;
                 if can_stop || !self.unsettled.contains(&true) {
                     self.progress.standing = SearchStatus::Found;
                 }
@@ -291,9 +297,11 @@ impl Search {
     }
 
     fn enforce_bounds(&mut self) {
-        if self.progress.runs > self.ask.bounds.runs_max {
+        if self.progress.runs > self.parameters.bounds.runs_max {
             self.progress.standing = SearchStatus::OutOfRuns;
-        } else if self.progress.runs.is_multiple_of(256) && self.memory_bytes() > self.ask.bounds.memory_bytes_max {
+        } else if self.progress.runs.is_multiple_of(256)
+            && self.memory_bytes() > self.parameters.bounds.memory_bytes_max
+        {
             self.progress.standing = SearchStatus::OutOfMemory;
         }
     }

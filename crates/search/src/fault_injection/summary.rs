@@ -1,6 +1,6 @@
 //! User-facing summaries of a search: statistics, fault descriptions and counterexample links.
 
-use super::{Account, Break, Budget, SearchRequest};
+use super::{Budget, Counterexample, Report, SearchRequest};
 use faultline_protocol::parameter::{Choice, Parameter, Value};
 use faultline_protocol::{Family, Protocol};
 use faultline_scenario::Scenario;
@@ -13,7 +13,7 @@ use faultline_text::Text;
 use faultline_text::say;
 use faultline_text::{counted, grouped};
 
-/// The kinds of faults that a search may inject in a protocol's runs: interventions only where it declares some.
+/// The kinds of faults that a search may inject in a protocol's runs: custom faults only where it declares some.
 pub fn kinds_of(protocol: &'static dyn Protocol) -> impl Iterator<Item = FaultKind> {
     let intervenes = !protocol.interventions().is_empty();
     FaultKind::ALL.into_iter().filter(move |kind| intervenes || *kind != FaultKind::Intervention)
@@ -45,7 +45,7 @@ fn shown(catalogue: Catalogue, protocol: &dyn Protocol, parameter: &Parameter, m
         };
         listed.entry.parameters.iter().filter(is_mistake).count()
     };
-    catalogue.entries_in(protocol).filter(shows).min_by_key(|listed| (mistakes(listed), servers(listed)))
+    catalogue.scenarios_in(protocol).filter(shows).min_by_key(|listed| (mistakes(listed), servers(listed)))
 }
 
 /// How many servers a scenario has, if that is a parameter.
@@ -74,14 +74,14 @@ impl SearchRequest {
         let budget = budget.unwrap_or_else(|| Budget::up_to(MISTAKE_FAULTS, &MISTAKE_KINDS));
         let counted =
             budget.allowances().iter().map(|allowance| format!("{}={}", allowance.kind.key(), allowance.most));
-        let question = SearchRequest {
+        let request = SearchRequest {
             properties: mistake.breaks.iter().map(|id| (*id).to_owned()).collect(),
             faults: counted.collect::<Vec<_>>().join(","),
             at_most: (!faults.is_empty()).then_some(budget.in_all()),
             walks_first: true,
             ..SearchRequest::of(&Link::of(scenario.clone()))
         };
-        (scenario, question)
+        (scenario, request)
     }
 
     /// The recorded counterexample for a mistake and its caption, for when a short search finds none.
@@ -111,7 +111,7 @@ impl SearchRequest {
     }
 }
 
-impl Break {
+impl Counterexample {
     /// The counterexample's link, paused at the violation, with the fault list open.
     pub fn opening(&self, catalogue: Catalogue) -> Option<Link> {
         let link = Link::read(&self.link, catalogue).ok()?;
@@ -142,9 +142,9 @@ impl Break {
     }
 }
 
-impl Account {
+impl Report {
     /// The first counterexample that adds to the original run.
-    pub fn new_break(&self) -> Option<&Break> {
+    pub fn new_break(&self) -> Option<&Counterexample> {
         self.breaks.iter().find(|found| found.is_new())
     }
 
@@ -219,10 +219,10 @@ mod tests {
         "quorum-store mistake=pending-ignored",
     ];
 
-    fn run_search(question: &SearchRequest) -> Account {
-        let mut search = Search::new(question.ask(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
-        while search.go_on(10_000) == SearchStatus::Searching {}
-        Account::of(&search)
+    fn run_search(request: &SearchRequest) -> Report {
+        let mut search = Search::new(request.parameters(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
+        while search.run_slice(10_000) == SearchStatus::Searching {}
+        Report::of(&search)
     }
 
     fn link(text: &str) -> Link {
@@ -232,8 +232,8 @@ mod tests {
     #[test]
     fn a_counterexample_is_described_and_opens_with_its_faults_listed() {
         let asked = link("1/2pc?mistake=prepared-timeout-commit");
-        let account = run_search(&SearchRequest::of(&asked));
-        let [found] = &account.breaks[..] else { panic!("{:?}", account.breaks) };
+        let report = run_search(&SearchRequest::of(&asked));
+        let [found] = &report.breaks[..] else { panic!("{:?}", report.breaks) };
         assert!(!found.added.is_empty());
         assert_eq!(in_words(&found.added, &asked.scenario).len(), found.added.len());
         let opened = found.opening(KNOWN).expect("a valid link");
@@ -252,30 +252,30 @@ mod tests {
             for protocol in CATALOGUE {
                 for parameter in protocol.parameters() {
                     for mistake in parameter.mistakes() {
-                        let (scenario, question) = SearchRequest::of_mistake(KNOWN, *protocol, parameter, mistake);
+                        let (scenario, request) = SearchRequest::of_mistake(KNOWN, *protocol, parameter, mistake);
                         // The tests of `exchanges` cover these.
                         let broken = mistake.breaks.and_then(|id| scenario.property(id).ok());
                         if broken.is_some_and(|property| protocol.holds_without_timing(&scenario.values, property)) {
                             continue;
                         }
-                        let ask = question.ask(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+                        let parameters = request.parameters(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
                         assert!(
-                            ask.scenario.values == scenario.values && scenario.faults.is_empty(),
+                            parameters.scenario.values == scenario.values && scenario.faults.is_empty(),
                             "{}",
                             mistake.key
                         );
                         // Use the scenario's own window: longer runs find no more here and take minutes.
-                        let ask = SearchParameters { scenario, to: None, ..ask };
-                        let mut search = Search::new(ask);
-                        if search.go_on(SEARCHED_STEPS_MAX) == SearchStatus::Searching {
+                        let parameters = SearchParameters { scenario, to: None, ..parameters };
+                        let mut search = Search::new(parameters);
+                        if search.run_slice(SEARCHED_STEPS_MAX) == SearchStatus::Searching {
                             longer.push(format!("{} {}={}", protocol.id(), parameter.key, mistake.key));
                             continue;
                         }
-                        let account = Account::of(&search);
-                        let broken = account.breaks.first().map(|found| &found.property[..]);
+                        let report = Report::of(&search);
+                        let broken = report.breaks.first().map(|found| &found.property[..]);
                         let expected = mistake.breaks.filter(|_| !is_out_of_scope(*protocol, parameter.key, mistake));
                         if broken != expected {
-                            wrong.push(format!("{}: {broken:?}, not {expected:?}: {}", mistake.key, account.sentence));
+                            wrong.push(format!("{}: {broken:?}, not {expected:?}: {}", mistake.key, report.sentence));
                         }
                     }
                 }
@@ -289,11 +289,11 @@ mod tests {
     fn is_out_of_scope(protocol: &dyn faultline_protocol::Protocol, parameter: &'static str, mistake: &Choice) -> bool {
         let stays_pending = |listed: Listed| {
             let run = Run::of(listed.scenario());
-            let asked = run.verdicts.iter().find(|judged| judged.property.id == listed.entry.about);
+            let asked = run.verdicts.iter().find(|result| result.property.id == listed.entry.about);
             Some(listed.entry.about) == mistake.breaks
                 && asked.is_some_and(|asked| matches!(asked.verdict, faultline_check::Verdict::NotYet { .. }))
         };
-        KNOWN.entries().filter(|listed| listed.protocol.id() == protocol.id()).any(|listed| {
+        KNOWN.scenarios().filter(|listed| listed.protocol.id() == protocol.id()).any(|listed| {
             listed.entry.parameters.contains(&(parameter, mistake.key))
                 && (Budget::of_faults(&listed.scenario().faults).is_none() || stays_pending(listed))
         })
@@ -303,8 +303,9 @@ mod tests {
     fn every_kind_that_is_offered_can_be_searched_for() {
         for protocol in CATALOGUE {
             let asked = SearchRequest::of(&Link::of(Scenario::of(*protocol))).with_kinds(kinds_of(*protocol), 1);
-            let ask = asked.ask(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-            let mut kinds: Vec<FaultKind> = ask.budget.allowances().iter().map(|allowance| allowance.kind).collect();
+            let parameters = asked.parameters(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+            let mut kinds: Vec<FaultKind> =
+                parameters.budget.allowances().iter().map(|allowance| allowance.kind).collect();
             kinds.sort();
             assert!(kinds.into_iter().eq(kinds_of(*protocol)), "{}", protocol.id());
         }
@@ -312,7 +313,7 @@ mod tests {
 
     #[test]
     fn figures_are_formatted_and_never_divide_by_zero() {
-        let account = Account {
+        let report = Report {
             standing: SearchStatus::Searching,
             runs: 48_210,
             merged: 0,
@@ -333,10 +334,10 @@ mod tests {
             unreached: Vec::new(),
             table: crate::Verdicts::default(),
         };
-        let figures = account.figures(2_000_000).map(|(_, figure)| figure);
+        let figures = report.figures(2_000_000).map(|(_, figure)| figure);
         assert_eq!(figures, ["48,210", "24,105", "7", "2", "2 MB"]);
-        assert_eq!(account.figures(0)[0].1, "48,210");
+        assert_eq!(report.figures(0)[0].1, "48,210");
         assert_eq!(memory(1_000), "1 KB");
-        assert!(account.stopped().en.ends_with("every run with at most 1 of these faults was tried"));
+        assert!(report.stopped().en.ends_with("every run with at most 1 of these faults was tried"));
     }
 }

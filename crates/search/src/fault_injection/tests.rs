@@ -18,22 +18,22 @@ use faultline_text::Text;
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
 /// A search for a violation of one property, or of any safety property if `property` is empty.
-fn ask(link: &str, property: &str, faults: &str, at_most: u8) -> SearchParameters {
+fn parameters(link: &str, property: &str, faults: &str, at_most: u8) -> SearchParameters {
     let link = Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     let scenario = link.scenario;
     let topology = scenario.protocol.topology(&scenario.values);
     let budget = Budget::read(faults, Some(at_most), scenario.protocol, &topology);
-    let mut ask = SearchParameters { from: link.at, ..SearchParameters::of(scenario) };
-    ask.budget = budget.unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+    let mut parameters = SearchParameters { from: link.at, ..SearchParameters::of(scenario) };
+    parameters.budget = budget.unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     if !property.is_empty() {
-        ask.properties = vec![ask.scenario.property(property).unwrap()];
+        parameters.properties = vec![parameters.scenario.property(property).unwrap()];
     }
-    ask
+    parameters
 }
 
 /// Where and why a run violates a property. A pending liveness property counts as violated at the end.
 fn violation(run: &Run, property: &Property) -> Option<(EventIndex, Text)> {
-    match &run.verdicts.iter().find(|judged| judged.property.id == property.id).expect("a property").verdict {
+    match &run.verdicts.iter().find(|result| result.property.id == property.id).expect("a property").verdict {
         Verdict::Violated { at, why } => Some((*at, why.clone())),
         Verdict::NotYet { why } => Some((run.len() - 1, why.clone())),
         _ => None,
@@ -58,7 +58,7 @@ fn assert_minimal_and_replayable(found: &Found) {
 
 /// Asserts that the minimal counterexample has exactly `needed` faults.
 fn assert_violated(link: &str, property: &str, faults: &str, at_most: u8, needed: usize) -> Found {
-    let (progress, found) = Search::new(ask(link, property, faults, at_most)).finish();
+    let (progress, found) = Search::new(parameters(link, property, faults, at_most)).finish();
     assert_eq!(progress.not_replayed, 0);
     let [found] = &found[..] else { panic!("{link}, {faults} at most {at_most}: {progress:?}") };
     assert_eq!(found.added.len(), needed, "{}", found.link());
@@ -68,7 +68,7 @@ fn assert_violated(link: &str, property: &str, faults: &str, at_most: u8, needed
 
 /// Asserts that there is no violation within the fault budget.
 fn assert_safe(link: &str, property: &str, faults: &str, at_most: u8) -> Progress {
-    let (progress, found) = Search::new(ask(link, property, faults, at_most)).finish();
+    let (progress, found) = Search::new(parameters(link, property, faults, at_most)).finish();
     assert!(found.is_empty(), "{}", found[0].link());
     assert_eq!((progress.standing, progress.covered), (SearchStatus::Covered, Some(at_most)));
     progress
@@ -85,12 +85,14 @@ fn links_by_property(found: &[Found]) -> Vec<(&'static str, String)> {
 
 #[test]
 fn the_result_is_independent_of_slice_size() {
-    let ask =
-        || SearchParameters { aim: StopCondition::Each, ..ask("1/3pc?termination=on&until=20s", "", "crash,cut", 1) };
-    let (whole, found) = Search::new(ask()).finish();
+    let search_parameters = || SearchParameters {
+        aim: StopCondition::Each,
+        ..parameters("1/3pc?termination=on&until=20s", "", "crash,cut", 1)
+    };
+    let (whole, found) = Search::new(search_parameters()).finish();
     for slice in [1, 7, 1_000] {
-        let mut search = Search::new(ask());
-        while search.go_on(slice) == SearchStatus::Searching {}
+        let mut search = Search::new(search_parameters());
+        while search.run_slice(slice) == SearchStatus::Searching {}
         let progress = search.progress();
         assert_eq!(links_by_property(search.found()), links_by_property(&found));
         assert_eq!((progress.runs, progress.states, progress.steps), (whole.runs, whole.states, whole.steps));
@@ -107,7 +109,7 @@ fn faults_are_injected_only_after_the_start_instant() {
     // A violation before that instant needs no added fault.
     assert_violated("1/3pc?crash=c@after:pre-commit.1:p1&t=7s", "agreement", "crash", 1, 0);
     // Nothing can be added after the run's end.
-    let (progress, found) = Search::new(ask("1/3pc?t=200s", "agreement", "crash", 2)).finish();
+    let (progress, found) = Search::new(parameters("1/3pc?t=200s", "agreement", "crash", 2)).finish();
     assert!(found.is_empty() && progress.candidates == 0 && progress.standing == SearchStatus::Covered);
 }
 
@@ -128,13 +130,13 @@ fn the_scenarios_own_faults_are_kept() {
 #[test]
 fn a_search_keeps_within_its_bounds() {
     let limited = |bounds| {
-        Search::new(SearchParameters { bounds, ..ask("1/2pc?until=5s", "", "crash,restart,drop", 3) }).finish().0
+        Search::new(SearchParameters { bounds, ..parameters("1/2pc?until=5s", "", "crash,restart,drop", 3) }).finish().0
     };
     let few = limited(Bounds { runs_max: 100, ..Bounds::default() });
     assert_eq!((few.standing, few.covered), (SearchStatus::OutOfRuns, Some(1)));
     let small = limited(Bounds { memory_bytes_max: 100_000, ..Bounds::default() });
     assert_eq!((small.standing, small.covered), (SearchStatus::OutOfMemory, Some(1)));
-    let asked = ask("1/2pc?until=5s", "", "crash,drop", 3);
+    let asked = parameters("1/2pc?until=5s", "", "crash,drop", 3);
     let sentence = small.sentence(&asked, 0);
     assert!(
         sentence.en.contains("reached its memory limit")
@@ -186,32 +188,32 @@ fn default_kinds_include_the_scenarios_own_faults() {
 #[test]
 fn requests_and_reports_survive_serialisation() {
     let link = Link::read("1/3pc?until=20s&t=3ms", KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-    let question = SearchRequest { faults: "crash:c=1".to_owned(), ..SearchRequest::of(&link) };
-    let bytes = postcard::to_allocvec(&question).expect("serialisable");
-    let question: SearchRequest = postcard::from_bytes(&bytes).expect("deserialisable");
-    let mut search = Search::new(question.ask(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
-    search.go_on(100);
-    let early = Account::of(&search);
+    let request = SearchRequest { faults: "crash:c=1".to_owned(), ..SearchRequest::of(&link) };
+    let bytes = postcard::to_allocvec(&request).expect("serialisable");
+    let request: SearchRequest = postcard::from_bytes(&bytes).expect("deserialisable");
+    let mut search = Search::new(request.parameters(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
+    search.run_slice(100);
+    let early = Report::of(&search);
     assert_eq!((early.standing, early.breaks.len()), (SearchStatus::Searching, 0));
     assert!(early.sentence.en.starts_with("Searching with ") && early.trying.len() <= 1, "{early:?}");
-    while search.go_on(1_000) == SearchStatus::Searching {}
-    let bytes = postcard::to_allocvec(&Account::of(&search)).expect("serialisable");
-    let account: Account = postcard::from_bytes(&bytes).expect("deserialisable");
-    assert_eq!(account.standing, SearchStatus::Found);
-    assert_eq!(account.breaks[0].property, "agreement");
-    assert_eq!(account.breaks[0].added, ["crash=c@after:pre-commit.1:p1"]);
+    while search.run_slice(1_000) == SearchStatus::Searching {}
+    let bytes = postcard::to_allocvec(&Report::of(&search)).expect("serialisable");
+    let report: Report = postcard::from_bytes(&bytes).expect("deserialisable");
+    assert_eq!(report.standing, SearchStatus::Found);
+    assert_eq!(report.breaks[0].property, "agreement");
+    assert_eq!(report.breaks[0].added, ["crash=c@after:pre-commit.1:p1"]);
     assert_minimal_and_replayable(&search.found()[0]);
-    for (question, part) in [
-        (SearchRequest { link: "1/4pc".to_owned(), ..question.clone() }, "4pc"),
-        (SearchRequest { properties: vec!["agreeable".to_owned()], ..question.clone() }, "agreeable"),
-        (SearchRequest { faults: "crash:x=1".to_owned(), ..question.clone() }, "x"),
+    for (request, part) in [
+        (SearchRequest { link: "1/4pc".to_owned(), ..request.clone() }, "4pc"),
+        (SearchRequest { properties: vec!["agreeable".to_owned()], ..request.clone() }, "agreeable"),
+        (SearchRequest { faults: "crash:x=1".to_owned(), ..request.clone() }, "x"),
     ] {
-        let Err(bad) = question.ask(KNOWN) else { panic!("{part}") };
+        let Err(bad) = request.parameters(KNOWN) else { panic!("{part}") };
         assert_eq!(bad.part, part);
     }
-    let one = SearchRequest { at_most: Some(1), faults: String::new(), ..question };
-    let Ok(ask) = one.ask(KNOWN) else { panic!("a question") };
-    assert_eq!((ask.budget.in_all(), ask.budget.allowances().len()), (1, 2));
+    let one = SearchRequest { at_most: Some(1), faults: String::new(), ..request };
+    let Ok(parameters) = one.parameters(KNOWN) else { panic!("a question") };
+    assert_eq!((parameters.budget.in_all(), parameters.budget.allowances().len()), (1, 2));
 }
 
 #[test]
@@ -219,14 +221,15 @@ fn the_strip_matches_a_separate_search_from_each_instant() {
     for (link, faults, at_most) in
         [("1/3pc?until=10s&decision-retry=10s", "crash:c,drop", 2), ("1/2pc?until=3s", "drop", 1)]
     {
-        let ask = ask(link, "agreement", faults, at_most);
-        let run = Run::of(ask.scenario.clone());
+        let search_parameters = parameters(link, "agreement", faults, at_most);
+        let run = Run::of(search_parameters.scenario.clone());
         let instants: Vec<Instant> = run.trace.events.iter().map(|step| run.trace.steps[*step as usize].at).collect();
-        let mut reach = Reach::new(ask.clone(), instants);
-        while !reach.go_on(1_000) {}
+        let mut reach = Reach::new(search_parameters.clone(), instants);
+        while !reach.advance(1_000) {}
         let mut last = 0;
         for (from, reached) in reach.reached() {
-            let (progress, found) = Search::new(SearchParameters { from: Some(from), ..ask.clone() }).finish();
+            let (progress, found) =
+                Search::new(SearchParameters { from: Some(from), ..search_parameters.clone() }).finish();
             let expected = found.first().map(|found| Reached::Breaks(found.added.len() as u8));
             assert_eq!(reached, expected.unwrap_or(Reached::Stands), "{link} from {from}: {progress:?}");
             let fewest = found.first().map_or(usize::MAX, |found| found.added.len());
@@ -258,32 +261,32 @@ mod full {
     #[test]
     fn finds_the_catalogues_safety_violations() {
         let mut tried = 0;
-        for listed in KNOWN.entries() {
+        for listed in KNOWN.scenarios() {
             let shown = listed.scenario();
             let run = Run::of(shown.clone());
             let Some(budget) = Budget::of_faults(&shown.faults) else { continue };
             if shown.faults.iter().any(|fault| has_untried_argument(fault, &shown)) {
                 continue;
             }
-            for judged in run.verdicts.iter().filter(|judged| judged.property.kind == PropertyKind::Always) {
+            for result in run.verdicts.iter().filter(|result| result.property.kind == PropertyKind::Always) {
                 // The tests of `exchanges` cover these.
-                let has_walks = listed.protocol.holds_without_timing(&shown.values, judged.property);
-                if has_walks || shown.faults.len() > 3 || violation(&run, judged.property).is_none() {
+                let has_walks = listed.protocol.holds_without_timing(&shown.values, result.property);
+                if has_walks || shown.faults.len() > 3 || violation(&run, result.property).is_none() {
                     continue;
                 }
                 let scenario = Scenario { faults: Vec::new(), ..shown.clone() };
-                let ask = SearchParameters {
+                let parameters = SearchParameters {
                     budget: budget.clone(),
-                    properties: vec![judged.property],
+                    properties: vec![result.property],
                     ..SearchParameters::of(scenario)
                 };
-                let mut search = Search::new(ask);
-                if search.go_on(SEARCHED_STEPS_MAX) == SearchStatus::Searching {
+                let mut search = Search::new(parameters);
+                if search.run_slice(SEARCHED_STEPS_MAX) == SearchStatus::Searching {
                     continue;
                 }
                 tried += 1;
                 let (progress, found) = search.finish();
-                let [found] = &found[..] else { panic!("{}: {} {progress:?}", listed.entry.id, judged.property.id) };
+                let [found] = &found[..] else { panic!("{}: {} {progress:?}", listed.entry.id, result.property.id) };
                 assert!(found.added.len() <= shown.faults.len(), "{}", found.link());
                 assert_minimal_and_replayable(found);
             }

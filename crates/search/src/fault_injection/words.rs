@@ -61,10 +61,11 @@ fn listed<'a>(names: &'a [Text], language: fn(&'a Text) -> &'a str, comma: &str,
 
 impl Progress {
     /// The injection window and the duration of each run.
-    fn watched(&self, ask: &SearchParameters) -> Text {
-        let until = ask.scenario.until;
+    fn watched(&self, parameters: &SearchParameters) -> Text {
+        let until = parameters.scenario.until;
         let window = span(until);
-        let open = self.open.first().and_then(|index| ask.properties.get(*index)).map(|property| &property.title);
+        let open =
+            self.open.first().and_then(|index| parameters.properties.get(*index)).map(|property| &property.title);
         let (each, each_zh) = match (self.cut, open) {
             (0, _) => (", each run to completion".to_owned(), "，每次都运行到结束".to_owned()),
             (_, None) => (format!(", each simulated for {window}"), format!("，每次模拟 {window}")),
@@ -73,8 +74,8 @@ impl Progress {
                 format!("，每次模拟 {window}；部分运行结束时“{zh}”仍未达成"),
             ),
         };
-        let to = ask.to.map_or(until, |to| to.since(Instant::START));
-        match (ask.from.filter(|from| *from > Instant::START).map(instant), span(to)) {
+        let to = parameters.to.map_or(until, |to| to.since(Instant::START));
+        match (parameters.from.filter(|from| *from > Instant::START).map(instant), span(to)) {
             (Some(from), to) => say!(" between {from} and {to}{each}", "（故障发生在 {from} 到 {to} 之间）{each_zh}"),
             (None, first) if to < until => say!(" in the first {first}{each}", "（故障发生在前 {first} 内）{each_zh}"),
             (None, _) => say!("{each}", "{each_zh}"),
@@ -82,8 +83,8 @@ impl Progress {
     }
 
     /// Coverage or progress as a sentence, given the number of violated properties.
-    pub fn sentence(&self, ask: &SearchParameters, broken: usize) -> Text {
-        let budget = &ask.budget;
+    pub fn sentence(&self, parameters: &SearchParameters, broken: usize) -> Text {
+        let budget = &parameters.budget;
         let (runs, counted) = (grouped(self.runs), counted(self.runs, "run"));
         let (in_all, left_out) = (budget.at_most(budget.in_all()), budget.left_out());
         let (in_all, in_all_zh, left_out, left_out_zh) = (in_all.en, in_all.zh, left_out.en, left_out.zh);
@@ -102,7 +103,7 @@ impl Progress {
                 } else {
                     ("No other violations", "未发现其他违反")
                 };
-                let (watched, watched_zh) = (self.watched(ask).en, self.watched(ask).zh);
+                let (watched, watched_zh) = (self.watched(parameters).en, self.watched(parameters).zh);
                 say!(
                     "{nothing} in {counted} with at most {in_all}{watched}; not a proof beyond that; not searched: {left_out}",
                     "最多 {in_all_zh}{watched_zh}：共运行 {runs} 次，{nothing_zh}；结论仅在此范围内成立；未搜索：{left_out_zh}"

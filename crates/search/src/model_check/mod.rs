@@ -14,8 +14,8 @@ mod steering;
 #[cfg(test)]
 mod tests;
 
-pub use report::{Account, Verdict, VerdictSummary};
-pub use request::{Bounds, CheckRequest};
+pub use report::{Report, Verdict, VerdictSummary};
+pub use request::{Bounds, CheckRequest, ValidatedRequest};
 pub use rows::{discard_results_of_limits, verdicts};
 pub use search::OrderSearch;
 
@@ -24,8 +24,8 @@ use crate::fault_injection::{self, Budget, Found, Search, SearchParameters, Stop
 use crate::injection::{Injector, Subjects};
 use faultline_check::Property;
 use faultline_check::search::{Finding, Outcome};
-use faultline_check::worlds::{
-    ALLOWANCES_MAX, Allowance, Budget as Faults, Intervention, Ordered, TimerRule, WorldState, Worlds, apart,
+use faultline_check::state_space::{
+    ALLOWANCES_MAX, Allowance, Budget as Faults, CustomFaultCall, Ordered, StateSpace, TimerRule, WorldState, apart,
 };
 use faultline_scenario::Scenario;
 use faultline_scenario::run::Run;
@@ -37,26 +37,34 @@ use faultline_sim::topology::Topology;
 use faultline_text::Text;
 use faultline_text::say;
 
+#[doc(hidden)]
+pub use crate::deprecated::model_check::*;
+
 /// The run limit of the fallback fault search, used when steering does not reproduce a counterexample.
 const RUNS_MAX: u64 = 4_000;
 
 /// The state space of a scenario. Its own faults and schedule are ignored: the model checker injects faults itself.
-pub fn worlds(scenario: &Scenario, properties: Vec<&'static Property>, rule: TimerRule, budget: Faults) -> Worlds {
+pub fn state_space(
+    scenario: &Scenario,
+    properties: Vec<&'static Property>,
+    rule: TimerRule,
+    budget: Faults,
+) -> StateSpace {
     let topology = scenario.protocol.topology(&scenario.values);
     let intervenes = budget.allowances().iter().any(|allowance| allowance.allowed == FaultKind::Intervention);
-    let interventions = if intervenes { every_intervention(scenario, &topology) } else { Vec::new() };
-    Worlds::new(topology, scenario.seed, properties, rule, budget).with_interventions(interventions)
+    let custom_faults = if intervenes { every_custom_fault(scenario, &topology) } else { Vec::new() };
+    StateSpace::new(topology, scenario.seed, properties, rule, budget).with_custom_faults(custom_faults)
 }
 
 /// Every protocol-specific fault at every node, on the subjects of the fault-free run.
-pub(crate) fn every_intervention(scenario: &Scenario, topology: &Topology) -> Vec<Intervention> {
+pub(crate) fn every_custom_fault(scenario: &Scenario, topology: &Topology) -> Vec<CustomFaultCall> {
     let run = Run::of(fault_free(scenario));
     let messages = run.trace.messages.iter().map(|message| message.name.subject.0);
     let subjects = Subjects(messages.chain(run.trace.locals.iter().map(|local| local.name.subject.0)).collect());
     let injector = Injector::new(scenario.protocol, topology.clone());
     let at_node = |node| {
-        let all = injector.interventions(node, &|_| true, &|argument| subjects.values_of(argument));
-        all.into_iter().map(move |(key, arguments)| Intervention { node, key, arguments })
+        let all = injector.custom_faults(node, &|_| true, &|argument| subjects.values_of(argument));
+        all.into_iter().map(move |(key, arguments)| CustomFaultCall { node, key, arguments })
     };
     injector.nodes().flat_map(at_node).collect()
 }
@@ -98,8 +106,8 @@ fn allowed(kind: FaultKind) -> Result<FaultKind, Text> {
 /// Converts a fault budget for the model checker, or explains which kind does not apply.
 pub fn faults(budget: &Budget) -> Result<Faults, Text> {
     let allowance = |allowance: &fault_injection::Allowance| {
-        let fault_injection::Allowance { kind, node, intervention, most } = *allowance;
-        Ok(Allowance { allowed: allowed(kind)?, node, intervention, most })
+        let fault_injection::Allowance { kind, node, intervention: custom_fault, most } = *allowance;
+        Ok(Allowance { allowed: allowed(kind)?, node, intervention: custom_fault, most })
     };
     let allowances = budget.allowances().iter().map(allowance).collect::<Result<Vec<_>, Text>>()?;
     Faults::new(allowances, budget.in_all())
@@ -108,10 +116,10 @@ pub fn faults(budget: &Budget) -> Result<Faults, Text> {
 
 /// A replayable counterexample for a finding; `None` if it is not a violation or does not replay (for example, because
 /// nodes read clocks). It has a schedule if no fault list was found that reproduces it in a timed run.
-pub fn shown(scenario: &Scenario, worlds: &Worlds, finding: &Finding<WorldState>) -> Option<Found> {
+pub fn shown(scenario: &Scenario, space: &StateSpace, finding: &Finding<WorldState>) -> Option<Found> {
     let Outcome::Violated { path, trapped_among } = &finding.outcome else { return None };
-    let property = worlds.properties().iter().find(|property| property.id == finding.id)?;
-    let order = worlds.ordered(path)?;
+    let property = space.properties().iter().find(|property| property.id == finding.id)?;
+    let order = space.ordered(path)?;
     let fault_free = fault_free(scenario);
     let has_cycle = trapped_among.is_some_and(|size| size > 1);
     as_timed_run(&fault_free, &order, property, has_cycle).or_else(|| in_order(&fault_free, &order, property))
@@ -124,9 +132,9 @@ fn as_timed_run(
     property: &'static Property,
     has_cycle: bool,
 ) -> Option<Found> {
-    let ask = SearchParameters { properties: vec![property], ..SearchParameters::of(fault_free.clone()) };
+    let parameters = SearchParameters { properties: vec![property], ..SearchParameters::of(fault_free.clone()) };
     let topology = fault_free.protocol.topology(&fault_free.values);
-    let trial = Trial::new(&ask, topology.clone()).content_with_never(has_cycle);
+    let trial = Trial::new(&parameters, topology.clone()).content_with_never(has_cycle);
     let (faults, _) = apart(order);
     let steered = steering::steered(fault_free, &topology, order);
     let found =
@@ -134,7 +142,8 @@ fn as_timed_run(
     found.or_else(|| {
         let budget = Budget::of_faults(&faults)?;
         let bounds = fault_injection::Bounds { runs_max: RUNS_MAX, ..fault_injection::Bounds::default() };
-        let (_, found) = Search::new(SearchParameters { budget, aim: StopCondition::First, bounds, ..ask }).finish();
+        let (_, found) =
+            Search::new(SearchParameters { budget, aim: StopCondition::First, bounds, ..parameters }).finish();
         found.into_iter().next()
     })
 }

@@ -1,7 +1,7 @@
 //! The model checker's serialisable report.
 
 use super::search::OrderSearch;
-use crate::fault_injection::{Break, Budget, memory};
+use crate::fault_injection::{Budget, Counterexample, memory};
 use crate::{Search as _, Verdicts};
 use faultline_check::PropertyKind;
 use faultline_check::search::{End, Identity, Outcome};
@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 
 /// A progress report or final result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Account {
+pub struct Report {
     /// Why it ended; `None` while it searches or builds counterexamples.
     pub end: Option<End>,
     /// Distinct states.
@@ -41,9 +41,11 @@ pub struct Account {
 pub struct Verdict {
     /// The property's ID.
     pub property: String,
+    /// The summary of the verdict.
+    #[doc(alias = "summary")]
     pub judged: VerdictSummary,
     /// The counterexample, if there is one and it replays.
-    pub opens: Option<Break>,
+    pub opens: Option<Counterexample>,
     /// Whether a random walk found the run, so that a shorter one may exist.
     pub by_random_walk: bool,
 }
@@ -58,12 +60,13 @@ pub enum VerdictSummary {
     Seen(u32),
     NotSeen,
     /// Undecided: the search ended early.
+    #[doc(alias = "Undecided")]
     NotJudged,
 }
 
-impl Account {
+impl Report {
     /// The search's current report.
-    pub fn of(search: &OrderSearch) -> Account {
+    pub fn of(search: &OrderSearch) -> Report {
         let progress = search.progress;
         let report = search.report.as_ref().filter(|report| search.found.len() >= report.findings.len());
         let verdicts: Vec<Verdict> = report.map_or_else(Vec::new, |report| {
@@ -72,7 +75,7 @@ impl Account {
                 .map(|(finding, found)| Verdict {
                     property: finding.id.to_owned(),
                     judged: VerdictSummary::of(&finding.outcome),
-                    opens: found.as_ref().map(Break::of),
+                    opens: found.as_ref().map(Counterexample::of),
                     by_random_walk: finding.by_random_walk,
                 })
                 .collect()
@@ -84,7 +87,7 @@ impl Account {
                 "用 64 位指纹区分状态；哈希冲突的概率不超过 {collision_odds:.1e}"
             ),
         });
-        let mut account = Account {
+        let mut search_report = Report {
             end: report.map(|report| report.end),
             states: progress.distinct,
             generated: progress.generated,
@@ -97,16 +100,16 @@ impl Account {
             unreached: Vec::new(),
             table: search.verdicts(),
         };
-        if account.end.is_some() && account.broken().is_none() {
-            account.unreached = unreached_lines(&search.scenario);
+        if search_report.end.is_some() && search_report.broken().is_none() {
+            search_report.unreached = unreached_lines(&search.scenario);
         }
         let topology = search.scenario.protocol.topology(&search.scenario.values);
-        account.sentence = match account.end {
+        search_report.sentence = match search_report.end {
             None if search.report.is_some() => Text::new("Building the counterexample", "正在生成反例"),
-            None => account.progress_sentence(),
-            Some(end) => account.covered(end, topology.nodes.len(), &search.budget),
+            None => search_report.progress_sentence(),
+            Some(end) => search_report.covered(end, topology.nodes.len(), &search.budget),
         };
-        account
+        search_report
     }
 
     /// The first property that is violated.

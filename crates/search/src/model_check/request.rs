@@ -1,14 +1,14 @@
 //! The serialisable model-checking request.
 
-use super::{faults, worlds};
+use super::{faults, state_space};
 use crate::fault_injection::Budget;
 use faultline_check::PropertyKind;
 use faultline_check::search::Options;
-use faultline_check::worlds::{TimerRule, Worlds};
+use faultline_check::state_space::{StateSpace, TimerRule};
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::parsing::{Piece, Read, listed};
+use faultline_scenario::parsing::{InputSlice, Read, listed};
 use faultline_text::Text;
 use faultline_text::say;
 use serde::{Deserialize, Serialize};
@@ -48,7 +48,7 @@ impl Default for Bounds {
 /// A parsed and validated request.
 pub struct ValidatedRequest {
     pub scenario: Scenario,
-    pub worlds: Worlds,
+    pub state_space: StateSpace,
     pub budget: Budget,
     pub options: Options,
 }
@@ -66,13 +66,13 @@ impl CheckRequest {
         }
     }
 
-    pub fn ask(&self, catalogue: Catalogue) -> Read<ValidatedRequest> {
+    pub fn validate(&self, catalogue: Catalogue) -> Read<ValidatedRequest> {
         let scenario = Link::read(&self.link, catalogue)?.scenario;
         let mut properties: Vec<_> = Vec::new();
         for id in &self.properties {
             properties.push(scenario.property(id).map_err(|why| {
                 let known = listed(scenario.properties().map(|property| property.id));
-                Piece::of(id)
+                InputSlice::of(id)
                     .bad(say!("this {why}", "{}", why.zh), say!("Expected one of: {known}", "可选值：{}", known.zh))
             })?);
         }
@@ -85,8 +85,9 @@ impl CheckRequest {
             let topology = scenario.protocol.topology(&scenario.values);
             Budget::read(&self.faults, self.at_most, scenario.protocol, &topology)?
         };
-        let allowed = faults(&budget)
-            .map_err(|why| Piece::of(&self.faults).bad(why, Text::new("Remove this fault kind", "请去掉这类故障")))?;
+        let allowed = faults(&budget).map_err(|why| {
+            InputSlice::of(&self.faults).bad(why, Text::new("Remove this fault kind", "请去掉这类故障"))
+        })?;
         let Bounds { states_max, depth_max, memory_bytes_max } = self.bounds;
         let options = Options {
             states_max: states_max.min(Options::STATES_MAX),
@@ -94,6 +95,11 @@ impl CheckRequest {
             memory_bytes_max,
             ..Options::default()
         };
-        Ok(ValidatedRequest { worlds: worlds(&scenario, properties, self.timers, allowed), scenario, budget, options })
+        Ok(ValidatedRequest {
+            state_space: state_space(&scenario, properties, self.timers, allowed),
+            scenario,
+            budget,
+            options,
+        })
     }
 }

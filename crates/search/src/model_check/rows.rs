@@ -3,11 +3,11 @@
 use super::OrderSearch;
 use crate::budget::Budget;
 use crate::counterexample::Found;
-use crate::fault_injection::Break;
+use crate::fault_injection::Counterexample;
 use crate::verdicts::{Row, Verdicts};
 use faultline_check::PropertyKind;
 use faultline_check::search::{End, Finding, Outcome, Report};
-use faultline_check::worlds::TimerRule;
+use faultline_check::state_space::TimerRule;
 use faultline_scenario::Scenario;
 use faultline_text::{Text, counted, grouped, say};
 
@@ -37,7 +37,7 @@ pub fn verdicts<S>(
     let row = |(finding, found): (&Finding<S>, &Option<Found>)| {
         let property = scenario.property(finding.id).ok()?;
         Some(match (&finding.outcome, limit(scenario)) {
-            (Outcome::Violated { .. }, _) => Row::violated(property, found.as_ref().map(Break::of)),
+            (Outcome::Violated { .. }, _) => Row::violated(property, found.as_ref().map(Counterexample::of)),
             (Outcome::Seen(_), _) => Row::reachable(scenario, property, true, true),
             (Outcome::NotSeen, _) => Row::never_reached(property),
             (Outcome::Holds, _) => {
@@ -78,11 +78,11 @@ pub fn verdicts<S>(
 
 impl crate::Search for OrderSearch {
     fn advance(&mut self, _steps: u32) -> bool {
-        self.go_on()
+        self.run_batch()
     }
 
     fn verdicts(&self) -> Verdicts {
-        let of = |report| verdicts(&self.scenario, &self.budget, self.worlds.rule(), report, &self.found);
+        let of = |report| verdicts(&self.scenario, &self.budget, self.state_space.rule(), report, &self.found);
         self.report.as_ref().map_or_else(Verdicts::default, of)
     }
 }

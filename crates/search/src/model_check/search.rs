@@ -5,17 +5,17 @@ use super::request::ValidatedRequest;
 use super::{discard_results_of_limits, shown};
 use crate::fault_injection::{Budget, Found};
 use faultline_check::search::{Progress, Report, Search};
-use faultline_check::worlds::{WorldState, Worlds};
+use faultline_check::state_space::{StateSpace, WorldState};
 use faultline_scenario::Scenario;
 use std::sync::Arc;
 
-/// A model check in progress. [`OrderSearch::go_on`] advances it in slices.
+/// A model check in progress. [`OrderSearch::run_batch`] advances it in slices.
 pub struct OrderSearch {
     pub(super) scenario: Scenario,
-    pub(super) worlds: Arc<Worlds>,
+    pub(super) state_space: Arc<StateSpace>,
     pub(super) budget: Budget,
     /// `None` once the search is over.
-    search: Option<Search<'static, Worlds>>,
+    search: Option<Search<'static, StateSpace>>,
     pub(super) progress: Progress,
     /// The result, once the search is over.
     pub(super) report: Option<Report<WorldState>>,
@@ -24,13 +24,13 @@ pub struct OrderSearch {
 }
 
 impl OrderSearch {
-    pub fn new(ask: ValidatedRequest) -> OrderSearch {
-        let worlds = Arc::new(ask.worlds);
-        let search = Search::shared(worlds.clone(), ask.options).with_random_walks();
+    pub fn new(request: ValidatedRequest) -> OrderSearch {
+        let state_space = Arc::new(request.state_space);
+        let search = Search::shared(state_space.clone(), request.options).with_random_walks();
         OrderSearch {
-            scenario: ask.scenario,
-            worlds,
-            budget: ask.budget,
+            scenario: request.scenario,
+            state_space,
+            budget: request.budget,
             progress: search.progress(),
             search: Some(search),
             report: None,
@@ -39,7 +39,7 @@ impl OrderSearch {
     }
 
     /// Advances by one batch of states or one finding; returns whether it is done.
-    pub fn go_on(&mut self) -> bool {
+    pub fn run_batch(&mut self) -> bool {
         if let Some(search) = &mut self.search {
             let searches = search.advance() && !search.has_broken();
             self.progress = search.progress();
@@ -51,7 +51,7 @@ impl OrderSearch {
         }
         let Some(report) = &self.report else { return true };
         if let Some(finding) = report.findings.get(self.found.len()) {
-            self.found.push(shown(&self.scenario, &self.worlds, finding));
+            self.found.push(shown(&self.scenario, &self.state_space, finding));
         }
         self.found.len() >= report.findings.len()
     }

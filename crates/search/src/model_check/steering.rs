@@ -2,11 +2,11 @@
 //! fault is injected in its turn. Timers and disks keep their own timing, so steering can fail: the caller must replay
 //! the result.
 
-use faultline_check::worlds::{Ordered, apart};
+use faultline_check::state_space::{Ordered, apart};
 use faultline_scenario::Scenario;
 use faultline_sim::driver::{Driver, Limits, Next};
-use faultline_sim::fault::{Fault, Place};
-use faultline_sim::name::{MessageName, Moment};
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::name::{Anchor, MessageName};
 use faultline_sim::node::Node;
 use faultline_sim::recorder::Recorder;
 use faultline_sim::schedule::Scheduled;
@@ -88,7 +88,7 @@ impl Steering {
             }
         }
         // Faults tied to an event or a message trigger by themselves.
-        let is_self_triggering = |fault: &Fault| !matches!(fault.place(), Some(Place::At(_)));
+        let is_self_triggering = |fault: &Fault| !matches!(fault.injection_point(), Some(InjectionPoint::At(_)));
         let mut places = 0..;
         let driver_indices =
             faults.iter().map(|fault| is_self_triggering(fault).then(|| places.next().unwrap_or(0))).collect();
@@ -110,21 +110,21 @@ impl Steering {
         for node in 0..self.plan.nodes.len() {
             match self.plan.nodes[node].front().copied() {
                 Some(Task::Action(Scheduled::Arrives(message))) => self.release(message, at),
-                Some(Task::Fault(place)) if self.plan.all_reached(Task::Fault(place), &self.faults[place]) => {
-                    self.plan.pass(Task::Fault(place));
-                    if self.driver_indices[place].is_none() {
-                        let fault = &self.faults[place];
+                Some(Task::Fault(point)) if self.plan.all_reached(Task::Fault(point), &self.faults[point]) => {
+                    self.plan.pass(Task::Fault(point));
+                    if self.driver_indices[point].is_none() {
+                        let fault = &self.faults[point];
                         // A message fault keeps its own trigger.
-                        let fault = fault.at_place(Place::At(at)).unwrap_or_else(|| fault.clone());
-                        self.driver_indices[place] = Some(self.driver.add(fault));
+                        let fault = fault.at_point(InjectionPoint::At(at)).unwrap_or_else(|| fault.clone());
+                        self.driver_indices[point] = Some(self.driver.add(fault));
                     }
                 }
                 // A fault cannot end before it has triggered.
-                Some(Task::End(place))
-                    if self.plan.all_reached(Task::End(place), &self.faults[place])
-                        && self.driver_indices[place].is_some_and(|fault| self.driver.conclude(fault, at)) =>
+                Some(Task::End(point))
+                    if self.plan.all_reached(Task::End(point), &self.faults[point])
+                        && self.driver_indices[point].is_some_and(|fault| self.driver.conclude(fault, at)) =>
                 {
-                    self.plan.pass(Task::End(place));
+                    self.plan.pass(Task::End(point));
                 }
                 _ => {}
             }
@@ -148,7 +148,7 @@ impl Steering {
     fn advance(&mut self) -> bool {
         let mut sent = None;
         if let Next::Act(act) = self.driver.next()
-            && let Some(Moment::Sends(message)) = act.moment
+            && let Some(Anchor::Sends(message)) = act.moment
             && !act.connected
             && !self.faults.contains(&Fault::Drop { message })
         {
@@ -161,7 +161,7 @@ impl Steering {
             let normal_arrival = Instant::START + (due.since(Instant::START) - self.forever);
             let duplicates =
                 |fault: &Fault| matches!(fault, Fault::Duplicate { message: other, .. } if *other == message);
-            let duplicated = self.faults.iter().position(duplicates).and_then(|place| self.driver_indices[place]);
+            let duplicated = self.faults.iter().position(duplicates).and_then(|point| self.driver_indices[point]);
             self.held.insert(message, Held { by, duplicated, normal_arrival, released: Vec::new() });
         }
         ending.is_none()
@@ -174,7 +174,7 @@ impl Steering {
             .driver_indices
             .iter()
             .flatten()
-            .map(|place| self.driver.faults()[usize::from(*place)].clone())
+            .map(|point| self.driver.faults()[usize::from(*point)].clone())
             .collect();
         let mut delays = Vec::new();
         for (message, Held { normal_arrival, released, .. }) in self.held {
@@ -204,12 +204,12 @@ impl Plan {
             match step {
                 Ordered::Action(action) => plan.nodes[node_of(action).index()].push_back(Task::Action(*action)),
                 Ordered::Fault(fault) => {
-                    if matches!(fault.place(), Some(Place::At(_))) {
+                    if matches!(fault.injection_point(), Some(InjectionPoint::At(_))) {
                         plan.add(Task::Fault(fault_count), fault);
                     }
                     fault_count += 1;
                 }
-                Ordered::End(place) => plan.add(Task::End(*place), &faults[*place]),
+                Ordered::End(point) => plan.add(Task::End(*point), &faults[*point]),
             }
         }
         plan

@@ -42,17 +42,17 @@ fn read(link: &str) -> Link {
     Link::read(link, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{link}: {}", bad.sentence()))
 }
 
-fn finding(worlds: &Worlds) -> Finding<WorldState> {
+fn finding(space: &StateSpace) -> Finding<WorldState> {
     let options = Options { states_max: 400_000, ..Options::default() };
-    faultline_check::search::Search::new(worlds, options).run().findings.remove(0)
+    faultline_check::search::Search::new(space, options).run().findings.remove(0)
 }
 
-fn worlds_of((link, property, rule, faults): Case) -> (Scenario, Worlds) {
+fn state_space_of((link, property, rule, faults): Case) -> (Scenario, StateSpace) {
     let scenario = read(link).scenario;
     let properties = vec![scenario.property(property).unwrap()];
     let budget = faults.iter().fold(Faults::default(), |budget, (allowed, most)| budget.with(*allowed, *most));
-    let worlds = worlds(&scenario, properties, rule, budget);
-    (scenario, worlds)
+    let space = state_space(&scenario, properties, rule, budget);
+    (scenario, space)
 }
 
 /// The link opens the run that was found, and that run violates the property.
@@ -63,8 +63,8 @@ fn assert_replays(found: &Found) -> Run {
     assert_eq!(link.scenario, found.scenario, "{text}");
     let run = Run::of(link.scenario);
     assert_eq!(Some(run.digest.short()), link.digest, "{text}");
-    let judged = run.verdicts.iter().find(|judged| judged.property.id == found.property.id).unwrap();
-    assert!(matches!(judged.verdict.word(), "violated" | "not-yet"), "{text}: {:?}", judged.verdict);
+    let result = run.verdicts.iter().find(|result| result.property.id == found.property.id).unwrap();
+    assert!(matches!(result.verdict.word(), "violated" | "not-yet"), "{text}: {:?}", result.verdict);
     assert!((0..run.scenario.faults.len()).all(|fault| run.trace.applied(fault as u16)), "{text}");
     run
 }
@@ -72,8 +72,8 @@ fn assert_replays(found: &Found) -> Run {
 #[test]
 fn counterexamples_replay_as_timed_runs() {
     for case in CASES {
-        let (scenario, worlds) = worlds_of(case);
-        let found = shown(&scenario, &worlds, &finding(&worlds)).unwrap_or_else(|| panic!("{case:?}"));
+        let (scenario, space) = state_space_of(case);
+        let found = shown(&scenario, &space, &finding(&space)).unwrap_or_else(|| panic!("{case:?}"));
         assert!(!found.is_order_only(), "{case:?}: {}", found.link());
         assert_replays(&found);
         // Every fault is needed for the violation.
@@ -81,7 +81,7 @@ fn counterexamples_replay_as_timed_runs() {
             let mut fewer = found.scenario.clone();
             fewer.faults.remove(index);
             let verdict =
-                Run::of(fewer).verdicts.iter().find(|judged| judged.property.id == case.1).unwrap().verdict.word();
+                Run::of(fewer).verdicts.iter().find(|result| result.property.id == case.1).unwrap().verdict.word();
             assert_eq!(verdict, "holds", "{case:?}, {}", found.link());
         }
     }
@@ -90,11 +90,11 @@ fn counterexamples_replay_as_timed_runs() {
 #[test]
 fn counterexamples_replay_as_schedules() {
     for case in CASES {
-        let (scenario, worlds) = worlds_of(case);
-        let finding = finding(&worlds);
+        let (scenario, space) = state_space_of(case);
+        let finding = finding(&space);
         let Outcome::Violated { path, .. } = &finding.outcome else { panic!("{case:?}: {finding:?}") };
-        let order = worlds.ordered(path).unwrap();
-        let found = in_order(&scenario, &order, worlds.properties()[0]).unwrap_or_else(|| panic!("{case:?}"));
+        let order = space.ordered(path).unwrap();
+        let found = in_order(&scenario, &order, space.properties()[0]).unwrap_or_else(|| panic!("{case:?}"));
         assert!(found.is_order_only());
         let run = assert_replays(&found);
         assert!(matches!(run.ending, Ending::Order | Ending::Quiescent), "{case:?}");
@@ -108,29 +108,24 @@ fn counterexamples_replay_as_schedules() {
 
 #[test]
 fn only_violations_have_counterexamples() {
-    let (scenario, worlds) = worlds_of(("1/2pc?participants=2", SAFE, TimerRule::Patient, &[]));
-    let finding = finding(&worlds);
+    let (scenario, space) = state_space_of(("1/2pc?participants=2", SAFE, TimerRule::Patient, &[]));
+    let finding = finding(&space);
     assert_eq!(finding.outcome, Outcome::Holds);
-    assert!(shown(&scenario, &worlds, &finding).is_none());
+    assert!(shown(&scenario, &space, &finding).is_none());
 }
 
 /// Runs a request to completion, in slices.
-fn account(question: &CheckRequest) -> Account {
+fn report(request: &CheckRequest) -> Report {
     let mut search =
-        OrderSearch::new(question.ask(Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
+        OrderSearch::new(request.validate(Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
     let mut slices = 1;
-    while !search.go_on() {
-        let account = Account::of(&search);
-        assert_eq!(
-            (account.end, account.verdicts.len()),
-            (None, 0),
-            "the search is still running: {}",
-            account.sentence
-        );
+    while !search.run_batch() {
+        let report = Report::of(&search);
+        assert_eq!((report.end, report.verdicts.len()), (None, 0), "the search is still running: {}", report.sentence);
         slices += 1;
     }
     assert!(slices > 2, "the search should take several slices");
-    Account::of(&search)
+    Report::of(&search)
 }
 
 fn request(link: &str, faults: &str) -> CheckRequest {
@@ -139,54 +134,61 @@ fn request(link: &str, faults: &str) -> CheckRequest {
 
 #[test]
 fn a_sliced_search_has_the_same_coverage_and_reports_it() {
-    let question = request("1/2pc?participants=2", "crash=1");
-    let account = account(&question);
-    let ask = question.ask(Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-    let report = faultline_check::search::Search::new(&ask.worlds, ask.options).run();
-    assert_eq!((account.states, account.generated, account.depth), (report.distinct, report.generated, report.depth));
-    assert!(account.verdicts.iter().all(|verdict| verdict.judged == VerdictSummary::Holds), "{:?}", account.verdicts);
-    let states = faultline_text::grouped(report.distinct);
-    let nodes = ask.scenario.protocol.topology(&ask.scenario.values).nodes.len();
+    let search_request = request("1/2pc?participants=2", "crash=1");
+    let search_report = report(&search_request);
+    let parameters = search_request.validate(Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+    let report = faultline_check::search::Search::new(&parameters.state_space, parameters.options).run();
     assert_eq!(
-        account.sentence.en,
+        (search_report.states, search_report.generated, search_report.depth),
+        (report.distinct, report.generated, report.depth)
+    );
+    assert!(
+        search_report.verdicts.iter().all(|verdict| verdict.judged == VerdictSummary::Holds),
+        "{:?}",
+        search_report.verdicts
+    );
+    let states = faultline_text::grouped(report.distinct);
+    let nodes = parameters.scenario.protocol.topology(&parameters.scenario.values).nodes.len();
+    assert_eq!(
+        search_report.sentence.en,
         format!(
             "No violation in all interleavings of {nodes} nodes with at most 1 crash: {states} states; \
              not a proof beyond that"
         )
     );
-    assert!(account.identity.is_some_and(|identity| identity.en.contains("64-bit")));
+    assert!(search_report.identity.is_some_and(|identity| identity.en.contains("64-bit")));
 }
 
 #[test]
 fn a_sliced_search_links_to_its_counterexample() {
-    let account = account(&request("1/3pc?participants=2", "crash=1"));
-    let broken = account.broken().expect("a violated property");
+    let search_report = report(&request("1/3pc?participants=2", "crash=1"));
+    let broken = search_report.broken().expect("a violated property");
     let opens = broken.opens.as_ref().expect("a counterexample");
     let link = read(&opens.link);
     assert_eq!(opens.added.len(), link.scenario.faults.len());
     let run = Run::of(link.scenario);
-    let judged = run.verdicts.iter().find(|judged| judged.property.id == broken.property).expect("a property");
-    assert_eq!(judged.verdict.word(), "violated");
+    let result = run.verdicts.iter().find(|result| result.property.id == broken.property).expect("a property");
+    assert_eq!(result.verdict.word(), "violated");
 }
 
 #[test]
 fn the_report_names_the_limit_reached() {
     let bounds = Bounds { states_max: 1_000, ..Bounds::default() };
-    let account = account(&CheckRequest { bounds, ..request("1/2pc?participants=2", "crash=2,drop=2") });
-    assert_eq!(account.end, Some(End::States));
+    let search_report = report(&CheckRequest { bounds, ..request("1/2pc?participants=2", "crash=2,drop=2") });
+    assert_eq!(search_report.end, Some(End::States));
     assert!(
-        account.sentence.en.starts_with("Incomplete: the search reached its state limit after 1,000 states"),
+        search_report.sentence.en.starts_with("Incomplete: the search reached its state limit after 1,000 states"),
         "{}",
-        account.sentence
+        search_report.sentence
     );
-    assert!(account.verdicts.iter().all(|verdict| verdict.judged == VerdictSummary::NotJudged));
+    assert!(search_report.verdicts.iter().all(|verdict| verdict.judged == VerdictSummary::NotJudged));
 }
 
 #[test]
 fn timed_faults_and_unknown_names_are_rejected() {
     for faults in ["delay", "jump=1", "nonsense"] {
-        assert!(request("1/2pc", faults).ask(Catalogue(CATALOGUE)).is_err(), "{faults}");
+        assert!(request("1/2pc", faults).validate(Catalogue(CATALOGUE)).is_err(), "{faults}");
     }
     let unknown = CheckRequest { properties: vec!["nonsense".to_owned()], ..request("1/2pc", "") };
-    assert!(unknown.ask(Catalogue(CATALOGUE)).is_err());
+    assert!(unknown.validate(Catalogue(CATALOGUE)).is_err());
 }

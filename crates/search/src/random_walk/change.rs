@@ -84,15 +84,15 @@ fn take_any(walk: &mut Walk, number: u32, context: &Context, draws: &mut Draws) 
 }
 
 /// Merges the response at this index into the step of its request.
-pub(super) fn merge_response(steps: &mut Vec<Step>, place: usize) {
-    let Some(&Step { number, cause: Cause::Arrives { by, name }, .. }) = steps.get(place) else { return };
+pub(super) fn merge_response(steps: &mut Vec<Step>, index: usize) {
+    let Some(&Step { number, cause: Cause::Arrives { by, name }, .. }) = steps.get(index) else { return };
     let is_open_request = |step: &&mut Step| {
         let is_request = matches!(step.cause, Cause::Arrives { name: request, .. } if request.from == name.to);
         is_request && step.number == by && step.extent != Extent::Answered
     };
     let Some(request) = steps.iter_mut().find(is_open_request) else { return };
     request.extent = Extent::Answered;
-    steps.remove(place);
+    steps.remove(index);
     for step in steps {
         match &mut step.cause {
             Cause::Arrives { by: sender, .. } if *sender == number => *sender = by,
@@ -102,15 +102,15 @@ pub(super) fn merge_response(steps: &mut Vec<Step>, place: usize) {
 }
 
 /// Drops the response to the request at this index.
-pub(super) fn drop_response(steps: &mut [Step], place: usize) {
-    if let Some(step) = steps.get_mut(place) {
+pub(super) fn drop_response(steps: &mut [Step], index: usize) {
+    if let Some(step) = steps.get_mut(index) {
         step.extent = step.extent.min(Extent::Durable);
     }
 }
 
 /// Decrements the request's last argument, so that with three servers “2 to 5” shrinks to “2 to 3”.
-pub(super) fn lower_argument(steps: &mut [Step], place: usize, context: &Context) {
-    if let Some(Step { cause: Cause::Requested { key, arguments, .. }, .. }) = steps.get_mut(place)
+pub(super) fn lower_argument(steps: &mut [Step], index: usize, context: &Context) {
+    if let Some(Step { cause: Cause::Requested { key, arguments, .. }, .. }) = steps.get_mut(index)
         && let Some(request) = context.requests.iter().find(|request| request.key == *key)
         && let Some((value, argument)) = arguments.last_mut().zip(request.arguments.last())
     {

@@ -4,7 +4,7 @@ use super::step::Cause;
 use super::walk::Walk;
 use faultline_check::Property;
 use faultline_protocol::parameter::{Choice, Value};
-use faultline_protocol::{Entry, Intervention};
+use faultline_protocol::{CustomFault, ScenarioSpec};
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Listed;
 use faultline_sim::fault::Fault;
@@ -17,7 +17,7 @@ pub(super) struct Context {
     pub seed: u64,
     pub nodes: Vec<NodeId>,
     /// The operations that can be requested of a node.
-    pub requests: Vec<&'static Intervention>,
+    pub requests: Vec<&'static CustomFault>,
 }
 
 impl Context {
@@ -42,13 +42,13 @@ pub(crate) fn mistakes(scenario: &Scenario) -> impl Iterator<Item = (&'static st
 
 /// The protocol's operations. With a deliberate mistake, only those that its scenarios use: a membership change fills a
 /// slot just as a client command does, and would look like part of the mistake.
-fn requests(scenario: &Scenario) -> Vec<&'static Intervention> {
+fn requests(scenario: &Scenario) -> Vec<&'static CustomFault> {
     let protocol = scenario.protocol;
     let demonstrates =
-        |entry: &&Entry| mistakes(scenario).any(|(key, choice)| entry.parameters.contains(&(key, choice.key)));
+        |entry: &&ScenarioSpec| mistakes(scenario).any(|(key, choice)| entry.parameters.contains(&(key, choice.key)));
     let examples = protocol.entries().iter().filter(demonstrates).map(|entry| Listed { protocol, entry }.scenario());
     let examples: Vec<Scenario> = examples.collect();
-    let is_offered = |request: &&Intervention| {
+    let is_offered = |request: &&CustomFault| {
         let uses_request = |fault: &Fault| matches!(fault, Fault::Intervention { key, .. } if *key == request.key);
         let is_wanted = examples.is_empty() || examples.iter().any(|scenario| scenario.faults.iter().any(uses_request));
         is_wanted && protocol.requests().contains(&request.key)
@@ -95,7 +95,7 @@ impl Draws {
     }
 
     /// The same request for every node, starting at a random one. The first that accepts it executes it.
-    pub fn request_causes(&mut self, request: &Intervention, nodes: &[NodeId]) -> Vec<Cause> {
+    pub fn request_causes(&mut self, request: &CustomFault, nodes: &[NodeId]) -> Vec<Cause> {
         let first = self.place("who is asked", nodes.len());
         let arguments = request.arguments.iter().map(|argument| {
             let choices = argument.maximum - argument.minimum + 1;

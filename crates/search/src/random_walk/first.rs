@@ -3,7 +3,7 @@
 
 use super::context::mistakes;
 use super::{Search, SearchParameters};
-use crate::fault_injection::{self, Account, SearchRequest, SearchStatus, StopCondition};
+use crate::fault_injection::{self, Report, SearchRequest, SearchStatus, StopCondition};
 use crate::share::Share;
 use faultline_check::Property;
 use faultline_scenario::Scenario;
@@ -24,33 +24,34 @@ pub struct Exploring {
 
 impl Exploring {
     /// One worker's share of the search.
-    pub fn new(question: &SearchRequest, share: Share, catalogue: Catalogue) -> Read<Exploring> {
-        let ask = question.ask(catalogue)?.shared(share);
-        let walks = if question.walks_first { walks(&ask, share) } else { None };
-        Ok(Exploring { walks, faults: fault_injection::Search::new(ask) })
+    pub fn new(request: &SearchRequest, share: Share, catalogue: Catalogue) -> Read<Exploring> {
+        let parameters = request.parameters(catalogue)?.shared(share);
+        let walks = if request.walks_first { walks(&parameters, share) } else { None };
+        Ok(Exploring { walks, faults: fault_injection::Search::new(parameters) })
     }
 
     /// Advances by about this many steps; returns whether it is done.
-    pub fn go_on(&mut self, steps: u32) -> bool {
-        let Some(walks) = &mut self.walks else { return self.faults.go_on(steps) != SearchStatus::Searching };
-        let standing = walks.go_on(steps.into());
-        if standing == SearchStatus::OutOfRuns {
+    pub fn advance(&mut self, steps: u32) -> bool {
+        let Some(walks) = &mut self.walks else { return self.faults.run_slice(steps) != SearchStatus::Searching };
+        let status = walks.run_slice(steps.into());
+        if status == SearchStatus::OutOfRuns {
             self.walks = None;
         }
-        standing == SearchStatus::Found
+        status == SearchStatus::Found
     }
 
     /// The current report.
-    pub fn account(&self) -> Account {
-        self.walks.as_ref().map_or_else(|| Account::of(&self.faults), Search::account)
+    pub fn report(&self) -> Report {
+        self.walks.as_ref().map_or_else(|| Report::of(&self.faults), Search::report)
     }
 }
 
 /// The walks for a request. They start in the initial state and inject all faults themselves, so they do not apply
 /// mid-run or to a scenario with faults.
-pub(super) fn walks(ask: &fault_injection::SearchParameters, share: Share) -> Option<Search> {
-    let fault_injection::SearchParameters { scenario, properties, aim, from, .. } = ask;
-    walks_for(scenario, properties, *from, StopCondition::First, share).filter(|_| *aim == StopCondition::First)
+pub(super) fn walks(parameters: &fault_injection::SearchParameters, share: Share) -> Option<Search> {
+    let fault_injection::SearchParameters { scenario, properties, aim: stop_condition, from, .. } = parameters;
+    walks_for(scenario, properties, *from, StopCondition::First, share)
+        .filter(|_| *stop_condition == StopCondition::First)
 }
 
 /// A few walks for the default search, which wants a counterexample for each property.
@@ -69,7 +70,7 @@ pub(crate) fn for_mistakes(
     let is_broken = |property: &&Property| mistakes(scenario).any(|(_, mistake)| mistake.breaks == Some(property.id));
     let broken: Vec<_> = properties.iter().copied().filter(is_broken).collect();
     let mut walks = walks_for(scenario, &broken, from, StopCondition::First, Share::WHOLE)?.up_to_walk(u64::MAX);
-    walks.ask.steps_max = steps_max;
+    walks.parameters.steps_max = steps_max;
     Some(walks)
 }
 
@@ -77,7 +78,7 @@ fn walks_for(
     scenario: &Scenario,
     properties: &[&'static Property],
     from: Option<Instant>,
-    aim: StopCondition,
+    stop_condition: StopCondition,
     share: Share,
 ) -> Option<Search> {
     let is_initial = from.is_none_or(|from| from == Instant::START) && scenario.faults.is_empty();
@@ -85,7 +86,8 @@ fn walks_for(
         |id| scenario.property(id).is_ok_and(|it| scenario.protocol.holds_without_timing(&scenario.values, it));
     let has_mistake = mistakes(scenario).any(|(_, mistake)| mistake.breaks.is_some_and(is_checked));
     let (scenario, properties) = (scenario.clone(), properties.to_vec());
-    let ask = SearchParameters { scenario, properties, aim, steps_max: u64::MAX, share }.judged();
-    let applies = is_initial && !ask.properties.is_empty();
-    applies.then(|| Search::new(ask).up_to_walk(if has_mistake { WALKS_FOR_MISTAKE } else { WALKS_OTHERWISE }))
+    let parameters = SearchParameters { scenario, properties, aim: stop_condition, steps_max: u64::MAX, share }
+        .without_timing_properties();
+    let applies = is_initial && !parameters.properties.is_empty();
+    applies.then(|| Search::new(parameters).up_to_walk(if has_mistake { WALKS_FOR_MISTAKE } else { WALKS_OTHERWISE }))
 }

@@ -39,6 +39,8 @@ pub struct SearchParameters {
     /// Its own faults and schedule are ignored. Its seed determines the walks.
     pub scenario: Scenario,
     pub properties: Vec<&'static Property>,
+    /// The stop condition.
+    #[doc(alias = "stop_condition")]
     pub aim: StopCondition,
     /// The event budget for all walks. Shrinking may exceed it.
     pub steps_max: u64,
@@ -49,7 +51,7 @@ pub struct SearchParameters {
 impl SearchParameters {
     /// Removes the properties that depend on timing.
     #[must_use]
-    pub fn judged(mut self) -> SearchParameters {
+    pub fn without_timing_properties(mut self) -> SearchParameters {
         let Scenario { protocol, values, .. } = &self.scenario;
         self.properties.retain(|property| protocol.holds_without_timing(values, property));
         self
@@ -58,13 +60,13 @@ impl SearchParameters {
 
 /// A random-walk search in progress. [`Search::go_on`] advances it in slices.
 pub struct Search {
-    ask: SearchParameters,
+    parameters: SearchParameters,
     context: Context,
     /// The number of the last walk that may be taken.
     walks_max: u64,
     /// The properties that are not violated yet.
     open: Vec<&'static Property>,
-    standing: SearchStatus,
+    status: SearchStatus,
     /// The number of the latest walk, and how many were taken.
     last: u64,
     walks: u64,
@@ -80,20 +82,20 @@ pub struct Search {
 impl Search {
     /// The properties that the walks check.
     pub(crate) fn properties(&self) -> &[&'static Property] {
-        &self.ask.properties
+        &self.parameters.properties
     }
 
-    pub fn new(ask: SearchParameters) -> Search {
-        let context = Context::of(&ask.scenario);
-        let scenario = Scenario { faults: Vec::new(), schedule: None, ..ask.scenario };
-        let (open, standing) = (ask.properties.clone(), SearchStatus::Searching);
-        let ask = SearchParameters { scenario, ..ask };
+    pub fn new(parameters: SearchParameters) -> Search {
+        let context = Context::of(&parameters.scenario);
+        let scenario = Scenario { faults: Vec::new(), schedule: None, ..parameters.scenario };
+        let (open, status) = (parameters.properties.clone(), SearchStatus::Searching);
+        let parameters = SearchParameters { scenario, ..parameters };
         Search {
-            ask,
+            parameters,
             context,
             walks_max: u64::MAX,
             open,
-            standing,
+            status,
             last: 0,
             walks: 0,
             exchanges: 0,
@@ -110,8 +112,8 @@ impl Search {
         Search { walks_max, ..self }
     }
 
-    pub fn ask(&self) -> &SearchParameters {
-        &self.ask
+    pub fn parameters(&self) -> &SearchParameters {
+        &self.parameters
     }
 
     pub fn found(&self) -> &[Found] {
@@ -129,30 +131,30 @@ impl Search {
     }
 
     /// Advances by about this many steps.
-    pub fn go_on(&mut self, steps: u64) -> SearchStatus {
+    pub fn run_slice(&mut self, steps: u64) -> SearchStatus {
         let pause = self.steps.saturating_add(steps);
-        while self.standing == SearchStatus::Searching && self.steps < pause {
+        while self.status == SearchStatus::Searching && self.steps < pause {
             match self.shrinker.take() {
                 Some(shrinker) => self.shrink(shrinker),
                 None => self.take_walk(),
             }
-            let is_met = match self.ask.aim {
+            let is_met = match self.parameters.aim {
                 StopCondition::First => !self.found.is_empty(),
                 StopCondition::Each => self.open.is_empty(),
             };
-            let is_exhausted = self.steps >= self.ask.steps_max || self.last >= self.walks_max;
+            let is_exhausted = self.steps >= self.parameters.steps_max || self.last >= self.walks_max;
             if is_met {
-                self.standing = SearchStatus::Found;
+                self.status = SearchStatus::Found;
             } else if is_exhausted && self.shrinker.is_none() {
-                self.standing = SearchStatus::OutOfRuns;
+                self.status = SearchStatus::OutOfRuns;
             }
         }
-        self.standing
+        self.status
     }
 
     fn take_walk(&mut self) {
         self.last += 1;
-        if !self.ask.share.has(self.last) {
+        if !self.parameters.share.has(self.last) {
             return;
         }
         self.walks += 1;
@@ -169,11 +171,11 @@ impl Search {
 
     fn shrink(&mut self, mut shrinker: Shrinker) {
         let before = shrinker.events;
-        let is_done = shrinker.go_on(&self.context);
+        let is_done = shrinker.advance(&self.context);
         self.steps += shrinker.events - before;
         if !is_done {
             self.shrinker = Some(shrinker);
-        } else if let Some(found) = in_order(&self.ask.scenario, &shrinker.best.order, shrinker.property) {
+        } else if let Some(found) = in_order(&self.parameters.scenario, &shrinker.best.order, shrinker.property) {
             self.open.retain(|open| open.id != found.property.id);
             self.found.push(found);
             self.found_at.push((0, self.last));

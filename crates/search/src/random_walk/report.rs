@@ -2,7 +2,7 @@
 
 use super::Search;
 use crate::Search as _;
-use crate::fault_injection::{Account, Break, SearchStatus};
+use crate::fault_injection::{Counterexample, Report, SearchStatus};
 use crate::verdicts::{Row, Verdicts};
 use faultline_check::Property;
 use faultline_text::Text;
@@ -12,9 +12,9 @@ use std::collections::BTreeSet;
 
 impl Search {
     /// The current report.
-    pub fn account(&self) -> Account {
-        Account {
-            standing: self.standing,
+    pub fn report(&self) -> Report {
+        Report {
+            standing: self.status,
             runs: self.walks,
             merged: 0,
             repeating: 0,
@@ -27,8 +27,8 @@ impl Search {
             covered: None,
             memory_bytes: 0,
             trying: Vec::new(),
-            sentence: sentence(self.standing, self.walks, self.found.is_empty()),
-            breaks: self.found.iter().map(Break::of).collect(),
+            sentence: sentence(self.status, self.walks, self.found.is_empty()),
+            breaks: self.found.iter().map(Counterexample::of).collect(),
             at: (0, self.last),
             found_at: self.found_at.clone(),
             unreached: Vec::new(),
@@ -39,26 +39,26 @@ impl Search {
 
 impl crate::Search for Search {
     fn advance(&mut self, steps: u32) -> bool {
-        self.go_on(steps.into()) != SearchStatus::Searching
+        self.run_slice(steps.into()) != SearchStatus::Searching
     }
 
     /// Walks have no plan to finish, so a property without a violation is never complete.
     fn verdicts(&self) -> Verdicts {
         let (walks, number) = (counted(self.walks, "random walk"), grouped(self.walks));
         let row = |property: &&Property| match self.found.iter().find(|found| found.property.id == property.id) {
-            Some(found) => Row::violated(property, Some(Break::of(found))),
+            Some(found) => Row::violated(property, Some(Counterexample::of(found))),
             None => {
                 Row::no_violation(property, say!("no violation in {walks}", "随机游走 {number} 次，未发现违反"), false)
             }
         };
-        Verdicts::of(&self.ask.scenario, self.ask.properties.iter().map(row).collect())
+        Verdicts::of(&self.parameters.scenario, self.parameters.properties.iter().map(row).collect())
     }
 }
 
 /// The result in one sentence.
-pub(super) fn sentence(standing: SearchStatus, walks: u64, found_none: bool) -> Text {
+pub(super) fn sentence(status: SearchStatus, walks: u64, found_none: bool) -> Text {
     let (walks, counted) = (grouped(walks), counted(walks, "random walk"));
-    match (standing, found_none) {
+    match (status, found_none) {
         (SearchStatus::Searching, _) => {
             say!("Searching: {counted} so far", "正在搜索：已随机游走 {walks} 次")
         }

@@ -48,7 +48,7 @@ impl Shrinker {
     }
 
     /// Tries one mutation. Returns whether shrinking is done.
-    pub fn go_on(&mut self, context: &Context) -> bool {
+    pub fn advance(&mut self, context: &Context) -> bool {
         let mut walk = context.start(&[self.property]);
         if self.draws.chance("walks anew", 30) {
             self.restart_walk(walk, context);

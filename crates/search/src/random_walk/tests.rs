@@ -4,7 +4,7 @@
 mod length;
 
 use super::*;
-use crate::fault_injection::{Account, SearchRequest};
+use crate::fault_injection::{Report, SearchRequest};
 use faultline_catalogue::CATALOGUE;
 use faultline_protocol::parameter::{Choice, Parameter};
 use faultline_scenario::catalogue::Catalogue;
@@ -87,7 +87,7 @@ struct Case {
     parameter: &'static Parameter,
     mistake: &'static Choice,
     scenario: Scenario,
-    question: SearchRequest,
+    request: SearchRequest,
 }
 
 fn cases(protocol: &str) -> impl Iterator<Item = Case> + use<> {
@@ -95,11 +95,11 @@ fn cases(protocol: &str) -> impl Iterator<Item = Case> + use<> {
     let mistakes =
         protocol.parameters().iter().flat_map(|parameter| parameter.mistakes().map(move |it| (parameter, it)));
     mistakes.filter_map(move |(parameter, mistake)| {
-        let (scenario, question) = SearchRequest::of_mistake(KNOWN, protocol, parameter, mistake);
+        let (scenario, request) = SearchRequest::of_mistake(KNOWN, protocol, parameter, mistake);
         let property = scenario.property(mistake.breaks?).ok()?;
         let name = format!("{}={}", parameter.key, mistake.key).replace("mistake=", "");
         let is_checked = protocol.holds_without_timing(&scenario.values, property);
-        is_checked.then_some(Case { name, parameter, mistake, scenario, question })
+        is_checked.then_some(Case { name, parameter, mistake, scenario, request })
     })
 }
 
@@ -113,32 +113,32 @@ fn default_request(text: &str) -> SearchRequest {
 }
 
 /// The report of one worker's walks; `None` if walks do not apply.
-fn run_walks(question: &SearchRequest, share: Share) -> Option<Account> {
-    let ask = question.ask(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-    let mut walks = first::walks(&ask, share).filter(|_| question.walks_first)?;
-    walks.go_on(u64::MAX);
-    Some(walks.account())
+fn run_walks(request: &SearchRequest, share: Share) -> Option<Report> {
+    let parameters = request.parameters(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+    let mut walks = first::walks(&parameters, share).filter(|_| request.walks_first)?;
+    walks.run_slice(u64::MAX);
+    Some(walks.report())
 }
 
 fn finds_every_mistake(protocol: &str, shortest: &[Shortest]) {
     let mut too_long = Vec::new();
-    for Case { name, question, .. } in cases(protocol).filter(|case| case.name != RECORDED) {
-        let account = run_walks(&question, Share::WHOLE).expect("walks");
-        let [found] = &account.breaks[..] else { panic!("{name}: {}", account.sentence) };
-        assert!(account.steps <= STEPS_MAX, "{name}: {} steps", account.steps);
+    for Case { name, request, .. } in cases(protocol).filter(|case| case.name != RECORDED) {
+        let report = run_walks(&request, Share::WHOLE).expect("walks");
+        let [found] = &report.breaks[..] else { panic!("{name}: {}", report.sentence) };
+        assert!(report.steps <= STEPS_MAX, "{name}: {} steps", report.steps);
         let Link { scenario, digest, .. } = link(&found.link);
-        assert_eq!(question.properties, [found.property.as_str()], "{name}");
-        let changes_membership = question.link.contains("servers=");
+        assert_eq!(request.properties, [found.property.as_str()], "{name}");
+        let changes_membership = request.link.contains("servers=");
         assert!(changes_membership || !found.link.contains(":members"), "{name}: {}", found.link);
         let steps = length(&scenario);
-        println!("{protocol} {name}: {steps} steps long, after {} steps of the search", account.steps);
+        println!("{protocol} {name}: {steps} steps long, after {} steps of the search", report.steps);
         if shortest.iter().any(|(other, published, slack)| *other == name && steps > published + slack) {
             too_long.push(format!("{name}, {steps} steps: {}", found.link));
         }
         let run = Run::of(scenario);
         assert_eq!(digest, Some(run.digest.short()), "{name}");
-        let judged = run.verdicts.iter().find(|judged| judged.property.id == found.property).expect("a verdict");
-        assert_eq!(judged.verdict.word(), "violated", "{name}: {}", found.link);
+        let result = run.verdicts.iter().find(|result| result.property.id == found.property).expect("a verdict");
+        assert_eq!(result.verdict.word(), "violated", "{name}: {}", found.link);
     }
     assert!(too_long.is_empty(), "{too_long:#?}");
     let names: Vec<String> = cases(protocol).map(|case| case.name).collect();
@@ -157,10 +157,10 @@ fn a_recorded_run_states_that_it_needs_five_servers() {
 
 #[test]
 fn a_search_starts_with_random_walks_where_they_apply() {
-    let account = run_walks(&default_request("1/raft?mistake=length-only"), Share::WHOLE).expect("walks");
-    assert_eq!(account.standing, SearchStatus::Found);
-    let account = run_walks(&default_request("1/raft"), Share::WHOLE).expect("walks");
-    assert!(account.breaks.is_empty() && account.steps < STEPS_MAX / 50, "{} steps", account.steps);
+    let report = run_walks(&default_request("1/raft?mistake=length-only"), Share::WHOLE).expect("walks");
+    assert_eq!(report.standing, SearchStatus::Found);
+    let report = run_walks(&default_request("1/raft"), Share::WHOLE).expect("walks");
+    assert!(report.breaks.is_empty() && report.steps < STEPS_MAX / 50, "{} steps", report.steps);
     for text in ["1/raft?mistake=length-only&t=200ms", "1/raft?mistake=length-only&crash=s1@200ms", "1/2pc"] {
         assert_eq!(run_walks(&default_request(text), Share::WHOLE), None, "{text}");
     }
@@ -177,12 +177,12 @@ fn any_number_of_workers_takes_the_same_walks() {
 
 #[test]
 fn any_number_of_workers_finds_the_same_short_run() {
-    let Case { question, .. } = cases("raft").find(|case| case.name == "cuts-always").expect("a mistake");
-    let ask = question.ask(KNOWN).expect("a question");
+    let Case { request, .. } = cases("raft").find(|case| case.name == "cuts-always").expect("a mistake");
+    let parameters = request.parameters(KNOWN).expect("a question");
     let breaks = |workers| {
-        let parts: Vec<Account> = Share::among(workers).filter_map(|share| run_walks(&question, share)).collect();
-        let parts: Vec<(&Account, bool)> = parts.iter().map(|part| (part, true)).collect();
-        Exploring::together(&parts, &ask).0.breaks
+        let parts: Vec<Report> = Share::among(workers).filter_map(|share| run_walks(&request, share)).collect();
+        let parts: Vec<(&Report, bool)> = parts.iter().map(|part| (part, true)).collect();
+        Exploring::together(&parts, &parameters).0.breaks
     };
     assert_eq!(breaks(3), breaks(1));
 }
@@ -210,15 +210,15 @@ mod full {
         for Case { name, parameter, mut scenario, .. } in PROTOCOLS.into_iter().flat_map(cases) {
             scenario.values.set(parameter.key, parameter.default());
             let properties = scenario.properties().collect();
-            let ask = SearchParameters {
+            let parameters = SearchParameters {
                 scenario,
                 properties,
                 aim: StopCondition::First,
                 steps_max: CORRECT_STEPS,
                 share: Share::WHOLE,
             };
-            let mut search = Search::new(ask.judged());
-            search.go_on(u64::MAX);
+            let mut search = Search::new(parameters.without_timing_properties());
+            search.run_slice(u64::MAX);
             let counterexample = search.found().first().map(|found| found.link().to_string());
             assert_eq!(counterexample, None, "{name} switched off");
         }

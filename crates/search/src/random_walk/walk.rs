@@ -4,8 +4,8 @@
 use super::step::{Cause, Extent, Step};
 use crate::watch::{Record, Tape, Watch};
 use faultline_check::Property;
-use faultline_check::worlds::Ordered;
-use faultline_sim::fault::{Fault, Place};
+use faultline_check::state_space::Ordered;
+use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::MessageName;
 use faultline_sim::schedule::{Schedule, pace};
 use faultline_sim::time::{Instant, Span};
@@ -131,12 +131,12 @@ impl Walk {
 
     /// The messages in flight.
     pub fn in_flight(&self) -> impl Iterator<Item = MessageIndex> {
-        (0..self.record.messages()).filter(|message| self.world.message_under_way(*message).is_some())
+        (0..self.record.messages()).filter(|message| self.world.message_in_flight(*message).is_some())
     }
 
     /// The cause that delivers a message; `None` if it is not in flight.
     pub fn arrival(&self, message: MessageIndex) -> Option<Cause> {
-        let name = self.world.message_under_way(message)?;
+        let name = self.world.message_in_flight(message)?;
         Some(Cause::Arrives { by: self.origins[message as usize].by, name })
     }
 
@@ -150,7 +150,7 @@ impl Walk {
         let similarity = |message: MessageIndex| {
             let other = Some(self.record.message(message)).filter(|it| (it.from, it.to) == (name.from, name.to))?;
             let (has_kind, has_step) = (other.kind == name.kind, self.origins[message as usize].by == by);
-            let is_similar = (has_kind || has_step) && self.world.message_under_way(message).is_some();
+            let is_similar = (has_kind || has_step) && self.world.message_in_flight(message).is_some();
             is_similar.then_some((has_kind, has_step, other.subject == name.subject, other == name, message))
         };
         (0..self.record.messages()).filter_map(similarity).max().map(|(.., message)| message)
@@ -182,7 +182,7 @@ impl Walk {
         let named = self.world.name_in_order(action);
         self.world.pass_until(self.schedule.instant(self.actions, self.pace));
         let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.violated };
-        let has_happened = self.world.happen_now(action, &mut tape);
+        let has_happened = self.world.apply_now(action, &mut tape);
         if has_happened && let Some(named) = named {
             self.order.push(Ordered::Action(named));
             (self.actions, self.in_gap) = (self.actions + 1, 0);
@@ -199,12 +199,12 @@ impl Walk {
     }
 
     fn request(&mut self, node: NodeId, key: &'static str, arguments: &[u32]) -> bool {
-        let place = Place::At(self.next_in_gap());
+        let point = InjectionPoint::At(self.next_in_gap());
         let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.violated };
-        let has_happened = self.world.intervene_now(node, key, arguments, &mut tape);
+        let has_happened = self.world.inject_custom_now(node, key, arguments, &mut tape);
         if has_happened {
             let arguments = arguments.to_vec();
-            self.order.push(Ordered::Fault(Fault::Intervention { node, place, key, arguments }));
+            self.order.push(Ordered::Fault(Fault::Intervention { node, place: point, key, arguments }));
         }
         has_happened
     }
@@ -216,8 +216,8 @@ impl Walk {
         let after = self.next_in_gap();
         let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.violated };
         self.world.restart_now(node, &mut tape);
-        self.order.push(Ordered::Fault(Fault::PowerLoss { node, place: Place::At(at), kept: 0 }));
-        self.order.push(Ordered::Fault(Fault::Restart { node, place: Place::At(after) }));
+        self.order.push(Ordered::Fault(Fault::PowerLoss { node, place: InjectionPoint::At(at), kept: 0 }));
+        self.order.push(Ordered::Fault(Fault::Restart { node, place: InjectionPoint::At(after) }));
         self.start();
         true
     }
@@ -227,7 +227,7 @@ impl Walk {
         let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.violated };
         let starts = |action: &Action| matches!(action, Action::Start(_));
         while let Some(action) = self.world.enabled().into_iter().find(starts) {
-            self.world.happen_now(action, &mut tape);
+            self.world.apply_now(action, &mut tape);
         }
     }
 }

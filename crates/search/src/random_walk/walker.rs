@@ -110,7 +110,7 @@ impl Walker<'_> {
     }
 
     fn take_exchange(&mut self) {
-        self.late.retain(|message| self.walk.world.message_under_way(*message).is_some());
+        self.late.retain(|message| self.walk.world.message_in_flight(*message).is_some());
         if let Some(node) = self.power_loss_target() {
             self.restart(node);
         } else if !self.late.is_empty() && self.draws.chance("arrives late", 25) {
@@ -141,14 +141,14 @@ impl Walker<'_> {
         self.lose_power(node);
         let timer = timers(&self.walk).into_iter().map(|(_, timer)| timer).find(|timer| timer.node() == node);
         let timer = timer.filter(|_| self.draws.chance("acts at once", 50));
-        let sent = timer.and_then(|timer| self.happen(timer)).unwrap_or_default();
+        let sent = timer.and_then(|timer| self.take_step(timer)).unwrap_or_default();
         let reached = self.reached(&sent);
         self.run_rounds(sent, reached);
     }
 
     /// The nodes that these messages reach.
     fn reached(&mut self, sent: &[MessageIndex]) -> NodeSet {
-        let names = sent.iter().filter_map(|message| self.walk.world.message_under_way(*message));
+        let names = sent.iter().filter_map(|message| self.walk.world.message_in_flight(*message));
         let mut missed: Vec<NodeId> = names.map(|name| name.to).collect();
         missed.sort_unstable();
         missed.dedup();
@@ -196,7 +196,7 @@ impl Walker<'_> {
                 vec![timers.swap_remove(self.draws.place("whose timer", timers.len())).1]
             }
         };
-        causes.into_iter().find_map(|cause| Some((cause.node(), self.happen(cause)?)))
+        causes.into_iter().find_map(|cause| Some((cause.node(), self.take_step(cause)?)))
     }
 
     /// Delivers messages among the reached nodes, round by round.
@@ -211,7 +211,7 @@ impl Walker<'_> {
             }
             let mut responses = Vec::new();
             for message in sent {
-                let Some(name) = self.walk.world.message_under_way(message) else { continue };
+                let Some(name) = self.walk.world.message_in_flight(message) else { continue };
                 let both: NodeSet = 1 << name.from.0 | 1 << name.to.0;
                 if self.walk.is_response(message)
                     && self.draws.chance("answer is late", self.probabilities.late_response)
@@ -236,11 +236,11 @@ impl Walker<'_> {
     }
 
     fn deliver(&mut self, message: MessageIndex) -> Vec<MessageIndex> {
-        self.walk.arrival(message).and_then(|arrival| self.happen(arrival)).unwrap_or_default()
+        self.walk.arrival(message).and_then(|arrival| self.take_step(arrival)).unwrap_or_default()
     }
 
     /// Takes a step, possibly with a slow fsync or a power loss. Returns the messages sent.
-    fn happen(&mut self, cause: Cause) -> Option<Vec<MessageIndex>> {
+    fn take_step(&mut self, cause: Cause) -> Option<Vec<MessageIndex>> {
         let node = cause.node();
         let loses_power = self.loses_power("power loss during an fsync", self.probabilities.power_loss_in_fsync);
         let is_slow = loses_power || self.draws.chance("slow disk", self.probabilities.slow_disk);

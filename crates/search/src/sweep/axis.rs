@@ -3,7 +3,7 @@
 use crate::default_search::{Outage, OutageKind};
 use faultline_protocol::{Parameter, Value};
 use faultline_scenario::Scenario;
-use faultline_scenario::parsing::{Piece, Read, listed};
+use faultline_scenario::parsing::{InputSlice, Read, listed};
 use faultline_sim::time::Span;
 use faultline_text::{Text, say};
 use serde::{Deserialize, Serialize};
@@ -70,13 +70,13 @@ impl Dimension {
         self.key() == other.key() || matches!((self, other), (Dimension::Outage(_), Dimension::Outage(_)))
     }
 
-    fn point(self, piece: Piece) -> Read<Point> {
+    fn point(self, slice: InputSlice) -> Read<Point> {
         match self {
-            Dimension::Parameter(parameter) => match parameter.parse(piece.text()) {
+            Dimension::Parameter(parameter) => match parameter.parse(slice.text()) {
                 Ok(value) => Ok(Point::Parameter(parameter.key, value)),
-                Err(bad) => Err(piece.bad(bad.0, Text::new("Change this value", "请修改这个值"))),
+                Err(bad) => Err(slice.bad(bad.0, Text::new("Change this value", "请修改这个值"))),
             },
-            Dimension::Outage(kind) => Ok(Point::Outage(Outage { kind, longest: piece.time::<Span>()? })),
+            Dimension::Outage(kind) => Ok(Point::Outage(Outage { kind, longest: slice.time::<Span>()? })),
         }
     }
 }
@@ -95,7 +95,7 @@ impl Axis {
         Dimension::all(scenario).find(|dimension| dimension.key() == self.key).ok_or_else(|| {
             let known = listed(Dimension::all(scenario).map(Dimension::key));
             let what = Text::new("unknown parameter", "参数不存在");
-            Piece::of(&self.key).bad(what, say!("Expected one of: {known}", "可选值：{}", known.zh))
+            InputSlice::of(&self.key).bad(what, say!("Expected one of: {known}", "可选值：{}", known.zh))
         })
     }
 
@@ -104,8 +104,11 @@ impl Axis {
         let values = self.values.split([',', '，', '、']).map(str::trim).filter(|value| !value.is_empty());
         if !(1..=VALUES_MAX).contains(&values.clone().count()) {
             let what = say!("an axis has 1 to {VALUES_MAX} values", "每个维度需要 1 到 {VALUES_MAX} 个值");
-            return Err(Piece::of(&self.key).bad(what, Text::new("Separate them with commas", "请用逗号分隔")));
+            return Err(InputSlice::of(&self.key).bad(what, Text::new("Separate them with commas", "请用逗号分隔")));
         }
-        Ok((dimension, values.map(|value| dimension.point(Piece::of(&value.replace(' ', "")))).collect::<Read<_>>()?))
+        Ok((
+            dimension,
+            values.map(|value| dimension.point(InputSlice::of(&value.replace(' ', "")))).collect::<Read<_>>()?,
+        ))
     }
 }

@@ -1,7 +1,7 @@
 //! The result of a sweep.
 
 use super::axis::{Dimension, Point};
-use crate::default_search::Counterexample;
+use crate::default_search::ExplainedCounterexample;
 use faultline_check::Property;
 use faultline_sim::fault_kind::FaultKind;
 use faultline_text::{Text, say};
@@ -31,7 +31,7 @@ pub struct Cell {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Outcome {
     Pending,
-    Violated(Counterexample),
+    Violated(ExplainedCounterexample),
     /// No violation in any planned run.
     Complete {
         runs: u64,

@@ -10,6 +10,7 @@ pub use axis::{Axis, Dimension, VALUES_MAX};
 pub use defaults::{default_axes, default_values};
 pub use grid::{Cell, Grid, Outcome};
 
+use crate::Search as _;
 use crate::Verdict;
 use crate::default_search::{self, Options, Outage, OutageKind, Search};
 use crate::share::Share;
@@ -20,7 +21,7 @@ use faultline_scenario::About;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::parsing::{Piece, Read};
+use faultline_scenario::parsing::{InputSlice, Read};
 use faultline_text::{Text, say};
 use serde::{Deserialize, Serialize};
 
@@ -45,7 +46,7 @@ impl Request {
     }
 }
 
-/// A sweep in progress. [`Sweep::go_on`] advances it in slices.
+/// A sweep in progress. [`Sweep::advance`] advances it in slices.
 pub struct Sweep {
     catalogue: Catalogue,
     grid: Grid,
@@ -68,14 +69,14 @@ impl Sweep {
             [columns, rows] => (columns.read(&link.scenario)?, Some(rows.read(&link.scenario)?)),
             _ => {
                 let what = Text::new("a sweep varies one or two parameters", "参数扫描只能改变一到两个参数");
-                return Err(Piece::of(&request.link)
+                return Err(InputSlice::of(&request.link)
                     .bad(what, Text::new("Specify one or two parameters", "请指定一到两个参数")));
             }
         };
         if let Some((second, _)) = rows.as_ref().filter(|(second, _)| second.excludes(columns.0)) {
             let (first, key) = (columns.0.key(), second.key());
             let what = say!("this cannot be varied together with {first}", "该参数不能与 {first} 同时扫描");
-            return Err(Piece::of(key).bad(what, Text::new("Choose another parameter", "请换一个参数")));
+            return Err(InputSlice::of(key).bad(what, Text::new("Choose another parameter", "请换一个参数")));
         }
 
         let axes = [&columns].into_iter().chain(&rows);
@@ -106,9 +107,9 @@ impl Sweep {
     }
 
     /// Goes on for about this many steps. Says whether every cell of this share is done.
-    pub fn go_on(&mut self, steps: u32) -> bool {
+    pub fn advance(&mut self, steps: u32) -> bool {
         if let Some((index, search)) = &mut self.current {
-            if search.go_on(steps) {
+            if search.advance(steps) {
                 let (index, report) = (*index, search.report());
                 self.current = None;
                 if report.has_violation() {

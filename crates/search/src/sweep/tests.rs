@@ -13,7 +13,7 @@ fn request(link: &str, axes: &[(&str, &str)]) -> Request {
 
 fn swept(request: &Request, share: Share) -> Grid {
     let mut sweep = Sweep::new(request, share, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-    while !sweep.go_on(10_000) {}
+    while !sweep.advance(10_000) {}
     sweep.grid
 }
 
@@ -77,7 +77,7 @@ fn a_bad_axis_is_named() {
 
 #[test]
 fn every_scenario_has_a_default_sweep() {
-    for listed in KNOWN.entries() {
+    for listed in KNOWN.scenarios() {
         let request = Request::of(&Link::of(listed.scenario()));
         for axis in &request.axes {
             let (_, points) = axis.read(&listed.scenario()).unwrap_or_else(|bad| panic!("{}", bad.sentence()));

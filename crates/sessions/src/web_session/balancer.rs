@@ -14,7 +14,7 @@ type Turn<'a> = RoleTurn<'a, Balancer>;
 #[derive(Clone, Serialize)]
 struct InFlight {
     browser: NodeId,
-    ask: HttpRequest,
+    request: HttpRequest,
     server: u8,
 }
 
@@ -49,27 +49,27 @@ impl Balancer {
     }
 
     /// Picks the server that the cookie names if it is available, and otherwise uses the algorithm.
-    fn pick(&mut self, ask: &HttpRequest, turn: &Turn) -> Option<u8> {
-        let route = self.settings.route(ask.cookie.as_ref());
+    fn pick(&mut self, http_request: &HttpRequest, turn: &Turn) -> Option<u8> {
+        let route = self.settings.route(http_request.cookie.as_ref());
         if let Some(server) = route.filter(|server| self.is_available(*server)) {
             return Some(server);
         }
-        let address = Ipv4Addr::from(ask.address).to_string();
-        let draw = |ordinal| turn.draw("pick", &[ask.number.into(), ordinal]);
+        let address = Ipv4Addr::from(http_request.address).to_string();
+        let draw = |ordinal| turn.draw("pick", &[http_request.number.into(), ordinal]);
         let request = Request { key: address.as_bytes(), draw: &draw };
         let index = self.picker.pick(&request, &self.fleet)?;
         self.members.get(usize::from(index)).copied()
     }
 
-    fn dispatch(&mut self, browser: NodeId, ask: HttpRequest, turn: &mut Turn) {
-        let number = ask.number;
-        let Some(server) = self.pick(&ask, turn) else {
+    fn dispatch(&mut self, browser: NodeId, request: HttpRequest, turn: &mut Turn) {
+        let number = request.number;
+        let Some(server) = self.pick(&request, turn) else {
             fail(browser, number, turn);
             return;
         };
         *self.sent.entry(server).or_default() += 1;
-        turn.send_connected(self.settings.server(server), Message::Ask(ask.clone()));
-        self.awaited.insert(number, InFlight { browser, ask, server });
+        turn.send_connected(self.settings.server(server), Message::Ask(request.clone()));
+        self.awaited.insert(number, InFlight { browser, request, server });
     }
 
     /// Adds a server to the pool or removes it. A new server is appended and the rotation restarts, as after an nginx
@@ -91,8 +91,8 @@ impl Balancer {
 }
 
 fn fail(browser: NodeId, number: u32, turn: &mut Turn) {
-    let answer = HttpResponse { number, page: Page::Error, cookie: SetCookie::Keep, keeps: false };
-    turn.send_connected(browser, Message::Answer(answer));
+    let response = HttpResponse { number, page: Page::Error, cookie: SetCookie::Keep, keeps: false };
+    turn.send_connected(browser, Message::Answer(response));
 }
 
 fn fleet(members: &[u8]) -> Fleet {
@@ -122,14 +122,14 @@ impl Role for Balancer {
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn) {
         let server = self.settings.place(from);
         match (message, server) {
-            (Message::Ask(ask), None) => self.dispatch(from, ask.clone(), turn),
-            (Message::Answer(answer), Some(server)) => {
+            (Message::Ask(request), None) => self.dispatch(from, request.clone(), turn),
+            (Message::Answer(response), Some(server)) => {
                 let is_from_server = |awaited: &&InFlight| awaited.server == server;
                 if let Some(browser) =
-                    self.awaited.get(&answer.number).filter(is_from_server).map(|awaited| awaited.browser)
+                    self.awaited.get(&response.number).filter(is_from_server).map(|awaited| awaited.browser)
                 {
-                    self.awaited.remove(&answer.number);
-                    turn.send_connected(browser, Message::Answer(answer.clone()));
+                    self.awaited.remove(&response.number);
+                    turn.send_connected(browser, Message::Answer(response.clone()));
                 }
             }
             (Message::Join, Some(server)) => self.set_available(server, true),
@@ -151,7 +151,9 @@ impl Role for Balancer {
             self.awaited.iter().filter(|(_, awaited)| awaited.server == server).map(|(number, _)| *number).collect();
         for number in lost {
             match self.awaited.remove(&number) {
-                Some(InFlight { browser, ask, .. }) if ask.action == Action::View => self.dispatch(browser, ask, turn),
+                Some(InFlight { browser, request, .. }) if request.action == Action::View => {
+                    self.dispatch(browser, request, turn)
+                }
                 Some(InFlight { browser, .. }) => fail(browser, number, turn),
                 None => {}
             }

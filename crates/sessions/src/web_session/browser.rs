@@ -67,10 +67,10 @@ pub struct Browser {
     cookie: Option<Cookie>,
     /// The most recent cookie, which an attacker can replay.
     copied: Option<Cookie>,
-    standing: LoginState,
+    login_state: LoginState,
     /// The next request's sequence number.
     next: u32,
-    clicks: u32,
+    requests: u32,
     awaited: SortedMap<u32, InFlight>,
     /// Requests that got an error or lost their connection.
     failed: SortedSet<u32>,
@@ -89,7 +89,7 @@ impl Browser {
     }
 
     pub fn login_state(&self) -> LoginState {
-        self.standing
+        self.login_state
     }
 
     pub fn cookie(&self) -> Option<&Cookie> {
@@ -98,7 +98,7 @@ impl Browser {
 
     /// The user's current session, and its confirmed items.
     pub fn confirmed(&self) -> Option<(SessionId, Contents)> {
-        match self.standing {
+        match self.login_state {
             LoginState::LoggedIn { id, told } => Some((id, told)),
             _ => None,
         }
@@ -124,8 +124,8 @@ impl Browser {
     /// Whether the user has finished all actions.
     pub fn is_done(&self) -> bool {
         let logs_out = self.settings.log_out != LogOut::Never;
-        let is_out = matches!(self.standing, LoginState::LoggedOut);
-        !self.lost_its_memory && self.clicks >= self.settings.clicks && (is_out || !logs_out)
+        let is_out = matches!(self.login_state, LoginState::LoggedOut);
+        !self.lost_its_memory && self.requests >= self.settings.clicks && (is_out || !logs_out)
     }
 
     fn request(&mut self, action: Action, turn: &mut Turn) {
@@ -144,18 +144,18 @@ impl Browser {
     }
 
     fn log_in(&mut self, turn: &mut Turn) {
-        self.standing = LoginState::LoggingIn;
+        self.login_state = LoginState::LoggingIn;
         self.request(Action::LogIn { user: self.user }, turn);
     }
 
     fn log_out(&mut self, turn: &mut Turn) {
-        self.standing = LoginState::LoggingOut;
+        self.login_state = LoginState::LoggingOut;
         self.request(Action::LogOut, turn);
     }
 
     /// Sends one request from each tab.
     fn click(&mut self, click: u32, turn: &mut Turn) {
-        self.clicks = click;
+        self.requests = click;
         for tab in 0..self.settings.tabs {
             let attribute = if self.settings.own_attributes { tab } else { 0 };
             let item = (click.saturating_sub(1) as u8).wrapping_mul(2) + tab;
@@ -166,10 +166,10 @@ impl Browser {
         }
     }
 
-    fn incident_in(&self, answer: &HttpResponse) -> Option<Incident> {
-        match (&answer.page, self.standing, self.awaited.get(&answer.number)) {
+    fn incident_in(&self, response: &HttpResponse) -> Option<Incident> {
+        match (&response.page, self.login_state, self.awaited.get(&response.number)) {
             (Page::Shows { session, .. }, ..) if session.user != self.user => Some(Incident::PageOf(session.user)),
-            (Page::Shows { .. }, LoginState::LoggedOut, _) if is_foreign(answer.number) => Some(Incident::Replayed),
+            (Page::Shows { .. }, LoginState::LoggedOut, _) if is_foreign(response.number) => Some(Incident::Replayed),
             (.., None) => self.incident,
             (Page::Error, ..) => Some(Incident::Error),
             // A user who is idle for longer than the timeout is logged out by design.
@@ -177,7 +177,7 @@ impl Browser {
                 (self.settings.think < self.settings.time_out).then_some(Incident::LoggedOut)
             }
             (Page::Shows { id, session }, _, Some(awaited)) => {
-                match (session.contents.lacks(&awaited.confirmed), &answer.cookie) {
+                match (session.contents.lacks(&awaited.confirmed), &response.cookie) {
                     (missing @ 1.., _) if awaited.id == Some(*id) => Some(Incident::Missing(missing)),
                     (_, SetCookie::Set(cookie)) if cookie.bytes() > COOKIE_BYTES_MAX => {
                         Some(Incident::CookieDropped(cookie.bytes()))
@@ -189,10 +189,10 @@ impl Browser {
         }
     }
 
-    fn on_response(&mut self, answer: &HttpResponse, turn: &mut Turn) {
-        self.incident = self.incident_in(answer);
-        let Some(awaited) = self.awaited.remove(&answer.number) else { return };
-        match &answer.cookie {
+    fn on_response(&mut self, response: &HttpResponse, turn: &mut Turn) {
+        self.incident = self.incident_in(response);
+        let Some(awaited) = self.awaited.remove(&response.number) else { return };
+        match &response.cookie {
             SetCookie::Keep => {}
             // Browsers ignore an oversized cookie and keep the previous one.
             SetCookie::Set(cookie) if cookie.bytes() > COOKIE_BYTES_MAX => {}
@@ -202,15 +202,15 @@ impl Browser {
             }
             SetCookie::Clear => self.cookie = None,
         }
-        match (&answer.page, self.standing) {
+        match (&response.page, self.login_state) {
             (Page::Shows { id, .. }, LoginState::LoggingIn) if matches!(awaited.action, Action::LogIn { .. }) => {
-                self.standing = LoginState::LoggedIn { id: *id, told: Contents::default() };
+                self.login_state = LoginState::LoggedIn { id: *id, told: Contents::default() };
             }
             (Page::Shows { .. }, LoginState::LoggedIn { id, mut told }) if awaited.id == Some(id) => {
                 if let Action::Add { attribute, item } = awaited.action {
                     told.add(attribute, item);
                 }
-                self.standing = LoginState::LoggedIn { id, told };
+                self.login_state = LoginState::LoggedIn { id, told };
             }
             (Page::PleaseLogIn, LoginState::LoggedIn { id, .. }) if awaited.id == Some(id) => {
                 self.cookie = None;
@@ -218,10 +218,10 @@ impl Browser {
             }
             // The login form also completes a logout: the session was already gone.
             (Page::Goodbye { .. } | Page::PleaseLogIn, LoginState::LoggingOut) if awaited.action == Action::LogOut => {
-                self.standing = LoginState::LoggedOut;
+                self.login_state = LoginState::LoggedOut;
             }
             (Page::Error, _) => {
-                self.failed.insert(answer.number);
+                self.failed.insert(response.number);
             }
             _ => {}
         }
@@ -230,9 +230,9 @@ impl Browser {
 
     /// Schedules the next action once all tabs have loaded.
     fn schedule_next_click(&self, turn: &mut Turn) {
-        let continues = self.clicks < self.settings.clicks || self.settings.log_out != LogOut::Never;
-        if self.awaited.is_empty() && continues && matches!(self.standing, LoginState::LoggedIn { .. }) {
-            turn.set(Click(self.clicks + 1), self.settings.think);
+        let continues = self.requests < self.settings.clicks || self.settings.log_out != LogOut::Never;
+        if self.awaited.is_empty() && continues && matches!(self.login_state, LoginState::LoggedIn { .. }) {
+            turn.set(Click(self.requests + 1), self.settings.think);
         }
     }
 
@@ -277,9 +277,9 @@ impl Role for Browser {
             moves: 0,
             cookie: None,
             copied: None,
-            standing: LoginState::LoggingIn,
+            login_state: LoginState::LoggingIn,
             next: 1,
-            clicks: 0,
+            requests: 0,
             awaited: SortedMap::new(),
             failed: SortedSet::new(),
             foreign: 0,
@@ -289,8 +289,8 @@ impl Role for Browser {
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn) {
-        if let Message::Answer(answer) = message {
-            self.on_response(answer, turn);
+        if let Message::Answer(response) = message {
+            self.on_response(response, turn);
         }
     }
 
@@ -331,7 +331,7 @@ impl Role for Browser {
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {
-        match self.standing {
+        match self.login_state {
             _ if self.lost_its_memory => {
                 NodeStatus { word: Text::new("Restarted", "已重启"), mood: StatusKind::Idle }
             }

@@ -13,8 +13,8 @@ use faultline_sim::sorted::SortedSet;
 const SESSIONS: Text = Text::new("sessions", "会话");
 const ITEMS_MISSING: Text = Text::new("Incomplete", "缺少商品");
 
-pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
-    let view = &moment.view();
+pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
+    let view = &context.view();
     let card = |node| {
         if let Some((browser, _)) = view.node::<Browser>(node) {
             user(browser, settings)

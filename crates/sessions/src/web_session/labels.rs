@@ -10,15 +10,15 @@ use faultline_components::redis::{Command, Reply};
 use faultline_protocol::prelude::*;
 use faultline_sim::trace::Message as Sent;
 
-pub(super) fn label(message: &Sent, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+pub(super) fn label(message: &Sent, context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
     Some(match message.payload.get::<Message>()? {
-        Message::Ask(ask) => request(ask, settings),
+        Message::Ask(http_request) => request(http_request, settings),
         Message::Answer(answer) => response(answer, settings),
         Message::Join => MessageLabel::of(Text::new("join pool", "加入集群")),
         Message::Leave => MessageLabel::of(Text::new("leave pool", "摘除流量")),
-        Message::Peer(message) => peer(message, moment),
+        Message::Peer(message) => peer(message, context),
         Message::Store(Redis::Ask { command, .. }) => store_command(command)?,
-        Message::Store(Redis::Answer { reply, .. }) => store_reply(reply, moment),
+        Message::Store(Redis::Answer { reply, .. }) => store_reply(reply, context),
         Message::Store(_) => return None,
     })
 }
@@ -33,9 +33,9 @@ fn of_user(user: u8, text: Text, settings: &Settings) -> MessageLabel {
     if settings.users == 1 { MessageLabel::of(text) } else { carrying(&say!("User {user}", "用户 {user}"), text) }
 }
 
-fn request(ask: &HttpRequest, settings: &Settings) -> MessageLabel {
-    let text = match (ask.action, &ask.cookie) {
-        (_, Some(cookie)) if is_foreign(ask.number) => {
+fn request(request: &HttpRequest, settings: &Settings) -> MessageLabel {
+    let text = match (request.action, &request.cookie) {
+        (_, Some(cookie)) if is_foreign(request.number) => {
             let (long, short) = match &cookie.holds {
                 Holds::Token(token) if token.key.is_none() => {
                     (Text::new("forged token, alg=none", "伪造令牌，alg=none"), Text::new("forged", "伪造"))
@@ -53,11 +53,11 @@ fn request(ask: &HttpRequest, settings: &Settings) -> MessageLabel {
         (Action::View, _) => Text::new("view page", "查看页面"),
         (Action::LogOut, _) => Text::new("log out", "登出"),
     };
-    of_user(user_of(ask.number), text, settings)
+    of_user(user_of(request.number), text, settings)
 }
 
-fn response(answer: &HttpResponse, settings: &Settings) -> MessageLabel {
-    match (&answer.page, &answer.cookie) {
+fn response(response: &HttpResponse, settings: &Settings) -> MessageLabel {
+    match (&response.page, &response.cookie) {
         (Page::Shows { session, .. }, SetCookie::Set(cookie)) if cookie.bytes() > COOKIE_BYTES_MAX => {
             carrying(&literal(format_args!("Cookie {} B", cookie.bytes())), items(session.contents.count()))
         }
@@ -71,7 +71,7 @@ fn response(answer: &HttpResponse, settings: &Settings) -> MessageLabel {
     }
 }
 
-fn peer(message: &Peer, moment: &Moment) -> MessageLabel {
+fn peer(message: &Peer, context: &EventContext) -> MessageLabel {
     let replicate = |what: Text, count| MessageLabel { short: what.clone(), ..carrying(&what, items(count)) };
     match message {
         Peer::Delta { attribute: Some((_, value)), .. } => {
@@ -81,7 +81,7 @@ fn peer(message: &Peer, moment: &Moment) -> MessageLabel {
         Peer::Copy { session, .. } => replicate(Text::new("backup", "备份"), session.contents.count()),
         Peer::Stored { .. } => MessageLabel::routine(Text::same("ACK")),
         Peer::Whereabouts { located, .. } => MessageLabel {
-            long: carrying(&Text::new("primary", "主副本"), moment.display_name(located.primary)).long,
+            long: carrying(&Text::new("primary", "主副本"), context.display_name(located.primary)).long,
             ..MessageLabel::routine(Text::new("location", "会话位置"))
         },
         Peer::Gone { .. } => MessageLabel::of(Text::new("invalidate", "会话失效")),
@@ -130,9 +130,9 @@ fn store_command(command: &Command) -> Option<MessageLabel> {
     Some(MessageLabel::new(literal(format_args!("{verb} {object}")), Text::same(verb)))
 }
 
-fn store_reply(reply: &Reply, moment: &Moment) -> MessageLabel {
+fn store_reply(reply: &Reply, context: &EventContext) -> MessageLabel {
     let is_lookup =
-        matches!(moment.delivered(), Some(Message::Store(Redis::Ask { command: Command::Exists { .. }, .. })));
+        matches!(context.delivered(), Some(Message::Store(Redis::Ask { command: Command::Exists { .. }, .. })));
     match reply {
         Reply::Text(text) => stored(Session::read(text)),
         Reply::Fields(fields) => match Session::from_fields(fields) {

@@ -123,8 +123,8 @@ impl Counts {
 
     fn sent(&mut self, topology: &Topology, from: NodeId, to: NodeId, message: &Message, at: Instant) {
         match message {
-            Message::Ask(ask) if is_from_user(topology, from) && !is_foreign(ask.number) => {
-                self.record_request(ask, at)
+            Message::Ask(request) if is_from_user(topology, from) && !is_foreign(request.number) => {
+                self.record_request(request, at)
             }
             Message::Answer(HttpResponse { page, keeps, .. }) if is_server(topology, from) => match page {
                 Page::Shows { id, .. } if *keeps => self.add_replica(from, *id),
@@ -139,9 +139,9 @@ impl Counts {
         }
     }
 
-    fn record_request(&mut self, ask: &HttpRequest, at: Instant) {
-        self.sent.insert(ask.number, at);
-        if let Some(cookie) = &ask.cookie {
+    fn record_request(&mut self, request: &HttpRequest, at: Instant) {
+        self.sent.insert(request.number, at);
+        if let Some(cookie) = &request.cookie {
             let bytes = u64::from(cookie.bytes());
             self.with_cookie += 1;
             self.cookie_bytes += bytes;
@@ -151,12 +151,12 @@ impl Counts {
 
     fn delivered(&mut self, topology: &Topology, to: NodeId, message: &Message, at: Instant) {
         match message {
-            Message::Answer(answer) if is_from_user(topology, to) => {
+            Message::Answer(response) if is_from_user(topology, to) => {
                 // Responses to an attacker's requests are not counted.
-                let Some(sent) = self.sent.remove(&answer.number) else { return };
+                let Some(sent) = self.sent.remove(&response.number) else { return };
                 self.responses += 1;
                 self.latency_micros += at.since(sent).as_micros();
-                self.logins_lost += u64::from(answer.page == Page::PleaseLogIn);
+                self.logins_lost += u64::from(response.page == Page::PleaseLogIn);
             }
             Message::Peer(Peer::Delta { id, .. } | Peer::Copy { id, .. }) => self.add_replica(to, *id),
             Message::Peer(Peer::Everything { sessions, .. }) => {

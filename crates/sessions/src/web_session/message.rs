@@ -117,9 +117,13 @@ pub enum Peer {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Message {
+    /// A request.
     #[inner]
+    #[doc(alias = "Request")]
     Ask(HttpRequest),
+    /// The response.
     #[inner]
+    #[doc(alias = "Response")]
     Answer(HttpResponse),
     /// The server is ready for requests.
     #[request("join", "加入", "服务器已就绪，可以接收请求。")]

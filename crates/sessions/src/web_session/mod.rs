@@ -61,8 +61,8 @@ fn is_browser(node: NodeId, topology: &Topology) -> bool {
     topology.name(node).starts_with('u')
 }
 
-static INTERVENTIONS: &[Intervention] = &[
-    Intervention {
+static CUSTOM_FAULTS: &[CustomFault] = &[
+    CustomFault {
         key: "join",
         name: Text::new("Join the pool", "加入集群"),
         help: Text::new(
@@ -72,7 +72,7 @@ static INTERVENTIONS: &[Intervention] = &[
         applies: is_server,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: "leave",
         name: Text::new("Drain the server", "摘除流量"),
         help: Text::new(
@@ -82,7 +82,7 @@ static INTERVENTIONS: &[Intervention] = &[
         applies: is_server,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: "publish-key",
         name: Text::new("Publish the next key", "下发新密钥"),
         help: Text::new(
@@ -92,7 +92,7 @@ static INTERVENTIONS: &[Intervention] = &[
         applies: is_server,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: "rotate-key",
         name: Text::new("Rotate the signing key", "轮换签名密钥"),
         help: Text::new(
@@ -102,7 +102,7 @@ static INTERVENTIONS: &[Intervention] = &[
         applies: is_server,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: "roam",
         name: Text::new("IP address change", "更换 IP"),
         help: Text::new(
@@ -112,7 +112,7 @@ static INTERVENTIONS: &[Intervention] = &[
         applies: is_browser,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: "replay",
         name: Text::new("Cookie replay", "Cookie 被盗用"),
         help: Text::new(
@@ -122,7 +122,7 @@ static INTERVENTIONS: &[Intervention] = &[
         applies: is_browser,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: "forge",
         name: Text::new("Cookie forgery", "伪造 Cookie"),
         help: Text::new(
@@ -132,7 +132,7 @@ static INTERVENTIONS: &[Intervention] = &[
         applies: is_browser,
         arguments: &[],
     },
-    Intervention {
+    CustomFault {
         key: "evict",
         name: Text::new("Key eviction", "键被淘汰"),
         help: Text::new(
@@ -156,12 +156,12 @@ impl Definition for WebSession {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [Intervention] = INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["stays-logged-in", "every-request-answered"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["time-out", "store-wait"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
@@ -196,23 +196,23 @@ impl Definition for WebSession {
         Assumptions::with_clients::<Browser>(topology)
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
-    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, settings)
+    fn cards(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, settings)
     }
 
-    fn label(message: &Sent, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
-        labels::label(message, moment, settings)
+    fn label(message: &Sent, context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
+        labels::label(message, context, settings)
     }
 
     fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
         measures::measures(trace, topology, faults, ending)
     }
 
-    fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
+    fn panels(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
         panels::panels(world, settings)
     }
 }

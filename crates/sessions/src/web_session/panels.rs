@@ -21,9 +21,9 @@ pub(super) fn panels(world: &World, settings: &Settings) -> Vec<Panel> {
 }
 
 /// A session's row: its owner and item count, followed by `what`.
-fn letter(name: String, session: Session, what: &Text, mood: StatusKind) -> QueuedMessage {
+fn queued_message(name: String, session: Session, what: &Text, kind: StatusKind) -> QueuedMessage {
     let (user, items) = (session.user, items(session.contents.count()));
-    QueuedMessage { name, state: say!("User {user}, {items}{what}", "用户 {user}，{items:#}{what:#}"), mood }
+    QueuedMessage { name, state: say!("User {user}, {items}{what}", "用户 {user}，{items:#}{what:#}"), mood: kind }
 }
 
 /// A user's cookie, if it holds the session.
@@ -37,7 +37,7 @@ fn cookie(world: &World, settings: &Settings, user: u8) -> Mailbox {
     let letters = token.map(|token| {
         let bytes = token.bytes;
         let what = say!(", {bytes} bytes", "，{bytes} 字节");
-        letter(token.id.to_string(), token.session, &what, StatusKind::Holding)
+        queued_message(token.id.to_string(), token.session, &what, StatusKind::Holding)
     });
     Mailbox { node, name: Text::new("Cookie", "Cookie"), letters: letters.into_iter().collect() }
 }
@@ -47,13 +47,13 @@ fn memory(world: &World, settings: &Settings, index: u8) -> Mailbox {
     let node = settings.server(index);
     let server = look::<Server>(&*world.nodes()[node.index()]).and_then(|(server, _)| server);
     let letters = server.into_iter().flat_map(Server::sessions).map(|(id, kept)| {
-        let (what, mood) = match (settings.keeping, kept.part) {
+        let (what, kind) = match (settings.keeping, kept.part) {
             (Storage::Backup, ReplicaRole::Primary { .. }) => (Text::new(", primary", "，主副本"), StatusKind::Holding),
             (Storage::Backup, ReplicaRole::Backup { .. }) => (Text::new(", backup", "，备份"), StatusKind::Idle),
             (Storage::Container, _) => (Text::new(", local cache", "，本地缓存"), StatusKind::Idle),
             _ => (Text::new("", ""), StatusKind::Holding),
         };
-        letter(id.to_string(), kept.session, &what, mood)
+        queued_message(id.to_string(), kept.session, &what, kind)
     });
     Mailbox { node, name: Text::new("Memory", "内存"), letters: letters.collect() }
 }
@@ -68,9 +68,12 @@ fn store(world: &World, node: NodeId) -> Option<Mailbox> {
             state: Text::new("revoked", "已吊销"),
             mood: StatusKind::Decided(Outcome::Abort),
         },
-        Some(session) => {
-            letter(key.rsplit(':').next().unwrap_or("").to_owned(), session, &Text::new("", ""), StatusKind::Holding)
-        }
+        Some(session) => queued_message(
+            key.rsplit(':').next().unwrap_or("").to_owned(),
+            session,
+            &Text::new("", ""),
+            StatusKind::Holding,
+        ),
         None => QueuedMessage {
             name: key.to_string(),
             state: Text::new("partial session", "只剩部分字段"),

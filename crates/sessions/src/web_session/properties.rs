@@ -9,8 +9,11 @@ use faultline_components::redis;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
+#[doc(hidden)]
+pub use crate::deprecated::web_session_properties::*;
+
 /// The properties' IDs and wording.
-pub mod claim {
+pub mod property {
     use faultline_check::{PropertySpec, always, eventually};
 
     pub const STAYS: PropertySpec =
@@ -61,12 +64,12 @@ pub mod claim {
 
 /// In display order.
 pub static PROPERTIES: &[Property] = &[
-    claim::STAYS.watched(stays_logged_in),
-    claim::SEES.watched(sees_own_writes),
-    claim::OUT_IS_OUT.watched(logout_invalidates),
-    claim::OWN_ONLY.watched(own_only),
-    claim::KEPT.watched(updates_kept),
-    claim::ANSWERED.watched(all_requests_succeed),
+    property::STAYS.watched(stays_logged_in),
+    property::SEES.watched(sees_own_writes),
+    property::OUT_IS_OUT.watched(logout_invalidates),
+    property::OWN_ONLY.watched(own_only),
+    property::KEPT.watched(updates_kept),
+    property::ANSWERED.watched(all_requests_succeed),
 ];
 
 /// The Redis role.
@@ -80,7 +83,7 @@ fn browser<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Browser> {
 fn request<'a>(view: &View<'a>) -> Option<(&'a Browser, &'a HttpRequest)> {
     let message = view.sent()?;
     match message.payload.get::<Message>()? {
-        Message::Ask(ask) => Some((browser(view, message.name.from)?, ask)),
+        Message::Ask(request) => Some((browser(view, message.name.from)?, request)),
         _ => None,
     }
 }
@@ -89,7 +92,7 @@ fn request<'a>(view: &View<'a>) -> Option<(&'a Browser, &'a HttpRequest)> {
 fn response<'a>(view: &View<'a>) -> Option<(&'a Browser, &'a HttpResponse)> {
     let message = view.delivered()?;
     match message.payload.get::<Message>()? {
-        Message::Answer(answer) => Some((browser(view, view.step.node)?, answer)),
+        Message::Answer(response) => Some((browser(view, view.step.node)?, response)),
         _ => None,
     }
 }
@@ -103,16 +106,18 @@ struct Activity {
 
 pub(super) fn stays_logged_in() -> Box<dyn Monitor> {
     watching(Activity::default(), |activity, view| {
-        if let Some((browser, ask)) = request(view).filter(|(_, ask)| !is_foreign(ask.number)) {
-            let last = activity.last.insert(user_of(ask.number), view.step.at);
+        if let Some((browser, http_request)) =
+            request(view).filter(|(_, http_request)| !is_foreign(http_request.number))
+        {
+            let last = activity.last.insert(user_of(http_request.number), view.step.at);
             if last.is_some_and(|last| view.step.at.since(last) >= browser.settings().time_out) {
-                activity.rested.insert(ask.number);
+                activity.rested.insert(http_request.number);
             }
         }
-        let Some((browser, answer)) = response(view) else { return MonitorOutput::Unchanged };
-        let number = answer.number;
+        let Some((browser, reply)) = response(view) else { return MonitorOutput::Unchanged };
+        let number = reply.number;
         let is_logging_out = matches!(browser.login_state(), LoginState::LoggingOut | LoginState::LoggedOut);
-        if answer.page != Page::PleaseLogIn || is_foreign(number) || is_logging_out || activity.rested.contains(&number)
+        if reply.page != Page::PleaseLogIn || is_foreign(number) || is_logging_out || activity.rested.contains(&number)
         {
             return MonitorOutput::Unchanged;
         }
@@ -129,10 +134,10 @@ type Expected = SortedMap<u32, (SessionId, Contents)>;
 
 pub(super) fn sees_own_writes() -> Box<dyn Monitor> {
     watching(Expected::new(), |expected, view| {
-        if let Some((browser, ask)) = request(view)
-            && let Some(confirmed) = browser.confirmed().filter(|_| !is_foreign(ask.number))
+        if let Some((browser, http_request)) = request(view)
+            && let Some(confirmed) = browser.confirmed().filter(|_| !is_foreign(http_request.number))
         {
-            expected.insert(ask.number, confirmed);
+            expected.insert(http_request.number, confirmed);
         }
         let Some((_, HttpResponse { number, page: Page::Shows { id, session }, .. })) = response(view) else {
             return MonitorOutput::Unchanged;
@@ -157,7 +162,7 @@ pub(super) fn sees_own_writes() -> Box<dyn Monitor> {
 fn replicas(view: &View, settings: &Settings, browser: &Browser, id: SessionId) -> Vec<(Option<NodeId>, Session)> {
     let in_memory = || {
         settings.places().filter_map(|index| {
-            let kept = view.node::<Server>(settings.server(index))?.0?.kept(id)?;
+            let kept = view.node::<Server>(settings.server(index))?.0?.local_session(id)?;
             Some((Some(settings.server(index)), kept.session))
         })
     };
@@ -218,7 +223,7 @@ pub(super) fn updates_kept() -> Box<dyn Monitor> {
             return MonitorOutput::Unchanged;
         }
         let outstanding = browsers(view).find_map(|(user, browser)| missing(view, user, browser?));
-        last.judge(outstanding, |why| why)
+        last.evaluate(outstanding, |why| why)
     })
 }
 
@@ -231,13 +236,13 @@ struct Logouts {
 
 pub(super) fn logout_invalidates() -> Box<dyn Monitor> {
     watching(Logouts::default(), |logouts, view| {
-        if let Some((_, ask)) = request(view) {
-            let is_out = ask.cookie.as_ref().is_some_and(|cookie| logouts.sessions.contains(&cookie.id()));
-            if is_out && ask.action != Action::LogOut {
-                logouts.since.insert(ask.number);
+        if let Some((_, http_request)) = request(view) {
+            let is_out = http_request.cookie.as_ref().is_some_and(|cookie| logouts.sessions.contains(&cookie.id()));
+            if is_out && http_request.action != Action::LogOut {
+                logouts.since.insert(http_request.number);
             }
         }
-        match response(view).map(|(_, answer)| answer) {
+        match response(view).map(|(_, reply)| reply) {
             Some(HttpResponse { page: Page::Goodbye { id }, .. }) => {
                 logouts.sessions.insert(*id);
                 MonitorOutput::Unchanged
@@ -290,6 +295,6 @@ pub(super) fn all_requests_succeed() -> Box<dyn Monitor> {
                 None => Some(say!("User {user} has not finished yet", "用户 {user} 的操作尚未完成")),
             },
         });
-        last.judge(outstanding, |why| why)
+        last.evaluate(outstanding, |why| why)
     })
 }

@@ -1,6 +1,6 @@
 //! Parameters, node layout and parameter conflicts.
 
-use super::properties::claim;
+use super::properties::property;
 use super::session::Cookie;
 use faultline_components::balancing::{Algorithm, Picker, Settings as Tuning};
 use faultline_components::redis::log::Persistence;
@@ -12,7 +12,7 @@ pub use crate::deprecated::web_session_settings::*;
 pub const USERS_MAX: u32 = 6;
 pub const SERVERS_MAX: u32 = 4;
 pub const STANDBY_MAX: u32 = 2;
-pub const CLICKS_MAX: u32 = 15;
+pub const REQUESTS_MAX: u32 = 15;
 pub const TABS_MAX: u32 = 2;
 /// Node order: browsers, the load balancer, servers, and Redis if it is used.
 pub const USER_NAMES: [&str; USERS_MAX as usize] = ["u1", "u2", "u3", "u4", "u5", "u6"];
@@ -28,7 +28,9 @@ pub const FOREIGN_FROM: u32 = 90;
 settings! {
     /// The parameters, in form order.
     pub struct Settings {
-        keeping: Storage = choice("keeping")
+        /// The session storage.
+#[doc(alias = "storage")]
+keeping: Storage = choice("keeping")
             .named("Session storage", "会话存储方式")
             .help(
                 "Where sessions are stored. A container's session manager loads and saves the whole session; Spring \
@@ -96,7 +98,9 @@ settings! {
                 "Whether users are on separate networks or all behind one NAT.",
                 "各个用户位于不同网段，还是共用同一个 NAT 出口。",
             ),
-        clicks: u32 = number("clicks", 0..=CLICKS_MAX, 3)
+        /// The number of requests.
+#[doc(alias = "requests")]
+clicks: u32 = number("clicks", 0..=REQUESTS_MAX, 3)
             .named("Requests per user", "每个用户的请求数")
             .help("How many items each user adds to the session after logging in.", "每个用户登录后添加商品的次数。"),
         think: Span = time("think", Span::millis(1)..=DURATION_MAX, Span::seconds(7))
@@ -243,16 +247,16 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// accepts unsigned tokens (alg=none)
-    #[mistake("no-signature", "接受没有签名的令牌（alg=none）", claim::OWN_ONLY)]
+    #[mistake("no-signature", "接受没有签名的令牌（alg=none）", property::OWN_ONLY)]
     NoSignature,
     /// drops the old key on rotation
-    #[mistake("drops-old-key", "轮换密钥时立即废弃旧密钥", claim::STAYS)]
+    #[mistake("drops-old-key", "轮换密钥时立即废弃旧密钥", property::STAYS)]
     DropsOldKey,
     /// logout only clears the cookie
-    #[mistake("clears-cookie-only", "登出时只清除 Cookie", claim::OUT_IS_OUT)]
+    #[mistake("clears-cookie-only", "登出时只清除 Cookie", property::OUT_IS_OUT)]
     ClearsCookieOnly,
     /// mutates an attribute without setAttribute
-    #[mistake("changes-in-place", "修改属性后不调用 setAttribute", claim::SEES)]
+    #[mistake("changes-in-place", "修改属性后不调用 setAttribute", property::SEES)]
     ChangesInPlace,
 }
 

@@ -1,7 +1,7 @@
 //! Tests of each strategy's guarantees and costs, and of the scenarios' fixes.
 
 use super::WebSession;
-use super::properties::claim::{ANSWERED, KEPT, OUT_IS_OUT, OWN_ONLY, SEES, STAYS};
+use super::properties::property::{ANSWERED, KEPT, OUT_IS_OUT, OWN_ONLY, SEES, STAYS};
 use super::settings::SERVER_NAMES;
 use faultline_check::Verdict;
 use faultline_protocol::prelude::*;
@@ -20,7 +20,7 @@ fn run(link: &str) -> Run {
 /// The properties that do not hold, in their order.
 fn broken(link: &str) -> Vec<&'static str> {
     let verdicts = run(link).verdicts;
-    verdicts.iter().filter(|judged| judged.verdict != Verdict::Holds).map(|judged| judged.property.id).collect()
+    verdicts.iter().filter(|result| result.verdict != Verdict::Holds).map(|result| result.property.id).collect()
 }
 
 #[track_caller]
@@ -32,11 +32,11 @@ const STORAGES: [&str; 6] = ["memory", "all-to-all", "backup", "store-container"
 
 #[test]
 fn without_faults_only_in_memory_sessions_need_sticky_routing() {
-    for keeping in STORAGES {
+    for storage in STORAGES {
         for routing in ["cookie", "ip-hash", "round-robin"] {
-            let expected: &[&str] = if (keeping, routing) == ("memory", "round-robin") { &[STAYS.id] } else { &[] };
+            let expected: &[&str] = if (storage, routing) == ("memory", "round-robin") { &[STAYS.id] } else { &[] };
             for more in ["", "&log-out=after", "&replication=synchronous", "&revocation=denylist"] {
-                breaks(&format!("session?keeping={keeping}&routing={routing}{more}"), expected);
+                breaks(&format!("session?keeping={storage}&routing={routing}{more}"), expected);
             }
         }
     }
@@ -45,10 +45,10 @@ fn without_faults_only_in_memory_sessions_need_sticky_routing() {
 /// The server crashes between requests, with and without a restart.
 #[test]
 fn only_in_memory_sessions_are_lost_in_a_server_crash() {
-    for keeping in STORAGES {
-        let expected: &[&str] = if keeping == "memory" { &[STAYS.id] } else { &[] };
+    for storage in STORAGES {
+        let expected: &[&str] = if storage == "memory" { &[STAYS.id] } else { &[] };
         for back in ["", "&restart=s1@11s"] {
-            breaks(&format!("session?keeping={keeping}&crash=s1@8s{back}"), expected);
+            breaks(&format!("session?keeping={storage}&crash=s1@8s{back}"), expected);
         }
     }
 }
@@ -67,9 +67,9 @@ fn a_re_replicated_session_survives_a_second_crash() {
 /// Tokens need a denylist for this.
 #[test]
 fn logout_invalidates_every_session_except_a_token() {
-    for keeping in STORAGES {
-        let expected: &[&str] = if keeping == "token" { &[OUT_IS_OUT.id] } else { &[] };
-        breaks(&format!("session?keeping={keeping}&log-out=after&do=u1@60s:replay"), expected);
+    for storage in STORAGES {
+        let expected: &[&str] = if storage == "token" { &[OUT_IS_OUT.id] } else { &[] };
+        breaks(&format!("session?keeping={storage}&log-out=after&do=u1@60s:replay"), expected);
     }
     breaks("session?keeping=token&log-out=after&revocation=denylist&do=u1@60s:replay", &[]);
     breaks("session?keeping=token&log-out=after&time-out=10s&do=u1@60s:replay", &[]);
@@ -111,18 +111,18 @@ fn an_ip_change_loses_the_session_under_ip_hash() {
 
 #[test]
 fn an_idle_timeout_is_not_a_violation() {
-    for keeping in STORAGES {
-        let link = format!("session?keeping={keeping}&time-out=5s");
+    for storage in STORAGES {
+        let link = format!("session?keeping={storage}&time-out=5s");
         breaks(&link, &[]);
-        assert!(measured(&run(&link), "logins-lost") > 0, "{keeping}");
+        assert!(measured(&run(&link), "logins-lost") > 0, "{storage}");
     }
     breaks("session?keeping=store-above&jump=r@10s+31min", &[STAYS.id]);
 }
 
 #[test]
 fn forged_cookies_are_rejected() {
-    for keeping in STORAGES {
-        breaks(&format!("session?keeping={keeping}&do=u1@10s:forge"), &[]);
+    for storage in STORAGES {
+        breaks(&format!("session?keeping={storage}&do=u1@10s:forge"), &[]);
     }
     breaks("session?keeping=token&mistake=no-signature&do=u1@10s:forge", &[OWN_ONLY.id]);
 }
@@ -130,7 +130,7 @@ fn forged_cookies_are_rejected() {
 /// Concurrent read-modify-write loses an update, unless both requests share one server's in-memory session.
 #[test]
 fn concurrent_requests_lose_updates_unless_they_share_memory() {
-    for (keeping, routing, expected) in [
+    for (storage, routing, expected) in [
         ("memory", "cookie", &[][..]),
         ("all-to-all", "cookie", &[]),
         ("all-to-all", "round-robin", &[SEES.id, KEPT.id]),
@@ -139,22 +139,22 @@ fn concurrent_requests_lose_updates_unless_they_share_memory() {
         ("store-above", "cookie", &[SEES.id, KEPT.id]),
         ("token", "cookie", &[SEES.id, KEPT.id]),
     ] {
-        breaks(&format!("session?users=1&tabs=2&keeping={keeping}&routing={routing}"), expected);
+        breaks(&format!("session?users=1&tabs=2&keeping={storage}&routing={routing}"), expected);
     }
 }
 
 #[test]
 fn each_strategy_has_the_expected_costs() {
-    let of = |keeping: &str, id| measured(&run(&format!("session?keeping={keeping}")), id);
+    let of = |storage: &str, id| measured(&run(&format!("session?keeping={storage}")), id);
     // Two sessions, stored once, three times, twice, or not in server memory.
-    let replicas: Vec<u64> = STORAGES.iter().map(|keeping| of(keeping, "sessions-in-memory")).collect();
+    let replicas: Vec<u64> = STORAGES.iter().map(|storage| of(storage, "sessions-in-memory")).collect();
     assert_eq!(replicas, [2, 6, 4, 0, 0, 0]);
     // A session ID with its name and route, or the whole token.
-    let bytes: Vec<u64> = STORAGES.iter().map(|keeping| of(keeping, "cookie-bytes-most")).collect();
+    let bytes: Vec<u64> = STORAGES.iter().map(|storage| of(storage, "cookie-bytes-most")).collect();
     assert_eq!(bytes[..5], [46; 5]);
     assert!(bytes[5] > 400, "{bytes:?}");
     // Four 1 ms hops and 20 ms of processing, plus a round trip for a backup or for each Redis command.
-    let latencies: Vec<u64> = STORAGES.iter().map(|keeping| of(keeping, "latency")).collect();
+    let latencies: Vec<u64> = STORAGES.iter().map(|storage| of(storage, "latency")).collect();
     let log_in_and_three = |log_in: u64, click: u64| (log_in + 3 * click) * 1_000 / 4;
     assert_eq!(latencies, [24_000, 24_000, 26_000, log_in_and_three(26, 28), log_in_and_three(28, 32), 24_000,]);
     assert_eq!(of("all-to-all", "between-servers"), 20, "each request is replicated to two peers");
@@ -171,8 +171,8 @@ fn boxes(run: &Run) -> Vec<Mailbox> {
 
 #[test]
 fn the_panel_shows_where_each_session_is_stored() {
-    let locations = |keeping: &str| -> Vec<(&'static str, usize)> {
-        let run = run(&format!("session?keeping={keeping}"));
+    let locations = |storage: &str| -> Vec<(&'static str, usize)> {
+        let run = run(&format!("session?keeping={storage}"));
         boxes(&run).iter().map(|mailbox| (run.topology.name(mailbox.node), mailbox.letters.len())).collect()
     };
     let [s1, s2, s3] = [SERVER_NAMES[0], SERVER_NAMES[1], SERVER_NAMES[2]];

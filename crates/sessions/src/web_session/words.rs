@@ -79,7 +79,7 @@ pub(super) static TERMS: &[Term] = terms![
     OTHERS
 ];
 
-/// Terms of shared components and interventions.
+/// Terms of shared components and custom faults.
 const OTHERS: &[Term] = &[
     term(
         "keys",

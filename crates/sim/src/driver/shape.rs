@@ -2,10 +2,10 @@
 
 use super::{Driver, Phase};
 use crate::calls::relative_to_awaited;
-use crate::fault::{Fault, Place};
+use crate::fault::{Fault, InjectionPoint};
 use crate::fingerprint::{Hasher, hash_into, mix};
 use crate::identity::{Deadlines, hash_node};
-use crate::name::{CounterKey, Moment, Purpose};
+use crate::name::{Anchor, CounterKey, Purpose};
 use crate::node::Node;
 use crate::relative::is_relative;
 use crate::time::Instant;
@@ -96,12 +96,12 @@ impl Driver {
     }
 
     /// The next ordinal of the name that an anchor refers to.
-    fn counted(&self, place: &Place) -> u64 {
-        let (Place::Before(moment) | Place::After(moment)) = place else { return 0 };
-        let name = match moment {
-            Moment::Sends(name) | Moment::Receives(name) => CounterKey::named(name),
-            Moment::Writes(name) | Moment::Durable(name) => CounterKey::of_local(Purpose::Record, name),
-            Moment::Fires(name) => CounterKey::of_local(Purpose::Timer, name),
+    fn counted(&self, point: &InjectionPoint) -> u64 {
+        let (InjectionPoint::Before(anchor) | InjectionPoint::After(anchor)) = point else { return 0 };
+        let name = match anchor {
+            Anchor::Sends(name) | Anchor::Receives(name) => CounterKey::named(name),
+            Anchor::Writes(name) | Anchor::Durable(name) => CounterKey::of_local(Purpose::Record, name),
+            Anchor::Fires(name) => CounterKey::of_local(Purpose::Timer, name),
         };
         u64::from(self.world.counts.next(&name))
     }

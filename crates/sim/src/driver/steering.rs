@@ -3,8 +3,8 @@
 //! An added fault behaves exactly as if the run had it from the start, so a counterexample is a plain list of faults.
 
 use super::{Driver, Phase};
-use crate::fault::{Fault, Place};
-use crate::name::{MessageName, Moment};
+use crate::fault::{Fault, InjectionPoint};
+use crate::name::{Anchor, MessageName};
 use crate::recorder::Status;
 use crate::role::Effect;
 use crate::schedule::Upcoming;
@@ -31,7 +31,8 @@ pub struct Act {
     pub at: Instant,
     pub node: NodeId,
     /// Its anchor, unless it has none or the run has already passed it.
-    pub moment: Option<Moment>,
+    #[doc(alias = "anchor")]
+    pub moment: Option<Anchor>,
     /// Whether a fault just after it can differ from one just before it. False for setting a timer, which a fault at
     /// the node either cancels or leaves intact.
     pub counts: bool,
@@ -101,8 +102,8 @@ impl Driver {
             Fault::Drop { message } => self.message_faults(*message).dropped = Some(index),
             Fault::Duplicate { message, after } => self.message_faults(*message).duplicated = Some((index, *after)),
             Fault::Delay { message, by } => self.message_faults(*message).delayed.push((index, *by)),
-            other => match other.place() {
-                Some(Place::At(at)) => drop(self.plan.timed.insert((at, index, Phase::Begin))),
+            other => match other.injection_point() {
+                Some(InjectionPoint::At(at)) => drop(self.plan.timed.insert((at, index, Phase::Begin))),
                 _ => self.plan.ready.push_back(index),
             },
         }
@@ -155,18 +156,18 @@ impl World {
         let effect = self.runtimes[node.index()].pending.front();
         let counts = matches!(effect, Some(Effect::Send { .. } | Effect::Write { .. } | Effect::Fsync));
         let connected = matches!(effect, Some(Effect::Send { connected: true, .. }));
-        Act { at, node, moment: self.moment(Action::Perform(node)), counts, connected }
+        Act { at, node, moment: self.anchor(Action::Perform(node)), counts, connected }
     }
 
     fn act_due(&self, due: Due, action: Action) -> Act {
         let node = due.node();
-        let moment = self.moment(action);
+        let anchor = self.anchor(action);
         let counts = match action {
-            Action::Deliver(_) | Action::Fire { .. } => moment.is_some(),
+            Action::Deliver(_) | Action::Fire { .. } => anchor.is_some(),
             Action::Break { .. } => false,
             _ => self.status(node) == Status::Running,
         };
-        Act { at: due.at, node, moment: moment.filter(|_| !due.is_second_copy()), counts, connected: false }
+        Act { at: due.at, node, moment: anchor.filter(|_| !due.is_second_copy()), counts, connected: false }
     }
 
     /// Moves the delivery of one copy of an in-flight message. Returns its previous due time.

@@ -38,7 +38,9 @@ impl Epoch {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ServerLog {
     pub node: NodeId,
-    pub place: Place,
+    /// The role.
+    #[doc(alias = "role")]
+    pub place: ServerRole,
     /// The newest epoch that it knows.
     pub epoch: Epoch,
     /// The number of entries compacted into a snapshot.
@@ -53,7 +55,7 @@ pub struct ServerLog {
 
 /// A server's role in the replication group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Place {
+pub enum ServerRole {
     Follows,
     Leads,
     /// A candidate.
@@ -95,6 +97,7 @@ pub struct Quorum {
     /// Whether it is decisive. If not, it is shown because it looks as if it were.
     pub decides: bool,
     /// A short label: "elected by 3 of 5".
+    #[doc(alias = "text")]
     pub says: Text,
 }
 

@@ -39,7 +39,7 @@ impl Page<'_> {
                         (self.contents())
                         (self.calm())
                         (self.guess())
-                        (self.cure())
+                        (self.fix())
                         @if let Some(table) = table { (self.table(table)) }
                         (self.search())
                         (self.task())
@@ -95,11 +95,11 @@ impl Page<'_> {
     /// Links to the sections. They are named by kind, since their titles would give away the guess.
     fn contents(&self) -> Markup {
         let table = self.chapter.table.as_ref().map(|_| ("table", self.say("Compare", "对比")));
-        let (guess, cure) = match self.chapter.cure.is_trade_off {
+        let (guess, fix) = match self.chapter.cure.is_trade_off {
             true => (self.say("The partition", "网络分区"), self.say("The trade-off", "取舍")),
             false => (self.say("The failure", "故障"), self.say("The fix", "修复")),
         };
-        let before = [("calm", self.say("Normal case", "正常流程")), ("guess", guess), ("cure", cure)];
+        let before = [("calm", self.say("Normal case", "正常流程")), ("guess", guess), ("cure", fix)];
         let after = [
             ("search", self.say("Counterexamples", "搜索反例")),
             ("task", self.say("Your turn", "轮到你了")),

@@ -44,7 +44,7 @@ pub(crate) fn files(
         let page = Page { chapter, runs, edition };
         let document = page.document(next, &shell.icon_and_worker(edition)?, base);
         files.push((format!("{own}index.html"), document.into_string()));
-        for staged in [&runs.calm, &runs.guess, &runs.cure, &runs.task] {
+        for staged in [&runs.calm, &runs.guess, &runs.fix, &runs.task] {
             let link = Link { language: Some(edition.language), ..staged.link.clone().unframed() };
             files.push((format!("{own}{}.svg", staged.id), svg::picture(&staged.run, &link).map_err(failed)?));
         }

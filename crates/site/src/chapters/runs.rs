@@ -28,7 +28,7 @@ impl Staged {
 pub(super) struct Runs {
     pub calm: Staged,
     pub guess: Staged,
-    pub cure: Staged,
+    pub fix: Staged,
     pub task: Staged,
     pub attempts: Vec<Link>,
     /// What the chapter's search starts from, and whose assumptions the chapter states.
@@ -40,13 +40,13 @@ pub(super) struct Runs {
 
 impl Runs {
     pub fn of(chapter: &Chapter, catalogue: Catalogue, thumbnails: &BTreeMap<&str, Thumbnail>) -> Read<Runs> {
-        let Chapter { calm, guess, cure, further, task, follow_ups, .. } = chapter;
+        let Chapter { calm, guess, cure: fix, further, task, follow_ups, .. } = chapter;
         let staged = |id, link: Link| Staged { id, run: Run::of(link.scenario.clone()), link };
         let (property, _) = guess.shown_by;
         Ok(Runs {
             calm: staged("calm", Link::read(calm.run, catalogue)?),
             guess: staged("guess", asking(guess.story.run, property, catalogue)?),
-            cure: staged("cure", asking(cure.run, property, catalogue)?),
+            fix: staged("cure", asking(fix.run, property, catalogue)?),
             task: staged("task", asking(task.search.run, task.search.property, catalogue)?),
             attempts: task.attempts.iter().map(|attempt| task.attempted(attempt, catalogue)).collect::<Read<_>>()?,
             searched: asking(chapter.search.run, chapter.search.property, catalogue)?.scenario,

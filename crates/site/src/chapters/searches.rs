@@ -67,7 +67,7 @@ impl Page<'_> {
         let further = self.chapter.further.as_ref().zip(self.runs.further.as_ref());
         let each = self.say("Each thumbnail is one run that the search tried.", "每张缩略图对应搜索过程中的一次运行。");
         html! {
-            section id="search" data-nodes=(self.runs.cure.run.topology.nodes.len()) {
+            section id="search" data-nodes=(self.runs.fix.run.topology.nodes.len()) {
                 h2 { (self.say("Can it still go wrong?", "还会出错吗？")) }
                 div.scripted { div.tried {} p.small.muted { (each) } (self.finding()) }
                 div.telling {
@@ -119,7 +119,7 @@ impl Page<'_> {
 
     pub(super) fn task(&self) -> Markup {
         let (task, staged) = (&self.chapter.task, &self.runs.task);
-        let judge = Order::Judge { task: task.search, barred: task.barred.to_vec(), link: "" };
+        let evaluate = Order::Judge { task: task.search, barred: task.barred.to_vec(), link: "" };
         let point = self.say(
             "Or select a lifeline or an arrow and inject your own fault.",
             "也可以点击图中的生命线或箭头，自己注入故障。",
@@ -133,7 +133,7 @@ impl Page<'_> {
                 }
             }
             p.small.muted.scripted { (point) }
-            div.judging data-order=(json(&judge)) { (status()) a.button data-copied=(copied) hidden { (send) } }
+            div.judging data-order=(json(&evaluate)) { (status()) a.button data-copied=(copied) hidden { (send) } }
             details { summary { (self.say("Hint", "提示")) } p { (self.words(&task.hint)) } }
             p.scripted {
                 button.quiet data-give-up data-order=(without_pictures(task.search)) {

@@ -22,11 +22,11 @@ impl Page<'_> {
     /// A list item for each step. The `conclusion` follows the last caption.
     fn captions(&self, steps: &[Step], conclusion: &Markup) -> Markup {
         html! {
-            @for (place, step) in steps.iter().enumerate() {
+            @for (index, step) in steps.iter().enumerate() {
                 @let button = step.button.as_ref().map_or_else(|| self.next_step(), |button| self.words(button));
                 li data-step=(step.event + 1) data-button=(button) {
                     (self.words(&step.words))
-                    @if place + 1 == steps.len() { (conclusion) }
+                    @if index + 1 == steps.len() { (conclusion) }
                 }
             }
         }
@@ -51,7 +51,7 @@ impl Page<'_> {
 
     pub(super) fn guess(&self) -> Markup {
         let (staged, guess) = (&self.runs.guess, &self.chapter.guess);
-        let verdict = |place: usize| match place == guess.right {
+        let verdict = |index: usize| match index == guess.right {
             true => self.say("Correct. ", "你猜对了。"),
             false => {
                 let right = &guess.options[guess.right];
@@ -67,8 +67,8 @@ impl Page<'_> {
             div.undecided {
                 p.narration { (self.words(&guess.question)) }
                 ul.options {
-                    @for (place, option) in guess.options.iter().enumerate() {
-                        li { button.button data-verdict=(verdict(place)) { (self.words(option)) } }
+                    @for (index, option) in guess.options.iter().enumerate() {
+                        li { button.button data-verdict=(verdict(index)) { (self.words(option)) } }
                     }
                 }
             }
@@ -96,43 +96,43 @@ impl Page<'_> {
     /// The place of the step that decides the guess: the first that shows the violation, or else the last.
     fn deciding_step(&self) -> usize {
         let steps = self.chapter.guess.story.steps;
-        let violation = self.runs.guess.run.asked().and_then(|judged| match judged.verdict {
+        let violation = self.runs.guess.run.asked().and_then(|result| match result.verdict {
             Verdict::Violated { at, .. } => steps.iter().position(|step| step.event >= at),
             Verdict::Holds | Verdict::NotSeen | Verdict::NotYet { .. } => None,
         });
         violation.unwrap_or(steps.len() - 1)
     }
 
-    pub(super) fn cure(&self) -> Markup {
-        let (cure, fixed) = (&self.chapter.cure, &self.runs.cure);
+    pub(super) fn fix(&self) -> Markup {
+        let (fix, fixed) = (&self.chapter.cure, &self.runs.fix);
         let variant = |staged: &Staged, words: &Text, is_fixed: bool| {
             let link = Link { only: fixed.bare().only, ..staged.bare() };
             html! {
                 li {
-                    button.button.held[is_fixed && !cure.is_trade_off].broken[!is_fixed && !cure.is_trade_off]
+                    button.button.held[is_fixed && !fix.is_trade_off].broken[!is_fixed && !fix.is_trade_off]
                         data-link=(link) aria-pressed=(is_fixed) { (self.words(words)) }
                 }
             }
         };
         let telling = html! {
-            ul.options { (variant(&self.runs.guess, &cure.without, false)) (variant(fixed, &cure.with, true)) }
+            ul.options { (variant(&self.runs.guess, &fix.without, false)) (variant(fixed, &fix.with, true)) }
             div.variant-steps {
                 ol.steps.scripted data-opens=(self.deciding_step()) inert {
                     (self.captions(self.chapter.guess.story.steps, &html! {}))
                 }
-                ol.steps data-opens="0" { (self.captions(cure.steps, &html! {})) }
+                ol.steps data-opens="0" { (self.captions(fix.steps, &html! {})) }
             }
             (self.step_bar(&self.say("Can it still go wrong?", "还会出错吗？")))
         };
         let summary = html! {
-            p.summary { (self.words(&cure.words)) }
+            p.summary { (self.words(&fix.words)) }
             p {
                 a.onward.small href=(self.address(&fixed.link.clone().unframed().to_string())) {
                     (self.say("Open this run in the simulator", "在模拟器中打开这次运行"))
                 }
             }
         };
-        let text = StageText { title: self.words(&cure.title), telling, afterword: Some(summary) };
-        self.stage(fixed, &text, &fixed.bare(), cure.steps[0].event)
+        let text = StageText { title: self.words(&fix.title), telling, afterword: Some(summary) };
+        self.stage(fixed, &text, &fixed.bare(), fix.steps[0].event)
     }
 }

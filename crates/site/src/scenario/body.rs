@@ -54,7 +54,7 @@ pub(super) fn frame(page: &Page, run: &Run) -> Markup {
                 }
                 noscript {
                     div.whole { img src="run.svg" alt=(page.question); }
-                    ul.ends { @for judged in &run.verdicts { li { (verdict(judged, edition)) } } }
+                    ul.ends { @for result in &run.verdicts { li { (verdict(result, edition)) } } }
                 }
             }
         }
@@ -107,15 +107,15 @@ fn chips(run: &Run, edition: Edition) -> Markup {
 }
 
 /// A property, its verdict and the reason.
-fn verdict(judged: &PropertyVerdict, edition: Edition) -> Markup {
-    let (verdict, why) = match &judged.verdict {
+fn verdict(result: &PropertyVerdict, edition: Edition) -> Markup {
+    let (verdict, why) = match &result.verdict {
         Verdict::Violated { why, .. } => (words::VIOLATED, Some(why)),
         Verdict::NotYet { why } => (words::NOT_BY_THE_END, Some(why)),
         Verdict::NotSeen => (words::NOT_SEEN, None),
         Verdict::Holds => (words::HOLDS, None),
     };
     html! {
-        (edition.words(&judged.property.title)) (edition.words(&Text::new(": ", "："))) (edition.words(&verdict))
+        (edition.words(&result.property.title)) (edition.words(&Text::new(": ", "："))) (edition.words(&verdict))
         @if let Some(why) = why { (edition.words(&Text::new(". ", "。"))) (edition.words(why)) }
     }
 }

@@ -37,7 +37,7 @@ pub(crate) fn files(
         let html = shell.scenario_page(edition, &metadata::head(&page), &body::frame(&page, run))?;
         files.push((format!("{own}index.html"), html));
 
-        let link = Link { language: Some(edition.language), ..Link::of_entry(listed) };
+        let link = Link { language: Some(edition.language), ..Link::of_scenario(listed) };
         let picture = svg::picture(run, &link).map_err(|reason| Failure::Input(format!("{id}: {}", reason.en)))?;
         files.push((format!("{own}run.svg"), picture));
         if let Some(base) = base {
@@ -58,7 +58,7 @@ mod tests {
     const ESCAPED: &str = "&quot;&gt;&lt;/script&gt;&lt;b&gt;&amp;amp;";
 
     fn page(base: Option<&str>, card: Option<&str>) -> Page {
-        let listed = Catalogue(CATALOGUE).entry("2pc-all-yes").unwrap();
+        let listed = Catalogue(CATALOGUE).find("2pc-all-yes").unwrap();
         let page = Page::new(listed, ENGLISH, base, card.map(str::to_owned));
         Page { question: MARKUP.to_owned(), answer: MARKUP.to_owned(), ..page }
     }

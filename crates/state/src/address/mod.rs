@@ -4,7 +4,7 @@ mod comparison;
 
 use super::exploring::inquiry::{self, SubmittedTask};
 use super::shared::Shared;
-use super::{Browser, EntryHandle, Place, PlayerState, Section, State, Theme, beginning, presenting};
+use super::{Browser, PlayerState, Route, ScenarioHandle, Section, State, Theme, partial_run, presenting};
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::{self, Link};
 use faultline_scenario::parsing::ParseError;
@@ -13,6 +13,9 @@ use faultline_scenario::talk::Talk;
 use faultline_shop::Design;
 use faultline_text::{Language, Text};
 use std::rc::Rc;
+
+#[doc(hidden)]
+pub use crate::deprecated::address::*;
 
 /// The protocols that this page knows.
 pub const CATALOGUE: Catalogue = Catalogue(faultline_catalogue::CATALOGUE);
@@ -35,7 +38,7 @@ pub fn opening() -> Listed {
 }
 
 /// The address of a catalogue scenario.
-pub fn of_entry(id: &str) -> String {
+pub fn of_scenario(id: &str) -> String {
     format!("#1/{id}")
 }
 
@@ -51,8 +54,8 @@ pub fn first(text: &str, Browser { language, theme, still, framed }: Browser) ->
         language,
         theme,
         frame: Default::default(),
-        place: Place::Front,
-        bench: PlayerState::open(listed.scenario(), Some(EntryHandle(listed.entry))),
+        place: Route::Front,
+        bench: PlayerState::open(listed.scenario(), Some(ScenarioHandle(listed.entry))),
         unfolded: Default::default(),
         saying: Default::default(),
         says_when_shown: false,
@@ -99,7 +102,7 @@ pub fn visit(state: &State, text: &str) -> State {
         return next;
     }
     if let Some(packed) = path.strip_prefix(HISTORY).or((path == "1/history").then_some("")) {
-        show(&mut next, query, Place::History(packed.into()));
+        show(&mut next, query, Route::History(packed.into()));
         return next;
     }
     match Link::read(text, CATALOGUE) {
@@ -118,7 +121,7 @@ fn show_error(next: &mut State, state: &State, text: &str, problem: ParseError) 
     let query = text.split_once('?').map_or("", |(_, query)| query);
     next.bench.playing = false;
     next.frame.embedded = stays_embedded(state) || has_embed_flag(query);
-    next.place = Place::Trouble { text: text.into(), problem: Rc::new(problem) };
+    next.place = Route::Trouble { text: text.into(), problem: Rc::new(problem) };
 }
 
 /// Strips what other sites appended to the address of a page without a run. Run links handle that themselves.
@@ -143,7 +146,7 @@ fn talk(next: &mut State, text: &str) {
         }
         Err(problem) => {
             next.bench.playing = false;
-            next.place = Place::Trouble { text: stripped.into(), problem: Rc::new(*problem) };
+            next.place = Route::Trouble { text: stripped.into(), problem: Rc::new(*problem) };
         }
     }
 }
@@ -162,7 +165,7 @@ pub fn open_scene(state: &mut State, link: Link) {
 fn compare(next: &mut State, state: &State, text: &str, id: &str) {
     let query = text.split_once('?').map_or("", |(_, query)| query);
     match comparison::find(text, id) {
-        Ok(comparison) => show(next, query, Place::Comparison(comparison)),
+        Ok(comparison) => show(next, query, Route::Comparison(comparison)),
         Err(problem) => show_error(next, state, text, *problem),
     }
 }
@@ -170,7 +173,7 @@ fn compare(next: &mut State, state: &State, text: &str, id: &str) {
 /// Shows a design of the shop.
 fn design(next: &mut State, state: &State, text: &str) {
     match Design::read(text) {
-        Ok(design) => show(next, text.split_once('?').map_or("", |(_, query)| query), Place::Shop(Shared::new(design))),
+        Ok(design) => show(next, text.split_once('?').map_or("", |(_, query)| query), Route::Shop(Shared::new(design))),
         Err(problem) => show_error(next, state, text, *problem),
     }
 }
@@ -182,7 +185,7 @@ fn of_design(design: &Design, embed: &str) -> String {
 }
 
 /// Shows a page without a run, and pauses the current run.
-fn show(state: &mut State, query: &str, place: Place) {
+fn show(state: &mut State, query: &str, place: Route) {
     read_appearance(state, query);
     state.bench.playing = false;
     state.frame.embedded = stays_embedded(state) || has_embed_flag(query);
@@ -215,8 +218,8 @@ fn has_embed_flag(query: &str) -> bool {
 
 fn front(state: &mut State, query: &str) {
     read_appearance(state, query);
-    if state.place != Place::Front {
-        state.place = Place::Front;
+    if state.place != Route::Front {
+        state.place = Route::Front;
         show_on_front(state, opening().entry.id);
     }
     state.frame = Default::default();
@@ -225,21 +228,21 @@ fn front(state: &mut State, query: &str) {
 
 /// Replaces the front page's run with a catalogue scenario.
 pub(crate) fn show_on_front(state: &mut State, id: &str) {
-    if let Some(listed) = CATALOGUE.entry(id).filter(|_| state.place == Place::Front) {
-        state.bench = PlayerState::open(listed.scenario(), Some(EntryHandle(listed.entry)));
+    if let Some(listed) = CATALOGUE.find(id).filter(|_| state.place == Route::Front) {
+        state.bench = PlayerState::open(listed.scenario(), Some(ScenarioHandle(listed.entry)));
         state.bench.rest();
     }
 }
 
 /// Rests on the decisive event. An embed, and a link that names a range, play from the start instead.
 fn begin(state: &mut State) {
-    let bench = &mut state.bench;
-    let plays = state.frame.embedded || bench.range != link::Range::default();
+    let player = &mut state.bench;
+    let plays = state.frame.embedded || player.range != link::Range::default();
     if plays && !state.still {
-        bench.seek(bench.plays_from());
-        bench.play();
+        player.seek(player.plays_from());
+        player.play();
     } else {
-        bench.rest();
+        player.rest();
     }
 }
 
@@ -254,7 +257,7 @@ fn set_appearance(state: &mut State, language: Option<Language>, theme: Option<l
 }
 
 fn open(state: &mut State, link: Link) {
-    let same_run = state.place == Place::Scenario && state.bench.run.scenario == link.scenario;
+    let same_run = state.place == Route::Scenario && state.bench.run.scenario == link.scenario;
     let is_embed = stays_embedded(state);
     set_appearance(state, link.language, link.theme);
     if is_embed && same_run {
@@ -265,20 +268,20 @@ fn open(state: &mut State, link: Link) {
     state.frame.only = link.only.or(state.frame.only.filter(|_| is_embed)).filter(|_| state.frame.embedded);
     state.frame.read_only = link.readonly || is_embed && state.frame.read_only;
     let warning = link.warning();
-    let mut bench = PlayerState::open(link.scenario.clone(), link.entry.map(EntryHandle));
-    bench.as_written = link.is_as_written(CATALOGUE);
-    bench.expected = link.digest;
-    let whole = link.digest.filter(|_| !beginning::is_begun(&bench.run));
-    bench.warning = warning.or_else(|| whole.and_then(|digest| link::mismatch(digest, bench.run.digest)));
-    bench.section = section_of(&link, &bench.run);
-    bench.range = link.play.unwrap_or_default();
-    bench.compare_with(link.compare.first().copied());
-    bench.compare_settings(link.beside);
-    if bench.compared.is_some() {
-        bench.section = Some(Section::Compare);
+    let mut player = PlayerState::open(link.scenario.clone(), link.entry.map(ScenarioHandle));
+    player.as_written = link.is_as_written(CATALOGUE);
+    player.expected = link.digest;
+    let whole = link.digest.filter(|_| !partial_run::is_begun(&player.run));
+    player.warning = warning.or_else(|| whole.and_then(|digest| link::mismatch(digest, player.run.digest)));
+    player.section = section_of(&link, &player.run);
+    player.range = link.play.unwrap_or_default();
+    player.compare_with(link.compare.first().copied());
+    player.compare_settings(link.beside);
+    if player.compared.is_some() {
+        player.section = Some(Section::Compare);
     }
-    state.bench = bench;
-    state.place = Place::Scenario;
+    state.bench = player;
+    state.place = Route::Scenario;
     match link.at {
         Some(at) => {
             let event = state.bench.run.trace.event_at(at);
@@ -298,14 +301,14 @@ fn open(state: &mut State, link: Link) {
 
 /// Seeks within an embed's current run without recomputing it.
 fn seek_embed(state: &mut State, link: &Link) {
-    let bench = &mut state.bench;
-    bench.touch();
-    bench.range = link.play.unwrap_or_default();
-    bench.section = section_of(link, &bench.run);
+    let player = &mut state.bench;
+    player.touch();
+    player.range = link.play.unwrap_or_default();
+    player.section = section_of(link, &player.run);
     match link.at {
         Some(at) => {
-            bench.playing = false;
-            bench.glide(bench.run.trace.event_at(at));
+            player.playing = false;
+            player.glide(player.run.trace.event_at(at));
         }
         None => begin(state),
     }
@@ -323,18 +326,18 @@ pub fn of(state: &State) -> String {
     }
     let embed = if state.frame.embedded { "?embed=1" } else { "" };
     match &state.place {
-        Place::Front => FRONT.to_owned(),
-        Place::Trouble { text, .. } => text.to_string(),
-        Place::Comparison(comparison) => [COMPARISON, comparison.0.id, embed].concat(),
-        Place::Shop(design) => of_design(design, embed),
-        Place::History(packed) => [HISTORY, packed, embed].concat(),
-        Place::Scenario => {
-            let bench = &state.bench;
-            if let Some(beside) = &bench.beside {
+        Route::Front => FRONT.to_owned(),
+        Route::Trouble { text, .. } => text.to_string(),
+        Route::Comparison(comparison) => [COMPARISON, comparison.0.id, embed].concat(),
+        Route::Shop(design) => of_design(design, embed),
+        Route::History(packed) => [HISTORY, packed, embed].concat(),
+        Route::Scenario => {
+            let player = &state.bench;
+            if let Some(beside) = &player.beside {
                 return beside.address.to_string();
             }
-            let paused = bench.touched && !bench.playing;
-            let at = paused.then(|| bench.at()).filter(|_| bench.cursor > 0);
+            let paused = player.touched && !player.playing;
+            let at = paused.then(|| player.at()).filter(|_| player.cursor > 0);
             let mut link = Link { at, ..link_of(state) };
             link.view.extend(state.default_search().map(|_| SEARCH.to_owned()));
             link.to_string()
@@ -344,16 +347,16 @@ pub fn of(state: &State) -> String {
 
 /// The link of the run on the screen, as it is shown.
 fn link_of(state: &State) -> Link {
-    let bench = &state.bench;
-    let mut link = Link::of(bench.run.scenario.clone());
-    link.entry = bench.entry.map(|entry| entry.0);
-    link.view = bench.section.iter().map(|section| section.key().to_owned()).collect();
-    let compared = bench.compared.iter();
-    match bench.has_settings {
+    let player = &state.bench;
+    let mut link = Link::of(player.run.scenario.clone());
+    link.entry = player.entry.map(|spec| spec.0);
+    link.view = player.section.iter().map(|section| section.key().to_owned()).collect();
+    let compared = player.compared.iter();
+    match player.has_settings {
         true => link.beside = compared.map(|run| run.scenario.clone()).next(),
         false => link.compare = compared.map(|run| run.scenario.protocol).collect(),
     }
-    link.play = (bench.range != link::Range::default()).then_some(bench.range);
+    link.play = (player.range != link::Range::default()).then_some(player.range);
     link.embed = state.frame.embedded;
     link.readonly = state.frame.read_only;
     link.repeats = state.frame.repeats;
@@ -363,14 +366,14 @@ fn link_of(state: &State) -> Link {
 
 /// The link reported to the host page: the current run and time, without embed flags.
 pub fn here(state: &State) -> String {
-    if state.place != Place::Scenario {
+    if state.place != Route::Scenario {
         return of(state);
     }
     Link { at: Some(state.bench.at()), ..link_of(state).unframed() }.to_string()
 }
 
 /// The link from an embed to the full page. It names the language unless that is the browser's `usual` one.
-pub fn way_out(state: &State, usual: Language) -> String {
+pub fn full_page_link(state: &State, usual: Language) -> String {
     let at = state.bench.touched.then(|| state.bench.at());
     let language = Some(state.language).filter(|language| *language != usual);
     let link = Link { language, ..link_of(state).unframed() };

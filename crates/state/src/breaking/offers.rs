@@ -8,7 +8,7 @@ use faultline_protocol::entry::{Change as Suggested, Suggestion};
 use faultline_scenario::notation::Notation;
 use faultline_scenario::run::Run;
 use faultline_scenario::words::Words;
-use faultline_sim::fault::{Fault, Place};
+use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::recorder::Status;
 use faultline_sim::time::Instant;
 use faultline_sim::topology::Position;
@@ -28,25 +28,25 @@ pub struct Offer {
 const FAULTS_MIN: usize = 2;
 
 /// The actions at the playhead, including those already applied.
-pub fn offers(bench: &PlayerState, purposes: &[Purpose]) -> Vec<Offer> {
-    let suggestions = bench.entry.map_or(&[][..], |entry| entry.0.suggestions);
+pub fn offers(player: &PlayerState, purposes: &[Purpose]) -> Vec<Offer> {
+    let suggestions = player.entry.map_or(&[][..], |spec| spec.0.suggestions);
     let mut offers: Vec<Offer> = Vec::new();
     for (suggestion, purpose) in suggestions.iter().zip(purposes) {
-        let done = bench.history.has(&suggestion.name);
-        let change = read(&bench.run, suggested_at(&bench.run, bench.cursor), suggestion).filter(|_| !done);
+        let done = player.history.has(&suggestion.name);
+        let change = read(&player.run, suggested_at(&player.run, player.cursor), suggestion).filter(|_| !done);
         if done || change.is_some() {
             offers.push(Offer { name: suggestion.name.clone(), purpose: *purpose, change });
         }
     }
     // List the last manual edit too, so that it can be undone here.
-    if let Some(last) = bench.history.last().filter(|last| offers.iter().all(|offer| offer.name != last.edit)) {
-        let purpose = purpose::of_edit(&last.scenario, &bench.run.scenario);
+    if let Some(last) = player.history.last().filter(|last| offers.iter().all(|offer| offer.name != last.edit)) {
+        let purpose = purpose::of_edit(&last.scenario, &player.run.scenario);
         offers.push(Offer { name: last.edit.clone(), purpose, change: None });
     }
-    for Verb { name, change } in default_faults(bench) {
+    for Verb { name, change } in default_faults(player) {
         let faults = || offers.iter().filter(|offer| offer.purpose == Purpose::Break && offer.change.is_some());
         let is_known = faults().filter_map(|offer| offer.change.as_ref()).any(|known| is_same(known, &change));
-        if faults().count() < FAULTS_MIN && !is_known && !bench.history.has(&name) {
+        if faults().count() < FAULTS_MIN && !is_known && !player.history.has(&name) {
             offers.push(Offer { name, purpose: Purpose::Break, change: Some(change) });
         }
     }
@@ -102,17 +102,17 @@ pub fn read(run: &Run, at: Instant, suggestion: &Suggestion) -> Option<Change> {
 }
 
 /// Faults that apply to any run at any time.
-fn default_faults(bench: &PlayerState) -> Vec<Verb> {
-    let (run, topology) = (&bench.run, &bench.run.topology);
+fn default_faults(player: &PlayerState) -> Vec<Verb> {
+    let (run, topology) = (&player.run, &player.run.topology);
     let mut verbs = Vec::new();
-    let next = next_to_act(bench);
-    let at = bench.at();
+    let next = next_to_act(player);
+    let at = player.at();
     if let Some(node) = next {
         let name = topology.display_name(node);
-        let crash = Fault::Crash { node, place: Place::At(at) };
+        let crash = Fault::Crash { node, place: InjectionPoint::At(at) };
         verbs.push(Verb { name: say!("Crash {name}", "让{name:#}宕机"), change: Change::Add(vec![crash]) });
     }
-    let in_flight = next_to_arrive(bench);
+    let in_flight = next_to_arrive(player);
     if let Some(message) = in_flight {
         let what = Words::new(run.scenario.protocol, topology).message(&message.name);
         let drop = Fault::Drop { message: message.name };
@@ -131,12 +131,12 @@ fn default_faults(bench: &PlayerState) -> Vec<Verb> {
 const LOOKBACK: usize = 64;
 
 /// A datagram that can still be dropped: in flight at the playhead, or else the next to be sent.
-fn next_to_arrive(bench: &PlayerState) -> Option<&Message> {
-    let trace = &bench.run.trace;
+fn next_to_arrive(player: &PlayerState) -> Option<&Message> {
+    let trace = &player.run.trace;
     // Messages are sorted by send time.
-    let later = trace.messages.partition_point(|message| trace.event_of(message.sent) <= bench.cursor);
+    let later = trace.messages.partition_point(|message| trace.event_of(message.sent) <= player.cursor);
     let arrives_later = |message: &&Message| match message.ends.first() {
-        Some(end) => trace.event_of(*end) > bench.cursor,
+        Some(end) => trace.event_of(*end) > player.cursor,
         None => true,
     };
     let datagrams = trace.messages[later.saturating_sub(LOOKBACK)..].iter().filter(|message| !message.connected);
@@ -144,16 +144,16 @@ fn next_to_arrive(bench: &PlayerState) -> Option<&Message> {
 }
 
 /// The next node to act, or else any that is up. Clients come last: a fault there only stops the workload.
-fn next_to_act(bench: &PlayerState) -> Option<NodeId> {
-    let trace = &bench.run.trace;
-    let is_server = |node: &NodeId| bench.run.topology.nodes[node.index()].position != Position::Initiator;
+fn next_to_act(player: &PlayerState) -> Option<NodeId> {
+    let trace = &player.run.trace;
+    let is_server = |node: &NodeId| player.run.topology.nodes[node.index()].position != Position::Initiator;
     let acts = |event: &EventIndex| {
         let step = trace.event(*event);
         matches!(step.kind, StepKind::Deliver(_) | StepKind::Fire(_) | StepKind::Durable(_)) && is_server(&step.node)
     };
-    let here = bench.run.len().checked_sub(1).map(|last| bench.cursor.min(last))?;
-    let next = (here + 1..bench.run.len()).find(acts).unwrap_or(here);
-    let is_up = |node: &NodeId| bench.scene.nodes[node.index()].status != Status::Down;
-    let others = (0..bench.run.topology.nodes.len() as u8).rev().map(NodeId);
+    let here = player.run.len().checked_sub(1).map(|last| player.cursor.min(last))?;
+    let next = (here + 1..player.run.len()).find(acts).unwrap_or(here);
+    let is_up = |node: &NodeId| player.scene.nodes[node.index()].status != Status::Down;
+    let others = (0..player.run.topology.nodes.len() as u8).rev().map(NodeId);
     [trace.event(next).node].into_iter().chain(others).filter(is_up).min_by_key(|node| !is_server(node))
 }

@@ -4,7 +4,7 @@
 use super::offers::{read, suggested_at};
 use crate::edit::edit;
 use crate::verdict::{PropertyStatus, at_end, changes, fails};
-use crate::{EntryHandle, PlayerState, beginning, moving, words};
+use crate::{PlayerState, ScenarioHandle, partial_run, playhead, words};
 use faultline_protocol::entry::{Change as Suggested, Suggestion};
 use faultline_scenario::Scenario;
 use faultline_scenario::node_map::NodeMap;
@@ -45,7 +45,7 @@ impl Purpose {
 
 /// The purposes of an entry's suggestions, and the scenario that they were computed for.
 struct Cached {
-    entry: EntryHandle,
+    entry: ScenarioHandle,
     scenario: Scenario,
     purposes: Rc<[Purpose]>,
 }
@@ -57,34 +57,34 @@ thread_local! {
 
 /// The purposes of the suggestions, as far as they are known without a run. They may be presumed, or out of date: see
 /// [`is_current`].
-pub fn known(bench: &PlayerState) -> Option<Rc<[Purpose]>> {
-    let Some(entry) = bench.entry else { return Some(Rc::from([])) };
-    let known = CACHE.with_borrow(|known| Some(known.as_ref().filter(|known| known.entry == entry)?.purposes.clone()));
+pub fn known(player: &PlayerState) -> Option<Rc<[Purpose]>> {
+    let Some(spec) = player.entry else { return Some(Rc::from([])) };
+    let known = CACHE.with_borrow(|known| Some(known.as_ref().filter(|known| known.entry == spec)?.purposes.clone()));
     // A restart is nearly always a fix. Presuming so lets the list appear with the page instead of moving it later.
     let presumed = |suggestion: &Suggestion| match suggestion.change {
         Suggested::Fault(fault) if fault.starts_with("restart=") => Some(Purpose::Fix),
         _ => static_purpose(suggestion),
     };
-    known.or_else(|| entry.0.suggestions.iter().map(presumed).collect())
+    known.or_else(|| spec.0.suggestions.iter().map(presumed).collect())
 }
 
 /// Whether [`known`] is up to date for the run on screen.
-pub fn is_current(bench: &PlayerState) -> bool {
-    let Some(entry) = bench.entry else { return true };
-    let fits = |known: &Cached| known.entry == entry && known.scenario == bench.run.scenario;
+pub fn is_current(player: &PlayerState) -> bool {
+    let Some(spec) = player.entry else { return true };
+    let fits = |known: &Cached| known.entry == spec && known.scenario == player.run.scenario;
     CACHE.with_borrow(|known| known.as_ref().is_some_and(fits))
-        || entry.0.suggestions.iter().all(|suggestion| static_purpose(suggestion).is_some())
+        || spec.0.suggestions.iter().all(|suggestion| static_purpose(suggestion).is_some())
 }
 
 /// Tries the suggestions on the run on screen. One that was applied stays in its group.
-pub fn find_out(bench: &PlayerState) {
-    let Some(entry) = bench.entry else { return };
-    let earlier = known(bench);
+pub fn find_out(player: &PlayerState) {
+    let Some(entry) = player.entry else { return };
+    let earlier = known(player);
     let purposes = entry.0.suggestions.iter().enumerate().map(|(index, suggestion)| match &earlier {
-        Some(earlier) if bench.history.has(&suggestion.name) => earlier[index],
-        _ => static_purpose(suggestion).unwrap_or_else(|| simulated_purpose(&bench.run, suggestion)),
+        Some(earlier) if player.history.has(&suggestion.name) => earlier[index],
+        _ => static_purpose(suggestion).unwrap_or_else(|| simulated_purpose(&player.run, suggestion)),
     });
-    CACHE.set(Some(Cached { entry, scenario: bench.run.scenario.clone(), purposes: purposes.collect() }));
+    CACHE.set(Some(Cached { entry, scenario: player.run.scenario.clone(), purposes: purposes.collect() }));
 }
 
 /// A suggestion's purpose, if it is clear without a simulation.
@@ -99,15 +99,15 @@ fn static_purpose(suggestion: &Suggestion) -> Option<Purpose> {
 
 /// A suggestion's purpose, found by applying it at the decisive event.
 fn simulated_purpose(run: &Run, suggestion: &Suggestion) -> Purpose {
-    let at = suggested_at(run, moving::resting_place(run));
+    let at = suggested_at(run, playhead::resting_event(run));
     let edited = read(run, at, suggestion).and_then(|change| edit(run, &change).ok());
-    edited.map_or(Purpose::WhatIf, |edited| by_effect(run, &beginning::begin(edited.scenario)))
+    edited.map_or(Purpose::WhatIf, |edited| by_effect(run, &partial_run::begin(edited.scenario)))
 }
 
 /// Classifies an edit by its effect on the verdicts. Making the asked property hold is a fix even at the cost of another,
 /// which the headline then names; removing, weakening or avoiding a fault is not.
 pub fn by_effect(before: &Run, after: &Run) -> Purpose {
-    let earlier = |judged: &PropertyVerdict| before.verdicts.iter().find(|was| was.property.id == judged.property.id);
+    let earlier = |result: &PropertyVerdict| before.verdicts.iter().find(|was| was.property.id == result.property.id);
     let is_worse = |is: &PropertyVerdict| fails(is) && earlier(is).is_none_or(|was| at_end(is) < at_end(was));
     let harms = after.verdicts.iter().any(is_worse);
     let asked = before.asked().filter(|asked| fails(asked));
@@ -128,7 +128,7 @@ pub fn by_effect(before: &Run, after: &Run) -> Purpose {
 fn has_same_faults(before: &Run, after: &Run) -> bool {
     let map = NodeMap { protocol: after.scenario.protocol, from: &before.topology, to: &after.topology };
     let is_kept = |fault| map.fault(fault).is_some_and(|fault| after.scenario.faults.contains(&fault));
-    before.scenario.faults.iter().all(is_kept) && untriggered(after).next().is_none() && !beginning::is_begun(after)
+    before.scenario.faults.iter().all(is_kept) && untriggered(after).next().is_none() && !partial_run::is_begun(after)
 }
 
 /// The group of an edit that was not a suggestion.

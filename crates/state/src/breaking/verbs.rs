@@ -6,7 +6,7 @@ use faultline_protocol::{ArgumentKind, disk};
 use faultline_scenario::window::outlasting;
 use faultline_scenario::words::span;
 use faultline_sim::disk::{RESUME, STALL};
-use faultline_sim::fault::{Fault, Place};
+use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::payload::Subject;
 use faultline_sim::recorder::Status;
 use faultline_sim::time::{Instant, Span};
@@ -26,9 +26,9 @@ fn verb(name: Text, fault: Fault) -> Verb {
 }
 
 /// The fault durations on offer: multiples of the base latency, then one that exceeds every timeout.
-pub fn durations(bench: &PlayerState) -> [Span; DURATIONS] {
-    let [first, second, third, fourth] = [5, 20, 100, 1_000].map(|times| bench.run.topology.base_latency.times(times));
-    [first, second, third, fourth, outlasting(&bench.run.scenario).max(fourth.times(10))]
+pub fn durations(player: &PlayerState) -> [Span; DURATIONS] {
+    let [first, second, third, fourth] = [5, 20, 100, 1_000].map(|times| player.run.topology.base_latency.times(times));
+    [first, second, third, fourth, outlasting(&player.run.scenario).max(fourth.times(10))]
 }
 
 /// The number of [`durations`].
@@ -39,17 +39,17 @@ const CLOCK_JUMP: Span = Span::seconds(30);
 const RATE_ERROR_PPM: i32 = 100_000;
 
 /// The menu for a target. Node faults are injected at `place` and last for `lasting`, or forever.
-pub fn verbs(bench: &PlayerState, target: Target, place: Place, lasting: Option<Span>) -> Vec<Verb> {
+pub fn verbs(player: &PlayerState, target: Target, point: InjectionPoint, lasting: Option<Span>) -> Vec<Verb> {
     match target {
-        Target::Message(message) => of_message(bench, message),
-        Target::Node { node, event } => of_node(bench, node, event, place, lasting),
+        Target::Message(message) => of_message(player, message),
+        Target::Node { node, event } => of_node(player, node, event, point, lasting),
     }
 }
 
-fn of_message(bench: &PlayerState, message: MessageIndex) -> Vec<Verb> {
-    let sent = bench.run.trace.message(message);
-    let base = bench.run.topology.base_latency;
-    let mut verbs: Vec<Verb> = removals(bench, |fault| fault.message() == Some(sent.name));
+fn of_message(player: &PlayerState, message: MessageIndex) -> Vec<Verb> {
+    let sent = player.run.trace.message(message);
+    let base = player.run.topology.base_latency;
+    let mut verbs: Vec<Verb> = removals(player, |fault| fault.message() == Some(sent.name));
     if !sent.connected {
         verbs.push(verb(Text::new("Drop", "丢弃"), Fault::Drop { message: sent.name }));
     }
@@ -63,8 +63,8 @@ fn of_message(bench: &PlayerState, message: MessageIndex) -> Vec<Verb> {
             Fault::Duplicate { message: sent.name, after: base.times(2) },
         ));
     }
-    let (from, to, at) = (sent.name.from, sent.name.to, bench.run.trace.steps[sent.sent as usize].at);
-    let (from_name, to_name) = (bench.run.topology.display_name(from), bench.run.topology.display_name(to));
+    let (from, to, at) = (sent.name.from, sent.name.to, player.run.trace.steps[sent.sent as usize].at);
+    let (from_name, to_name) = (player.run.topology.display_name(from), player.run.topology.display_name(to));
     let by = base.times(4);
     verbs.push(verb(
         say!("Slow the link from {from_name} to {to_name}", "链路变慢：{from_name:#} → {to_name:#}"),
@@ -78,9 +78,9 @@ fn of_message(bench: &PlayerState, message: MessageIndex) -> Vec<Verb> {
 }
 
 /// Items that remove the faults already injected at the target.
-fn removals(bench: &PlayerState, affects: impl Fn(&Fault) -> bool) -> Vec<Verb> {
-    let faults = bench.run.scenario.faults.iter().enumerate().filter(|(_, fault)| affects(fault));
-    let words = faultline_scenario::words::Words::new(bench.run.scenario.protocol, &bench.run.topology);
+fn removals(player: &PlayerState, affects: impl Fn(&Fault) -> bool) -> Vec<Verb> {
+    let faults = player.run.scenario.faults.iter().enumerate().filter(|(_, fault)| affects(fault));
+    let words = faultline_scenario::words::Words::new(player.run.scenario.protocol, &player.run.topology);
     faults
         .map(|(index, fault)| {
             let fault = words.fault(fault);
@@ -90,33 +90,39 @@ fn removals(bench: &PlayerState, affects: impl Fn(&Fault) -> bool) -> Vec<Verb> 
 }
 
 /// The time of a place in the current run.
-fn instant(bench: &PlayerState, event: EventIndex, place: Place) -> Instant {
-    match place {
-        Place::At(at) => at,
-        Place::Before(_) | Place::After(_) => bench.run.trace.event(event).at,
+fn instant(player: &PlayerState, event: EventIndex, point: InjectionPoint) -> Instant {
+    match point {
+        InjectionPoint::At(at) => at,
+        InjectionPoint::Before(_) | InjectionPoint::After(_) => player.run.trace.event(event).at,
     }
 }
 
-fn of_node(bench: &PlayerState, node: NodeId, event: EventIndex, place: Place, lasting: Option<Span>) -> Vec<Verb> {
-    let at = instant(bench, event, place);
-    let is_down = bench.run.sketch(event).nodes[node.index()].status == Status::Down;
+fn of_node(
+    player: &PlayerState,
+    node: NodeId,
+    event: EventIndex,
+    point: InjectionPoint,
+    lasting: Option<Span>,
+) -> Vec<Verb> {
+    let at = instant(player, event, point);
+    let is_down = player.run.sketch(event).nodes[node.index()].status == Status::Down;
     let others: Vec<NodeId> =
-        (0..bench.run.topology.nodes.len() as u8).map(NodeId).filter(|other| *other != node).collect();
-    let mut verbs = removals(bench, |fault| fault.node() == Some(node));
+        (0..player.run.topology.nodes.len() as u8).map(NodeId).filter(|other| *other != node).collect();
+    let mut verbs = removals(player, |fault| fault.node() == Some(node));
     // An outage with a duration ends in a restart.
     let down = |outage: Fault| {
-        let restart = lasting.map(|lasting| Fault::Restart { node, place: Place::At(at + lasting) });
+        let restart = lasting.map(|lasting| Fault::Restart { node, place: InjectionPoint::At(at + lasting) });
         Change::Add([outage].into_iter().chain(restart).collect())
     };
     if is_down {
-        verbs.insert(0, verb(Text::new("Restart", "重启"), Fault::Restart { node, place: Place::At(at) }));
+        verbs.insert(0, verb(Text::new("Restart", "重启"), Fault::Restart { node, place: InjectionPoint::At(at) }));
     } else {
-        verbs.push(Verb { name: Text::new("Crash", "宕机"), change: down(Fault::Crash { node, place }) });
-        let power_loss = Fault::PowerLoss { node, place, kept: 0 };
+        verbs.push(Verb { name: Text::new("Crash", "宕机"), change: down(Fault::Crash { node, place: point }) });
+        let power_loss = Fault::PowerLoss { node, place: point, kept: 0 };
         verbs.push(Verb { name: Text::new("Power loss", "断电"), change: down(power_loss) });
         // An endless pause would be a crash, so use the longest duration instead.
-        let paused = lasting.unwrap_or(durations(bench)[DURATIONS - 1]);
-        verbs.push(verb(Text::new("Pause", "停顿（如 GC）"), Fault::Pause { node, place, lasting: paused }));
+        let paused = lasting.unwrap_or(durations(player)[DURATIONS - 1]);
+        verbs.push(verb(Text::new("Pause", "停顿（如 GC）"), Fault::Pause { node, place: point, lasting: paused }));
     }
     let groups = vec![vec![node], others.clone()];
     verbs.push(verb(
@@ -127,66 +133,74 @@ fn of_node(bench: &PlayerState, node: NodeId, event: EventIndex, place: Place, l
         Text::new("Block outbound messages", "单向分区（只收不发）"),
         Fault::Partition { groups, one_way: true, at, lasting },
     ));
-    let by = bench.run.topology.base_latency.times(4);
+    let by = player.run.topology.base_latency.times(4);
     let slow = |(from, to)| Fault::SlowLink { from, to, at, lasting, by };
     let links = others.iter().flat_map(|other| [(node, *other), (*other, node)]).map(slow).collect();
     verbs.push(Verb { name: Text::new("Slow network", "网络变慢"), change: Change::Add(links) });
-    verbs.extend(interventions(bench, node, event, place));
+    verbs.extend(custom_faults(player, node, event, point));
     if !is_down {
-        verbs.extend(disk_verbs(bench, node, place, lasting.map(|lasting| at + lasting)));
-        verbs.extend(clocks(node, place));
+        verbs.extend(disk_verbs(player, node, point, lasting.map(|lasting| at + lasting)));
+        verbs.extend(clocks(node, point));
     }
     verbs
 }
 
 /// A disk stall that lasts until `ends`, or forever; and the end of a stall, if the scenario has one at this node.
-fn disk_verbs(bench: &PlayerState, node: NodeId, place: Place, ends: Option<Instant>) -> impl Iterator<Item = Verb> {
-    let fault = move |key, place| Fault::Intervention { node, place, key, arguments: Vec::new() };
-    let is_stall = |known: &Fault| known.at_place(place) == Some(fault(STALL, place));
-    let has_stall = bench.run.scenario.faults.iter().any(is_stall);
-    let here = disk::INTERVENTIONS.iter().filter(move |known| (known.applies)(node, &bench.run.topology));
+fn disk_verbs(
+    player: &PlayerState,
+    node: NodeId,
+    point: InjectionPoint,
+    ends: Option<Instant>,
+) -> impl Iterator<Item = Verb> {
+    let fault = move |key, point| Fault::Intervention { node, place: point, key, arguments: Vec::new() };
+    let is_stall = |known: &Fault| known.at_point(point) == Some(fault(STALL, point));
+    let has_stall = player.run.scenario.faults.iter().any(is_stall);
+    let here = disk::CUSTOM_FAULTS.iter().filter(move |known| (known.applies)(node, &player.run.topology));
     here.filter(move |known| known.key == STALL || has_stall).map(move |known| {
-        let resume = ends.filter(|_| known.key == STALL).map(|ends| fault(RESUME, Place::At(ends)));
-        let faults = [fault(known.key, place)].into_iter().chain(resume).collect();
+        let resume = ends.filter(|_| known.key == STALL).map(|ends| fault(RESUME, InjectionPoint::At(ends)));
+        let faults = [fault(known.key, point)].into_iter().chain(resume).collect();
         Verb { name: known.name.clone(), change: Change::Add(faults) }
     })
 }
 
-fn clocks(node: NodeId, place: Place) -> Vec<Verb> {
+fn clocks(node: NodeId, point: InjectionPoint) -> Vec<Verb> {
     let by = CLOCK_JUMP.as_micros() as i64;
     vec![
-        verb(Text::new("Clock jump: +30 s", "时钟向前跳变 30 s"), Fault::ClockJump { node, place, by_micros: by }),
-        verb(Text::new("Clock jump: −30 s", "时钟回拨 30 s"), Fault::ClockJump { node, place, by_micros: -by }),
+        verb(
+            Text::new("Clock jump: +30 s", "时钟向前跳变 30 s"),
+            Fault::ClockJump { node, place: point, by_micros: by },
+        ),
+        verb(Text::new("Clock jump: −30 s", "时钟回拨 30 s"), Fault::ClockJump { node, place: point, by_micros: -by }),
         verb(
             Text::new("Clock drift: 10% fast", "时钟漂移：快 10%"),
-            Fault::ClockRate { node, place, error_ppm: RATE_ERROR_PPM },
+            Fault::ClockRate { node, place: point, error_ppm: RATE_ERROR_PPM },
         ),
         verb(
             Text::new("Clock drift: 10% slow", "时钟漂移：慢 10%"),
-            Fault::ClockRate { node, place, error_ppm: -RATE_ERROR_PPM },
+            Fault::ClockRate { node, place: point, error_ppm: -RATE_ERROR_PPM },
         ),
     ]
 }
 
-/// The protocol's own interventions for the node, with arguments taken from the event.
-fn interventions(bench: &PlayerState, node: NodeId, event: EventIndex, place: Place) -> Vec<Verb> {
-    let subject = subject_at(bench, event).0.max(1);
-    let declared = bench.run.scenario.protocol.interventions().iter();
-    let here = declared.filter(|intervention| (intervention.applies)(node, &bench.run.topology));
-    here.map(|intervention| {
+/// The protocol's own custom faults for the node, with arguments taken from the event.
+fn custom_faults(player: &PlayerState, node: NodeId, event: EventIndex, point: InjectionPoint) -> Vec<Verb> {
+    let subject = subject_at(player, event).0.max(1);
+    let declared = player.run.scenario.protocol.interventions().iter();
+    let here = declared.filter(|custom_fault| (custom_fault.applies)(node, &player.run.topology));
+    here.map(|custom_fault| {
         let argument = |argument: &faultline_protocol::Argument| match argument.kind {
             ArgumentKind::Subject => subject.clamp(argument.minimum, argument.maximum),
             ArgumentKind::Number => argument.minimum,
         };
-        let arguments = intervention.arguments.iter().map(argument).collect();
-        verb(intervention.name.clone(), Fault::Intervention { node, place, key: intervention.key, arguments })
+        let arguments = custom_fault.arguments.iter().map(argument).collect();
+        verb(custom_fault.name.clone(), Fault::Intervention { node, place: point, key: custom_fault.key, arguments })
     })
     .collect()
 }
 
 /// The transaction, key or slot that an event is about.
-fn subject_at(bench: &PlayerState, event: EventIndex) -> Subject {
-    let trace = &bench.run.trace;
+fn subject_at(player: &PlayerState, event: EventIndex) -> Subject {
+    let trace = &player.run.trace;
     let of = |kind| match kind {
         StepKind::Deliver(message) | StepKind::Send(message) => trace.message(message).name.subject,
         StepKind::Fire(local) | StepKind::Durable(local) | StepKind::Write(local) => trace.local(local).name.subject,
@@ -196,15 +210,16 @@ fn subject_at(bench: &PlayerState, event: EventIndex) -> Subject {
 }
 
 /// The menu for a time span selected by dragging.
-pub fn of_sweep(bench: &PlayerState, sweep: &Sweep) -> Vec<Verb> {
-    let name = |node: &NodeId| bench.run.topology.display_name(*node);
+pub fn of_sweep(player: &PlayerState, sweep: &Sweep) -> Vec<Verb> {
+    let name = |node: &NodeId| player.run.topology.display_name(*node);
     match sweep {
         Sweep::Along { node, from, to } => {
-            let (node, place, lasting) = (*node, Place::At(*from), to.since(*from));
+            let (node, point, lasting) = (*node, InjectionPoint::At(*from), to.since(*from));
             let duration = span(lasting);
-            let down = vec![Fault::Crash { node, place }, Fault::Restart { node, place: Place::At(*to) }];
+            let down =
+                vec![Fault::Crash { node, place: point }, Fault::Restart { node, place: InjectionPoint::At(*to) }];
             vec![
-                verb(say!("Pause for {duration}", "停顿 {duration}"), Fault::Pause { node, place, lasting }),
+                verb(say!("Pause for {duration}", "停顿 {duration}"), Fault::Pause { node, place: point, lasting }),
                 Verb { name: say!("Crash for {duration}", "宕机 {duration}"), change: Change::Add(down) },
             ]
         }

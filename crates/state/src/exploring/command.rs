@@ -1,7 +1,7 @@
 //! Commands for searches and their counterexamples.
 
-use super::beside::{self, Opening};
 use super::inquiry::{self, SearchPhase, SubmittedTask};
+use super::saved_run::{self, Opening};
 use crate::State;
 use faultline_worker::work::TaskResult;
 
@@ -37,7 +37,7 @@ pub enum Command {
 
 /// Whether the command is a no-op.
 pub fn changes_nothing(state: &State, command: &Command) -> bool {
-    let running = || inquiry::under_way(state).map(|inquiry| inquiry.number);
+    let running = || inquiry::in_progress(state).map(|inquiry| inquiry.number);
     match command {
         Command::Ask(_) | Command::Open(_) => state.frame.read_only,
         Command::Hear { number, .. } | Command::Lose(number) => running() != Some(*number),
@@ -60,28 +60,28 @@ pub fn act(state: &mut State, command: Command) {
             let had_answer = has_answer(state);
             inquiry::hear(state, *answer, done, took_micros);
             if !had_answer && has_answer(state) {
-                beside::open_answer(state);
+                saved_run::open_answer(state);
             }
         }
         Command::Lose(_) => inquiry::end(state, SearchPhase::Lost),
         Command::Stop => inquiry::stop(state),
         Command::CloseStrip => {
-            if state.strip.as_ref().is_some_and(|strip| strip.is_under_way()) {
+            if state.strip.as_ref().is_some_and(|strip| strip.is_in_progress()) {
                 inquiry::stop(state);
             }
             state.strip = None;
         }
         Command::Open(opening) => {
             inquiry::bring_to_front(state, false);
-            beside::open(state, *opening);
+            saved_run::open(state, *opening);
         }
-        Command::Compare(is_compared) => beside::compare(state, is_compared),
+        Command::Compare(is_compared) => saved_run::compare(state, is_compared),
         Command::ShowResult(shows) => inquiry::bring_to_front(state, shows),
         Command::CloseResult => {
-            beside::leave(state);
+            saved_run::leave(state);
             state.inquiry = None;
         }
-        Command::Keep => beside::keep(state),
-        Command::Return => beside::leave(state),
+        Command::Keep => saved_run::keep(state),
+        Command::Return => saved_run::leave(state),
     }
 }

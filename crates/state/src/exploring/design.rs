@@ -1,24 +1,24 @@
 //! The user's design: their settings, program and own faults, apart from any counterexample on the screen. While the
 //! default search's result is open, every change of the design is searched again.
 
-use super::beside::{self, without_untriggered};
 use super::inquiry::{self, SubmittedTask, Trigger};
+use super::saved_run::{self, without_untriggered};
 use crate::program::text_of;
-use crate::{Action, Change, EntryHandle, Place, PlayerState, State, beginning};
+use crate::{Action, Change, PlayerState, Route, ScenarioHandle, State, partial_run};
 use faultline_scenario::Scenario;
 use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::untriggered;
 use faultline_text::Text;
 
 /// The user's own run, and the catalogue scenario that it began as.
-pub fn own_run(bench: &PlayerState) -> (&Run, Option<EntryHandle>) {
-    bench.beside.as_ref().map_or((&bench.run, bench.entry), |saved| (&saved.run, saved.entry))
+pub fn own_run(player: &PlayerState) -> (&Run, Option<ScenarioHandle>) {
+    player.beside.as_ref().map_or((&player.run, player.entry), |saved| (&saved.run, saved.entry))
 }
 
 /// What a fix applies to. A counterexample's faults were placed for the old design, so they go even if it was kept.
-pub fn without_counterexample(bench: &PlayerState) -> Scenario {
-    let mut scenario = own_run(bench).0.scenario.clone();
-    scenario.faults.retain(|fault| !bench.kept.contains(fault));
+pub fn without_counterexample(player: &PlayerState) -> Scenario {
+    let mut scenario = own_run(player).0.scenario.clone();
+    scenario.faults.retain(|fault| !player.kept.contains(fault));
     scenario
 }
 
@@ -27,22 +27,22 @@ pub(crate) fn prepare(state: &mut State, action: &Action) {
     match action {
         Action::Change(change) | Action::Inject(change) | Action::Try(_, change) => match change {
             Change::Set(..) | Change::Assume(_) | Change::Seed(_) => drop_counterexample(state),
-            _ => beside::keep(state),
+            _ => saved_run::keep(state),
         },
-        Action::Choose(_) | Action::Compare(_) | Action::CompareEarlier(_) => beside::keep(state),
-        Action::Undo | Action::Redo | Action::Reopen(_) | Action::Restore => beside::leave(state),
+        Action::Choose(_) | Action::Compare(_) | Action::CompareEarlier(_) => saved_run::keep(state),
+        Action::Undo | Action::Redo | Action::Reopen(_) | Action::Restore => saved_run::leave(state),
         _ => {}
     }
 }
 
 fn drop_counterexample(state: &mut State) {
-    beside::leave(state);
-    let bench = &mut state.bench;
-    let design = without_counterexample(bench);
-    bench.kept.clear();
-    if design != bench.run.scenario {
-        bench.replace_run(beginning::begin(design));
-        bench.rest();
+    saved_run::leave(state);
+    let player = &mut state.bench;
+    let design = without_counterexample(player);
+    player.kept.clear();
+    if design != player.run.scenario {
+        player.replace_run(partial_run::begin(design));
+        player.rest();
     }
 }
 
@@ -51,7 +51,7 @@ pub(crate) fn search_again(state: &mut State) {
     let Some(old) = state.default_search().cloned() else { return };
     let (searched, design) = (&old.asked.scenario, &own_run(&state.bench).0.scenario);
     // A search places faults in time, which an interleaving does not have.
-    if state.place != Place::Scenario || design.schedule.is_some() {
+    if state.place != Route::Scenario || design.schedule.is_some() {
         state.inquiry = None;
         return;
     }
@@ -71,10 +71,10 @@ pub(crate) fn search_again(state: &mut State) {
 
 /// A search of a run whose own faults never trigger checks nothing, and a fix often removes the event that one waits for.
 fn drop_avoided_faults(state: &mut State) {
-    let bench = &mut state.bench;
-    let had_none = bench.before.as_ref().is_some_and(|before| untriggered(before).next().is_none());
-    if let Some(run) = without_untriggered(&bench.run).filter(|_| had_none) {
-        bench.replace_run(run);
+    let player = &mut state.bench;
+    let had_none = player.before.as_ref().is_some_and(|before| untriggered(before).next().is_none());
+    if let Some(run) = without_untriggered(&player.run).filter(|_| had_none) {
+        player.replace_run(run);
         state.notify(Text::new(
             "Removed a fault that can no longer trigger after this change",
             "这项改动之后有故障不会再触发，已将其移除",

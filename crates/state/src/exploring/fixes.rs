@@ -1,13 +1,13 @@
 //! The next fix for a violated property: a change that is known to help with it.
 
-use super::beside::Opening;
+use super::saved_run::Opening;
 use crate::address::CATALOGUE;
 use crate::breaking::offers::read;
 use crate::edit::{edit, setting};
 use crate::history::History;
 use crate::shared::Shared;
 use crate::verdict::fails;
-use crate::{Change, beginning};
+use crate::{Change, partial_run};
 use faultline_protocol::entry::{Change as Suggested, Suggestion};
 use faultline_protocol::{Parameter, ParameterKind, Value};
 use faultline_scenario::catalogue::Listed;
@@ -30,8 +30,8 @@ pub struct Fix {
 pub(super) fn next_fix(counterexample: &Opening, history: &History) -> Option<Fix> {
     let (run, property) = (counterexample.run(), counterexample.property.id);
     let protocol = run.scenario.protocol;
-    let own = counterexample.entry.map_or(&[][..], |entry| entry.0.suggestions);
-    let all = CATALOGUE.entries_in(protocol).flat_map(|listed| listed.entry.suggestions);
+    let own = counterexample.entry.map_or(&[][..], |spec| spec.0.suggestions);
+    let all = CATALOGUE.scenarios_in(protocol).flat_map(|listed| listed.entry.suggestions);
     let mut suggestions: Vec<&Suggestion> = Vec::new();
     for suggestion in own.iter().chain(all) {
         if !history.has(&suggestion.name) && suggestions.iter().all(|known| known.name != suggestion.name) {
@@ -44,10 +44,10 @@ pub(super) fn next_fix(counterexample: &Opening, history: &History) -> Option<Fi
     };
     let stops_it = |fix: &Fix| edited(&run, &fix.change).is_some_and(|after| holds(&after, property));
     let is_known = |suggestion: &Suggestion, property| {
-        CATALOGUE.entries_in(protocol).any(|listed| fixes_scenario(listed, suggestion, property))
+        CATALOGUE.scenarios_in(protocol).any(|listed| fixes_scenario(listed, suggestion, property))
     };
     // One violation often causes another, as two lock holders cause a stale write.
-    let failing = || run.verdicts.iter().filter(|judged| fails(judged)).map(|judged| judged.property.id);
+    let failing = || run.verdicts.iter().filter(|result| fails(result)).map(|result| result.property.id);
     let remedies = protocol.parameters().iter().filter_map(|parameter| own_remedy(&run.scenario, parameter, property));
     let remedies = remedies.map(|(name, change)| Fix { property, name, change });
     let stopping = suggestions
@@ -62,11 +62,11 @@ pub(super) fn next_fix(counterexample: &Opening, history: &History) -> Option<Fi
 }
 
 fn edited(run: &Run, change: &Change) -> Option<Shared<Run>> {
-    edit(run, change).ok().map(|edited| beginning::begin(edited.scenario))
+    edit(run, change).ok().map(|edited| partial_run::begin(edited.scenario))
 }
 
 fn holds(run: &Run, property: &str) -> bool {
-    !beginning::is_begun(run) && run.verdicts.iter().any(|judged| judged.property.id == property && !fails(judged))
+    !partial_run::is_begun(run) && run.verdicts.iter().any(|result| result.property.id == property && !fails(result))
 }
 
 fn setting_of(run: &Run, suggestion: &Suggestion) -> Option<Change> {
@@ -79,7 +79,7 @@ fn fixes_scenario(listed: Listed, suggestion: &Suggestion, property: &'static st
         return false;
     }
     // The page is built without the expected verdicts, so only a run tells.
-    let before = beginning::begin(Scenario { about: Some(About::only(property)), ..listed.scenario() });
+    let before = partial_run::begin(Scenario { about: Some(About::only(property)), ..listed.scenario() });
     if !before.asked().is_some_and(|asked| asked.property.id == property && fails(asked)) {
         return false;
     }

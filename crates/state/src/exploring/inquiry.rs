@@ -1,16 +1,16 @@
 //! A search request and its progress.
 
 use super::fixes::{Fix, next_fix};
-use super::{beside, design};
+use super::{design, saved_run};
 use crate::shared::Shared;
-use crate::{EntryHandle, Place, PlayerState, Section, State};
+use crate::{PlayerState, Route, ScenarioHandle, Section, State};
 use faultline_check::Property;
 use faultline_check::search::End;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
 use faultline_search::default_search::Request;
-use faultline_search::fault_injection::{Account, Break, FAULTS_IN_ALL_MAX, SearchStatus};
+use faultline_search::fault_injection::{Counterexample, FAULTS_IN_ALL_MAX, Report, SearchStatus};
 use faultline_sim::time::Instant;
 use faultline_text::grouped;
 use faultline_text::say;
@@ -29,7 +29,8 @@ pub struct SubmittedTask {
     /// Faults are added only after this instant.
     pub from: Option<Instant>,
     /// The current catalogue scenario; a counterexample keeps its question.
-    pub entry: Option<EntryHandle>,
+    #[doc(alias = "scenario_spec")]
+    pub entry: Option<ScenarioHandle>,
     /// The deliberate mistake that is switched on for the search: its parameter and its value.
     pub mistake: Option<(&'static str, &'static str)>,
 }
@@ -37,6 +38,8 @@ pub struct SubmittedTask {
 /// The status of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SearchPhase {
+    /// In progress.
+    #[doc(alias = "InProgress")]
     UnderWay,
     Answered,
     /// Cancelled by the user.
@@ -63,6 +66,8 @@ pub struct Inquiry {
     pub asked: SubmittedTask,
     /// The run on screen when the search started.
     pub run: Shared<Run>,
+    /// The phase.
+    #[doc(alias = "phase")]
     pub course: SearchPhase,
     /// The latest report, if any.
     pub answer: Option<TaskResult>,
@@ -82,30 +87,30 @@ impl SubmittedTask {
     }
 
     /// A task about the user's own run.
-    pub fn about(bench: &PlayerState, task: impl FnOnce(&Link) -> Task) -> SubmittedTask {
-        let (Run { scenario, .. }, entry) = design::own_run(bench);
+    pub fn about(player: &PlayerState, task: impl FnOnce(&Link) -> Task) -> SubmittedTask {
+        let (Run { scenario, .. }, entry) = design::own_run(player);
         let task = task(&Link { entry: entry.map(|entry| entry.0), ..Link::of(scenario.clone()) });
         SubmittedTask { task, scenario: scenario.clone(), from: None, entry, mistake: None }
     }
 
     /// The default search of the user's own run for every property, optionally only after an instant.
-    pub fn default_search(bench: &PlayerState, from: Option<Instant>) -> SubmittedTask {
+    pub fn default_search(player: &PlayerState, from: Option<Instant>) -> SubmittedTask {
         let task = |link: &Link| Task::DefaultSearch(Request { from, keeps_going: true, ..Request::of(link) });
-        SubmittedTask { from, ..SubmittedTask::about(bench, task) }
+        SubmittedTask { from, ..SubmittedTask::about(player, task) }
     }
 }
 
 impl Inquiry {
-    pub fn is_under_way(&self) -> bool {
+    pub fn is_in_progress(&self) -> bool {
         self.course == SearchPhase::UnderWay
     }
 
     /// The first counterexample. An existing violation counts only if the search switched on a mistake.
-    pub fn found(&self) -> Option<&Break> {
+    pub fn found(&self) -> Option<&Counterexample> {
         match self.answer.as_ref()? {
-            TaskResult::Explored(account) if self.asked.mistake.is_some() => account.breaks.first(),
-            TaskResult::Explored(account) => account.new_break(),
-            TaskResult::Checked(account) => account.broken()?.opens.as_ref(),
+            TaskResult::Explored(search_report) if self.asked.mistake.is_some() => search_report.breaks.first(),
+            TaskResult::Explored(search_report) => search_report.new_break(),
+            TaskResult::Checked(search_report) => search_report.broken()?.opens.as_ref(),
             TaskResult::Searched(report) => Some(&report.headline_violation()?.run),
             _ => None,
         }
@@ -122,7 +127,7 @@ impl Inquiry {
     pub fn broken(&self) -> Option<&'static Property> {
         let id = match self.answer.as_ref()? {
             TaskResult::Explored(_) | TaskResult::Searched(_) => &self.found()?.property,
-            TaskResult::Checked(account) => &account.broken()?.property,
+            TaskResult::Checked(report) => &report.broken()?.property,
             _ => return None,
         };
         self.property(id)
@@ -145,8 +150,8 @@ impl Inquiry {
         Some(match (self.course, &self.answer) {
             (SearchPhase::UnderWay, _) => return None,
             (SearchPhase::Answered, Some(answer)) => self.describe_result(answer),
-            (SearchPhase::Stopped, Some(TaskResult::Explored(account))) => {
-                let (already, stopped) = (self.broken_already(account), account.stopped());
+            (SearchPhase::Stopped, Some(TaskResult::Explored(report))) => {
+                let (already, stopped) = (self.broken_already(report), report.stopped());
                 say!("{already}{stopped}", "{}{}", already.zh, stopped.zh)
             }
             (SearchPhase::Stopped, Some(answer)) => stopped(answer),
@@ -158,11 +163,11 @@ impl Inquiry {
     }
 
     /// A sentence listing the run's existing violations; empty if there are none.
-    pub fn broken_already(&self, account: &Account) -> Text {
+    pub fn broken_already(&self, report: &Report) -> Text {
         if self.asked.mistake.is_some() {
             return Text::same("");
         }
-        let titles: Vec<&Text> = account.broken_already().filter_map(|id| Some(&self.property(id)?.title)).collect();
+        let titles: Vec<&Text> = report.broken_already().filter_map(|id| Some(&self.property(id)?.title)).collect();
         if titles.is_empty() {
             return Text::same("");
         }
@@ -174,8 +179,8 @@ impl Inquiry {
     fn describe_result(&self, answer: &TaskResult) -> Text {
         let broken = self.broken().map(|property| &property.title);
         match (answer, broken) {
-            (TaskResult::Explored(account), Some(title)) => {
-                let already = self.broken_already(account);
+            (TaskResult::Explored(search_report), Some(title)) => {
+                let already = self.broken_already(search_report);
                 let size = self.little().unwrap_or(Text::same(""));
                 say!(
                     "{already}Counterexample found: “{title}” is violated. {size}.",
@@ -185,8 +190,8 @@ impl Inquiry {
                     size.zh
                 )
             }
-            (TaskResult::Checked(account), Some(title)) => {
-                let sentence = &account.sentence;
+            (TaskResult::Checked(search_report), Some(title)) => {
+                let sentence = &search_report.sentence;
                 say!(
                     "Counterexample found: “{title}” is violated. {sentence}.",
                     "找到反例，违反了“{}”。{}。",
@@ -194,15 +199,15 @@ impl Inquiry {
                     sentence.zh
                 )
             }
-            (TaskResult::Explored(account), None) => {
-                let (already, covered) = (self.broken_already(account), &account.sentence);
+            (TaskResult::Explored(search_report), None) => {
+                let (already, covered) = (self.broken_already(search_report), &search_report.sentence);
                 say!("{already}{covered}", "{}{}", already.zh, covered.zh)
             }
-            (TaskResult::Checked(account), None) => account.sentence.clone(),
+            (TaskResult::Checked(search_report), None) => search_report.sentence.clone(),
             (TaskResult::Searched(report), _) => report.verdicts.headline(&self.asked.scenario).1,
             (TaskResult::Swept(grid), _) => grid.summary(),
             (TaskResult::Mutated(report), _) => report.summary(),
-            (TaskResult::Sampled(survey), _) => survey.sentence(),
+            (TaskResult::Sampled(results), _) => results.sentence(),
             (TaskResult::LoadTested(report), _) => report.sentence(),
             (TaskResult::Reached(_), _) => {
                 Text::new("Found the minimum fault count for every key event", "已算出每个关键事件所需的最少故障数")
@@ -227,13 +232,13 @@ impl Inquiry {
         let more = |covered: u8| covered.checked_add(1).filter(|more| *more <= FAULTS_IN_ALL_MAX);
         let mut task = self.asked.task.clone();
         match (self.answer.as_ref()?, &mut task) {
-            (TaskResult::Explored(account), Task::SearchFaults(question))
-                if account.standing == SearchStatus::Covered =>
+            (TaskResult::Explored(report), Task::SearchFaults(question))
+                if report.standing == SearchStatus::Covered =>
             {
-                question.at_most = Some(more(account.covered?)?);
+                question.at_most = Some(more(report.covered?)?);
             }
-            (TaskResult::Checked(account), Task::SearchOrders(question))
-                if account.end == Some(End::Complete) && account.broken().is_none() && !question.faults.is_empty() =>
+            (TaskResult::Checked(report), Task::SearchOrders(question))
+                if report.end == Some(End::Complete) && report.broken().is_none() && !question.faults.is_empty() =>
             {
                 question.at_most = Some(more(question.at_most?)?);
             }
@@ -253,9 +258,9 @@ const LOST: Text = Text::new(
 /// The summary of a cancelled search.
 fn stopped(answer: &TaskResult) -> Text {
     match answer {
-        TaskResult::Explored(account) => account.stopped(),
-        TaskResult::Checked(account) => {
-            let (states, depth) = (grouped(account.states), account.depth);
+        TaskResult::Explored(search_report) => search_report.stopped(),
+        TaskResult::Checked(search_report) => {
+            let (states, depth) = (grouped(search_report.states), search_report.depth);
             say!(
                 "Incomplete: stopped after {states} states at depth {depth}; no violation so far",
                 "搜索未完成：停止时已搜索 {states} 个状态，深度为 {depth}；暂未发现反例"
@@ -264,8 +269,8 @@ fn stopped(answer: &TaskResult) -> Text {
         TaskResult::Searched(report) => report.cancelled(),
         TaskResult::Swept(grid) => grid.summary(),
         TaskResult::Mutated(report) => report.summary(),
-        TaskResult::Sampled(survey) => {
-            let so_far = survey.sentence();
+        TaskResult::Sampled(results) => {
+            let so_far = results.sentence();
             say!("Incomplete: {so_far}", "抽样未完成：{}", so_far.zh)
         }
         TaskResult::LoadTested(report) => report.stopped(),
@@ -279,34 +284,37 @@ fn stopped(answer: &TaskResult) -> Text {
 /// Starts a search and cancels any running one. The strip and the panel each keep their own result.
 pub fn begin(state: &mut State, asked: SubmittedTask) {
     // A search from the front page continues on the scenario's page.
-    if state.place == Place::Front {
-        state.place = Place::Scenario;
+    if state.place == Route::Front {
+        state.place = Route::Scenario;
         state.visits += 1;
     }
     if !asked.is_for_strip() {
-        beside::leave(state);
-        let bench = &mut state.bench;
-        bench.leave();
-        if bench.playing {
-            bench.pause();
+        saved_run::leave(state);
+        let player = &mut state.bench;
+        player.leave();
+        if player.playing {
+            player.pause();
         }
         match asked.task {
-            Task::DefaultSearch(_) => bench.close_drawer(),
-            _ => bench.section = Some(Section::Explore),
+            Task::DefaultSearch(_) => player.close_drawer(),
+            _ => player.section = Some(Section::Explore),
         }
     }
     start(state, asked, Trigger::User, true);
 }
 
 pub(super) fn start(state: &mut State, asked: SubmittedTask, trigger: Trigger, is_in_front: bool) {
-    if under_way(state).is_some_and(|running| running.asked.is_for_strip() != asked.is_for_strip()) {
+    if in_progress(state).is_some_and(|running| running.asked.is_for_strip() != asked.is_for_strip()) {
         stop(state);
     }
     // The count of actions keeps it apart from a search that has been closed.
     let numbers = [&state.inquiry, &state.strip].into_iter().flatten().map(|inquiry| inquiry.number.wrapping_add(1));
     let number = numbers.fold(state.acts, u32::max);
-    let (run, course, fixes) = (state.bench.run.clone(), SearchPhase::UnderWay, Vec::new());
-    put(state, Inquiry { number, asked, run, course, answer: None, took_micros: 0, trigger, is_in_front, fixes });
+    let (run, phase, fixes) = (state.bench.run.clone(), SearchPhase::UnderWay, Vec::new());
+    put(
+        state,
+        Inquiry { number, asked, run, course: phase, answer: None, took_micros: 0, trigger, is_in_front, fixes },
+    );
 }
 
 /// Chooses between the default search's result and the run, where only one fits.
@@ -319,15 +327,15 @@ pub(super) fn bring_to_front(state: &mut State, is_in_front: bool) {
 }
 
 /// The running search, if any.
-pub fn under_way(state: &State) -> Option<&Shared<Inquiry>> {
-    [&state.inquiry, &state.strip].into_iter().flatten().find(|inquiry| inquiry.is_under_way())
+pub fn in_progress(state: &State) -> Option<&Shared<Inquiry>> {
+    [&state.inquiry, &state.strip].into_iter().flatten().find(|inquiry| inquiry.is_in_progress())
 }
 
 /// Records a report from the running search.
 pub fn hear(state: &mut State, answer: TaskResult, done: bool, took_micros: u64) {
-    let Some(inquiry) = under_way(state) else { return };
-    let course = if done { SearchPhase::Answered } else { SearchPhase::UnderWay };
-    let mut inquiry = Inquiry { course, took_micros, ..(**inquiry).clone() };
+    let Some(inquiry) = in_progress(state) else { return };
+    let phase = if done { SearchPhase::Answered } else { SearchPhase::UnderWay };
+    let mut inquiry = Inquiry { course: phase, took_micros, ..(**inquiry).clone() };
     if let TaskResult::Searched(report) = &answer {
         for found in report.verdicts.rows.iter().filter_map(|row| row.counterexample.as_ref()) {
             if inquiry.fixes.iter().all(|(property, _)| *property != found.property) {
@@ -341,9 +349,9 @@ pub fn hear(state: &mut State, answer: TaskResult, done: bool, took_micros: u64)
 }
 
 /// Ends the running search without a result.
-pub fn end(state: &mut State, course: SearchPhase) {
-    let Some(inquiry) = under_way(state) else { return };
-    let inquiry = Inquiry { course, ..(**inquiry).clone() };
+pub fn end(state: &mut State, phase: SearchPhase) {
+    let Some(inquiry) = in_progress(state) else { return };
+    let inquiry = Inquiry { course: phase, ..(**inquiry).clone() };
     put(state, inquiry);
 }
 

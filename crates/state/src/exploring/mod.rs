@@ -1,9 +1,12 @@
 //! Searches for violations: their progress, their counterexamples, and the loop of finding, fixing and searching again.
 
-pub mod beside;
 pub mod command;
 pub mod design;
 pub mod fixes;
 pub mod inquiry;
+pub mod saved_run;
+
+#[doc(hidden)]
+pub use crate::deprecated::exploring::*;
 #[cfg(test)]
 mod tests;

@@ -27,7 +27,7 @@ fn search_until(mut state: State, is_wanted: impl Fn(&State) -> bool) -> State {
     let inquiry = state.inquiry.clone().expect("a search is requested");
     let mut work = Work::begin(&inquiry.asked.task, Share::WHOLE, CATALOGUE).expect("a valid task");
     loop {
-        let done = work.go_on(20_000);
+        let done = work.advance(20_000);
         let answer = Box::new(work.answer());
         state = after(&state, Command::Hear { number: inquiry.number, answer, done, took_micros: 0 });
         if done || is_wanted(&state) {
@@ -54,7 +54,7 @@ fn apply_fix(state: &State, property: Option<&str>) -> (String, State) {
 
 fn is_searching_the_run(state: &State) -> bool {
     let search = state.default_search().expect("the result is open");
-    search.is_under_way() && search.answer.is_none() && search.asked.scenario == state.bench.run.scenario
+    search.is_in_progress() && search.answer.is_none() && search.asked.scenario == state.bench.run.scenario
 }
 
 #[test]

@@ -16,7 +16,7 @@ pub fn ids_are_unique_and_can_be_typed(catalogue: Catalogue) {
     for protocol in catalogue.protocols() {
         assert!(is_id(protocol.id()) && seen.insert(protocol.id()), "protocol {}", protocol.id());
     }
-    for Listed { entry, .. } in catalogue.entries() {
+    for Listed { entry, .. } in catalogue.scenarios() {
         assert!(is_id(entry.id) && seen.insert(entry.id), "scenario {}", entry.id);
     }
     for protocol in catalogue.protocols() {
@@ -34,7 +34,7 @@ pub fn ids_are_unique_and_can_be_typed(catalogue: Catalogue) {
 
 /// The page uses the prefix to decide which protocol to load.
 pub fn a_scenario_is_named_after_its_protocol(catalogue: Catalogue) {
-    for Listed { protocol, entry } in catalogue.entries() {
+    for Listed { protocol, entry } in catalogue.scenarios() {
         let rest = entry.id.strip_prefix(protocol.id());
         assert!(rest.is_some_and(|rest| rest.starts_with('-')), "{} is of {}", entry.id, protocol.id());
     }
@@ -59,10 +59,10 @@ pub fn all_text_is_bilingual(catalogue: Catalogue) {
                 choices.iter().for_each(|choice| named(&what, &choice.name));
             }
         }
-        for intervention in protocol.interventions() {
-            in_both_languages(intervention.key, &intervention.name);
-            in_both_languages(intervention.key, &intervention.help);
-            intervention.arguments.iter().for_each(|argument| named(argument.key, &argument.name));
+        for custom_fault in protocol.interventions() {
+            in_both_languages(custom_fault.key, &custom_fault.name);
+            in_both_languages(custom_fault.key, &custom_fault.help);
+            custom_fault.arguments.iter().for_each(|argument| named(argument.key, &argument.name));
         }
         for property in protocol.properties() {
             in_both_languages(property.id, &property.title);
@@ -75,7 +75,7 @@ pub fn all_text_is_bilingual(catalogue: Catalogue) {
         let topology = protocol.topology(&Values::defaults(protocol.parameters()));
         topology.nodes.iter().for_each(|node| named(node.name, &node.title));
     }
-    for Listed { entry, .. } in catalogue.entries() {
+    for Listed { entry, .. } in catalogue.scenarios() {
         in_both_languages(entry.id, &entry.question);
         in_both_languages(entry.id, &entry.answer);
         entry.suggestions.iter().for_each(|suggestion| in_both_languages(entry.id, &suggestion.name));
@@ -83,7 +83,7 @@ pub fn all_text_is_bilingual(catalogue: Catalogue) {
 }
 
 pub fn node_ids_are_short_and_differ_from_kinds(catalogue: Catalogue) {
-    for Listed { protocol, entry } in catalogue.entries() {
+    for Listed { protocol, entry } in catalogue.scenarios() {
         let scenario = Listed { protocol, entry }.scenario();
         let topology = protocol.topology(&scenario.values);
         let mut names = BTreeSet::new();
@@ -96,9 +96,9 @@ pub fn node_ids_are_short_and_differ_from_kinds(catalogue: Catalogue) {
 }
 
 pub fn scenario_links_round_trip(catalogue: Catalogue) {
-    for listed in catalogue.entries() {
+    for listed in catalogue.scenarios() {
         let id = listed.entry.id;
-        let short = Link::of_entry(listed);
+        let short = Link::of_scenario(listed);
         assert_eq!(short.to_string(), format!("1/{id}"));
         let long = Link::of(listed.scenario());
         for link in [short, long] {
@@ -111,7 +111,7 @@ pub fn scenario_links_round_trip(catalogue: Catalogue) {
 }
 
 pub fn faults_use_canonical_syntax_and_have_descriptions(catalogue: Catalogue) {
-    for listed in catalogue.entries() {
+    for listed in catalogue.scenarios() {
         let scenario = listed.scenario();
         let topology = listed.protocol.topology(&scenario.values);
         let notation = Notation::new(listed.protocol, &topology);
@@ -124,7 +124,7 @@ pub fn faults_use_canonical_syntax_and_have_descriptions(catalogue: Catalogue) {
 }
 
 pub fn suggestions_are_valid(catalogue: Catalogue) {
-    for listed in catalogue.entries() {
+    for listed in catalogue.scenarios() {
         let scenario = listed.scenario();
         let id = listed.entry.id;
         for suggestion in listed.entry.suggestions {

@@ -4,7 +4,7 @@ use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::run::Run;
 use faultline_scenario::window::{long_enough, outlasting};
-use faultline_sim::fault::{Fault, Place};
+use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{Ending, StepKind};
 use std::collections::BTreeSet;
@@ -31,7 +31,7 @@ pub fn a_late_crash_gets_the_same_reaction_as_an_early_one(catalogue: Catalogue)
         }
         let late = EARLY + timeout.times(3);
         let with = |crash: Option<Span>, until: Span| {
-            let stop = |node, at| Fault::Crash { node, place: Place::At(Instant::START + at) };
+            let stop = |node, at| Fault::Crash { node, place: InjectionPoint::At(Instant::START + at) };
             let idle = clients.iter().map(|client| stop(*client, Span::ZERO));
             Scenario { faults: idle.chain(crash.map(|at| stop(node, at))).collect(), until, ..scenario.clone() }
         };

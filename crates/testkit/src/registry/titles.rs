@@ -37,7 +37,7 @@ fn back_reference(question: &Text) -> Option<String> {
 }
 
 pub fn every_question_stands_alone(catalogue: Catalogue) {
-    let dependent = catalogue.entries().filter_map(|Listed { entry, .. }| {
+    let dependent = catalogue.scenarios().filter_map(|Listed { entry, .. }| {
         back_reference(&entry.question).map(|words| format!("{}: “{words}” refers to another scenario", entry.id))
     });
     let dependent: Vec<String> = dependent.collect();

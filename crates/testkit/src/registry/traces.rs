@@ -52,7 +52,7 @@ pub fn measures_and_charts_survive_worker_transfer(catalogue: Catalogue) {
     for protocol in catalogue.protocols() {
         let run = Run::of(Link::read(&format!("1/{}", protocol.id()), catalogue).unwrap().scenario);
         let arrived = WireRun::of(&run).into_run(run.scenario.clone()).unwrap();
-        assert!(arrived.is_elsewhere());
+        assert!(arrived.is_remote());
         assert_eq!(arrived.measures(), run.measures(), "{}", protocol.id());
         assert_eq!(arrived.charts(), run.charts(), "{}", protocol.id());
     }
@@ -67,7 +67,7 @@ pub fn every_event_is_narrated_in_both_languages(catalogue: Catalogue) {
             let what = format!("{}, event {}", listed.entry.id, scene.event);
             in_both_languages(&what, &scene.narration);
             assert!(!scene.narration.en.contains(['{', '}']), "{what}: {}", scene.narration.en);
-            scene.nodes.iter().filter_map(|node| node.face.as_ref()).for_each(|face| named(&what, &face.word));
+            scene.nodes.iter().filter_map(|node| node.face.as_ref()).for_each(|status| named(&what, &status.word));
         }
     }
 }

@@ -19,8 +19,8 @@ pub fn every_property_has_its_expected_verdict(catalogue: Catalogue) {
             }
             assert!(!expectation.because.is_empty(), "{id}: why {}?", expectation.property);
         }
-        for judged in &run.verdicts {
-            let (property, verdict) = (judged.property.id, judged.verdict.word());
+        for result in &run.verdicts {
+            let (property, verdict) = (result.property.id, result.verdict.word());
             match listed.expected(property) {
                 None => wrong.push(format!("{id} has no expectation for {property}; it is {verdict}")),
                 Some(expected) if expected.word() != verdict => {
@@ -28,7 +28,7 @@ pub fn every_property_has_its_expected_verdict(catalogue: Catalogue) {
                 }
                 Some(_) => {}
             }
-            if let Verdict::Violated { why, .. } | Verdict::NotYet { why } = &judged.verdict {
+            if let Verdict::Violated { why, .. } | Verdict::NotYet { why } = &result.verdict {
                 in_both_languages(id, why);
             }
         }
@@ -37,7 +37,7 @@ pub fn every_property_has_its_expected_verdict(catalogue: Catalogue) {
 }
 
 pub fn every_scenario_checks_its_main_property(catalogue: Catalogue) {
-    for listed in catalogue.entries() {
+    for listed in catalogue.scenarios() {
         let (id, about) = (listed.entry.id, listed.entry.about);
         if let Err(why) = listed.scenario().property(about) {
             panic!("{id} is about {about}, which {why}");
@@ -66,15 +66,15 @@ pub fn headlines_are_short(catalogue: Catalogue) {
 
 pub fn headlines_match_verdicts(catalogue: Catalogue) {
     for (listed, run) in runs(catalogue) {
-        for judged in &run.verdicts {
-            let VerdictTexts { so_far, broken, held } = &judged.property.says;
-            let at_end = if judged.verdict == Verdict::Holds { held } else { broken };
-            let what = format!("{}: {}", listed.entry.id, judged.property.id);
-            assert_eq!(run.says(judged, run.len() - 1), at_end, "{what}");
-            match judged.verdict {
-                Verdict::Violated { at, .. } if judged.property.kind == PropertyKind::Always => {
-                    assert_eq!(run.says(judged, at), broken, "{what}");
-                    assert!(at == 0 || run.says(judged, at - 1) == so_far, "{what}");
+        for result in &run.verdicts {
+            let VerdictTexts { so_far, broken, held } = &result.property.says;
+            let at_end = if result.verdict == Verdict::Holds { held } else { broken };
+            let what = format!("{}: {}", listed.entry.id, result.property.id);
+            assert_eq!(run.verdict_text(result, run.len() - 1), at_end, "{what}");
+            match result.verdict {
+                Verdict::Violated { at, .. } if result.property.kind == PropertyKind::Always => {
+                    assert_eq!(run.verdict_text(result, at), broken, "{what}");
+                    assert!(at == 0 || run.verdict_text(result, at - 1) == so_far, "{what}");
                 }
                 _ => {}
             }
@@ -96,8 +96,8 @@ pub fn every_safety_property_has_a_counterexample(catalogue: Catalogue) {
         // A run-time error would be a bug in the program, so no scenario shows one.
         let mut broken = BTreeSet::from([NO_ERRORS]);
         for (_, run) in runs(catalogue).iter().filter(|(listed, _)| listed.protocol.id() == protocol.id()) {
-            let violated = run.verdicts.iter().filter(|judged| matches!(judged.verdict, Verdict::Violated { .. }));
-            broken.extend(violated.map(|judged| judged.property.id));
+            let violated = run.verdicts.iter().filter(|result| matches!(result.verdict, Verdict::Violated { .. }));
+            broken.extend(violated.map(|result| result.property.id));
         }
         let safety = protocol.properties().iter().filter(|property| property.kind == PropertyKind::Always);
         let missing = safety.filter(|property| !broken.contains(property.id));
@@ -137,6 +137,6 @@ pub fn each_mistake_causes_its_violation(catalogue: Catalogue) {
 
 /// A liveness property that is still unmet at the end of the run counts as violated.
 fn is_violated(run: &Run, property: &str) -> bool {
-    let mut judged = run.verdicts.iter().filter(|judged| judged.property.id == property);
-    judged.any(|judged| matches!(judged.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. }))
+    let mut result = run.verdicts.iter().filter(|result| result.property.id == property);
+    result.any(|result| matches!(result.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. }))
 }

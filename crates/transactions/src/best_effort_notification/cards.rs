@@ -13,7 +13,7 @@ use crate::components::messaging::cards::{
 };
 use crate::components::messaging::client::Client;
 use crate::components::messaging::consumer::Inbox;
-use crate::components::messaging::show::Look;
+use crate::components::messaging::show::NodeAccess;
 use crate::components::messaging::tables::Tables;
 use crate::components::order_cards::{flagged, joined, listed, qualified};
 use faultline_components::broker::server::Server;
@@ -76,7 +76,7 @@ fn notifier_card(settings: &Settings, notifier: Option<&Notifier>, disk: &Notice
     card.band(settings.business().band(kind, Some(transaction), label, short))
 }
 
-pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> MessageLabel {
+pub(super) fn label(message: &Message, context: &EventContext, settings: &Settings) -> MessageLabel {
     let business = &settings.business();
     let (name, content) = match message {
         Message::Client(message) => return client_label(business, message),
@@ -92,10 +92,10 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
         }
         Message::Notice(Notice::Success { transaction }) => {
             let label = business.label(*transaction, Text::same("success"), None);
-            return qualified(label, duplicate::<Receiver>(moment, *transaction));
+            return qualified(label, duplicate::<Receiver>(context, *transaction));
         }
-        // A forged notification is an intervention, not a message.
-        Message::Notice(Notice::Failure { .. }) if is_forgery_rejected(moment) => {
+        // A forged notification is a custom fault, not a message.
+        Message::Notice(Notice::Failure { .. }) if is_forgery_rejected(context) => {
             (Text::new("rejected", "拒绝"), Some(Text::new("bad signature", "验签失败")))
         }
         Message::Notice(Notice::Failure { .. }) if !settings.confirms() => {
@@ -106,7 +106,7 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
     business.label(Transaction::of(message), name, content)
 }
 
-fn is_forgery_rejected(moment: &Moment) -> bool {
-    matches!(moment.step().kind, StepKind::Strike(_))
-        && moment.runs::<Receiver>().is_some_and(|(receiver, _)| receiver.checks_signatures())
+fn is_forgery_rejected(context: &EventContext) -> bool {
+    matches!(context.step().kind, StepKind::Strike(_))
+        && context.runs::<Receiver>().is_some_and(|(receiver, _)| receiver.checks_signatures())
 }

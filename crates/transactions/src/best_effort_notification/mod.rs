@@ -32,9 +32,9 @@ mod tests;
 mod words;
 
 use crate::components::database::Transaction;
-use crate::components::flexible::{self, ServiceRows};
+use crate::components::eventual::{self, ServiceRows};
 use crate::components::messaging::client::{self, Client};
-use crate::components::messaging::show::{self, Look, Place};
+use crate::components::messaging::show::{self, NodeAccess, ServiceNode};
 use crate::components::messaging::{self, CLIENT, Event, Service, parameters as shared};
 use crate::components::ranges::Ranges;
 use faultline_components::broker;
@@ -54,8 +54,8 @@ faultline_protocol::scenarios!(BestEffortNotification, "best_effort_notification
 
 type Broker = Server<Message, Event>;
 
-static INTERVENTIONS: &[Intervention] = &[
-    Intervention {
+static CUSTOM_FAULTS: &[CustomFault] = &[
+    CustomFault {
         key: "forge",
         name: Text::new("Forged notification", "收到伪造的通知"),
         help: Text::new(
@@ -77,12 +77,12 @@ impl Definition for BestEffortNotification {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [Intervention] = INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = &properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["keeps-to-its-schedule", "told-or-given-up", "every-order-is-answered"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
@@ -115,32 +115,38 @@ impl Definition for BestEffortNotification {
         Assumptions::with_clients::<Client<Message>>(topology).excluding(&["clean"])
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
-    fn cards(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+    fn cards(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
         cards::cards(world, settings).unwrap_or_default()
     }
 
-    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
-        Some(cards::label(message.payload.get()?, moment, settings))
+    fn label(message: &trace::Message, context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, context, settings))
     }
 
-    fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
-        let sender = Look::node::<Sender>(world, SENDER_NODE);
-        let receiver = Look::node::<Receiver>(world, RECEIVER_NODE);
-        let broker = Look::node::<Broker>(world, BROKER);
-        let notifier = Look::node::<Notifier>(world, NOTIFIER);
+    fn panels(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
+        let sender = NodeAccess::node::<Sender>(world, SENDER_NODE);
+        let receiver = NodeAccess::node::<Receiver>(world, RECEIVER_NODE);
+        let broker = NodeAccess::node::<Broker>(world, BROKER);
+        let notifier = NodeAccess::node::<Notifier>(world, NOTIFIER);
         let (Some((sender, stock)), Some((receiver, payments)), Some((server, disk)), Some((notifier, notices))) =
             (sender, receiver, broker, notifier)
         else {
             return Vec::new();
         };
-        let sender_place =
-            Place { node: SENDER_NODE, working: sender.map(|sender| sender.desk().tables()), stored: stock };
-        let receiver_place =
-            Place { node: RECEIVER_NODE, working: receiver.map(|receiver| receiver.desk().tables()), stored: payments };
+        let sender_place = ServiceNode {
+            node: SENDER_NODE,
+            working: sender.map(|sender| sender.volatile_state().tables()),
+            stored: stock,
+        };
+        let receiver_place = ServiceNode {
+            node: RECEIVER_NODE,
+            working: receiver.map(|receiver| receiver.volatile_state().tables()),
+            stored: payments,
+        };
         let in_hands = |transaction| in_hands(world, transaction);
         let ledger = show::ledger(&settings.business(), &sender_place, &receiver_place, in_hands);
         let is_delivered = |offset| server.is_some_and(|server| server.is_delivered(offset));
@@ -155,7 +161,7 @@ fn notices_mailbox(notices: &Notices, gaps: usize) -> Mailbox {
     let limit = gaps + 1;
     let letters = notices.rows().map(|row| {
         let attempts = row.attempts;
-        let (state, mood) = match row.status {
+        let (state, kind) = match row.status {
             Status::Due(_) => {
                 (say!("{attempts} of {limit} attempts", "已通知 {attempts}/{limit} 次"), StatusKind::Waiting)
             }
@@ -168,13 +174,13 @@ fn notices_mailbox(notices: &Notices, gaps: usize) -> Mailbox {
                 StatusKind::Decided(Outcome::Abort),
             ),
         };
-        QueuedMessage { name: row.event.transaction.to_string(), state, mood }
+        QueuedMessage { name: row.event.transaction.to_string(), state, mood: kind }
     });
     Mailbox { node: NOTIFIER, name: Text::new("Notifications", "通知表"), letters: letters.collect() }
 }
 
 /// Whether a live node or a disk holds the order's notification, for delivery or manual handling.
-fn in_hands(look: &impl Look, transaction: Transaction) -> bool {
+fn in_hands(look: &impl NodeAccess, transaction: Transaction) -> bool {
     let sender = look.node::<Sender>(SENDER_NODE);
     let at_sender = sender.is_some_and(|(_, disk)| disk.table.to_hand_over().any(|waiting| waiting == transaction));
     let at_broker = || {
@@ -190,7 +196,7 @@ fn in_hands(look: &impl Look, transaction: Transaction) -> bool {
     let at_receiver = || {
         look.node::<Receiver>(RECEIVER_NODE).is_some_and(|(receiver, disk)| {
             let reconciles = receiver.is_some_and(Receiver::reconciles);
-            let working = receiver.is_some_and(|receiver| receiver.desk().tables().has(transaction));
+            let working = receiver.is_some_and(|receiver| receiver.volatile_state().tables().has(transaction));
             reconciles || working || disk.table.has_rejected(transaction)
         })
     };
@@ -205,7 +211,7 @@ fn first_unsettled(view: &View) -> Option<Transaction> {
     sender.done.difference(table.settled()).next().map(Transaction)
 }
 
-impl flexible::Probe for BestEffortNotification {
+impl eventual::Probe for BestEffortNotification {
     fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
         let stock = || view.node::<Sender>(node).map(|(_, disk)| &disk.books);
         stock().or_else(|| view.node::<Receiver>(node).map(|(_, disk)| &disk.books))

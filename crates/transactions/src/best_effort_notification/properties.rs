@@ -6,7 +6,7 @@ use super::notifier::Notifier;
 use super::schedule::Schedule;
 use super::settings::NOTIFIER;
 use crate::components::database::Transaction;
-use crate::components::flexible;
+use crate::components::eventual;
 use crate::components::messaging;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
@@ -33,21 +33,21 @@ pub const TOLD_OR_GIVEN_UP: PropertySpec = eventually(
 
 /// All properties.
 pub static PROPERTIES: [Property; 8] = [
-    flexible::no_effect_twice::<BestEffortNotification>(),
+    eventual::no_effect_twice::<BestEffortNotification>(),
     messaging::committed_first::<BestEffortNotification>(),
     messaging::in_hands::<BestEffortNotification>(),
-    SCHEDULE.watched(|| watching(Keeps::default(), Keeps::judge)),
-    flexible::all_or_nothing::<BestEffortNotification>(),
+    SCHEDULE.watched(|| watching(KeepsTrying::default(), KeepsTrying::evaluate)),
+    eventual::all_or_nothing::<BestEffortNotification>(),
     TOLD_OR_GIVEN_UP.watched(confirmed_or_abandoned),
-    flexible::conserved::<BestEffortNotification>(),
-    flexible::answered::<BestEffortNotification>(),
+    eventual::conserved::<BestEffortNotification>(),
+    eventual::answered::<BestEffortNotification>(),
 ];
 
 /// Each order's attempt count and last attempt time.
 #[derive(Clone, Default, Serialize)]
-struct Keeps(SortedMap<Transaction, (u32, u64)>);
+struct KeepsTrying(SortedMap<Transaction, (u32, u64)>);
 
-impl Keeps {
+impl KeepsTrying {
     /// Records an attempt. Returns the number of earlier attempts and how early this one is.
     fn attempt(&mut self, transaction: Transaction, at: Instant, gaps: &[Span]) -> Option<(u32, Span)> {
         let (attempts, last) = self.0.get(&transaction).copied().unwrap_or_default();
@@ -60,7 +60,7 @@ impl Keeps {
         (at.as_micros() < due).then(|| (attempts, Span::micros(due - at.as_micros())))
     }
 
-    fn judge(&mut self, view: &View) -> MonitorOutput {
+    fn evaluate(&mut self, view: &View) -> MonitorOutput {
         let notice = view.sent().filter(|message| message.name.from == NOTIFIER);
         let Some(Message::Notice(Notice::Notify { event, .. })) =
             notice.and_then(|message| message.payload.get::<Message>())
@@ -94,7 +94,7 @@ fn confirmed_or_abandoned() -> Box<dyn Monitor> {
         if outstanding.has_begun() && !may_have_changed {
             return MonitorOutput::Unchanged;
         }
-        outstanding.judge(super::first_unsettled(view), |transaction| {
+        outstanding.evaluate(super::first_unsettled(view), |transaction| {
             say!(
                 "the notification for order {transaction:#} is neither confirmed nor abandoned",
                 "订单 {transaction:#} 的通知既未被接收方确认，也未被标记为已放弃"

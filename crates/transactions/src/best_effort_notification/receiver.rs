@@ -4,7 +4,7 @@ use super::message::{Message, Notice, ReceiverTimer};
 use super::settings::{Mistake, NOTIFIER, SENDER_NODE, Settings};
 use crate::components::business::Order;
 use crate::components::database::Transaction;
-use crate::components::flexible::Operation;
+use crate::components::eventual::Operation;
 use crate::components::messaging::consumer::{Inbox, Row};
 use crate::components::messaging::tables::{Record, Tables, VolatileState};
 use crate::components::messaging::{Event, RECEIVER};
@@ -16,14 +16,14 @@ use faultline_sim::sorted::SortedMap;
 pub struct Receiver {
     #[serde(skip)]
     settings: Settings,
-    desk: VolatileState<Inbox>,
+    volatile: VolatileState<Inbox>,
     /// Failure counts per order.
     failures: SortedMap<Transaction, u8>,
 }
 
 impl Receiver {
-    pub fn desk(&self) -> &VolatileState<Inbox> {
-        &self.desk
+    pub fn volatile_state(&self) -> &VolatileState<Inbox> {
+        &self.volatile
     }
 
     /// Whether reconciliation is enabled.
@@ -42,7 +42,7 @@ impl Receiver {
             return;
         }
         if self.is_duplicate(transaction) {
-            if self.desk.tables() != turn.disk() {
+            if self.volatile.tables() != turn.disk() {
                 turn.fsync();
             }
             self.respond(transaction, turn);
@@ -63,17 +63,17 @@ impl Receiver {
 
     /// Whether the order ID is already known.
     fn is_duplicate(&self, transaction: Transaction) -> bool {
-        let inbox = self.desk.table();
+        let inbox = self.volatile.table();
         inbox.has_rejected(transaction) || (inbox.has_seen(transaction) && self.settings.mistake != Mistake::NoNumber)
     }
 
     /// Applies the order and writes its dedup record in one local transaction, or records a refusal.
     fn apply_order(&mut self, Event { transaction, order }: Event, turn: &mut Turn<Self>) {
-        let record = match self.desk.allows(Operation::Action, order) {
-            true => self.desk.local(transaction, Operation::Action, order, Some(Row::Seen { transaction })),
+        let record = match self.volatile.allows(Operation::Action, order) {
+            true => self.volatile.local(transaction, Operation::Action, order, Some(Row::Seen { transaction })),
             false => Record::Row(Row::Rejected { transaction }),
         };
-        self.desk.write(record, turn);
+        self.volatile.write(record, turn);
     }
 
     fn respond(&self, transaction: Transaction, turn: &mut Turn<Self>) {
@@ -93,7 +93,7 @@ impl Receiver {
     /// Applies committed orders whose notifications were missed.
     fn reconcile(&mut self, events: &[Event], turn: &mut Turn<Self>) {
         for event in events {
-            if !self.is_duplicate(event.transaction) && !self.desk.table().has_seen(event.transaction) {
+            if !self.is_duplicate(event.transaction) && !self.volatile.table().has_seen(event.transaction) {
                 self.apply_order(*event, turn);
             }
         }
@@ -107,8 +107,8 @@ impl Role for Receiver {
     type Setup = Settings;
 
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
-        let desk = VolatileState::recovered(&settings.business(), RECEIVER, turn.disk());
-        let receiver = Receiver { settings: *settings, desk, failures: SortedMap::new() };
+        let volatile = VolatileState::recovered(&settings.business(), RECEIVER, turn.disk());
+        let receiver = Receiver { settings: *settings, volatile, failures: SortedMap::new() };
         receiver.schedule_reconciliation(turn);
         receiver
     }
@@ -139,12 +139,12 @@ impl Role for Receiver {
                 self.on_notification(event, false, turn);
                 true
             }
-            _ => self.desk.intervene(key, arguments),
+            _ => self.volatile.intervene(key, arguments),
         }
     }
 
     fn face(&self, disk: &Tables<Inbox>) -> NodeStatus {
-        match (self.desk.is_ahead_of(disk), disk.table.rows().next()) {
+        match (self.volatile.is_ahead_of(disk), disk.table.rows().next()) {
             (true, _) => NodeStatus { word: Text::new("working", "执行中"), mood: StatusKind::Busy },
             (false, None) => NodeStatus { word: Text::new("not notified", "未收到通知"), mood: StatusKind::Idle },
             (false, Some(_)) => NodeStatus { word: Text::new("notified", "已收到通知"), mood: StatusKind::Idle },

@@ -5,7 +5,7 @@ use super::message::{Message, Notice, Republish};
 use super::settings::{BROKER, PUBLISH_RETRY, Settings, TOPIC};
 use crate::components::business::Order;
 use crate::components::database::Transaction;
-use crate::components::flexible::Operation;
+use crate::components::eventual::Operation;
 use crate::components::messaging::tables::{Record, Tables, VolatileState};
 use crate::components::messaging::{CLIENT, Event, SENDER, client};
 use faultline_components::broker::message::Message as Brokered;
@@ -75,27 +75,29 @@ impl Durable for Orders {
 /// The sender's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Sender {
-    desk: VolatileState<Orders>,
+    volatile: VolatileState<Orders>,
 }
 
 impl Sender {
-    pub fn desk(&self) -> &VolatileState<Orders> {
-        &self.desk
+    pub fn volatile_state(&self) -> &VolatileState<Orders> {
+        &self.volatile
     }
 
     /// Handles an order, deduplicating by ID.
     fn on_order(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
-        if self.desk.tables().has(transaction) {
+        if self.volatile.tables().has(transaction) {
             if !turn.disk().has(transaction) {
                 turn.fsync();
             }
             self.respond(transaction, Outcome::Commit, turn);
-        } else if self.desk.table().rejected.contains(&transaction) || !self.desk.allows(Operation::Message, order) {
-            self.desk.write(Record::Row(Row::Rejected { transaction }), turn);
+        } else if self.volatile.table().rejected.contains(&transaction)
+            || !self.volatile.allows(Operation::Message, order)
+        {
+            self.volatile.write(Record::Row(Row::Rejected { transaction }), turn);
             self.respond(transaction, Outcome::Abort, turn);
         } else {
             let row = Row::Committed { event: Event { transaction, order } };
-            self.desk.write(self.desk.local(transaction, Operation::Message, order, Some(row)), turn);
+            self.volatile.write(self.volatile.local(transaction, Operation::Message, order, Some(row)), turn);
             self.respond(transaction, Outcome::Commit, turn);
             self.publish(transaction, turn);
         }
@@ -106,7 +108,7 @@ impl Sender {
     }
 
     fn publish(&self, transaction: Transaction, turn: &mut Turn<Self>) {
-        let table = self.desk.table();
+        let table = self.volatile.table();
         if let Some(body) = table.event(transaction).filter(|_| table.to_hand_over.contains(&transaction)) {
             turn.send(BROKER, Message::Broker(Brokered::Publish { topic: TOPIC, body }));
             turn.set(Republish(transaction), PUBLISH_RETRY);
@@ -115,8 +117,8 @@ impl Sender {
 
     fn on_published(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         turn.cancel(Republish(transaction));
-        if self.desk.table().to_hand_over.contains(&transaction) {
-            self.desk.write(Record::Row(Row::HandedOver { transaction }), turn);
+        if self.volatile.table().to_hand_over.contains(&transaction) {
+            self.volatile.write(Record::Row(Row::HandedOver { transaction }), turn);
         }
     }
 }
@@ -129,8 +131,8 @@ impl Role for Sender {
 
     /// Recovery: republishes every unacknowledged message.
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
-        let sender = Sender { desk: VolatileState::recovered(&settings.business(), SENDER, turn.disk()) };
-        let unpublished: Vec<Transaction> = sender.desk.table().to_hand_over().collect();
+        let sender = Sender { volatile: VolatileState::recovered(&settings.business(), SENDER, turn.disk()) };
+        let unpublished: Vec<Transaction> = sender.volatile.table().to_hand_over().collect();
         unpublished.into_iter().for_each(|transaction| sender.publish(transaction, turn));
         sender
     }
@@ -154,7 +156,7 @@ impl Role for Sender {
     }
 
     fn face(&self, disk: &Tables<Orders>) -> NodeStatus {
-        if self.desk.is_ahead_of(disk) {
+        if self.volatile.is_ahead_of(disk) {
             NodeStatus { word: Text::new("working", "执行中"), mood: StatusKind::Busy }
         } else if disk.table.to_hand_over().next().is_some() {
             NodeStatus { word: Text::new("publishing", "发布中"), mood: StatusKind::Holding }

@@ -3,7 +3,7 @@
 use super::properties;
 use super::schedule::Schedule;
 use crate::components::business::Business;
-use crate::components::flexible;
+use crate::components::eventual;
 use crate::components::messaging;
 use crate::components::messaging::parameters::{self as shared, LatencyModel};
 use faultline_components::broker::{self, Flush, Retry, Subscription};
@@ -103,16 +103,16 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// the notifier keeps its queue in memory
-    #[mistake("memory-queue", "待通知的记录只放在内存里", messaging::claim::IN_HANDS)]
+    #[mistake("memory-queue", "待通知的记录只放在内存里", messaging::property::IN_HANDS)]
     MemoryQueue,
     /// treat any response as success
-    #[mistake("any-answer", "收到任何响应都算确认", messaging::claim::IN_HANDS)]
+    #[mistake("any-answer", "收到任何响应都算确认", messaging::property::IN_HANDS)]
     AnyAnswer,
     /// the receiver doesn't deduplicate by order ID
-    #[mistake("no-number", "接收方不按订单号去重", flexible::claim::NO_EFFECT_TWICE)]
+    #[mistake("no-number", "接收方不按订单号去重", eventual::property::NO_EFFECT_TWICE)]
     NoNumber,
     /// the receiver doesn't verify signatures
-    #[mistake("no-signature", "接收方不验签", messaging::claim::COMMITTED_FIRST)]
+    #[mistake("no-signature", "接收方不验签", messaging::property::COMMITTED_FIRST)]
     NoSignature,
     /// retry immediately, without backoff
     #[mistake("impatient", "失败后立即重试，不按间隔等待", properties::SCHEDULE)]

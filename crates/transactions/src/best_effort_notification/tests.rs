@@ -1,8 +1,8 @@
 //! Notification tests: the published schedules, random faults and fault search.
 
 use super::BestEffortNotification;
-use crate::components::flexible::claim as flexible;
-use crate::components::messaging::claim as messaging;
+use crate::components::eventual::property as eventual;
+use crate::components::messaging::property as messaging;
 use crate::tests as trial;
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
@@ -127,7 +127,7 @@ fn fault_search_finds_violations_only_in_unsafe_configurations() {
     };
     for (mistake, property, faults, min_faults) in [
         ("mistake=memory-queue&", messaging::IN_HANDS, "crash", 1),
-        ("mistake=no-number&", flexible::NO_EFFECT_TWICE, "drop", 1),
+        ("mistake=no-number&", eventual::NO_EFFECT_TWICE, "drop", 1),
     ] {
         assert_eq!(safety(mistake, property.id, faults, 2), Some(min_faults), "{mistake}");
     }

@@ -57,7 +57,7 @@ pub static TERMS: &[Term] = terms![
     OWN
 ];
 
-/// Terms for the notifier's records and the `forge` intervention.
+/// Terms for the notifier's records and the `forge` custom fault.
 const OWN: &[Term] = &[
     term(
         "notice",

@@ -240,13 +240,13 @@ impl Business {
             name: Text::new("Total value (¥)", "总价值（元）"),
             expected,
             now,
-            under_way: Self::under_way(&sites[..2]),
+            under_way: Self::in_progress(&sites[..2]),
             parts: Vec::new(),
         })
     }
 
     /// Whether an order is committed at one of the sites and still open at another.
-    fn under_way(sites: &[Site]) -> bool {
+    fn in_progress(sites: &[Site]) -> bool {
         let open_at = |site: &Site| -> Vec<Transaction> {
             match site.database {
                 Some(database) => database.open().map(|(transaction, _)| transaction).collect(),

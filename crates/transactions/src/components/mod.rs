@@ -3,7 +3,7 @@
 pub mod atomic_commitment;
 pub mod business;
 pub mod database;
-pub mod flexible;
+pub mod eventual;
 pub mod messaging;
 pub mod order_cards;
 pub mod orders;

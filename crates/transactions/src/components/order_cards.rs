@@ -65,8 +65,8 @@ pub fn qualified(label: MessageLabel, reason: Option<Text>) -> MessageLabel {
 }
 
 /// "no effect", if the node responds to a request without having written anything.
-pub fn without_effect(moment: &Moment) -> Option<Text> {
-    let is_skipped = matches!(moment.step().kind, StepKind::Deliver(_)) && moment.written().next().is_none();
+pub fn without_effect(context: &EventContext) -> Option<Text> {
+    let is_skipped = matches!(context.step().kind, StepKind::Deliver(_)) && context.written().next().is_none();
     is_skipped.then_some(Text::new("no effect", "未执行"))
 }
 

@@ -59,7 +59,7 @@ impl<T> Orders<T> {
     }
 
     /// Records an order's result, and returns whether the order was still pending.
-    pub fn answer(&mut self, transaction: Transaction, outcome: Outcome) -> bool {
+    pub fn record_outcome(&mut self, transaction: Transaction, outcome: Outcome) -> bool {
         let was_waiting = self.waiting.remove(&transaction).is_some();
         match outcome {
             Outcome::Commit => self.tally.committed += u32::from(was_waiting),
@@ -84,7 +84,7 @@ impl<T> Orders<T> {
         (!self.lost_its_memory).then(|| self.waiting.first().map(|(first, _)| *first).or(to_place))
     }
 
-    pub fn face(&self) -> NodeStatus {
+    pub fn status(&self) -> NodeStatus {
         match self.unanswered() {
             None => NodeStatus { word: Text::new("restarted", "已重启"), mood: StatusKind::Idle },
             Some(None) => NodeStatus { word: Text::new("done", "完成"), mood: StatusKind::Idle },

@@ -8,13 +8,13 @@ use super::settings::{Mistake, SENDER_NODE, Settings};
 use super::{Broker, Payments, in_hands};
 use crate::components::business::Business;
 use crate::components::database::Transaction;
-use crate::components::flexible::{Posting, ServiceRows};
+use crate::components::eventual::{Posting, ServiceRows};
 use crate::components::messaging::cards::{
     Committed, broker_card, broker_label, client_label, consumer_label, duplicate, receiver_card, sender_card,
 };
 use crate::components::messaging::client::Client;
 use crate::components::messaging::consumer::Inbox;
-use crate::components::messaging::show::Look;
+use crate::components::messaging::show::NodeAccess;
 use crate::components::messaging::tables::Tables;
 use crate::components::messaging::{CLIENT, Event};
 use crate::components::order_cards::{flagged, joined, listed, qualified};
@@ -100,8 +100,8 @@ fn find_reordering(stock: &ServiceRows, payments: &Tables<Inbox>) -> Option<(Tra
     None
 }
 
-pub(super) fn label(message: &Message, moment: &Moment, business: &Business) -> MessageLabel {
-    let received = |label| qualified(label, duplicate::<Payments>(moment, Transaction::of(message)));
+pub(super) fn label(message: &Message, context: &EventContext, business: &Business) -> MessageLabel {
+    let received = |label| qualified(label, duplicate::<Payments>(context, Transaction::of(message)));
     match message {
         Message::Client(message) => client_label(business, message),
         Message::Broker(message) => received(broker_label(business, message)),

@@ -33,10 +33,10 @@ mod tests;
 mod words;
 
 use crate::components::database::Transaction;
-use crate::components::flexible::{self, ServiceRows};
+use crate::components::eventual::{self, ServiceRows};
 use crate::components::messaging::client::{self, Client};
 use crate::components::messaging::consumer::Receiver;
-use crate::components::messaging::show::{self, Look, Place};
+use crate::components::messaging::show::{self, NodeAccess, ServiceNode};
 use crate::components::messaging::{self, CLIENT, Event, Service, parameters as shared};
 use crate::components::ranges::Ranges;
 use faultline_components::broker::server::Server;
@@ -57,7 +57,7 @@ faultline_protocol::scenarios!(LocalMessageTable, "local_message_table");
 type Broker = Server<Message, Event>;
 type Payments = Receiver<Message>;
 
-static INTERVENTIONS: &[Intervention] = &[shared::CLEAN];
+static CUSTOM_FAULTS: &[CustomFault] = &[shared::CLEAN];
 
 impl Definition for LocalMessageTable {
     type Settings = Settings;
@@ -67,11 +67,11 @@ impl Definition for LocalMessageTable {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [Intervention] = INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = &properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["the-table-empties", "every-order-is-answered"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
@@ -115,33 +115,39 @@ impl Definition for LocalMessageTable {
         false
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
-    fn cards(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+    fn cards(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
         cards::cards(world, settings).unwrap_or_default()
     }
 
-    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
-        Some(cards::label(message.payload.get()?, moment, &settings.business()))
+    fn label(message: &trace::Message, context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, context, &settings.business()))
     }
 
-    fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
+    fn panels(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
         let receiver_node = settings.receiver_node();
-        let sender = Look::node::<Sender>(world, SENDER_NODE);
-        let receiver = Look::node::<Payments>(world, receiver_node);
+        let sender = NodeAccess::node::<Sender>(world, SENDER_NODE);
+        let receiver = NodeAccess::node::<Payments>(world, receiver_node);
         let (Some((sender, stock)), Some((receiver, payments))) = (sender, receiver) else { return Vec::new() };
-        let sender_place =
-            Place { node: SENDER_NODE, working: sender.map(|sender| sender.desk().tables()), stored: stock };
-        let receiver_place =
-            Place { node: receiver_node, working: receiver.map(|receiver| receiver.desk().tables()), stored: payments };
+        let sender_place = ServiceNode {
+            node: SENDER_NODE,
+            working: sender.map(|sender| sender.volatile_state().tables()),
+            stored: stock,
+        };
+        let receiver_place = ServiceNode {
+            node: receiver_node,
+            working: receiver.map(|receiver| receiver.volatile_state().tables()),
+            stored: payments,
+        };
         let nodes = || (0..world.nodes().len() as u8).map(NodeId);
         let in_hands = |transaction| in_hands(world, nodes(), transaction);
         let ledger = show::ledger(&settings.business(), &sender_place, &receiver_place, in_hands);
         let mut boxes = vec![outbox_mailbox(&stock.table)];
         if let Some(node) = settings.broker_node()
-            && let Some((server, disk)) = Look::node::<Broker>(world, node)
+            && let Some((server, disk)) = NodeAccess::node::<Broker>(world, node)
         {
             let log = server.map_or(disk, Server::log);
             let is_delivered = |offset| server.is_some_and(|server| server.is_delivered(offset));
@@ -176,7 +182,7 @@ fn outbox_mailbox(outbox: &Outbox) -> Mailbox {
 }
 
 /// Whether a live node or a disk holds the order's message, for delivery or manual handling.
-fn in_hands(look: &impl Look, mut nodes: impl Iterator<Item = NodeId>, transaction: Transaction) -> bool {
+fn in_hands(look: &impl NodeAccess, mut nodes: impl Iterator<Item = NodeId>, transaction: Transaction) -> bool {
     nodes.any(|node| {
         if let Some((sender, disk)) = look.node::<Sender>(node) {
             sender.is_some_and(|sender| sender.will_send(transaction))
@@ -186,7 +192,7 @@ fn in_hands(look: &impl Look, mut nodes: impl Iterator<Item = NodeId>, transacti
         } else if let Some((server, disk)) = look.node::<Broker>(node) {
             server.map_or(disk, Server::log).keeps(transaction.subject())
         } else if let Some((receiver, disk)) = look.node::<Payments>(node) {
-            let working = receiver.is_some_and(|receiver| receiver.desk().tables().has(transaction));
+            let working = receiver.is_some_and(|receiver| receiver.volatile_state().tables().has(transaction));
             working || disk.table.has_rejected(transaction)
         } else {
             false
@@ -200,7 +206,7 @@ fn is_retained_in(outbox: &Outbox, transaction: Transaction, sender: Option<&Sen
     outbox.is_refused(transaction) || outbox.row_of(transaction).is_some_and(|(row, _)| !is_skipped(row))
 }
 
-impl flexible::Probe for LocalMessageTable {
+impl eventual::Probe for LocalMessageTable {
     fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
         let stock = || view.node::<Sender>(node).map(|(_, disk)| &disk.books);
         stock().or_else(|| view.node::<Payments>(node).map(|(_, disk)| &disk.books))

@@ -14,23 +14,23 @@ use crate::components::messaging::{CLIENT, narration as shared};
 use faultline_components::broker::message::Message as Brokered;
 use faultline_protocol::prelude::*;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let event = Narrator { moment, here: &moment.display_name(moment.step().node) };
-    match moment.step().kind {
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let event = Narrator { context, here: &context.display_name(context.step().node) };
+    match context.step().kind {
         StepKind::Start => event.start(),
         StepKind::Deliver(message) => {
-            event.deliver(&moment.display_name(moment.trace.message(message).name.from), moment.delivered()?)
+            event.deliver(&context.display_name(context.trace.message(message).name.from), context.delivered()?)
         }
         StepKind::Strike(_) => event.fault(),
         _ => {
-            if let Some(record) = moment.durable() {
+            if let Some(record) = context.durable() {
                 event.durable_at_sender(record)
-            } else if let Some(timer) = moment.fired() {
+            } else if let Some(timer) = context.fired() {
                 Some(event.sender_timer(*timer))
-            } else if let Some(timer) = moment.fired() {
+            } else if let Some(timer) = context.fired() {
                 Some(event.relay_timer(*timer))
             } else {
-                shared::narrate::<Message>(moment)
+                shared::narrate::<Message>(context)
             }
         }
     }
@@ -38,19 +38,19 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
 
 /// The event being narrated, and the display name of its node.
 struct Narrator<'a> {
-    moment: &'a Moment<'a>,
+    context: &'a EventContext<'a>,
     here: &'a Text,
 }
 
 impl Narrator<'_> {
     fn sender_before(&self) -> Option<&Sender> {
-        Some(self.moment.ran::<Sender>()?.0)
+        Some(self.context.ran::<Sender>()?.0)
     }
 
     fn start(&self) -> Option<Text> {
-        let (node, here) = (self.moment.step().node, self.here);
-        if self.moment.step().at == Instant::START {
-            if self.moment.runs::<Relay>().is_some() {
+        let (node, here) = (self.context.step().node, self.here);
+        if self.context.step().at == Instant::START {
+            if self.context.runs::<Relay>().is_some() {
                 return Some(say!(
                     "{here} starts and reads pending messages from the outbox",
                     "{here:#}启动，从消息表读取待发送的消息",
@@ -63,7 +63,7 @@ impl Narrator<'_> {
                 )
             });
         }
-        if let Some((_, disk)) = self.moment.runs::<Sender>() {
+        if let Some((_, disk)) = self.context.runs::<Sender>() {
             let rows = disk.table.rows().count();
             return Some(match rows {
                 0 => {
@@ -75,26 +75,26 @@ impl Narrator<'_> {
                 ),
             });
         }
-        if self.moment.runs::<Relay>().is_some() {
+        if self.context.runs::<Relay>().is_some() {
             return Some(say!(
                 "{here} restarts and resumes from the outbox: rows not marked as sent are still pending",
                 "{here:#}重启，从消息表恢复：未标记为已发送的消息仍需发送",
             ));
         }
-        if self.moment.runs::<Payments>().is_some() {
+        if self.context.runs::<Payments>().is_some() {
             return Some(shared::receiver_is_back(here));
         }
-        shared::narrate::<Message>(self.moment)
+        shared::narrate::<Message>(self.context)
     }
 
     fn deliver(&self, from: &Text, message: &Message) -> Option<Text> {
         let here = self.here;
         match message {
             Message::Client(message) => self.client(*message),
-            Message::Broker(Brokered::Deliver { body, .. }) => shared::arrives::<Message>(self.moment, *body),
+            Message::Broker(Brokered::Deliver { body, .. }) => shared::arrives::<Message>(self.context, *body),
             Message::Broker(Brokered::Published { subject }) => {
                 let transaction = Transaction(subject.0);
-                let is_in_flight = self.moment.ran::<Relay>().is_some_and(|(relay, _)| relay.has(transaction));
+                let is_in_flight = self.context.ran::<Relay>().is_some_and(|(relay, _)| relay.has(transaction));
                 Some(match is_in_flight {
                     true => say!(
                         "The broker has persisted order {transaction:#}, so {here} now marks the row as sent",
@@ -106,7 +106,7 @@ impl Narrator<'_> {
                     ),
                 })
             }
-            Message::Broker(message) => shared::at_broker::<Message>(self.moment, from, message),
+            Message::Broker(message) => shared::at_broker::<Message>(self.context, from, message),
             Message::Receiver(message) => self.direct_message(*message),
             Message::Table(message) => self.table(from, message),
         }
@@ -119,9 +119,10 @@ impl Narrator<'_> {
                 let description = Business::describe(order);
                 let (en, zh) = (description.en, description.zh);
                 let known = self.sender_before().is_some_and(|sender| {
-                    sender.desk().tables().has(transaction) || sender.desk().table().is_rejected(transaction)
+                    sender.volatile_state().tables().has(transaction)
+                        || sender.volatile_state().table().is_rejected(transaction)
                 });
-                Some(match (known, self.moment.sends("result")) {
+                Some(match (known, self.context.sends("result")) {
                     _ if self.sender_before().is_some_and(|sender| sender.is_at_work_on(transaction)) => say!(
                         "{here} is already processing order {transaction:#} and ignores the retry",
                         "{here:#}正在处理订单 {transaction:#}，忽略重复请求"
@@ -136,11 +137,11 @@ impl Narrator<'_> {
                          again",
                         "{here:#}之前已提交过订单 {transaction:#}，却没有按订单号去重，又执行了一次",
                     ),
-                    (false, _) if self.moment.effects().is_empty() => say!(
+                    (false, _) if self.context.effects().is_empty() => say!(
                         "Order {transaction:#} waits at {here} behind an earlier order for the same product",
                         "订单 {transaction:#} 在{here:#}排队，等同一商品的上一个订单结束"
                     ),
-                    (false, _) if self.moment.sends("publish") => say!(
+                    (false, _) if self.context.sends("publish") => say!(
                         "{here} publishes order {transaction:#} ({en}) before committing, but the local transaction \
                          can still fail",
                         "{here:#}还没提交就发出了订单 {transaction:#}（{zh}）的消息：本地事务还可能失败",
@@ -159,9 +160,9 @@ impl Narrator<'_> {
     fn direct_message(&self, message: consumer::Message) -> Option<Text> {
         let here = self.here;
         match message {
-            consumer::Message::Notify { event } => shared::arrives::<Message>(self.moment, event),
+            consumer::Message::Notify { event } => shared::arrives::<Message>(self.context, event),
             consumer::Message::Done { transaction } => {
-                let row = self.sender_before()?.desk().table().row_of(transaction);
+                let row = self.sender_before()?.volatile_state().table().row_of(transaction);
                 Some(match row {
                     Some(_) => say!(
                         "Payments has processed order {transaction:#}, so {here} marks the outbox row as done",
@@ -201,7 +202,7 @@ impl Narrator<'_> {
             }
             Table::Rows { rows } => {
                 let count = rows.len();
-                match self.moment.sent().next() {
+                match self.context.sent().next() {
                     Some((_, Message::Table(Table::MarkSent { .. }))) => say!(
                         "{here} marks the fetched rows ({count} in total) as sent before publishing them: a crash in between loses the messages",
                         "{here:#}先把 {count} 行标记为已发送，再发送：两步之间宕机就会丢消息",
@@ -218,7 +219,7 @@ impl Narrator<'_> {
                     "{from:#}把订单 {transaction:#} 的消息标记为已发送",
                 )
             }
-            Table::Marked { transaction, .. } => match self.moment.sends("publish") {
+            Table::Marked { transaction, .. } => match self.context.sends("publish") {
                 true => say!(
                     "{here} publishes order {transaction:#} after its row has already been marked as sent",
                     "{here:#}先在消息表中标记了“已发送”，现在才发送订单 {transaction:#} 的消息",
@@ -233,7 +234,7 @@ impl Narrator<'_> {
 
     /// The number of rows returned to a relay in this event, if there is a response.
     fn rows_sent(&self) -> Option<usize> {
-        self.moment.sent().find_map(|(_, message)| match message {
+        self.context.sent().find_map(|(_, message)| match message {
             Message::Table(Table::Rows { rows }) => Some(rows.len()),
             _ => None,
         })
@@ -320,8 +321,8 @@ impl Narrator<'_> {
 
     /// Narrates faults that have a protocol-specific effect.
     fn fault(&self) -> Option<Text> {
-        let index = self.moment.step().node.index();
-        let (before, after) = (&*self.moment.before[index], &*self.moment.after[index]);
+        let index = self.context.step().node.index();
+        let (before, after) = (&*self.context.before[index], &*self.context.after[index]);
         let here = self.here;
         if let (Some((Some(_), _)), Some((None, disk))) = (look::<Sender>(before), look::<Sender>(after)) {
             let rows = disk.table.rows().count();
@@ -345,6 +346,6 @@ impl Narrator<'_> {
                 ),
             });
         }
-        shared::strike_at_receiver::<Message>(self.moment)
+        shared::fault_at_receiver::<Message>(self.context)
     }
 }

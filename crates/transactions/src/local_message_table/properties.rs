@@ -5,7 +5,7 @@ use super::outbox::Status;
 use super::sender::Sender;
 use super::settings::SENDER_NODE;
 use crate::components::database::{RowNumber, Transaction};
-use crate::components::flexible::{self, Posting, Reader};
+use crate::components::eventual::{self, Posting, Reader};
 use crate::components::messaging;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
@@ -29,14 +29,14 @@ pub const OUTBOX_EMPTY: PropertySpec =
 
 /// All properties.
 pub static PROPERTIES: [Property; 8] = [
-    flexible::no_effect_twice::<LocalMessageTable>(),
+    eventual::no_effect_twice::<LocalMessageTable>(),
     messaging::committed_first::<LocalMessageTable>(),
     messaging::in_hands::<LocalMessageTable>(),
-    IN_ORDER.watched(|| watching(InOrder::default(), InOrder::judge)),
-    flexible::all_or_nothing::<LocalMessageTable>(),
+    IN_ORDER.watched(|| watching(InOrder::default(), InOrder::evaluate)),
+    eventual::all_or_nothing::<LocalMessageTable>(),
     OUTBOX_EMPTY.watched(outbox_empty),
-    flexible::conserved::<LocalMessageTable>(),
-    flexible::answered::<LocalMessageTable>(),
+    eventual::conserved::<LocalMessageTable>(),
+    eventual::answered::<LocalMessageTable>(),
 ];
 
 /// Per product, the orders committed but not yet applied, in commit order, and the last one applied.
@@ -56,8 +56,8 @@ impl InOrder {
         skipped
     }
 
-    fn judge(&mut self, view: &View) -> MonitorOutput {
-        for Posting { transaction, written, .. } in self.reader.news::<LocalMessageTable>(view) {
+    fn evaluate(&mut self, view: &View) -> MonitorOutput {
+        for Posting { transaction, written, .. } in self.reader.changes::<LocalMessageTable>(view) {
             let Some(row) = written.map(|written| written.change.row) else { continue };
             if view.step.node == SENDER_NODE {
                 self.committed.entry(row).or_default().push(transaction);
@@ -81,7 +81,7 @@ fn outbox_empty() -> Box<dyn Monitor> {
         }
         let row = view.node::<Sender>(SENDER_NODE).and_then(|(_, disk)| disk.table.rows().next());
         let first = row.map(|(_, row)| (row.event.transaction, row.status));
-        outstanding.judge(first, |(transaction, status)| match status {
+        outstanding.evaluate(first, |(transaction, status)| match status {
             Status::New => say!(
                 "the message for order {transaction:#} is still in the outbox",
                 "订单 {transaction:#} 的消息还没有发出"

@@ -5,7 +5,7 @@ use super::outbox::{Change, Outbox, Row, RowId, Status};
 use super::settings::{Mistake, Relaying, Settings};
 use crate::components::business::Order;
 use crate::components::database::Transaction;
-use crate::components::flexible::Operation;
+use crate::components::eventual::Operation;
 use crate::components::messaging::tables::{Record, Tables, VolatileState};
 use crate::components::messaging::{CLIENT, Event, SENDER, client, consumer};
 use faultline_components::broker;
@@ -24,7 +24,7 @@ struct Open {
 pub struct Sender {
     #[serde(skip)]
     settings: Settings,
-    desk: VolatileState<Outbox>,
+    volatile: VolatileState<Outbox>,
     open: SortedMap<Transaction, Open>,
     /// Orders waiting for their product's row lock, in FIFO order.
     waiting: Vec<(Transaction, Order)>,
@@ -38,8 +38,8 @@ pub struct Sender {
 }
 
 impl Sender {
-    pub fn desk(&self) -> &VolatileState<Outbox> {
-        &self.desk
+    pub fn volatile_state(&self) -> &VolatileState<Outbox> {
+        &self.volatile
     }
 
     /// Whether the order's message is only in memory, waiting to be sent.
@@ -62,12 +62,12 @@ impl Sender {
             return;
         }
         let deduplicates = self.settings.mistake != Mistake::ForgetsOrders;
-        if self.desk.tables().has(transaction) && deduplicates {
+        if self.volatile.tables().has(transaction) && deduplicates {
             if !turn.disk().has(transaction) {
                 turn.fsync();
             }
             self.respond(transaction, Outcome::Commit, turn);
-        } else if self.desk.table().is_rejected(transaction) {
+        } else if self.volatile.table().is_rejected(transaction) {
             turn.fsync();
             self.respond(transaction, Outcome::Abort, turn);
         } else {
@@ -107,15 +107,15 @@ impl Sender {
     }
 
     fn commit_or_reject(&mut self, transaction: Transaction, order: Order, row: RowId, turn: &mut Turn<Self>) {
-        if !self.desk.allows(Operation::Message, order) {
-            self.desk.write(Record::Row(Change::Rejected { transaction }), turn);
+        if !self.volatile.allows(Operation::Message, order) {
+            self.volatile.write(Record::Row(Change::Rejected { transaction }), turn);
             self.respond(transaction, Outcome::Abort, turn);
             return;
         }
         let event = Event { transaction, order };
         let has_outbox = !matches!(self.settings.mistake, Mistake::SendBeforeCommit | Mistake::SendAfterCommit);
         let insert = has_outbox.then_some(Change::Insert { row, event });
-        self.desk.write(self.desk.local(transaction, Operation::Message, order, insert), turn);
+        self.volatile.write(self.volatile.local(transaction, Operation::Message, order, insert), turn);
         self.respond(transaction, Outcome::Commit, turn);
         if self.settings.mistake == Mistake::SendAfterCommit {
             self.publish_from_memory(event, turn);
@@ -144,7 +144,7 @@ impl Sender {
 
     /// Committed, unmarked rows that a relay may send now.
     fn sendable(&self, committed: &Outbox) -> Vec<(RowId, Event)> {
-        let table = self.desk.table();
+        let table = self.volatile.table();
         let is_new = |transaction| table.row_of(transaction).is_some_and(|(_, row)| row.status == Status::New);
         let is_sendable = |id: RowId, row: &Row| {
             is_new(row.event.transaction) && !self.passes_over(table, id) && !self.locked.contains_key(&id)
@@ -177,8 +177,8 @@ impl Sender {
     fn mark_sent(&mut self, relay: NodeId, row: RowId, transaction: Transaction, turn: &mut Turn<Self>) {
         self.locked.remove(&row);
         let kept = self.settings.calls_back();
-        if self.desk.table().row_of(transaction).is_some_and(|(_, row)| row.status == Status::New) {
-            self.desk.write(Record::Row(Change::Sent { row, transaction, kept }), turn);
+        if self.volatile.table().row_of(transaction).is_some_and(|(_, row)| row.status == Status::New) {
+            self.volatile.write(Record::Row(Change::Sent { row, transaction, kept }), turn);
             if kept {
                 turn.set(SenderTimer::Rescan(transaction), self.settings.rescan);
             }
@@ -189,19 +189,21 @@ impl Sender {
     /// Handles the receiver's callback.
     fn on_callback(&mut self, transaction: Transaction, refused: bool, turn: &mut Turn<Self>) {
         turn.cancel(SenderTimer::Rescan(transaction));
-        let Some((row, _)) = self.desk.table().row_of(transaction) else { return };
+        let Some((row, _)) = self.volatile.table().row_of(transaction) else { return };
         self.locked.remove(&row);
         let change = match refused {
             false => Change::Done { row, transaction },
             true => Change::Refused { row, transaction },
         };
-        self.desk.write(Record::Row(change), turn);
+        self.volatile.write(Record::Row(change), turn);
     }
 
     /// The callback has timed out, so the row is resent.
     fn rescan(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        let Some((row, Row { event, status: Status::Sent })) = self.desk.table().row_of(transaction) else { return };
-        self.desk.write(Record::Row(Change::Again { row, transaction }), turn);
+        let Some((row, Row { event, status: Status::Sent })) = self.volatile.table().row_of(transaction) else {
+            return;
+        };
+        self.volatile.write(Record::Row(Change::Again { row, transaction }), turn);
         if let Some(relay) = self.capturing {
             turn.send_connected(relay, Message::Table(Table::Rows { rows: vec![(row, event)] }));
         }
@@ -216,15 +218,15 @@ impl Role for Sender {
 
     /// Recovery: open transactions are rolled back, and callback timers restart.
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
-        let desk = VolatileState::recovered(&settings.business(), SENDER, turn.disk());
-        for (_, row) in desk.table().rows().filter(|(_, row)| row.status == Status::Sent) {
+        let volatile = VolatileState::recovered(&settings.business(), SENDER, turn.disk());
+        for (_, row) in volatile.table().rows().filter(|(_, row)| row.status == Status::Sent) {
             turn.set(SenderTimer::Rescan(row.event.transaction), settings.rescan);
         }
         Sender {
             settings: *settings,
             // IDs start at 1. Those of uncommitted rows are not reused until a restart.
-            next_row: desk.table().next().max(RowId(1)),
-            desk,
+            next_row: volatile.table().next().max(RowId(1)),
+            volatile,
             open: SortedMap::new(),
             waiting: Vec::new(),
             locked: SortedMap::new(),
@@ -267,7 +269,7 @@ impl Role for Sender {
 
     fn face(&self, disk: &Tables<Outbox>) -> NodeStatus {
         let any = |wanted| disk.table.rows().any(|(_, row)| row.status == wanted);
-        if !self.open.is_empty() || self.desk.is_ahead_of(disk) {
+        if !self.open.is_empty() || self.volatile.is_ahead_of(disk) {
             NodeStatus { word: Text::new("working", "执行中"), mood: StatusKind::Busy }
         } else if any(Status::New) || !self.unsent.is_empty() {
             NodeStatus { word: Text::new("pending", "待处理"), mood: StatusKind::Holding }

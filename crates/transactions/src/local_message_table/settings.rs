@@ -3,7 +3,7 @@
 use super::message::Message;
 use super::properties;
 use crate::components::business::Business;
-use crate::components::flexible;
+use crate::components::eventual;
 use crate::components::messaging::parameters::{self as shared, LatencyModel};
 use crate::components::messaging::{self, Event, consumer};
 use faultline_components::broker::{self, Flush, Retry, Subscription};
@@ -122,31 +122,31 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// no outbox: send, then commit
-    #[mistake("send-before-commit", "不用消息表：先发消息，再提交", messaging::claim::COMMITTED_FIRST)]
+    #[mistake("send-before-commit", "不用消息表：先发消息，再提交", messaging::property::COMMITTED_FIRST)]
     SendBeforeCommit,
     /// no outbox: commit, then send
-    #[mistake("send-after-commit", "不用消息表：先提交，再发消息", messaging::claim::IN_HANDS)]
+    #[mistake("send-after-commit", "不用消息表：先提交，再发消息", messaging::property::IN_HANDS)]
     SendAfterCommit,
     /// mark a row as sent before sending it
-    #[mistake("mark-before-send", "还没发送就标记为已发送", messaging::claim::IN_HANDS)]
+    #[mistake("mark-before-send", "还没发送就标记为已发送", messaging::property::IN_HANDS)]
     MarkBeforeSend,
     /// send only rows above the highest ID sent so far
-    #[mistake("skip-gaps", "只扫描上次发送的最大 ID 之后的行", messaging::claim::IN_HANDS)]
+    #[mistake("skip-gaps", "只扫描上次发送的最大 ID 之后的行", messaging::property::IN_HANDS)]
     SkipGaps,
     /// the sender doesn't deduplicate by order ID
-    #[mistake("forgets-orders", "发送方不按订单号去重", flexible::claim::NO_EFFECT_TWICE)]
+    #[mistake("forgets-orders", "发送方不按订单号去重", eventual::property::NO_EFFECT_TWICE)]
     ForgetsOrders,
     /// the receiver has no dedup table
-    #[mistake("no-inbox", "接收方没有去重表", flexible::claim::NO_EFFECT_TWICE)]
+    #[mistake("no-inbox", "接收方没有去重表", eventual::property::NO_EFFECT_TWICE)]
     NoInbox,
     /// charge, then write the dedup table in a second transaction
-    #[mistake("inbox-after-effect", "先收款，再用另一个事务写去重表", flexible::claim::NO_EFFECT_TWICE)]
+    #[mistake("inbox-after-effect", "先收款，再用另一个事务写去重表", eventual::property::NO_EFFECT_TWICE)]
     InboxAfterEffect,
     /// write the dedup table, then charge in a second transaction
-    #[mistake("inbox-before-effect", "先写去重表，再用另一个事务收款", messaging::claim::IN_HANDS)]
+    #[mistake("inbox-before-effect", "先写去重表，再用另一个事务收款", messaging::property::IN_HANDS)]
     InboxBeforeEffect,
     /// acknowledge the message before charging
-    #[mistake("acknowledge-first", "先确认消费，再收款", messaging::claim::IN_HANDS)]
+    #[mistake("acknowledge-first", "先确认消费，再收款", messaging::property::IN_HANDS)]
     AcknowledgeFirst,
     /// the topic has no keys, so messages can be reordered
     #[mistake("out-of-order", "Topic 不按 key 分区，消息可能乱序", properties::IN_ORDER)]

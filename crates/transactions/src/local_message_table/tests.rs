@@ -1,8 +1,8 @@
 //! Outbox tests: message counts, random faults and fault search.
 
 use super::{LocalMessageTable, properties};
-use crate::components::flexible::claim as flexible;
-use crate::components::messaging::claim as messaging;
+use crate::components::eventual::property as eventual;
+use crate::components::messaging::property as messaging;
 use crate::tests as trial;
 use faultline_check::Verdict;
 use faultline_protocol::prelude::*;
@@ -21,7 +21,7 @@ fn each_message_is_sent_once_without_faults() {
     for kind in ["publish", "published", "mark-sent", "marked", "deliver", "consumed", "done"] {
         assert_eq!(trial::count(&run, kind), 5, "{kind}");
     }
-    assert!(run.verdicts.iter().all(|judged| judged.verdict == Verdict::Holds));
+    assert!(run.verdicts.iter().all(|result| result.verdict == Verdict::Holds));
 }
 
 #[test]
@@ -39,7 +39,7 @@ fn cdc_publishes_immediately_and_polling_waits_for_the_interval() {
 fn a_dropped_message_does_not_break_per_key_order() {
     let parameters = [("orders", "3"), ("at-once", "3"), ("rows", "1")];
     let run = run(&parameters, &["drop=r1:publish.1:mq", "drop=r1:publish.1:mq*2"], Span::seconds(12));
-    assert!(run.verdicts.iter().all(|judged| judged.verdict == Verdict::Holds));
+    assert!(run.verdicts.iter().all(|result| result.verdict == Verdict::Holds));
 }
 
 /// A random fault in the first few seconds.
@@ -90,9 +90,9 @@ proptest! {
         let faults: Vec<&str> =
             faults.iter().map(String::as_str).chain(restarts).filter(has_broker).collect();
         let run = trial::seeded(ONLY[0], seed, &parameters, &faults, Span::seconds(60));
-        for judged in &run.verdicts {
-            let must_hold = judged.property.id != properties::IN_ORDER.id || transport == "broker";
-            prop_assert!(!must_hold || judged.verdict == Verdict::Holds, "{}: {:?}", judged.property.id, judged.verdict);
+        for result in &run.verdicts {
+            let must_hold = result.property.id != properties::IN_ORDER.id || transport == "broker";
+            prop_assert!(!must_hold || result.verdict == Verdict::Holds, "{}: {:?}", result.property.id, result.verdict);
         }
     }
 }
@@ -106,8 +106,8 @@ fn fault_search_finds_violations_only_in_unsafe_configurations() {
     for (mistake, property, faults, min_faults) in [
         ("mistake=send-after-commit&", messaging::IN_HANDS, "crash", 1),
         ("mistake=mark-before-send&callback=off&", messaging::IN_HANDS, "crash", 1),
-        ("mistake=no-inbox&", flexible::NO_EFFECT_TWICE, "twice", 1),
-        ("mistake=inbox-after-effect&", flexible::NO_EFFECT_TWICE, "crash,restart", 2),
+        ("mistake=no-inbox&", eventual::NO_EFFECT_TWICE, "twice", 1),
+        ("mistake=inbox-after-effect&", eventual::NO_EFFECT_TWICE, "crash,restart", 2),
         ("mistake=inbox-before-effect&", messaging::IN_HANDS, "crash,restart", 2),
         ("mistake=acknowledge-first&callback=off&", messaging::IN_HANDS, "crash", 1),
     ] {

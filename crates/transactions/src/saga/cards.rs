@@ -9,13 +9,13 @@ use super::settings::{Settings, TextMessage};
 use super::store::Store;
 use crate::components::business::Business;
 use crate::components::database::Transaction;
-use crate::components::flexible::books::{Anomaly, Operation};
-use crate::components::flexible::cards::ServiceBooks;
-use crate::components::messaging::show::Look;
+use crate::components::eventual::cards::ServiceData;
+use crate::components::eventual::service_rows::{Anomaly, Operation};
+use crate::components::messaging::show::NodeAccess;
 use crate::components::order_cards::{applied, flagged, joined, listed, qualified, without_effect};
 use faultline_protocol::prelude::*;
 
-pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Option<Vec<Card>> {
+pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) -> Option<Vec<Card>> {
     let services: Vec<_> = settings.services().filter_map(|node| world.node::<Service>(node)).collect();
     // The order that each service's last local transaction applied this operation to, with the service's step.
     let last = |wanted: Operation| {
@@ -30,8 +30,8 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Opti
     let (client, _) = world.node::<Client>(settings.client())?;
     let is_undone = |texted| last(Operation::Compensate).any(|(transaction, _)| transaction == texted);
     let mut cards = vec![client_card(settings, client, &is_undone)];
-    let orchestrator = world.node::<Orchestrator>(settings.first_to_ask());
-    cards.extend(orchestrator.map(|(orchestrator, log)| orchestrator_card(moment, settings, orchestrator, log)));
+    let orchestrator = world.node::<Orchestrator>(settings.first_recipient());
+    cards.extend(orchestrator.map(|(orchestrator, log)| orchestrator_card(context, settings, orchestrator, log)));
     let orchestrator = orchestrator.and_then(|(orchestrator, _)| orchestrator);
     for ((service, store), number) in services.iter().zip(1..) {
         let (card, step) = (service_card(settings, number, store), settings.step(number));
@@ -93,13 +93,18 @@ fn client_card(settings: &Settings, client: Option<&Client>, is_undone: &dyn Fn(
         .alert(Some(Text::new("Misinformed", "通知有误")))
 }
 
-fn orchestrator_card(moment: &Moment, settings: &Settings, orchestrator: Option<&Orchestrator>, disk: &Log) -> Card {
+fn orchestrator_card(
+    context: &EventContext,
+    settings: &Settings,
+    orchestrator: Option<&Orchestrator>,
+    disk: &Log,
+) -> Card {
     let log = orchestrator.map_or(disk, Orchestrator::log);
     let oldest = log.all_open().next().map(|(transaction, entry)| (transaction, entry.course));
     let last =
         || orchestrator.and_then(Orchestrator::last_outcome).or(log.outcome(Transaction(1))).map(SagaState::Over);
     let transaction = oldest.map(|(transaction, _)| transaction);
-    let state = oldest.map(|(_, course)| course).or_else(last).map(|course| match course {
+    let state = oldest.map(|(_, saga_state)| saga_state).or_else(last).map(|saga_state| match saga_state {
         SagaState::Forward(_) => (BandKind::Waiting, Text::new("running", "执行中")),
         SagaState::Back { .. } => (BandKind::Waiting, Text::new("compensating", "补偿中")),
         SagaState::Over(outcome) => (BandKind::Value, applied(outcome)),
@@ -108,12 +113,12 @@ fn orchestrator_card(moment: &Moment, settings: &Settings, orchestrator: Option<
     let band = state.clone().and_then(|(kind, word)| settings.business().band(kind, transaction, word.clone(), word));
     Card::new(Icon::Coordinator)
         .optional(Text::same("saga"), state.map(|(_, word)| word))
-        .optional(Text::new("calling", "正在调用"), step.map(|step| moment.display_name(settings.service(step))))
+        .optional(Text::new("calling", "正在调用"), step.map(|step| context.display_name(settings.service(step))))
         .band(band)
 }
 
 fn service_card(settings: &Settings, number: u8, store: &Store) -> Card {
-    let service = ServiceBooks { business: settings.business(), number, books: &store.books };
+    let service = ServiceData { business: settings.business(), number, books: &store.books };
     let is_locked = store.flags().next().is_some();
     let band = match store.books.last() {
         _ if store.spent() > 0 => {
@@ -145,7 +150,7 @@ fn service_card(settings: &Settings, number: u8, store: &Store) -> Card {
     card
 }
 
-pub(super) fn label(message: &Message, to: NodeId, moment: &Moment, settings: &Settings) -> MessageLabel {
+pub(super) fn label(message: &Message, to: NodeId, context: &EventContext, settings: &Settings) -> MessageLabel {
     let (business, transaction) = (settings.business(), Transaction::of(message));
     let (name, content) = match *message {
         Message::Order { order, .. } => return business.order_label(transaction, order),
@@ -167,5 +172,5 @@ pub(super) fn label(message: &Message, to: NodeId, moment: &Moment, settings: &S
         Message::Text { .. } => (Text::new("SMS", "短信"), Some(Text::new("shipped", "已发货"))),
     };
     let is_response = matches!(message, Message::Done { .. } | Message::Compensated { .. });
-    qualified(business.label(transaction, name, content), without_effect(moment).filter(|_| is_response))
+    qualified(business.label(transaction, name, content), without_effect(context).filter(|_| is_response))
 }

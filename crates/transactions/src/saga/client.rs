@@ -27,14 +27,14 @@ impl Client {
 
     fn place_orders(&mut self, turn: &mut Turn<Self>) {
         while let Some((transaction, _)) = self.orders.place(turn, |order| order) {
-            self.ask(transaction, turn);
+            self.send_request(transaction, turn);
         }
     }
 
     /// A retry resends the order with the same ID, which makes it idempotent.
-    fn ask(&self, transaction: Transaction, turn: &mut Turn<Self>) {
+    fn send_request(&self, transaction: Transaction, turn: &mut Turn<Self>) {
         if let Some(order) = self.orders.waiting.get(&transaction) {
-            turn.send_connected(self.settings.first_to_ask(), Message::Order { transaction, order: *order });
+            turn.send_connected(self.settings.first_recipient(), Message::Order { transaction, order: *order });
             turn.set(Timer::Answer(transaction), self.settings.answer_timeout);
         }
     }
@@ -61,7 +61,7 @@ impl Role for Client {
             if !self.settings.is_orchestrated() {
                 turn.send(from, Message::Noted { transaction, unwound: outcome == Outcome::Abort });
             }
-            if self.orders.answer(transaction, outcome) {
+            if self.orders.record_outcome(transaction, outcome) {
                 self.last = Some(outcome);
                 turn.cancel(Timer::Answer(transaction));
                 self.place_orders(turn);
@@ -70,14 +70,14 @@ impl Role for Client {
     }
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Self>) {
-        self.ask(Transaction::of(timer), turn);
+        self.send_request(Transaction::of(timer), turn);
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {
-        let face = self.orders.face();
+        let status = self.orders.status();
         match (self.orders.unanswered(), self.last) {
-            (Some(None), Some(outcome)) => NodeStatus { mood: StatusKind::Decided(outcome), ..face },
-            _ => face,
+            (Some(None), Some(outcome)) => NodeStatus { mood: StatusKind::Decided(outcome), ..status },
+            _ => status,
         }
     }
 }

@@ -48,6 +48,8 @@ pub enum SagaState {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Entry {
     pub order: Order,
+    /// The state.
+    #[doc(alias = "state")]
     pub course: SagaState,
 }
 
@@ -73,7 +75,7 @@ impl Log {
         self.ended.get(&transaction).copied()
     }
 
-    fn course(&mut self, transaction: Transaction) -> Option<&mut SagaState> {
+    fn state(&mut self, transaction: Transaction) -> Option<&mut SagaState> {
         self.open.get_mut(&transaction).map(|entry| &mut entry.course)
     }
 }
@@ -88,23 +90,23 @@ impl Durable for Log {
                 self.open.insert(transaction, Entry { order, course: SagaState::Forward(1) });
             }
             Record::StepDone { step, .. } => {
-                if let Some(course) = self.course(transaction) {
-                    *course = SagaState::Forward(step + 1);
+                if let Some(state) = self.state(transaction) {
+                    *state = SagaState::Forward(step + 1);
                 }
             }
             Record::Turned { step, .. } => {
-                if let Some(course) = self.course(transaction) {
-                    *course = SagaState::Back { from: step, undone: 0 };
+                if let Some(state) = self.state(transaction) {
+                    *state = SagaState::Back { from: step, undone: 0 };
                 }
             }
             Record::StepUndone { .. } => {
-                if let Some(SagaState::Back { undone, .. }) = self.course(transaction) {
+                if let Some(SagaState::Back { undone, .. }) = self.state(transaction) {
                     *undone += 1;
                 }
             }
             Record::Ended { outcome, .. } => {
-                if let Some(course) = self.course(transaction) {
-                    *course = SagaState::Over(outcome);
+                if let Some(state) = self.state(transaction) {
+                    *state = SagaState::Over(outcome);
                 }
                 self.ended.insert(transaction, outcome);
             }

@@ -62,7 +62,10 @@ pub enum Message {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Timer {
     /// The client has no result and retries.
+    ///
+    /// The response timeout.
     #[word("answer" = "response timeout", "响应超时", "客户端没有收到结果，重试。")]
+    #[doc(alias = "ResponseTimeout")]
     Answer(Transaction),
     /// The saga has not completed in time.
     #[word("global" = "saga timeout", "Saga 超时", "Saga 没有在时限内完成。")]

@@ -38,7 +38,7 @@ mod words;
 
 use crate::components::atomic_commitment::parameters::{TRANSACTION, is_participant};
 use crate::components::business::{Business, ROWS_MAX};
-use crate::components::flexible::{self, Account, Elsewhere, Site};
+use crate::components::eventual::{self, Account, InTransit, Site};
 use client::Client;
 use faultline_protocol::prelude::*;
 use faultline_sim::trace;
@@ -52,8 +52,8 @@ pub struct Saga;
 
 faultline_protocol::scenarios!(Saga, "saga");
 
-static INTERVENTIONS: &[Intervention] = &[
-    Intervention {
+static CUSTOM_FAULTS: &[CustomFault] = &[
+    CustomFault {
         key: "fail-compensation",
         name: Text::new("Compensation starts failing", "补偿开始抛异常"),
         help: Text::new(
@@ -63,7 +63,7 @@ static INTERVENTIONS: &[Intervention] = &[
         applies: is_participant,
         arguments: TRANSACTION,
     },
-    Intervention {
+    CustomFault {
         key: "mend",
         name: Text::new("Service recovers", "补偿恢复正常"),
         help: Text::new(
@@ -73,7 +73,7 @@ static INTERVENTIONS: &[Intervention] = &[
         applies: is_participant,
         arguments: TRANSACTION,
     },
-    Intervention {
+    CustomFault {
         key: "spend",
         name: Text::new("Credited funds are spent", "入账资金已被使用"),
         help: Text::new(
@@ -95,11 +95,11 @@ impl Definition for Saga {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [Intervention] = INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = &properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-order-is-answered"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
@@ -115,7 +115,7 @@ impl Definition for Saga {
         let title = Text::new("Client", "客户端");
         let mut nodes = vec![node::<Client>(name(settings.client()), title, Position::Initiator, fsync, settings)];
         if settings.is_orchestrated() {
-            let (name, title) = (name(settings.first_to_ask()), Text::new("Orchestrator", "编排器"));
+            let (name, title) = (name(settings.first_recipient()), Text::new("Orchestrator", "编排器"));
             nodes.push(node::<Orchestrator>(name, title, Position::Decider, fsync, settings));
         }
         for number in 1..=settings.steps() {
@@ -133,19 +133,19 @@ impl Definition for Saga {
         false
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
-    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
-        cards::cards(moment, world, settings).unwrap_or_default()
+    fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(context, world, settings).unwrap_or_default()
     }
 
-    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
-        Some(cards::label(message.payload.get()?, message.name.to, moment, settings))
+    fn label(message: &trace::Message, context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, message.name.to, context, settings))
     }
 
-    fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
+    fn panels(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
         let (mut open, mut spent) = (false, 0);
         let mut sites = Vec::new();
         for (node, index) in world.nodes().iter().zip(0..) {
@@ -165,9 +165,9 @@ impl Definition for Saga {
                 });
             }
         }
-        let elsewhere = Elsewhere { name: Text::new("paid out", "已支出"), yuan: spent };
-        let elsewhere = if spent == 0 { Vec::new() } else { vec![elsewhere] };
-        vec![flexible::panel(Account::Direct, &sites, elsewhere, open)]
+        let in_transit = InTransit { name: Text::new("paid out", "已支出"), yuan: spent };
+        let in_transit = if spent == 0 { Vec::new() } else { vec![in_transit] };
+        vec![eventual::panel(Account::Direct, &sites, in_transit, open)]
     }
 }
 
@@ -175,7 +175,7 @@ impl Definition for Saga {
 fn journals(settings: &Settings, store: &Store) -> Vec<Journal> {
     let mut journals = Vec::new();
     if settings.guarded {
-        journals.push(flexible::barrier_journal(&store.barrier));
+        journals.push(eventual::barrier_journal(&store.barrier));
     }
     if settings.has_semantic_locks() {
         let line = |(row, by): (u16, _)| {

@@ -30,13 +30,13 @@ impl Orchestrator {
     }
 
     /// The progress of an open saga.
-    pub fn course(&self, transaction: Transaction) -> Option<SagaState> {
+    pub fn state(&self, transaction: Transaction) -> Option<SagaState> {
         self.log.open(transaction).map(|entry| entry.course)
     }
 
     /// The step, from 1, that is being called.
     pub fn step(&self, transaction: Transaction) -> Option<u8> {
-        match self.course(transaction)? {
+        match self.state(transaction)? {
             SagaState::Forward(step) => Some(step),
             SagaState::Back { from, undone } => Some(self.back(from, undone)),
             SagaState::Over(_) => None,
@@ -106,7 +106,7 @@ impl Orchestrator {
     }
 
     fn done(&mut self, transaction: Transaction, from: NodeId, turn: &mut Turn<Self>) {
-        let Some(SagaState::Forward(step)) = self.course(transaction) else { return };
+        let Some(SagaState::Forward(step)) = self.state(transaction) else { return };
         if from != self.settings.service(step) {
             return;
         }
@@ -120,7 +120,7 @@ impl Orchestrator {
 
     /// A rejected step starts compensation. After the pivot, or with forward recovery, it is retried instead.
     fn refused(&mut self, transaction: Transaction, from: NodeId, turn: &mut Turn<Self>) {
-        let Some(SagaState::Forward(step)) = self.course(transaction) else { return };
+        let Some(SagaState::Forward(step)) = self.state(transaction) else { return };
         if from == self.settings.service(step) && self.settings.may_turn_back_when_refused(step) {
             self.start_compensation(transaction, step, turn);
         }
@@ -128,7 +128,7 @@ impl Orchestrator {
 
     /// An unanswered step may have run, so it is compensated too, unless it is the pivot.
     fn timed_out(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        if let Some(SagaState::Forward(step)) = self.course(transaction)
+        if let Some(SagaState::Forward(step)) = self.state(transaction)
             && self.settings.may_turn_back_in_doubt(step)
         {
             self.start_compensation(transaction, step, turn);
@@ -147,7 +147,7 @@ impl Orchestrator {
     }
 
     fn compensated(&mut self, transaction: Transaction, by: NodeId, turn: &mut Turn<Self>) {
-        let Some(SagaState::Back { from, undone }) = self.course(transaction) else { return };
+        let Some(SagaState::Back { from, undone }) = self.state(transaction) else { return };
         let step = self.back(from, undone);
         if by != self.settings.service(step) {
             return;
@@ -218,8 +218,8 @@ impl Role for Orchestrator {
         };
         let open: Vec<(Transaction, SagaState)> =
             turn.disk().all_open().map(|(transaction, entry)| (transaction, entry.course)).collect();
-        for (transaction, course) in open {
-            match course {
+        for (transaction, state) in open {
+            match state {
                 SagaState::Over(outcome) => {
                     turn.send_connected(settings.client(), Message::Result { transaction, outcome });
                     orchestrator.release_locks(transaction, outcome, turn);
@@ -262,9 +262,9 @@ impl Role for Orchestrator {
     }
 
     fn face(&self, _disk: &Log) -> NodeStatus {
-        let course =
-            self.log.all_open().map(|(_, entry)| entry.course).find(|course| !matches!(course, SagaState::Over(_)));
-        match (course, self.last) {
+        let state =
+            self.log.all_open().map(|(_, entry)| entry.course).find(|state| !matches!(state, SagaState::Over(_)));
+        match (state, self.last) {
             (Some(SagaState::Forward(step)), _) => {
                 let word = faultline_text::say!("step {step}", "第 {step} 步");
                 NodeStatus { word, mood: StatusKind::Waiting }

@@ -5,8 +5,8 @@ use super::message::Message;
 use super::service::Service;
 use crate::components::atomic_commitment::NAMES;
 use crate::components::database::Transaction;
-use crate::components::flexible::books::Operation;
-use crate::components::flexible::{self, Probe, Reader, ServiceRows, service_name};
+use crate::components::eventual::service_rows::Operation;
+use crate::components::eventual::{self, Probe, Reader, ServiceRows, service_name};
 use faultline_protocol::prelude::*;
 use faultline_sim::bookkeeping;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -38,18 +38,18 @@ pub const TOLD_THE_TRUTH: PropertySpec = always(
 .source("Richardson 2018, §4.3: what cannot be compensated comes after the pivot");
 
 pub static PROPERTIES: [Property; 12] = [
-    flexible::no_effect_twice::<SagaProbe>(),
-    flexible::no_late_effect::<SagaProbe>(),
-    flexible::undoes_what_was_done::<SagaProbe>(),
+    eventual::no_effect_twice::<SagaProbe>(),
+    eventual::no_late_effect::<SagaProbe>(),
+    eventual::undoes_what_was_done::<SagaProbe>(),
     LAST_FIRST.watched(|| watching(ReverseOrder::default(), ReverseOrder::check)),
     NO_WAY_BACK.watched(|| watching(PivotIsFinal::default(), PivotIsFinal::check)),
     TOLD_THE_TRUTH.watched(|| watching(NotificationIsFinal::default(), NotificationIsFinal::check)),
-    flexible::no_lost_update::<SagaProbe>(),
-    flexible::never_below_zero::<SagaProbe>(),
-    flexible::all_or_nothing::<SagaProbe>(),
-    flexible::conserved::<SagaProbe>(),
-    flexible::answered::<SagaProbe>(),
-    flexible::intermediate::<SagaProbe>(),
+    eventual::no_lost_update::<SagaProbe>(),
+    eventual::never_below_zero::<SagaProbe>(),
+    eventual::all_or_nothing::<SagaProbe>(),
+    eventual::conserved::<SagaProbe>(),
+    eventual::answered::<SagaProbe>(),
+    eventual::intermediate::<SagaProbe>(),
 ];
 
 /// How the monitors of flexible transactions see this protocol.
@@ -74,7 +74,7 @@ pub fn name(node: NodeId, orchestrated: bool) -> &'static str {
 
 /// The steps and compensations that became durable in this event.
 fn new_effects(reader: &mut Reader, view: &View) -> Vec<(Transaction, Operation)> {
-    let with_effect = reader.news::<SagaProbe>(view).into_iter().filter(|posting| posting.written.is_some());
+    let with_effect = reader.changes::<SagaProbe>(view).into_iter().filter(|posting| posting.written.is_some());
     with_effect.map(|posting| (posting.transaction, posting.operation)).collect()
 }
 

@@ -8,8 +8,8 @@ use super::settings::{Isolation, Settings, TextMessage};
 use super::store::{Event, Record, Store};
 use crate::components::business::{Business, Order};
 use crate::components::database::{Change, RowNumber, Schema, Transaction};
-use crate::components::flexible::barrier::{self, BarrierDecision};
-use crate::components::flexible::books::{Levels, Operation, Posting, Written};
+use crate::components::eventual::barrier::{self, BarrierDecision};
+use crate::components::eventual::service_rows::{Levels, Operation, Posting, Written};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 
@@ -70,7 +70,7 @@ impl Service {
     }
 
     /// The barrier's decision on an operation; without a guard everything runs.
-    fn passage(&self, operation: Operation, transaction: Transaction) -> BarrierDecision {
+    fn decision(&self, operation: Operation, transaction: Transaction) -> BarrierDecision {
         if self.settings.guarded {
             self.store.barrier.arrives(transaction, operation)
         } else {
@@ -86,8 +86,8 @@ impl Service {
         event: Option<Event>,
         turn: &mut Turn<Self>,
     ) -> CallResult {
-        let passage = self.passage(Operation::Action, transaction);
-        if !passage.runs {
+        let decision = self.decision(Operation::Action, transaction);
+        if !decision.runs {
             return CallResult::Done;
         }
         let change = self.change(order);
@@ -100,7 +100,7 @@ impl Service {
         }
         let posting = self.store.books.posting(&self.schema, transaction, Operation::Action, change);
         let flags = self.settings.has_semantic_locks().then_some(change.row);
-        self.commit(transaction, Some(posting), passage.rows, event, flags, turn);
+        self.commit(transaction, Some(posting), decision.rows, event, flags, turn);
         if self.sends_sms() {
             turn.send(self.settings.client(), Message::Text { transaction });
         }
@@ -122,16 +122,16 @@ impl Service {
         if self.failing.contains(&transaction) {
             return false;
         }
-        let passage = self.passage(Operation::Compensate, transaction);
-        if passage.runs {
+        let decision = self.decision(Operation::Compensate, transaction);
+        if decision.runs {
             if self.lacks(order) {
                 return false;
             }
             let posting = self.compensation(transaction, self.change(order));
-            self.commit(transaction, Some(posting), passage.rows, event, None, turn);
-        } else if !passage.rows.is_empty() {
+            self.commit(transaction, Some(posting), decision.rows, event, None, turn);
+        } else if !decision.rows.is_empty() {
             let nothing = Posting { transaction, operation: Operation::Compensate, written: None };
-            self.commit(transaction, Some(nothing), passage.rows, event, None, turn);
+            self.commit(transaction, Some(nothing), decision.rows, event, None, turn);
         }
         true
     }
@@ -172,21 +172,21 @@ impl Service {
     // Orchestration.
 
     fn on_action(&mut self, from: NodeId, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
-        let answer = match self.act(transaction, order, None, turn) {
+        let response = match self.act(transaction, order, None, turn) {
             CallResult::Done => Message::Done { transaction },
             CallResult::Refused => Message::Refused { transaction },
             CallResult::Busy => Message::Busy { transaction },
         };
-        turn.send(from, answer);
+        turn.send(from, response);
     }
 
     fn on_compensate(&mut self, from: NodeId, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
-        let answer = if self.undo(transaction, order, None, turn) {
+        let response = if self.undo(transaction, order, None, turn) {
             Message::Compensated { transaction }
         } else {
             Message::Failed { transaction }
         };
-        turn.send(from, answer);
+        turn.send(from, response);
     }
 
     fn unlock(&mut self, from: NodeId, transaction: Transaction, turn: &mut Turn<Self>) {
@@ -216,7 +216,7 @@ impl Service {
 
     /// Starts the rollback. The barrier rows stop a redelivered event from running the step.
     fn refuse(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
-        let rows = self.passage(Operation::Compensate, transaction).rows;
+        let rows = self.decision(Operation::Compensate, transaction).rows;
         let event = self.back(order);
         self.commit(transaction, None, rows, Some(event), None, turn);
     }

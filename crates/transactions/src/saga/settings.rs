@@ -5,18 +5,18 @@ use crate::components::atomic_commitment::{
     parameters::{self as shared, LatencyModel, Refuser},
 };
 use crate::components::business::Business;
-use crate::components::flexible::{claim, parameters as flexible};
+use crate::components::eventual::{parameters as eventual, property};
 use crate::saga::properties;
 use faultline_protocol::prelude::*;
 
 settings! {
     /// The settings of one run, in form order.
     pub struct Settings {
-        participants: u8 = flexible::SERVICES,
+        participants: u8 = eventual::SERVICES,
         orders: u32 = shared::ORDERS,
         at_once: u32 = shared::AT_ONCE,
         rows: u16 = shared::ROWS,
-        refuse: Refuser = flexible::REFUSE,
+        refuse: Refuser = eventual::REFUSE,
         choreographed: bool = either("style", const { &[
             word("orchestrated", "orchestrated", "编排式"),
             word("choreographed", "choreographed", "协同式"),
@@ -66,7 +66,7 @@ settings! {
             .source("Richardson 2018, §4.3: reordering the steps", "Richardson 2018，§4.3：调整步骤的顺序"),
         guarded: bool = unless("guard", const { &[
             word("barrier", "barrier (dtm)", "子事务屏障（dtm）"),
-            wrong("off", "none", "无", claim::NO_EFFECT_TWICE),
+            wrong("off", "none", "无", property::NO_EFFECT_TWICE),
         ] })
             .named("Guard", "防护机制")
             .help(
@@ -105,8 +105,8 @@ settings! {
                 "Seata saga: transOperationTimeout, 30 min (dtm: none)",
                 "Seata saga：transOperationTimeout，30 分钟（dtm：不超时）",
             ),
-        retry: Span = flexible::RETRY,
-        doubling: bool = flexible::BACK_OFF,
+        retry: Span = eventual::RETRY,
+        doubling: bool = eventual::BACK_OFF,
         answer_timeout: Span = shared::ANSWER_TIMEOUT.source("as in two-phase commit: Seata, 60 s", "与两阶段提交相同：Seata，60 s"),
         latency_model: LatencyModel = shared::LATENCY_MODEL,
         latency: Span = shared::LATENCY,
@@ -130,7 +130,7 @@ pub enum Isolation {
     /// none: restore the old value
     ///
     /// A compensation restores the value that its action read.
-    #[mistake("overwrite", "无：写回旧值", claim::NO_LOST_UPDATE)]
+    #[mistake("overwrite", "无：写回旧值", property::NO_LOST_UPDATE)]
     Overwrite,
 }
 
@@ -186,7 +186,7 @@ impl Settings {
     }
 
     /// The node that receives the client's orders.
-    pub fn first_to_ask(&self) -> NodeId {
+    pub fn first_recipient(&self) -> NodeId {
         if self.is_orchestrated() { COORDINATOR } else { self.service(1) }
     }
 
@@ -237,7 +237,7 @@ impl Settings {
 
     /// The delay before the next retry.
     pub fn pause_before_repeat(&self, repeated: u8) -> Span {
-        flexible::pause(self.retry, self.doubling, repeated)
+        eventual::pause(self.retry, self.doubling, repeated)
     }
 
     /// Why these settings conflict, if they do.
@@ -255,7 +255,7 @@ impl Settings {
                 "pivot={pivot} 至少需要 {pivot} 个服务，而现在只有 {steps} 个"
             ));
         }
-        flexible::too_few(self.business())
+        eventual::too_few(self.business())
     }
 
     /// Whether the parameter can affect a run, given the others.

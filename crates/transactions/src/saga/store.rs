@@ -2,8 +2,8 @@
 
 use crate::components::business::Order;
 use crate::components::database::{RowNumber, Transaction};
-use crate::components::flexible::barrier::{self, Barrier};
-use crate::components::flexible::books::{Levels, Operation, Posting, ServiceRows, Written};
+use crate::components::eventual::barrier::{self, Barrier};
+use crate::components::eventual::service_rows::{Levels, Operation, Posting, ServiceRows, Written};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
@@ -87,6 +87,8 @@ impl Named for Record {
 /// A service's disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Store {
+    /// The service's rows.
+    #[doc(alias = "rows")]
     pub books: ServiceRows,
     pub barrier: Barrier,
     /// The row's value before and after each saga's action.

@@ -1,7 +1,7 @@
 //! Saga tests: message counts, step order, countermeasures and random faults.
 
 use super::Saga;
-use crate::components::flexible::claim;
+use crate::components::eventual::property;
 use crate::tests::{self as trial, count, verdict};
 use faultline_check::Verdict;
 use faultline_protocol::prelude::*;
@@ -24,7 +24,7 @@ fn a_fault_free_step_is_one_request_and_one_response() {
         assert_eq!(run.ending, Ending::Quiescent);
         assert_eq!((count(&run, "action"), count(&run, "done")), (services, services));
         assert_eq!(run.trace.messages.len(), 2 * services + 2, "and the order with its result");
-        assert_eq!(verdict(&run, claim::ALL_OR_NOTHING), "holds");
+        assert_eq!(verdict(&run, property::ALL_OR_NOTHING), "holds");
     }
 }
 
@@ -36,7 +36,7 @@ fn choreography_acknowledges_every_event() {
         assert_eq!(count(&run, "happened"), services - 1);
         assert_eq!(count(&run, "noted"), services, "each event, and the result");
         assert_eq!(run.trace.messages.len(), 2 * services + 1, "and the order with its result");
-        assert_eq!(verdict(&run, claim::ALL_OR_NOTHING), "holds");
+        assert_eq!(verdict(&run, property::ALL_OR_NOTHING), "holds");
     }
 }
 
@@ -91,19 +91,19 @@ fn spending_blocks_compensation_unless_a_semantic_lock_prevents_it() {
             trial::scenario_with(ONLY[0], &[&refused[..], &[("style", style)]].concat(), &[fault], Span::seconds(5));
         let run = Run::of(spent);
         assert!(run.trace.applied(0), "{style}");
-        assert_eq!(verdict(&run, claim::ALL_OR_NOTHING), "not-yet", "{style}");
-        assert_eq!(verdict(&run, claim::NEVER_BELOW_ZERO), "holds", "{style}");
+        assert_eq!(verdict(&run, property::ALL_OR_NOTHING), "not-yet", "{style}");
+        assert_eq!(verdict(&run, property::NEVER_BELOW_ZERO), "holds", "{style}");
         assert!(!history(&run).contains("-1"), "the first step is not compensated before the second, {style}");
     }
     let flagged = [&refused[..], &[("isolation", "semantic-lock")]].concat();
     let run = Run::of(trial::scenario_with(ONLY[0], &flagged, &["do=p2@7ms:spend.1"], Span::seconds(5)));
     assert!(!run.trace.applied(0), "nobody spends from a flagged row");
-    assert_eq!(verdict(&run, claim::ALL_OR_NOTHING), "holds");
+    assert_eq!(verdict(&run, property::ALL_OR_NOTHING), "holds");
 }
 
 #[test]
 fn spent_money_counts_towards_the_conserved_sum() {
-    let run = Run::of(Catalogue(ONLY).entry("saga-money-spent").expect("an entry").scenario());
+    let run = Run::of(Catalogue(ONLY).find("saga-money-spent").expect("an entry").scenario());
     let scene = run.scene(run.len() - 1);
     let Some(Panel::Ledger(ledger)) = scene.panels.first() else { panic!("{:?}", scene.panels) };
     let sum = ledger.sum.as_ref().expect("there is a Payments service");
@@ -140,9 +140,9 @@ fn a_semantic_lock_blocks_other_orders_and_is_released() {
     let run = run(&[("isolation", "semantic-lock"), ("orders", "3"), ("at-once", "3"), ("rows", "1")], &[]);
     assert!(count(&run, "busy") > 0);
     assert_eq!(count(&run, "finish"), 9, "three orders, three services");
-    assert!(run.verdicts.iter().all(|judged| {
-        let unseen = judged.property.id == claim::INTERMEDIATE.id && judged.verdict == Verdict::NotSeen;
-        judged.verdict == Verdict::Holds || unseen
+    assert!(run.verdicts.iter().all(|result| {
+        let unseen = result.property.id == property::INTERMEDIATE.id && result.verdict == Verdict::NotSeen;
+        result.verdict == Verdict::Holds || unseen
     }));
 }
 

@@ -7,9 +7,9 @@ use super::table::{Record, Table};
 use crate::components::atomic_commitment::CLIENT as INITIATOR;
 use crate::components::business::{Business, Order};
 use crate::components::database::{Change, Schema, Transaction};
-use crate::components::flexible::barrier;
-use crate::components::flexible::books::{Operation, Posting};
-use crate::components::flexible::fence::{self, Response, Status};
+use crate::components::eventual::barrier;
+use crate::components::eventual::fence::{self, Response, Status};
+use crate::components::eventual::service_rows::{Operation, Posting};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 
@@ -182,17 +182,17 @@ impl Branch {
         change: Change,
         turn: &mut Turn<Self>,
     ) -> Done {
-        let passage = self.table.barrier.arrives(transaction, operation);
-        if passage.runs {
+        let decision = self.table.barrier.arrives(transaction, operation);
+        if decision.runs {
             return match self.business(operation, transaction, change) {
-                Some(posting) => self.commit(posting, None, passage.rows, turn),
+                Some(posting) => self.commit(posting, None, decision.rows, turn),
                 None => Done::No,
             };
         }
-        if passage.rows.is_empty() {
+        if decision.rows.is_empty() {
             return Done::Yes;
         }
-        self.commit(nothing(transaction, operation), None, passage.rows, turn)
+        self.commit(nothing(transaction, operation), None, decision.rows, turn)
     }
 
     /// Checks only for an existing reservation. That handles duplicates and empty rollbacks, but not a late Try.

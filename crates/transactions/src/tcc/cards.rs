@@ -10,9 +10,9 @@ use super::table::Table;
 use crate::components::atomic_commitment::{CLIENT, participant_number, participants};
 use crate::components::business::Business;
 use crate::components::database::Transaction;
-use crate::components::flexible::Operation;
-use crate::components::flexible::cards::ServiceBooks;
-use crate::components::messaging::show::Look;
+use crate::components::eventual::Operation;
+use crate::components::eventual::cards::ServiceData;
+use crate::components::messaging::show::NodeAccess;
 use crate::components::order_cards::{Progress, acks, applied, decision, flagged, qualified, without_effect};
 use faultline_protocol::prelude::*;
 
@@ -30,8 +30,8 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
         postings.any(|posting| (posting.transaction, posting.operation) == (transaction, Operation::Confirm))
     };
     let is_retried = |transaction| {
-        let announcing = coordinator.and_then(|coordinator| coordinator.announcing(transaction));
-        announcing.is_some_and(|announcing| announcing.outcome == Outcome::Commit && announcing.repeated > 0)
+        let second_phase = coordinator.and_then(|coordinator| coordinator.second_phase(transaction));
+        second_phase.is_some_and(|second_phase| second_phase.outcome == Outcome::Commit && second_phase.repeated > 0)
     };
     for ((branch, table), number) in branches.iter().zip(1..) {
         let card = branch_card(settings, number, table);
@@ -68,7 +68,7 @@ fn progress(coordinator: Option<&Coordinator>, disk: &Log) -> Progress {
         let outcome = coordinator.and_then(Coordinator::last_decision).or(log.outcome(Transaction(1)));
         return Progress { decision: outcome.map(second_phase), ..Progress::default() };
     };
-    let announcing = coordinator.and_then(|coordinator| coordinator.announcing(transaction));
+    let announcing = coordinator.and_then(|coordinator| coordinator.second_phase(transaction));
     let is_tentative = announcing.is_none() && coordinator.is_some_and(|first| first.awaits_stand_by(transaction));
     let phase = match entry.decided {
         Some(_) => Text::new("logging the decision", "正在记录决定"),
@@ -86,7 +86,7 @@ fn progress(coordinator: Option<&Coordinator>, disk: &Log) -> Progress {
 }
 
 fn branch_card(settings: &Settings, number: u8, table: &Table) -> Card {
-    let service = ServiceBooks { business: settings.business(), number, books: &table.books };
+    let service = ServiceData { business: settings.business(), number, books: &table.books };
     let (last, reserved) = (table.books.last(), service.reserved());
     let amount = Business::amount(number, reserved);
     let band = match last {
@@ -114,11 +114,11 @@ fn branch_card(settings: &Settings, number: u8, table: &Table) -> Card {
     }
 }
 
-pub(super) fn label(message: &Message, to: NodeId, moment: &Moment, settings: &Settings) -> MessageLabel {
+pub(super) fn label(message: &Message, to: NodeId, context: &EventContext, settings: &Settings) -> MessageLabel {
     let transaction = Transaction::of(message);
     let (name, content) = match *message {
         Message::Begin { .. } => (Text::new("begin", "开启事务"), None),
-        Message::Register { branch, .. } => (Text::new("register", "注册分支"), Some(moment.display_name(branch))),
+        Message::Register { branch, .. } => (Text::new("register", "注册分支"), Some(context.display_name(branch))),
         Message::Begun { .. } | Message::Registered { .. } | Message::Replicated { decided: None, .. } => {
             (Text::same("OK"), None)
         }
@@ -146,9 +146,9 @@ pub(super) fn label(message: &Message, to: NodeId, moment: &Moment, settings: &S
     let reason = match message {
         // That response leaves before the write.
         Message::Tried { .. } if settings.mistake == Mistake::ReplyBeforeFsync => None,
-        Message::Tried { .. } | Message::Confirmed { .. } | Message::Cancelled { .. } => without_effect(moment),
+        Message::Tried { .. } | Message::Confirmed { .. } | Message::Cancelled { .. } => without_effect(context),
         Message::Refused { .. } => {
-            let row = moment.ran::<Branch>().and_then(|(branch, _)| branch.table().fence(transaction));
+            let row = context.ran::<Branch>().and_then(|(branch, _)| branch.table().fence(transaction));
             row.map(|_| Text::new("fenced", "已被拦截"))
         }
         _ => None,

@@ -45,7 +45,7 @@ pub struct Coordinator {
     rank: Rank,
     /// The log, including writes that are not yet durable.
     log: Log,
-    announcing: SortedMap<Transaction, SecondPhase>,
+    second_phase: SortedMap<Transaction, SecondPhase>,
     /// Records that the standby has not acknowledged, by order and kind.
     unreplicated: SortedMap<(Transaction, u8), Record>,
     /// At the standby: orders that the initiator began here because the primary did not respond.
@@ -69,8 +69,8 @@ impl Coordinator {
     }
 
     /// An order's second phase, while it is in progress.
-    pub fn announcing(&self, transaction: Transaction) -> Option<&SecondPhase> {
-        self.announcing.get(&transaction)
+    pub fn second_phase(&self, transaction: Transaction) -> Option<&SecondPhase> {
+        self.second_phase.get(&transaction)
     }
 
     /// The log, including writes that are not yet durable.
@@ -164,12 +164,12 @@ impl Coordinator {
 
     /// Whether the standby has begun an order itself, or has taken it over.
     fn drives(&self, transaction: Transaction) -> bool {
-        self.owned.contains(&transaction) || self.announcing.contains_key(&transaction)
+        self.owned.contains(&transaction) || self.second_phase.contains_key(&transaction)
     }
 
     /// Whether an earlier record has taken effect.
-    fn is_persisted(&self, transaction: Transaction, place: u8, durable: bool) -> bool {
-        durable && !self.unreplicated.contains_key(&(transaction, place))
+    fn is_persisted(&self, transaction: Transaction, index: u8, durable: bool) -> bool {
+        durable && !self.unreplicated.contains_key(&(transaction, index))
     }
 
     /// Handles a commit or rollback request. A late one gets the existing decision.
@@ -208,7 +208,7 @@ impl Coordinator {
         }
         turn.send_connected(INITIATOR, Message::Result { transaction, outcome });
         let nobody = left.is_empty();
-        self.announcing.insert(transaction, SecondPhase { outcome, left, repeated: 0 });
+        self.second_phase.insert(transaction, SecondPhase { outcome, left, repeated: 0 });
         if nobody {
             self.finish(transaction, turn);
         } else {
@@ -224,12 +224,13 @@ impl Coordinator {
         for record in outstanding {
             self.replicate(record, turn);
         }
-        if let (Some(entry), Some(announcing)) = (self.log.open(transaction), self.announcing.get_mut(&transaction)) {
-            for branch in &announcing.left {
-                turn.send(*branch, Message::second_phase(transaction, entry.order, announcing.outcome));
+        if let (Some(entry), Some(second_phase)) = (self.log.open(transaction), self.second_phase.get_mut(&transaction))
+        {
+            for branch in &second_phase.left {
+                turn.send(*branch, Message::second_phase(transaction, entry.order, second_phase.outcome));
             }
-            announcing.repeated = announcing.repeated.saturating_add(1);
-            again = Some(self.settings.pause_before_repeat(announcing.repeated));
+            second_phase.repeated = second_phase.repeated.saturating_add(1);
+            again = Some(self.settings.pause_before_repeat(second_phase.repeated));
         }
         if let Some(again) = again {
             turn.set(Timer::Retry(transaction), again);
@@ -237,10 +238,10 @@ impl Coordinator {
     }
 
     fn acknowledged(&mut self, transaction: Transaction, branch: NodeId, outcome: Outcome, turn: &mut Turn<Self>) {
-        let Some(announcing) = self.announcing.get_mut(&transaction) else { return };
-        if announcing.outcome == outcome {
-            announcing.left.remove(&branch);
-            if announcing.left.is_empty() {
+        let Some(second_phase) = self.second_phase.get_mut(&transaction) else { return };
+        if second_phase.outcome == outcome {
+            second_phase.left.remove(&branch);
+            if second_phase.left.is_empty() {
                 self.finish(transaction, turn);
             }
         }
@@ -248,7 +249,7 @@ impl Coordinator {
 
     /// Ends the transaction. The record is not forced: losing it only repeats the second phase.
     fn finish(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        self.announcing.remove(&transaction);
+        self.second_phase.remove(&transaction);
         self.owned.remove(&transaction);
         turn.cancel(Timer::Retry(transaction));
         let record = Record::Ended { transaction };
@@ -261,9 +262,9 @@ impl Coordinator {
 
     /// A failed second phase does not change the decision; it is retried.
     fn failed(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        let confirming = self.announcing.get(&transaction).is_some_and(|it| it.outcome == Outcome::Commit);
+        let confirming = self.second_phase.get(&transaction).is_some_and(|it| it.outcome == Outcome::Commit);
         if confirming && self.settings.mistake == Mistake::CancelAfterFailedConfirm {
-            self.announcing.remove(&transaction);
+            self.second_phase.remove(&transaction);
             self.decide(transaction, Outcome::Abort, turn);
         }
     }
@@ -272,7 +273,7 @@ impl Coordinator {
     fn accept_replica(&mut self, from: NodeId, record: &Record, turn: &mut Turn<Self>) {
         let transaction = Transaction::of(record);
         let decided = self.log.outcome(transaction);
-        let news = match record {
+        let change = match record {
             Record::Opened { .. } => self.log.open(transaction).is_none() && !self.log.is_over(transaction),
             Record::Branch { branch, .. } => {
                 decided.is_none() && self.log.open(transaction).is_some_and(|entry| !entry.branches.contains(branch))
@@ -281,12 +282,12 @@ impl Coordinator {
             // The standby ends its own orders: it may know of branches that the primary does not.
             Record::Ended { .. } => self.log.open(transaction).is_some() && !self.drives(transaction),
         };
-        if news {
+        if change {
             self.log.apply(record);
             turn.write(record.clone());
         }
         let decided = self.log.outcome(transaction);
-        if news || turn.disk().outcome(transaction) != decided {
+        if change || turn.disk().outcome(transaction) != decided {
             turn.fsync();
         }
         turn.send_connected(from, Message::Replicated { record: record.clone(), decided });
@@ -315,11 +316,11 @@ impl Coordinator {
                 turn.fsync();
                 self.on_persisted(adopted, turn);
             }
-            _ if self.announcing.contains_key(&transaction) => {}
+            _ if self.second_phase.contains_key(&transaction) => {}
             _ => self.on_persisted(record.clone(), turn),
         }
         let outstanding = self.unreplicated.keys().any(|(of, _)| *of == transaction);
-        if !outstanding && !self.announcing.contains_key(&transaction) {
+        if !outstanding && !self.second_phase.contains_key(&transaction) {
             turn.cancel(Timer::Retry(transaction));
         }
     }
@@ -361,7 +362,7 @@ impl Role for Coordinator {
             settings: *settings,
             rank: *rank,
             log: turn.disk().clone(),
-            announcing: SortedMap::new(),
+            second_phase: SortedMap::new(),
             unreplicated: SortedMap::new(),
             owned: SortedSet::new(),
             last: None,
@@ -416,10 +417,10 @@ impl Role for Coordinator {
             let durable = disk.outcome(transaction) == entry.decided;
             entry.decided.is_some() && !self.is_persisted(transaction, DECIDED, durable)
         });
-        let announcing = self.announcing.first().map(|(_, announcing)| announcing.outcome);
+        let second_phase = self.second_phase.first().map(|(_, second_phase)| second_phase.outcome);
         let undecided = self.log.all_open().any(|(_, entry)| entry.decided.is_none());
         let stands_by = self.rank == Rank::StandBy && self.log.all_open().next().is_some();
-        match (announcing, self.last) {
+        match (second_phase, self.last) {
             _ if deciding => NodeStatus { word: Text::new("deciding", "记录事务决定"), mood: StatusKind::Busy },
             (Some(Outcome::Commit), _) => {
                 NodeStatus { word: Text::new("confirming", "确认中"), mood: StatusKind::Decided(Outcome::Commit) }

@@ -55,7 +55,7 @@ impl Initiator {
     }
 
     pub fn stage(&self, transaction: Transaction) -> Option<&Stage> {
-        self.orders.waiting.get(&transaction).map(|under_way| &under_way.stage)
+        self.orders.waiting.get(&transaction).map(|in_progress| &in_progress.stage)
     }
 
     fn place_orders(&mut self, turn: &mut Turn<Self>) {
@@ -130,15 +130,15 @@ impl Initiator {
     }
 
     fn end(&mut self, transaction: Transaction, wants: Outcome, turn: &mut Turn<Self>) {
-        if let Some(under_way) = self.orders.waiting.get_mut(&transaction) {
-            under_way.stage = Stage::Ending { wants };
+        if let Some(in_progress) = self.orders.waiting.get_mut(&transaction) {
+            in_progress.stage = Stage::Ending { wants };
             self.send_request(transaction, turn);
         }
     }
 
     /// The outcome may differ from the request if the global timeout fired first.
     fn decided(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
-        if self.orders.answer(transaction, outcome) {
+        if self.orders.record_outcome(transaction, outcome) {
             turn.cancel(Timer::Call(transaction));
             self.last = Some(outcome);
             self.place_orders(turn);
@@ -193,8 +193,8 @@ impl Role for Initiator {
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {
         let waiting = |word| NodeStatus { word, mood: StatusKind::Waiting };
-        match self.orders.waiting.first().map(|(_, under_way)| &under_way.stage) {
-            _ if self.unanswered().is_none() => self.orders.face(),
+        match self.orders.waiting.first().map(|(_, in_progress)| &in_progress.stage) {
+            _ if self.unanswered().is_none() => self.orders.status(),
             Some(Stage::Beginning) => waiting(Text::new("beginning", "开启事务")),
             Some(Stage::Trying { registered, .. }) if registered.is_empty() => {
                 waiting(Text::new("registering", "注册分支"))

@@ -39,7 +39,7 @@ use crate::components::atomic_commitment::parameters::{TRANSACTION, is_participa
 use crate::components::atomic_commitment::{NAMES, name, participant, participant_number};
 use crate::components::business::Business;
 use crate::components::database::Transaction;
-use crate::components::flexible::{self, Account, Probe, ServiceRows, Site};
+use crate::components::eventual::{self, Account, Probe, ServiceRows, Site};
 use branch::Branch;
 use coordinator::{Coordinator, Rank};
 use faultline_check::{Extent, Measure, measures};
@@ -56,20 +56,20 @@ pub struct TryConfirmCancel;
 faultline_protocol::scenarios!(TryConfirmCancel, "tcc");
 
 static PROPERTY_LIST: [Property; 10] = [
-    flexible::no_effect_twice::<TryConfirmCancel>(),
-    flexible::no_late_effect::<TryConfirmCancel>(),
-    flexible::undoes_what_was_done::<TryConfirmCancel>(),
-    flexible::one_way::<TryConfirmCancel>(),
-    flexible::never_below_zero::<TryConfirmCancel>(),
-    flexible::all_or_nothing::<TryConfirmCancel>(),
-    flexible::nothing_reserved::<TryConfirmCancel>(),
-    flexible::conserved::<TryConfirmCancel>(),
-    flexible::answered::<TryConfirmCancel>(),
-    flexible::intermediate::<TryConfirmCancel>(),
+    eventual::no_effect_twice::<TryConfirmCancel>(),
+    eventual::no_late_effect::<TryConfirmCancel>(),
+    eventual::undoes_what_was_done::<TryConfirmCancel>(),
+    eventual::one_way::<TryConfirmCancel>(),
+    eventual::never_below_zero::<TryConfirmCancel>(),
+    eventual::all_or_nothing::<TryConfirmCancel>(),
+    eventual::nothing_reserved::<TryConfirmCancel>(),
+    eventual::conserved::<TryConfirmCancel>(),
+    eventual::answered::<TryConfirmCancel>(),
+    eventual::intermediate::<TryConfirmCancel>(),
 ];
 
-static INTERVENTIONS: &[Intervention] = &[
-    Intervention {
+static CUSTOM_FAULTS: &[CustomFault] = &[
+    CustomFault {
         key: "fail-confirm",
         name: Text::new("Confirm starts failing", "Confirm 开始抛异常"),
         help: Text::new(
@@ -79,7 +79,7 @@ static INTERVENTIONS: &[Intervention] = &[
         applies: is_participant,
         arguments: TRANSACTION,
     },
-    Intervention {
+    CustomFault {
         key: "mend",
         name: Text::new("Service recovers", "Confirm 恢复正常"),
         help: Text::new("The service can confirm this order again.", "该服务恢复正常，可以确认这个订单。"),
@@ -99,11 +99,11 @@ impl Definition for TryConfirmCancel {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [Intervention] = INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = &PROPERTY_LIST;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["nothing-stays-reserved", "every-order-is-answered"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
@@ -140,8 +140,8 @@ impl Definition for TryConfirmCancel {
         false
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
     /// Reservations block nobody, so their duration is reported separately from lock time.
@@ -156,15 +156,15 @@ impl Definition for TryConfirmCancel {
         all
     }
 
-    fn cards(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+    fn cards(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
         cards::cards(world, settings).unwrap_or_default()
     }
 
-    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
-        Some(cards::label(message.payload.get()?, message.name.to, moment, settings))
+    fn label(message: &trace::Message, context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, message.name.to, context, settings))
     }
 
-    fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
+    fn panels(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
         let mut sites = Vec::new();
         for (node, index) in world.nodes().iter().zip(0..) {
             let node_id = NodeId(index);
@@ -180,7 +180,7 @@ impl Definition for TryConfirmCancel {
             });
         }
         let open = sites.iter().any(|site| site.stored.touched().any(|(_, levels)| !levels.is_at_rest()));
-        vec![flexible::panel(Account::Reserving, &sites, Vec::new(), open)]
+        vec![eventual::panel(Account::Reserving, &sites, Vec::new(), open)]
     }
 }
 
@@ -192,7 +192,7 @@ fn journals(settings: &Settings, table: &Table) -> Vec<Journal> {
             let lines = table.fences().map(|(transaction, status)| line(transaction, status.word()));
             vec![Journal { name: Text::new("fence", "事务控制表"), lines: lines.collect() }]
         }
-        Guard::Dtm => vec![flexible::barrier_journal(&table.barrier)],
+        Guard::Dtm => vec![eventual::barrier_journal(&table.barrier)],
         Guard::Reservations | Guard::None => Vec::new(),
     }
 }

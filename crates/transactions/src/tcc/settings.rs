@@ -6,17 +6,17 @@ use crate::components::atomic_commitment::{
     participant,
 };
 use crate::components::business::Business;
-use crate::components::flexible::{claim, parameters as flexible};
+use crate::components::eventual::{parameters as eventual, property};
 use faultline_protocol::prelude::*;
 
 settings! {
     /// The settings of one run, in form order.
     pub struct Settings {
-        participants: u8 = flexible::SERVICES,
+        participants: u8 = eventual::SERVICES,
         orders: u32 = shared::ORDERS,
         at_once: u32 = shared::AT_ONCE,
         rows: u16 = shared::ROWS,
-        refuse: Refuser = flexible::REFUSE,
+        refuse: Refuser = eventual::REFUSE,
         guard: Guard = choice("guard")
             .named("Guard", "防护机制")
             .help(
@@ -47,9 +47,9 @@ settings! {
                 "Seata: DEFAULT_GLOBAL_TRANSACTION_TIMEOUT, 60 s (dtm: TimeoutToFail, 35 s)",
                 "Seata：DEFAULT_GLOBAL_TRANSACTION_TIMEOUT，60 s（dtm：TimeoutToFail，35 s）",
             ),
-        call_timeout: Span = flexible::CALL_TIMEOUT,
-        retry: Span = flexible::RETRY,
-        doubling: bool = flexible::BACK_OFF,
+        call_timeout: Span = eventual::CALL_TIMEOUT,
+        retry: Span = eventual::RETRY,
+        doubling: bool = eventual::BACK_OFF,
         take_over: Span = time("take-over", Span::millis(1)..=DURATION_MAX, Span::seconds(130))
             .named("Takeover timeout", "接管超时")
             .help(
@@ -79,10 +79,10 @@ pub enum Guard {
     /// reservation check only
     ///
     /// Checks for an existing reservation and records nothing else.
-    #[mistake("reservations", "只检查预留记录", claim::NO_LATE_EFFECT)]
+    #[mistake("reservations", "只检查预留记录", property::NO_LATE_EFFECT)]
     Reservations,
     /// none
-    #[mistake("off", "无", claim::NO_EFFECT_TWICE)]
+    #[mistake("off", "无", property::NO_EFFECT_TWICE)]
     None,
 }
 
@@ -93,28 +93,28 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// confirm before the decision is on disk
-    #[mistake("decide-before-fsync", "决定尚未落盘就发出 Confirm", claim::ONE_WAY)]
+    #[mistake("decide-before-fsync", "决定尚未落盘就发出 Confirm", property::ONE_WAY)]
     DecideBeforeFsync,
     /// cancel when a confirm fails
-    #[mistake("cancel-after-failed-confirm", "Confirm 失败就改为 Cancel", claim::ONE_WAY)]
+    #[mistake("cancel-after-failed-confirm", "Confirm 失败就改为 Cancel", property::ONE_WAY)]
     CancelAfterFailedConfirm,
     /// decide without the standby
-    #[mistake("decide-alone", "未同步到备用协调者就作出决定", claim::ONE_WAY)]
+    #[mistake("decide-alone", "未同步到备用协调者就作出决定", property::ONE_WAY)]
     DecideAlone,
     /// respond to Try before fsync
-    #[mistake("reply-before-fsync", "预留记录尚未落盘就返回成功", claim::NEVER_BELOW_ZERO)]
+    #[mistake("reply-before-fsync", "预留记录尚未落盘就返回成功", property::NEVER_BELOW_ZERO)]
     ReplyBeforeFsync,
     /// write the fence row in a separate transaction
-    #[mistake("fence-apart", "控制记录与业务数据不在同一个本地事务中", claim::UNDOES_WHAT_WAS_DONE)]
+    #[mistake("fence-apart", "控制记录与业务数据不在同一个本地事务中", property::UNDOES_WHAT_WAS_DONE)]
     FenceApart,
     /// cause a side effect outside the local transaction, then throw
-    #[mistake("act-outside", "Try 在本地事务之外做了操作，然后抛异常", claim::NOTHING_RESERVED)]
+    #[mistake("act-outside", "Try 在本地事务之外做了操作，然后抛异常", property::NOTHING_RESERVED)]
     ActOutside,
     /// delete the fence row on a duplicate Try (as Seata does)
-    #[mistake("delete-on-duplicate", "Try 重复时删除控制记录（Seata 的做法）", claim::NO_LATE_EFFECT)]
+    #[mistake("delete-on-duplicate", "Try 重复时删除控制记录（Seata 的做法）", property::NO_LATE_EFFECT)]
     DeleteOnDuplicate,
     /// purge fence rows after 1 s
-    #[mistake("clean-early", "一秒后就清理事务控制表", claim::NO_LATE_EFFECT)]
+    #[mistake("clean-early", "一秒后就清理事务控制表", property::NO_LATE_EFFECT)]
     CleanEarly,
 }
 
@@ -131,7 +131,7 @@ impl Settings {
 
     /// Why these settings conflict, if they do.
     pub fn conflict(&self) -> Option<Text> {
-        flexible::too_few(self.business())
+        eventual::too_few(self.business())
     }
 
     /// The primary coordinator.
@@ -154,7 +154,7 @@ impl Settings {
 
     /// The delay before the next retry of the second phase.
     pub fn pause_before_repeat(&self, repeated: u8) -> Span {
-        flexible::pause(self.retry, self.doubling, repeated)
+        eventual::pause(self.retry, self.doubling, repeated)
     }
 
     /// Whether the parameter can affect a run, given the others.

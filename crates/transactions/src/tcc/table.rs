@@ -1,9 +1,9 @@
 //! A branch's database: business data and the fence or barrier table.
 
 use crate::components::database::Transaction;
-use crate::components::flexible::barrier::{self, Barrier};
-use crate::components::flexible::books::{Operation, Posting, ServiceRows};
-use crate::components::flexible::fence::Status;
+use crate::components::eventual::barrier::{self, Barrier};
+use crate::components::eventual::fence::Status;
+use crate::components::eventual::service_rows::{Operation, Posting, ServiceRows};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
@@ -60,6 +60,8 @@ impl Named for Record {
 /// A branch's disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Table {
+    /// The service's rows.
+    #[doc(alias = "rows")]
     pub books: ServiceRows,
     /// Seata's `tcc_fence_log`.
     fence: SortedMap<Transaction, Status>,

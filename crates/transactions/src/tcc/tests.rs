@@ -2,7 +2,7 @@
 
 use super::TryConfirmCancel;
 use crate::components::atomic_commitment::CLIENT as INITIATOR;
-use crate::components::flexible::claim;
+use crate::components::eventual::property;
 use crate::tests::{self as trial, count, verdict};
 use faultline_check::Verdict;
 use faultline_protocol::prelude::*;
@@ -34,7 +34,7 @@ fn a_fault_free_order_sends_the_expected_messages() {
             );
             // What the initiator's calls to the coordinator add: begin and begun, each register's answer, submit and result.
             assert_eq!(run.trace.messages.len(), 5 * services + services + 4);
-            assert_eq!(verdict(&run, claim::ALL_OR_NOTHING), "holds");
+            assert_eq!(verdict(&run, property::ALL_OR_NOTHING), "holds");
         }
     }
 }
@@ -60,7 +60,7 @@ fn a_reservation_is_frozen_between_the_phases_and_nothing_is_locked() {
 
 /// The English narration of each event of a scenario.
 fn narration(id: &str) -> Vec<String> {
-    let run = Run::of(Catalogue(ONLY).entry(id).expect("an entry").scenario());
+    let run = Run::of(Catalogue(ONLY).find(id).expect("an entry").scenario());
     run.scenes().map(|scene| scene.narration.en.into_owned()).collect()
 }
 
@@ -91,7 +91,7 @@ fn confirm_waits_until_the_decision_is_replicated() {
     assert!(
         run.verdicts
             .iter()
-            .all(|judged| judged.verdict == Verdict::Holds || judged.property.id == claim::INTERMEDIATE.id)
+            .all(|result| result.verdict == Verdict::Holds || result.property.id == property::INTERMEDIATE.id)
     );
 }
 
@@ -108,7 +108,7 @@ fn a_failed_confirm_is_retried_with_the_configured_backoff() {
 
 #[test]
 fn the_initiator_gets_its_result_by_retrying() {
-    let run = Run::of(Catalogue(ONLY).entry("tcc-asks-again").expect("an entry").scenario());
+    let run = Run::of(Catalogue(ONLY).find("tcc-asks-again").expect("an entry").scenario());
     let submits = run.trace.messages.iter().filter(|message| message.name.kind == "submit").count();
     let results =
         run.trace.messages.iter().filter(|message| message.name.to == INITIATOR && message.name.kind == "result");

@@ -10,7 +10,7 @@ use crate::components::atomic_commitment::cards::{self as shared, Vote, database
 use crate::components::atomic_commitment::{COORDINATOR, participant_number};
 use crate::components::business::{Business, Site};
 use crate::components::database::Transaction;
-use crate::components::messaging::show::Look;
+use crate::components::messaging::show::NodeAccess;
 use crate::components::order_cards::{Progress, acks, applied, decision, flagged, votes};
 use faultline_protocol::prelude::*;
 

@@ -39,7 +39,7 @@ impl Role for Client {
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         if let Body::Result { outcome } = message.body
-            && self.orders.answer(message.transaction, outcome)
+            && self.orders.record_outcome(message.transaction, outcome)
         {
             turn.cancel(TimerKind::Answer.of(message.transaction));
             self.place_orders(turn);
@@ -54,6 +54,6 @@ impl Role for Client {
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {
-        self.orders.face()
+        self.orders.status()
     }
 }

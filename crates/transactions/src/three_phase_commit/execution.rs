@@ -20,7 +20,7 @@ impl Participant {
         let Some(site) = self.sites.get(&transaction) else { return };
         let changes = Business::changes(self.number, site.order);
         let schema = self.schema();
-        let writing = match self.database.standing(transaction) {
+        let writing = match self.database.state_of(transaction) {
             Some(TransactionState::Prepared) => Writing::Granted,
             Some(TransactionState::Waiting(_)) if requester.is_some_and(|(_, attempt)| attempt.is_first()) => return,
             Some(_) => Writing::Refused { row: site.order.row },
@@ -97,7 +97,7 @@ impl Participant {
             site.waits_for_row = None;
         }
         turn.write(ParticipantRecord::PreAborted { transaction });
-        if !matches!(self.database.standing(transaction), Some(TransactionState::Prepared)) {
+        if !matches!(self.database.state_of(transaction), Some(TransactionState::Prepared)) {
             let resumed = self.database.withdraw(&turn.disk().stored, &self.schema(), transaction);
             self.resume(resumed, turn);
         }
@@ -146,7 +146,7 @@ impl Participant {
 
     /// Logs and fsyncs the decision. A commit in READY first executes the order, which can no longer be rejected.
     pub(super) fn decide(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
-        let executed = self.database.standing(transaction) == Some(TransactionState::Prepared);
+        let executed = self.database.state_of(transaction) == Some(TransactionState::Prepared);
         let schema = self.schema();
         let mut resumed = Vec::new();
         let record = match (outcome, executed) {
@@ -188,7 +188,7 @@ impl Participant {
         site.told_to_commit = true;
         let schema = Schema { at_least: i64::MIN, at_most: i64::MAX, ..self.settings.business().schema(self.number) };
         let changes = Business::changes(self.number, site.order);
-        match self.database.standing(transaction) {
+        match self.database.state_of(transaction) {
             None => {
                 if let Writing::Waits { .. } = self.database.write(&turn.disk().stored, &schema, transaction, &changes)
                 {

@@ -295,13 +295,13 @@ impl Role for Participant {
         let Some(state) = state else {
             return NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle };
         };
-        let mood = match state {
+        let kind = match state {
             LocalState::Initial => StatusKind::Idle,
             LocalState::Decided(outcome) => StatusKind::Decided(outcome),
             LocalState::PreCommitted => StatusKind::Holding,
             LocalState::Ready | LocalState::PreAborted => StatusKind::Waiting,
         };
-        NodeStatus { word: state.name(), mood }
+        NodeStatus { word: state.name(), mood: kind }
     }
 
     fn conditions(&self, disk: &ParticipantDisk, _now: LocalTime) -> Vec<Condition> {
@@ -309,11 +309,11 @@ impl Role for Participant {
         let mut add = |kind, transaction: Transaction| {
             conditions.push(Condition { kind, subject: transaction.subject() });
         };
-        for (transaction, standing) in self.database.open() {
+        for (transaction, state) in self.database.open() {
             if self.database.holds(transaction) {
                 add(ConditionKind::Holds, transaction);
             }
-            if matches!(standing, TransactionState::Waiting(_)) {
+            if matches!(state, TransactionState::Waiting(_)) {
                 add(ConditionKind::WaitsForLock, transaction);
             }
         }

@@ -6,7 +6,7 @@ use super::message::{Body, CoordinatorRecord, Message, ParticipantRecord, Timer,
 use super::participant::Participant;
 use super::state::LocalState;
 use crate::components::atomic_commitment::monitors::*;
-use crate::components::atomic_commitment::{Probe, claim, title};
+use crate::components::atomic_commitment::{Probe, property, title};
 use crate::components::database::{Database, Record, Stored, Transaction};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -23,16 +23,16 @@ pub const NOBODY_LAGS: PropertySpec = always(
 .source("Skeen 1981: adjacent states");
 
 pub static PROPERTIES: &[Property] = &[
-    claim::AGREEMENT.watched(monitor::<ThreePhaseCommit, Agreement>),
+    property::AGREEMENT.watched(monitor::<ThreePhaseCommit, Agreement>),
     NOBODY_LAGS.watched(|| watching(Lagging::default(), Lagging::check)),
-    claim::ALL_VOTED_YES.watched(monitor::<ThreePhaseCommit, AllVotedYes>),
-    claim::ABORT_HAS_A_REASON.watched(monitor::<ThreePhaseCommit, AbortHasAReason>),
-    claim::IRREVOCABLE.watched(monitor::<ThreePhaseCommit, Irrevocable>),
-    claim::LOCKS.watched(monitor::<ThreePhaseCommit, Locks>),
-    claim::FORGETTING.watched(monitor::<ThreePhaseCommit, Forgetting>),
-    claim::NOBODY_IN_DOUBT.watched(monitor::<ThreePhaseCommit, NobodyInDoubt>),
-    claim::ANSWERED.watched(monitor::<ThreePhaseCommit, Answered>),
-    claim::CONSERVED.watched(monitor::<ThreePhaseCommit, Conserved>),
+    property::ALL_VOTED_YES.watched(monitor::<ThreePhaseCommit, AllVotedYes>),
+    property::ABORT_HAS_A_REASON.watched(monitor::<ThreePhaseCommit, AbortHasAReason>),
+    property::IRREVOCABLE.watched(monitor::<ThreePhaseCommit, Irrevocable>),
+    property::LOCKS.watched(monitor::<ThreePhaseCommit, Locks>),
+    property::FORGETTING.watched(monitor::<ThreePhaseCommit, Forgetting>),
+    property::NOBODY_IN_DOUBT.watched(monitor::<ThreePhaseCommit, NobodyInDoubt>),
+    property::ANSWERED.watched(monitor::<ThreePhaseCommit, Answered>),
+    property::CONSERVED.watched(monitor::<ThreePhaseCommit, Conserved>),
 ];
 
 fn sent<'a>(view: &View<'a>) -> Option<&'a Message> {

@@ -3,7 +3,7 @@
 use super::properties::NOBODY_LAGS;
 use super::state::LocalState;
 use crate::components::atomic_commitment::parameters::{self as shared, LatencyModel, Refuser};
-use crate::components::atomic_commitment::{PARTICIPANTS_MAX, claim};
+use crate::components::atomic_commitment::{PARTICIPANTS_MAX, property};
 use crate::components::business::Business;
 use faultline_protocol::prelude::*;
 
@@ -124,37 +124,37 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// acknowledge preCommit before it is durable
-    #[mistake("reply-before-fsync", "PRECOMMIT 尚未落盘就返回 ack", claim::AGREEMENT)]
+    #[mistake("reply-before-fsync", "PRECOMMIT 尚未落盘就返回 ack", property::AGREEMENT)]
     ReplyBeforeFsync,
     /// proceed on a majority of yes votes
-    #[mistake("commit-on-majority", "仅多数赞成就预提交", claim::ALL_VOTED_YES)]
+    #[mistake("commit-on-majority", "仅多数赞成就预提交", property::ALL_VOTED_YES)]
     CommitOnMajority,
     /// participants time out before the coordinator
-    #[mistake("impatient-participants", "参与者比协调者先超时", claim::AGREEMENT)]
+    #[mistake("impatient-participants", "参与者比协调者先超时", property::AGREEMENT)]
     ImpatientParticipants,
     /// abort unilaterally after restarting in READY
-    #[mistake("ready-decides-alone", "重启后处于 READY 就自行回滚", claim::AGREEMENT)]
+    #[mistake("ready-decides-alone", "重启后处于 READY 就自行回滚", property::AGREEMENT)]
     ReadyDecidesAlone,
     /// commit as soon as one participant is in PRECOMMIT
     #[mistake("commit-without-moving", "有一个参与者处于 PRECOMMIT 就直接提交", NOBODY_LAGS)]
     CommitWithoutMoving,
     /// treat half of the databases as a quorum
-    #[mistake("small-quorums", "把半数数据库当作 Quorum", claim::AGREEMENT)]
+    #[mistake("small-quorums", "把半数数据库当作 Quorum", property::AGREEMENT)]
     SmallQuorums,
     /// allow moves between PRECOMMIT and PREABORT
-    #[mistake("ignores-preabort", "PRECOMMIT 与 PREABORT 不互斥", claim::AGREEMENT)]
+    #[mistake("ignores-preabort", "PRECOMMIT 与 PREABORT 不互斥", property::AGREEMENT)]
     IgnoresPreAbort,
     /// let a late message reverse a decision
-    #[mistake("takes-back", "迟到的消息推翻已作的决定", claim::IRREVOCABLE)]
+    #[mistake("takes-back", "迟到的消息推翻已作的决定", property::IRREVOCABLE)]
     TakesBack,
     /// treat an undecided order as aborted
-    #[mistake("presumes-abort", "把尚未决定的事务当作已回滚", claim::ABORT_HAS_A_REASON)]
+    #[mistake("presumes-abort", "把尚未决定的事务当作已回滚", property::ABORT_HAS_A_REASON)]
     PresumesAbort,
     /// forget the decision without waiting for acks
-    #[mistake("forgets-early", "未收齐 ack 就清除事务记录", claim::FORGETTING)]
+    #[mistake("forgets-early", "未收齐 ack 就清除事务记录", property::FORGETTING)]
     ForgetsEarly,
     /// release locks after acknowledging preCommit
-    #[mistake("release-after-pre-commit", "确认 preCommit 后就释放锁", claim::LOCKS)]
+    #[mistake("release-after-pre-commit", "确认 preCommit 后就释放锁", property::LOCKS)]
     ReleaseAfterPreCommit,
 }
 

@@ -4,14 +4,14 @@ use super::ThreePhaseCommit;
 use super::coordinator::Coordinator;
 use super::participant::Participant;
 use super::properties::NOBODY_LAGS;
-use crate::components::atomic_commitment::claim;
+use crate::components::atomic_commitment::property;
 use faultline_check::Verdict;
 use faultline_protocol::Values;
 use faultline_protocol::prelude::*;
 use faultline_scenario::Scenario;
 use faultline_scenario::run::Run;
 use faultline_sim::driver::{Driver, Limits};
-use faultline_sim::fault::{Fault, Place};
+use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::MessageName;
 use faultline_sim::trace::{Ending, Message};
 use proptest::prelude::*;
@@ -33,7 +33,7 @@ fn run(set: &[(&'static str, &str)], seed: u64, faults: Vec<Fault>, until: Span)
 }
 
 fn verdict<'a>(run: &'a Run, property: &str) -> &'a Verdict {
-    &run.verdicts.iter().find(|judged| judged.property.id == property).expect("a property").verdict
+    &run.verdicts.iter().find(|result| result.property.id == property).expect("a property").verdict
 }
 
 #[test]
@@ -46,8 +46,8 @@ fn without_failures_there_are_six_messages_for_each_participant() {
             let messages = run.trace.messages.iter().filter(between).count();
             assert_eq!(messages, 6 * participants.parse::<usize>().expect("a number"), "6N");
             assert_eq!(run.ending, Ending::Quiescent);
-            for judged in &run.verdicts {
-                assert_eq!(judged.verdict, Verdict::Holds, "{}", judged.property.id);
+            for result in &run.verdicts {
+                assert_eq!(result.verdict, Verdict::Holds, "{}", result.property.id);
             }
             assert!(!run.trace.steps.iter().any(|step| matches!(step.kind, StepKind::Fire(_))), "no timeout");
         }
@@ -88,7 +88,7 @@ fn instant() -> impl Strategy<Value = Instant> {
 
 fn crash_or_restart() -> impl Strategy<Value = Fault> {
     (1u8..=4, instant(), 0u8..5, 0u32..3).prop_map(|(node, at, what, kept)| {
-        let (node, place) = (NodeId(node), Place::At(at));
+        let (node, place) = (NodeId(node), InjectionPoint::At(at));
         match what {
             0 | 1 => Fault::Crash { node, place },
             2 => Fault::PowerLoss { node, place, kept },
@@ -117,19 +117,19 @@ fn network_fault() -> impl Strategy<Value = Fault> {
             Fault::Partition { groups, one_way, at, lasting: Some(Span::millis(ms)) }
         }),
         1 => (1u8..=4, instant(), 1u64..9_000).prop_map(|(node, at, ms)| {
-            Fault::Pause { node: NodeId(node), place: Place::At(at), lasting: Span::millis(ms) }
+            Fault::Pause { node: NodeId(node), place: InjectionPoint::At(at), lasting: Span::millis(ms) }
         }),
     ]
 }
 
 fn safe(run: &Run) -> Result<(), TestCaseError> {
     for property in [
-        claim::AGREEMENT,
-        claim::ALL_VOTED_YES,
-        claim::IRREVOCABLE,
-        claim::LOCKS,
-        claim::FORGETTING,
-        claim::ABORT_HAS_A_REASON,
+        property::AGREEMENT,
+        property::ALL_VOTED_YES,
+        property::IRREVOCABLE,
+        property::LOCKS,
+        property::FORGETTING,
+        property::ABORT_HAS_A_REASON,
     ] {
         prop_assert_eq!(verdict(run, property.id), &Verdict::Holds, "{} under {:?}", property, &run.scenario.faults);
     }
@@ -142,7 +142,7 @@ fn finds_disagreement(set: &[(&'static str, &str)], faults: impl Strategy<Value 
     (0..3_000).any(|_| {
         let faults = faults.new_tree(&mut runner).expect("a list of faults").current();
         let run = run(set, 1, faults, Span::seconds(40));
-        *verdict(&run, claim::AGREEMENT.id) != Verdict::Holds
+        *verdict(&run, property::AGREEMENT.id) != Verdict::Holds
     })
 }
 
@@ -201,11 +201,11 @@ proptest! {
         survivor in 2u8..=4,
         stagger in proptest::sample::select(vec!["0ms", "200ms"]),
     ) {
-        let crash = |(node, at): (u8, Instant)| Fault::Crash { node: NodeId(node), place: Place::At(at) };
+        let crash = |(node, at): (u8, Instant)| Fault::Crash { node: NodeId(node), place: InjectionPoint::At(at) };
         let faults = crashes.into_iter().filter(|(node, _)| *node != survivor).map(crash).collect();
         let run = run(&[("termination", "on"), ("stagger", stagger)], 1, faults, Span::seconds(70));
         safe(&run)?;
-        prop_assert_eq!(verdict(&run, claim::NOBODY_IN_DOUBT.id), &Verdict::Holds, "{:?}", &run.scenario.faults);
+        prop_assert_eq!(verdict(&run, property::NOBODY_IN_DOUBT.id), &Verdict::Holds, "{:?}", &run.scenario.faults);
     }
 
     /// Once the network heals and all nodes restart, every participant decides, and stock and payments match.
@@ -220,13 +220,13 @@ proptest! {
         let network = if termination == "quorum" { network } else { Vec::new() };
         let back = (1u8..=4).map(|node| Fault::Restart {
             node: NodeId(node),
-            place: Place::At(Instant::from_micros(51_000_000 + u64::from(node))),
+            place: InjectionPoint::At(Instant::from_micros(51_000_000 + u64::from(node))),
         });
         let faults = crashes.into_iter().chain(network).chain(back).collect();
         let set = [("termination", termination), ("refuse", refuse), ("refuse-in", "pre-commit")];
         let run = run(&set, seed, faults, Span::seconds(200));
         safe(&run)?;
-        for property in [claim::NOBODY_IN_DOUBT, claim::ANSWERED, claim::CONSERVED] {
+        for property in [property::NOBODY_IN_DOUBT, property::ANSWERED, property::CONSERVED] {
             prop_assert_eq!(verdict(&run, property.id), &Verdict::Holds, "{} {:?}", property, &run.scenario.faults);
         }
     }

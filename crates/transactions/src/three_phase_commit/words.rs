@@ -49,7 +49,7 @@ pub static NOT_MODELLED: &[Text] = &[
     ),
 ];
 
-pub static INTERVENTIONS: &[Intervention] = &[Intervention {
+pub static CUSTOM_FAULTS: &[CustomFault] = &[CustomFault {
     key: "lose",
     name: Text::new("Lose a log record", "丢失日志记录"),
     help: Text::new(

@@ -11,7 +11,7 @@ use crate::components::messaging::cards::{
     Committed, broker_card, broker_label, client_label, consumer_label, duplicate, receiver_card, sender_card,
 };
 use crate::components::messaging::client::Client;
-use crate::components::messaging::show::Look;
+use crate::components::messaging::show::NodeAccess;
 use crate::components::messaging::tables::Tables;
 use crate::components::messaging::{CLIENT, SENDER};
 use crate::components::order_cards::{applied, flagged, listed, qualified};
@@ -64,8 +64,8 @@ fn database_card(business: Business, store: Option<&Store>, disk: &Tables<Verdic
     card.band(band).optional(applied(Outcome::Commit), committed)
 }
 
-pub(super) fn label(message: &Message, moment: &Moment, business: &Business) -> MessageLabel {
-    let received = |label| qualified(label, duplicate::<Payments>(moment, Transaction::of(message)));
+pub(super) fn label(message: &Message, context: &EventContext, business: &Business) -> MessageLabel {
+    let received = |label| qualified(label, duplicate::<Payments>(context, Transaction::of(message)));
     let (name, content) = match message {
         Message::Client(message) => return client_label(business, message),
         Message::Broker(message) => return received(broker_label(business, message)),

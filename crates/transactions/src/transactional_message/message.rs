@@ -33,7 +33,10 @@ pub enum Database {
     #[request("query", "查询", "查询该订单的本地事务结果。")]
     Query { transaction: Transaction, half: Offset },
     /// The transaction's status in the database: committed, aborted, or no row.
+    ///
+    /// The transaction status.
     #[word("standing" = "status", "事务状态（status）", "数据库中的事务状态：已提交、已回滚或没有记录。")]
+    #[doc(alias = "TransactionStatus")]
     Standing { transaction: Transaction, half: Offset, outcome: Option<Outcome> },
 }
 

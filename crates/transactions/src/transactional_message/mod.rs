@@ -32,10 +32,10 @@ mod tests;
 mod words;
 
 use crate::components::database::Transaction;
-use crate::components::flexible::{self, ServiceRows};
+use crate::components::eventual::{self, ServiceRows};
 use crate::components::messaging::client::{self, Client};
 use crate::components::messaging::consumer::Receiver;
-use crate::components::messaging::show::{self, Look, Place};
+use crate::components::messaging::show::{self, NodeAccess, ServiceNode};
 use crate::components::messaging::{self, CLIENT, Event, Service, parameters as shared};
 use crate::components::ranges::Ranges;
 use faultline_components::broker::server::Server;
@@ -55,7 +55,7 @@ faultline_protocol::scenarios!(TransactionalMessage, "transactional_message");
 type Broker = Server<Message, Event>;
 type Payments = Receiver<Message>;
 
-static INTERVENTIONS: &[Intervention] = &[shared::CLEAN];
+static CUSTOM_FAULTS: &[CustomFault] = &[shared::CLEAN];
 
 impl Definition for TransactionalMessage {
     type Settings = Settings;
@@ -65,11 +65,11 @@ impl Definition for TransactionalMessage {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [Intervention] = INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = &properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-message-is-settled", "every-order-is-answered"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
@@ -109,29 +109,33 @@ impl Definition for TransactionalMessage {
         Assumptions::with_clients::<Client<Message>>(topology).excluding(&["clean"])
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
-    fn cards(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+    fn cards(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
         cards::cards(world, settings).unwrap_or_default()
     }
 
-    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
-        Some(cards::label(message.payload.get()?, moment, &settings.business()))
+    fn label(message: &trace::Message, context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, context, &settings.business()))
     }
 
-    fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
+    fn panels(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
         let (database, receiver_node) = (settings.database_node(), settings.receiver_node());
-        let store = Look::node::<Store>(world, database);
-        let receiver = Look::node::<Payments>(world, receiver_node);
-        let broker = Look::node::<Broker>(world, settings.broker_node());
+        let store = NodeAccess::node::<Store>(world, database);
+        let receiver = NodeAccess::node::<Payments>(world, receiver_node);
+        let broker = NodeAccess::node::<Broker>(world, settings.broker_node());
         let (Some((store, stock)), Some((receiver, payments)), Some((server, disk))) = (store, receiver, broker) else {
             return Vec::new();
         };
-        let sender_place = Place { node: database, working: store.map(|store| store.desk().tables()), stored: stock };
-        let receiver_place =
-            Place { node: receiver_node, working: receiver.map(|receiver| receiver.desk().tables()), stored: payments };
+        let sender_place =
+            ServiceNode { node: database, working: store.map(|store| store.volatile_state().tables()), stored: stock };
+        let receiver_place = ServiceNode {
+            node: receiver_node,
+            working: receiver.map(|receiver| receiver.volatile_state().tables()),
+            stored: payments,
+        };
         let nodes = || (0..world.nodes().len() as u8).map(NodeId);
         let in_hands = |transaction| in_hands(world, nodes(), transaction);
         let ledger = show::ledger(&settings.business(), &sender_place, &receiver_place, in_hands);
@@ -146,14 +150,14 @@ impl Definition for TransactionalMessage {
 }
 
 /// Whether a live node or a disk holds the order's message, for delivery or manual handling.
-fn in_hands(look: &impl Look, mut nodes: impl Iterator<Item = NodeId>, transaction: Transaction) -> bool {
+fn in_hands(look: &impl NodeAccess, mut nodes: impl Iterator<Item = NodeId>, transaction: Transaction) -> bool {
     nodes.any(|node| {
         if let Some((producer, _)) = look.node::<Producer>(node) {
             producer.is_some_and(|producer| producer.will_commit(transaction))
         } else if let Some((server, disk)) = look.node::<Broker>(node) {
             server.map_or(disk, Server::log).keeps(transaction.subject())
         } else if let Some((receiver, disk)) = look.node::<Payments>(node) {
-            let working = receiver.is_some_and(|receiver| receiver.desk().tables().has(transaction));
+            let working = receiver.is_some_and(|receiver| receiver.volatile_state().tables().has(transaction));
             working || disk.table.has_rejected(transaction)
         } else {
             false
@@ -161,7 +165,7 @@ fn in_hands(look: &impl Look, mut nodes: impl Iterator<Item = NodeId>, transacti
     })
 }
 
-impl flexible::Probe for TransactionalMessage {
+impl eventual::Probe for TransactionalMessage {
     fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
         let stock = || view.node::<Store>(node).map(|(_, disk)| &disk.books);
         stock().or_else(|| view.node::<Payments>(node).map(|(_, disk)| &disk.books))

@@ -15,7 +15,7 @@ use faultline_sim::sorted::SortedMap;
 
 /// An order in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-struct UnderWay {
+struct PendingOrder {
     order: Order,
     /// The number of times its half message was sent.
     sends: u8,
@@ -29,7 +29,7 @@ struct UnderWay {
 pub struct Producer {
     #[serde(skip)]
     settings: Settings,
-    under_way: SortedMap<Transaction, UnderWay>,
+    in_progress: SortedMap<Transaction, PendingOrder>,
     /// Outcomes of this producer's transactions, used only by the from-memory mistake.
     ended: SortedMap<Transaction, Outcome>,
 }
@@ -37,35 +37,35 @@ pub struct Producer {
 impl Producer {
     /// Whether the producer will send commit once it learns that the order has committed.
     pub fn will_commit(&self, transaction: Transaction) -> bool {
-        self.under_way.get(&transaction).is_some_and(|pending| pending.executing && !pending.halves.is_empty())
+        self.in_progress.get(&transaction).is_some_and(|pending| pending.executing && !pending.halves.is_empty())
     }
 
     /// Whether any order is in progress.
     pub fn is_busy(&self) -> bool {
-        !self.under_way.is_empty()
+        !self.in_progress.is_empty()
     }
 
     /// Whether the order is in progress.
     pub fn has(&self, transaction: Transaction) -> bool {
-        self.under_way.contains_key(&transaction)
+        self.in_progress.contains_key(&transaction)
     }
 
     /// The orders in progress.
     pub fn orders(&self) -> impl Iterator<Item = Transaction> + '_ {
-        self.under_way.keys().copied()
+        self.in_progress.keys().copied()
     }
 
     fn on_order(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
-        if !self.under_way.contains_key(&transaction) {
-            let pending = UnderWay { order, sends: 0, halves: Vec::new(), executing: false };
-            self.under_way.insert(transaction, pending);
+        if !self.in_progress.contains_key(&transaction) {
+            let pending = PendingOrder { order, sends: 0, halves: Vec::new(), executing: false };
+            self.in_progress.insert(transaction, pending);
             self.send_half(transaction, turn);
         }
     }
 
     /// Sends the half message, with retries. The local transaction must not begin without it.
     fn send_half(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        let Some(pending) = self.under_way.get_mut(&transaction).filter(|pending| !pending.executing) else {
+        let Some(pending) = self.in_progress.get_mut(&transaction).filter(|pending| !pending.executing) else {
             return;
         };
         if pending.sends < 1 + BROKER_RETRIES {
@@ -77,13 +77,13 @@ impl Producer {
             self.execute(transaction, turn);
         } else {
             // The client will retry with the same order ID.
-            self.under_way.remove(&transaction);
+            self.in_progress.remove(&transaction);
         }
     }
 
     fn on_half_stored(&mut self, transaction: Transaction, half: Offset, turn: &mut Turn<Self>) {
         turn.cancel(ProducerTimer::SendTimeout(transaction));
-        let Some(pending) = self.under_way.get_mut(&transaction) else { return };
+        let Some(pending) = self.in_progress.get_mut(&transaction) else { return };
         pending.halves.push(half);
         if self.settings.mistake == Mistake::CommitsFirst {
             self.send_outcome(transaction, half, Some(Outcome::Commit), turn);
@@ -92,7 +92,7 @@ impl Producer {
     }
 
     fn execute(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        let Some(pending) = self.under_way.get_mut(&transaction) else { return };
+        let Some(pending) = self.in_progress.get_mut(&transaction) else { return };
         if !std::mem::replace(&mut pending.executing, true) {
             let execute = Database::Execute { transaction, order: pending.order };
             turn.send_connected(self.settings.database_node(), Message::Database(execute));
@@ -101,7 +101,7 @@ impl Producer {
 
     /// Sends the local transaction's outcome to the broker, once, and to the client.
     fn on_executed(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
-        let Some(pending) = self.under_way.remove(&transaction) else { return };
+        let Some(pending) = self.in_progress.remove(&transaction) else { return };
         self.ended.insert(transaction, outcome);
         for half in pending.halves {
             self.send_outcome(transaction, half, Some(outcome), turn);
@@ -137,15 +137,15 @@ impl Producer {
 
     /// The database has disconnected, so pending outcomes are unknown.
     fn on_database_disconnected(&mut self, turn: &mut Turn<Self>) {
-        let executing = |pending: &UnderWay| pending.executing;
-        let in_doubt: Vec<(Transaction, UnderWay)> = self
-            .under_way
+        let executing = |pending: &PendingOrder| pending.executing;
+        let in_doubt: Vec<(Transaction, PendingOrder)> = self
+            .in_progress
             .iter()
             .filter(|(_, pending)| executing(pending))
             .map(|(transaction, pending)| (*transaction, pending.clone()))
             .collect();
         for (transaction, pending) in in_doubt {
-            self.under_way.remove(&transaction);
+            self.in_progress.remove(&transaction);
             for half in pending.halves {
                 self.send_outcome(transaction, half, None, turn);
             }
@@ -161,7 +161,7 @@ impl Role for Producer {
 
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         turn.send_connected(settings.broker_node(), Message::Broker(Brokered::Register));
-        Producer { settings: *settings, under_way: SortedMap::new(), ended: SortedMap::new() }
+        Producer { settings: *settings, in_progress: SortedMap::new(), ended: SortedMap::new() }
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Self>) {
@@ -199,8 +199,8 @@ impl Role for Producer {
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {
-        let executing = self.under_way.values().any(|pending| pending.executing);
-        match (self.under_way.is_empty(), executing) {
+        let executing = self.in_progress.values().any(|pending| pending.executing);
+        match (self.in_progress.is_empty(), executing) {
             (true, _) => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
             (false, false) => {
                 NodeStatus { word: Text::new("half message sent", "已发半消息"), mood: StatusKind::Waiting }

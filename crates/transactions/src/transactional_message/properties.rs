@@ -3,7 +3,7 @@
 use super::message::Message;
 use super::{Broker, TransactionalMessage};
 use crate::components::database::Transaction;
-use crate::components::flexible;
+use crate::components::eventual;
 use crate::components::messaging;
 use crate::components::messaging::Event;
 use crate::components::ranges::Ranges;
@@ -34,14 +34,14 @@ pub const SETTLED: PropertySpec = eventually(
 
 /// All properties.
 pub static PROPERTIES: [Property; 8] = [
-    flexible::no_effect_twice::<TransactionalMessage>(),
+    eventual::no_effect_twice::<TransactionalMessage>(),
     messaging::committed_first::<TransactionalMessage>(),
     messaging::in_hands::<TransactionalMessage>(),
     HALF_HIDDEN.watched(half_hidden),
-    flexible::all_or_nothing::<TransactionalMessage>(),
+    eventual::all_or_nothing::<TransactionalMessage>(),
     SETTLED.watched(settled),
-    flexible::conserved::<TransactionalMessage>(),
-    flexible::answered::<TransactionalMessage>(),
+    eventual::conserved::<TransactionalMessage>(),
+    eventual::answered::<TransactionalMessage>(),
 ];
 
 fn half_hidden() -> Box<dyn Monitor> {
@@ -77,7 +77,7 @@ fn settled() -> Box<dyn Monitor> {
         }
         let broker = view.nodes().find_map(|node| view.node::<Broker>(node));
         let first = broker.and_then(|(server, disk)| first_unresolved(server.map_or(disk, Server::log)));
-        outstanding.judge(first, |(transaction, is_half)| match is_half {
+        outstanding.evaluate(first, |(transaction, is_half)| match is_half {
             true => say!(
                 "the half message for order {transaction:#} has not been committed, rolled back or parked",
                 "订单 {transaction:#} 的半消息仍未提交或回滚，也未因回查超限而终止"

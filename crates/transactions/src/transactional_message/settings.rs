@@ -2,7 +2,7 @@
 
 use super::properties;
 use crate::components::business::Business;
-use crate::components::flexible;
+use crate::components::eventual;
 use crate::components::messaging::parameters::{self as shared, LatencyModel};
 use crate::components::messaging::{self, consumer};
 use faultline_components::broker::{self, Checking, Flush, Retry, Subscription};
@@ -144,31 +144,31 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// answer rollback if the database has no row
-    #[mistake("absent-rolls-back", "查不到记录就返回回滚", messaging::claim::IN_HANDS)]
+    #[mistake("absent-rolls-back", "查不到记录就返回回滚", messaging::property::IN_HANDS)]
     AbsentRollsBack,
     /// answer check-backs from the producer's own memory
-    #[mistake("from-memory", "回查时只查生产者内存", messaging::claim::IN_HANDS)]
+    #[mistake("from-memory", "回查时只查生产者内存", messaging::property::IN_HANDS)]
     FromMemory,
     /// run the local transaction without a half message
-    #[mistake("runs-anyway", "半消息发送失败仍执行本地事务", messaging::claim::IN_HANDS)]
+    #[mistake("runs-anyway", "半消息发送失败仍执行本地事务", messaging::property::IN_HANDS)]
     RunsAnyway,
     /// commit the message before the local transaction has run
-    #[mistake("commits-first", "本地事务还没执行就提交消息", messaging::claim::COMMITTED_FIRST)]
+    #[mistake("commits-first", "本地事务还没执行就提交消息", messaging::property::COMMITTED_FIRST)]
     CommitsFirst,
     /// the broker delivers half messages
     #[mistake("shows-halves", "消息队列直接投递半消息", properties::HALF_HIDDEN)]
     ShowsHalves,
     /// the receiver has no dedup table
-    #[mistake("no-inbox", "接收方没有去重表", flexible::claim::NO_EFFECT_TWICE)]
+    #[mistake("no-inbox", "接收方没有去重表", eventual::property::NO_EFFECT_TWICE)]
     NoInbox,
     /// charge, then write the dedup table in a second transaction
-    #[mistake("inbox-after-effect", "先收款，再用另一个事务写去重表", flexible::claim::NO_EFFECT_TWICE)]
+    #[mistake("inbox-after-effect", "先收款，再用另一个事务写去重表", eventual::property::NO_EFFECT_TWICE)]
     InboxAfterEffect,
     /// write the dedup table, then charge in a second transaction
-    #[mistake("inbox-before-effect", "先写去重表，再用另一个事务收款", messaging::claim::IN_HANDS)]
+    #[mistake("inbox-before-effect", "先写去重表，再用另一个事务收款", messaging::property::IN_HANDS)]
     InboxBeforeEffect,
     /// acknowledge the message before charging
-    #[mistake("acknowledge-first", "先确认消费，再收款", messaging::claim::IN_HANDS)]
+    #[mistake("acknowledge-first", "先确认消费，再收款", messaging::property::IN_HANDS)]
     AcknowledgeFirst,
 }
 

@@ -8,7 +8,7 @@ use super::message::{Database, Message, Work};
 use super::settings::{Check, Settings};
 use crate::components::business::Order;
 use crate::components::database::Transaction;
-use crate::components::flexible::Operation;
+use crate::components::eventual::Operation;
 use crate::components::messaging::SENDER;
 use crate::components::messaging::tables::{Record, Tables, VolatileState};
 use crate::components::ranges::Ranges;
@@ -72,13 +72,13 @@ struct Open {
 pub struct Store {
     #[serde(skip)]
     settings: Settings,
-    desk: VolatileState<Verdicts>,
+    volatile: VolatileState<Verdicts>,
     open: SortedMap<Transaction, Open>,
 }
 
 impl Store {
-    pub fn desk(&self) -> &VolatileState<Verdicts> {
-        &self.desk
+    pub fn volatile_state(&self) -> &VolatileState<Verdicts> {
+        &self.volatile
     }
 
     /// Whether the order's local transaction is open.
@@ -93,14 +93,14 @@ impl Store {
 
     /// The transaction's outcome, if it has ended.
     fn outcome(&self, transaction: Transaction) -> Option<Outcome> {
-        let tables = self.desk.tables();
+        let tables = self.volatile.tables();
         let committed = tables.has(transaction).then_some(Outcome::Commit);
         committed.or_else(|| tables.table.rules_out(transaction).then_some(Outcome::Abort))
     }
 
     /// Syncs pending writes before responding.
     fn sync_pending(&self, turn: &mut Turn<Self>) {
-        if self.desk.tables() != turn.disk() {
+        if self.volatile.tables() != turn.disk() {
             turn.fsync();
         }
     }
@@ -124,13 +124,13 @@ impl Store {
     /// Commits if there is stock, then responds to the waiters.
     fn finish(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(open) = self.open.remove(&transaction) else { return };
-        let outcome = match self.desk.allows(Operation::Message, open.order) {
+        let outcome = match self.volatile.allows(Operation::Message, open.order) {
             true => {
-                self.desk.write(self.desk.local(transaction, Operation::Message, open.order, None), turn);
+                self.volatile.write(self.volatile.local(transaction, Operation::Message, open.order, None), turn);
                 Outcome::Commit
             }
             false => {
-                self.desk.write(Record::Row(Row::Rejected { transaction }), turn);
+                self.volatile.write(Record::Row(Row::Rejected { transaction }), turn);
                 Outcome::Abort
             }
         };
@@ -151,7 +151,7 @@ impl Store {
             }
             (None, Some(open), Check::Tombstone) => open.questions.push((producer, half)),
             (None, None, Check::Tombstone) => {
-                self.desk.write(Record::Row(Row::Tombstone { transaction }), turn);
+                self.volatile.write(Record::Row(Row::Tombstone { transaction }), turn);
                 self.send_status(producer, transaction, half, Some(Outcome::Abort), turn);
             }
             (None, ..) => self.send_status(producer, transaction, half, None, turn),
@@ -182,8 +182,8 @@ impl Role for Store {
 
     /// Recovery: open transactions are rolled back.
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
-        let desk = VolatileState::recovered(&settings.business(), SENDER, turn.disk());
-        Store { settings: *settings, desk, open: SortedMap::new() }
+        let volatile = VolatileState::recovered(&settings.business(), SENDER, turn.disk());
+        Store { settings: *settings, volatile, open: SortedMap::new() }
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {

@@ -1,8 +1,8 @@
 //! Transactional message tests: schedules, record order, random faults and fault search.
 
 use super::{TransactionalMessage, message::Message};
-use crate::components::flexible::claim as flexible;
-use crate::components::messaging::claim as messaging;
+use crate::components::eventual::property as eventual;
+use crate::components::messaging::property as messaging;
 use crate::tests as trial;
 use faultline_check::Verdict;
 use faultline_components::broker::message::Message as Brokered;
@@ -29,7 +29,7 @@ fn each_message_is_sent_once_without_faults() {
         assert_eq!(trial::count(&run, kind), 5, "{kind}");
     }
     assert_eq!(trial::count(&run, "check-back"), 0);
-    assert!(run.verdicts.iter().all(|judged| judged.verdict == Verdict::Holds));
+    assert!(run.verdicts.iter().all(|result| result.verdict == Verdict::Holds));
 }
 
 #[test]
@@ -93,9 +93,9 @@ fn a_power_failure_loses_unflushed_messages_only_on_a_quiet_broker() {
     let faults = ["drop=a1:end-commit.1:mq", "power=mq@5s", "restart=mq@6s"];
     for (flush, survives) in [("async", true), ("async-quiet", false), ("sync", true)] {
         let run = run(&[("flush", flush), ("answer-timeout", "100s")], &faults, Span::seconds(70));
-        let judged =
-            run.verdicts.iter().find(|judged| judged.property.id == messaging::IN_HANDS.id).expect("a verdict");
-        assert_eq!(judged.verdict == Verdict::Holds, survives, "{flush}: {:?}", judged.verdict);
+        let result =
+            run.verdicts.iter().find(|result| result.property.id == messaging::IN_HANDS.id).expect("a verdict");
+        assert_eq!(result.verdict == Verdict::Holds, survives, "{flush}: {:?}", result.verdict);
     }
 }
 
@@ -127,7 +127,7 @@ fn a_late_commit_is_delivered_although_the_check_back_rolled_it_back() {
     let parameters = [("mistake", "absent-rolls-back"), ("work", "40s"), ("answer-timeout", "100s")];
     let run = run(&parameters, &[], Span::seconds(60));
     assert_eq!((trial::count(&run, "end-rollback"), trial::count(&run, "end-commit")), (1, 1));
-    assert!(run.verdicts.iter().all(|judged| judged.verdict == Verdict::Holds));
+    assert!(run.verdicts.iter().all(|result| result.verdict == Verdict::Holds));
 }
 
 #[test]
@@ -185,7 +185,7 @@ fn fault_search_finds_violations_only_in_unsafe_configurations() {
     for (mistake, property, faults, min_faults) in [
         ("mistake=from-memory&", messaging::IN_HANDS, "crash", 1),
         ("mistake=absent-rolls-back&work=40s&", messaging::IN_HANDS, "drop", 1),
-        ("mistake=no-inbox&", flexible::NO_EFFECT_TWICE, "twice", 1),
+        ("mistake=no-inbox&", eventual::NO_EFFECT_TWICE, "twice", 1),
         ("mistake=acknowledge-first&", messaging::IN_HANDS, "crash", 1),
         ("", messaging::IN_HANDS, "power", 1),
     ] {

@@ -10,7 +10,7 @@ use crate::components::atomic_commitment::cards::{self as shared, Vote, database
 use crate::components::atomic_commitment::{CLIENT, COORDINATOR, participant_number};
 use crate::components::business::{Business, Site};
 use crate::components::database::{Transaction, TransactionState};
-use crate::components::messaging::show::Look;
+use crate::components::messaging::show::NodeAccess;
 use crate::components::order_cards::{Progress, acks, applied, decision, flagged, votes};
 use faultline_protocol::prelude::*;
 use faultline_sim::name::MessageName;
@@ -32,7 +32,7 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
         card = flagged(card, Text::new("No record", "没有记录"), detail);
     }
     let databases = sites.iter().zip(1..).map(|(site, number)| {
-        let is_open = |open: &Transaction| site.database.is_none_or(|database| database.standing(*open).is_some());
+        let is_open = |open: &Transaction| site.database.is_none_or(|database| database.state_of(*open).is_some());
         let vote = site.stored.prepared().find(is_open).map(|transaction| Vote {
             transaction,
             state: Text::new("prepared", "已准备"),
@@ -54,7 +54,7 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
 fn has_no_record(Site { database, stored, .. }: &Site, transaction: Transaction) -> bool {
     let is_durable = stored.is_prepared(transaction) || stored.outcome(transaction).is_some();
     let is_in_memory = database.is_some_and(|database| {
-        database.standing(transaction).is_some() || database.outcome(stored, transaction).is_some()
+        database.state_of(transaction).is_some() || database.outcome(stored, transaction).is_some()
     });
     !is_durable && !is_in_memory && !stored.has_forgotten(transaction)
 }
@@ -70,7 +70,7 @@ fn is_blocked(
     let is_in_flight = |wanted: &dyn Fn(&MessageName) -> bool| {
         world.in_flight().any(|name| name.subject == transaction.subject() && wanted(name))
     };
-    site.database.and_then(|database| database.standing(transaction)) == Some(TransactionState::Prepared)
+    site.database.and_then(|database| database.state_of(transaction)) == Some(TransactionState::Prepared)
         && match coordinator {
             _ if world.network().is_cut(COORDINATOR, site.node) => true,
             None => !is_in_flight(&|name| name.to == site.node),
@@ -112,7 +112,7 @@ fn coordinator_card(business: &Business, coordinator: Option<&Coordinator>, log:
     }
 }
 
-pub(super) fn label(message: &Message, to: NodeId, moment: &Moment, business: &Business) -> MessageLabel {
+pub(super) fn label(message: &Message, to: NodeId, context: &EventContext, business: &Business) -> MessageLabel {
     let transaction = Transaction::of(message);
     let (name, content) = match *message {
         Message::Order { order, .. } => return business.order_label(transaction, order),
@@ -125,7 +125,7 @@ pub(super) fn label(message: &Message, to: NodeId, moment: &Moment, business: &B
         Message::No { .. } => (Text::same("no"), None),
         Message::Commit { .. } => (Text::same("commit"), None),
         Message::Abort { .. } => {
-            let is_presumed = moment.runs::<Coordinator>().is_some_and(|(coordinator, log)| {
+            let is_presumed = context.runs::<Coordinator>().is_some_and(|(coordinator, log)| {
                 coordinator.stage(transaction).is_none() && log.decision(transaction).is_none()
             });
             (Text::same("abort"), is_presumed.then_some(Text::new("no record", "没有记录")))

@@ -45,7 +45,7 @@ impl Role for Client {
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match message {
-            Message::Result { transaction, outcome } if self.orders.answer(*transaction, *outcome) => {
+            Message::Result { transaction, outcome } if self.orders.record_outcome(*transaction, *outcome) => {
                 turn.cancel(Timer::Answer(*transaction));
                 self.place_orders(turn);
             }
@@ -67,6 +67,6 @@ impl Role for Client {
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {
-        self.orders.face()
+        self.orders.status()
     }
 }

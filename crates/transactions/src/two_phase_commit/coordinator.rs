@@ -18,6 +18,7 @@ pub enum Stage {
     /// Phase 1: the votes so far.
     Collecting { yes: SortedSet<NodeId>, no: SortedSet<NodeId> },
     /// Phase 2: the decision, and the participants that have not acknowledged it.
+    #[doc(alias = "SecondPhase")]
     Announcing { outcome: Outcome, unacknowledged: SortedSet<NodeId> },
 }
 
@@ -258,11 +259,11 @@ impl Role for Coordinator {
 
     fn face(&self, disk: &Log) -> NodeStatus {
         let collecting = self.open.values().any(|stage| matches!(stage, Stage::Collecting { .. }));
-        let announcing = self.open.iter().find_map(|(transaction, stage)| match stage {
+        let second_phase = self.open.iter().find_map(|(transaction, stage)| match stage {
             Stage::Announcing { outcome, .. } => Some((*outcome, disk.decision(*transaction).is_some())),
             Stage::Collecting { .. } => None,
         });
-        match (collecting, announcing, self.last) {
+        match (collecting, second_phase, self.last) {
             (true, ..) => NodeStatus { word: Text::new("collecting", "收集投票"), mood: StatusKind::Waiting },
             (false, Some((_, false)), _) => {
                 NodeStatus { word: Text::new("deciding", "记录事务决定"), mood: StatusKind::Busy }

@@ -79,6 +79,9 @@ pub enum Timer {
     #[word("lock-wait" = "lock wait", "等锁超时", "数据库等待行锁超时，投反对票。")]
     LockWait(Transaction),
     /// The client stops waiting and queries the order's result.
+    ///
+    /// The response timeout.
     #[word("answer" = "client timeout", "客户端超时", "客户端不再等待，查询订单结果。")]
+    #[doc(alias = "ResponseTimeout")]
     Answer(Transaction),
 }

@@ -56,18 +56,18 @@ faultline_protocol::scenarios!(TwoPhaseCommit, "two_phase_commit");
 static PROPERTY_LIST: [Property; PROPERTIES] = atomic_commitment::properties::<TwoPhaseCommit>();
 
 /// A heuristic decision: an operator ends a prepared transaction without the coordinator.
-const fn heuristic(key: &'static str, name: Text) -> Intervention {
+const fn heuristic(key: &'static str, name: Text) -> CustomFault {
     let help = Text::new(
         "Resolves a prepared transaction without the coordinator, as an operator would. XA also lets a database do this on its own.",
         "绕过协调者，人工结束已准备的事务，即启发式（heuristic）决定。XA 也允许数据库自行这样做。",
     );
-    Intervention { key, name, help, applies: is_participant, arguments: TRANSACTION }
+    CustomFault { key, name, help, applies: is_participant, arguments: TRANSACTION }
 }
 
-static INTERVENTIONS: &[Intervention] = &[
+static CUSTOM_FAULTS: &[CustomFault] = &[
     heuristic("force-abort", Text::new("Heuristic rollback", "人工回滚")),
     heuristic("force-commit", Text::new("Heuristic commit", "人工提交")),
-    Intervention {
+    CustomFault {
         key: "lose",
         name: Text::new("Lose a log record", "丢失日志记录"),
         help: Text::new(
@@ -91,12 +91,12 @@ impl Definition for TwoPhaseCommit {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [Intervention] = INTERVENTIONS;
+    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = &PROPERTY_LIST;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["abort-has-a-reason", "nobody-stays-in-doubt", "every-order-is-answered"];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
@@ -119,19 +119,19 @@ impl Definition for TwoPhaseCommit {
         false
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn narrate(context: &EventContext) -> Option<Text> {
+        narration::narrate(context)
     }
 
-    fn cards(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+    fn cards(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
         cards::cards(world, settings).unwrap_or_default()
     }
 
-    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
-        Some(cards::label(message.payload.get()?, message.name.to, moment, &settings.business()))
+    fn label(message: &trace::Message, context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, message.name.to, context, &settings.business()))
     }
 
-    fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
+    fn panels(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
         let business = settings.business();
         vec![business.ledger(&cards::sites(world, &business))]
     }

@@ -39,7 +39,7 @@ impl Participant {
 
     /// Handles an order at the initiating participant.
     fn handle_order(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
-        if self.is_initiator() && self.database.standing(transaction).is_none() {
+        if self.is_initiator() && self.database.state_of(transaction).is_none() {
             self.begun.insert(transaction, order);
             self.execute(transaction, order, turn);
         }
@@ -55,7 +55,7 @@ impl Participant {
             turn.send(COORDINATOR, Message::No { transaction });
         } else if self.database.in_doubt(turn.disk(), transaction) {
             turn.send(COORDINATOR, Message::Yes { transaction });
-        } else if self.database.standing(transaction).is_none() {
+        } else if self.database.state_of(transaction).is_none() {
             self.execute(transaction, order, turn);
         }
     }
@@ -140,7 +140,7 @@ impl Participant {
     }
 
     fn commit(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        match (self.database.standing(transaction), self.database.outcome(turn.disk(), transaction)) {
+        match (self.database.state_of(transaction), self.database.outcome(turn.disk(), transaction)) {
             (Some(TransactionState::Prepared), _) => {
                 self.decide(transaction, Outcome::Commit, turn);
                 turn.send(COORDINATOR, Message::Ack { transaction });
@@ -161,7 +161,7 @@ impl Participant {
     }
 
     fn abort(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        match (self.database.standing(transaction), self.database.outcome(turn.disk(), transaction)) {
+        match (self.database.state_of(transaction), self.database.outcome(turn.disk(), transaction)) {
             // The ack follows the pending fsync.
             (Some(TransactionState::Deciding(_)), _) => return,
             (None, Some(Outcome::Commit)) => {
@@ -199,7 +199,7 @@ impl Participant {
 
     /// Handles the inquiry timer. Deciding here instead of asking is a mistake.
     fn handle_inquiry_timeout(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        if self.database.standing(transaction) != Some(TransactionState::Prepared) {
+        if self.database.state_of(transaction) != Some(TransactionState::Prepared) {
             return;
         }
         match self.settings.mistake {
@@ -240,7 +240,7 @@ impl Participant {
 
     /// Handles the client's inquiry at the initiating participant.
     fn handle_client_inquiry(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        if !self.is_initiator() || self.database.standing(transaction).is_some() {
+        if !self.is_initiator() || self.database.state_of(transaction).is_some() {
             return;
         }
         let outcome = self.database.outcome(turn.disk(), transaction).unwrap_or(Outcome::Abort);
@@ -297,7 +297,7 @@ impl Role for Participant {
         match *timer {
             Timer::Inquiry(transaction) => self.handle_inquiry_timeout(transaction, turn),
             Timer::LockWait(transaction) => {
-                if let Some(TransactionState::Waiting(_)) = self.database.standing(transaction) {
+                if let Some(TransactionState::Waiting(_)) = self.database.state_of(transaction) {
                     self.vote_no(transaction, turn);
                 }
             }

@@ -1,8 +1,8 @@
 //! The settings of 2PC, with their defaults and sources.
 
 use crate::components::atomic_commitment::{
-    claim,
     parameters::{self as shared, LatencyModel, Refuser},
+    property,
 };
 use crate::components::business::Business;
 use faultline_protocol::prelude::*;
@@ -95,31 +95,31 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// vote yes before the prepared record is durable
-    #[mistake("reply-before-fsync", "日志尚未落盘就投赞成票", claim::AGREEMENT)]
+    #[mistake("reply-before-fsync", "日志尚未落盘就投赞成票", property::AGREEMENT)]
     ReplyBeforeFsync,
     /// send commit before the decision is durable
-    #[mistake("commit-before-fsync", "决定尚未落盘就发出 commit", claim::AGREEMENT)]
+    #[mistake("commit-before-fsync", "决定尚未落盘就发出 commit", property::AGREEMENT)]
     CommitBeforeFsync,
     /// commit on a majority of yes votes
-    #[mistake("commit-on-majority", "多数赞成就提交", claim::ALL_VOTED_YES)]
+    #[mistake("commit-on-majority", "多数赞成就提交", property::ALL_VOTED_YES)]
     CommitOnMajority,
     /// abort when an ack is missing
-    #[mistake("abort-after-commit-point", "未收到 ack 就改为回滚", claim::AGREEMENT)]
+    #[mistake("abort-after-commit-point", "未收到 ack 就改为回滚", property::AGREEMENT)]
     AbortAfterCommitPoint,
     /// abort unilaterally on timeout
-    #[mistake("prepared-timeout-abort", "等待超时就自行回滚", claim::AGREEMENT)]
+    #[mistake("prepared-timeout-abort", "等待超时就自行回滚", property::AGREEMENT)]
     PreparedTimeoutAbort,
     /// commit unilaterally on timeout
-    #[mistake("prepared-timeout-commit", "等待超时就自行提交", claim::AGREEMENT)]
+    #[mistake("prepared-timeout-commit", "等待超时就自行提交", property::AGREEMENT)]
     PreparedTimeoutCommit,
     /// let a late prepare reopen an aborted order
-    #[mistake("reopen-after-abort", "允许迟到的 prepare 重新执行已回滚的订单", claim::IRREVOCABLE)]
+    #[mistake("reopen-after-abort", "允许迟到的 prepare 重新执行已回滚的订单", property::IRREVOCABLE)]
     ReopenAfterAbort,
     /// acknowledge a commit without a prepared record
-    #[mistake("acknowledge-unknown", "没有 prepared 记录也确认 commit", claim::FORGETTING)]
+    #[mistake("acknowledge-unknown", "没有 prepared 记录也确认 commit", property::FORGETTING)]
     AcknowledgeUnknown,
     /// release locks after voting
-    #[mistake("release-after-vote", "投票后立即释放锁", claim::LOCKS)]
+    #[mistake("release-after-vote", "投票后立即释放锁", property::LOCKS)]
     ReleaseAfterVote,
 }
 

@@ -3,7 +3,7 @@
 use super::TwoPhaseCommit;
 use super::coordinator::Coordinator;
 use super::participant::Participant;
-use crate::components::atomic_commitment::{CLIENT, COORDINATOR, claim, participants};
+use crate::components::atomic_commitment::{CLIENT, COORDINATOR, participants, property};
 use crate::tests::{self as support, verdict};
 use faultline_check::Verdict;
 use faultline_protocol::prelude::*;
@@ -44,7 +44,7 @@ fn forced_writes(run: &Run) -> (usize, usize) {
 #[test]
 fn a_coordinator_crash_leaves_all_participants_in_doubt_with_locks_held() {
     use faultline_sim::show::ConditionKind;
-    let run = Run::of(Catalogue(ONLY).entries().next().expect("there is one").scenario());
+    let run = Run::of(Catalogue(ONLY).scenarios().next().expect("there is one").scenario());
     let scene = run.scene(run.len() - 1);
     for participant in participants(3) {
         let kinds: Vec<ConditionKind> =
@@ -56,12 +56,12 @@ fn a_coordinator_crash_leaves_all_participants_in_doubt_with_locks_held() {
 
 #[test]
 fn a_coordinator_restart_unblocks_the_participants_without_a_timeout() {
-    let mut scenario = Catalogue(ONLY).entries().next().expect("there is one").scenario();
+    let mut scenario = Catalogue(ONLY).scenarios().next().expect("there is one").scenario();
     let topology = TwoPhaseCommit.topology(&scenario.values);
     scenario.faults.push(Notation::new(ONLY[0], &topology).fault("restart=c@3.003s").expect("a fault"));
     let run = Run::of(scenario);
     assert!(
-        run.verdicts.iter().all(|judged| judged.verdict == Verdict::Holds),
+        run.verdicts.iter().all(|result| result.verdict == Verdict::Holds),
         "xa_recover resolves the order at once"
     );
 }
@@ -93,7 +93,7 @@ fn a_participant_initiated_commit_takes_three_n_minus_one_messages() {
         assert_eq!(count(&run, &["yes"]), databases - 1);
         assert_eq!(count(&run, &["commit"]), databases);
         assert_eq!(forced_writes(&run).0, databases + 1, "Gray–Lamport: N + 1 stable writes");
-        assert_eq!(verdict(&run, claim::ANSWERED), "holds");
+        assert_eq!(verdict(&run, property::ANSWERED), "holds");
     }
 }
 
@@ -107,7 +107,7 @@ fn presumed_abort_saves_messages_and_fsyncs() {
         assert_eq!(count(&presumed, ALL_KINDS), 3 * databases - 1, "no acks, and no abort to the no voter");
         assert_eq!(forced_writes(&presumed).1, databases - 1, "only the prepared records of the yes voters");
         for run in [forced, presumed] {
-            assert!(run.verdicts.iter().all(|judged| judged.verdict == Verdict::Holds));
+            assert!(run.verdicts.iter().all(|result| result.verdict == Verdict::Holds));
         }
     }
 }
@@ -120,7 +120,7 @@ fn a_stale_inquiry_about_a_commit_is_not_answered_with_abort() {
     let run = run(&[], &faults);
     assert_eq!(count(&run, &["inquire"]), 1);
     assert_eq!(count(&run, &["abort"]), 0);
-    assert!(run.verdicts.iter().all(|judged| judged.verdict == Verdict::Holds));
+    assert!(run.verdicts.iter().all(|result| result.verdict == Verdict::Holds));
 }
 
 #[test]
@@ -128,8 +128,8 @@ fn a_long_run_keeps_every_state_small() {
     let parameters = [("orders", "2000"), ("at-once", "8"), ("rows", "8"), ("latency-model", "uniform")];
     let long = Run::of(support::scenario_with(ONLY[0], &parameters, &[], Span::seconds(3_600)));
     assert_eq!(long.ending, Ending::Quiescent);
-    for judged in &long.verdicts {
-        assert_eq!(judged.verdict, Verdict::Holds, "{}", judged.property.id);
+    for result in &long.verdicts {
+        assert_eq!(result.verdict, Verdict::Holds, "{}", result.property.id);
     }
     let topology = TwoPhaseCommit.topology(&long.scenario.values);
     let until = Instant::START + long.scenario.until;

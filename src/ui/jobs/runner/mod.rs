@@ -15,7 +15,7 @@ use faultline::sim::driver::Limits;
 use faultline::sim::trace::EventIndex;
 use faultline::state::address::CATALOGUE;
 use faultline::state::exploring::inquiry::{Inquiry, Trigger};
-use faultline::worker::merge::Part;
+use faultline::worker::merge::PartialResult;
 use gloo::timers::callback::Timeout;
 use pool::WorkerPool;
 use sliced::SlicedTask;
@@ -84,7 +84,7 @@ struct RunningTask {
 
 /// One worker's share of a task.
 struct WorkerShare {
-    known: Option<Part>,
+    known: Option<PartialResult>,
     took_micros: u64,
     /// Fires if the worker stays silent for too long.
     _watchdog: Option<Timeout>,
@@ -256,24 +256,24 @@ impl JobRunner {
     }
 
     /// Schedules one time slice of a run on the main thread. Each slice schedules the next.
-    fn slice(&self, number: u32, mut making: IncrementalRun, took_millis: f64) -> Timeout {
+    fn slice(&self, number: u32, mut run_in_progress: IncrementalRun, took_millis: f64) -> Timeout {
         let this = self.clone();
         Timeout::new(0, move || {
             let start = now_ms();
             let mut done = false;
             while !done && now_ms() - start < SLICE_MILLIS {
-                done = making.go_on(ACTIONS_PER_CLOCK_CHECK);
+                done = run_in_progress.advance(ACTIONS_PER_CLOCK_CHECK);
             }
             let took_millis = took_millis + now_ms() - start;
             let on_event = this.0.borrow().on_event.clone();
             if done {
                 let took_micros = (took_millis * 1_000.0) as u64;
-                on_event.emit(JobEvent::RunFinished { run: Box::new(making.finish()), took_micros });
+                on_event.emit(JobEvent::RunFinished { run: Box::new(run_in_progress.finish()), took_micros });
                 return;
             }
             let mut state = this.0.borrow_mut();
             if state.number == number && matches!(state.executor, Executor::Slices(_)) {
-                state.executor = Executor::Slices(Some(this.slice(number, making, took_millis)));
+                state.executor = Executor::Slices(Some(this.slice(number, run_in_progress, took_millis)));
             }
         })
     }
@@ -284,7 +284,7 @@ impl State {
     fn merge_report(&mut self, number: u32, index: usize, share_report: WorkerShare) -> Option<JobEvent> {
         let running = self.running(number)?;
         *running.shares.get_mut(index)? = share_report;
-        let known: Vec<Option<&Part>> = running.shares.iter().map(|share| share.known.as_ref()).collect();
+        let known: Vec<Option<&PartialResult>> = running.shares.iter().map(|share| share.known.as_ref()).collect();
         let (answer, done) = running.task.together(&known, CATALOGUE)?;
         let took_micros = running.shares.iter().map(|share| share.took_micros).max().unwrap_or(0);
         let inquiry = running.inquiry;

@@ -25,7 +25,7 @@ impl SlicedTask {
         let first = Timeout::new(0, {
             let next = next.clone();
             move || match Work::begin_within(task, MEMORY_BYTES_MAX, CATALOGUE) {
-                Some(work) => Slices { inquiry, work, took_millis: 0.0, reported_millis: 0.0, on_event }.go_on(next),
+                Some(work) => Slices { inquiry, work, took_millis: 0.0, reported_millis: 0.0, on_event }.advance(next),
                 None => on_event.emit(JobEvent::TaskLost { inquiry }),
             }
         });
@@ -51,18 +51,18 @@ struct Slices {
 
 impl Slices {
     /// Runs one slice and schedules the next.
-    fn go_on(mut self, next: Rc<RefCell<Option<Timeout>>>) {
+    fn advance(mut self, next: Rc<RefCell<Option<Timeout>>>) {
         let started = now_ms();
         let (mut elapsed, mut done) = (0.0, false);
         while elapsed < SLICE_MILLIS && !done {
-            done = self.work.go_on(STEPS_PER_CLOCK_CHECK);
+            done = self.work.advance(STEPS_PER_CLOCK_CHECK);
             elapsed = now_ms() - started;
         }
         self.took_millis += elapsed;
         if !done {
             let (later, on_event) = (next.clone(), self.on_event.clone());
             let report = self.due_report();
-            *next.borrow_mut() = Some(Timeout::new(0, move || self.go_on(later)));
+            *next.borrow_mut() = Some(Timeout::new(0, move || self.advance(later)));
             if let Some(report) = report {
                 on_event.emit(report);
             }

@@ -40,7 +40,7 @@ impl RunSummary {
     fn of(listed: Listed, run: &Run) -> RunSummary {
         let asked = run.asked();
         let (status, property, word) = match asked {
-            Some(judged) => (verdict::at_end(judged), judged.property.title.clone(), verdict::word(judged)),
+            Some(result) => (verdict::at_end(result), result.property.title.clone(), verdict::word(result)),
             None => (verdict::PropertyStatus::Undecided, Text::same(""), Text::same("")),
         };
         RunSummary { id: listed.entry.id, picture: Rc::new(Thumbnail::of(run)), status, property, word }
@@ -68,7 +68,7 @@ pub(super) fn use_outcomes(shown: &[Listed]) -> Summaries {
                     let deadline = now_ms() + SLICE_MS;
                     let mut run =
                         simulation.take().unwrap_or_else(|| IncrementalRun::new(listed.scenario(), Limits::default()));
-                    while !run.go_on(ACTIONS) {
+                    while !run.advance(ACTIONS) {
                         if now_ms() > deadline {
                             simulation = Some(run);
                             return;
@@ -94,7 +94,7 @@ pub struct ScenarioThumbnailProps {
 /// The thumbnail of a single scenario.
 #[component]
 pub fn ScenarioThumbnail(ScenarioThumbnailProps { id }: &ScenarioThumbnailProps) -> Html {
-    let listed = CATALOGUE.entry(id);
+    let listed = CATALOGUE.find(id);
     let known = use_outcomes(listed.as_slice());
     html! { <span class="picture">if let Some(summary) = listed.and_then(|listed| summary_of(&known, &listed)) { { thumbnail(&summary.picture) } }</span> }
 }
@@ -109,7 +109,7 @@ pub struct RunsProps {
 /// The scenarios of a protocol.
 #[component]
 pub fn Runs(RunsProps { language, protocol }: &RunsProps) -> Html {
-    let shown: Vec<Listed> = CATALOGUE.entries().filter(|listed| listed.protocol.id() == *protocol).collect();
+    let shown: Vec<Listed> = CATALOGUE.scenarios().filter(|listed| listed.protocol.id() == *protocol).collect();
     let known = use_outcomes(&shown);
     let line = |listed: &Listed| {
         entry(*language, listed, &known, listed.entry.question.in_language(*language).into(), Html::default())
@@ -123,7 +123,7 @@ pub(super) fn entry(language: Language, listed: &Listed, known: &Summaries, ques
     let (summary, colon) = (summary_of(known, listed), translate(&words::COLON));
     html! {
         <li key={listed.entry.id}>
-            <a class="entry" href={address::of_entry(listed.entry.id)}>
+            <a class="entry" href={address::of_scenario(listed.entry.id)}>
                 <span class="asks">{ question }</span>
                 { notes }
                 <span class="picture">if let Some(summary) = summary { { thumbnail(&summary.picture) } }</span>
@@ -150,7 +150,7 @@ pub fn protocol_button_id(protocol: &str) -> String {
 /// All scenarios, grouped by protocol. One group is expanded at a time.
 pub fn all(contents: &ContentsProps) -> Html {
     let ContentsProps { language, dispatcher, unfolded, .. } = contents;
-    let count = CATALOGUE.entries().count();
+    let count = CATALOGUE.scenarios().count();
     let protocol_button = |protocol: &'static dyn Protocol| {
         let id = protocol.id();
         let is_open = unfolded.protocol == Some(id);

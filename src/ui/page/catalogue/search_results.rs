@@ -155,12 +155,12 @@ fn row(listed: Listed, reasons: Vec<Reason>, language: Language) -> Row {
 }
 
 fn marked(excerpt: &Excerpt) -> Html {
-    let piece = |(text, is_marked): (&str, bool)| {
+    let span = |(text, is_marked): (&str, bool)| {
         if is_marked {
             html! { <mark>{ text }</mark> }
         } else {
             text.into()
         }
     };
-    excerpt.pieces().into_iter().map(piece).collect()
+    excerpt.spans().into_iter().map(span).collect()
 }

@@ -26,7 +26,7 @@ pub fn SubjectScenarios(SubjectScenariosProps { contents, number }: &SubjectScen
     let Some((_, subject)) = numbered().find(|(other, _)| other == number) else { return Html::default() };
     let visited = Visited::stored();
     let translate = |text: &Text| text.in_language(contents.language).to_owned();
-    let listed = subject.scenarios.iter().filter_map(|id| CATALOGUE.entry(id));
+    let listed = subject.scenarios.iter().filter_map(|id| CATALOGUE.find(id));
     let compared = COMPARISONS.iter().filter(|comparison| subject.comparison == Some(comparison.id));
     let all = subject.protocol.map(|protocol| {
         let (dispatcher, unfolded) = (contents.dispatcher.clone(), Unfolded { protocol: Some(protocol), ..contents.unfolded });
@@ -42,7 +42,7 @@ pub fn SubjectScenarios(SubjectScenariosProps { contents, number }: &SubjectScen
         <ul>
             { for listed.map(|listed| html! {
                 <li>
-                    <a class={visited.has(listed.entry.id).then_some("read")} href={address::of_entry(listed.entry.id)}>
+                    <a class={visited.has(listed.entry.id).then_some("read")} href={address::of_scenario(listed.entry.id)}>
                         { translate(&listed.entry.question) }
                     </a>
                 </li>
@@ -51,7 +51,7 @@ pub fn SubjectScenarios(SubjectScenariosProps { contents, number }: &SubjectScen
                 <li><a href={address::of_comparison(comparison.id)}>{ translate(&comparison.question) }</a></li>
             }) }
             if subject.is_the_shop() {
-                <li><a href={address::of_entry(SHOP)}>{ translate(&Text::new("Open the shop simulator", "打开商店模拟器")) }</a></li>
+                <li><a href={address::of_scenario(SHOP)}>{ translate(&Text::new("Open the shop simulator", "打开商店模拟器")) }</a></li>
             }
             { for all }
         </ul>

@@ -27,12 +27,12 @@ pub enum Drawer {
 impl Drawer {
     /// The open drawer, if any.
     pub fn open(app: &AppContext) -> Option<Drawer> {
-        let bench = &app.state.bench;
+        let player = &app.state.bench;
         match () {
-            () if bench.choosing.is_some() => Some(Drawer::NextEvents),
-            () if bench.sheet => Some(Drawer::Actions),
-            () if bench.legend => Some(Drawer::Legend),
-            () if bench.section.is_some_and(Section::is_settings) => Some(Drawer::Settings),
+            () if player.choosing.is_some() => Some(Drawer::NextEvents),
+            () if player.sheet => Some(Drawer::Actions),
+            () if player.legend => Some(Drawer::Legend),
+            () if player.section.is_some_and(Section::is_settings) => Some(Drawer::Settings),
             () => None,
         }
     }

@@ -6,7 +6,7 @@ use crate::ui::exploring::counterexample::Cause;
 use crate::ui::icon::{self, icon};
 use crate::ui::page::subjects::chapter;
 use crate::ui::views::verdicts::headline;
-use faultline::protocols::Entry;
+use faultline::protocols::ScenarioSpec;
 use faultline::protocols::subjects::subject_of;
 use faultline::say;
 use faultline::scenario::settings::non_default;
@@ -14,7 +14,7 @@ use faultline::scenario::window::left_open;
 use faultline::scenario::words::span;
 use faultline::sim::time::Span;
 use faultline::state::variation::{heading, variation};
-use faultline::state::{PlayerState, beginning, words};
+use faultline::state::{PlayerState, partial_run, words};
 use faultline::text::Text;
 use yew::prelude::*;
 
@@ -22,20 +22,20 @@ const WHOLE_ANSWER: Text = Text::new("Show the full answer", "展开完整答案
 
 /// An embed has only the question and the verdicts: the post around it gives the answer.
 pub fn header(app: &AppContext) -> Html {
-    let bench = &app.state.bench;
-    let (title, note) = heading(bench);
+    let player = &app.state.bench;
+    let (title, note) = heading(player);
     html! {
         <div class="opening">
             <div class="lead">
                 <h1 class="question">{ app.text(&title) }</h1>
                 if let Some(note) = note { <p class="muted small variation">{ app.text(&note) }</p> }
-                if !app.state.frame.embedded && bench.beside.is_none() {
+                if !app.state.frame.embedded && player.beside.is_none() {
                     <AnswerBox app={app.clone()} />
                     { caveats(app) }
                 }
             </div>
             { headline(&app.view_context()) }
-            if bench.beside.is_some() { <Cause app={app.clone()} /> }
+            if player.beside.is_some() { <Cause app={app.clone()} /> }
         </div>
     }
 }
@@ -46,7 +46,7 @@ fn AnswerBox(AppProps { app }: &AppProps) -> Html {
     let expanded = use_state(|| false);
     let is_expanded = *expanded;
     let onclick = Callback::from(move |_: MouseEvent| expanded.set(!is_expanded));
-    let subject = app.state.bench.entry.and_then(|entry| subject_of(entry.0.id));
+    let subject = app.state.bench.entry.and_then(|spec| subject_of(spec.0.id));
     let topic = subject.and_then(|(_, subject)| chapter(subject, app.language()));
     html! {
         <div class={classes!("answer-box", is_expanded.then_some("expanded"))}>
@@ -63,9 +63,9 @@ fn AnswerBox(AppProps { app }: &AppProps) -> Html {
 
 /// An answer applies only to the run it was written for. Any other run gets a generated summary.
 fn answer(app: &AppContext) -> Html {
-    let bench = &app.state.bench;
-    let Some(entry) = bench.written() else {
-        let original = variation(bench).map(|(Entry { answer, .. }, _)| {
+    let player = &app.state.bench;
+    let Some(spec) = player.written() else {
+        let original = variation(player).map(|(ScenarioSpec { answer, .. }, _)| {
             let text = say!("With the original settings: {answer}", "原参数下的答案：{answer:#}");
             html! { <p class="original-answer">{ app.text(&text) }</p> }
         });
@@ -73,31 +73,31 @@ fn answer(app: &AppContext) -> Html {
     };
     html! {
         <>
-            <p class="answer"><b>{ app.text(&words::ANSWER) }</b>{ " " }{ app.text(&entry.0.answer) }</p>
-            if let Some(settings) = non_default(&bench.run.scenario) { <p class="small settings">{ app.text(&settings) }</p> }
-            if let Some(window) = left_open(&bench.run) { <p class="small">{ app.text(&window) }</p> }
+            <p class="answer"><b>{ app.text(&words::ANSWER) }</b>{ " " }{ app.text(&spec.0.answer) }</p>
+            if let Some(settings) = non_default(&player.run.scenario) { <p class="small settings">{ app.text(&settings) }</p> }
+            if let Some(window) = left_open(&player.run) { <p class="small">{ app.text(&window) }</p> }
         </>
     }
 }
 
 /// Warnings that qualify the verdicts.
 fn caveats(app: &AppContext) -> Html {
-    let bench = &app.state.bench;
+    let player = &app.state.bench;
     html! {
         <>
-            if let Some(warning) = &bench.warning { <p class="warning" role="status">{ app.text(warning) }</p> }
+            if let Some(warning) = &player.warning { <p class="warning" role="status">{ app.text(warning) }</p> }
             { untriggered_faults(app) }
-            if bench.run.scenario.schedule.is_some() { <p class="muted small">{ app.text(&words::ORDER_ONLY_HINT) }</p> }
-            if let Some(status) = progress(bench) { <p class="muted small making" role="status">{ app.text(&status) }</p> }
+            if player.run.scenario.schedule.is_some() { <p class="muted small">{ app.text(&words::ORDER_ONLY_HINT) }</p> }
+            if let Some(status) = progress(player) { <p class="muted small making" role="status">{ app.text(&status) }</p> }
         </>
     }
 }
 
 /// The status of a long run: still being simulated, or finished in the background and how fast.
-fn progress(bench: &PlayerState) -> Option<Text> {
-    let events = bench.run.len();
-    Some(match bench.took_micros {
-        None if beginning::is_begun(&bench.run) => say!(
+fn progress(player: &PlayerState) -> Option<Text> {
+    let events = player.run.len();
+    Some(match player.took_micros {
+        None if partial_run::is_begun(&player.run) => say!(
             "Showing the first {events} events; simulating the rest in the background",
             "已显示前 {events} 个事件，其余正在后台模拟"
         ),

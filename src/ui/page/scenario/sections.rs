@@ -168,9 +168,9 @@ pub fn content(app: &AppContext, section: Section) -> Html {
 
 /// The number of checked properties, and how many of them the run violates.
 fn checked_summary(app: &AppContext) -> Text {
-    let bench = &app.state.bench;
-    let verdicts = &bench.run.verdicts;
-    let is_violated = |judged: &&_| verdict::at_end(judged) == verdict::PropertyStatus::Violated;
+    let player = &app.state.bench;
+    let verdicts = &player.run.verdicts;
+    let is_violated = |result: &&_| verdict::at_end(result) == verdict::PropertyStatus::Violated;
     let (count, violated) = (verdicts.len(), verdicts.iter().filter(is_violated).count());
     match violated {
         0 => say!("{count} properties · model limitations", "{count} 条性质 · 模型的局限"),

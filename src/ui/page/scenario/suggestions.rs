@@ -8,8 +8,8 @@ use crate::ui::scheduler::{Cost, Priority};
 use crate::ui::{environment, scheduler};
 use faultline::state::breaking::offers::{Offer, offers};
 use faultline::state::breaking::purpose::{self, Purpose};
-use faultline::state::choosing::Command;
-use faultline::state::{Action, Section, beginning, words};
+use faultline::state::scheduling::Command;
+use faultline::state::{Action, Section, partial_run, words};
 use faultline::text::Text;
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
@@ -21,19 +21,19 @@ const BUTTONS_MAX: usize = 3;
 /// Undo, then the scenario's own suggestions, fixes first. The box keeps its size while they are evaluated.
 #[component]
 pub fn Suggestions(AppProps { app }: &AppProps) -> Html {
-    let bench = &app.state.bench;
-    let mut offers = use_purposes(app).map(|purposes| offers(bench, &purposes)).unwrap_or_default();
-    let suggestions = bench.entry.map_or(&[][..], |entry| entry.0.suggestions);
+    let player = &app.state.bench;
+    let mut offers = use_purposes(app).map(|purposes| offers(player, &purposes)).unwrap_or_default();
+    let suggestions = player.entry.map_or(&[][..], |spec| spec.0.suggestions);
     offers.retain(|offer| suggestions.iter().any(|suggestion| suggestion.name == offer.name));
     let (fixes, others): (Vec<_>, Vec<_>) = offers.iter().partition(|offer| offer.purpose == Purpose::Fix);
     // Green promises a fix, so it waits until the suggestion has been tried on this run.
-    let is_tried = purpose::is_current(bench);
+    let is_tried = purpose::is_current(player);
     let buttons = fixes.into_iter().chain(others).filter_map(|offer| {
         let is_fix = is_tried && offer.purpose == Purpose::Fix;
         let class = if is_fix { "button fix" } else { "button" };
         offer_button(app, offer, class, is_fix.then(|| icon(icon::FIX)))
     });
-    let undo = bench.history.next_undo().map(|edit| {
+    let undo = player.history.next_undo().map(|edit| {
         let title = app.text(edit);
         let onclick = app.dispatcher.on(|_: MouseEvent| Action::Undo);
         html! { <button class="button" id="undo" {title} {onclick}>{ icon(icon::UNDO) }<span>{ app.text(&words::UNDO) }</span></button> }
@@ -44,13 +44,13 @@ pub fn Suggestions(AppProps { app }: &AppProps) -> Html {
 /// The full list of actions.
 #[component]
 pub fn ActionList(AppProps { app }: &AppProps) -> Html {
-    let bench = &app.state.bench;
+    let player = &app.state.bench;
     let purposes = use_purposes(app);
     // Show nothing until the purposes are known, so that rows do not move.
     let Some(purposes) = purposes else { return Html::default() };
     let read_only = app.state.frame.read_only;
-    let offers = if read_only { Vec::new() } else { offers(bench, &purposes) };
-    let last = bench.history.next_undo();
+    let offers = if read_only { Vec::new() } else { offers(player, &purposes) };
+    let last = player.history.next_undo();
     let group = |purpose: Purpose| {
         let of_purpose = offers.iter().filter(|offer| offer.purpose == purpose);
         let mut rows: Vec<Html> = of_purpose.map(|offer| suggestion_row(app, offer, last)).collect();
@@ -84,11 +84,11 @@ const REGROUP_DELAY_MS: u32 = 120;
 /// The effect of each suggestion on the current run; `None` until the first evaluation.
 #[hook]
 fn use_purposes(app: &AppContext) -> Option<Rc<[Purpose]>> {
-    let bench = &app.state.bench;
-    let known = purpose::known(bench);
+    let player = &app.state.bench;
+    let known = purpose::known(player);
     let (slot, found) = (*use_memo((), |()| scheduler::slot()), use_force_update());
-    let (dispatcher, is_known, is_current) = (app.dispatcher.clone(), known.is_some(), purpose::is_current(bench));
-    use_effect_with((bench.run.clone(), is_current), move |_| {
+    let (dispatcher, is_known, is_current) = (app.dispatcher.clone(), known.is_some(), purpose::is_current(player));
+    use_effect_with((player.run.clone(), is_current), move |_| {
         let evaluate = move || {
             scheduler::schedule(Priority::Detail, Cost::Renders, slot, move || {
                 let state = dispatcher.state();
@@ -174,7 +174,7 @@ const WHAT_NEXT: Text = Text::new("What can happen next?", "接下来可能发�
 /// Manual scheduling needs a complete, timed run that was simulated on the main thread.
 fn can_schedule(app: &AppContext) -> bool {
     let run = &app.state.bench.run;
-    !app.state.frame.read_only && run.scenario.schedule.is_none() && !run.is_elsewhere() && !beginning::is_begun(run)
+    !app.state.frame.read_only && run.scenario.schedule.is_none() && !run.is_remote() && !partial_run::is_begun(run)
 }
 
 /// The action that opens the list of enabled events.

@@ -8,8 +8,8 @@ use faultline::scenario::run::Run;
 use faultline::scenario::untriggered::{untriggered, warning};
 use faultline::scenario::window::{comes_round, told};
 use faultline::scenario::words::instant;
-use faultline::state::beginning::is_begun;
 use faultline::state::figures::answering;
+use faultline::state::partial_run::is_begun;
 use faultline::state::shared::Shared;
 use faultline::state::verdict::{changes, fails};
 use faultline::text::{Language, Text};
@@ -17,8 +17,8 @@ use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 pub fn summary(app: &AppContext) -> Html {
-    let bench = &app.state.bench;
-    html! { <Summary run={bench.run.clone()} before={bench.before.clone()} language={app.language()} /> }
+    let player = &app.state.bench;
+    html! { <Summary run={player.run.clone()} before={player.before.clone()} language={app.language()} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -100,7 +100,7 @@ fn changed(before: &Run, run: &Run) -> Option<Text> {
         // Don't repeat the headline unless something was fixed.
         true => Vec::new(),
         false => {
-            run.verdicts.iter().filter(|judged| fails(judged)).map(|judged| &judged.property.says.broken).collect()
+            run.verdicts.iter().filter(|result| fails(result)).map(|result| &result.property.says.broken).collect()
         }
     };
     let still = still.into_iter().filter(|sentence| !broken.contains(sentence)).collect();

@@ -53,16 +53,16 @@ pub fn drawn(chart: &Chart, time_axis: &TimeAxis) -> Drawn {
     let most = chart.greatest().max(1);
     let tracks = has_tracks(chart);
     let height = if tracks { track_px(chart) * chart.series.len() as f64 } else { LINES_PX };
-    let line = |(place, series): (usize, &Series)| {
+    let line = |(index, series): (usize, &Series)| {
         let (top, bottom) = match tracks {
-            true => (track_px(chart) * place as f64, track_px(chart) * (place + 1) as f64),
+            true => (track_px(chart) * index as f64, track_px(chart) * (index + 1) as f64),
             false => (0.0, height),
         };
         let frame = Frame { place: time_axis.place, most, top: top + TOP_PADDING_PX, bottom: bottom - 0.5 };
         let area = (tracks && chart.shape == Shape::Steps).then(|| frame.area(&series.points));
-        let dash = if tracks { "" } else { DASHES[place % DASHES.len()] };
+        let dash = if tracks { "" } else { DASHES[index % DASHES.len()] };
         html! {
-            <g class={colour(place)}>
+            <g class={colour(index)}>
                 if let Some(area) = area { <path class="area" d={area} /> }
                 <path class="line" d={frame.line(&series.points, chart.shape)} stroke-dasharray={dash} />
             </g>
@@ -122,12 +122,12 @@ pub fn percent(share: f64) -> String {
 pub fn figure(chart: &Chart, drawn: &Drawn, language: Language, at: Instant, slider: Html) -> Html {
     let translate = |text: &Text| text.in_language(language).to_owned();
     let tracks = has_tracks(chart);
-    let value = |(place, series): (usize, &Series)| {
-        let dash = if tracks { "" } else { DASHES[place % DASHES.len()] };
+    let value = |(index, series): (usize, &Series)| {
+        let dash = if tracks { "" } else { DASHES[index % DASHES.len()] };
         html! {
             <div class="value">
                 <dt>
-                    <svg class={classes!("sample", colour(place))} aria-hidden="true">
+                    <svg class={classes!("sample", colour(index))} aria-hidden="true">
                         <line class="line" x1="0" x2="24" y1="6" y2="6" stroke-dasharray={dash} />
                     </svg>
                     { translate(&series.name) }

@@ -21,7 +21,7 @@ pub fn needed(ctx: &ViewContext) -> bool {
 
 /// Each table and the sum is a separately deferred fragment.
 pub fn panels(ctx: ViewContext) -> Html {
-    html! { <>{ for ledgers(&ctx.scene).enumerate().map(|(place, ledger)| draw(&ctx, ledger, place)) }</> }
+    html! { <>{ for ledgers(&ctx.scene).enumerate().map(|(index, ledger)| draw(&ctx, ledger, index)) }</> }
 }
 
 fn ledgers(scene: &Scene) -> impl Iterator<Item = &Ledger> {
@@ -35,15 +35,15 @@ static TABLE: Fragment =
     Fragment { draw: table, is_same: |one, other, place| database(one, place) == database(other, place) };
 static SUM: Fragment = Fragment { draw: sums, is_same: |one, other, place| sum(one, place) == sum(other, place) };
 
-fn draw(ctx: &ViewContext, ledger: &Ledger, place: usize) -> Html {
+fn draw(ctx: &ViewContext, ledger: &Ledger, index: usize) -> Html {
     let table =
-        |number: usize| html! { <Deferred content={Content::Fragment(ctx.clone(), &TABLE, [place, number])} /> };
+        |number: usize| html! { <Deferred content={Content::Fragment(ctx.clone(), &TABLE, [index, number])} /> };
     html! {
         <section class="ledger" aria-label={ctx.text(&ledger.title)}>
             <div class="databases" tabindex="0" role="group" aria-label={ctx.text(&Text::new("Databases", "数据库"))}>
                 { for (0..ledger.databases.len()).map(table) }
             </div>
-            <Deferred content={Content::Fragment(ctx.clone(), &SUM, [place, 0])} />
+            <Deferred content={Content::Fragment(ctx.clone(), &SUM, [index, 0])} />
         </section>
     }
 }

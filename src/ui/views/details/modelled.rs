@@ -18,8 +18,8 @@ pub fn modelled(ctx: ViewContext) -> Html {
             </tr>
         }
     });
-    let properties = ctx.run.verdicts.iter().map(|judged| {
-        let property = judged.property;
+    let properties = ctx.run.verdicts.iter().map(|result| {
+        let property = result.property;
         html! {
             <tr key={property.id}>
                 <th scope="row">{ ctx.text(&property.title) }</th>

@@ -1,16 +1,16 @@
 //! Citations, with their references as links.
 
 use faultline::protocols::Protocol;
-use faultline::protocols::references::{Reference, pieces};
+use faultline::protocols::references::{Reference, spans};
 use yew::prelude::*;
 
 /// A citation with each reference linked.
 pub fn source(text: &str) -> Html {
-    pieces(text)
+    spans(text)
         .into_iter()
-        .map(|piece| match piece.reference {
-            Some(reference) => link(reference, piece.text),
-            None => html! { { piece.text } },
+        .map(|span| match span.reference {
+            Some(reference) => link(reference, span.text),
+            None => html! { { span.text } },
         })
         .collect()
 }
@@ -19,7 +19,7 @@ pub fn source(text: &str) -> Html {
 pub fn references(protocol: &dyn Protocol) -> Html {
     let defaults = protocol.parameters().iter().map(|parameter| &*parameter.source.en);
     let texts = defaults.chain(protocol.properties().iter().map(|property| property.source));
-    let mut cited: Vec<&Reference> = texts.flat_map(pieces).filter_map(|piece| piece.reference).collect();
+    let mut cited: Vec<&Reference> = texts.flat_map(spans).filter_map(|span| span.reference).collect();
     cited.sort_unstable_by_key(|reference| reference.title);
     cited.dedup();
     html! { <ul class="references">{ for cited.into_iter().map(|cited| html! { <li>{ link(cited, cited.title) }</li> }) }</ul> }

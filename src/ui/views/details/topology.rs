@@ -4,9 +4,9 @@
 //! frame.
 
 use crate::ui::views::{Breakpoint, ViewContext, ViewProps};
-use faultline::picture::letters;
 use faultline::picture::map::{self, Cut, Flight, Layout, Map, PLATE_HEIGHT, PLATE_NARROW_WIDTH, PLATE_WIDTH, Point};
 use faultline::picture::path::written;
+use faultline::picture::text_metrics;
 use faultline::scenario::run::NodeScene;
 use faultline::sim::fault::Fault;
 use faultline::sim::payload::{Outcome, Tone};
@@ -199,13 +199,13 @@ fn draw_node(ctx: &ViewContext, map: &Map, plate: f64, node: NodeId) -> Html {
     let (status, word) = match (here.status, &here.face) {
         (Status::Down, _) | (_, None) => ("down", Text::new("down", "宕机")),
         (Status::Paused, _) => ("paused", Text::new("paused", "停顿")),
-        (Status::Running, Some(face)) => ("", face.word.clone()),
+        (Status::Running, Some(node_status)) => ("", node_status.word.clone()),
     };
-    let mood = here.face.as_ref().map(|face| face.mood).filter(|_| here.status == Status::Running);
+    let status_kind = here.face.as_ref().map(|node_status| node_status.mood).filter(|_| here.status == Status::Running);
     let selected = matches!(ctx.selection, Selection::Node { node: selected, .. } if selected == node);
     let name = ctx.node_name(node);
     // A long name is condensed to fit its box.
-    let name_width = (letters::width(&name) > plate - NAME_MARGIN_PX).then(|| written(plate - NAME_MARGIN_PX));
+    let name_width = (text_metrics::width(&name) > plate - NAME_MARGIN_PX).then(|| written(plate - NAME_MARGIN_PX));
     let lines = wrap(&ctx.text(&word), plate - 28.0);
     let first = y + if lines.len() > 1 { -14.0 } else { -5.0 };
     let point = point_at(ctx, node);
@@ -238,7 +238,7 @@ fn draw_node(ctx: &ViewContext, map: &Map, plate: f64, node: NodeId) -> Html {
             if waits {
                 <rect class="waits" x={written(left + plate - 8.0)} y={written(top)} width="8" height={written(PLATE_HEIGHT)} fill="url(#topology-hatch)" />
             }
-            { match mood {
+            { match status_kind {
                 Some(StatusKind::Decided(Outcome::Commit)) => html! { <circle class="commit" cx={written(left + plate - 18.0)} cy={written(top)} r="5" /> },
                 Some(StatusKind::Decided(Outcome::Abort)) => html! { <rect class="abort" x={written(left + plate - 24.0)} y={written(top - 2.5)} width="12" height="5" /> },
                 _ => Html::default(),
@@ -270,15 +270,15 @@ fn point_at(ctx: &ViewContext, node: NodeId) -> Callback<Element> {
 
 /// Wraps a short text onto at most two lines, near its middle.
 fn wrap(text: &str, width: f64) -> Vec<String> {
-    if letters::width(text) <= width {
+    if text_metrics::width(text) <= width {
         return vec![text.to_string()];
     }
     let letters: Vec<char> = text.chars().collect();
     let middle = letters.len() / 2;
-    let spaces = letters.iter().enumerate().filter(|(_, letter)| **letter == ' ').map(|(place, _)| place);
-    match spaces.min_by_key(|place| place.abs_diff(middle)) {
+    let spaces = letters.iter().enumerate().filter(|(_, letter)| **letter == ' ').map(|(index, _)| index);
+    match spaces.min_by_key(|index| index.abs_diff(middle)) {
         Some(space) => vec![letters[..space].iter().collect(), letters[space + 1..].iter().collect()],
-        None if letters::is_han(letters[0]) => {
+        None if text_metrics::is_han(letters[0]) => {
             vec![letters[..middle].iter().collect(), letters[middle..].iter().collect()]
         }
         None => vec![text.to_string()],

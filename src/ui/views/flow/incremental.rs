@@ -8,8 +8,8 @@ use super::tiles::{TileSet, set};
 use super::window::{Window, enter, missing, mount, undrawn};
 use crate::ui::scheduler::{Cost, Priority};
 use faultline::picture::flow::camera::{LABEL_AHEAD_PX, tile_start};
+use faultline::picture::flow::flow_layout::LEAD_PX;
 use faultline::picture::flow::recap::Recap;
-use faultline::picture::flow::sheet::LEAD_PX;
 use faultline::sim::trace::EventIndex;
 use web_sys::Element;
 
@@ -108,13 +108,13 @@ impl Renderer {
         let place = self.seek_target.map_or(self.displayed, |seek_target| seek_target.place);
         let Some(window) = self.window_at(place) else { return };
         let (Some(ctx), Some(layout), Some(skeleton)) = (&self.ctx, &self.layout, &mut self.skeleton) else { return };
-        let sheet = layout.sheet(ctx);
+        let flow = layout.flow(ctx);
         match undrawn(&skeleton.sides, window.in_view(), window.at_playhead) {
-            Some((side, tile)) => skeleton.sides[side].draw(&sheet, tile),
+            Some((side, tile)) => skeleton.sides[side].draw(&flow, tile),
             None => {
                 let (view, nearby) = (window.in_view(), window.nearby());
                 for side in [0, 1] {
-                    skeleton.sides[side].prepare(&sheet, view[side], nearby[side]);
+                    skeleton.sides[side].prepare(&flow, view[side], nearby[side]);
                 }
             }
         }
@@ -134,7 +134,7 @@ impl Renderer {
             (self.seek_target, self.displayed) = (None, place);
             self.sync();
         } else {
-            enter(&layout.sheet(ctx), &mut skeleton.sides);
+            enter(&layout.flow(ctx), &mut skeleton.sides);
             self.update_completeness();
         }
     }
@@ -146,13 +146,13 @@ impl Renderer {
         else {
             return;
         };
-        let sheet = layout.sheet(ctx);
+        let flow = layout.flow(ctx);
         if let Some((side, tile)) = undrawn(&skeleton.sides, window.nearby(), window.at_playhead) {
-            return skeleton.sides[side].draw(&sheet, tile);
+            return skeleton.sides[side].draw(&flow, tile);
         }
         if let Some((side, tile)) = missing(&skeleton.sides, window.nearby()).first() {
             skeleton.sides[*side].mount(*tile);
-            enter(&sheet, &mut skeleton.sides);
+            enter(&flow, &mut skeleton.sides);
         }
     }
 
@@ -191,7 +191,7 @@ impl Renderer {
         let (camera, zoom) = (layout.picture.camera, layout.picture.geometry.zoom);
         // Labels keep clear of the edges only while the view moves.
         let margin = if ctx.playing { 2.0 * SLACK_PX } else { 0.0 };
-        let recap = Recap::of(&layout.picture, &layout.sheet(ctx), start, now.at);
+        let recap = Recap::of(&layout.picture, &layout.flow(ctx), start, now.at);
         let lead = if start > -LEAD_PX { margin } else { 0.0 };
         let ends = (recap.labels_from + lead, if end < camera.end() { end - margin } else { end });
         let view = labels::View {
@@ -202,10 +202,10 @@ impl Renderer {
             playhead: self.displayed,
             origin: tile_start(now.origin),
         };
-        if labels::show((&mut skeleton.labels, &mut skeleton.ticks), &layout.sheet(ctx), &layout.pages, &view) {
+        if labels::show((&mut skeleton.labels, &mut skeleton.ticks), &layout.flow(ctx), &layout.pages, &view) {
             return;
         }
-        let band_labels = labels::band_labels(&layout.sheet(ctx), &layout.pages, &view);
+        let band_labels = labels::band_labels(&layout.flow(ctx), &layout.pages, &view);
         if band_labels != self.band_labels {
             skeleton.band_labels.set_inner_html(&band_labels);
             self.band_labels = band_labels;

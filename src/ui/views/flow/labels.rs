@@ -4,7 +4,7 @@
 use super::tiles::{group, place};
 use faultline::picture::flow::labels::{Label, Page};
 use faultline::picture::flow::ruler::Tick;
-use faultline::picture::flow::{Area, Geometry, Sheet};
+use faultline::picture::flow::{Area, FlowLayout, Geometry};
 use faultline::picture::svg;
 use faultline::sim::trace::EventIndex;
 use faultline::sorted::{SortedMap, map_of};
@@ -143,17 +143,17 @@ pub fn keep((labels, ticks): (&mut LabelPages, &mut LabelPages), is_wanted: impl
 /// Mounts a batch of labels and ticks, and returns whether more remain. All visible pages must have been laid out.
 pub fn show(
     (labels, ticks): (&mut LabelPages, &mut LabelPages),
-    sheet: &Sheet,
+    flow: &FlowLayout,
     pages: &SortedMap<usize, (Page, Vec<Tick>)>,
     view: &View,
 ) -> bool {
     let mut budget = Budget { left: LABELS_PER_STEP, is_exceeded: false };
     let (from, to) = view.ends;
-    let in_view = sheet.page_at(from)..=sheet.page_at(to);
+    let in_view = flow.page_at(from)..=flow.page_at(to);
     keep((&mut *labels, &mut *ticks), |page| in_view.contains(&page));
     for (page, (placed, ruler)) in pages.iter().filter(|(page, _)| in_view.contains(page)) {
-        let start = sheet.page_ends(*page).0;
-        let own = sheet.from_origin(start);
+        let start = flow.page_ends(*page).0;
+        let own = flow.from_origin(start);
         let (geometry, along) = (&own.geometry, start - view.origin);
         let displayed = placed.visible(&own, view.at, view.ends, view.labels_until);
         labels.show(
@@ -173,17 +173,17 @@ pub fn show(
 }
 
 /// The labels of the bands in view, clear of the other labels, as SVG.
-pub fn band_labels(sheet: &Sheet, pages: &SortedMap<usize, (Page, Vec<Tick>)>, view: &View) -> String {
-    let (sheet, mut taken) = (sheet.from_origin(view.origin), Vec::new());
-    for (page, (placed, _)) in pages.iter().filter(|_| sheet.run.story().is_detailed) {
+pub fn band_labels(flow: &FlowLayout, pages: &SortedMap<usize, (Page, Vec<Tick>)>, view: &View) -> String {
+    let (flow, mut taken) = (flow.from_origin(view.origin), Vec::new());
+    for (page, (placed, _)) in pages.iter().filter(|_| flow.run.story().is_detailed) {
         // Labels are placed relative to the start of their page.
-        let start = sheet.page_ends(*page).0;
-        let by = sheet.geometry.point(start, 0.0);
-        let visible = placed.visible(&sheet.from_origin(start), view.at, view.ends, view.labels_until);
+        let start = flow.page_ends(*page).0;
+        let by = flow.geometry.point(start, 0.0);
+        let visible = placed.visible(&flow.from_origin(start), view.at, view.ends, view.labels_until);
         taken.extend(visible.iter().map(|it| Area { x: it.area.x + by.x, y: it.area.y + by.y, ..it.area }));
     }
     let mut text = String::new();
-    for label in sheet.band_labels(view.at, view.ends, taken) {
+    for label in flow.band_labels(view.at, view.ends, taken) {
         svg::label(&mut text, &label);
     }
     text

@@ -7,7 +7,7 @@ use faultline::picture::flow::camera::tile_start;
 use faultline::picture::flow::labels::Page;
 use faultline::picture::flow::place::Placing;
 use faultline::picture::flow::ruler::Tick;
-use faultline::picture::flow::{self, Flow, Orientation, Sheet};
+use faultline::picture::flow::{self, Flow, FlowLayout, Orientation};
 use faultline::picture::panel::{Drawing, Painter};
 use faultline::picture::svg;
 use faultline::scenario::run::Run;
@@ -69,30 +69,31 @@ impl Layout {
     /// The ghost's arrows in an inclusive range of tiles; empty if there is no ghost.
     pub fn ghost(&self, ctx: &ViewContext, origin: f64, (first, last): (i64, i64)) -> String {
         let Some(ghost) = &self.ghost else { return String::new() };
-        let present = self.sheet(ctx);
-        let sheet = Sheet { run: &ghost.run, axis: &ghost.axis, flow: &ghost.flow, ..present }.from_origin(origin);
+        let present = self.flow(ctx);
+        let flow_layout =
+            FlowLayout { run: &ghost.run, axis: &ghost.axis, flow: &ghost.flow, ..present }.from_origin(origin);
         let mut text = String::new();
-        svg::marks(&mut text, &sheet.draw_ghost(&present, tile_start(first), tile_start(last + 1)));
+        svg::marks(&mut text, &flow_layout.draw_ghost(&present, tile_start(first), tile_start(last + 1)));
         text
     }
 
-    pub fn sheet<'a>(&'a self, ctx: &'a ViewContext) -> Sheet<'a> {
+    pub fn flow<'a>(&'a self, ctx: &'a ViewContext) -> FlowLayout<'a> {
         let (run, axis, language) = (&*ctx.run, self.axis(ctx), ctx.language);
-        Sheet { run, axis, flow: &self.flow, geometry: self.picture.geometry, language }
+        FlowLayout { run, axis, flow: &self.flow, geometry: self.picture.geometry, language }
     }
 
     /// The panel for the current scene.
     pub fn panel(&mut self, ctx: &ViewContext) -> Drawing {
         let mut painter = std::mem::take(&mut self.painter);
-        let drawing = painter.draw(&self.picture, &self.sheet(ctx), &ctx.scene);
+        let drawing = painter.draw(&self.picture, &self.flow(ctx), &ctx.scene);
         self.painter = painter;
         drawing
     }
 
     /// The first page in an axis range whose labels have not been placed.
     pub fn missing_page(&self, ctx: &ViewContext, (from, to): (f64, f64)) -> Option<usize> {
-        let sheet = self.sheet(ctx);
-        (sheet.page_at(from)..=sheet.page_at(to)).find(|page| !self.pages.contains_key(page))
+        let flow = self.flow(ctx);
+        (flow.page_at(from)..=flow.page_at(to)).find(|page| !self.pages.contains_key(page))
     }
 
     /// Places a batch of a page's labels, and returns whether the page is done. It then evicts the pages that are far
@@ -102,11 +103,11 @@ impl Layout {
         const KEPT: usize = 4;
         const LABELS_PER_STEP: usize = 24;
         let begun = self.placing.take().filter(|(begun, _)| *begun == page);
-        let sheet = self.sheet(ctx);
-        let own = sheet.from_origin(sheet.page_ends(page).0);
+        let flow = self.flow(ctx);
+        let own = flow.from_origin(flow.page_ends(page).0);
         let (placing, more) = match begun {
             Some((_, mut placing)) => {
-                let more = placing.go_on(&own, LABELS_PER_STEP);
+                let more = placing.advance(&own, LABELS_PER_STEP);
                 (placing, more)
             }
             None => (own.placing(page), true),
@@ -115,7 +116,7 @@ impl Layout {
             self.placing = Some((page, placing));
             return false;
         }
-        let (placed, in_view) = ((placing.finish(), own.ruler(page)), sheet.page_at(displayed));
+        let (placed, in_view) = ((placing.finish(), own.ruler(page)), flow.page_at(displayed));
         self.pages.retain(|other, _| other.abs_diff(page).min(other.abs_diff(in_view)) <= KEPT);
         self.pages.insert(page, placed);
         true

@@ -3,7 +3,7 @@
 use super::super::ViewContext;
 use super::renderer::Renderer;
 use faultline::picture::flow::hit::Here;
-use faultline::picture::flow::{Area, Point, Sheet, Target as Marked};
+use faultline::picture::flow::{Area, FlowLayout, Point, Target as Marked};
 use faultline::sim::time::Instant;
 use faultline::sim::trace::NodeId;
 use faultline::state::selection::{Selection, Sweep, Target};
@@ -74,8 +74,8 @@ impl Pointer {
         let Some(at) = renderer.locate(touch.x, touch.y) else { return };
         let Some(press) = self.press.as_mut().filter(|_| touch.pressed) else {
             self.press = None;
-            let in_reach = |sheet: Sheet| !targets(renderer, &sheet, at, touch.reach).is_empty();
-            let pointing = renderer.is_head(at) || renderer.sheet().is_some_and(in_reach);
+            let in_reach = |flow: FlowLayout| !targets(renderer, &flow, at, touch.reach).is_empty();
+            let pointing = renderer.is_head(at) || renderer.flow().is_some_and(in_reach);
             return renderer.set_hover(pointing);
         };
         let far = (touch.x - press.touch.x).hypot(touch.y - press.touch.y) >= DRAG_PX;
@@ -87,7 +87,7 @@ impl Pointer {
         }
         if press.dragged && touch.draws {
             let from = press.at;
-            self.sweep = renderer.sheet().and_then(|sheet| swept(&sheet, from, at, ctx));
+            self.sweep = renderer.flow().and_then(|flow| swept(&flow, from, at, ctx));
             renderer.sweep(self.sweep.clone());
         }
     }
@@ -153,22 +153,22 @@ impl Pointer {
 }
 
 fn point(renderer: &Renderer, at: Point, reach: f64, ctx: &ViewContext) {
-    if let Some(action) = renderer.sheet().and_then(|sheet| pointed(renderer, &sheet, at, reach, ctx)) {
+    if let Some(action) = renderer.flow().and_then(|flow| pointed(renderer, &flow, at, reach, ctx)) {
         ctx.dispatcher.emit(action);
     }
 }
 
 /// The action for a click: the fault menu for a node's card or a nearby target, or else a seek.
-fn pointed(renderer: &Renderer, sheet: &Sheet, at: Point, reach: f64, ctx: &ViewContext) -> Option<Action> {
-    let named = renderer.is_head(at).then(|| sheet.here(at).node);
+fn pointed(renderer: &Renderer, flow: &FlowLayout, at: Point, reach: f64, ctx: &ViewContext) -> Option<Action> {
+    let named = renderer.is_head(at).then(|| flow.here(at).node);
     let targets = match named {
         Some(node) if ctx.read_only => return Some(Action::Say(sentence::node(&ctx.run, &ctx.scene, node))),
         Some(node) => vec![Target::Node { node, event: ctx.cursor }],
-        None => targets(renderer, sheet, at, reach),
+        None => targets(renderer, flow, at, reach),
     };
     let Some(first) = targets.first().copied() else {
-        let (along, _) = sheet.geometry.along_across(at);
-        return Some(Action::Go(sheet.run.trace.event_at(sheet.axis.nearest(along))));
+        let (along, _) = flow.geometry.along_across(at);
+        return Some(Action::Go(flow.run.trace.event_at(flow.axis.nearest(along))));
     };
     if ctx.read_only {
         return Some(Action::Select(Selection::from(first)));
@@ -179,9 +179,9 @@ fn pointed(renderer: &Renderer, sheet: &Sheet, at: Point, reach: f64, ctx: &View
 }
 
 /// The fault targets within reach, nearest first: messages, and the node whose lifeline is near.
-fn targets(renderer: &Renderer, sheet: &Sheet, at: Point, reach: f64) -> Vec<Target> {
-    let Here { along, node, away, event, .. } = sheet.here(at);
-    let on_canvas = (-reach..=sheet.flow.length() + reach).contains(&along);
+fn targets(renderer: &Renderer, flow: &FlowLayout, at: Point, reach: f64) -> Vec<Target> {
+    let Here { along, node, away, event, .. } = flow.here(at);
+    let on_canvas = (-reach..=flow.flow.length() + reach).contains(&along);
     let mut targets: Vec<Target> = Vec::new();
     let mut add = |target: Target| {
         if !targets.contains(&target) {
@@ -193,7 +193,7 @@ fn targets(renderer: &Renderer, sheet: &Sheet, at: Point, reach: f64) -> Vec<Tar
     if on_canvas && away <= reach / 3.0 {
         add(node_here);
     }
-    for marked in labelled(renderer, sheet, at).into_iter().chain(sheet.targets(at, reach)) {
+    for marked in labelled(renderer, flow, at).into_iter().chain(flow.targets(at, reach)) {
         match marked {
             Marked::Message(message) => add(Target::Message(message)),
             Marked::Event { node, event } => add(Target::Node { node, event }),
@@ -207,12 +207,12 @@ fn targets(renderer: &Renderer, sheet: &Sheet, at: Point, reach: f64) -> Vec<Tar
 }
 
 /// The target of the label under a point.
-fn labelled(renderer: &Renderer, sheet: &Sheet, at: Point) -> Option<Marked> {
-    let (along, across) = sheet.geometry.along_across(at);
+fn labelled(renderer: &Renderer, flow: &FlowLayout, at: Point) -> Option<Marked> {
+    let (along, across) = flow.geometry.along_across(at);
     let cursor = renderer.ctx.as_ref()?.cursor;
     renderer.layout.as_ref()?.pages.iter().find_map(|(page, (labels, _))| {
         // Labels are placed relative to the start of their page.
-        let own = sheet.from_origin(sheet.page_ends(*page).0);
+        let own = flow.from_origin(flow.page_ends(*page).0);
         let Point { x, y } = own.geometry.point(along, across);
         let pointer = Area { x, y, width: 0.0, height: 0.0 };
         let shown = labels.visible(&own, cursor, (f64::MIN, f64::MAX), f64::MAX);
@@ -221,24 +221,24 @@ fn labelled(renderer: &Renderer, sheet: &Sheet, at: Point) -> Option<Marked> {
 }
 
 /// The interval that a drag marks: along a lifeline, or across a gap between lanes.
-fn swept(sheet: &Sheet, from: Point, to: Point, ctx: &ViewContext) -> Option<Sweep> {
-    let (here, there) = (sheet.here(from), sheet.here(to));
+fn swept(flow: &FlowLayout, from: Point, to: Point, ctx: &ViewContext) -> Option<Sweep> {
+    let (here, there) = (flow.here(from), flow.here(to));
     let (start, end) = (here.along.min(there.along), here.along.max(there.along));
     let snap = |along: f64| {
-        let near = sheet.axis.nearest(along);
-        if (sheet.axis.px(near) - along).abs() <= SNAP_PX { near } else { rounded(sheet.axis.instant(along)) }
+        let near = flow.axis.nearest(along);
+        if (flow.axis.px(near) - along).abs() <= SNAP_PX { near } else { rounded(flow.axis.instant(along)) }
     };
-    let (_, across_from) = sheet.geometry.along_across(from);
-    let (_, across_to) = sheet.geometry.along_across(to);
+    let (_, across_from) = flow.geometry.along_across(from);
+    let (_, across_to) = flow.geometry.along_across(to);
     let along_more = end - start >= (across_to - across_from).abs();
-    let on_lane = here.away <= f64::min(12.0, sheet.geometry.lane_gap / 3.0);
+    let on_lane = here.away <= f64::min(12.0, flow.geometry.lane_gap / 3.0);
     let (from, to) = (snap(start), snap(end));
     if on_lane && along_more {
         return (from < to).then_some(Sweep::Along { node: here.node, from, to });
     }
     // The gap that the drag starts in, or crosses first.
     let across = if on_lane { across_from.midpoint(across_to) } else { across_from };
-    let lane = ((across - sheet.geometry.first_lane) / sheet.geometry.lane_gap).floor();
+    let lane = ((across - flow.geometry.first_lane) / flow.geometry.lane_gap).floor();
     let nodes = ctx.run.topology.nodes.len() as u8;
     if nodes < 2 {
         return None;

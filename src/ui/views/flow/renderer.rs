@@ -13,7 +13,7 @@ use crate::ui::faults::next_event::numbers;
 use crate::ui::faults::targets::SELECTED_ID;
 use crate::ui::scheduler::{self, Slot, WAIT_MS_MAX};
 use faultline::picture::flow::camera::{NIB_PX, tile_start};
-use faultline::picture::flow::{Orientation, Sheet, cards, ruler};
+use faultline::picture::flow::{FlowLayout, Orientation, cards, ruler};
 use faultline::picture::path::written;
 use faultline::sim::trace::EventIndex;
 use faultline::state::selection::{Selection, Sweep};
@@ -235,13 +235,13 @@ impl Renderer {
     /// Updates the playhead's time, the cards and the panel.
     fn show_scene(&mut self) {
         let (Some(ctx), Some(layout), Some(skeleton)) = (&self.ctx, &mut self.layout, &self.skeleton) else { return };
-        let (sheet, mut playhead) = (layout.sheet(ctx), ruler::playhead(&layout.picture.geometry, ctx.scene.at));
+        let (flow, mut playhead) = (layout.flow(ctx), ruler::playhead(&layout.picture.geometry, ctx.scene.at));
         // During playback, heartbeats would flicker.
-        if let Some(message) = sheet.folded_at(ctx.scene.event).filter(|_| !ctx.playing) {
-            playhead += &faultline::picture::flow::unfolded::draw(&sheet, message);
+        if let Some(message) = flow.folded_at(ctx.scene.event).filter(|_| !ctx.playing) {
+            playhead += &faultline::picture::flow::unfolded::draw(&flow, message);
         }
         skeleton.playhead.set_inner_html(&playhead);
-        let cards = cards::draw(&sheet, layout.picture.cards, &ctx.scene);
+        let cards = cards::draw(&flow, layout.picture.cards, &ctx.scene);
         update(&skeleton.heads, &mut self.cards, cards);
         if let Some(element) = &skeleton.panel {
             let panel = layout.panel(ctx);
@@ -252,8 +252,8 @@ impl Renderer {
         }
     }
 
-    pub fn sheet(&self) -> Option<Sheet<'_>> {
-        Some(self.layout.as_ref()?.sheet(self.ctx.as_ref()?))
+    pub fn flow(&self) -> Option<FlowLayout<'_>> {
+        Some(self.layout.as_ref()?.flow(self.ctx.as_ref()?))
     }
 
     /// The tiles needed for a playhead position.
@@ -283,7 +283,7 @@ impl Renderer {
         }
         let Some(window) = self.window_at(self.displayed) else { return };
         let (Some(ctx), Some(layout), Some(skeleton)) = (&self.ctx, &self.layout, &mut self.skeleton) else { return };
-        let sheet = layout.sheet(ctx);
+        let flow = layout.flow(ctx);
         let before = self.window;
         let origin = tile_start(window.origin);
         let moved = std::mem::take(&mut self.is_ghost_dirty) || before != Some(window);
@@ -303,7 +303,7 @@ impl Renderer {
             self.window = Some(window);
         }
         if moved || self.marked.as_ref() != Some(&ctx.selection) || self.sweep.is_some() {
-            let own = sheet.from_origin(origin);
+            let own = flow.from_origin(origin);
             let path = match &self.sweep {
                 Some(sweep) => Some(outline::sweep(&own, sweep)),
                 None => outline::selected(&own, &ctx.selection),
@@ -323,13 +323,13 @@ impl Renderer {
         }
         let pending = ctx.choosing.then_some((ctx.cursor, origin));
         if pending != self.pending {
-            let own = sheet.from_origin(origin);
+            let own = flow.from_origin(origin);
             skeleton.pending.set_inner_html(&pending.map_or_else(String::new, |_| numbers(&own, ctx.cursor)));
             self.pending = pending;
         }
         if missing(&skeleton.sides, window.in_view()).is_empty() {
             // After a tile is unmounted, its arrows enter the next one from outside.
-            enter(&sheet, &mut skeleton.sides);
+            enter(&flow, &mut skeleton.sides);
         }
         self.scroll_canvas(origin);
         self.update_completeness();

@@ -3,8 +3,8 @@
 use crate::ui::environment::now_ms;
 use faultline::picture::flow::camera::{TILE_PX, tile_start};
 use faultline::picture::flow::draw::Drawn;
-use faultline::picture::flow::sheet::LEAD_PX;
-use faultline::picture::flow::{Geometry, Orientation, Sheet};
+use faultline::picture::flow::flow_layout::LEAD_PX;
+use faultline::picture::flow::{FlowLayout, Geometry, Orientation};
 use faultline::picture::path::written;
 use faultline::picture::svg;
 use faultline::sorted::SortedMap;
@@ -92,16 +92,16 @@ impl TileSet {
         self.tiles.get(&tile).is_some_and(|drawn| drawn.is_mounted)
     }
 
-    pub fn draw(&mut self, sheet: &Sheet, tile: i64) {
+    pub fn draw(&mut self, flow: &FlowLayout, tile: i64) {
         let start_ms = now_ms();
         let from = tile_start(tile);
-        let (low, high) = (from.max(-LEAD_PX), (from + TILE_PX).min(sheet.end()));
-        let sheet = sheet.from_origin(from);
-        let drawn = [sheet.draw_lasting(low, high), sheet.draw_arrows(low, high), sheet.draw_points(low, high)];
+        let (low, high) = (from.max(-LEAD_PX), (from + TILE_PX).min(flow.end()));
+        let flow = flow.from_origin(from);
+        let drawn = [flow.draw_lasting(low, high), flow.draw_arrows(low, high), flow.draw_points(low, high)];
         let (mut text, mut places) = (String::new(), Vec::new());
-        for (place, drawn) in drawn.iter().enumerate().filter(|(_, drawn)| !drawn.is_empty()) {
-            self.write(&mut text, &sheet, from, drawn);
-            places.push(place);
+        for (index, drawn) in drawn.iter().enumerate().filter(|(_, drawn)| !drawn.is_empty()) {
+            self.write(&mut text, &flow, from, drawn);
+            places.push(index);
         }
         let layers = places.into_iter().zip(self.parsed(&text)).collect();
         self.tiles.insert(tile, Tile { layers, is_mounted: false, took_ms: now_ms() - start_ms });
@@ -131,8 +131,8 @@ impl TileSet {
     }
 
     /// Draws and mounts the arrows that enter the first tile.
-    pub fn enter(&mut self, sheet: &Sheet) {
-        let arrows = self.first().map(|first| self.draw_entering(sheet, first));
+    pub fn enter(&mut self, flow: &FlowLayout) {
+        let arrows = self.first().map(|first| self.draw_entering(flow, first));
         self.replace_entering(arrows);
     }
 
@@ -147,19 +147,19 @@ impl TileSet {
     }
 
     /// Draws the entering arrows of the upcoming first tile.
-    pub fn prepare(&mut self, sheet: &Sheet, view: Option<(i64, i64)>, nearby: Option<(i64, i64)>) {
+    pub fn prepare(&mut self, flow: &FlowLayout, view: Option<(i64, i64)>, nearby: Option<(i64, i64)>) {
         if let Some(first) = self.unprepared(view, nearby) {
-            self.upcoming = Some(self.draw_entering(sheet, first));
+            self.upcoming = Some(self.draw_entering(flow, first));
         }
     }
 
-    fn draw_entering(&self, sheet: &Sheet, tile: i64) -> Entering {
+    fn draw_entering(&self, flow: &FlowLayout, tile: i64) -> Entering {
         let from = tile_start(tile);
-        let sheet = sheet.from_origin(from);
-        let drawn = sheet.draw_entering(from);
+        let flow = flow.from_origin(from);
+        let drawn = flow.draw_entering(from);
         let mut text = String::new();
         if !drawn.is_empty() {
-            self.write(&mut text, &sheet, from, &drawn);
+            self.write(&mut text, &flow, from, &drawn);
         }
         Entering { tile, arrows: self.parsed(&text).into_iter().next() }
     }
@@ -175,8 +175,8 @@ impl TileSet {
     }
 
     /// Appends the SVG of one layer that starts at an axis position.
-    fn write(&self, text: &mut String, sheet: &Sheet, from: f64, drawn: &[Drawn]) {
-        let at = moved(sheet.geometry.orientation, (from - self.origin) * sheet.geometry.zoom);
+    fn write(&self, text: &mut String, flow: &FlowLayout, from: f64, drawn: &[Drawn]) {
+        let at = moved(flow.geometry.orientation, (from - self.origin) * flow.geometry.zoom);
         text.push_str("<g transform=\"");
         text.push_str(&at);
         text.push_str("\">");

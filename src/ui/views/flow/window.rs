@@ -1,7 +1,7 @@
 //! The window of tiles needed on each side of the playhead.
 
 use super::tiles::TileSet;
-use faultline::picture::flow::Sheet;
+use faultline::picture::flow::FlowLayout;
 use faultline::picture::flow::camera::{Camera, tile_at};
 
 /// The origin is moved when the viewport is this many tiles away from it, to preserve floating-point precision.
@@ -95,8 +95,8 @@ pub fn mount(sides: &mut [TileSet; 2], tiles: Tiles) {
 }
 
 /// Draws the missing arrows that enter each side's first tile.
-pub fn enter(sheet: &Sheet, sides: &mut [TileSet; 2]) {
+pub fn enter(flow: &FlowLayout, sides: &mut [TileSet; 2]) {
     for side in sides.iter_mut().filter(|side| !side.has_entered()) {
-        side.enter(sheet);
+        side.enter(flow);
     }
 }

@@ -5,7 +5,7 @@ use super::Algorithms;
 use faultline::picture::panel::ring::colour;
 use faultline::protocols::placement::{Keys, Moved, Placement};
 use faultline::say;
-use faultline::sim::fault::{Fault, Place};
+use faultline::sim::fault::{Fault, InjectionPoint};
 use faultline::sim::recorder::Status;
 use faultline::sim::show::{HashRing, Owner};
 use faultline::state::{Action, Change};
@@ -95,7 +95,7 @@ fn button(table: &Owners, index: u16, owner: &Owner) -> Html {
     };
     // A crashed node cannot join or leave by itself.
     let down = table.ctx.scene.nodes.get(node.index()).is_none_or(|scene| scene.status == Status::Down);
-    let fault = Fault::Intervention { node, place: Place::At(table.ctx.at()), key, arguments: Vec::new() };
+    let fault = Fault::Intervention { node, place: InjectionPoint::At(table.ctx.at()), key, arguments: Vec::new() };
     let change = Change::Add(vec![fault]);
     let previewed = |index: Option<u16>, change: Option<Change>| {
         let (description, dispatcher) = (table.on_preview.clone(), table.ctx.dispatcher.clone());

@@ -163,7 +163,7 @@ impl Definition for Note {
     const NOT_MODELLED: &'static [Text] = &[Text::new("More than one client.", "多个客户端。")];
     const TERMS: &'static [Term] = terms![Message::TERMS, Written::TERMS, Timeout::TERMS];
     const PROPERTIES: &'static [Property] = &[ANSWERED.watched(|| watching((), answered))];
-    const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
+    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
 
     fn topology(settings: &Settings) -> Topology {
         let fsync = Distribution::Fixed(settings.fsync);
@@ -175,8 +175,8 @@ impl Definition for Note {
     }
 
     /// One card for each node, in the topology's order. A band shows a state on the lifeline.
-    fn cards(moment: &Moment, _world: &World, _settings: &Settings) -> Vec<Card> {
-        let view = moment.view();
+    fn cards(context: &EventContext, _world: &World, _settings: &Settings) -> Vec<Card> {
+        let view = context.view();
         let client = view.node::<Client>(CLIENT).and_then(|(client, _)| client);
         let response = client.filter(|client| client.is_acknowledged).map(|_| Text::new("ack", "确认"));
         let stored = view.node::<Server>(SERVER).map_or(0, |(_, disk)| disk.0.len());
@@ -190,7 +190,7 @@ impl Definition for Note {
     }
 
     /// The label of each message's arrow.
-    fn label(message: &trace::Message, _moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
+    fn label(message: &trace::Message, _context: &EventContext, _settings: &Settings) -> Option<MessageLabel> {
         Some(match message.payload.get()? {
             Message::Put { .. } => MessageLabel::new(Text::new("put note", "写入便签"), Text::new("put", "写入")),
             Message::Ack { .. } => MessageLabel::of(Text::new("ack", "确认")),
@@ -199,9 +199,9 @@ impl Definition for Note {
 
     /// Narrates an event; `None` falls back to the generic text. Nodes are called by their display names, and
     /// `{node:#}` inserts the Chinese name in the Chinese literal.
-    fn narrate(moment: &Moment) -> Option<Text> {
-        let Message::Put { .. } = moment.delivered()? else { return None };
-        let (client, server) = (moment.display_name(CLIENT), moment.display_name(SERVER));
+    fn narrate(context: &EventContext) -> Option<Text> {
+        let Message::Put { .. } = context.delivered()? else { return None };
+        let (client, server) = (context.display_name(CLIENT), context.display_name(SERVER));
         Some(say!(
             "{server} acknowledges the note to {client} only once it is on disk",
             "{server:#}在便签落盘后才向{client:#}返回确认"

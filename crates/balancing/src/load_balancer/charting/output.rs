@@ -67,7 +67,7 @@ impl Load {
                 vec![measured(Text::new("index", "指数"), 3)],
             ),
         ];
-        if self.settings.algorithm.looks() == AlgorithmInput::AtKey {
+        if self.settings.algorithm.input() == AlgorithmInput::AtKey {
             let line = |name, line: &Line| Series { name, node: None, points: line.points() };
             charts.push(chart(
                 "keys-moved",

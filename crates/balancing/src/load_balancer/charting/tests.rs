@@ -35,8 +35,8 @@ fn in_flight_and_queue_charts_match_the_panel() {
                 continue;
             }
             let Some(Panel::Loads(loads)) = scene.panels.first() else { panic!("{}: no loads", entry.id) };
-            for (place, load) in loads.nodes.iter().enumerate() {
-                let charted = [&in_flight, &queue].map(|chart| chart.series[place].at(scene.at).unwrap());
+            for (index, load) in loads.nodes.iter().enumerate() {
+                let charted = [&in_flight, &queue].map(|chart| chart.series[index].at(scene.at).unwrap());
                 let name = run.topology.name(load.node);
                 assert_eq!(
                     charted,
@@ -71,8 +71,8 @@ fn round_robin_is_fair_and_ip_hash_behind_a_nat_is_not() {
 fn percentiles_are_ordered_and_a_slow_provider_raises_p99() {
     let chart = chart(&run("load-balancer-round-robin-slow-node"), "latency");
     let [highest, high, median] = [0, 1, 2].map(|line| &chart.series[line].points);
-    for (place, point) in median.iter().enumerate() {
-        assert!(point.value <= high[place].value && high[place].value <= highest[place].value);
+    for (index, point) in median.iter().enumerate() {
+        assert!(point.value <= high[index].value && high[index].value <= highest[index].value);
     }
     assert!(highest.iter().zip(median).any(|(high, low)| high.value > low.value));
 }

@@ -9,7 +9,7 @@
 //! jumps instead of linear probing.
 
 use super::EnvoyRing;
-use crate::balancing::{Aim, Balancer, Fleet, Index, Provider, Request, Ring};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Provider, Request, Ring};
 use serde::Serialize;
 use xxhash_rust::xxh64::xxh64;
 
@@ -54,8 +54,8 @@ impl Bounds {
 }
 
 impl Balancer for BoundedLoad {
-    fn aims(&self) -> &'static [Aim] {
-        &[Aim::KeysStay, Aim::BoundedLoad]
+    fn aims(&self) -> &'static [Guarantee] {
+        &[Guarantee::KeysStay, Guarantee::BoundedLoad]
     }
 
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {

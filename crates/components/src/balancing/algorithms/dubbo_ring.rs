@@ -8,7 +8,7 @@
 
 use crate::balancing::fleet::Table;
 use crate::balancing::ring::{Point, Ring, four_positions};
-use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Request};
 use serde::Serialize;
 
 /// Dubbo's ring.
@@ -47,8 +47,8 @@ pub(super) fn position(key: &[u8]) -> u64 {
 }
 
 impl Balancer for DubboRing {
-    fn aims(&self) -> &'static [Aim] {
-        &[Aim::KeysStay]
+    fn aims(&self) -> &'static [Guarantee] {
+        &[Guarantee::KeysStay]
     }
 
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {

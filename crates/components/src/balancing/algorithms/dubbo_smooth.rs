@@ -4,7 +4,7 @@
 //! Source: Dubbo, `RoundRobinLoadBalance` (since 2.6.5). Dubbo evicts a provider that has not been a candidate for
 //! 60 s. This model keeps its current weight, which matters only if it returns later than that.
 
-use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Request};
 use serde::Serialize;
 
 /// Dubbo's smooth weighted round robin.
@@ -21,8 +21,8 @@ struct Turn {
 }
 
 impl Balancer for DubboSmooth {
-    fn aims(&self) -> &'static [Aim] {
-        &[Aim::WeightedCycles]
+    fn aims(&self) -> &'static [Guarantee] {
+        &[Guarantee::WeightedCycles]
     }
 
     fn pick(&mut self, _request: &Request, fleet: &Fleet) -> Option<Index> {

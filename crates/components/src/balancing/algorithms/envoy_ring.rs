@@ -9,7 +9,7 @@
 
 use crate::balancing::fleet::Table;
 use crate::balancing::ring::{Point, Ring};
-use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Request};
 use serde::Serialize;
 use xxhash_rust::xxh64::xxh64;
 
@@ -58,8 +58,8 @@ fn points(fleet: &Fleet, size_min: u128) -> Vec<Point> {
 }
 
 impl Balancer for EnvoyRing {
-    fn aims(&self) -> &'static [Aim] {
-        &[Aim::KeysStay]
+    fn aims(&self) -> &'static [Guarantee] {
+        &[Guarantee::KeysStay]
     }
 
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {

@@ -6,7 +6,7 @@
 //! like nginx's clients without one.
 
 use super::NginxSmooth;
-use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Request};
 use serde::Serialize;
 use std::net::IpAddr;
 
@@ -31,8 +31,8 @@ fn bytes(key: &[u8]) -> Vec<u8> {
 }
 
 impl Balancer for IpHash {
-    fn aims(&self) -> &'static [Aim] {
-        &[Aim::KeysStay]
+    fn aims(&self) -> &'static [Guarantee] {
+        &[Guarantee::KeysStay]
     }
 
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {

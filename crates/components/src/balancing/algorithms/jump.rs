@@ -7,7 +7,7 @@
 
 use crate::balancing::fleet::Table;
 use crate::balancing::rounding::Double;
-use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Request};
 use serde::Serialize;
 use xxhash_rust::xxh64::xxh64;
 
@@ -34,8 +34,8 @@ pub struct Jump {
 }
 
 impl Balancer for Jump {
-    fn aims(&self) -> &'static [Aim] {
-        &[Aim::KeysStay]
+    fn aims(&self) -> &'static [Guarantee] {
+        &[Guarantee::KeysStay]
     }
 
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {

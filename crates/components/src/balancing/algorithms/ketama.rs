@@ -9,7 +9,7 @@ use super::dubbo_ring::position;
 use crate::balancing::fleet::Table;
 use crate::balancing::ring::{Point, Ring, four_positions};
 use crate::balancing::rounding::Float;
-use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Request};
 use serde::Serialize;
 
 /// The points of a server of average weight (`MEMCACHED_POINTS_PER_SERVER_KETAMA`).
@@ -50,8 +50,8 @@ impl Ketama {
 }
 
 impl Balancer for Ketama {
-    fn aims(&self) -> &'static [Aim] {
-        &[Aim::KeysStay]
+    fn aims(&self) -> &'static [Guarantee] {
+        &[Guarantee::KeysStay]
     }
 
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {

@@ -6,7 +6,7 @@
 //! Source: Dubbo, `LeastActiveLoadBalance`.
 
 use super::weighted_random::weighted_choice;
-use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Request};
 use serde::Serialize;
 
 /// The least active algorithm.
@@ -14,8 +14,8 @@ use serde::Serialize;
 pub struct LeastActive;
 
 impl Balancer for LeastActive {
-    fn aims(&self) -> &'static [Aim] {
-        &[Aim::LeastBusy]
+    fn aims(&self) -> &'static [Guarantee] {
+        &[Guarantee::LeastBusy]
     }
 
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {

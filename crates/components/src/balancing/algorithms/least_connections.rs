@@ -5,7 +5,7 @@
 //! its own counts, so several balancers here correspond to several nginx workers.
 
 use super::NginxSmooth;
-use crate::balancing::{Aim, Balancer, Fleet, Index, Provider, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Provider, Request};
 use serde::Serialize;
 
 /// nginx's `least_conn`.
@@ -21,8 +21,8 @@ fn compare(one: &Provider, other: &Provider) -> std::cmp::Ordering {
 }
 
 impl Balancer for LeastConnections {
-    fn aims(&self) -> &'static [Aim] {
-        &[Aim::LeastBusyByWeight]
+    fn aims(&self) -> &'static [Guarantee] {
+        &[Guarantee::LeastBusyByWeight]
     }
 
     fn pick(&mut self, _request: &Request, fleet: &Fleet) -> Option<Index> {

@@ -6,7 +6,7 @@
 //! a provider with half the largest weight fills a slot every second round.
 
 use crate::balancing::fleet::Table;
-use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Request};
 use faultline_sim::sorted::sort_by;
 use serde::Serialize;
 use xxhash_rust::xxh64::xxh64;
@@ -92,8 +92,8 @@ fn fill(fleet: &Fleet, size: u64) -> Vec<Index> {
 }
 
 impl Balancer for Maglev {
-    fn aims(&self) -> &'static [Aim] {
-        &[Aim::KeysStay]
+    fn aims(&self) -> &'static [Guarantee] {
+        &[Guarantee::KeysStay]
     }
 
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {

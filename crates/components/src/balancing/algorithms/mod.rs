@@ -45,7 +45,7 @@ pub use weighted_random::WeightedRandom;
 #[doc(hidden)]
 pub use crate::deprecated::balancing_algorithms::*;
 
-use super::{Aim, Balancer, Fleet, Index, Request, Ring};
+use super::{Balancer, Fleet, Guarantee, Index, Request, Ring};
 use serde::Serialize;
 
 /// An algorithm's input besides membership.
@@ -138,7 +138,7 @@ impl Algorithm {
         Algorithm::ALL.into_iter().find(|algorithm| algorithm.key() == key)
     }
 
-    pub const fn looks(self) -> AlgorithmInput {
+    pub const fn input(self) -> AlgorithmInput {
         match self {
             Algorithm::LeastActive
             | Algorithm::LeastConnections
@@ -284,7 +284,7 @@ impl Picker {
 }
 
 impl Balancer for Picker {
-    fn aims(&self) -> &'static [Aim] {
+    fn aims(&self) -> &'static [Guarantee] {
         self.inner().aims()
     }
 

@@ -2,7 +2,7 @@
 //! Exact in every cycle, but bursty, unlike smooth weighted round robin.
 
 use super::round_robin::next_available;
-use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Request};
 use serde::Serialize;
 
 /// Naive weighted round robin.
@@ -15,8 +15,8 @@ pub struct NaiveWeighted {
 }
 
 impl Balancer for NaiveWeighted {
-    fn aims(&self) -> &'static [Aim] {
-        &[Aim::WeightedCycles]
+    fn aims(&self) -> &'static [Guarantee] {
+        &[Guarantee::WeightedCycles]
     }
 
     fn pick(&mut self, _request: &Request, fleet: &Fleet) -> Option<Index> {

@@ -7,7 +7,7 @@
 
 use crate::balancing::fleet::Table;
 use crate::balancing::ring::{Point, Ring};
-use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Request};
 use crate::crc32::{crc32, read_on};
 use serde::Serialize;
 
@@ -52,8 +52,8 @@ impl NginxRing {
 }
 
 impl Balancer for NginxRing {
-    fn aims(&self) -> &'static [Aim] {
-        &[Aim::KeysStay]
+    fn aims(&self) -> &'static [Guarantee] {
+        &[Guarantee::KeysStay]
     }
 
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {

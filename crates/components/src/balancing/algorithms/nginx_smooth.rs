@@ -7,7 +7,7 @@
 //! Sources: nginx, commit 52327e0627f4 (2012), whose message has the idea and a table; `ngx_http_upstream_round_robin.c`,
 //! functions `get_peer` and `free_peer`, for the effective weight.
 
-use crate::balancing::{Aim, Balancer, Fleet, Index, Provider, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Provider, Request};
 use serde::Serialize;
 
 /// The number of failures that reduces the effective weight to zero (nginx: `max_fails`, 1).
@@ -59,8 +59,8 @@ impl NginxSmooth {
 }
 
 impl Balancer for NginxSmooth {
-    fn aims(&self) -> &'static [Aim] {
-        &[Aim::WeightedCycles]
+    fn aims(&self) -> &'static [Guarantee] {
+        &[Guarantee::WeightedCycles]
     }
 
     fn pick(&mut self, _request: &Request, fleet: &Fleet) -> Option<Index> {

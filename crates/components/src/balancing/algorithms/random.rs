@@ -1,6 +1,6 @@
 //! Random: a uniform choice among the available providers, regardless of load.
 
-use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Request};
 use faultline_sim::random::one_of;
 use serde::Serialize;
 
@@ -9,7 +9,7 @@ use serde::Serialize;
 pub struct Random;
 
 impl Balancer for Random {
-    fn aims(&self) -> &'static [Aim] {
+    fn aims(&self) -> &'static [Guarantee] {
         &[]
     }
 

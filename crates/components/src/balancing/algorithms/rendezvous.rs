@@ -5,7 +5,7 @@
 //! 1998. They leave the hash open; here it is xxHash of the key, seeded with the xxHash of the provider's name.
 
 use crate::balancing::fleet::Table;
-use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Request};
 use serde::Serialize;
 use xxhash_rust::xxh64::xxh64;
 
@@ -17,8 +17,8 @@ pub struct Rendezvous {
 }
 
 impl Balancer for Rendezvous {
-    fn aims(&self) -> &'static [Aim] {
-        &[Aim::KeysStay]
+    fn aims(&self) -> &'static [Guarantee] {
+        &[Guarantee::KeysStay]
     }
 
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {

@@ -1,6 +1,6 @@
 //! Round robin, ignoring weights.
 
-use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Request};
 use serde::Serialize;
 
 /// Round robin.
@@ -11,8 +11,8 @@ pub struct RoundRobin {
 }
 
 impl Balancer for RoundRobin {
-    fn aims(&self) -> &'static [Aim] {
-        &[Aim::EqualCycles]
+    fn aims(&self) -> &'static [Guarantee] {
+        &[Guarantee::EqualCycles]
     }
 
     fn pick(&mut self, _request: &Request, fleet: &Fleet) -> Option<Index> {

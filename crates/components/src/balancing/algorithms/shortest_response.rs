@@ -7,7 +7,7 @@
 //! resets for all providers.
 
 use super::weighted_random::weighted_choice;
-use crate::balancing::{Aim, Balancer, Fleet, Index, Provider, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Provider, Request};
 use serde::Serialize;
 
 /// The shortest response algorithm.
@@ -21,7 +21,7 @@ fn estimate(provider: &Provider) -> u64 {
 }
 
 impl Balancer for ShortestResponse {
-    fn aims(&self) -> &'static [Aim] {
+    fn aims(&self) -> &'static [Guarantee] {
         // Not `LeastBusy`: a fast provider may have more in flight and still respond first.
         &[]
     }

@@ -7,7 +7,7 @@
 //! candidate is sampled with replacement; Dubbo's `AdaptiveLoadBalance` samples two distinct providers.
 
 use crate::balancing::fleet::Table;
-use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Request};
 use faultline_sim::random::one_of;
 use serde::Serialize;
 
@@ -19,7 +19,7 @@ pub struct TwoChoices {
 }
 
 impl Balancer for TwoChoices {
-    fn aims(&self) -> &'static [Aim] {
+    fn aims(&self) -> &'static [Guarantee] {
         // Not `LeastBusy`: the least loaded provider may not be sampled.
         &[]
     }

@@ -3,7 +3,7 @@
 //! Source: Dubbo, `RandomLoadBalance`: a random offset below the total weight selects the provider whose interval
 //! contains it.
 
-use crate::balancing::{Aim, Balancer, Fleet, Index, Provider, Request};
+use crate::balancing::{Balancer, Fleet, Guarantee, Index, Provider, Request};
 use faultline_sim::random::one_of;
 use serde::Serialize;
 
@@ -12,7 +12,7 @@ use serde::Serialize;
 pub struct WeightedRandom;
 
 impl Balancer for WeightedRandom {
-    fn aims(&self) -> &'static [Aim] {
+    fn aims(&self) -> &'static [Guarantee] {
         &[]
     }
 

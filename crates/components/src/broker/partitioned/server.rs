@@ -12,7 +12,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use std::marker::PhantomData;
 
-/// The intervention that raises the number of partitions to its argument.
+/// The custom fault that raises the number of partitions to its argument.
 pub const GROW: &str = "grow";
 
 #[derive(Clone, Debug)]

@@ -12,7 +12,7 @@ use faultline_protocol::prelude::*;
 const NAMED_MAX: usize = 2;
 
 /// The card of a broker; `owners` is none while it is down.
-pub fn card<B>(moment: &Moment, world: &World, node: NodeId, log: &Log<B>, owners: Option<Owners>) -> Card {
+pub fn card<B>(context: &EventContext, world: &World, node: NodeId, log: &Log<B>, owners: Option<Owners>) -> Card {
     let used: Vec<Partition> = log.used().map(|(partition, _)| partition).collect();
     let is_named = (1..=NAMED_MAX).contains(&used.len());
     let (clock, now) = (world.clock(node), world.now());
@@ -21,7 +21,7 @@ pub fn card<B>(moment: &Moment, world: &World, node: NodeId, log: &Log<B>, owner
         |other: &Partition| owners.and_then(|it| it.of(*other, clock.wall(now))).map(|it| it.0) == owner.map(|it| it.0);
     let owner = owner.filter(|_| is_named && used.iter().all(is_shared));
     let partitions = if is_named { names(&used) } else { used.len().to_string() };
-    let consumer = owner.map(|(owner, _)| moment.display_name(owner));
+    let consumer = owner.map(|(owner, _)| context.display_name(owner));
     let card = Card::new(Icon::Queue)
         .field(Text::new("lag", "积压"), literal(log.lag()))
         .optional(Text::new("consumer", "消费者"), consumer.clone());

@@ -22,7 +22,7 @@ struct Waiting {
     /// The number of acknowledgements required, the `GETACK` sent for it, and the replicas that acknowledged that one
     /// or a later one.
     replicas: u32,
-    question: u32,
+    round: u32,
     have: SortedSet<NodeId>,
 }
 
@@ -34,7 +34,7 @@ pub struct Replication {
     /// Whether `maxmemory` is reached under `noeviction`.
     is_full: bool,
     /// The sequence number of the last `REPLCONF GETACK`.
-    questions: u32,
+    rounds: u32,
     heard: SortedMap<NodeId, LocalTime>,
     waiting: Vec<Waiting>,
 }
@@ -48,8 +48,8 @@ impl Replication {
 impl<M: Carries<Message>> Server<M> {
     /// Sends `REPLCONF GETACK`. The connection is ordered, so an acknowledgement covers all earlier changes.
     fn request_acks(&mut self, turn: &mut Turn<Self>) {
-        self.replication.questions += 1;
-        let number = self.replication.questions;
+        self.replication.rounds += 1;
+        let number = self.replication.rounds;
         for replica in &self.replicas {
             turn.send_connected(*replica, M::carrying(Message::HowFar { number }));
         }
@@ -58,15 +58,15 @@ impl<M: Carries<Message>> Server<M> {
     /// `WAIT`: replies once enough replicas acknowledge all earlier writes, or at the timeout.
     pub(super) fn wait(&mut self, client: NodeId, number: u32, replicas: u32, timeout: Span, turn: &mut Turn<Self>) {
         self.request_acks(turn);
-        let question = self.replication.questions;
-        self.replication.waiting.push(Waiting { client, number, replicas, question, have: SortedSet::default() });
+        let round = self.replication.rounds;
+        self.replication.waiting.push(Waiting { client, number, replicas, round, have: SortedSet::default() });
         turn.set(Timer::Waited { client, number }, timeout);
     }
 
     /// Handles `REPLCONF ACK`.
-    pub(super) fn on_ack(&mut self, replica: NodeId, question: u32, turn: &mut Turn<Self>) {
+    pub(super) fn on_ack(&mut self, replica: NodeId, round: u32, turn: &mut Turn<Self>) {
         self.replication.heard.insert(replica, turn.now());
-        for waiting in self.replication.waiting.iter_mut().filter(|waiting| waiting.question <= question) {
+        for waiting in self.replication.waiting.iter_mut().filter(|waiting| waiting.round <= round) {
             waiting.have.insert(replica);
         }
         let enough = |waiting: &Waiting| waiting.have.len() >= waiting.replicas as usize;

@@ -22,7 +22,7 @@ impl Server {
         turn.fsync();
         let candidacy = self.candidacy(number, me);
         if self.is(Mistake::NothingPrepared) {
-            return self.lead(candidacy, turn);
+            return self.become_leader(candidacy, turn);
         }
         self.standing = ServerState::Candidate(candidacy);
         let first = self.applied + 1;
@@ -39,7 +39,7 @@ impl Server {
     /// A mistake: resumes leadership under its old number after a restart, skipping phase 1.
     pub(super) fn resume_leadership(&mut self, number: Number, turn: &mut Turn<Server>) {
         let candidacy = self.candidacy(number, turn.me());
-        self.lead(candidacy, turn);
+        self.become_leader(candidacy, turn);
     }
 
     /// Handles a Promise. Late ones matter too, because the configuration may change.
@@ -68,7 +68,7 @@ impl Server {
         match &self.standing {
             ServerState::Candidate(candidacy) if self.voters().tally(candidacy.promised, 0) == Tally::Won => {
                 let candidacy = candidacy.clone();
-                self.lead(candidacy, turn);
+                self.become_leader(candidacy, turn);
             }
             _ => self.fill_slots(turn),
         }
@@ -88,7 +88,7 @@ impl Server {
     }
 
     /// Becomes leader, re-proposes what may be chosen, and fills gaps.
-    fn lead(&mut self, mut candidacy: Candidacy, turn: &mut Turn<Server>) {
+    fn become_leader(&mut self, mut candidacy: Candidacy, turn: &mut Turn<Server>) {
         if self.is(Mistake::ReportsIgnored) {
             candidacy.reports = Reports::default();
         }
@@ -187,7 +187,7 @@ impl Server {
     /// Sends a heartbeat and schedules the next.
     pub(super) fn on_heartbeat_timer(&mut self, turn: &mut Turn<Server>) {
         if let ServerState::Leader(leadership) = &mut self.standing {
-            leadership.beat();
+            leadership.record_heartbeat();
             turn.set(Timer::Beat, self.settings.beat);
             self.broadcast_heartbeat(turn);
             self.finish_change(turn);
@@ -198,7 +198,8 @@ impl Server {
     pub(super) fn broadcast_heartbeat(&mut self, turn: &mut Turn<Server>) {
         let chosen = self.applied;
         let ServerState::Leader(leadership) = &mut self.standing else { return };
-        let (number, below, round) = (leadership.number, leadership.below(), leadership.ask_all(turn.me(), turn.now()));
+        let (number, below, round) =
+            (leadership.number, leadership.below(), leadership.broadcast_round(turn.me(), turn.now()));
         let heartbeat = Message::Heartbeat { number, chosen, below, round };
         self.others(turn.me()).for_each(|server| turn.send(server, heartbeat.clone()));
     }

@@ -40,7 +40,7 @@ pub struct Leadership {
     /// For each unapplied slot, the servers that accepted it under this number.
     pub open: SortedMap<u32, NodeSet>,
     /// The next free slot at the last two heartbeats. A slot missing below the older one was lost, not in flight.
-    beats: (u32, u32),
+    heartbeats: (u32, u32),
     /// The current heartbeat round.
     pub round: u32,
     /// The send time of each round that is still needed.
@@ -60,7 +60,7 @@ impl Leadership {
             queue: VecDeque::new(),
             next: first,
             open: SortedMap::new(),
-            beats: (first, first),
+            heartbeats: (first, first),
             round: 0,
             left: SortedMap::new(),
             answered: SortedMap::new(),
@@ -74,13 +74,13 @@ impl Leadership {
         self.next = self.next.max(slots + 1);
     }
 
-    pub fn beat(&mut self) {
-        self.beats = (self.next, self.beats.0);
+    pub fn record_heartbeat(&mut self) {
+        self.heartbeats = (self.next, self.heartbeats.0);
     }
 
     /// A slot missing below this one was lost, not in flight.
     pub fn below(&self) -> u32 {
-        self.beats.1
+        self.heartbeats.1
     }
 
     /// Records an acceptance.
@@ -98,7 +98,7 @@ impl Leadership {
     }
 
     /// Starts a heartbeat round.
-    pub fn ask_all(&mut self, me: NodeId, now: LocalTime) -> u32 {
+    pub fn broadcast_round(&mut self, me: NodeId, now: LocalTime) -> u32 {
         self.round += 1;
         self.left.insert(self.round, now);
         self.answered.insert(me, self.round);

@@ -34,6 +34,8 @@ pub struct Server {
     pub settings: Settings,
     /// The durable state, including writes that await fsync.
     pub written: Disk,
+    /// The state.
+    #[doc(alias = "state")]
     pub standing: ServerState,
     /// The leader that it follows.
     leader: Option<NodeId>,

@@ -5,9 +5,9 @@ use super::super::message::Message;
 use super::super::server::{RaftState, Server};
 use faultline_protocol::prelude::*;
 
-pub fn pre_vote(moment: &Moment, from: &Text, term: u32, last: EntryId, before: &Server) -> Option<Text> {
-    let me = &moment.display_name(moment.step().node);
-    match moment.sent::<Message>().map(|(_, response)| response).next() {
+pub fn pre_vote(context: &EventContext, from: &Text, term: u32, last: EntryId, before: &Server) -> Option<Text> {
+    let me = &context.display_name(context.step().node);
+    match context.sent::<Message>().map(|(_, response)| response).next() {
         Some(Message::PreVoted { granted: true, .. }) => {
             Some(say!("{me} grants {from}'s PreVote", "{me:#}同意{from:#}的 PreVote"))
         }
@@ -22,13 +22,13 @@ pub fn pre_vote(moment: &Moment, from: &Text, term: u32, last: EntryId, before: 
 }
 
 pub fn request_vote(
-    moment: &Moment,
+    context: &EventContext,
     from: NodeId,
     term: u32,
     last: EntryId,
     states: (&Server, &Server),
 ) -> Option<Text> {
-    let (me, candidate) = (&moment.display_name(moment.step().node), &moment.display_name(from));
+    let (me, candidate) = (&context.display_name(context.step().node), &context.display_name(from));
     let (before, after) = states;
     let previous_vote = before.written.vote.filter(|_| before.term() == term);
     if after.term() < term {
@@ -39,18 +39,18 @@ pub fn request_vote(
             Some(say!("{me} votes for {candidate} in term {term}", "{me:#}在任期 {term} 投票给{candidate:#}"))
         }
         (Some(kept), None) if before.term() < term => {
-            let kept = moment.display_name(kept);
+            let kept = context.display_name(kept);
             Some(say!(
                 "{me} denies the vote: it never cleared its vote for {kept} from an earlier term",
                 "{me:#}拒绝投票：它仍保留着在旧任期投票给{kept:#}的记录"
             ))
         }
-        (_, Some(other)) if other == moment.step().node => Some(say!(
+        (_, Some(other)) if other == context.step().node => Some(say!(
             "{me} denies the vote: it voted for itself in term {term}",
             "{me:#}拒绝投票：它在任期 {term} 已投给自己"
         )),
         (_, Some(other)) => {
-            let other = moment.display_name(other);
+            let other = context.display_name(other);
             Some(say!("{me} has already voted for {other} in term {term}", "{me:#}在任期 {term} 已投票给{other:#}"))
         }
         _ if last < before.written.log.last() => Some(log_is_behind(me, candidate)),

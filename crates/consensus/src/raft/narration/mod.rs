@@ -12,14 +12,14 @@ use faultline_components::consensus::voters::set;
 use faultline_components::consensus::{Tally, client, majority};
 use faultline_protocol::prelude::*;
 
-pub fn narrate(moment: &Moment) -> Option<Text> {
-    client::narrate::<Message>(moment, node_id).or_else(|| server(moment))
+pub fn narrate(context: &EventContext) -> Option<Text> {
+    client::narrate::<Message>(context, node_id).or_else(|| server(context))
 }
 
-fn server(moment: &Moment) -> Option<Text> {
-    let step = moment.step();
-    let me = &moment.display_name(step.node);
-    let (after, disk) = moment.runs::<Server>()?;
+fn server(context: &EventContext) -> Option<Text> {
+    let step = context.step();
+    let me = &context.display_name(step.node);
+    let (after, disk) = context.runs::<Server>()?;
     if step.kind == StepKind::Start && after.term() < disk.term {
         let term = disk.term;
         return Some(say!(
@@ -36,7 +36,7 @@ fn server(moment: &Moment) -> Option<Text> {
             )
         });
     }
-    let (before, _) = moment.ran::<Server>()?;
+    let (before, _) = context.ran::<Server>()?;
     let term = after.term();
     if let (None, Some(leadership)) = (before.leadership(), after.leadership()) {
         let votes = leadership.votes.count_ones();
@@ -53,7 +53,7 @@ fn server(moment: &Moment) -> Option<Text> {
     }
     if after.leadership().is_some() && after.commit > before.commit {
         let (index, first) = (after.commit, before.commit + 1);
-        if let Some(sentence) = unsafe_commit(moment, before, after) {
+        if let Some(sentence) = unsafe_commit(context, before, after) {
             return Some(sentence);
         }
         return Some(match first == index {
@@ -85,21 +85,21 @@ fn server(moment: &Moment) -> Option<Text> {
         });
     }
     match step.kind {
-        StepKind::Fire(_) => timer(moment, after),
-        StepKind::Durable(_) => durable(moment, after),
+        StepKind::Fire(_) => timer(context, after),
+        StepKind::Durable(_) => durable(context, after),
         StepKind::Deliver(message) => {
-            let message = moment.trace.message(message);
-            let from = &moment.display_name(message.name.from);
+            let message = context.trace.message(message);
+            let from = &context.display_name(message.name.from);
             match message.payload.get()? {
-                Message::PreVote { term, last } => pre_vote(moment, from, *term, *last, before),
+                Message::PreVote { term, last } => pre_vote(context, from, *term, *last, before),
                 Message::Vote { term, last, .. } => {
-                    request_vote(moment, message.name.from, *term, *last, (before, after))
+                    request_vote(context, message.name.from, *term, *last, (before, after))
                 }
                 Message::PreVoted { granted, .. } | Message::Voted { granted, .. } => {
                     Some(vote_response(me, from, *granted, before, after))
                 }
                 Message::Append(append) | Message::Heartbeat(append) => {
-                    append_entries(moment, from, append, before, after)
+                    append_entries(context, from, append, before, after)
                 }
                 Message::Appended { matched, .. } if after.leadership().is_some() => Some(say!(
                     "{me} learns that {from}'s log matches up to index {matched}",
@@ -110,7 +110,7 @@ fn server(moment: &Moment) -> Option<Text> {
                     "{me:#}已不是 Leader，忽略这条确认"
                 )),
                 Message::Refused { term, asked, .. } => {
-                    Some(rejection(moment, message.name.from, *term, *asked, before))
+                    Some(rejection(context, message.name.from, *term, *asked, before))
                 }
                 Message::Snapshot { term, snapshot, .. }
                     if *term == after.term() && !after.written.log.has(snapshot.last) =>
@@ -136,8 +136,8 @@ fn server(moment: &Moment) -> Option<Text> {
                     "{me} receives TimeoutNow: {from} is transferring leadership to it",
                     "{me:#}收到 TimeoutNow：{from:#}要把 Leader 身份转移给它"
                 )),
-                Message::Add { .. } | Message::Read { .. } => client_request(moment, from, before, after),
-                Message::AskIndex { .. } => Some(read_index(moment, from)),
+                Message::Add { .. } | Message::Read { .. } => client_request(context, from, before, after),
+                Message::AskIndex { .. } => Some(read_index(context, from)),
                 Message::Index { index, .. } => Some(match *index <= after.applied {
                     true => say!(
                         "{me} has applied all entries up to read index {index}, so it serves the read",
@@ -156,10 +156,10 @@ fn server(moment: &Moment) -> Option<Text> {
 }
 
 /// Describes a commit that is unsafe given what is really on the disks, if this one is.
-fn unsafe_commit(moment: &Moment, before: &Server, after: &Server) -> Option<Text> {
-    let (me, index) = (moment.display_name(moment.step().node), after.commit);
+fn unsafe_commit(context: &EventContext, before: &Server, after: &Server) -> Option<Text> {
+    let (me, index) = (context.display_name(context.step().node), after.commit);
     let id = after.written.log.id_at(index)?;
-    let disks = (0..).zip(moment.after).filter_map(|(index, node)| Some((NodeId(index), look::<Server>(&**node)?.1)));
+    let disks = (0..).zip(context.after).filter_map(|(index, node)| Some((NodeId(index), look::<Server>(&**node)?.1)));
     let replicas = disks.filter(|(_, disk)| disk.log.has(id)).fold(0, |all, (node, _)| all | set(node));
     if before.members.deciding(majority).tally(replicas, 0) != Tally::Won {
         return Some(say!(
@@ -175,9 +175,9 @@ fn unsafe_commit(moment: &Moment, before: &Server, after: &Server) -> Option<Tex
     })
 }
 
-fn timer(moment: &Moment, after: &Server) -> Option<Text> {
-    let (me, term) = (moment.display_name(moment.step().node), after.term());
-    match (moment.fired::<Timer>()?, &after.standing) {
+fn timer(context: &EventContext, after: &Server) -> Option<Text> {
+    let (me, term) = (context.display_name(context.step().node), after.term());
+    match (context.fired::<Timer>()?, &after.standing) {
         (Timer::Election, RaftState::PreCandidate { .. }) => {
             Some(say!("{me} times out waiting for a leader and sends PreVote", "{me:#}选举超时，发起 PreVote"))
         }
@@ -200,10 +200,10 @@ fn timer(moment: &Moment, after: &Server) -> Option<Text> {
 }
 
 /// An fsync has completed, which releases the messages that waited for it.
-fn durable(moment: &Moment, after: &Server) -> Option<Text> {
-    let me = moment.display_name(moment.step().node);
-    let sent = moment.sent::<Message>().map(|(_, message)| message).next();
-    match (moment.durable::<Record>()?, sent) {
+fn durable(context: &EventContext, after: &Server) -> Option<Text> {
+    let me = context.display_name(context.step().node);
+    let sent = context.sent::<Message>().map(|(_, message)| message).next();
+    match (context.durable::<Record>()?, sent) {
         (_, Some(Message::Vote { .. })) => Some(say!(
             "{me} has persisted its term and vote, and sends RequestVote",
             "{me:#}已将任期和投票记录落盘，随后发送 RequestVote"
@@ -249,14 +249,14 @@ fn durable(moment: &Moment, after: &Server) -> Option<Text> {
 }
 
 /// The leader receives an AppendEntries rejection.
-fn rejection(moment: &Moment, follower: NodeId, term: u32, asked: u32, before: &Server) -> Text {
-    let (me, from) = (moment.display_name(moment.step().node), moment.display_name(follower));
+fn rejection(context: &EventContext, follower: NodeId, term: u32, asked: u32, before: &Server) -> Text {
+    let (me, from) = (context.display_name(context.step().node), context.display_name(follower));
     let leadership = before.leadership().filter(|_| term == before.term());
     let progress = leadership.and_then(|leadership| Some(leadership.followers.get(&follower)?.progress));
     let is_acknowledged = progress.is_some_and(|progress| asked <= progress.matched);
-    let is_still_missing = look::<Server>(&*moment.after[follower.index()])
+    let is_still_missing = look::<Server>(&*context.after[follower.index()])
         .is_some_and(|(_, disk)| before.written.log.id_at(asked).is_some_and(|asked| !disk.log.has(asked)));
-    match moment.sent::<Message>().map(|(_, response)| response).next() {
+    match context.sent::<Message>().map(|(_, response)| response).next() {
         Some(Message::Append(_)) if is_acknowledged => say!(
             "{me} backtracks and resends entry {asked}, although {from} has since acknowledged it",
             "{from:#}已确认日志 {asked}，{me:#}却仍回退并重发这条日志"
@@ -286,9 +286,15 @@ fn rejection(moment: &Moment, follower: NodeId, term: u32, asked: u32, before: &
     }
 }
 
-fn append_entries(moment: &Moment, from: &Text, append: &Append, before: &Server, after: &Server) -> Option<Text> {
-    let me = moment.display_name(moment.step().node);
-    if let Some(Message::Refused { asked, .. }) = moment.sent::<Message>().map(|(_, response)| response).next() {
+fn append_entries(
+    context: &EventContext,
+    from: &Text,
+    append: &Append,
+    before: &Server,
+    after: &Server,
+) -> Option<Text> {
+    let me = context.display_name(context.step().node);
+    if let Some(Message::Refused { asked, .. }) = context.sent::<Message>().map(|(_, response)| response).next() {
         return Some(match append.term < after.term() {
             true => {
                 let term = after.term();
@@ -341,9 +347,9 @@ fn stored(me: &Text, last: EntryId, after: &Server) -> Option<Text> {
 }
 
 /// The leader receives a ReadIndex request.
-fn read_index(moment: &Moment, from: &Text) -> Text {
-    let me = moment.display_name(moment.step().node);
-    match moment.sent::<Message>().map(|(_, response)| response).last() {
+fn read_index(context: &EventContext, from: &Text) -> Text {
+    let me = context.display_name(context.step().node);
+    match context.sent::<Message>().map(|(_, response)| response).last() {
         Some(Message::Index { index, .. }) => say!(
             "{me} returns read index {index} to {from} without a heartbeat round",
             "{me:#}不等心跳确认，直接向{from:#}返回 ReadIndex {index}"
@@ -359,12 +365,12 @@ fn read_index(moment: &Moment, from: &Text) -> Text {
     }
 }
 
-fn client_request(moment: &Moment, from: &Text, before: &Server, after: &Server) -> Option<Text> {
-    let me = moment.display_name(moment.step().node);
+fn client_request(context: &EventContext, from: &Text, before: &Server, after: &Server) -> Option<Text> {
+    let me = context.display_name(context.step().node);
     let last = after.written.log.last().index;
-    match moment.sent::<Message>().map(|(_, response)| response).next() {
+    match context.sent::<Message>().map(|(_, response)| response).next() {
         Some(Message::Elsewhere { leader: Some(leader), .. }) => {
-            let leader = moment.display_name(*leader);
+            let leader = context.display_name(*leader);
             Some(say!(
                 "{me} is not the leader and redirects {from} to {leader}",
                 "{me:#}不是 Leader，把{from:#}重定向到{leader:#}"

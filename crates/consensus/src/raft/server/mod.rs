@@ -61,6 +61,8 @@ pub struct Server {
     pub members: Members,
     /// The index of that configuration's entry; 0 if there is none.
     changed_at: u32,
+    /// The state.
+    #[doc(alias = "state")]
     pub standing: RaftState,
     /// The leader of the current term, if known.
     pub leader: Option<NodeId>,

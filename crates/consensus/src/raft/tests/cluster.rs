@@ -104,7 +104,7 @@ impl Cluster {
     }
 
     pub fn intervene(&mut self, at: NodeId, key: &'static str, arguments: &[u32]) -> bool {
-        self.world.intervene_now(at, key, arguments, &mut Silent)
+        self.world.inject_custom_now(at, key, arguments, &mut Silent)
     }
 
     pub fn read(&mut self, at: NodeId) {
@@ -116,7 +116,7 @@ impl Cluster {
     pub fn deliver_if(&mut self, is_selected: impl Fn(&MessageName) -> bool) {
         let is_next = |world: &World, action: &Action| match action {
             Action::Fire { .. } | Action::Break { .. } => false,
-            Action::Deliver(index) => world.message_under_way(*index).is_none_or(|message| is_selected(&message)),
+            Action::Deliver(index) => world.message_in_flight(*index).is_none_or(|message| is_selected(&message)),
             _ => true,
         };
         while let Some(action) = self.world.enabled().into_iter().find(|action| is_next(&self.world, action)) {
@@ -138,7 +138,7 @@ impl Cluster {
     /// Drops all messages in flight except those of this kind.
     pub fn drop_all_except(&mut self, kind: &str) {
         for (index, _) in self.world.datagrams() {
-            if self.world.message_under_way(index).is_some_and(|message| message.kind != kind) {
+            if self.world.message_in_flight(index).is_some_and(|message| message.kind != kind) {
                 self.world.lose_now(index, &mut Silent);
             }
         }
@@ -146,16 +146,16 @@ impl Cluster {
 
     /// Records responses when they are sent, since the server may apply more before they arrive.
     fn record_responses(&mut self) {
-        let in_flight = self.world.datagrams().into_iter().filter_map(|(index, _)| self.world.message_under_way(index));
+        let in_flight = self.world.datagrams().into_iter().filter_map(|(index, _)| self.world.message_in_flight(index));
         for message in in_flight.collect::<Vec<_>>() {
-            let answer = match message.kind {
+            let response = match message.kind {
                 "value" => Read::Answered(self.server(message.from).applied),
                 "elsewhere" => Read::Redirected,
                 _ => continue,
             };
             let read = &mut self.reads[message.subject.0 as usize];
             if *read == Read::Pending {
-                *read = answer;
+                *read = response;
             }
         }
     }

@@ -71,12 +71,12 @@ fn the_history_and_the_property_fail_at_the_same_event() {
         let run = run(entry.id);
         let last = run.len() - 1;
         let Some(history) = history(&run, last) else { continue };
-        let judged = run.verdicts.iter().find(|judged| judged.property.id == LINEARIZABLE.id).expect("a verdict");
+        let result = run.verdicts.iter().find(|result| result.property.id == LINEARIZABLE.id).expect("a verdict");
         let is_violated = |event| {
             let history = self::history(&run, event).expect("a history");
             matches!(history.explained, Explained::Not(_))
         };
-        match judged.verdict {
+        match result.verdict {
             Verdict::Violated { at, .. } => {
                 assert!(is_violated(last) && is_violated(at) && !is_violated(at - 1), "{}", entry.id)
             }

@@ -51,14 +51,14 @@ fn property_of(outcome: &str) -> PropertySpec {
 }
 
 fn verdict(run: &Run, property: PropertySpec) -> &Verdict {
-    &run.verdicts.iter().find(|judged| judged.property.id == property.id).expect("a verdict").verdict
+    &run.verdicts.iter().find(|result| result.property.id == property.id).expect("a verdict").verdict
 }
 
 /// A search for a mistake begins with the parameters of the first scenario that has it alone.
 #[test]
 fn the_first_scenario_of_a_mistake_has_the_fewest_servers_that_show_it() {
     for [mistake, servers, _, _, _, outcome] in table(MISTAKES) {
-        let shows = |entry: &&Entry| match choice_of(&mistake) {
+        let shows = |entry: &&ScenarioSpec| match choice_of(&mistake) {
             Some(choice) => {
                 let is_alone = entry.parameters.iter().all(|other| other.0 != "mistake" || *other == choice);
                 is_alone && entry.parameters.contains(&choice)
@@ -77,7 +77,7 @@ fn the_first_scenario_of_a_mistake_has_the_fewest_servers_that_show_it() {
 
 #[test]
 fn liveness_mistakes_stall_the_cluster_until_they_are_fixed() {
-    let is_stuck = |entry: &&Entry| entry.id.starts_with("raft-mistake-") && entry.about == ANSWERED.id;
+    let is_stuck = |entry: &&ScenarioSpec| entry.id.starts_with("raft-mistake-") && entry.about == ANSWERED.id;
     let mut count = 0;
     for entry in ENTRIES.iter().filter(is_stuck) {
         let Change::Parameter(key, value) = entry.suggestions[0].change else { panic!("{} suggests no fix", entry.id) };
@@ -179,8 +179,9 @@ impl Replay {
             [voter, "votes", "for", candidate, ..] => {
                 // The voter's own RequestVote is a separate step.
                 let (voter, candidate) = (node(voter), node(candidate));
-                let (asks, answers) = ((candidate, "vote", voter), (voter, "voted", candidate));
-                self.cluster.deliver_if(|message| [asks, answers].contains(&(message.from, message.kind, message.to)));
+                let (asks, responses) = ((candidate, "vote", voter), (voter, "voted", candidate));
+                self.cluster
+                    .deliver_if(|message| [asks, responses].contains(&(message.from, message.kind, message.to)));
             }
             [server, "restarts"] => {
                 if self.forgets {

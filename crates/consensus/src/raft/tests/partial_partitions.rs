@@ -52,7 +52,7 @@ fn leader_stability_under_partial_partitions_matches_the_vectors() {
             partition(network)
         );
         let run = Run::of(scenario(&link));
-        let of = |id: &str| &run.verdicts.iter().find(|judged| judged.property.id == id).expect("a verdict").verdict;
+        let of = |id: &str| &run.verdicts.iter().find(|result| result.property.id == id).expect("a verdict").verdict;
         let (stays, answered) = (of(LEADER_STABILITY.id), of(ANSWERED.id));
         match verdict {
             "stable" => assert!(*stays == Verdict::Holds && *answered == Verdict::Holds, "{row}"),

@@ -45,7 +45,7 @@ fn read_index_matches_the_vectors() {
 
 fn holds(link: &str, property: PropertySpec) -> bool {
     let run = Run::of(scenario(link));
-    run.verdicts.iter().any(|judged| judged.property.id == property.id && judged.verdict == Verdict::Holds)
+    run.verdicts.iter().any(|result| result.property.id == property.id && result.verdict == Verdict::Holds)
 }
 
 #[test]

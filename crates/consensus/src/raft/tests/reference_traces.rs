@@ -53,7 +53,7 @@ impl Replay {
     }
 
     fn step(&mut self, step: &Json) {
-        let node = |place: usize| server_of(&step[place]);
+        let node = |index: usize| server_of(&step[index]);
         match step[0].as_str().expect("what happens") {
             "expect" => return self.expect(&step[1]),
             "timeout" => _ = self.cluster.intervene(node(1), "stand", &[]),

@@ -29,12 +29,12 @@ impl Grant {
 
 /// The cards of all nodes. `grants` has the real holders; `None` while the service is unavailable.
 pub fn cards<R: Recipe>(
-    moment: &Moment,
+    context: &EventContext,
     grants: Option<&[Grant]>,
     has_fencing: bool,
     server: &dyn Fn(NodeId) -> Card,
 ) -> Vec<Card> {
-    let view = &moment.view();
+    let view = &context.view();
     let card = |node| {
         if let Some((client, _)) = view.node::<Client<R>>(node) {
             let Some(client) = client else { return Card::new(Icon::Client).optional(LOCK, None) };
@@ -54,7 +54,7 @@ pub fn cards<R: Recipe>(
             card
         } else if let Some((resource, disk)) = view.node::<Resource<R>>(node) {
             let (token_max, history) = Resource::state(resource, disk);
-            storage(moment, node, &history, has_fencing.then_some(token_max))
+            storage(context, node, &history, has_fencing.then_some(token_max))
         } else if let Some((counter, disk)) = view.node::<Counter<R>>(node) {
             let last = Some(Counter::last(counter, disk)).filter(|last| *last > 0);
             Card::new(Icon::Database).optional(Text::new("last token", "最新 token"), last.map(literal))
@@ -120,11 +120,11 @@ fn holder(holding: Holding, grant: Option<Grant>, now: Instant, believes: &dyn F
 }
 
 /// `fence` is the highest token seen, if writes carry tokens.
-fn storage(moment: &Moment, node: NodeId, history: &History, fence: Option<Option<u64>>) -> Card {
+fn storage(context: &EventContext, node: NodeId, history: &History, fence: Option<Option<u64>>) -> Card {
     let (card, label) = (Card::new(Icon::Database), Text::new("written by", "写入者"));
-    let card = match history.writers[0].map(|hold| moment.display_name(hold.client)) {
+    let card = match history.writers[0].map(|hold| context.display_name(hold.client)) {
         None => card.optional(label, None),
-        Some(name) if is_stale(moment, node, history) => {
+        Some(name) if is_stale(context, node, history) => {
             let data = say!("{name}'s stale data", "{} 的旧数据", name.zh);
             let band = Band::new(BandKind::Wrong, data, Text::new("overwritten", "被覆盖"));
             card.with(label, FieldValue::Wrong(name)).band(Some(band)).alert(Some(Text::new("Stale write", "被覆盖")))
@@ -144,12 +144,12 @@ fn storage(moment: &Moment, node: NodeId, history: &History, fence: Option<Optio
 
 /// Whether the last write overwrote that of a later holder. No node knows the order of grants, so this searches the trace,
 /// but only from that write back to the nearest grant.
-fn is_stale(moment: &Moment, node: NodeId, history: &History) -> bool {
-    let trace = moment.trace;
-    let written = clock(&moment.view(), node).instant_of(history.written_at);
+fn is_stale(context: &EventContext, node: NodeId, history: &History) -> bool {
+    let trace = context.trace;
+    let written = clock(&context.view(), node).instant_of(history.written_at);
     let begun = trace
         .stretches
-        .partition_point(|stretch| stretch.from <= moment.event && trace.event(stretch.from).at <= written);
+        .partition_point(|stretch| stretch.from <= context.event && trace.event(stretch.from).at <= written);
     let latest = trace.stretches[..begun].iter().rev().find_map(|stretch| match stretch.what {
         StretchKind::Condition(Condition { kind: ConditionKind::Holds, subject }) => {
             let hold = Some(Hold { client: stretch.node, number: subject.0 });
@@ -177,20 +177,20 @@ pub fn lock_band(owner: Text, remark: Option<Text>) -> Band {
 
 /// A cache server that stores the lock as a key with a TTL of the given length.
 pub fn key_server<R: Recipe>(
-    moment: &Moment,
+    context: &EventContext,
     node: NodeId,
     grant: Option<Grant>,
     remark: Option<Text>,
     length: Span,
 ) -> Card {
-    let view = &moment.view();
-    let is_up = |node: NodeId| moment.after.get(node.index()).is_some_and(|node| node.face().is_some());
+    let view = &context.view();
+    let is_up = |node: NodeId| context.after.get(node.index()).is_some_and(|node| node.face().is_some());
     let (card, key, ttl) = (Card::new(Icon::Cache), Text::same("lock"), Text::same("TTL"));
     let Some(Grant { hold, ends }) = grant else {
         return card.optional(key, is_up(node).then_some(Text::new("free", "空闲"))).lease(ttl, None);
     };
     let is_orphaned = is_orphaned::<R>(view, hold);
-    let owner = moment.display_name(hold.client);
+    let owner = context.display_name(hold.client);
     let card = card.field(key, owner.clone());
     let Some(ends) = ends else {
         return card

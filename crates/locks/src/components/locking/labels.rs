@@ -11,42 +11,46 @@ use faultline_sim::trace::Message as Sent;
 const SEARCHED_MAX: usize = 256;
 
 /// Labels a message of a lock service, given the request that it answers, if any.
-pub type ServiceLabel<S> = fn(&S, Option<&S>, &Moment) -> MessageLabel;
+pub type ServiceLabel<S> = fn(&S, Option<&S>, &EventContext) -> MessageLabel;
 
 /// The label of any message of a lock with this recipe.
-pub fn label<R: Recipe>(sent: &Sent, moment: &Moment, service: ServiceLabel<R::Service>) -> Option<MessageLabel> {
+pub fn label<R: Recipe>(
+    sent: &Sent,
+    context: &EventContext,
+    service: ServiceLabel<R::Service>,
+) -> Option<MessageLabel> {
     Some(match sent.payload.get::<Message<R>>()? {
         Message::Service(message) => {
-            let request = request(sent, moment).and_then(|request| match request.payload.get::<Message<R>>()? {
+            let request = request(sent, context).and_then(|request| match request.payload.get::<Message<R>>()? {
                 Message::Service(request) => Some(request),
                 _ => None,
             });
-            service(message, request, moment)
+            service(message, request, context)
         }
         Message::Counter(counter::Message::Draw { .. }) => MessageLabel::of(Text::new("get token", "取 token")),
         Message::Counter(counter::Message::Token { token: number, .. }) => MessageLabel::of(token(*number)),
-        Message::Resource(message) => storage(message, moment),
+        Message::Resource(message) => storage(message, context),
     })
 }
 
 /// The last message in the opposite direction with the same number. It need not be the one delivered in this event: a
 /// response may wait for an fsync, a replica or the end of a pause.
-fn request<'a>(response: &Sent, moment: &Moment<'a>) -> Option<&'a Sent> {
-    let (messages, name) = (&moment.trace.messages, &response.name);
+fn request<'a>(response: &Sent, context: &EventContext<'a>) -> Option<&'a Sent> {
+    let (messages, name) = (&context.trace.messages, &response.name);
     let earlier = messages[..messages.partition_point(|message| message.sent < response.sent)].iter().rev();
     earlier.take(SEARCHED_MAX).find(|request| {
         (request.name.to, request.name.from, request.name.subject) == (name.from, name.to, name.subject)
     })
 }
 
-fn storage(message: &resource::Message, moment: &Moment) -> MessageLabel {
+fn storage(message: &resource::Message, context: &EventContext) -> MessageLabel {
     let write = Text::new("write", "写入");
     match message {
         resource::Message::Write { token: Some(token), .. } => {
             MessageLabel::new(say!("write, token {token}", "写入，token {token}"), write)
         }
         resource::Message::Write { hold, token: None } => {
-            let name = moment.display_name(hold.client);
+            let name = context.display_name(hold.client);
             MessageLabel::new(say!("write({name})", "写入（{}）", name.zh), write)
         }
         resource::Message::Accepted { .. } => MessageLabel::new(Text::new("accepted", "已接受"), Text::same("OK")),
@@ -62,7 +66,7 @@ pub fn explained(reply: &'static str, meaning: &Text) -> MessageLabel {
 }
 
 /// A value read from the lock's key, shown as its owner.
-pub fn owner(value: &str, moment: &Moment) -> Option<MessageLabel> {
-    let band = super::cards::lock_band(moment.display_name(Hold::of_token(value)?.client), None);
+pub fn owner(value: &str, context: &EventContext) -> Option<MessageLabel> {
+    let band = super::cards::lock_band(context.display_name(Hold::of_token(value)?.client), None);
     Some(MessageLabel::new(band.label, band.short))
 }

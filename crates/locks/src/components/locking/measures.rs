@@ -110,9 +110,9 @@ fn longest_handover(trace: &Trace, leases: &Ends) -> Total {
     let holds: Vec<&Stretch> = stretches_of(trace, ConditionKind::Holds).collect();
     let waits: Vec<&Stretch> = stretches_of(trace, ConditionKind::WaitsForLock).collect();
     let mut longest = Total::default();
-    for (place, hold) in holds.iter().enumerate() {
+    for (index, hold) in holds.iter().enumerate() {
         let Some(released) = hold.to.map(|_| leases.over(trace, hold)) else { continue };
-        let next = holds.get(place + 1);
+        let next = holds.get(index + 1);
         let notified = next.map_or(trace.end(), |next| notified_at(trace, next, &waits));
         let waiting =
             waits.iter().filter(|wait| start_time(trace, wait) < notified && end_time(trace, wait.to) > released);

@@ -40,6 +40,9 @@ use faultline_components::Word;
 use faultline_protocol::prelude::*;
 use recipe::Recipe;
 
+#[doc(hidden)]
+pub use crate::deprecated::locking::*;
+
 /// The maximum number of clients.
 pub const CLIENTS_MAX: u8 = 6;
 /// The clients' node IDs. Clients come first in the topology.
@@ -143,8 +146,8 @@ pub trait Probe: Sized + 'static {
         None
     }
     /// The event that a waiter is blocked on. [`queue::due`] finds when its timers fire.
-    fn waits_on(moment: &Moment, client: NodeId) -> WaitsOn {
-        queue::waits_on::<Self>(moment, client)
+    fn waits_on(context: &EventContext, client: NodeId) -> WaitsOn {
+        queue::waits_on::<Self>(context, client)
     }
     /// The server-side queue from its head, including the holder's entry.
     fn entries(_view: &View) -> Vec<queue::Entry> {
@@ -170,7 +173,7 @@ fn clients<P: Probe>(view: &View) -> Vec<NodeId> {
 }
 
 /// The properties, with the IDs that links and scenarios use.
-pub mod claim {
+pub mod property {
     use faultline_check::{PropertySpec, always, eventually, sometimes};
 
     pub const ONE_HOLDER: PropertySpec = always(
@@ -264,21 +267,21 @@ pub const PROPERTIES: usize = 8;
 /// guarantee them; for the others, the opposite is reported as an observation.
 pub const fn properties<P: Probe>() -> [Property; PROPERTIES] {
     [
-        claim::ONE_HOLDER.watched(monitors::one_holder::<P>),
-        claim::NO_STALE_WRITE.watched(monitors::no_stale_write::<P>),
-        claim::OWNER_RELEASES.watched(monitors::owner_releases::<P>),
-        claim::SERVED.watched(monitors::served::<P>),
-        claim::FREED.watched(monitors::freed::<P>),
-        claim::CONTENDED.watched(monitors::contended::<P>),
+        property::ONE_HOLDER.watched(monitors::one_holder::<P>),
+        property::NO_STALE_WRITE.watched(monitors::no_stale_write::<P>),
+        property::OWNER_RELEASES.watched(monitors::owner_releases::<P>),
+        property::SERVED.watched(monitors::served::<P>),
+        property::FREED.watched(monitors::freed::<P>),
+        property::CONTENDED.watched(monitors::contended::<P>),
         if P::PROMISES_ORDER {
-            claim::FIRST_COME.watched(monitors::fairness::<P>)
+            property::FIRST_COME.watched(monitors::fairness::<P>)
         } else {
-            claim::OVERTAKEN.watched(monitors::fairness::<P>)
+            property::OVERTAKEN.watched(monitors::fairness::<P>)
         },
         if P::PROMISES_ONE_WOKEN {
-            claim::ONE_WOKEN.watched(monitors::herd_effect::<P>)
+            property::ONE_WOKEN.watched(monitors::herd_effect::<P>)
         } else {
-            claim::HERD.watched(monitors::herd_effect::<P>)
+            property::HERD.watched(monitors::herd_effect::<P>)
         },
     ]
 }

@@ -12,9 +12,9 @@ fn number(client: NodeId) -> usize {
 
 pub fn one_holder<P: Probe>() -> Box<dyn Monitor> {
     watching((), |(), view| {
-        let believers: Vec<NodeId> =
+        let stale_holders: Vec<NodeId> =
             clients::<P>(view).into_iter().filter(|client| P::belief(view, *client).is_some()).collect();
-        match believers[..] {
+        match stale_holders[..] {
             [one, other, ..] => {
                 let (one, other) = (number(one), number(other));
                 MonitorOutput::Broken(say!(
@@ -171,10 +171,10 @@ pub fn fairness<P: Probe>() -> Box<dyn Monitor> {
         let holder = P::held(view).map(|held| held.hold);
         let new = holder.filter(|hold| waiting.holder != Some(*hold)).map(|hold| hold.client);
         waiting.holder = holder;
-        let place = |client: NodeId| waiting.order.iter().position(|waits| *waits == client);
+        let index = |client: NodeId| waiting.order.iter().position(|waits| *waits == client);
         // Only a live waiter can be overtaken.
         let first = waiting.order.iter().position(|waits| wanting.contains(waits) && Some(*waits) != new);
-        let overtaking = new.zip(first).filter(|(new, first)| place(*new).is_some_and(|place| *first < place));
+        let overtaking = new.zip(first).filter(|(new, first)| index(*new).is_some_and(|index| *first < index));
         let overtaken = overtaking.map(|(new, first)| (number(new), number(waiting.order[first])));
         waiting.order.retain(|waits| wanting.contains(waits));
         let has_arrived = |client: &NodeId| P::has_come(view, *client) && !waiting.order.contains(client);

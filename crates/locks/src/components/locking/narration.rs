@@ -13,7 +13,9 @@ use std::sync::Arc;
 
 /// One event of a run whose clients follow this recipe.
 pub struct Event<'a, R> {
-    pub moment: &'a Moment<'a>,
+    /// The event context.
+    #[doc(alias = "context")]
+    pub moment: &'a EventContext<'a>,
     pub node: NodeId,
     /// The node's ID, as links write it. Sentences use [`Event::name`].
     pub here: &'static str,
@@ -21,9 +23,9 @@ pub struct Event<'a, R> {
 }
 
 impl<'a, R: Recipe> Event<'a, R> {
-    pub fn of(moment: &'a Moment<'a>) -> Self {
-        let node = moment.step().node;
-        Event { moment, node, here: moment.name(node), recipe: PhantomData }
+    pub fn of(context: &'a EventContext<'a>) -> Self {
+        let node = context.step().node;
+        Event { moment: context, node, here: context.name(node), recipe: PhantomData }
     }
 
     /// The display name of the node at which the event happened.

@@ -1,6 +1,6 @@
 //! Parameters shared by all locks, so that they run with the same workload and network.
 
-use super::{CLIENTS_MAX, claim};
+use super::{CLIENTS_MAX, property};
 use faultline_components::redis::log::Persistence;
 /// The same network and disk timing as the transaction protocols.
 pub use faultline_components::timing::{FSYNC, LATENCY};
@@ -58,7 +58,7 @@ pub const AFTER_TOKEN: Setting<bool> = unless(
     const {
         &[
             word("look-again", "recheck the lock", "先复查锁"),
-            wrong("go-on", "skip recheck", "直接执行", claim::NO_STALE_WRITE),
+            wrong("go-on", "skip recheck", "直接执行", property::NO_STALE_WRITE),
         ]
     },
 )
@@ -76,7 +76,7 @@ pub const RELEASE_BY_SCRIPT: Setting<bool> = either(
     const {
         &[
             word("if-mine", "Lua: check owner, delete", "Lua：先比对再删除"),
-            wrong("always", "plain DEL", "直接 DEL", claim::OWNER_RELEASES),
+            wrong("always", "plain DEL", "直接 DEL", property::OWNER_RELEASES),
         ]
     },
 )
@@ -94,11 +94,11 @@ pub const RETRY: Setting<Span> = time("retry", Span::millis(1)..=DURATION_MAX, S
     .source("antirez/redlock-rb: DefaultRetryDelay, 200 ms", "antirez/redlock-rb：DefaultRetryDelay，200 ms");
 
 /// A fault that hangs a client's worker thread.
-pub const HANG: Intervention =
+pub const HANG: CustomFault =
     hang("The worker thread never finishes, but the process stays alive.", "业务线程永不结束，但进程仍存活。");
 
-pub const fn hang(en: &'static str, zh: &'static str) -> Intervention {
-    Intervention {
+pub const fn hang(en: &'static str, zh: &'static str) -> CustomFault {
+    CustomFault {
         key: "hang",
         name: Text::new("Worker thread hangs", "业务线程卡死"),
         help: Text::new(en, zh),

@@ -38,16 +38,16 @@ pub fn grants(view: &View, states: impl Iterator<Item = (NodeId, Option<Option<H
 pub fn witnessed<P: Probe>(view: &View) -> Vec<(NodeId, Condition)> {
     let granted = P::granted(view);
     let condition = |kind| move |hold: Hold| (hold.client, Condition { kind, subject: Subject(hold.number) });
-    let believers = clients::<P>(view).into_iter().filter_map(|client| P::belief(view, client));
-    let mistaken: Vec<Hold> = believers.filter(|hold| !granted.contains(hold)).collect();
+    let stale_holders = clients::<P>(view).into_iter().filter_map(|client| P::belief(view, client));
+    let mistaken: Vec<Hold> = stale_holders.filter(|hold| !granted.contains(hold)).collect();
     let holds = granted.into_iter().map(condition(ConditionKind::Holds));
     holds.chain(mistaken.into_iter().map(condition(ConditionKind::BelievesToHold))).collect()
 }
 
 /// The deadline of the client's most recent timer of this kind.
-pub fn due(moment: &Moment, client: NodeId, kind: &str) -> Option<Instant> {
-    let trace = moment.trace;
-    (0..=moment.event).rev().filter(|event| trace.event(*event).node == client).find_map(|event| {
+pub fn due(context: &EventContext, client: NodeId, kind: &str) -> Option<Instant> {
+    let trace = context.trace;
+    (0..=context.event).rev().filter(|event| trace.event(*event).node == client).find_map(|event| {
         trace.steps_of(event).iter().rev().find_map(|step| match step.kind {
             StepKind::Set(timer) if trace.local(timer).name.kind == kind => Some(trace.local(timer).due),
             _ => None,
@@ -56,9 +56,9 @@ pub fn due(moment: &Moment, client: NodeId, kind: &str) -> Option<Instant> {
 }
 
 /// The event that a waiter is blocked on, for services without a queue.
-pub fn waits_on<P: Probe>(moment: &Moment, client: NodeId) -> WaitsOn {
-    let due = |timer| due(moment, client, timer);
-    let Some(client) = P::client(&moment.view(), client) else { return WaitsOn::Nothing };
+pub fn waits_on<P: Probe>(context: &EventContext, client: NodeId) -> WaitsOn {
+    let due = |timer| due(context, client, timer);
+    let Some(client) = P::client(&context.view(), client) else { return WaitsOn::Nothing };
     match client.stage() {
         Stage::Asking | Stage::LookingAgain(_) => WaitsOn::Reply { until: due("no-reply") },
         Stage::Drawing(_) => WaitsOn::Reply { until: due("redraw") },
@@ -69,9 +69,9 @@ pub fn waits_on<P: Probe>(moment: &Moment, client: NodeId) -> WaitsOn {
 }
 
 /// The panel of a lock with the given lease length.
-pub fn panel<P: Probe>(moment: &Moment, length: Option<Span>) -> Panel {
-    let view = &moment.view();
-    let past = TracePrefix { trace: moment.trace, event: moment.event };
+pub fn panel<P: Probe>(context: &EventContext, length: Option<Span>) -> Panel {
+    let view = &context.view();
+    let past = TracePrefix { trace: context.trace, event: context.event };
     let entries = P::entries(view);
     let entry_of = |hold: Hold| entries.iter().find(|entry| entry.owner == hold).map(|entry| entry.name.clone());
     let held = P::held(view);
@@ -93,19 +93,19 @@ pub fn panel<P: Probe>(moment: &Moment, length: Option<Span>) -> Panel {
     let holder = held.map(|held| held.hold);
     let granted = P::granted(view);
     let mistaken = |client| P::belief(view, client).filter(|hold| !granted.contains(hold));
-    let mut believers: Vec<StaleHolder> = clients::<P>(view)
+    let mut stale_holders: Vec<StaleHolder> = clients::<P>(view)
         .into_iter()
         .filter_map(|client| {
             let since = past.since(client, ConditionKind::BelievesToHold);
             Some(StaleHolder { node: client, since, fencing_token: fencing_token(mistaken(client)?) })
         })
         .collect();
-    sort_by_key(&mut believers, |believer| believer.since);
+    sort_by_key(&mut stale_holders, |stale_holder| stale_holder.since);
     Panel::Queue(Queue {
         title: Text::new("The lock", "锁"),
         lock,
-        believers,
-        waiters: waiters::<P>(moment, view, past, &entries, holder),
+        believers: stale_holders,
+        waiters: waiters::<P>(context, view, past, &entries, holder),
         grants: P::grants(view),
         writes: past.writes::<P::Recipe>(),
     })
@@ -118,7 +118,7 @@ pub fn lease(now: Instant, left: Span, length: Option<Span>) -> Lease {
 
 /// The server-side queue in order, then the other waiters by arrival time.
 fn waiters<P: Probe>(
-    moment: &Moment,
+    context: &EventContext,
     view: &View,
     past: TracePrefix,
     entries: &[Entry],
@@ -134,7 +134,7 @@ fn waiters<P: Probe>(
     for entry in entries.iter().filter(|entry| Some(entry.owner) != holder) {
         let node = entry.owner.client;
         let wants = wanting.iter().find(|(_, client)| *client == node && P::wants(view, node) == Some(entry.owner));
-        let waits_on = wants.map_or(WaitsOn::Nothing, |_| P::waits_on(moment, node));
+        let waits_on = wants.map_or(WaitsOn::Nothing, |_| P::waits_on(context, node));
         listed.extend(wants.map(|_| node));
         let since = wants.map(|(since, _)| *since);
         waiters.push(Waiter { node, since, waits_on, entry: Some(entry.name.clone()) });
@@ -144,7 +144,7 @@ fn waiters<P: Probe>(
     waiters.extend(wanting.into_iter().map(|(since, node)| Waiter {
         node,
         since: Some(since),
-        waits_on: P::waits_on(moment, node),
+        waits_on: P::waits_on(context, node),
         entry: None,
     }));
     waiters
@@ -200,17 +200,17 @@ impl<'a> TracePrefix<'a> {
         for event in 0..=self.event {
             let Some((hold, fencing_token, accepted)) = self.write::<R>(event) else { continue };
             let granted = &grants[..grants.partition_point(|grant| grant.at <= event)];
-            let place = granted.iter().rposition(|grant| grant.hold == hold);
-            let standing = match place {
-                Some(place) if place + 1 == granted.len() => WriterStatus::Current,
-                Some(place) if newest.is_some_and(|newest| newest > place) => WriterStatus::Overtaken,
+            let index = granted.iter().rposition(|grant| grant.hold == hold);
+            let status = match index {
+                Some(index) if index + 1 == granted.len() => WriterStatus::Current,
+                Some(index) if newest.is_some_and(|newest| newest > index) => WriterStatus::Overtaken,
                 _ => WriterStatus::Stale,
             };
             if accepted {
-                newest = newest.max(place);
+                newest = newest.max(index);
             }
             let at = self.trace.event(event).at;
-            writes.push(ResourceWrite { node: hold.client, at, fencing_token, accepted, standing });
+            writes.push(ResourceWrite { node: hold.client, at, fencing_token, accepted, standing: status });
         }
         writes.split_off(writes.len().saturating_sub(WRITES_SHOWN))
     }

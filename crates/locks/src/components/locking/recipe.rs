@@ -68,8 +68,9 @@ pub trait Recipe: Clone + Debug + Serialize + Send + Sync + Sized + 'static {
         false
     }
     /// The client's displayed status.
+    #[doc(alias = "status")]
     fn face(&self, stage: Stage) -> NodeStatus {
-        stage.face()
+        stage.status()
     }
 }
 
@@ -108,6 +109,7 @@ pub struct Load {
     /// The retry delay.
     pub retry: Distribution,
     /// The timeout of requests to the counter and the storage.
+    #[doc(alias = "timeout")]
     pub patience: Span,
     /// Whether the client stops when its lease expires.
     pub heeds_lease: bool,

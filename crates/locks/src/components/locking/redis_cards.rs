@@ -27,8 +27,13 @@ pub fn grant(view: &View, node: NodeId, keys: &Keys) -> Option<Grant> {
     Some(Grant::new(view, node, held))
 }
 
-pub fn card<R: Recipe<Service = Redis>>(moment: &Moment, node: NodeId, lease: Span, persistence: Persistence) -> Card {
-    let view = &moment.view();
+pub fn card<R: Recipe<Service = Redis>>(
+    context: &EventContext,
+    node: NodeId,
+    lease: Span,
+    persistence: Persistence,
+) -> Card {
+    let view = &context.view();
     let Some((server, disk)) = view.node::<Server<Message<R>>>(node) else { return Card::default() };
     let keys = server.map_or(disk.keys(), Server::keys);
     let reentries = keys.kept(LOCK).and_then(|entry| match &entry.value {
@@ -36,9 +41,9 @@ pub fn card<R: Recipe<Service = Redis>>(moment: &Moment, node: NodeId, lease: Sp
         Value::Text(_) => None,
     });
     let remark = reentries.map(|count| say!("count {count}", "计数 {count}"));
-    let mut card = key_server::<R>(moment, node, grant(view, node, keys), remark, lease);
+    let mut card = key_server::<R>(context, node, grant(view, node, keys), remark, lease);
     if persistence != Persistence::None {
-        let durable = grant(view, node, disk.keys()).map(|grant| moment.display_name(grant.hold.client));
+        let durable = grant(view, node, disk.keys()).map(|grant| context.display_name(grant.hold.client));
         card = card.optional(Text::new("on disk", "已落盘"), durable);
     }
     if server.is_some_and(Server::is_full) && card.band.is_none() {
@@ -48,11 +53,11 @@ pub fn card<R: Recipe<Service = Redis>>(moment: &Moment, node: NodeId, lease: Sp
     card
 }
 
-pub fn label(message: &Redis, request: Option<&Redis>, moment: &Moment) -> MessageLabel {
+pub fn label(message: &Redis, request: Option<&Redis>, context: &EventContext) -> MessageLabel {
     match message {
         Redis::Ask { command, .. } => command_label(command).unwrap_or_else(|| by_kind(message)),
         Redis::Answer { reply, .. } => match request {
-            Some(Redis::Ask { command, .. }) => reply_label(command, reply, moment),
+            Some(Redis::Ask { command, .. }) => reply_label(command, reply, context),
             _ => None,
         }
         .unwrap_or_else(|| MessageLabel::of(raw(reply))),
@@ -110,7 +115,7 @@ fn command_label(command: &Command) -> Option<MessageLabel> {
     Some(MessageLabel::new(long, short))
 }
 
-fn reply_label(command: &Command, reply: &Reply, moment: &Moment) -> Option<MessageLabel> {
+fn reply_label(command: &Command, reply: &Reply, context: &EventContext) -> Option<MessageLabel> {
     use Command::Eval;
     let (acquired, not_yours) = (Text::new("acquired", "加锁成功"), Text::new("not owner", "非持有者"));
     let (word, meaning) = match (command, reply) {
@@ -122,7 +127,8 @@ fn reply_label(command: &Command, reply: &Reply, moment: &Moment) -> Option<Mess
         (Eval(Script::Enter { .. }), Reply::Integer(_)) => ("PTTL", Text::new("taken", "已被占用")),
         (Eval(Script::SetWithFence { .. }), Reply::Integer(_)) | (_, Reply::Text(_)) => {
             let value = raw(reply);
-            return owner(&value.en, moment).or_else(|| Some(MessageLabel::of(literal(format_args!("token {value}")))));
+            return owner(&value.en, context)
+                .or_else(|| Some(MessageLabel::of(literal(format_args!("token {value}")))));
         }
         (Command::Del { .. }, Reply::Integer(1)) => ("1", Text::new("deleted", "已删除")),
         (Command::Del { .. } | Command::Pexpire { .. }, Reply::Integer(0)) => {

@@ -1,6 +1,6 @@
 //! Suggestions and expectations shared by the scenarios of several locks.
 
-use super::claim;
+use super::property;
 use faultline_protocol::prelude::*;
 
 pub const FENCE: Suggestion =
@@ -12,8 +12,8 @@ pub const LOG_ALWAYS: Suggestion =
     suggest("Fsync before every reply", "每次响应前都刷盘", Change::Parameter("append-only", "always"));
 
 pub const IN_ORDER: Expectation =
-    claim::NO_STALE_WRITE.holds("each holder writes before the next one is granted the lock");
-pub const NO_HOLDER_DIES: Expectation = claim::FREED.holds("no holder crashes");
+    property::NO_STALE_WRITE.holds("each holder writes before the next one is granted the lock");
+pub const NO_HOLDER_DIES: Expectation = property::FREED.holds("no holder crashes");
 
 /// The default verdicts of a polling lock, with its own reasons.
 pub const fn usual(
@@ -23,42 +23,42 @@ pub const fn usual(
     none_woken: &'static str,
 ) -> [Expectation; 8] {
     [
-        claim::ONE_HOLDER.holds(alone),
+        property::ONE_HOLDER.holds(alone),
         IN_ORDER,
-        claim::OWNER_RELEASES.holds(owners),
-        claim::SERVED.holds(all_served),
+        property::OWNER_RELEASES.holds(owners),
+        property::SERVED.holds(all_served),
         NO_HOLDER_DIES,
-        claim::CONTENDED.holds("both request it at once"),
-        claim::OVERTAKEN.not_seen("only one client waits"),
-        claim::HERD.not_seen(none_woken),
+        property::CONTENDED.holds("both request it at once"),
+        property::OVERTAKEN.not_seen("only one client waits"),
+        property::HERD.not_seen(none_woken),
     ]
 }
 
 /// The holder crashes, and another client waits.
-pub const CRASHED_HOLDER: Entry = Entry {
+pub const CRASHED_HOLDER: ScenarioSpec = ScenarioSpec {
     about: "freed-after-a-crash",
     parameters: &[("think", "0ms"), ("retry", "5s")],
     faults: &["crash=c1@500ms"],
     until: Span::seconds(60),
-    ..Entry::EMPTY
+    ..ScenarioSpec::EMPTY
 };
 pub const FREED_BY_LEASE: &[Expectation] = &[
-    claim::SERVED.holds("the lease expires after the crash"),
-    claim::FREED.holds("the lease expires after the crash"),
+    property::SERVED.holds("the lease expires after the crash"),
+    property::FREED.holds("the lease expires after the crash"),
 ];
 
 /// The holder is paused for longer than its lease, just before it writes.
-pub const PAUSED_HOLDER: Entry = Entry {
+pub const PAUSED_HOLDER: ScenarioSpec = ScenarioSpec {
     about: "no-stale-write",
     parameters: &[("think", "0ms"), ("retry", "5s")],
     faults: &["pause=c1@before:write.1:r+40s"],
     until: Span::seconds(60),
-    ..Entry::EMPTY
+    ..ScenarioSpec::EMPTY
 };
-pub const TWO_HOLDERS: Expectation = claim::ONE_HOLDER.violated("the pause outlasts the lease");
+pub const TWO_HOLDERS: Expectation = property::ONE_HOLDER.violated("the pause outlasts the lease");
 pub const UNFENCED: Expectation =
-    claim::NO_STALE_WRITE.violated("without fencing, the storage accepts the stale write");
-pub const FENCED: Expectation = claim::NO_STALE_WRITE.holds("the storage rejects the lower token");
+    property::NO_STALE_WRITE.violated("without fencing, the storage accepts the stale write");
+pub const FENCED: Expectation = property::NO_STALE_WRITE.holds("the storage rejects the lower token");
 
 /// A late write that overwrites nothing newer.
 pub const LATE_BUT_FIRST: Text = Text::new(
@@ -70,12 +70,13 @@ pub const NOT_STOPPED: Text = Text::new(
      nothing newer.",
     "拦不住：存储还没收到过更大的 token。不过这次写入没有覆盖更新的数据，所以没有影响。",
 );
-pub const ACCEPTED: Expectation = claim::NO_STALE_WRITE.holds("the late write precedes the next holder's first");
+pub const ACCEPTED: Expectation = property::NO_STALE_WRITE.holds("the late write precedes the next holder's first");
 
 /// A client is paused between the grant and its token request, and does not recheck ownership.
 pub const DRAWN_LATE: &[Expectation] = &[
-    claim::ONE_HOLDER.holds("it resumes after the next holder has released the lock"),
-    claim::NO_STALE_WRITE.violated("a separate counter's tokens do not follow the order of grants"),
+    property::ONE_HOLDER.holds("it resumes after the next holder has released the lock"),
+    property::NO_STALE_WRITE.violated("a separate counter's tokens do not follow the order of grants"),
     SLEEPS,
 ];
-pub const SLEEPS: Expectation = claim::OVERTAKEN.holds("Client 1 asked first, but is paused until its lease expires");
+pub const SLEEPS: Expectation =
+    property::OVERTAKEN.holds("Client 1 asked first, but is paused until its lease expires");

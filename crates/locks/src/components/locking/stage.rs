@@ -60,8 +60,8 @@ pub enum Timer {
 
 impl Stage {
     /// The client's displayed status.
-    pub fn face(self) -> NodeStatus {
-        let (word, mood) = match self {
+    pub fn status(self) -> NodeStatus {
+        let (word, kind) = match self {
             Stage::Thinking => (Text::new("Idle", "空闲"), StatusKind::Idle),
             Stage::Asking => (Text::new("Acquiring", "加锁中"), StatusKind::Busy),
             Stage::Drawing(_) => (Text::new("Needs token", "取 token"), StatusKind::Busy),
@@ -71,6 +71,6 @@ impl Stage {
             Stage::Releasing => (Text::new("Releasing", "释放中"), StatusKind::Busy),
             Stage::Done => (Text::new("Done", "已完成"), StatusKind::Idle),
         };
-        NodeStatus { word, mood }
+        NodeStatus { word, mood: kind }
     }
 }

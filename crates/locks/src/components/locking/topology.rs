@@ -38,6 +38,6 @@ pub fn topology<R: Recipe>(
 }
 
 /// A server's position: the first is in the middle.
-pub fn position(place: u8) -> Position {
-    if place == 0 { Position::Decider } else { Position::Service(CLIENTS_MAX + place) }
+pub fn position(index: u8) -> Position {
+    if index == 0 { Position::Decider } else { Position::Service(CLIENTS_MAX + index) }
 }

@@ -53,8 +53,12 @@ pub enum ClientEvent {
     Suspended,
     /// The session has ended, and its ephemeral znodes are deleted.
     Expired,
+    /// The response.
+    #[doc(alias = "Response")]
     Answer {
         number: u32,
+        /// The response.
+        #[doc(alias = "response")]
         answer: Result<Response, Error>,
     },
     Event(Event),
@@ -151,7 +155,7 @@ impl Client {
     }
 
     /// Sends a request and returns its number. Fails immediately if disconnected.
-    pub fn ask<R: Role>(&mut self, request: Request, turn: &mut Turn<R>) -> (u32, Vec<ClientEvent>)
+    pub fn send_request<R: Role>(&mut self, request: Request, turn: &mut Turn<R>) -> (u32, Vec<ClientEvent>)
     where
         R::Message: Carries<Message>,
         R::Timer: Carries<Timer>,

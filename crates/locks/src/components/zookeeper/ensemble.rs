@@ -11,6 +11,9 @@ use super::{SessionId, Zxid};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
+#[doc(hidden)]
+pub use crate::deprecated::zookeeper_ensemble::Place;
+
 /// How long a server waits for a better candidate once a quorum agrees, and before it first repeats its vote
 /// (`finalizeWait` in `FastLeaderElection`).
 pub const FINALIZE_WAIT: Span = Span::millis(200);
@@ -22,7 +25,7 @@ pub const JOIN_AGAIN: Span = Span::millis(100);
 
 /// A server's state in the ensemble.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub enum Place {
+pub enum ServerState {
     Looking(Looking),
     Following(Following),
     Leading(Leading),

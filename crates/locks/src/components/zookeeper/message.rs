@@ -25,6 +25,8 @@ pub enum FromClient {
         timeout: Span,
         seen: Zxid,
     },
+    /// A request.
+    #[doc(alias = "Request")]
     Ask {
         number: u32,
         request: Request,
@@ -50,6 +52,8 @@ pub enum ToClient {
     Reply {
         number: u32,
         zxid: Zxid,
+        /// The response.
+        #[doc(alias = "response")]
         answer: Result<Response, Error>,
     },
     Happened {
@@ -88,6 +92,8 @@ impl Proposal {
 /// A candidate and how recent its history is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Vote {
+    /// The recency of its history: its epoch and last zxid.
+    #[doc(alias = "recency")]
     pub standing: (u32, Zxid),
     pub leader: NodeId,
 }
@@ -113,6 +119,8 @@ pub enum PeerMessage {
     /// only once.
     Promised {
         epoch: u32,
+        /// The recency of its history: its epoch and last zxid.
+        #[doc(alias = "recency")]
         standing: Option<(u32, Zxid)>,
     },
     /// NEWLEADER: the committed snapshot and the outstanding proposals.

@@ -5,7 +5,7 @@
 mod broadcast;
 mod election;
 
-use super::ensemble::{Following, Leading, Phase, Place};
+use super::ensemble::{Following, Leading, Phase, ServerState};
 use super::log::{Record, Stored};
 use super::message::{FromClient, Message, Origin, PeerMessage, Proposal, Timer, ToClient};
 use super::tree::{Change, Tree};
@@ -52,7 +52,7 @@ struct Attached {
 pub struct Server<M> {
     #[serde(skip)]
     setup: Setup,
-    place: Place,
+    state: ServerState,
     /// The election round.
     round: u32,
     /// acceptedEpoch and currentEpoch, as last written (not necessarily durable).
@@ -84,8 +84,8 @@ impl<M: Carries<Message>> Server<M> {
 
     /// The epoch in which it leads, if it does and a quorum follows.
     pub fn leads_in(&self) -> Option<u32> {
-        match &self.place {
-            Place::Leading(leading) if leading.phase == Phase::Broadcast => Some(leading.epoch),
+        match &self.state {
+            ServerState::Leading(leading) if leading.phase == Phase::Broadcast => Some(leading.epoch),
             _ => None,
         }
     }
@@ -97,8 +97,8 @@ impl<M: Carries<Message>> Server<M> {
 
     /// A session's expiry time on this server's clock, if it is the leader.
     pub fn session_ends(&self, session: SessionId) -> Option<LocalTime> {
-        match &self.place {
-            Place::Leading(leading) => leading.sessions.due(session),
+        match &self.state {
+            ServerState::Leading(leading) => leading.sessions.due(session),
             _ => None,
         }
     }
@@ -115,10 +115,10 @@ impl<M: Carries<Message>> Server<M> {
 
     /// Whether it answers clients.
     pub fn serves(&self) -> bool {
-        match &self.place {
-            Place::Looking(_) => false,
-            Place::Following(following) => following.serving,
-            Place::Leading(_) => self.is_leader(),
+        match &self.state {
+            ServerState::Looking(_) => false,
+            ServerState::Following(following) => following.serving,
+            ServerState::Leading(_) => self.is_leader(),
         }
     }
 
@@ -134,10 +134,10 @@ impl<M: Carries<Message>> Server<M> {
 
     /// Forwards a message to the leader, which may be this server.
     fn forward_to_leader(&mut self, said: PeerMessage, turn: &mut Turn<Self>) {
-        match &self.place {
-            Place::Following(Following { leader, .. }) => self.say(*leader, said, turn),
-            Place::Leading(_) => self.on_forwarded(said, turn),
-            Place::Looking(_) => {}
+        match &self.state {
+            ServerState::Following(Following { leader, .. }) => self.say(*leader, said, turn),
+            ServerState::Leading(_) => self.on_forwarded(said, turn),
+            ServerState::Looking(_) => {}
         }
     }
 
@@ -237,17 +237,17 @@ impl<M: Carries<Message>> Server<M> {
                 let origin = Origin { server: turn.me(), client, connection: attached.connection, number };
                 return self.forward_to_leader(PeerMessage::Forward { origin, session, request }, turn);
             }
-            let answer = self.tree.read(&request);
-            if let Some((kind, path)) = left_by(&request, &answer) {
+            let response = self.tree.read(&request);
+            if let Some((kind, path)) = left_by(&request, &response) {
                 self.watches.add(kind, path, client);
             }
-            self.reply(client, number, answer, turn);
+            self.reply(client, number, response, turn);
         }
     }
 
     /// Answers a client's first request.
-    fn reply(&mut self, client: NodeId, number: u32, answer: Result<Response, Error>, turn: &mut Turn<Self>) {
-        self.tell(client, ToClient::Reply { number, zxid: self.tree.last(), answer }, turn);
+    fn reply(&mut self, client: NodeId, number: u32, response: Result<Response, Error>, turn: &mut Turn<Self>) {
+        self.tell(client, ToClient::Reply { number, zxid: self.tree.last(), answer: response }, turn);
         if let Some(attached) = self.clients.get_mut(&client) {
             attached.asked.pop_front();
         }
@@ -271,8 +271,8 @@ impl<M: Carries<Message>> Server<M> {
             match applied.answer {
                 // No response is sent on a connection that the client has left.
                 Err(Error::SessionMoved) => self.close(client, turn),
-                answer => {
-                    self.reply(client, number, answer, turn);
+                response => {
+                    self.reply(client, number, response, turn);
                     self.process_requests(client, turn);
                 }
             }
@@ -286,16 +286,16 @@ impl<M: Carries<Message>> Server<M> {
 
     /// Reports session activity to the leader, now or with the next ping.
     fn report_activity(&mut self, session: SessionId, turn: &mut Turn<Self>) {
-        match &mut self.place {
-            Place::Following(following) => drop(following.touched.insert(session)),
-            Place::Leading(_) => self.touch(session, turn.now()),
-            Place::Looking(_) => {}
+        match &mut self.state {
+            ServerState::Following(following) => drop(following.touched.insert(session)),
+            ServerState::Leading(_) => self.touch(session, turn.now()),
+            ServerState::Looking(_) => {}
         }
     }
 
     fn touch(&mut self, session: SessionId, now: LocalTime) {
         let tick = self.setup.tick;
-        if let Place::Leading(Leading { ahead, sessions, .. }) = &mut self.place
+        if let ServerState::Leading(Leading { ahead, sessions, .. }) = &mut self.state
             && let Some(timeout) = ahead.session(session)
         {
             sessions.touch(session, timeout, tick, now);
@@ -313,7 +313,7 @@ impl<M: Carries<Message>> Role for Server<M> {
         let tree = turn.disk().tree().clone();
         let mut server = Server {
             setup: setup.clone(),
-            place: Place::Leading(Leading::alone(tree.clone(), turn.now())),
+            state: ServerState::Leading(Leading::alone(tree.clone(), turn.now())),
             round: 0,
             promised: turn.disk().promised(),
             epoch: turn.disk().epoch(),
@@ -337,10 +337,10 @@ impl<M: Carries<Message>> Role for Server<M> {
             Some(Message::Between(PeerMessage::Vote { round, vote, settled })) => {
                 self.on_vote(from, *round, *vote, *settled, turn);
             }
-            Some(Message::Between(said)) => match &self.place {
-                Place::Following(following) if following.leader == from => self.on_leader_message(said, turn),
-                Place::Leading(_) => self.on_follower_message(from, said, turn),
-                Place::Looking(_) | Place::Following(_) => {}
+            Some(Message::Between(said)) => match &self.state {
+                ServerState::Following(following) if following.leader == from => self.on_leader_message(said, turn),
+                ServerState::Leading(_) => self.on_follower_message(from, said, turn),
+                ServerState::Looking(_) | ServerState::Following(_) => {}
             },
             Some(Message::ToClient { .. }) | None => {}
         }
@@ -362,10 +362,10 @@ impl<M: Carries<Message>> Role for Server<M> {
 
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Self>) {
         self.detach(peer);
-        match &mut self.place {
-            Place::Following(following) if following.leader == peer => self.look_for_leader(turn),
-            Place::Leading(leading) => drop(leading.followers.remove(&peer)),
-            Place::Following(_) | Place::Looking(_) => {}
+        match &mut self.state {
+            ServerState::Following(following) if following.leader == peer => self.look_for_leader(turn),
+            ServerState::Leading(leading) => drop(leading.followers.remove(&peer)),
+            ServerState::Following(_) | ServerState::Looking(_) => {}
         }
     }
 
@@ -378,13 +378,15 @@ impl<M: Carries<Message>> Role for Server<M> {
     }
 
     fn face(&self, _disk: &Stored) -> NodeStatus {
-        match (&self.place, self.serves()) {
+        match (&self.state, self.serves()) {
             _ if self.setup.ensemble.len() == 1 => {
                 NodeStatus { word: Text::new("Up", "正常"), mood: StatusKind::Busy }
             }
-            (Place::Looking(_), _) => NodeStatus { word: Text::new("Looking", "选举中"), mood: StatusKind::Waiting },
-            (Place::Leading(_), true) => NodeStatus { word: Text::same("Leader"), mood: StatusKind::Busy },
-            (Place::Following(_), true) => NodeStatus { word: Text::same("Follower"), mood: StatusKind::Idle },
+            (ServerState::Looking(_), _) => {
+                NodeStatus { word: Text::new("Looking", "选举中"), mood: StatusKind::Waiting }
+            }
+            (ServerState::Leading(_), true) => NodeStatus { word: Text::same("Leader"), mood: StatusKind::Busy },
+            (ServerState::Following(_), true) => NodeStatus { word: Text::same("Follower"), mood: StatusKind::Idle },
             (_, false) => NodeStatus { word: Text::new("Syncing", "同步中"), mood: StatusKind::Waiting },
         }
     }

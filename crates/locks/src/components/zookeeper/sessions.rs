@@ -34,7 +34,7 @@ impl Sessions {
     }
 
     /// Whether the session's client is connected elsewhere by now.
-    pub fn is_elsewhere(&self, session: SessionId, server: NodeId) -> bool {
+    pub fn is_connected_elsewhere(&self, session: SessionId, server: NodeId) -> bool {
         self.0.get(&session).and_then(|open| open.server).is_some_and(|known| known != server)
     }
 

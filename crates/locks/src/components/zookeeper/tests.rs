@@ -31,8 +31,8 @@ fn exists(path: &str, watch: bool) -> Request {
 }
 
 /// The path that was created, if it was.
-fn created(answer: &Result<Response, Error>) -> Option<&str> {
-    match answer {
+fn created(response: &Result<Response, Error>) -> Option<&str> {
+    match response {
         Ok(Response::Created(path, _)) => Some(path),
         _ => None,
     }
@@ -57,7 +57,7 @@ impl Alone {
         opened.map(|_| self.tree.last_session()).expect("a session always opens")
     }
 
-    fn ask(&mut self, session: SessionId, request: &Request) -> Result<Response, Error> {
+    fn send_request(&mut self, session: SessionId, request: &Request) -> Result<Response, Error> {
         if request.is_read() { self.tree.read(request) } else { self.change(&self.tree.decide(session, request)) }
     }
 }
@@ -66,13 +66,13 @@ impl Alone {
 fn sequence_numbers_are_never_reused() {
     let mut alone = Alone::default();
     let session = alone.open();
-    alone.ask(session, &create("/lock", NODE)).expect("a node");
-    let names = [0, 1].map(|_| alone.ask(session, &create("/lock/a-", QUEUE)));
+    alone.send_request(session, &create("/lock", NODE)).expect("a node");
+    let names = [0, 1].map(|_| alone.send_request(session, &create("/lock/a-", QUEUE)));
     let names = names.each_ref().map(created);
     assert_eq!(names, [Some("/lock/a-0000000000"), Some("/lock/a-0000000001")]);
-    alone.ask(session, &delete("/lock/a-0000000001")).expect("a deletion");
-    alone.ask(session, &create("/lock/plain", NODE)).expect("a node");
-    let next = alone.ask(session, &create("/lock/a-", SEQUENTIAL));
+    alone.send_request(session, &delete("/lock/a-0000000001")).expect("a deletion");
+    alone.send_request(session, &create("/lock/plain", NODE)).expect("a node");
+    let next = alone.send_request(session, &create("/lock/a-", SEQUENTIAL));
     assert_eq!(created(&next), Some("/lock/a-0000000003"), "every child that ever was counts");
 }
 
@@ -80,7 +80,7 @@ fn sequence_numbers_are_never_reused() {
 fn invalid_requests_return_the_matching_error() {
     let mut alone = Alone::default();
     let session = alone.open();
-    let mut ask = |request: &Request| alone.ask(session, request);
+    let mut ask = |request: &Request| alone.send_request(session, request);
     assert_eq!(created(&ask(&create("/a", EPHEMERAL))), Some("/a"));
     for (request, error) in [
         (create("/a", NODE), Error::NodeExists),
@@ -104,14 +104,14 @@ fn invalid_requests_return_the_matching_error() {
 fn closed_session_loses_its_ephemeral_znodes_and_rejects_requests() {
     let mut alone = Alone::default();
     let (first, second) = (alone.open(), alone.open());
-    alone.ask(first, &create("/kept", NODE)).expect("a node");
-    alone.ask(first, &create("/mine", EPHEMERAL)).expect("a node");
-    alone.ask(second, &create("/theirs", EPHEMERAL)).expect("a node");
-    alone.ask(first, &Request::Close).expect("an end");
+    alone.send_request(first, &create("/kept", NODE)).expect("a node");
+    alone.send_request(first, &create("/mine", EPHEMERAL)).expect("a node");
+    alone.send_request(second, &create("/theirs", EPHEMERAL)).expect("a node");
+    alone.send_request(first, &Request::Close).expect("an end");
     assert_eq!(alone.touches, [ZnodeChange::Deleted(word("/mine"))]);
     let left: Vec<&str> = alone.tree.children("/").map(|path| &**path).collect();
     assert_eq!(left, ["/kept", "/theirs"]);
-    assert_eq!(alone.ask(first, &create("/more", NODE)), Err(Error::SessionExpired));
+    assert_eq!(alone.send_request(first, &create("/more", NODE)), Err(Error::SessionExpired));
 }
 
 #[test]
@@ -133,13 +133,13 @@ fn watches_fire_once_and_deletion_events_are_deduplicated() {
 fn reregistered_watch_fires_for_a_missed_event() {
     let mut alone = Alone::default();
     let session = alone.open();
-    alone.ask(session, &create("/a", NODE)).expect("a node");
+    alone.send_request(session, &create("/a", NODE)).expect("a node");
     let seen = alone.tree.last();
     let client = NodeId(1);
     let mut watches = Watches::default();
     assert_eq!(watches.renew(&alone.tree, Watched::Data, &word("/a"), seen, client), None);
     assert_eq!(watches.fire(&ZnodeChange::Set(word("/a"))).len(), 1, "it stands again");
-    alone.ask(session, &delete("/a")).expect("a deletion");
+    alone.send_request(session, &delete("/a")).expect("a deletion");
     let missed = watches.renew(&alone.tree, Watched::Data, &word("/a"), seen, client);
     assert_eq!(missed.map(|event| event.kind), Some(EventKind::Deleted));
 }
@@ -154,9 +154,9 @@ fn session_expiry_rounds_up_to_a_tick() {
     assert_eq!(sessions.expired(at(6_000)), [SessionId(1)]);
     sessions.touch(SessionId(2), Span::seconds(4), TICK, at(2_000));
     assert_eq!(sessions.next(), Some(at(8_000)), "on a tick exactly, the next one");
-    assert!(!sessions.is_elsewhere(SessionId(2), NodeId(0)), "who has just begun to lead does not know yet");
+    assert!(!sessions.is_connected_elsewhere(SessionId(2), NodeId(0)), "who has just begun to lead does not know yet");
     sessions.move_to(SessionId(2), NodeId(1));
-    assert!(sessions.is_elsewhere(SessionId(2), NodeId(0)));
+    assert!(sessions.is_connected_elsewhere(SessionId(2), NodeId(0)));
     sessions.touch(SessionId(2), Span::seconds(4), TICK, at(3_000));
-    assert!(!sessions.is_elsewhere(SessionId(2), NodeId(1)));
+    assert!(!sessions.is_connected_elsewhere(SessionId(2), NodeId(1)));
 }

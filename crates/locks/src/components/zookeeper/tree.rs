@@ -46,6 +46,8 @@ pub enum ZnodeChange {
 /// The result of applying a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Applied {
+    /// The response.
+    #[doc(alias = "response")]
     pub answer: Result<Response, Error>,
     pub touches: Vec<ZnodeChange>,
 }

@@ -17,14 +17,14 @@ pub enum Watched {
 }
 
 /// The watch that a read registers, if any.
-pub fn left_by(request: &Request, answer: &Result<Response, Error>) -> Option<(Watched, Word)> {
+pub fn left_by(request: &Request, response: &Result<Response, Error>) -> Option<(Watched, Word)> {
     let (watch, path, kind) = match request {
-        Request::Exists { path, watch } if answer.is_err() => (watch, path, Watched::Absence),
+        Request::Exists { path, watch } if response.is_err() => (watch, path, Watched::Absence),
         Request::Exists { path, watch } | Request::GetData { path, watch } => (watch, path, Watched::Data),
         Request::GetChildren { path, watch } => (watch, path, Watched::Children),
         _ => return None,
     };
-    let is_left = *watch && (answer.is_ok() || kind == Watched::Absence);
+    let is_left = *watch && (response.is_ok() || kind == Watched::Absence);
     is_left.then(|| (kind, path.clone()))
 }
 

@@ -23,9 +23,9 @@ impl<'a> Deref for Event<'a> {
     }
 }
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let event = Event(LockEvent::of(moment));
-    match moment.step().kind {
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let event = Event(LockEvent::of(context));
+    match context.step().kind {
         StepKind::Deliver(_) => match event.told() {
             Some((from, Redis::Ask { command, .. })) => event.command(from, command),
             Some((_, Redis::Answer { number, reply })) => event.response(*number, reply),
@@ -35,11 +35,11 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
         StepKind::Fire(timer) => match event.timer() {
             Some(Timer::Own(timer)) => event.client_timer(timer),
             Some(Timer::Common(timer)) => event.missed_notification(timer).or_else(|| event.common()),
-            None => moment.trace.local(timer).payload.get::<ServerTimer>().map(|timer| event.server_timer(*timer)),
+            None => context.trace.local(timer).payload.get::<ServerTimer>().map(|timer| event.server_timer(*timer)),
         },
         StepKind::Durable(_) => event.common().or_else(|| event.logged()),
         StepKind::Strike(_) => event.fault(),
-        StepKind::Start if moment.sends("psync") => {
+        StepKind::Start if context.sends("psync") => {
             let node = event.name();
             Some(say!("{node} starts and requests a full sync", "{node:#}启动，请求全量同步"))
         }

@@ -63,10 +63,10 @@ impl Event<'_> {
         })
     }
 
-    fn on_response(&self, answer: &Result<Response, Error>) -> Option<Text> {
+    fn on_response(&self, response: &Result<Response, Error>) -> Option<Text> {
         let here = self.name();
         let (before, after) = (self.before()?, self.after()?);
-        Some(match (answer, before.stage(), after.stage()) {
+        Some(match (response, before.stage(), after.stage()) {
             (Ok(Response::Created(path, _)), ..) => {
                 let number = sequence(path).unwrap_or_default();
                 say!(

@@ -2,7 +2,7 @@
 
 mod at_client;
 mod at_server;
-mod between;
+mod peers;
 
 use super::queue_in;
 use super::recipe::{Message, Queueing};
@@ -28,9 +28,9 @@ impl<'a> Deref for Event<'a> {
     }
 }
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let event = Event(narration::Event::of(moment));
-    match moment.step().kind {
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let event = Event(narration::Event::of(context));
+    match context.step().kind {
         StepKind::Deliver(_) => match event.told() {
             Some((from, ZooKeeper::FromClient { said, .. })) => event.on_client_message(from, said),
             Some((from, ZooKeeper::ToClient { connection, said })) => event.on_server_message(from, *connection, said),
@@ -40,12 +40,12 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
         StepKind::Fire(timer) => match event.timer() {
             Some(Timer::Common(timer)) => event.fired(timer).or_else(|| event.common()),
             Some(Timer::Own(timer)) => event.library_fired(timer),
-            None => moment.trace.local(timer).payload.get::<ServerTimer>().map(|timer| event.server_fired(*timer)),
+            None => context.trace.local(timer).payload.get::<ServerTimer>().map(|timer| event.server_fired(*timer)),
         },
         StepKind::Durable(_) => event.common().or_else(|| event.changed()).or_else(|| event.logged()),
         StepKind::Disconnected(peer) => event.disconnected(peer),
         StepKind::Strike(_) => event.on_fault(),
-        StepKind::Start if moment.sends("vote") => {
+        StepKind::Start if context.sends("vote") => {
             let here = event.name();
             Some(say!("{here} starts and votes for itself", "{here:#}启动，先投票给自己"))
         }
@@ -88,8 +88,8 @@ impl Event<'_> {
         let here = self.name();
         if let Some(added) = after.iter().find(|entry| !knows(&before, entry)) {
             let (number, owner) = (number(added), self.owner(added));
-            let place = after.iter().position(|entry| entry.name == added.name).unwrap_or_default();
-            return Some(match place.checked_sub(1).map(|ahead| self.owner(&after[ahead])) {
+            let index = after.iter().position(|entry| entry.name == added.name).unwrap_or_default();
+            return Some(match index.checked_sub(1).map(|ahead| self.owner(&after[ahead])) {
                 Some(ahead) if ahead == owner => say!(
                     "{owner} gets znode {number}, behind its own orphaned znode: a self-deadlock",
                     "{owner:#}创建了 {number} 号节点，排在自己的孤儿节点之后，形成死锁"

@@ -7,12 +7,12 @@ pub use fields::value_text;
 pub use status::status;
 
 use super::draw::hatch;
+use super::flow_layout::FlowLayout;
 use super::lanes::{Area, Geometry, Orientation};
 use super::ruler::RULER_RIGHT_PX;
-use super::sheet::Sheet;
-use crate::letters::{self, BOLD};
 use crate::path::{Path, written};
 use crate::svg::{self, Style};
+use crate::text_metrics::{self, BOLD};
 use faultline_protocol::card::{Card, Icon};
 use faultline_scenario::run::Scene;
 use faultline_sim::trace::NodeId;
@@ -42,24 +42,24 @@ pub(crate) fn extent(geometry: &Geometry, along: f64) -> f64 {
 }
 
 /// One SVG group for each node's card, in a column or row of this extent.
-pub fn draw(sheet: &Sheet, extent: f64, scene: &Scene) -> Vec<String> {
+pub fn draw(flow: &FlowLayout, extent: f64, scene: &Scene) -> Vec<String> {
     let empty = Card::default();
     let card = |index: usize| {
         let node = NodeId(index as u8);
         let card = scene.cards.get(index).unwrap_or(&empty);
-        let painter = CardPainter { sheet, scene, node, card, badge: Badge::of(sheet.run, scene, node) };
-        let mut text = format!("<g class=\"head\" data-node=\"{}\">", sheet.run.topology.name(node));
-        match sheet.geometry.orientation {
+        let painter = CardPainter { flow, scene, node, card, badge: Badge::of(flow.run, scene, node) };
+        let mut text = format!("<g class=\"head\" data-node=\"{}\">", flow.run.topology.name(node));
+        match flow.geometry.orientation {
             Orientation::Right => painter.beside(&mut text, extent),
             Orientation::Down => painter.above(&mut text, extent),
         }
         text + "</g>"
     };
-    (0..sheet.run.topology.nodes.len()).map(card).collect()
+    (0..flow.run.topology.nodes.len()).map(card).collect()
 }
 
 struct CardPainter<'a> {
-    sheet: &'a Sheet<'a>,
+    flow: &'a FlowLayout<'a>,
     scene: &'a Scene,
     node: NodeId,
     card: &'a Card,
@@ -68,21 +68,21 @@ struct CardPainter<'a> {
 
 impl CardPainter<'_> {
     fn text<'t>(&self, text: &'t Text) -> &'t str {
-        text.in_language(self.sheet.language)
+        text.in_language(self.flow.language)
     }
 
     fn fields(&self) -> Fields<'_> {
-        let changed = self.sheet.run.story().changed_fields(self.node, self.scene.event);
-        Fields { scene: self.scene, fields: &self.card.fields, changed, language: self.sheet.language }
+        let changed = self.flow.run.story().changed_fields(self.node, self.scene.event);
+        Fields { scene: self.scene, fields: &self.card.fields, changed, language: self.flow.language }
     }
 
     /// To the left of its lane.
     fn beside(&self, text: &mut String, extent: f64) {
-        let (geometry, topology) = (self.sheet.geometry, &self.sheet.run.topology);
+        let (geometry, topology) = (self.flow.geometry, &self.flow.run.topology);
         let (name, word) = (topology.display_name(self.node), self.text(&self.badge.word));
         let (name, id) = (self.text(&name), topology.name(self.node));
         let width = extent - 20.0;
-        let (name_px, pill_px) = (letters::width(name) * BOLD, Style::PILL.width(word) + 12.0);
+        let (name_px, pill_px) = (text_metrics::width(name) * BOLD, Style::PILL.width(word) + 12.0);
         // Among many lanes a card gives up its padding before its first field.
         let padding = if geometry.lane_gap < HEADER_PX + ROW_PX + 6.0 { 0.0 } else { 3.0 };
         let header = HEADER_PX - 6.0 + 2.0 * padding;
@@ -119,11 +119,11 @@ impl CardPainter<'_> {
 
     /// Above its lane.
     fn above(&self, text: &mut String, extent: f64) {
-        let geometry = self.sheet.geometry;
+        let geometry = self.flow.geometry;
         let (lane, width) = (geometry.lane(self.node), geometry.lane_gap.min(150.0) - 4.0);
         let area = Area { x: lane - width / 2.0, y: TOP_PX, width, height: extent - TOP_PX - 5.0 };
         self.frame(text, area, area.x);
-        let name = self.sheet.run.topology.display_name(self.node);
+        let name = self.flow.run.topology.display_name(self.node);
         Style::NAME_ABOVE.write(text, (lane, area.y + 17.5), self.text(&name), width - 4.0);
         let pill = Area { x: area.x + 2.0, y: area.y + 23.0, width: width - 4.0, height: 17.0 };
         self.pill(text, self.badge.class, self.text(&self.badge.word), pill);
@@ -133,7 +133,7 @@ impl CardPainter<'_> {
 
     /// The card's outline; hatched while the node does not run, and tagged while it is partitioned.
     fn frame(&self, text: &mut String, area: Area, tag_x: f64) {
-        let is_partitioned = status::is_partitioned(self.sheet.run, self.scene, self.node);
+        let is_partitioned = status::is_partitioned(self.flow.run, self.scene, self.node);
         let class = if is_partitioned { "fault" } else { self.badge.class };
         svg::rect(text, &format!("card {class}"), area, 9.0);
         if self.badge.class == "fault" {

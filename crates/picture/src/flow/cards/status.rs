@@ -32,20 +32,20 @@ impl Badge {
         if let Some(alert) = card.and_then(|card| card.alert.clone()) {
             return Badge { word: alert, class: "wrong" };
         }
-        let Some(face) = state.and_then(|state| state.face.as_ref()) else { return badge("Up", "正常", "idle") };
+        let Some(status) = state.and_then(|state| state.face.as_ref()) else { return badge("Up", "正常", "idle") };
         let band = card.and_then(|card| card.band.as_ref()).map(|band| band.kind);
-        let class = match (band, face.mood) {
+        let class = match (band, status.mood) {
             (Some(BandKind::Leader), _) => "leader",
             (Some(BandKind::FalseBelief), _) | (_, StatusKind::Waiting) => "waiting",
             (_, StatusKind::Holding) => "held",
             (_, StatusKind::Decided(Outcome::Commit)) => "value",
             (_, StatusKind::Idle | StatusKind::Busy | StatusKind::Decided(Outcome::Abort)) => "idle",
         };
-        let mut en = face.word.en.to_string();
+        let mut en = status.word.en.to_string();
         if let Some(initial) = en.get_mut(..1) {
             initial.make_ascii_uppercase();
         }
-        Badge { word: Text { en: en.into(), zh: without_gloss(&face.word.zh).to_owned().into() }, class }
+        Badge { word: Text { en: en.into(), zh: without_gloss(&status.word.zh).to_owned().into() }, class }
     }
 }
 

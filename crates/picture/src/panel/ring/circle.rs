@@ -3,9 +3,9 @@
 
 use super::{KEY_RADIUS_PX, KEYS_MAX, Placed, colour, dot};
 use crate::flow::Area;
-use crate::letters::abbreviated;
 use crate::path::{Path, written};
 use crate::svg;
+use crate::text_metrics::abbreviated;
 use faultline_protocol::placement::Keys;
 use faultline_scenario::run::Run;
 use faultline_sim::sorted::sort_by_key;
@@ -96,9 +96,9 @@ impl Circle {
                 from = to;
             }
         }
-        for (place, (path, owner)) in paths.iter().zip(&ring.owners).enumerate() {
+        for (index, (path, owner)) in paths.iter().zip(&ring.owners).enumerate() {
             let joined = if owner.was_available { "" } else { " joined" };
-            *text += &format!("<path class=\"arc {}{joined}\" d=\"{path}\"/>", colour(place));
+            *text += &format!("<path class=\"arc {}{joined}\" d=\"{path}\"/>", colour(index));
         }
     }
 
@@ -191,11 +191,11 @@ fn spread(mut angles: Vec<f64>, gap: f64) -> Vec<f64> {
     let gap = gap.min(TAU / count as f64);
     for _ in 0..ROUNDS_MAX {
         let mut is_settled = true;
-        for place in 0..count {
-            let next = (place + 1) % count;
-            let missing = gap - (angles[next] - angles[place] + if next == 0 { TAU } else { 0.0 });
+        for index in 0..count {
+            let next = (index + 1) % count;
+            let missing = gap - (angles[next] - angles[index] + if next == 0 { TAU } else { 0.0 });
             if missing > 0.01 * gap {
-                angles[place] -= missing / 2.0;
+                angles[index] -= missing / 2.0;
                 angles[next] += missing / 2.0;
                 is_settled = false;
             }

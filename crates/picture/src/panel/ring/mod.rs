@@ -8,9 +8,9 @@ pub use circle::Circle;
 
 use super::canvas::{Canvas, MUTED, STRONG};
 use crate::flow::Area;
-use crate::letters::BOLD;
 use crate::path::Path;
 use crate::svg::{self, Style};
+use crate::text_metrics::BOLD;
 use faultline_protocol::placement::{Keys, Placement};
 use faultline_scenario::run::{Run, Scene};
 use faultline_sim::show::{HashRing, Owner};
@@ -153,10 +153,10 @@ impl Frame {
         let columns = ((area.width / LEGEND_PX) as usize).max(owners.len().div_ceil(lines_max)).max(1);
         let lines = owners.len().div_ceil(columns) as f64;
         let (width, pitch) = (area.width / columns as f64, (area.height / lines).min(LINE_PX));
-        for (place, (owner, share)) in owners.iter().zip(&placed.placement.shares).enumerate() {
-            let (x, y) = (area.x + (place % columns) as f64 * width, area.y + (place / columns) as f64 * pitch);
+        for (index, (owner, share)) in owners.iter().zip(&placed.placement.shares).enumerate() {
+            let (x, y) = (area.x + (index % columns) as f64 * width, area.y + (index / columns) as f64 * pitch);
             let chip = Area { x, y: y + 2.0, width: 9.0, height: 9.0 };
-            svg::rect(&mut canvas.svg, &if owner.available { colour(place) } else { "track".to_owned() }, chip, 2.0);
+            svg::rect(&mut canvas.svg, &if owner.available { colour(index) } else { "track".to_owned() }, chip, 2.0);
             let (name, Text { en: has, zh: has_zh }) = (canvas.name(owner.node), holding(owner, share.keys));
             let Text { en, zh } = &name;
             let wordings = [say!("{en}: {has}", "{zh}：{has_zh}"), name.clone()];
@@ -167,7 +167,7 @@ impl Frame {
 
     fn lookup(&self, canvas: &mut Canvas, placed: Placed, scene: &Scene) {
         let Some((key, owner)) = latest_lookup(canvas.run, placed, scene) else { return };
-        let name = |place: u16| placed.ring.owners.get(usize::from(place)).map(|owner| canvas.name(owner.node));
+        let name = |index: u16| placed.ring.owners.get(usize::from(index)).map(|owner| canvas.name(owner.node));
         let was = placed.placement.moved_from(key).and_then(name);
         let Some(Text { en, zh }) = name(owner) else { return };
         self.line(canvas, STRONG, 56.0, &say!("key {key} → {en}", "key {key} → {zh}"));

@@ -50,10 +50,10 @@ fn coins(canvas: &mut Canvas, area: Area, held: f64, places: u32) {
     };
     let pitch = (area.width / f64::from(columns)).min(18.0);
     let left = area.x + (area.width - pitch * f64::from(columns)) / 2.0;
-    for place in 0..places {
-        let x = left + pitch * (f64::from(place % columns) + 0.5);
-        let y = area.y + area.height - pitch * (f64::from(place / columns) + 0.5);
-        let (radius, share) = (pitch / 2.0 - 1.0, (held - f64::from(place)).clamp(0.0, 1.0));
+    for index in 0..places {
+        let x = left + pitch * (f64::from(index % columns) + 0.5);
+        let y = area.y + area.height - pitch * (f64::from(index / columns) + 0.5);
+        let (radius, share) = (pitch / 2.0 - 1.0, (held - f64::from(index)).clamp(0.0, 1.0));
         let mut circle = |class, radius| {
             let mut path = Path::default();
             path.circle(x, y, radius);

@@ -9,9 +9,9 @@ use super::canvas::{Canvas, MUTED, STRONG};
 use super::{VIEW_ROW_PX, views_per_row};
 use crate::flow::Area;
 use crate::flow::cards::status;
-use crate::letters;
 use crate::path::Path;
 use crate::svg::{self, Style};
+use crate::text_metrics;
 use faultline_protocol::card::literal;
 use faultline_scenario::run::Scene;
 use faultline_sim::recorder::Status;
@@ -70,7 +70,7 @@ fn draw_one(canvas: &mut Canvas, cell: Area, view: &View, scene: &Scene) {
     canvas.say(STRONG, (cell.x, cell.y + TITLE_PX), &view.title, cell.width - legend_px);
     match (problem, &view.figure) {
         (Some(problem), _) => {
-            let lines = letters::wrapped(problem.in_language(canvas.language), figure.width, MUTED.size);
+            let lines = text_metrics::wrapped(problem.in_language(canvas.language), figure.width, MUTED.size);
             for (line, index) in lines.iter().zip(0..3u32) {
                 let point = (figure.x, figure.y + 11.0 + 14.0 * f64::from(index));
                 canvas.say(MUTED, point, &literal(line), figure.width);

@@ -1,6 +1,6 @@
 //! Client requests and their outcomes, extracted from a trace.
 
-use super::{Keeps, Message, Session, Timer, Verb};
+use super::{CarriesRegister, Message, Session, Timer, Verb};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use faultline_sim::trace::{Step, Trace};
@@ -27,7 +27,7 @@ impl Reply {
     }
 
     /// Whether the request succeeded.
-    pub fn is_answer(&self) -> bool {
+    pub fn is_response(&self) -> bool {
         matches!(self, Reply::Found(_) | Reply::Done)
     }
 }
@@ -57,7 +57,7 @@ pub struct Open(SortedMap<NodeId, (Subject, Verb)>);
 
 impl Open {
     /// Processes the next step.
-    pub fn see<M: Keeps>(&mut self, step: Step, trace: &Trace) -> Option<Event> {
+    pub fn see<M: CarriesRegister>(&mut self, step: Step, trace: &Trace) -> Option<Event> {
         let carried = |index| trace.message(index).payload.get::<M>()?.carried();
         let reply = match step.kind {
             StepKind::Start => {
@@ -83,7 +83,7 @@ impl Open {
 }
 
 /// The events in a prefix of a run's steps.
-pub fn events<M: Keeps>(steps: &[Step], trace: &Trace) -> Vec<(Step, Event)> {
+pub fn events<M: CarriesRegister>(steps: &[Step], trace: &Trace) -> Vec<(Step, Event)> {
     let mut open = Open::default();
     steps.iter().filter_map(|step| Some((*step, open.see::<M>(*step, trace)?))).collect()
 }
@@ -101,12 +101,12 @@ pub struct Call {
 impl Call {
     /// The completion time, if the request succeeded.
     pub fn answered(&self) -> Option<Instant> {
-        self.ended.as_ref().filter(|(_, reply)| reply.is_answer()).map(|(at, _)| *at)
+        self.ended.as_ref().filter(|(_, reply)| reply.is_response()).map(|(at, _)| *at)
     }
 }
 
 /// All requests of a run, in invocation order.
-pub fn calls<M: Keeps>(trace: &Trace) -> Vec<Call> {
+pub fn calls<M: CarriesRegister>(trace: &Trace) -> Vec<Call> {
     let mut calls: Vec<Call> = Vec::new();
     for (Step { at, node, .. }, event) in events::<M>(&trace.steps, trace) {
         match event {

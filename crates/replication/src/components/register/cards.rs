@@ -1,7 +1,7 @@
 //! The cards of a register's clients and the labels of their messages. Pictures call the register `x`.
 
 use super::calls::{Reply, listed};
-use super::{Client, Keeps, Message, Plan, Session, Verb};
+use super::{CarriesRegister, Client, Message, Plan, Session, Verb};
 use faultline_components::consensus::cards::waiting_band;
 use faultline_protocol::prelude::*;
 
@@ -76,7 +76,7 @@ pub struct Clients<'a> {
 }
 
 impl<'a> Clients<'a> {
-    pub fn of<M: Keeps>(view: &View<'a>, world: &World) -> Clients<'a> {
+    pub fn of<M: CarriesRegister>(view: &View<'a>, world: &World) -> Clients<'a> {
         let mut clients = Clients::default();
         for (node, client) in view.all::<Client<M>>() {
             if let Some(client) = client {
@@ -196,7 +196,7 @@ fn band(last: &Request, is_stale: bool) -> Band {
         }
         Reply::Found(_) => Band::new(BandKind::Value, say!("read {reply}", "读到 {}", reply.zh), reply),
         _ => {
-            let kind = if last.reply.is_answer() { BandKind::Value } else { BandKind::Wrong };
+            let kind = if last.reply.is_response() { BandKind::Value } else { BandKind::Wrong };
             Band::new(kind, say!("{verb}: {reply}", "{}：{}", verb.zh, reply.zh), reply)
         }
     }

@@ -2,7 +2,7 @@
 
 use super::calls::{Reply, listed};
 use super::cards::{ClientState, Recent};
-use super::{Keeps, Message, Plan, Session, Timer, Verb};
+use super::{CarriesRegister, Message, Plan, Session, Timer, Verb};
 use faultline_protocol::prelude::*;
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ pub struct Setup {
 
 #[derive(Clone, Serialize)]
 #[serde(bound = "")]
-pub struct Client<M: Keeps> {
+pub struct Client<M: CarriesRegister> {
     #[serde(skip)]
     setup: Setup,
     /// The number of the pending request, or else of the next one.
@@ -34,7 +34,7 @@ pub struct Client<M: Keeps> {
     recent: Arc<Recent>,
 }
 
-impl<M: Keeps> Client<M> {
+impl<M: CarriesRegister> Client<M> {
     pub fn name(&self) -> &'static str {
         self.setup.name
     }
@@ -70,7 +70,7 @@ impl<M: Keeps> Client<M> {
     }
 }
 
-impl<M: Keeps> Role for Client<M> {
+impl<M: CarriesRegister> Role for Client<M> {
     type Message = M;
     type Timer = Timer;
     type Durable = Diskless;
@@ -113,11 +113,11 @@ impl<M: Keeps> Role for Client<M> {
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {
-        face(self.open, self.last.as_ref())
+        status(self.open, self.last.as_ref())
     }
 }
 
-fn face(open: Option<Verb>, last: Option<&Reply>) -> NodeStatus {
+fn status(open: Option<Verb>, last: Option<&Reply>) -> NodeStatus {
     match (open, last) {
         (Some(Verb::Read), _) => NodeStatus::new("Reading", "读取中", StatusKind::Waiting),
         (Some(Verb::Write(value)), _) => {
@@ -137,13 +137,13 @@ fn face(open: Option<Verb>, last: Option<&Reply>) -> NodeStatus {
 }
 
 /// Narrates an event at a client. Returns `None` for other nodes.
-pub fn narrate<M: Keeps>(moment: &Moment) -> Option<Text> {
-    let (after, _) = moment.runs::<Client<M>>()?;
-    let me = &moment.display_name(moment.step().node);
-    let was_pending = moment.ran::<Client<M>>().and_then(|(before, _)| before.open);
-    match (moment.step().kind, was_pending, after.open) {
+pub fn narrate<M: CarriesRegister>(context: &EventContext) -> Option<Text> {
+    let (after, _) = context.runs::<Client<M>>()?;
+    let me = &context.display_name(context.step().node);
+    let was_pending = context.ran::<Client<M>>().and_then(|(before, _)| before.open);
+    match (context.step().kind, was_pending, after.open) {
         (StepKind::Fire(_), None, Some(verb)) => {
-            Some(narrate_request(me, verb, &moment.display_name(moment.sent::<M>().next()?.0)))
+            Some(narrate_request(me, verb, &context.display_name(context.sent::<M>().next()?.0)))
         }
         (StepKind::Fire(_) | StepKind::Deliver(_), Some(verb), None) => {
             Some(narrate_reply(me, verb, after.last.as_ref()?))

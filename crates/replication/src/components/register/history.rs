@@ -1,7 +1,7 @@
 //! The history view: the client operations up to the playhead, and a linearization if one exists.
 
 use super::calls::{Event, Reply, events, listed};
-use super::{Client, Keeps, Verb};
+use super::{CarriesRegister, Client, Verb};
 use faultline_check::linearizable::{self, Effort, KeyValueCall, Keys, NamedClients, RegisterAnswer, VersionedAnswer};
 use faultline_protocol::prelude::*;
 use faultline_sim::trace::Step;
@@ -9,13 +9,13 @@ use faultline_sim::trace::Step;
 /// The linearizability checker's budget for each frame.
 const CONFIGURATIONS_MAX: u64 = 100_000;
 
-pub fn history<M: Keeps>(moment: &Moment) -> History {
-    let end = moment.trace.events[moment.event as usize] as usize + moment.trace.steps_of(moment.event).len();
-    let clients = moment.view().all::<Client<M>>().map(|(node, _)| node).collect();
-    checked(events::<M>(&moment.trace.steps[..end], moment.trace), clients, moment)
+pub fn history<M: CarriesRegister>(context: &EventContext) -> History {
+    let end = context.trace.events[context.event as usize] as usize + context.trace.steps_of(context.event).len();
+    let clients = context.view().all::<Client<M>>().map(|(node, _)| node).collect();
+    checked(events::<M>(&context.trace.steps[..end], context.trace), clients, context)
 }
 
-fn checked(events: Vec<(Step, Event)>, clients: Vec<NodeId>, moment: &Moment) -> History {
+fn checked(events: Vec<(Step, Event)>, clients: Vec<NodeId>, context: &EventContext) -> History {
     let mut history = linearizable::History::<Keys>::default();
     let unversioned = |answer| VersionedAnswer { version: None, answer };
     for (step, event) in events {
@@ -28,9 +28,9 @@ fn checked(events: Vec<(Step, Event)>, clients: Vec<NodeId>, moment: &Moment) ->
             }
             Event::Called(Verb::Delete) => history.call(process, KeyValueCall::Put(String::new(), None)),
             Event::Ended(_, Reply::Found(values)) => {
-                history.answer(process, unversioned(RegisterAnswer::Holds(register_value(&values))))
+                history.respond(process, unversioned(RegisterAnswer::Holds(register_value(&values))))
             }
-            Event::Ended(_, Reply::Done) => history.answer(process, unversioned(RegisterAnswer::Done)),
+            Event::Ended(_, Reply::Done) => history.respond(process, unversioned(RegisterAnswer::Done)),
             Event::Ended(_, Reply::Refused) => history.fail(process),
             Event::Ended(_, Reply::Error | Reply::TimedOut) | Event::Started => history.give_up(process),
         };
@@ -40,7 +40,7 @@ fn checked(events: Vec<(Step, Event)>, clients: Vec<NodeId>, moment: &Moment) ->
     let clients = NamedClients {
         all: clients,
         of_process: &|process| NodeId(process as u8),
-        display_name: &|node| moment.display_name(node),
+        display_name: &|node| context.display_name(node),
     };
     linearizable::history_view(&keys, &history, &verdict, clients, effort)
 }

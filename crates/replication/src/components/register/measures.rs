@@ -1,7 +1,7 @@
 //! Measures of a replicated register.
 
 use super::calls::{Call, calls};
-use super::{Keeps, Verb};
+use super::{CarriesRegister, Verb};
 use faultline_check::measure::{Measure, Total, Unit};
 use faultline_components::partition;
 use faultline_protocol::prelude::*;
@@ -9,7 +9,7 @@ use faultline_sim::fault::Fault;
 use faultline_sim::trace::{Ending, Trace};
 
 /// The measures of a run. `lost` has the values of the acknowledged writes that it lost.
-pub fn measures<M: Keeps>(trace: &Trace, faults: &[Fault], ending: Ending, lost: &[u32]) -> Vec<Measure> {
+pub fn measures<M: CarriesRegister>(trace: &Trace, faults: &[Fault], ending: Ending, lost: &[u32]) -> Vec<Measure> {
     let requests = timed(&calls::<M>(trace), trace, lost);
     let mut measures =
         partition::measures(&requests, partition::timeline(requests.clone(), trace, faults).as_ref(), ending);
@@ -19,7 +19,7 @@ pub fn measures<M: Keeps>(trace: &Trace, faults: &[Fault], ending: Ending, lost:
 }
 
 /// The run's requests around its first partition, if it has one.
-pub fn timeline<M: Keeps>(trace: &Trace, faults: &[Fault], lost: &[u32]) -> Option<Timeline> {
+pub fn timeline<M: CarriesRegister>(trace: &Trace, faults: &[Fault], lost: &[u32]) -> Option<Timeline> {
     partition::timeline(timed(&calls::<M>(trace), trace, lost), trace, faults)
 }
 

@@ -6,7 +6,7 @@ use std::fmt::Debug;
 
 /// A protocol message type that carries register messages. Only clients send requests: a server forwards one in a
 /// message of its own.
-pub trait Keeps: Carries<Message<Self::Session>> {
+pub trait CarriesRegister: Carries<Message<Self::Session>> {
     type Session: Session;
 }
 

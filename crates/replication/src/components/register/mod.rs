@@ -1,6 +1,6 @@
 //! The client side of a replicated read/write register.
 //!
-//! A protocol embeds [`Message`] in its own message type and implements [`Keeps`]. It can then use the [`Client`], the
+//! A protocol embeds [`Message`] in its own message type and implements [`CarriesRegister`]. It can then use the [`Client`], the
 //! properties, the history view and the measures, all of which are derived from [`calls`].
 
 pub mod calls;
@@ -16,6 +16,9 @@ pub mod properties;
 pub use client::{Client, Setup, narrate};
 pub use history::history;
 pub use measures::{measures, timeline};
-pub use message::{Keeps, Message, Session, Timer, Verb};
+pub use message::{CarriesRegister, Message, Session, Timer, Verb};
 pub use order::WriteOrder;
+
+#[doc(hidden)]
+pub use crate::deprecated::register::*;
 pub use plan::{Load, Plan, Planned, When};

@@ -1,7 +1,7 @@
 //! The real-time order of a run's writes, as seen by an observer of all clients.
 
 use super::calls::{Event, Open, Reply};
-use super::{Keeps, Verb};
+use super::{CarriesRegister, Verb};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use faultline_sim::trace::{Step, Trace};
@@ -18,7 +18,7 @@ pub struct WriteOrder {
 
 impl WriteOrder {
     /// Processes the next step.
-    pub fn see<M: Keeps>(&mut self, step: Step, trace: &Trace) -> Option<Event> {
+    pub fn see<M: CarriesRegister>(&mut self, step: Step, trace: &Trace) -> Option<Event> {
         let (event, count) = (self.open.see::<M>(step, trace)?, self.acknowledged.len() as u32);
         match event {
             Event::Called(Verb::Write(value)) => self.called.insert(value, count),

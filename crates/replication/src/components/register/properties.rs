@@ -2,7 +2,7 @@
 //! consistency properties apply only to workloads without deletes.
 
 use super::calls::{Event, Open, Reply, listed};
-use super::{Keeps, Verb};
+use super::{CarriesRegister, Verb};
 use faultline_check::guarantees::{Guarantee, GuaranteeViolation, Watch};
 use faultline_protocol::prelude::*;
 
@@ -34,19 +34,19 @@ pub const AVAILABLE: PropertySpec =
         .held("No request failed", "没有请求失败")
         .source("Gilbert, Lynch 2002, §2.2; bounded by the client timeout");
 
-pub const fn linearizable<M: Keeps>() -> Property {
+pub const fn linearizable<M: CarriesRegister>() -> Property {
     LINEARIZABLE.watched(|| monitor::<M>(Guarantee::Linearizable))
 }
 
-pub const fn read_your_writes<M: Keeps>() -> Property {
+pub const fn read_your_writes<M: CarriesRegister>() -> Property {
     READ_YOUR_WRITES.watched(|| monitor::<M>(Guarantee::ReadYourWrites))
 }
 
-pub const fn monotonic_reads<M: Keeps>() -> Property {
+pub const fn monotonic_reads<M: CarriesRegister>() -> Property {
     MONOTONIC_READS.watched(|| monitor::<M>(Guarantee::MonotonicReads))
 }
 
-pub const fn available<M: Keeps>() -> Property {
+pub const fn available<M: CarriesRegister>() -> Property {
     AVAILABLE.watched(|| {
         watching(Open::default(), |open, view| match open.see::<M>(view.step, view.trace) {
             Some(Event::Ended(verb, reply)) => check_available(verb, &reply),
@@ -55,7 +55,7 @@ pub const fn available<M: Keeps>() -> Property {
     })
 }
 
-fn monitor<M: Keeps>(guarantee: Guarantee) -> Box<dyn Monitor> {
+fn monitor<M: CarriesRegister>(guarantee: Guarantee) -> Box<dyn Monitor> {
     watching((Open::default(), Watch::of(guarantee)), |(open, watch), view| {
         match open.see::<M>(view.step, view.trace) {
             Some(event) => check(watch, view.step.node, event),

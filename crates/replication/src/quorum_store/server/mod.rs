@@ -19,7 +19,7 @@ use std::mem::take;
 #[doc(hidden)]
 pub use crate::deprecated::quorum_store_server::*;
 
-/// The keys of the interventions.
+/// The keys of the custom faults.
 pub const RUN_REPAIR: &str = "run-repair";
 pub const LOSE_DISK: &str = "lose-disk";
 
@@ -42,7 +42,7 @@ pub struct Server {
     is_losing_disk: bool,
     /// The last ID that it allocated. Only its freshness matters, so idle repair rounds return to the same state.
     #[serde(skip)]
-    ticket: RequestId,
+    request_id: RequestId,
     /// Each client's last request: a duplicate must not become a second write.
     served: SortedMap<NodeId, u32>,
     writes: SortedMap<RequestId, writes::Write>,
@@ -78,7 +78,7 @@ impl Role for Server {
             state: turn.disk().clone(),
             syncing: VecDeque::new(),
             is_losing_disk: false,
-            ticket: RequestId { number: 0, started: turn.now() },
+            request_id: RequestId { number: 0, started: turn.now() },
             served: SortedMap::new(),
             writes: SortedMap::new(),
             reads: SortedMap::new(),
@@ -169,7 +169,7 @@ impl Server {
 
     /// The ID allocated since `before`, if any.
     pub fn opened_since(&self, before: &Server) -> Option<RequestId> {
-        (self.ticket != before.ticket).then_some(self.ticket)
+        (self.request_id != before.request_id).then_some(self.request_id)
     }
 
     fn handle(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
@@ -198,15 +198,15 @@ impl Server {
         }
     }
 
-    fn on_request(&mut self, asker: PendingRequest, verb: Verb, context: &VersionVector, turn: &mut Turn<Self>) {
-        if self.served.get(&asker.client).is_some_and(|last| *last >= asker.number) {
+    fn on_request(&mut self, pending: PendingRequest, verb: Verb, context: &VersionVector, turn: &mut Turn<Self>) {
+        if self.served.get(&pending.client).is_some_and(|last| *last >= pending.number) {
             return;
         }
-        self.served.insert(asker.client, asker.number);
+        self.served.insert(pending.client, pending.number);
         match verb {
-            Verb::Read => self.begin_read(Some(asker), turn),
-            Verb::Write(value) => self.begin_write(asker, Some(value), context, turn),
-            Verb::Delete => self.begin_write(asker, None, context, turn),
+            Verb::Read => self.begin_read(Some(pending), turn),
+            Verb::Write(value) => self.begin_write(pending, Some(value), context, turn),
+            Verb::Delete => self.begin_write(pending, None, context, turn),
         }
     }
 
@@ -227,7 +227,7 @@ impl Server {
     }
 
     /// Returns only durable data: a power loss must not undo what a read has observed.
-    fn on_fetch(&mut self, ticket: RequestId, from: NodeId, of_stand_in: bool, turn: &mut Turn<Self>) {
+    fn on_fetch(&mut self, request_id: RequestId, from: NodeId, of_stand_in: bool, turn: &mut Turn<Self>) {
         let disk = turn.disk();
         let versions = if of_stand_in {
             Versions::merged(disk.hints.values().map(|hint| &hint.versions))
@@ -236,7 +236,7 @@ impl Server {
         } else {
             disk.versions.clone()
         };
-        self.send(from, Message::Copy { ticket, versions }, turn);
+        self.send(from, Message::Copy { ticket: request_id, versions }, turn);
     }
 
     /// A tombstone's remaining grace period; `None` unless it is a timestamped tombstone.
@@ -267,10 +267,10 @@ impl Server {
     }
 
     /// Starts a read, write or repair, with its timeout.
-    fn next_ticket(&mut self, turn: &mut Turn<Self>) -> RequestId {
-        self.ticket.number += 1;
-        turn.set(Timer::Silence { ticket: self.ticket }, self.settings.replica_timeout());
-        self.ticket
+    fn next_request_id(&mut self, turn: &mut Turn<Self>) -> RequestId {
+        self.request_id.number += 1;
+        turn.set(Timer::Silence { ticket: self.request_id }, self.settings.replica_timeout());
+        self.request_id
     }
 
     /// The fallback nodes of a sloppy quorum: itself first, as it is always reachable.

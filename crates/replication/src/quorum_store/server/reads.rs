@@ -39,76 +39,79 @@ impl Read {
 
 impl Server {
     /// The open read or repair with this ID.
-    pub fn read(&self, ticket: RequestId) -> Option<&Read> {
-        self.reads.get(&ticket)
+    pub fn read(&self, request_id: RequestId) -> Option<&Read> {
+        self.reads.get(&request_id)
     }
 
-    pub(super) fn begin_read(&mut self, asker: Option<PendingRequest>, turn: &mut Turn<Self>) {
-        let (ticket, replicas) = (self.next_ticket(turn), self.settings.replicas(turn.now()));
+    pub(super) fn begin_read(&mut self, pending: Option<PendingRequest>, turn: &mut Turn<Self>) {
+        let (request_id, replicas) = (self.next_request_id(turn), self.settings.replicas(turn.now()));
         for &replica in &replicas {
-            self.send(replica, Message::Fetch { ticket, of_stand_in: false }, turn);
+            self.send(replica, Message::Fetch { ticket: request_id, of_stand_in: false }, turn);
         }
-        let stage = asker.map_or(Stage::Comparing, Stage::Collecting);
-        self.reads.insert(ticket, Read { stage, replicas, stand_ins: Vec::new(), copies: Vec::new() });
+        let stage = pending.map_or(Stage::Comparing, Stage::Collecting);
+        self.reads.insert(request_id, Read { stage, replicas, stand_ins: Vec::new(), copies: Vec::new() });
     }
 
     pub(super) fn on_read_response(
         &mut self,
-        ticket: RequestId,
+        request_id: RequestId,
         from: NodeId,
         versions: &Versions,
         turn: &mut Turn<Self>,
     ) {
-        let Some(mut read) = self.reads.remove(&ticket) else { return };
+        let Some(mut read) = self.reads.remove(&request_id) else { return };
         let is_new = read.copies.iter().all(|(server, _)| *server != from);
         if is_new && !matches!(read.stage, Stage::WritingBack(..)) {
             read.copies.push((from, versions.clone()));
         }
-        if let Stage::Collecting(asker) = read.stage
+        if let Stage::Collecting(pending) = read.stage
             && self.has_quorum(&read)
         {
             let repair = self.settings.read_repair;
-            let stale = if repair == ReadRepair::Before { self.repair(ticket, &mut read, turn) } else { Vec::new() };
+            let stale =
+                if repair == ReadRepair::Before { self.repair(request_id, &mut read, turn) } else { Vec::new() };
             if stale.is_empty() {
-                self.respond(asker, &read, turn);
+                self.respond(pending, &read, turn);
                 if repair != ReadRepair::After {
-                    return turn.cancel(Timer::Silence { ticket });
+                    return turn.cancel(Timer::Silence { ticket: request_id });
                 }
             }
-            read.stage = if stale.is_empty() { Stage::Comparing } else { Stage::WritingBack(asker, stale) };
+            read.stage = if stale.is_empty() { Stage::Comparing } else { Stage::WritingBack(pending, stale) };
         }
         if matches!(read.stage, Stage::Comparing) {
-            self.repair(ticket, &mut read, turn);
+            self.repair(request_id, &mut read, turn);
             if read.has_all_responses() {
-                return turn.cancel(Timer::Silence { ticket });
+                return turn.cancel(Timer::Silence { ticket: request_id });
             }
         }
-        self.reads.insert(ticket, read);
+        self.reads.insert(request_id, read);
     }
 
-    pub(super) fn on_repair_ack(&mut self, ticket: RequestId, from: NodeId, turn: &mut Turn<Self>) {
-        let Some(Read { stage: Stage::WritingBack(asker, stale), .. }) = self.reads.get_mut(&ticket) else { return };
+    pub(super) fn on_repair_ack(&mut self, request_id: RequestId, from: NodeId, turn: &mut Turn<Self>) {
+        let Some(Read { stage: Stage::WritingBack(pending, stale), .. }) = self.reads.get_mut(&request_id) else {
+            return;
+        };
         stale.retain(|replica| *replica != from);
-        let asker = *asker;
+        let pending = *pending;
         if stale.is_empty()
-            && let Some(read) = self.reads.remove(&ticket)
+            && let Some(read) = self.reads.remove(&request_id)
         {
-            self.respond(asker, &read, turn);
-            turn.cancel(Timer::Silence { ticket });
+            self.respond(pending, &read, turn);
+            turn.cancel(Timer::Silence { ticket: request_id });
         }
     }
 
-    pub(super) fn on_read_timeout(&mut self, ticket: RequestId, turn: &mut Turn<Self>) {
-        let Some(mut read) = self.reads.remove(&ticket) else { return };
+    pub(super) fn on_read_timeout(&mut self, request_id: RequestId, turn: &mut Turn<Self>) {
+        let Some(mut read) = self.reads.remove(&request_id) else { return };
         let fallbacks = self.fallbacks(turn);
         match read.stage {
             Stage::Collecting(_) if read.stand_ins.is_empty() && !fallbacks.is_empty() => {
                 read.stand_ins = fallbacks.into_iter().take(read.replicas.len() - read.copies.len()).collect();
                 for &fallback in &read.stand_ins {
-                    self.send(fallback, Message::Fetch { ticket, of_stand_in: true }, turn);
+                    self.send(fallback, Message::Fetch { ticket: request_id, of_stand_in: true }, turn);
                 }
-                self.reads.insert(ticket, read);
-                turn.set(Timer::Silence { ticket }, self.settings.replica_timeout());
+                self.reads.insert(request_id, read);
+                turn.set(Timer::Silence { ticket: request_id }, self.settings.replica_timeout());
             }
             Stage::Collecting(PendingRequest { client, number })
             | Stage::WritingBack(PendingRequest { client, number }, _) => {
@@ -125,7 +128,7 @@ impl Server {
     }
 
     /// Sends the merged versions to each stale replica, and returns those replicas.
-    fn repair(&mut self, ticket: RequestId, read: &mut Read, turn: &mut Turn<Self>) -> Vec<NodeId> {
+    fn repair(&mut self, request_id: RequestId, read: &mut Read, turn: &mut Turn<Self>) -> Vec<NodeId> {
         let (merged, mut stale) = (read.merged(), Vec::new());
         for (server, versions) in &mut read.copies {
             let differs = match self.settings.mistake {
@@ -135,7 +138,7 @@ impl Server {
             if differs && read.replicas.contains(server) {
                 versions.clone_from(&merged);
                 stale.push(*server);
-                self.send(*server, Message::Repair { ticket, versions: merged.clone() }, turn);
+                self.send(*server, Message::Repair { ticket: request_id, versions: merged.clone() }, turn);
             }
         }
         stale

@@ -12,7 +12,7 @@ use faultline_protocol::prelude::*;
 #[derive(Clone, Debug, Serialize)]
 pub struct Write {
     /// `None` once the client has a response.
-    asker: Option<PendingRequest>,
+    pending: Option<PendingRequest>,
     pub versions: Versions,
     pub needed: u8,
     pub confirmed: u8,
@@ -23,18 +23,18 @@ pub struct Write {
 
 impl Server {
     /// The open write with this ID.
-    pub fn write(&self, ticket: RequestId) -> Option<&Write> {
-        self.writes.get(&ticket)
+    pub fn write(&self, request_id: RequestId) -> Option<&Write> {
+        self.writes.get(&request_id)
     }
 
     pub(super) fn begin_write(
         &mut self,
-        asker: PendingRequest,
+        pending_request: PendingRequest,
         value: Option<u32>,
         context: &VersionVector,
         turn: &mut Turn<Self>,
     ) {
-        let (ticket, settings) = (self.next_ticket(turn), self.settings);
+        let (request_id, settings) = (self.next_request_id(turn), self.settings);
         let (mut replicas, pending) = (settings.replicas(turn.now()), settings.pending(turn.now()));
         if settings.mistake == Mistake::OnlyW {
             replicas.truncate(settings.w.into());
@@ -50,53 +50,53 @@ impl Server {
             Versions::Last(Cell { stamp: turn.wall(), value })
         };
         for &replica in &replicas {
-            let store = Message::Store { ticket, versions: versions.clone() };
+            let store = Message::Store { ticket: request_id, versions: versions.clone() };
             // A dot is sent only once its counter is durable.
             match (settings.keeps_siblings, replica == turn.me()) {
-                (true, true) => self.deferred.when_durable.push((replica, Message::Ack { ticket })),
+                (true, true) => self.deferred.when_durable.push((replica, Message::Ack { ticket: request_id })),
                 (true, false) => self.deferred.when_durable.push((replica, store)),
                 (false, _) => self.send(replica, store, turn),
             }
         }
         let missing = replicas.into_iter().map(|replica| (replica, None)).collect();
         self.writes.insert(
-            ticket,
-            Write { asker: Some(asker), versions, needed, confirmed: 0, missing, has_timed_out: false },
+            request_id,
+            Write { pending: Some(pending_request), versions, needed, confirmed: 0, missing, has_timed_out: false },
         );
     }
 
-    pub(super) fn on_write_ack(&mut self, ticket: RequestId, from: NodeId, turn: &mut Turn<Self>) {
-        let Some(write) = self.writes.get_mut(&ticket) else { return };
+    pub(super) fn on_write_ack(&mut self, request_id: RequestId, from: NodeId, turn: &mut Turn<Self>) {
+        let Some(write) = self.writes.get_mut(&request_id) else { return };
         let is_sender = |(replica, fallback): &(NodeId, Option<NodeId>)| *replica == from || *fallback == Some(from);
         let Some(index) = write.missing.iter().position(is_sender) else { return };
         write.missing.remove(index);
         write.confirmed += 1;
-        if let Some(PendingRequest { client, number }) = write.asker.take_if(|_| write.confirmed >= write.needed) {
+        if let Some(PendingRequest { client, number }) = write.pending.take_if(|_| write.confirmed >= write.needed) {
             // No context: it would cover siblings that the client has not read.
             turn.send(client, Message::Client(ClientMessage::Done { number, session: VersionVector::default() }));
         }
         if write.missing.is_empty() {
-            self.writes.remove(&ticket);
-            turn.cancel(Timer::Silence { ticket });
+            self.writes.remove(&request_id);
+            turn.cancel(Timer::Silence { ticket: request_id });
         }
     }
 
-    pub(super) fn on_write_timeout(&mut self, ticket: RequestId, turn: &mut Turn<Self>) {
-        let Some(mut write) = self.writes.remove(&ticket) else { return };
+    pub(super) fn on_write_timeout(&mut self, request_id: RequestId, turn: &mut Turn<Self>) {
+        let Some(mut write) = self.writes.remove(&request_id) else { return };
         let fallbacks = self.fallbacks(turn);
         if !write.has_timed_out && !fallbacks.is_empty() {
             for ((replica, assigned), fallback) in write.missing.iter_mut().zip(fallbacks) {
                 *assigned = Some(fallback);
                 self.send(
                     fallback,
-                    Message::StandIn { ticket, replica: *replica, versions: write.versions.clone() },
+                    Message::StandIn { ticket: request_id, replica: *replica, versions: write.versions.clone() },
                     turn,
                 );
             }
-            self.writes.insert(ticket, Write { has_timed_out: true, ..write });
-            return turn.set(Timer::Silence { ticket }, self.settings.replica_timeout());
+            self.writes.insert(request_id, Write { has_timed_out: true, ..write });
+            return turn.set(Timer::Silence { ticket: request_id }, self.settings.replica_timeout());
         }
-        if let Some(PendingRequest { client, number }) = write.asker {
+        if let Some(PendingRequest { client, number }) = write.pending {
             turn.send(client, Message::Client(ClientMessage::Error { number }));
         }
         for (replica, _) in write.missing {

@@ -3,8 +3,8 @@
 use super::super::message::{Message, Reply};
 use super::super::redis_value::RedisValue;
 use super::super::settings::Mistake;
+use super::super::strategy::Step;
 use super::super::tables::State;
-use super::super::way::Step;
 use super::{Handler, Instance};
 use faultline_components::Word;
 use faultline_components::redis::script::Script;

@@ -7,9 +7,9 @@ use faultline_components::redis::{Command, Reply, message::Message as Redis};
 use faultline_protocol::prelude::*;
 
 /// The server executes a command.
-pub(super) fn executes(moment: &Moment, command: &Command, here: &Text) -> Option<Text> {
-    let Message::Redis(Redis::Answer { reply, .. }) = moment.sent::<Message>().next()?.1 else { return None };
-    let (before, _) = moment.ran::<Server>()?;
+pub(super) fn executes(context: &EventContext, command: &Command, here: &Text) -> Option<Text> {
+    let Message::Redis(Redis::Answer { reply, .. }) = context.sent::<Message>().next()?.1 else { return None };
+    let (before, _) = context.ran::<Server>()?;
     let ttl = command.lease().map(Span::short);
     Some(match (command, reply, ttl) {
         (Command::Set { key, only_new: true, .. }, Reply::Ok, Some(_)) if before.keys().kept(key).is_some() => {
@@ -23,7 +23,7 @@ pub(super) fn executes(moment: &Moment, command: &Command, here: &Text) -> Optio
             "{here} stores the response with a TTL of {ttl}, without waiting for a replica",
             "{here:#}保存响应，TTL 为 {ttl}，不等从库确认就返回"
         ),
-        (Command::Set { .. }, Reply::Ok, None) if moment.sends("replicate") => say!(
+        (Command::Set { .. }, Reply::Ok, None) if context.sends("replicate") => say!(
             "{here} stores the key and returns OK before replicating it",
             "{here:#}写入该键，不等从库收到就返回 OK"
         ),

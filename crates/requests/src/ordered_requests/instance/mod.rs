@@ -12,7 +12,7 @@ use faultline_components::store;
 use faultline_protocol::prelude::*;
 use workers::{Job, Workers};
 
-/// The intervention that brings a standby instance online.
+/// The custom fault that brings a standby instance online.
 pub const JOIN: &str = "join";
 
 const RECONNECT_AFTER: Span = Span::seconds(1);

@@ -224,9 +224,9 @@ impl Workers {
         }
     }
 
-    pub fn written(&mut self, number: u32, answer: &Response<Row>, turn: &mut Turn<Instance>) {
+    pub fn written(&mut self, number: u32, response: &Response<Row>, turn: &mut Turn<Instance>) {
         let Some(job) = find(&mut self.jobs, number, Phase::Writing) else { return };
-        match answer {
+        match response {
             Response::RolledBack(found) if tables::is_early(job.step, *found) => {
                 job.is_prepared = true;
                 job.release_thread(Phase::SetAside, &self.settings, turn);

@@ -12,20 +12,20 @@ use super::tables::{Document, Key, Product, Row, Store};
 use faultline_components::store::{self, Commit, Query, Response, Write};
 use faultline_protocol::prelude::*;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let here = &moment.display_name(moment.step().node);
-    if let StepKind::Lose(..) | StepKind::Strike(_) | StepKind::Heal(_) = moment.step().kind {
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let here = &context.display_name(context.step().node);
+    if let StepKind::Lose(..) | StepKind::Strike(_) | StepKind::Heal(_) = context.step().kind {
         None
-    } else if let Some((application, _)) = moment.runs::<Application>() {
-        at_application(moment, application)
-    } else if let Some((follower, _)) = moment.runs::<Follower>() {
-        at_follower(moment, follower)
-    } else if let Some((index, _)) = moment.runs::<Index>() {
-        shards::at_index(moment, index, here)
-    } else if moment.runs::<Master>().is_some() {
-        at_master(moment)
+    } else if let Some((application, _)) = context.runs::<Application>() {
+        at_application(context, application)
+    } else if let Some((follower, _)) = context.runs::<Follower>() {
+        at_follower(context, follower)
+    } else if let Some((index, _)) = context.runs::<Index>() {
+        shards::at_index(context, index, here)
+    } else if context.runs::<Master>().is_some() {
+        at_master(context)
     } else {
-        at_database(moment)
+        at_database(context)
     }
 }
 
@@ -47,10 +47,10 @@ fn listed(documents: &[Document]) -> Text {
     }
 }
 
-fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
+fn at_application(context: &EventContext, application: &Application) -> Option<Text> {
     let is_write = |(_, sent): &(_, &Message)| matches!(sent, Message::Request { request: Request::Write { .. }, .. });
-    let writes = moment.sent().filter(is_write).count();
-    match moment.fired() {
+    let writes = context.sent().filter(is_write).count();
+    match context.fired() {
         Some(Timer::Timeout(_)) => {
             return Some(Text::new(
                 "The index request times out, and the application continues without retrying",
@@ -63,13 +63,13 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
                 "事务还没提交，应用先写索引",
             ));
         }
-        Some(_) if application.settings.plan == Plan::Script && moment.sends("commit") => {
+        Some(_) if application.settings.plan == Plan::Script && context.sends("commit") => {
             return Some(Text::new(
                 "An SQL script changes the price, bypassing the application code",
                 "SQL 脚本绕过业务代码，直接改了价格",
             ));
         }
-        Some(_) => return moment.sent().find_map(|(_, sent)| action_started(sent)),
+        Some(_) => return context.sent().find_map(|(_, sent)| action_started(sent)),
         None => {}
     }
     let list = || {
@@ -83,13 +83,13 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
             None => say!("The search returns {list}", "列表显示：{}", list.zh),
         })
     };
-    match moment.delivered()? {
+    match context.delivered()? {
         Message::Store(store::Message::Answer { call, answer }) => match answer {
             Response::Committed if writes > 0 => Some(Text::new(
                 "The commit succeeds, and the application then writes to the index",
                 "数据库已提交，应用接着写索引",
             )),
-            Response::Committed if moment.sends("search") => Some(LOOKUP),
+            Response::Committed if context.sends("search") => Some(LOOKUP),
             Response::Committed => {
                 Some(Text::new("The application receives the commit acknowledgement", "应用收到事务提交成功的响应"))
             }
@@ -108,11 +108,11 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
             )),
             _ => None,
         },
-        Message::Reply { reply: Reply::Hits(_), .. } if moment.sends("scan") => Some(Text::new(
+        Message::Reply { reply: Reply::Hits(_), .. } if context.sends("scan") => Some(Text::new(
             "The application scans the database rows to compare them with the indexed documents",
             "应用接着扫描数据库记录，以便与索引中的文档比对",
         )),
-        Message::Reply { reply: Reply::Hits(_), .. } if moment.sends("read-rows") => Some(Text::new(
+        Message::Reply { reply: Reply::Hits(_), .. } if context.sends("read-rows") => Some(Text::new(
             "The application takes only the IDs from the search results and reads the rows from the database",
             "应用只取搜到的 ID，再回数据库查记录",
         )),
@@ -121,7 +121,7 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
             let found = listed(document.as_slice());
             Some(say!("The GET by ID returns {found}", "按 ID 查到：{}", found.zh))
         }
-        Message::Reply { .. } if moment.sends("search") => Some(LOOKUP),
+        Message::Reply { .. } if context.sends("search") => Some(LOOKUP),
         Message::Reply { reply: Reply::Conflict, .. } => {
             Some(Text::new("The application treats the version conflict as success", "应用把版本冲突视为成功"))
         }
@@ -156,20 +156,20 @@ fn action_started(message: &Message) -> Option<Text> {
     })
 }
 
-fn at_database(moment: &Moment) -> Option<Text> {
-    let (_, log) = moment.runs::<Store>()?;
-    if moment.step().kind == StepKind::Start && log.0.is_empty() {
+fn at_database(context: &EventContext) -> Option<Text> {
+    let (_, log) = context.runs::<Store>()?;
+    if context.step().kind == StepKind::Start && log.0.is_empty() {
         return Some(Text::new("The database starts with the initial products", "数据库启动，已有初始商品数据"));
     }
-    if let Some(Message::Store(store::Message::Follow { .. })) = moment.delivered() {
+    if let Some(Message::Store(store::Message::Follow { .. })) = context.delivered() {
         return Some(Text::new(
             "The database starts streaming its binlog to the indexer",
             "数据库开始向同步程序推送 binlog",
         ));
     }
-    if let Some(commit) = moment.durable::<Commit<Row>>() {
+    if let Some(commit) = context.durable::<Commit<Row>>() {
         let has_outbox = commit.writes.iter().any(|write| matches!(write.row(), Some(Row::Outbox(_))));
-        return Some(match (has_outbox, moment.sends("log-entry")) {
+        return Some(match (has_outbox, context.sends("log-entry")) {
             (true, _) => Text::new("The change and its outbox row are committed together", "变更和消息表记录一起提交"),
             (_, true) => Text::new(
                 "The transaction commits, and its binlog event is sent to the indexer",
@@ -178,25 +178,25 @@ fn at_database(moment: &Moment) -> Option<Text> {
             _ => Text::new("The transaction commits", "事务已提交"),
         });
     }
-    moment.sends("zero-rows").then_some(Text::new(
+    context.sends("zero-rows").then_some(Text::new(
         "A statement affects 0 rows, so the transaction rolls back",
         "有一条语句影响 0 行，整个事务回滚",
     ))
 }
 
-fn at_follower(moment: &Moment, follower: &Follower) -> Option<Text> {
-    let sends = moment.sent().any(|(_, sent)| matches!(sent, &Message::Request { .. }));
-    if moment.sends("follow") {
+fn at_follower(context: &EventContext, follower: &Follower) -> Option<Text> {
+    let sends = context.sent().any(|(_, sent)| matches!(sent, &Message::Request { .. }));
+    if context.sends("follow") {
         let position = follower.position();
         return Some(say!(
             "The indexer subscribes to the binlog from position {position}",
             "同步程序从位点 {position} 起订阅 binlog"
         ));
     }
-    if let Some(Checkpoint { position, .. }) = moment.durable() {
+    if let Some(Checkpoint { position, .. }) = context.durable() {
         return Some(say!("The indexer saves binlog position {position}", "同步程序保存了位点 {position}"));
     }
-    if let Some(Timer::Timeout(number)) = moment.fired() {
+    if let Some(Timer::Timeout(number)) = context.fired() {
         return Some(match sends {
             true => {
                 say!("Change {number} is still pending, so the indexer retries", "变更 {number} 还没完成，同步程序重发")
@@ -204,8 +204,8 @@ fn at_follower(moment: &Moment, follower: &Follower) -> Option<Text> {
             false => say!("The last retry of change {number} fails", "变更 {number} 的最后一次同步尝试也失败了"),
         });
     }
-    let (before, _) = moment.ran::<Follower>()?;
-    match moment.delivered()? {
+    let (before, _) = context.ran::<Follower>()?;
+    match context.delivered()? {
         Message::Store(_) => Some(match follower.changes() - before.changes() {
             0 => {
                 Text::new("The indexer finds nothing to index in this binlog event", "这条 binlog 里没有需要同步的内容")
@@ -236,9 +236,9 @@ fn at_follower(moment: &Moment, follower: &Follower) -> Option<Text> {
     }
 }
 
-fn at_master(moment: &Moment) -> Option<Text> {
-    let Message::FailReplica { .. } = moment.delivered()? else { return None };
-    Some(match moment.writes("cluster-state") {
+fn at_master(context: &EventContext) -> Option<Text> {
+    let Message::FailReplica { .. } = context.delivered()? else { return None };
+    Some(match context.writes("cluster-state") {
         true => Text::new("The master removes the replica from the in-sync set", "主节点把副本移出同步副本集合"),
         false => Text::new(
             "The master node rejects the request: the sender's primary term is stale",

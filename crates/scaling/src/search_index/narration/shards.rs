@@ -9,14 +9,14 @@ use super::super::tables::{Document, Product};
 use super::listed;
 use faultline_protocol::prelude::*;
 
-pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Text> {
-    if moment.step().kind == StepKind::Start {
+pub(super) fn at_index(context: &EventContext, index: &Index, here: &Text) -> Option<Text> {
+    if context.step().kind == StepKind::Start {
         let found = listed(&index.shard().hits());
         return Some(say!("{here} starts with {found}", "{here:#}启动，现有数据：{}", found.zh));
     }
-    let acknowledges = moment.sends("written");
-    if let Some(Record::Operation(_)) = moment.durable() {
-        return Some(match (acknowledges, moment.sends("replicate")) {
+    let acknowledges = context.sends("written");
+    if let Some(Record::Operation(_)) = context.durable() {
+        return Some(match (acknowledges, context.sends("replicate")) {
             (true, _) => {
                 say!("The translog is fsynced, and {here} acknowledges the write", "translog 已落盘，{here:#}确认写入")
             }
@@ -27,7 +27,7 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
             _ => say!("{here} has fsynced its translog", "{here:#}的 translog 已落盘"),
         });
     }
-    match moment.fired() {
+    match context.fired() {
         Some(Timer::Refresh) => {
             let found = listed(&index.shard().hits());
             return Some(match acknowledges {
@@ -41,7 +41,7 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
                 }
             });
         }
-        Some(Timer::Replica) if moment.sends("fail-replica") => {
+        Some(Timer::Replica) if context.sends("fail-replica") => {
             return Some(say!(
                 "Replication times out. {here} can't acknowledge until the master marks the replica out of sync",
                 "复制超时。必须等主节点把该副本移出同步集合，{here:#}才能确认写入"
@@ -55,15 +55,15 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
         }
         _ => {}
     }
-    let (before, _) = moment.ran::<Index>()?;
-    match *moment.delivered()? {
+    let (before, _) = context.ran::<Index>()?;
+    match *context.delivered()? {
         Message::Request { .. } if !index.is_primary() => Some(say!(
             "{here} is not the primary according to its local state, so it queries the master",
             "{here:#}认为自己不是主分片，向主节点查询"
         )),
         Message::Request { request: Request::Write { id, body, condition }, .. } => {
             let last = before.shard().get(id);
-            match index.shard().get(id).filter(|_| moment.writes("operation")) {
+            match index.shard().get(id).filter(|_| context.writes("operation")) {
                 Some(operation) => {
                     let mut said = accepted(operation, last, body, condition, here);
                     if index.settings.refresh == Refresh::Forced {
@@ -97,7 +97,7 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
         Message::Request { request: Request::Fetch(_), .. } => {
             Some(Text::new("A GET by ID is real-time: it needs no refresh", "按 ID 查询是实时的，无需等待刷新"))
         }
-        Message::Replicate(_) if moment.sends("stale-term") => {
+        Message::Replicate(_) if context.sends("stale-term") => {
             Some(say!("{here} rejects a write from a stale primary term", "{here:#}拒绝了旧任期的写入"))
         }
         Message::Replicated(_) if acknowledges => Some(say!(

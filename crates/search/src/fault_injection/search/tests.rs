@@ -44,7 +44,8 @@ fn a_forked_run_equals_a_fresh_run_of_its_faults() {
             merging: false,
             ..SearchParameters::of(link.scenario)
         });
-        let (topology, seed, until) = (search.trial.topology().clone(), search.ask.scenario.seed, search.trial.until());
+        let (topology, seed, until) =
+            (search.trial.topology().clone(), search.parameters.scenario.seed, search.trial.until());
         let mut runs = 0;
         while search.progress.standing == SearchStatus::Searching && search.progress.runs < 1_500 {
             let depth = search.branches.len();
@@ -61,9 +62,9 @@ fn a_forked_run_equals_a_fresh_run_of_its_faults() {
 }
 
 /// The states that a search passes, apart from their timers' deadlines, and its steps. `None` if it takes too many.
-fn reached(ask: SearchParameters, keeps_deadlines: bool) -> Option<(BTreeSet<u64>, u64)> {
-    let (mut search, mut states) = (Search { keeps_deadlines, ..Search::new(ask) }, BTreeSet::new());
-    while search.go_on(1) == SearchStatus::Searching {
+fn reached(parameters: SearchParameters, keeps_deadlines: bool) -> Option<(BTreeSet<u64>, u64)> {
+    let (mut search, mut states) = (Search { keeps_deadlines, ..Search::new(parameters) }, BTreeSet::new());
+    while search.run_slice(1) == SearchStatus::Searching {
         let branch = search.branches.last().filter(|branch| branch.untried.is_empty());
         let settled =
             branch.filter(|branch| is_between_instants(&branch.driver) && !branch.driver.is_awaiting_faults());
@@ -81,11 +82,12 @@ fn compare_inactive_timers(link: &str, faults: &str) -> Option<bool> {
     let budget = Budget::read(faults, None, scenario.protocol, &scenario.protocol.topology(&scenario.values));
     let budget = budget.unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     // Without monitors, no violation ends the search or changes its states.
-    let ask = SearchParameters { budget, properties: Vec::new(), ..SearchParameters::of(scenario) };
-    let (all, steps) = reached(ask.clone(), true)?;
-    let (reduced, reduced_steps) = reached(ask.clone(), false).expect("it takes no longer");
+    let parameters = SearchParameters { budget, properties: Vec::new(), ..SearchParameters::of(scenario) };
+    let (all, steps) = reached(parameters.clone(), true)?;
+    let (reduced, reduced_steps) = reached(parameters.clone(), false).expect("it takes no longer");
     assert_eq!(all.difference(&reduced).count(), 0, "{link}, {faults}");
-    let shares = Share::among(2).map(|share| reached(ask.clone().shared(share), false).expect("it takes no longer"));
+    let shares =
+        Share::among(2).map(|share| reached(parameters.clone().shared(share), false).expect("it takes no longer"));
     let shared: BTreeSet<u64> = shares.flat_map(|(states, _)| states).collect();
     assert_eq!(all.difference(&shared).count(), 0, "two workers, {link}, {faults}");
     Some(reduced_steps < steps)

@@ -159,9 +159,9 @@ mod zookeeper_lock {
 fn a_search_runs_long_enough_for_a_lease_to_expire() {
     let link = Link::read("1/redis-lock-pause?lease=60s&faults=none", Catalogue(CATALOGUE));
     let link = link.unwrap_or_else(|error| panic!("{}", error.sentence()));
-    let question = SearchRequest::of(&link).with_kinds([FaultKind::Pause], 1);
-    let ask = question.ask(Catalogue(CATALOGUE)).unwrap_or_else(|error| panic!("{}", error.sentence()));
-    let (progress, found) = Search::new(ask).finish();
+    let request = SearchRequest::of(&link).with_kinds([FaultKind::Pause], 1);
+    let parameters = request.parameters(Catalogue(CATALOGUE)).unwrap_or_else(|error| panic!("{}", error.sentence()));
+    let (progress, found) = Search::new(parameters).finish();
     let [found] = &found[..] else { panic!("{progress:?}") };
     let [Fault::Pause { lasting, .. }] = found.added[..] else { panic!("{:?}", found.added) };
     assert!(lasting >= Span::seconds(55), "{}", found.link());

@@ -5,9 +5,10 @@ use crate::random_walk::Exploring;
 
 /// A search for every safety and liveness property.
 fn of_all_properties(link: &str, faults: &str, at_most: u8) -> SearchParameters {
-    let ask = ask(link, "", faults, at_most);
-    let properties = ask.scenario.properties().filter(|property| property.kind != PropertyKind::Sometimes).collect();
-    SearchParameters { properties, aim: StopCondition::Each, ..ask }
+    let search_parameters = parameters(link, "", faults, at_most);
+    let properties =
+        search_parameters.scenario.properties().filter(|property| property.kind != PropertyKind::Sometimes).collect();
+    SearchParameters { properties, aim: StopCondition::Each, ..search_parameters }
 }
 
 /// Compares a search with the unpruned one, and returns its counterexamples.
@@ -33,7 +34,7 @@ fn merging_changes_no_verdict() {
         ("1/3pc?participants=2&until=8s&termination=on", "crash,cut", 1),
         ("1/3pc?participants=2&until=8s&decision-retry=10s", "drop", 2),
     ] {
-        assert_same_as_unpruned(SearchParameters { aim: StopCondition::Each, ..ask(link, "", faults, at_most) });
+        assert_same_as_unpruned(SearchParameters { aim: StopCondition::Each, ..parameters(link, "", faults, at_most) });
     }
 }
 
@@ -47,7 +48,7 @@ fn merging_held_messages_and_inboxes_changes_no_counterexample() {
         ("1/idempotent-request?on-timeout=query-give-up&until=20s", "delay,twice", 1),
         ("1/memcached-lock?lease=3s&work=500ms&think=0ms&retry=500ms&until=6s", "pause:c1", 1),
     ] {
-        let with = SearchParameters { aim: StopCondition::Each, ..ask(link, "", faults, at_most) };
+        let with = SearchParameters { aim: StopCondition::Each, ..parameters(link, "", faults, at_most) };
         assert!(!assert_same_as_unpruned(with).is_empty(), "{link}");
     }
 }
@@ -68,18 +69,18 @@ fn shares_find_the_same_counterexamples_as_one_search() {
         ("1/2pc?participants=2&until=3s&mistake=reply-before-fsync", "power=1,restart=1,drop=1", 3),
         ("1/3pc?participants=2&until=8s&termination=on", "cut=1,drop=1", 2),
     ] {
-        let ask = of_all_properties(link, faults, at_most);
-        let account = |share| {
-            let mut search = Search::new(ask.clone().shared(share));
-            while search.go_on(u32::MAX) == SearchStatus::Searching {}
-            Account::of(&search)
+        let parameters = of_all_properties(link, faults, at_most);
+        let report = |share| {
+            let mut search = Search::new(parameters.clone().shared(share));
+            while search.run_slice(u32::MAX) == SearchStatus::Searching {}
+            Report::of(&search)
         };
-        let alone = account(Share::WHOLE);
+        let alone = report(Share::WHOLE);
         assert!(!alone.breaks.is_empty(), "{link}");
         for workers in [2, 3] {
-            let shares: Vec<Account> = Share::among(workers).map(account).collect();
+            let shares: Vec<Report> = Share::among(workers).map(report).collect();
             let (together, _) =
-                Exploring::together(&shares.iter().map(|share| (share, true)).collect::<Vec<_>>(), &ask);
+                Exploring::together(&shares.iter().map(|share| (share, true)).collect::<Vec<_>>(), &parameters);
             assert_eq!(together.breaks, alone.breaks, "{workers} workers, {link}");
         }
     }

@@ -3,8 +3,8 @@
 
 use super::*;
 use faultline_protocol::parameter::{Choice, Value};
-use faultline_sim::fault::Place;
-use faultline_sim::name::Moment;
+use faultline_sim::fault::InjectionPoint;
+use faultline_sim::name::Anchor;
 use faultline_sim::random::draw;
 use faultline_sim::time::Span;
 use faultline_sim::trace::NodeId;
@@ -15,22 +15,22 @@ fn random_index(purpose: &str, name: &[u64], count: usize) -> usize {
 }
 
 /// The events of a run that a fault can be anchored to.
-fn moments(run: &Run) -> Vec<Moment> {
-    run.trace.steps.iter().filter_map(|step| run.trace.moment(step.kind)).collect()
+fn anchors(run: &Run) -> Vec<Anchor> {
+    run.trace.steps.iter().filter_map(|step| run.trace.anchor(step.kind)).collect()
 }
 
 /// A fault of this kind at a random point in the run.
 fn random_fault(kind: FaultKind, run: &Run, name: &[u64]) -> Fault {
-    let moments = moments(run);
-    let moment = moments[random_index("moment", name, moments.len())];
-    let sides = [Place::Before(moment), Place::After(moment)];
+    let moments = anchors(run);
+    let anchor = moments[random_index("moment", name, moments.len())];
+    let sides = [InjectionPoint::Before(anchor), InjectionPoint::After(anchor)];
     let instants = run.trace.events.iter().map(|step| run.trace.steps[*step as usize].at).collect::<Vec<_>>();
     let after = |what| {
         instants[random_index(what, name, instants.len())] + Span::micros(random_index("offset", name, 1_200) as u64)
     };
-    let (node, place) = match random_index("anchored", name, 3) {
-        0 => (NodeId(random_index("node", name, run.topology.nodes.len()) as u8), Place::At(after("instant"))),
-        side => (moment.node(), sides[side - 1]),
+    let (node, point) = match random_index("anchored", name, 3) {
+        0 => (NodeId(random_index("node", name, run.topology.nodes.len()) as u8), InjectionPoint::At(after("instant"))),
+        side => (anchor.node(), sides[side - 1]),
     };
     // Prefer datagrams; fall back to messages on connections.
     let has_datagrams = run.trace.messages.iter().any(|message| !message.connected);
@@ -39,13 +39,13 @@ fn random_fault(kind: FaultKind, run: &Run, name: &[u64]) -> Fault {
     let message = candidates[random_index("message", name, candidates.len())].name;
     let span = Span::micros([100, 700, 3_000, 1_001_000, 4_000_000][random_index("span", name, 5)]);
     match kind {
-        FaultKind::Crash => Fault::Crash { node, place },
-        FaultKind::PowerLoss => Fault::PowerLoss { node, place, kept: random_index("kept", name, 2) as u32 },
-        FaultKind::Restart => Fault::Restart { node, place: Place::At(after("restart")) },
+        FaultKind::Crash => Fault::Crash { node, place: point },
+        FaultKind::PowerLoss => Fault::PowerLoss { node, place: point, kept: random_index("kept", name, 2) as u32 },
+        FaultKind::Restart => Fault::Restart { node, place: InjectionPoint::At(after("restart")) },
         FaultKind::Drop => Fault::Drop { message },
         FaultKind::Duplicate => Fault::Duplicate { message, after: span },
         FaultKind::Delay => Fault::Delay { message, by: span },
-        FaultKind::Pause => Fault::Pause { node, place, lasting: span },
+        FaultKind::Pause => Fault::Pause { node, place: point, lasting: span },
         _ => {
             let rest = (0..run.topology.nodes.len() as u8).map(NodeId).filter(|other| *other != node).collect();
             let groups = vec![vec![node], rest];
@@ -58,9 +58,9 @@ fn random_fault(kind: FaultKind, run: &Run, name: &[u64]) -> Fault {
 /// violations.
 fn cross_check(link: &str, kinds: &[FaultKind], in_all: u8, lists: u64) -> usize {
     let budget = Budget::new(kinds.iter().map(|kind| Allowance::of(*kind, 1)).collect(), in_all);
-    let ask = SearchParameters { aim: StopCondition::Each, budget, ..ask(link, "", "crash", 1) };
-    let scenario = ask.scenario.clone();
-    let (progress, found) = Search::new(ask).finish();
+    let search_parameters = SearchParameters { aim: StopCondition::Each, budget, ..parameters(link, "", "crash", 1) };
+    let scenario = search_parameters.scenario.clone();
+    let (progress, found) = Search::new(search_parameters).finish();
     assert_eq!(progress.not_replayed, 0);
     found.iter().for_each(assert_minimal_and_replayable);
     let fault_free = Run::of(scenario.clone());
@@ -68,23 +68,23 @@ fn cross_check(link: &str, kinds: &[FaultKind], in_all: u8, lists: u64) -> usize
     for list in 0..lists {
         let mut run = None;
         let mut faults: Vec<Fault> = Vec::new();
-        for place in 0..u64::from(in_all) {
-            let kind = kinds[(random_index("kind", &[list], kinds.len()) + place as usize) % kinds.len()];
+        for index in 0..u64::from(in_all) {
+            let kind = kinds[(random_index("kind", &[list], kinds.len()) + index as usize) % kinds.len()];
             // If the faulted run sends no datagrams, pick from the fault-free run.
             let sends_datagrams = |run: &&Run| run.trace.messages.iter().any(|message| !message.connected);
             faults.push(random_fault(
                 kind,
                 run.as_ref().filter(sends_datagrams).unwrap_or(&fault_free),
-                &[list, place],
+                &[list, index],
             ));
             run = Some(Run::of(Scenario { faults: faults.clone(), ..scenario.clone() }));
         }
-        for judged in run.iter().flat_map(|run| &run.verdicts) {
-            if judged.property.kind == PropertyKind::Always && matches!(judged.verdict, Verdict::Violated { .. }) {
+        for result in run.iter().flat_map(|run| &run.verdicts) {
+            if result.property.kind == PropertyKind::Always && matches!(result.verdict, Verdict::Violated { .. }) {
                 violations += 1;
                 let link = Link::of(Scenario { faults: faults.clone(), ..scenario.clone() }).to_string();
-                let known = found.iter().any(|found| found.property.id == judged.property.id);
-                assert!(known, "{link} violates {}, which the search missed", judged.property.id);
+                let known = found.iter().any(|found| found.property.id == result.property.id);
+                assert!(known, "{link} violates {}, which the search missed", result.property.id);
             }
         }
     }

@@ -19,7 +19,7 @@ mod two_phase_commit {
         assert_safe("1/2pc?participants=2&until=5s", "", "twice,delay,cut,oneway,pause,power", 1);
     }
 
-    /// A heuristic decision for a prepared participant is a guess. Budget: one intervention.
+    /// A heuristic decision for a prepared participant is a guess. Budget: one custom fault.
     #[test]
     fn one_heuristic_decision_violates_safety() {
         for key in ["do.force-abort", "do.force-abort:p3"] {

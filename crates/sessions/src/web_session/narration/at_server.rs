@@ -17,17 +17,17 @@ fn key_name(key: &str) -> Text {
 }
 
 impl Event<'_> {
-    pub(super) fn request_at_server(&self, ask: &HttpRequest) -> Option<Text> {
+    pub(super) fn request_at_server(&self, request: &HttpRequest) -> Option<Text> {
         let here = self.here;
-        if let Action::LogIn { user } = ask.action {
+        if let Action::LogIn { user } = request.action {
             return Some(say!(
                 "{here} authenticates User {user} and creates a session",
                 "用户 {user} 认证通过，{here:#}创建会话"
             ));
         }
-        let session = session_name(ask.cookie.as_ref().map_or(SessionId(0), Cookie::id));
-        if let Some(answer) = self.response() {
-            return Some(self.immediate_response(ask, &session, &answer));
+        let session = session_name(request.cookie.as_ref().map_or(SessionId(0), Cookie::id));
+        if let Some(response) = self.response() {
+            return Some(self.immediate_response(request, &session, &response));
         }
         if let Some(command) = self.command() {
             return Some(match command {
@@ -57,7 +57,7 @@ impl Event<'_> {
             Storage::Token => {
                 say!("{here} accepts the token and reads the session from it", "{here:#}接受令牌，从中读出会话")
             }
-            _ if ask.action == Action::LogOut => say!(
+            _ if request.action == Action::LogOut => say!(
                 "{here} invalidates {session} and waits for its peers to acknowledge",
                 "{here:#}删除{session:#}，并等待其他服务器确认"
             ),
@@ -65,13 +65,13 @@ impl Event<'_> {
         })
     }
 
-    fn immediate_response(&self, ask: &HttpRequest, session: &Text, answer: &HttpResponse) -> Text {
+    fn immediate_response(&self, request: &HttpRequest, session: &Text, response: &HttpResponse) -> Text {
         let here = self.here;
-        let token = ask.cookie.as_ref().and_then(|cookie| match &cookie.holds {
+        let token = request.cookie.as_ref().and_then(|cookie| match &cookie.holds {
             Holds::Token(token) => Some(token),
             Holds::Identifier(_) => None,
         });
-        match (&answer.page, token) {
+        match (&response.page, token) {
             (Page::PleaseLogIn, Some(token)) => match token.key {
                 None => say!("{here} rejects the unsigned token", "令牌没有签名，{here:#}拒绝接受"),
                 Some(key) => say!(
@@ -134,7 +134,7 @@ impl Event<'_> {
         }
         let count = self.replications();
         let peers = counted(count, "peer", "节点");
-        Some(match (self.response().map(|answer| answer.page), self.settings.keeping, count) {
+        Some(match (self.response().map(|response| response.page), self.settings.keeping, count) {
             (Some(Page::PleaseLogIn), ..) => {
                 say!(
                     "The session was invalidated while {here} was processing {request}",
@@ -167,7 +167,7 @@ impl Event<'_> {
 
     /// Whether the request changed an attribute without calling `setAttribute`.
     fn mutated_in_place(&self, number: u32) -> bool {
-        let action = role::<Server>(self.moment.before, self.node).and_then(|server| server.action(number));
+        let action = role::<Server>(self.context.before, self.node).and_then(|server| server.action(number));
         self.settings.mistake == Mistake::ChangesInPlace && matches!(action, Some(Action::Add { .. }))
     }
 
@@ -181,7 +181,7 @@ impl Event<'_> {
 
     fn redis_reply(&self, number: u32, reply: &Reply) -> Text {
         let (here, uses_tokens) = (self.here, self.settings.keeping == Storage::Token);
-        match (reply, self.response().map(|answer| answer.page), self.command()) {
+        match (reply, self.response().map(|response| response.page), self.command()) {
             (_, None, Some(Command::Del { .. })) => {
                 say!("{here} deletes the session to log the user out", "用户登出，{here:#}删除会话")
             }

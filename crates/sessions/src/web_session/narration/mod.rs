@@ -15,18 +15,19 @@ use faultline_protocol::prelude::*;
 use faultline_sim::node::Node;
 use std::sync::Arc;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let step = moment.step();
-    let settings = *role::<Browser>(moment.after, NodeId(0)).or(role::<Browser>(moment.before, NodeId(0)))?.settings();
-    let event = Event { moment, node: step.node, here: &moment.display_name(step.node), settings };
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let step = context.step();
+    let settings =
+        *role::<Browser>(context.after, NodeId(0)).or(role::<Browser>(context.before, NodeId(0)))?.settings();
+    let event = Event { context, node: step.node, here: &context.display_name(step.node), settings };
     match step.kind {
         StepKind::Start => event.started(),
         StepKind::Deliver(message) => {
-            let message = moment.trace.message(message);
+            let message = context.trace.message(message);
             event.delivered(message.name.from, message.payload.get()?)
         }
         StepKind::Fire(timer) => {
-            let payload = &moment.trace.local(timer).payload;
+            let payload = &context.trace.local(timer).payload;
             match (payload.get::<Click>(), payload.get::<ServerTimer>()) {
                 (Some(_), _) => event.user_action(),
                 (_, Some(timer)) => event.server_timer(*timer),
@@ -34,7 +35,7 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
             }
         }
         StepKind::Durable(record) => {
-            let (keys, here) = (moment.trace.local(record).payload.get::<Keys>(), event.here);
+            let (keys, here) = (context.trace.local(record).payload.get::<Keys>(), event.here);
             keys.map(|_| say!("{here} has persisted its signing keys", "{here:#}的密钥已落盘"))
         }
         StepKind::Disconnected(peer) => event.disconnected(peer),
@@ -70,7 +71,7 @@ fn counted(count: usize, noun: &str, zh: &str) -> Text {
 
 /// An event at its node.
 struct Event<'a> {
-    moment: &'a Moment<'a>,
+    context: &'a EventContext<'a>,
     node: NodeId,
     here: &'a Text,
     settings: Settings,
@@ -79,12 +80,12 @@ struct Event<'a> {
 impl Event<'_> {
     /// The first message sent in this event that `wanted` accepts.
     fn sent<T>(&self, wanted: impl Fn(NodeId, &Message) -> Option<T>) -> Option<T> {
-        self.moment.sent().find_map(|(to, message)| wanted(to, message))
+        self.context.sent().find_map(|(to, message)| wanted(to, message))
     }
 
     /// The HTTP response sent in this event.
     fn response(&self) -> Option<HttpResponse> {
-        self.sent(|_, message| if let Message::Answer(answer) = message { Some(answer.clone()) } else { None })
+        self.sent(|_, message| if let Message::Answer(response) = message { Some(response.clone()) } else { None })
     }
 
     /// The Redis command sent in this event.
@@ -96,15 +97,15 @@ impl Event<'_> {
     }
 
     fn server(&self) -> Option<&Server> {
-        role::<Server>(self.moment.after, self.node)
+        role::<Server>(self.context.after, self.node)
     }
 
     fn started(&self) -> Option<Text> {
         let here = self.here;
-        if self.moment.step().at == Instant::START {
+        if self.context.step().at == Instant::START {
             return (self.node == NodeId(0)).then(|| self.premise());
         }
-        if let Some(store) = role::<Store>(self.moment.after, self.node) {
+        if let Some(store) = role::<Store>(self.context.after, self.node) {
             return Some(match store.keys().all().count() {
                 0 => Text::new("Redis restarts with no data", "Redis 重启，内存中没有数据"),
                 count => {
@@ -153,17 +154,17 @@ impl Event<'_> {
     }
 
     fn delivered(&self, from: NodeId, message: &Message) -> Option<Text> {
-        let (here, sender) = (self.here, &self.moment.display_name(from));
+        let (here, sender) = (self.here, &self.context.display_name(from));
         match message {
-            Message::Ask(ask) if self.server().is_some() => self.request_at_server(ask),
-            Message::Ask(ask) => Some(self.routed(ask)),
-            Message::Answer(answer) if self.settings.place(from).is_some() => Some(match answer.page {
+            Message::Ask(request) if self.server().is_some() => self.request_at_server(request),
+            Message::Ask(request) => Some(self.routed(request)),
+            Message::Answer(response) if self.settings.place(from).is_some() => Some(match response.page {
                 Page::Error => {
                     say!("{here} forwards the error page from {sender}", "{here:#}转发{sender:#}返回的错误页")
                 }
                 _ => say!("{here} forwards the response from {sender}", "{here:#}转发{sender:#}的响应"),
             }),
-            Message::Answer(answer) => self.response_at_browser(answer),
+            Message::Answer(response) => self.response_at_browser(response),
             Message::Join => Some(say!("{here} adds {sender} to the pool", "{here:#}开始向{sender:#}转发请求")),
             Message::Leave => {
                 Some(say!("{here} stops routing requests to {sender}", "{here:#}不再向{sender:#}转发请求"))
@@ -175,7 +176,8 @@ impl Event<'_> {
 
     fn user_action(&self) -> Option<Text> {
         let here = self.here;
-        let action = self.sent(|_, message| if let Message::Ask(ask) = message { Some(ask.action) } else { None })?;
+        let action =
+            self.sent(|_, message| if let Message::Ask(request) = message { Some(request.action) } else { None })?;
         let tabs = self.settings.tabs;
         Some(match action {
             Action::LogIn { .. } => say!("{here} logs in with a username and password", "{here:#}输入用户名和密码登录"),
@@ -191,18 +193,18 @@ impl Event<'_> {
         })
     }
 
-    fn response_at_browser(&self, answer: &HttpResponse) -> Option<Text> {
+    fn response_at_browser(&self, response: &HttpResponse) -> Option<Text> {
         let here = self.here;
-        if is_foreign(answer.number) {
-            return Some(self.response_to_attacker(answer));
+        if is_foreign(response.number) {
+            return Some(self.response_to_attacker(response));
         }
-        let before = role::<Browser>(self.moment.before, self.node)?;
+        let before = role::<Browser>(self.context.before, self.node)?;
         let is_logging_out = matches!(before.login_state(), LoginState::LoggingOut | LoginState::LoggedOut);
-        Some(match &answer.page {
+        Some(match &response.page {
             Page::Shows { session, .. } => {
                 let (count, shown) = (session.contents.count(), items(session.contents.count()));
                 let missing = before.confirmed().map_or(0, |(_, confirmed)| session.contents.lacks(&confirmed));
-                match &answer.cookie {
+                match &response.cookie {
                     SetCookie::Set(cookie) if cookie.bytes() > COOKIE_BYTES_MAX => {
                         let bytes = cookie.bytes();
                         say!(
@@ -239,10 +241,10 @@ impl Event<'_> {
         })
     }
 
-    fn response_to_attacker(&self, answer: &HttpResponse) -> Text {
+    fn response_to_attacker(&self, response: &HttpResponse) -> Text {
         let here = self.here;
-        match &answer.page {
-            Page::Shows { session, .. } if session.user != user_of(answer.number) => {
+        match &response.page {
+            Page::Shows { session, .. } if session.user != user_of(response.number) => {
                 let owner = session.user;
                 say!(
                     "The forged cookie is accepted: {here} sees User {owner}'s page",
@@ -259,12 +261,12 @@ impl Event<'_> {
         }
     }
 
-    fn routed(&self, ask: &HttpRequest) -> Text {
-        let (here, request) = (self.here, request_name(ask.number));
+    fn routed(&self, http_request: &HttpRequest) -> Text {
+        let (here, request) = (self.here, request_name(http_request.number));
         let Some(to) = self.sent(|to, message| matches!(message, Message::Ask(_)).then_some(to)) else {
             return say!("{here} has no server available, so {request} fails", "没有可用的服务器，{request:#}失败");
         };
-        let (server, route) = (self.moment.display_name(to), self.settings.route(ask.cookie.as_ref()));
+        let (server, route) = (self.context.display_name(to), self.settings.route(http_request.cookie.as_ref()));
         match self.settings.routing {
             Routing::Cookie if route.is_some() && route == self.settings.place(to) => {
                 say!(
@@ -290,8 +292,8 @@ impl Event<'_> {
     }
 
     fn disconnected(&self, peer: NodeId) -> Option<Text> {
-        let (here, peer) = (self.here, self.moment.display_name(peer));
-        if role::<Browser>(self.moment.after, self.node).is_some() {
+        let (here, peer) = (self.here, self.context.display_name(peer));
+        if role::<Browser>(self.context.after, self.node).is_some() {
             return Some(say!("{here} loses the connection to {peer}", "{here:#}与{peer:#}的连接断开"));
         }
         let retries = self.sent(|_, message| matches!(message, Message::Ask(_)).then_some(())).is_some();
@@ -320,12 +322,12 @@ impl Event<'_> {
         if let Some(attack) = self.attack() {
             return Some(attack);
         }
-        if let Some(before) = role::<Store>(self.moment.before, self.node) {
+        if let Some(before) = role::<Store>(self.context.before, self.node) {
             let keys = counted(before.keys().all().count(), "key", "键");
-            let is_down = role::<Store>(self.moment.after, self.node).is_none();
+            let is_down = role::<Store>(self.context.after, self.node).is_none();
             return is_down.then(|| say!("Redis crashes with {keys} in memory", "Redis 宕机，当时内存里有{keys:#}"));
         }
-        let before = role::<Server>(self.moment.before, self.node)?;
+        let before = role::<Server>(self.context.before, self.node)?;
         let count = before.sessions().count();
         let sessions = counted(count, "session", "会话");
         let Some(after) = self.server() else {
@@ -353,8 +355,9 @@ impl Event<'_> {
     /// A replayed or forged cookie.
     fn attack(&self) -> Option<Text> {
         let here = self.here;
-        let ask = self.sent(|_, message| if let Message::Ask(ask) = message { Some(ask.clone()) } else { None })?;
-        Some(match ask.cookie.is_some_and(|cookie| cookie.id() == SessionId(0)) {
+        let request =
+            self.sent(|_, message| if let Message::Ask(request) = message { Some(request.clone()) } else { None })?;
+        Some(match request.cookie.is_some_and(|cookie| cookie.id() == SessionId(0)) {
             true => say!("{here} sends a request with a forged cookie", "{here:#}用伪造的 Cookie 发出请求"),
             false => say!("An attacker replays {here}'s last cookie", "攻击者重放{here:#}最近的 Cookie"),
         })

@@ -9,12 +9,12 @@ impl Event<'_> {
     /// The server that this event fetches a session from.
     pub(super) fn fetch_source(&self) -> Option<Text> {
         let holder = self.sent(|to, message| matches!(message, Message::Peer(Peer::Fetch { .. })).then_some(to))?;
-        Some(self.moment.display_name(holder))
+        Some(self.context.display_name(holder))
     }
 
     /// The number of deltas and backups sent in this event.
     pub(super) fn replications(&self) -> usize {
-        let sent = self.moment.sent();
+        let sent = self.context.sent();
         sent.filter(|(_, message)| matches!(message, Message::Peer(Peer::Delta { .. } | Peer::Copy { .. }))).count()
     }
 
@@ -22,8 +22,8 @@ impl Event<'_> {
         let here = self.here;
         Some(match peer {
             Peer::Delta { id, .. } => {
-                let before = role::<Server>(self.moment.before, self.node)?.kept(*id);
-                let (after, session) = (self.server()?.kept(*id)?, session_name(*id));
+                let before = role::<Server>(self.context.before, self.node)?.local_session(*id);
+                let (after, session) = (self.server()?.local_session(*id)?, session_name(*id));
                 match before.map(|before| after.session.contents.lacks(&before.session.contents)) {
                     None => say!("{here} stores a replica of {session}", "{here:#}保存{session:#}副本"),
                     Some(0) => say!("{here} updates its replica of {session}", "{here:#}更新{session:#}副本"),
@@ -45,7 +45,7 @@ impl Event<'_> {
                 None => say!("{sender} has acknowledged", "{sender:#}已确认"),
             },
             Peer::Whereabouts { id, located } => {
-                let (primary, session) = (self.moment.display_name(located.primary), session_name(*id));
+                let (primary, session) = (self.context.display_name(located.primary), session_name(*id));
                 say!("{here} records that {session} is stored on {primary}", "{here:#}记录：{session:#}在{primary:#}上")
             }
             Peer::Gone { id, .. } => {
@@ -56,7 +56,7 @@ impl Event<'_> {
                 let session = session_name(*id);
                 say!("{here} sends {session} to {sender}", "{here:#}把{session:#}发给{sender:#}")
             }
-            Peer::Fetched { session, .. } => match (session, self.response().map(|answer| answer.page)) {
+            Peer::Fetched { session, .. } => match (session, self.response().map(|response| response.page)) {
                 (Some(_), _) => {
                     say!("{here} receives the session and becomes its primary", "{here:#}拉取到会话，成为主副本")
                 }

@@ -32,6 +32,8 @@ pub struct LocalSession {
     pub session: Session,
     /// The last access time, by this server's wall clock.
     pub used: WallTime,
+    /// The role.
+    #[doc(alias = "role")]
     pub part: ReplicaRole,
 }
 
@@ -73,27 +75,27 @@ impl Server {
         number: u32,
         id: SessionId,
         read: Session,
-        ask: &HttpRequest,
+        request: &HttpRequest,
         turn: &mut Turn,
     ) {
-        let is_login = matches!(ask.action, Action::LogIn { .. });
+        let is_login = matches!(request.action, Action::LogIn { .. });
         let Some(now) = self.sessions.get(&id).map(|kept| kept.session).or(is_login.then_some(read)) else {
-            self.answer(number, Page::PleaseLogIn, turn);
+            self.respond(number, Page::PleaseLogIn, turn);
             return;
         };
-        let session = changed(now, ask.action);
+        let session = changed(now, request.action);
         let before = self.sessions.get(&id).map(|kept| kept.part);
-        let part = match self.settings.keeping {
+        let role = match self.settings.keeping {
             Storage::Backup => ReplicaRole::Primary { backup: self.pick_backup(before) },
             _ => ReplicaRole::Primary { backup: None },
         };
-        self.sessions.insert(id, LocalSession { session, used: turn.wall(), part });
+        self.sessions.insert(id, LocalSession { session, used: turn.wall(), part: role });
         let page = Page::Shows { id, session };
         // Replication sees `setAttribute` calls, not in-place mutations.
-        let is_set = self.settings.mistake != Mistake::ChangesInPlace || !matches!(ask.action, Action::Add { .. });
-        match (self.settings.keeping, part) {
+        let is_set = self.settings.mistake != Mistake::ChangesInPlace || !matches!(request.action, Action::Add { .. });
+        match (self.settings.keeping, role) {
             (Storage::AllToAll, _) => {
-                let attribute = match ask.action {
+                let attribute = match request.action {
                     Action::Add { attribute, .. } if is_set => Some((attribute, session.contents.attribute(attribute))),
                     _ => None,
                 };
@@ -102,11 +104,11 @@ impl Server {
                 let wait = if self.settings.synchronous { self.peers.clone() } else { SortedSet::default() };
                 self.respond_after_acks(number, wait, page, turn);
             }
-            (_, ReplicaRole::Primary { backup: Some(backup) }) if is_set || before != Some(part) => {
-                self.replicate_to(backup, number, id, session, before != Some(part), turn);
+            (_, ReplicaRole::Primary { backup: Some(backup) }) if is_set || before != Some(role) => {
+                self.replicate_to(backup, number, id, session, before != Some(role), turn);
                 self.respond_after_acks(number, [backup].into_iter().collect(), page, turn);
             }
-            _ => self.answer(number, page, turn),
+            _ => self.respond(number, page, turn),
         }
     }
 
@@ -149,7 +151,7 @@ impl Server {
     /// Responds once these peers have acknowledged.
     fn respond_after_acks(&mut self, number: u32, wait: SortedSet<NodeId>, page: Page, turn: &mut Turn) {
         if wait.is_empty() {
-            self.answer(number, page, turn);
+            self.respond(number, page, turn);
         } else if let Some(job) = self.jobs.get_mut(&number) {
             job.stage = Stage::Confirming(wait, page);
         }
@@ -162,7 +164,7 @@ impl Server {
             wait.remove(&by);
             if wait.is_empty() {
                 let page = page.clone();
-                self.answer(number, page, turn);
+                self.respond(number, page, turn);
             }
         }
     }
@@ -178,7 +180,7 @@ impl Server {
             let wait = if all { self.peers.clone() } else { SortedSet::default() };
             self.respond_after_acks(number, wait, goodbye, turn);
         } else {
-            self.answer(number, goodbye, turn);
+            self.respond(number, goodbye, turn);
         }
     }
 
@@ -247,7 +249,7 @@ impl Server {
     /// Becomes the primary of a fetched session. The backup stays where it was.
     fn fetched(&mut self, number: u32, from: NodeId, session: Option<Session>, turn: &mut Turn) {
         let Some(job) = self.jobs.get(&number).filter(|job| job.stage == Stage::Fetching(from)) else { return };
-        let id = super::session_of(&job.ask);
+        let id = super::session_of(&job.request);
         if let Some(session) = session {
             let backup = self.located.remove(&id).and_then(|located| located.backup).filter(|backup| *backup == from);
             self.insert_session(id, session, ReplicaRole::Primary { backup }, turn.wall());
@@ -289,7 +291,7 @@ impl Server {
             match stage {
                 Stage::Confirming(..) => self.on_ack(number, peer, turn),
                 Stage::Fetching(from) if from == peer => {
-                    let id = self.jobs.get(&number).map(|job| super::session_of(&job.ask));
+                    let id = self.jobs.get(&number).map(|job| super::session_of(&job.request));
                     if let Some(id) = id {
                         self.lookup_or_fetch(number, id, turn);
                     }
@@ -302,8 +304,8 @@ impl Server {
 
     /// Becomes the primary of each session that lost its other replica, and picks a new backup.
     fn re_replicate(&mut self, failed: NodeId, turn: &mut Turn) {
-        let had = |part: ReplicaRole| {
-            part == ReplicaRole::Primary { backup: Some(failed) } || part == ReplicaRole::Backup { primary: failed }
+        let had = |role: ReplicaRole| {
+            role == ReplicaRole::Primary { backup: Some(failed) } || role == ReplicaRole::Backup { primary: failed }
         };
         let unreplicated: Vec<SessionId> =
             self.sessions.iter().filter(|(_, kept)| had(kept.part)).map(|(id, _)| *id).collect();

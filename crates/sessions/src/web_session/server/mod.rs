@@ -42,7 +42,7 @@ enum Stage {
 #[derive(Clone, Debug, Serialize)]
 struct Job {
     balancer: NodeId,
-    ask: HttpRequest,
+    request: HttpRequest,
     stage: Stage,
     /// The request's own snapshot of the session.
     session: Option<Session>,
@@ -74,13 +74,13 @@ impl Server {
         self.sessions.iter().map(|(id, kept)| (*id, kept))
     }
 
-    pub fn kept(&self, id: SessionId) -> Option<&LocalSession> {
+    pub fn local_session(&self, id: SessionId) -> Option<&LocalSession> {
         self.sessions.get(&id)
     }
 
     /// The action of a request in progress.
     pub fn action(&self, number: u32) -> Option<Action> {
-        self.jobs.get(&number).map(|job| job.ask.action)
+        self.jobs.get(&number).map(|job| job.request.action)
     }
 
     /// The number of requests in progress.
@@ -97,14 +97,14 @@ impl Server {
         self.keys
     }
 
-    fn on_request(&mut self, balancer: NodeId, ask: &HttpRequest, turn: &mut Turn) {
-        let number = ask.number;
+    fn on_request(&mut self, balancer: NodeId, request: &HttpRequest, turn: &mut Turn) {
+        let number = request.number;
         if self.jobs.contains_key(&number) {
             return;
         }
-        let job = Job { balancer, ask: ask.clone(), stage: Stage::Working, session: None, commands: 0 };
+        let job = Job { balancer, request: request.clone(), stage: Stage::Working, session: None, commands: 0 };
         self.jobs.insert(number, job);
-        match (ask.action, ask.cookie.as_ref()) {
+        match (request.action, request.cookie.as_ref()) {
             (Action::LogIn { user }, _) => self.found(number, Some(Session::of(user)), turn),
             (_, Some(cookie)) => self.find(number, cookie, turn),
             (_, None) => self.found(number, None, turn),
@@ -134,8 +134,8 @@ impl Server {
         let Some(job) = self.jobs.get_mut(&number) else { return };
         job.session = session;
         job.stage = Stage::Working;
-        match (session, job.ask.action) {
-            (None, _) => self.answer(number, Page::PleaseLogIn, turn),
+        match (session, job.request.action) {
+            (None, _) => self.respond(number, Page::PleaseLogIn, turn),
             (Some(_), Action::LogOut) => self.log_out(number, turn),
             (Some(_), _) => turn.set(ServerTimer::Work(number), self.settings.work),
         }
@@ -143,16 +143,19 @@ impl Server {
 
     /// Saves the session after the handler has finished.
     fn on_processed(&mut self, number: u32, turn: &mut Turn) {
-        let Some(Job { ask, session: Some(read), stage: Stage::Working, .. }) = self.jobs.get(&number).cloned() else {
+        let Some(Job { request, session: Some(read), stage: Stage::Working, .. }) = self.jobs.get(&number).cloned()
+        else {
             return;
         };
-        let id = session_of(&ask);
+        let id = session_of(&request);
         match self.settings.keeping {
-            Storage::Memory | Storage::AllToAll | Storage::Backup => self.save_in_memory(number, id, read, &ask, turn),
-            Storage::Container | Storage::Above => self.save(number, id, changed(read, ask.action), turn),
+            Storage::Memory | Storage::AllToAll | Storage::Backup => {
+                self.save_in_memory(number, id, read, &request, turn)
+            }
+            Storage::Container | Storage::Above => self.save(number, id, changed(read, request.action), turn),
             Storage::Token => {
-                let session = changed(read, ask.action);
-                self.answer(number, Page::Shows { id, session }, turn);
+                let session = changed(read, request.action);
+                self.respond(number, Page::Shows { id, session }, turn);
             }
         }
     }
@@ -160,25 +163,25 @@ impl Server {
     /// Invalidates the session wherever it is stored.
     fn log_out(&mut self, number: u32, turn: &mut Turn) {
         let Some(job) = self.jobs.get(&number) else { return };
-        let id = session_of(&job.ask);
+        let id = session_of(&job.request);
         let goodbye = Page::Goodbye { id };
         if self.settings.mistake == Mistake::ClearsCookieOnly {
-            self.answer(number, goodbye, turn);
+            self.respond(number, goodbye, turn);
             return;
         }
         match self.settings.keeping {
             Storage::Memory | Storage::AllToAll | Storage::Backup => self.invalidate(number, id, turn),
             Storage::Container | Storage::Above => self.delete(number, id, turn),
             Storage::Token if self.settings.denylist => self.deny(number, id, turn),
-            Storage::Token => self.answer(number, goodbye, turn),
+            Storage::Token => self.respond(number, goodbye, turn),
         }
     }
 
-    fn answer(&mut self, number: u32, page: Page, turn: &mut Turn) {
+    fn respond(&mut self, number: u32, page: Page, turn: &mut Turn) {
         let Some(job) = self.jobs.remove(&number) else { return };
         turn.cancel(ServerTimer::NoStore(number));
         let cookie = match &page {
-            Page::Shows { id, session } => self.cookie(&job.ask, *id, *session, turn),
+            Page::Shows { id, session } => self.cookie(&job.request, *id, *session, turn),
             Page::PleaseLogIn | Page::Goodbye { .. } => SetCookie::Clear,
             Page::Error => SetCookie::Keep,
         };
@@ -187,14 +190,14 @@ impl Server {
     }
 
     /// A token is reissued with every page. A session ID is set at login, and again if its route changes.
-    fn cookie(&self, ask: &HttpRequest, id: SessionId, session: Session, turn: &Turn) -> SetCookie {
+    fn cookie(&self, request: &HttpRequest, id: SessionId, session: Session, turn: &Turn) -> SetCookie {
         let route = (self.settings.routing == Routing::Cookie).then_some(self.place);
         let holds = match self.settings.keeping {
             Storage::Token => Holds::Token(self.sign(id, session, turn.wall())),
             _ => Holds::Identifier(id),
         };
         let cookie = Cookie { holds, route };
-        match &ask.cookie {
+        match &request.cookie {
             Some(has) if *has == cookie => SetCookie::Keep,
             _ => SetCookie::Set(cookie),
         }
@@ -222,9 +225,9 @@ impl Server {
 }
 
 /// A request's session ID. A login creates one from its own request number.
-fn session_of(ask: &HttpRequest) -> SessionId {
-    match (ask.action, &ask.cookie) {
-        (Action::LogIn { .. }, _) | (_, None) => SessionId(ask.number),
+fn session_of(request: &HttpRequest) -> SessionId {
+    match (request.action, &request.cookie) {
+        (Action::LogIn { .. }, _) | (_, None) => SessionId(request.number),
         (_, Some(cookie)) => cookie.id(),
     }
 }
@@ -267,7 +270,7 @@ impl Role for Server {
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn) {
         match message {
-            Message::Ask(ask) => self.on_request(from, ask, turn),
+            Message::Ask(request) => self.on_request(from, request, turn),
             Message::Peer(peer) => self.on_peer_message(from, peer, turn),
             Message::Store(redis::message::Message::Answer { number, reply }) => {
                 self.on_redis_reply(*number, reply, turn)
@@ -279,7 +282,7 @@ impl Role for Server {
     fn fire(&mut self, timer: &ServerTimer, turn: &mut Turn) {
         match *timer {
             ServerTimer::Work(number) => self.on_processed(number, turn),
-            ServerTimer::NoStore(number) => self.answer(number, Page::Error, turn),
+            ServerTimer::NoStore(number) => self.respond(number, Page::Error, turn),
         }
     }
 

@@ -82,7 +82,7 @@ impl Server {
     /// Saves the session after a request. A read-only request only renews the TTL.
     pub(super) fn save(&mut self, number: u32, id: SessionId, session: Session, turn: &mut Turn) {
         let Some(job) = self.jobs.get(&number) else { return };
-        let (key, action) = (key_of(id), job.ask.action);
+        let (key, action) = (key_of(id), job.request.action);
         match (self.settings.keeping, action) {
             (Storage::Above, Action::LogIn { .. }) => {
                 let fields = session.fields().into_iter().chain([used()]).collect();
@@ -133,22 +133,22 @@ impl Server {
             return;
         };
         let Stage::Store(step) = job.stage else { return };
-        let (id, action) = (session_of(&job.ask), job.ask.action);
+        let (id, action) = (session_of(&job.request), job.request.action);
         turn.cancel(ServerTimer::NoStore(number));
         match (step, reply) {
-            (_, Reply::Failed(_)) => self.answer(number, Page::Error, turn),
+            (_, Reply::Failed(_)) => self.respond(number, Page::Error, turn),
             (Step::Loading, Reply::Text(text)) => self.found(number, Session::read(text), turn),
             (Step::Loading, Reply::Fields(fields)) if !fields.is_empty() => match Session::from_fields(fields) {
-                None => self.answer(number, Page::Error, turn),
+                None => self.respond(number, Page::Error, turn),
                 session => self.found(number, session, turn),
             },
             (Step::Loading, _) => self.found(number, None, turn),
             (Step::Asking(session), Reply::Integer(0)) => self.found(number, Some(session), turn),
             (Step::Asking(_), _) => self.found(number, None, turn),
             // The session was invalidated or expired meanwhile, so nothing is written.
-            (Step::Checking(_), Reply::Integer(0)) => self.answer(number, Page::Error, turn),
+            (Step::Checking(_), Reply::Integer(0)) => self.respond(number, Page::Error, turn),
             (Step::Renewing(_), Reply::Integer(0)) if self.settings.keeping == Storage::Container => {
-                self.answer(number, Page::PleaseLogIn, turn);
+                self.respond(number, Page::PleaseLogIn, turn);
             }
             (Step::Checking(session), _) => {
                 let set = self.settings.mistake != Mistake::ChangesInPlace;
@@ -160,7 +160,7 @@ impl Server {
                 self.renew(number, id, session, turn);
             }
             (Step::Saving(session) | Step::Renewing(session), _) => self.saved(number, id, session, turn),
-            (Step::Deleting, _) => self.answer(number, Page::Goodbye { id }, turn),
+            (Step::Deleting, _) => self.respond(number, Page::Goodbye { id }, turn),
         }
     }
 
@@ -169,7 +169,7 @@ impl Server {
             let kept = LocalSession { session, used: turn.wall(), part: ReplicaRole::Primary { backup: None } };
             self.sessions.insert(id, kept);
         }
-        self.answer(number, Page::Shows { id, session }, turn);
+        self.respond(number, Page::Shows { id, session }, turn);
     }
 }
 

@@ -14,27 +14,27 @@ use crate::components::messaging::{CLIENT, Event, narration as shared};
 use faultline_components::broker::message::Message as Brokered;
 use faultline_protocol::prelude::*;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let event = Narrator { moment, here: &moment.display_name(moment.step().node) };
-    match moment.step().kind {
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let event = Narrator { context, here: &context.display_name(context.step().node) };
+    match context.step().kind {
         StepKind::Start => event.start(),
         StepKind::Deliver(message) => {
-            event.deliver(&moment.display_name(moment.trace.message(message).name.from), moment.delivered()?)
+            event.deliver(&context.display_name(context.trace.message(message).name.from), context.delivered()?)
         }
         StepKind::Strike(_) => event.fault(),
         _ => {
-            if let Some(record) = moment.durable() {
+            if let Some(record) = context.durable() {
                 event.durable_at_sender(record)
-            } else if let Some(record) = moment.durable() {
+            } else if let Some(record) = context.durable() {
                 event.durable_at_notifier(record)
-            } else if let Some(timer) = moment.fired() {
+            } else if let Some(timer) = context.fired() {
                 Some(event.notifier_timer(*timer))
-            } else if let Some(timer) = moment.fired() {
+            } else if let Some(timer) = context.fired() {
                 Some(event.receiver_timer(*timer))
-            } else if let Some(Republish(transaction)) = moment.fired() {
+            } else if let Some(Republish(transaction)) = context.fired() {
                 Some(event.republish(*transaction))
             } else {
-                shared::narrate::<Message>(moment)
+                shared::narrate::<Message>(context)
             }
         }
     }
@@ -42,18 +42,18 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
 
 /// The event being narrated, and the display name of its node.
 struct Narrator<'a> {
-    moment: &'a Moment<'a>,
+    context: &'a EventContext<'a>,
     here: &'a Text,
 }
 
 impl Narrator<'_> {
     fn notifier(&self) -> Option<&Notifier> {
-        Some(self.moment.runs::<Notifier>()?.0)
+        Some(self.context.runs::<Notifier>()?.0)
     }
 
     fn start(&self) -> Option<Text> {
-        let (node, here) = (self.moment.step().node, self.here);
-        if self.moment.step().at == Instant::START {
+        let (node, here) = (self.context.step().node, self.here);
+        if self.context.step().at == Instant::START {
             return (node == CLIENT).then(|| {
                 Text::new(
                     "Payments runs on another company's server, so Stock commits first and notifies it afterwards, \
@@ -62,7 +62,7 @@ impl Narrator<'_> {
                 )
             });
         }
-        if let Some((_, notices)) = self.moment.runs::<Notifier>() {
+        if let Some((_, notices)) = self.context.runs::<Notifier>() {
             return Some(match notices.first_open() {
                 Some(_) => say!(
                     "{here} restarts and reloads its pending notifications and their retry times",
@@ -73,19 +73,19 @@ impl Narrator<'_> {
                 }
             });
         }
-        if self.moment.runs::<Sender>().is_some() {
+        if self.context.runs::<Sender>().is_some() {
             return Some(say!(
                 "{here} restarts and republishes every message that the broker hasn't acknowledged",
                 "{here:#}重启，重发消息队列尚未确认的消息",
             ));
         }
-        if self.moment.runs::<Receiver>().is_some() {
+        if self.context.runs::<Receiver>().is_some() {
             return Some(say!(
                 "{here} restarts; it can learn of missed orders only from a retried notification or by querying",
                 "{here:#}重启；宕机期间漏掉的通知，只能靠对方重发或主动查询来补齐",
             ));
         }
-        shared::narrate::<Message>(self.moment)
+        shared::narrate::<Message>(self.context)
     }
 
     fn deliver(&self, from: &Text, message: &Message) -> Option<Text> {
@@ -93,13 +93,13 @@ impl Narrator<'_> {
             Message::Client(message) => self.client(*message),
             Message::Broker(Brokered::Deliver { body, .. }) => {
                 let (here, transaction) = (self.here, body.transaction);
-                Some(match (self.moment.writes("notice"), self.moment.sends("consumed")) {
+                Some(match (self.context.writes("notice"), self.context.sends("consumed")) {
                     (true, _) => say!(
                         "{here} writes order {transaction:#} to its notification table and acknowledges the message \
                          once it is on disk",
                         "{here:#}把订单 {transaction:#} 写入通知表，落盘之后才向消息队列确认",
                     ),
-                    (false, true) if self.moment.sends("notify") => say!(
+                    (false, true) if self.context.sends("notify") => say!(
                         "{here} acknowledges order {transaction:#} to the broker but keeps it only in memory, so a \
                          crash would lose it",
                         "{here:#}向消息队列确认了订单 {transaction:#}，却只把它保存在内存中，一旦宕机就会丢失",
@@ -118,7 +118,7 @@ impl Narrator<'_> {
                     "消息队列已保存订单 {transaction:#} 的消息，后续投递由通知服务负责，{here:#}无需再处理",
                 ))
             }
-            Message::Broker(message) => shared::at_broker::<Message>(self.moment, from, message),
+            Message::Broker(message) => shared::at_broker::<Message>(self.context, from, message),
             Message::Notice(notice) => self.notice(from, notice),
         }
     }
@@ -129,7 +129,7 @@ impl Narrator<'_> {
             client::Message::Order { transaction, order } => {
                 let description = Business::describe(order);
                 let (en, zh) = (description.en, description.zh);
-                Some(match (self.moment.writes("local-commit"), self.moment.writes("order-rejected")) {
+                Some(match (self.context.writes("local-commit"), self.context.writes("order-rejected")) {
                     (true, _) => say!(
                         "{here} deducts stock for order {transaction:#} ({en}) without consulting Payments, which is notified afterwards",
                         "{here:#}直接为订单 {transaction:#} 扣库存（{zh}），事后再通知支付服务",
@@ -160,7 +160,7 @@ impl Narrator<'_> {
             ),
             Notice::Statement { events } => {
                 let count = events.len();
-                match self.moment.writes("local-commit") {
+                match self.context.writes("local-commit") {
                     true => say!(
                         "The reconciliation statement lists committed orders ({count} in total); {here} applies the ones that it missed",
                         "账单上有 {count} 笔已提交的订单；{here:#}发现遗漏并补单",
@@ -178,10 +178,10 @@ impl Narrator<'_> {
         let here = self.here;
         let description = Business::describe(order);
         let (en, zh) = (description.en, description.zh);
-        let before = self.moment.ran::<Receiver>().map(|(receiver, _)| receiver.desk().tables());
+        let before = self.context.ran::<Receiver>().map(|(receiver, _)| receiver.volatile_state().tables());
         let was_done = before.is_some_and(|tables| tables.has(transaction));
         let is_known = was_done || before.is_some_and(|tables| tables.table.has_rejected(transaction));
-        Some(match (was_done, self.moment.writes("local-commit"), self.moment.writes("rejected")) {
+        Some(match (was_done, self.context.writes("local-commit"), self.context.writes("rejected")) {
             (true, true, _) => say!(
                 "{here} has already charged for order {transaction:#}, but doesn't deduplicate and charges again",
                 "{here:#}已为订单 {transaction:#} 收过款，却没有识别出重复，再次收款",
@@ -194,7 +194,7 @@ impl Narrator<'_> {
                 "{here} declines the payment because the account is over its limit, but Stock has already committed order {transaction:#}",
                 "账户超出限额，{here:#}拒绝收款，但发送方已提交订单 {transaction:#}",
             ),
-            _ if self.moment.sends("failure") && !is_known => say!(
+            _ if self.context.sends("failure") && !is_known => say!(
                 "{here} fails to process order {transaction:#}, changes nothing and returns an error",
                 "{here:#}处理订单 {transaction:#} 失败：没有改动任何数据，返回错误",
             ),
@@ -252,8 +252,8 @@ impl Narrator<'_> {
 
     /// Narrates faults that have a protocol-specific effect.
     fn fault(&self) -> Option<Text> {
-        let index = self.moment.step().node.index();
-        let (before, after) = (&*self.moment.before[index], &*self.moment.after[index]);
+        let index = self.context.step().node.index();
+        let (before, after) = (&*self.context.before[index], &*self.context.after[index]);
         let here = self.here;
         if let Some((Some(notifier), _)) = look::<Notifier>(before) {
             let loses_queue =
@@ -273,13 +273,13 @@ impl Narrator<'_> {
                 "{here:#}的去重表被清空，之后无法识别重复的通知",
             ));
         }
-        if self.moment.sends("failure") && receiver?.checks_signatures() {
+        if self.context.sends("failure") && receiver?.checks_signatures() {
             return Some(say!(
                 "{here} rejects a forged notification: the signature is invalid",
                 "{here:#}收到伪造的通知，验签失败，拒绝处理",
             ));
         }
-        self.moment.writes("local-commit").then(|| {
+        self.context.writes("local-commit").then(|| {
             say!(
                 "{here} doesn't verify the signature of a forged notification, and records a payment for a \
                  nonexistent order",

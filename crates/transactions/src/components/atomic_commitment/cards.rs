@@ -3,7 +3,7 @@
 use super::{CLIENT, participants};
 use crate::components::business::{Business, Site};
 use crate::components::database::{Database, Stored, Transaction, TransactionState};
-use crate::components::messaging::show::Look;
+use crate::components::messaging::show::NodeAccess;
 use crate::components::order_cards::{applied, flagged, joined, listed, order_name};
 use crate::components::orders::Orders;
 use faultline_protocol::prelude::*;
@@ -62,7 +62,7 @@ pub fn database_card(
     let initial = business.initial_total(number);
     let total = initial + stored.net_change();
     let holders = listed(&mut database.open().map(|(open, _)| open).filter(|open| database.holds(*open)));
-    let waits = |(open, standing)| matches!(standing, TransactionState::Waiting(_)).then_some(open);
+    let waits = |(open, state)| matches!(state, TransactionState::Waiting(_)).then_some(open);
     let waiters = listed(&mut database.open().filter_map(waits));
     let mut card = Card::new(Icon::Database)
         .field(Business::column(number).clone(), literal(Business::amount(number, total)))
@@ -86,8 +86,7 @@ pub fn database_card(
     };
     let card = card.band(band).alert(is_blocked.then_some(Text::new("Blocked", "阻塞")));
 
-    let prepared =
-        || database.open().filter(|(_, standing)| *standing == TransactionState::Prepared).map(|(open, _)| open);
+    let prepared = || database.open().filter(|(_, state)| *state == TransactionState::Prepared).map(|(open, _)| open);
     let is_aborted = |transaction| database.outcome(stored, transaction) == Some(Outcome::Abort);
     if prepared().any(is_aborted) {
         flagged(

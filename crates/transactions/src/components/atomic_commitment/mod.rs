@@ -17,6 +17,9 @@ use super::database::{Database, Stored, Transaction};
 use faultline_protocol::prelude::*;
 use monitors::*;
 
+#[doc(hidden)]
+pub use crate::deprecated::atomic_commitment::*;
+
 /// The node IDs that links use: the client, the coordinator, then the participants.
 pub const NAMES: [&str; 10] = ["cl", "c", "p1", "p2", "p3", "p4", "p5", "p6", "p7", "p8"];
 /// The client's node.
@@ -95,9 +98,9 @@ pub trait Probe: 'static {
 }
 
 /// The properties' IDs and texts.
-pub mod claim {
+pub mod property {
     use faultline_check::{PropertySpec, always, eventually};
-    use faultline_protocol::prelude::Claims;
+    use faultline_protocol::prelude::PropertyGroup;
 
     pub const AGREEMENT: PropertySpec =
         always("agreement", "Agreement: no two nodes decide differently", "一致性：所有节点的决定相同")
@@ -169,7 +172,7 @@ pub mod claim {
             .held("Stock and payments match", "库存与支付一致")
             .source("atomicity: no order stays partially applied");
     /// The liveness properties.
-    pub const ENDS_WELL: Claims = Claims(NOBODY_IN_DOUBT, &[ANSWERED, CONSERVED]);
+    pub const ENDS_WELL: PropertyGroup = PropertyGroup(NOBODY_IN_DOUBT, &[ANSWERED, CONSERVED]);
 }
 
 /// The number of properties.
@@ -178,14 +181,14 @@ pub const PROPERTIES: usize = 9;
 /// The properties of an atomic-commit protocol.
 pub const fn properties<P: Probe>() -> [Property; PROPERTIES] {
     [
-        claim::AGREEMENT.watched(monitor::<P, Agreement>),
-        claim::ALL_VOTED_YES.watched(monitor::<P, AllVotedYes>),
-        claim::ABORT_HAS_A_REASON.watched(monitor::<P, AbortHasAReason>),
-        claim::IRREVOCABLE.watched(monitor::<P, Irrevocable>),
-        claim::LOCKS.watched(monitor::<P, Locks>),
-        claim::FORGETTING.watched(monitor::<P, Forgetting>),
-        claim::NOBODY_IN_DOUBT.watched(monitor::<P, NobodyInDoubt>),
-        claim::ANSWERED.watched(monitor::<P, Answered>),
-        claim::CONSERVED.watched(monitor::<P, Conserved>),
+        property::AGREEMENT.watched(monitor::<P, Agreement>),
+        property::ALL_VOTED_YES.watched(monitor::<P, AllVotedYes>),
+        property::ABORT_HAS_A_REASON.watched(monitor::<P, AbortHasAReason>),
+        property::IRREVOCABLE.watched(monitor::<P, Irrevocable>),
+        property::LOCKS.watched(monitor::<P, Locks>),
+        property::FORGETTING.watched(monitor::<P, Forgetting>),
+        property::NOBODY_IN_DOUBT.watched(monitor::<P, NobodyInDoubt>),
+        property::ANSWERED.watched(monitor::<P, Answered>),
+        property::CONSERVED.watched(monitor::<P, Conserved>),
     ]
 }

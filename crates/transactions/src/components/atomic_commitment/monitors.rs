@@ -10,6 +10,8 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 
 /// The state and the check of one property, fed by the observer.
 pub trait Watch<P: Probe>: Clone + Default + Serialize + Send + Sync + 'static {
+    /// Evaluates the property at this step.
+    #[doc(alias = "evaluate")]
     fn judge(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput;
 }
 
@@ -229,7 +231,7 @@ fn lock_violation(database: &Database, transaction: Transaction, node: NodeId) -
         ));
     }
     let undecided =
-        matches!(database.standing(transaction)?, TransactionState::Prepared | TransactionState::Deciding(_));
+        matches!(database.state_of(transaction)?, TransactionState::Prepared | TransactionState::Deciding(_));
     (undecided && !database.holds_all_it_wrote(transaction)).then(|| {
         say!(
             "{here} released its locks before order {transaction:#} was decided",
@@ -315,7 +317,7 @@ impl<P: Probe> Watch<P> for Answered {
     fn judge(&mut self, view: &View, _observations: &[Observation]) -> MonitorOutput {
         let asked = view.step.kind.is_event().then(|| P::unanswered(view, view.step.node)).flatten();
         let Some(waiting) = asked else { return MonitorOutput::Unchanged };
-        self.0.judge(waiting, |transaction| {
+        self.0.evaluate(waiting, |transaction| {
             say!("the client has no result for order {transaction:#}", "客户端不知道订单 {transaction:#} 的结果")
         })
     }
@@ -333,7 +335,7 @@ impl<P: Probe> Watch<P> for Conserved {
         let mut sites = view.nodes().filter_map(|node| P::site(view, node));
         let both = sites.next().zip(sites.next());
         let imbalance_yuan = both.map(|((_, stock), (_, payments))| Business::imbalance_yuan(stock, payments));
-        self.0.judge(imbalance_yuan.filter(|yuan| *yuan != 0), |imbalance_yuan| {
+        self.0.evaluate(imbalance_yuan.filter(|yuan| *yuan != 0), |imbalance_yuan| {
             let yuan = imbalance_yuan.unsigned_abs();
             match imbalance_yuan {
                 ..0 => say!(

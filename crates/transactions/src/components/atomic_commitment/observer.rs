@@ -128,7 +128,7 @@ impl Site {
         transaction: Transaction,
         report: &mut impl FnMut(Transaction, Observed),
     ) {
-        if database.standing(transaction).is_some() {
+        if database.state_of(transaction).is_some() {
             return;
         }
         let Some(voted_yes) = self.open.remove(&transaction) else { return };
@@ -149,7 +149,7 @@ impl Site {
         transaction: Transaction,
         report: &mut impl FnMut(Transaction, Observed),
     ) {
-        if database.standing(transaction).is_some() && !self.open.contains_key(&transaction) {
+        if database.state_of(transaction).is_some() && !self.open.contains_key(&transaction) {
             self.open.insert(transaction, false);
             if database.outcome(stored, transaction).is_some() {
                 report(transaction, Observed::Reopened);

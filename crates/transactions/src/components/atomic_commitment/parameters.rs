@@ -56,7 +56,7 @@ pub const REFUSE: Setting<Refuser> = choice("refuse")
     )
     .source("a business rejection, not a fault", "这是业务上的拒绝，不是故障");
 
-/// The argument of an intervention that targets one transaction.
+/// The argument of a custom fault that targets one transaction.
 pub const TRANSACTION: &[Argument] = &[Argument::subject("transaction", "transaction", "事务", 1..=20_000)];
 
 /// Whether the node is a participant with its own database.

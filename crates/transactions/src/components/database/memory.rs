@@ -22,7 +22,7 @@ pub enum TransactionState {
 /// A transaction that is not decided here.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 struct Open {
-    standing: TransactionState,
+    state: TransactionState,
     /// The remaining writes, in order.
     to_write: VecDeque<Change>,
     /// The before and after images of its writes.
@@ -110,20 +110,20 @@ impl Database {
                 let lock = Lock { holder: *transaction, waiters: VecDeque::new() };
                 database.locks.entry(image.row).or_insert(lock);
             }
-            let open = Open { standing: TransactionState::Prepared, to_write: VecDeque::new(), images: images.clone() };
+            let open = Open { state: TransactionState::Prepared, to_write: VecDeque::new(), images: images.clone() };
             database.open.insert(*transaction, open);
         }
         database
     }
 
     /// The transaction's state, if it is open here.
-    pub fn standing(&self, transaction: Transaction) -> Option<TransactionState> {
-        self.open.get(&transaction).map(|open| open.standing)
+    pub fn state_of(&self, transaction: Transaction) -> Option<TransactionState> {
+        self.open.get(&transaction).map(|open| open.state)
     }
 
     /// Every open transaction, with its state.
     pub fn open(&self) -> impl Iterator<Item = (Transaction, TransactionState)> + '_ {
-        self.open.iter().map(|(transaction, open)| (*transaction, open.standing))
+        self.open.iter().map(|(transaction, open)| (*transaction, open.state))
     }
 
     /// The local outcome, durable or not, unless it is forgotten.
@@ -147,7 +147,7 @@ impl Database {
 
     /// Whether the transaction is durably prepared and undecided.
     pub fn in_doubt(&self, stored: &Stored, transaction: Transaction) -> bool {
-        self.standing(transaction) == Some(TransactionState::Prepared) && stored.is_prepared(transaction)
+        self.state_of(transaction) == Some(TransactionState::Prepared) && stored.is_prepared(transaction)
     }
 
     /// Whether the transaction holds the lock of a row.
@@ -175,7 +175,7 @@ impl Database {
     /// Opens a transaction and applies its writes, until one blocks or is rejected.
     pub fn write(&mut self, stored: &Stored, schema: &Schema, transaction: Transaction, changes: &[Change]) -> Writing {
         let open = Open {
-            standing: TransactionState::Working,
+            state: TransactionState::Working,
             to_write: changes.iter().copied().collect(),
             images: Vec::with_capacity(changes.len()),
         };
@@ -194,10 +194,10 @@ impl Database {
                 if !lock.waiters.contains(&transaction) {
                     lock.waiters.push_back(transaction);
                 }
-                open.standing = TransactionState::Waiting(change.row);
+                open.state = TransactionState::Waiting(change.row);
                 return Writing::Waits { row: change.row, holder: lock.holder };
             }
-            open.standing = TransactionState::Working;
+            open.state = TransactionState::Working;
             open.to_write.pop_front();
             let written = open.images.iter().rposition(|image| image.row == change.row);
             let before = written.map_or_else(|| stored.committed(schema, change.row), |at| open.images[at].after);
@@ -216,7 +216,7 @@ impl Database {
     /// Returns the `prepared` record of an open transaction. It must be durable before the database votes yes.
     pub fn prepare(&mut self, transaction: Transaction, ended_below: Transaction) -> Option<Record> {
         let open = self.open.get_mut(&transaction)?;
-        open.standing = TransactionState::Prepared;
+        open.state = TransactionState::Prepared;
         self.touched.push(transaction);
         Some(Record::Prepared { transaction, images: open.images.clone(), ended_below })
     }
@@ -234,7 +234,7 @@ impl Database {
         self.leave_queue(transaction);
         self.touched.push(transaction);
         if let Some(open) = self.open.get_mut(&transaction) {
-            open.standing = TransactionState::Deciding(outcome);
+            open.state = TransactionState::Deciding(outcome);
         } else if outcome == Outcome::Abort {
             self.aborted.insert(transaction);
         }
@@ -265,7 +265,7 @@ impl Database {
         let durable: Vec<Transaction> = self
             .open
             .iter()
-            .filter(|(transaction, open)| match open.standing {
+            .filter(|(transaction, open)| match open.state {
                 TransactionState::Deciding(outcome) => {
                     stored.outcome(**transaction) == Some(outcome) || stored.has_forgotten(**transaction)
                 }
@@ -286,7 +286,7 @@ impl Database {
     }
 
     fn leave_queue(&mut self, transaction: Transaction) {
-        if let Some(TransactionState::Waiting(row)) = self.standing(transaction)
+        if let Some(TransactionState::Waiting(row)) = self.state_of(transaction)
             && let Some(lock) = self.locks.get_mut(&row)
         {
             lock.waiters.retain(|waiter| *waiter != transaction);

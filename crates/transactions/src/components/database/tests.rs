@@ -50,7 +50,7 @@ fn a_check_takes_no_locks_and_a_withdrawn_write_leaves_no_trace() {
     database.write(&stored, &SCHEMA, T1, &take(0, 1));
     database.write(&stored, &SCHEMA, T2, &take(0, 1));
     assert_eq!(database.withdraw(&stored, &SCHEMA, T1), [(T2, Writing::Granted)]);
-    assert_eq!((database.standing(T1), database.outcome(&stored, T1)), (None, None));
+    assert_eq!((database.state_of(T1), database.outcome(&stored, T1)), (None, None));
     assert_eq!(database.uncommitted(0), Some(4), "t2 wrote over the committed value");
 }
 

@@ -5,8 +5,8 @@ use super::tables::Tables;
 use super::{CLIENT, Event, RECEIVER, SENDER, client};
 use crate::components::business::{Business, PRICE_YUAN};
 use crate::components::database::Transaction;
-use crate::components::flexible::ServiceRows;
-use crate::components::flexible::cards::ServiceBooks;
+use crate::components::eventual::ServiceRows;
+use crate::components::eventual::cards::ServiceData;
 use crate::components::order_cards::{applied, flagged, listed};
 use crate::components::ranges::Ranges;
 use faultline_components::broker::message::Message as Brokered;
@@ -19,7 +19,7 @@ const ACK_KINDS: [&str; 2] = ["consumed", "executed"];
 /// The card of the sender's database. `unsent` is an order with a pending message, and `has_refused` is whether
 /// any order was refused.
 pub fn sender_card(business: Business, books: &ServiceRows, unsent: Option<Transaction>, has_refused: bool) -> Card {
-    let service = ServiceBooks { business, number: SENDER, books };
+    let service = ServiceData { business, number: SENDER, books };
     let band = if unsent.is_some() {
         let label = Text::new("committed, message pending", "已提交，消息待处理");
         business.band(BandKind::Held, unsent, label, Text::new("pending", "待处理"))
@@ -34,6 +34,8 @@ pub fn sender_card(business: Business, books: &ServiceRows, unsent: Option<Trans
 
 /// The sender's committed state, against which the receiver is checked.
 pub struct Committed<'a> {
+    /// The service's rows.
+    #[doc(alias = "rows")]
     pub books: &'a ServiceRows,
     pub orders: &'a Ranges,
     /// Whether some node or disk still has an order's message.
@@ -41,7 +43,7 @@ pub struct Committed<'a> {
 }
 
 pub fn receiver_card(business: Business, disk: &Tables<Inbox>, sender: &Committed, world: &World) -> Card {
-    let service = ServiceBooks { business, number: RECEIVER, books: &disk.books };
+    let service = ServiceData { business, number: RECEIVER, books: &disk.books };
     let seen = listed(&mut disk.table.rows().filter(|(_, is_rejected)| !is_rejected).map(|(order, _)| order));
     let card = service.card(service.band(BandKind::Value, Text::new("charged", "已收款")));
     let mut card = card.optional(Text::new("dedup table", "去重表"), seen);
@@ -115,9 +117,9 @@ pub fn broker_card(business: Business, log: &Log<Event>, has_halves: bool) -> Ca
 }
 
 /// "duplicate", if the delivered message is already in the receiver's dedup table.
-pub fn duplicate<R: Role<Durable = Tables<Inbox>>>(moment: &Moment, transaction: Transaction) -> Option<Text> {
-    let (_, disk) = moment.ran::<R>()?;
-    let is_duplicate = matches!(moment.step().kind, StepKind::Deliver(_)) && disk.table.has_seen(transaction);
+pub fn duplicate<R: Role<Durable = Tables<Inbox>>>(context: &EventContext, transaction: Transaction) -> Option<Text> {
+    let (_, disk) = context.ran::<R>()?;
+    let is_duplicate = matches!(context.step().kind, StepKind::Deliver(_)) && disk.table.has_seen(transaction);
     is_duplicate.then_some(Text::new("duplicate", "重复消息"))
 }
 

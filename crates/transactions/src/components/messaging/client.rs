@@ -92,7 +92,7 @@ impl<M: Carries<Message>> Role for Client<M> {
 
     fn receive(&mut self, _from: NodeId, message: &M, turn: &mut Turn<Self>) {
         if let Some(Message::Result { transaction, outcome }) = message.carried()
-            && self.orders.answer(*transaction, *outcome)
+            && self.orders.record_outcome(*transaction, *outcome)
         {
             turn.cancel(AnswerTimeout(*transaction));
             self.place_orders(turn);
@@ -104,6 +104,6 @@ impl<M: Carries<Message>> Role for Client<M> {
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {
-        self.orders.face()
+        self.orders.status()
     }
 }

@@ -7,7 +7,7 @@ use super::tables::{Record, Tables, VolatileState};
 use super::{Event, RECEIVER};
 use crate::components::business::Business;
 use crate::components::database::Transaction;
-use crate::components::flexible::Operation;
+use crate::components::eventual::Operation;
 use crate::components::ranges::Ranges;
 use faultline_components::Carries;
 use faultline_components::NoTimer;
@@ -136,37 +136,37 @@ enum Source {
 pub struct Receiver<M> {
     #[serde(skip)]
     setup: Setup,
-    desk: VolatileState<Inbox>,
+    volatile: VolatileState<Inbox>,
     #[serde(skip)]
     messages: PhantomData<fn() -> M>,
 }
 
 impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Receiver<M> {
-    pub fn desk(&self) -> &VolatileState<Inbox> {
-        &self.desk
+    pub fn volatile_state(&self) -> &VolatileState<Inbox> {
+        &self.volatile
     }
 
     /// Applies a message unless it is a duplicate, and responds either way.
     fn consume(&mut self, source: Source, event: Event, turn: &mut Turn<Self>) {
         let transaction = event.transaction;
-        if self.desk.table().has_seen(transaction) && self.setup.mistake != Mistake::NoInbox {
+        if self.volatile.table().has_seen(transaction) && self.setup.mistake != Mistake::NoInbox {
             if !turn.disk().table.has_seen(transaction) {
                 turn.fsync();
             }
             self.respond(source, Message::Done { transaction }, turn);
-        } else if self.desk.table().has_rejected(transaction) {
+        } else if self.volatile.table().has_rejected(transaction) {
             if !turn.disk().table.has_rejected(transaction) {
                 turn.fsync();
             }
             self.respond(source, Message::Refused { transaction }, turn);
         } else if matches!(source, Source::Broker { failures, .. } if failures < self.setup.failures) {
             self.fail(source, transaction, turn);
-        } else if self.desk.allows(Operation::Action, event.order) {
+        } else if self.volatile.allows(Operation::Action, event.order) {
             self.apply_order(source, event, turn);
         } else if self.setup.refusal == Refusal::Fail {
             self.fail(source, transaction, turn);
         } else {
-            self.desk.write(Record::Row(Row::Rejected { transaction }), turn);
+            self.volatile.write(Record::Row(Row::Rejected { transaction }), turn);
             self.respond(source, Message::Refused { transaction }, turn);
         }
     }
@@ -175,29 +175,29 @@ impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Receiver<M>
     fn apply_order(&mut self, source: Source, event: Event, turn: &mut Turn<Self>) {
         let Event { transaction, order } = event;
         let (seen, done) = (Row::Seen { transaction }, Message::Done { transaction });
-        let effect = |receiver: &Self, row| receiver.desk.local(transaction, Operation::Action, order, row);
+        let effect = |receiver: &Self, row| receiver.volatile.local(transaction, Operation::Action, order, row);
         match self.setup.mistake {
             Mistake::None => {
-                self.desk.write(effect(self, Some(seen)), turn);
+                self.volatile.write(effect(self, Some(seen)), turn);
                 self.respond(source, done, turn);
             }
             Mistake::NoInbox => {
-                self.desk.write(effect(self, None), turn);
+                self.volatile.write(effect(self, None), turn);
                 self.respond(source, done, turn);
             }
             Mistake::InboxAfterEffect => {
-                self.desk.write(effect(self, None), turn);
-                self.desk.write(Record::Row(seen), turn);
+                self.volatile.write(effect(self, None), turn);
+                self.volatile.write(Record::Row(seen), turn);
                 self.respond(source, done, turn);
             }
             Mistake::InboxBeforeEffect => {
-                self.desk.write(Record::Row(seen), turn);
-                self.desk.write(effect(self, None), turn);
+                self.volatile.write(Record::Row(seen), turn);
+                self.volatile.write(effect(self, None), turn);
                 self.respond(source, done, turn);
             }
             Mistake::AcknowledgeFirst => {
                 self.respond(source, done, turn);
-                self.desk.write(effect(self, Some(seen)), turn);
+                self.volatile.write(effect(self, Some(seen)), turn);
             }
         }
     }
@@ -228,8 +228,8 @@ impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Role for Re
     type Setup = Setup;
 
     fn start(setup: &Setup, turn: &mut Turn<Self>) -> Self {
-        let desk = VolatileState::recovered(&setup.business, RECEIVER, turn.disk());
-        Receiver { setup: *setup, desk, messages: PhantomData }
+        let volatile = VolatileState::recovered(&setup.business, RECEIVER, turn.disk());
+        Receiver { setup: *setup, volatile, messages: PhantomData }
     }
 
     fn receive(&mut self, from: NodeId, message: &M, turn: &mut Turn<Self>) {
@@ -249,11 +249,11 @@ impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Role for Re
     }
 
     fn intervene(&mut self, key: &str, arguments: &[u32], _turn: &mut Turn<Self>) -> bool {
-        self.desk.intervene(key, arguments)
+        self.volatile.intervene(key, arguments)
     }
 
     fn face(&self, disk: &Tables<Inbox>) -> NodeStatus {
-        let writing = self.desk.is_ahead_of(disk);
+        let writing = self.volatile.is_ahead_of(disk);
         match (writing, disk.table.rows().next()) {
             (true, _) => NodeStatus { word: Text::new("working", "执行中"), mood: StatusKind::Busy },
             (false, None) => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },

@@ -6,7 +6,7 @@
 //! the receiver applies only committed orders, that no committed order's message is lost, and that both services
 //! eventually apply every order unless the receiver refuses it.
 //!
-//! Properties of every flexible transaction are in [`flexible`](super::flexible). A
+//! Properties of every flexible transaction are in [`eventual`](super::eventual). A
 //! protocol implements both [`Probe`]s and lists the properties. Sources: C. Richardson, *Microservices Patterns*,
 //! 2018, §3.3; P. Helland, *Life beyond Distributed Transactions*, 2007.
 
@@ -21,10 +21,13 @@ pub mod tables;
 
 use super::business::{Business, Order};
 use super::database::Transaction;
-use super::flexible;
+use super::eventual;
 use super::ranges::Ranges;
 use faultline_components::broker::{self, Body};
 use faultline_protocol::prelude::*;
+
+#[doc(hidden)]
+pub use crate::deprecated::messaging::*;
 
 /// The client, in every topology.
 pub const CLIENT: NodeId = NodeId(0);
@@ -89,7 +92,7 @@ impl Service {
 }
 
 /// The state that a protocol exposes to the messaging monitors. Each function inspects the world after one step.
-pub trait Probe: flexible::Probe {
+pub trait Probe: eventual::Probe {
     /// The orders that a service has durably applied.
     fn done<'a>(view: &View<'a>, service: Service) -> Option<&'a Ranges>;
     /// Whether a live node or a disk still holds a committed order's message, for delivery or manual handling. Messages
@@ -126,13 +129,13 @@ pub enum Refuser {
 }
 
 /// IDs of the messaging properties, as used in links and scenarios.
-pub mod claim {
-    use crate::components::flexible::claim::{ALL_OR_NOTHING, CONSERVED};
+pub mod property {
+    use crate::components::eventual::property::{ALL_OR_NOTHING, CONSERVED};
     use faultline_check::{PropertySpec, always};
-    use faultline_protocol::prelude::Claims;
+    use faultline_protocol::prelude::PropertyGroup;
 
     /// Both services apply every order.
-    pub const ENDS_WELL: Claims = Claims(ALL_OR_NOTHING, &[CONSERVED]);
+    pub const ENDS_WELL: PropertyGroup = PropertyGroup(ALL_OR_NOTHING, &[CONSERVED]);
 
     pub const COMMITTED_FIRST: PropertySpec = always(
         "acts-on-what-is-committed",
@@ -156,10 +159,10 @@ pub mod claim {
 
 /// The receiver acts only on what the sender has committed.
 pub const fn committed_first<P: Probe>() -> Property {
-    claim::COMMITTED_FIRST.watched(monitors::committed_first::<P>)
+    property::COMMITTED_FIRST.watched(monitors::committed_first::<P>)
 }
 
 /// No committed order's message is lost before the receiver applies it.
 pub const fn in_hands<P: Probe>() -> Property {
-    claim::IN_HANDS.watched(monitors::in_hands::<P>)
+    property::IN_HANDS.watched(monitors::in_hands::<P>)
 }

@@ -6,7 +6,7 @@ use super::tables::Record;
 use super::{Event, consumer};
 use crate::components::business::Business;
 use crate::components::database::Transaction;
-use crate::components::flexible::Operation;
+use crate::components::eventual::Operation;
 use faultline_components::Carries;
 use faultline_components::broker::message::{Message as Brokered, Timer as BrokerTimer};
 use faultline_components::broker::server::Server;
@@ -14,17 +14,20 @@ use faultline_components::broker::{self, Entry};
 use faultline_protocol::prelude::*;
 use std::fmt::Display;
 
+#[doc(hidden)]
+pub use crate::deprecated::messaging_narration::*;
+
 /// The fallback narration for clients, brokers and receivers' writes.
-pub fn narrate<M: Carries<Brokered<Event>>>(moment: &Moment) -> Option<Text> {
-    match moment.step().kind {
-        StepKind::Start => moment.runs::<Server<M, Event>>().map(|_| broker_restarts(moment)),
-        StepKind::Durable(_) => match moment.durable() {
-            Some(record) => durable_at_receiver(moment, record),
-            None => durable_at_broker(moment, moment.durable()?),
+pub fn narrate<M: Carries<Brokered<Event>>>(context: &EventContext) -> Option<Text> {
+    match context.step().kind {
+        StepKind::Start => context.runs::<Server<M, Event>>().map(|_| broker_restarts(context)),
+        StepKind::Durable(_) => match context.durable() {
+            Some(record) => durable_at_receiver(context, record),
+            None => durable_at_broker(context, context.durable()?),
         },
-        StepKind::Fire(_) => match moment.fired() {
-            Some(timer) => broker_timer::<M>(moment, *timer),
-            None => moment.fired().map(|AnswerTimeout(transaction)| response_timeout(*transaction)),
+        StepKind::Fire(_) => match context.fired() {
+            Some(timer) => broker_timer::<M>(context, *timer),
+            None => context.fired().map(|AnswerTimeout(transaction)| response_timeout(*transaction)),
         },
         _ => None,
     }
@@ -53,8 +56,8 @@ fn response_timeout(transaction: Transaction) -> Text {
 }
 
 /// The broker restarts.
-fn broker_restarts(moment: &Moment) -> Text {
-    let here = moment.display_name(moment.step().node);
+fn broker_restarts(context: &EventContext) -> Text {
+    let here = context.display_name(context.step().node);
     say!(
         "{here} restarts from its log and redelivers every message not recorded as consumed",
         "{here:#}重启并从日志恢复，重新投递所有没有消费记录的消息",
@@ -67,20 +70,20 @@ pub fn receiver_is_back(here: impl Display) -> Text {
 }
 
 /// An order's message arrives at the receiver.
-pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment, event: Event) -> Option<Text> {
-    let node = moment.step().node;
-    let here = moment.display_name(node);
-    let before = look::<Receiver<M>>(&*moment.before[node.index()])?.0?;
+pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(context: &EventContext, event: Event) -> Option<Text> {
+    let node = context.step().node;
+    let here = context.display_name(node);
+    let before = look::<Receiver<M>>(&*context.before[node.index()])?.0?;
     let Event { transaction, order } = event;
     let description = Business::describe(order);
     let (en, zh) = (description.en, description.zh);
-    let inbox = before.desk().table();
-    let was_done = before.desk().tables().has(transaction);
-    let first_write = moment.written().next();
+    let inbox = before.volatile_state().table();
+    let was_done = before.volatile_state().tables().has(transaction);
+    let first_write = context.written().next();
     let is_known = was_done || inbox.has_seen(transaction) || inbox.has_rejected(transaction);
-    let acks_first = moment.sends("consumed") && !is_known;
+    let acks_first = context.sends("consumed") && !is_known;
     Some(match (was_done, first_write) {
-        _ if moment.sends("consume-later") => say!(
+        _ if context.sends("consume-later") => say!(
             "{here} fails to process order {transaction:#}, changes nothing and asks for redelivery",
             "{here:#}消费订单 {transaction:#} 的消息失败，没有改动任何数据，请求稍后重投",
         ),
@@ -100,7 +103,7 @@ pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment, e
             "{here} rejects the charge for order {transaction:#} ({en}) because the account is over its limit, and records the rejection",
             "账户超出限额，{here:#}拒绝为订单 {transaction:#} 收款（{zh}），并记录拒绝结果",
         ),
-        (_, Some("local-commit")) if is_atomic(moment) => say!(
+        (_, Some("local-commit")) if is_atomic(context) => say!(
             "{here} charges for order {transaction:#} ({en}) and writes its dedup record in one local transaction",
             "{here:#}在同一个本地事务中为订单 {transaction:#} 收款（{zh}）并写入去重表",
         ),
@@ -116,7 +119,7 @@ pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment, e
             "{here} finds order {transaction:#} in its dedup table, skips it and responds again",
             "订单 {transaction:#} 已在{here:#}的去重表里：不再重复执行，直接返回响应",
         ),
-        _ if !before.desk().allows(Operation::Action, order) => say!(
+        _ if !before.volatile_state().allows(Operation::Action, order) => say!(
             "{here} can't charge for order {transaction:#} and doesn't respond",
             "{here:#}无法为订单 {transaction:#} 收款，也没有响应",
         ),
@@ -126,18 +129,18 @@ pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment, e
 }
 
 /// Whether the event writes the effect and the dedup record in one transaction.
-fn is_atomic(moment: &Moment) -> bool {
-    moment.effects().iter().any(|effect| match effect.kind {
+fn is_atomic(context: &EventContext) -> bool {
+    context.effects().iter().any(|effect| match effect.kind {
         StepKind::Write(record) => {
-            matches!(moment.trace.local(record).payload.get::<Record<Row>>(), Some(Record::Local { row: Some(_), .. }))
+            matches!(context.trace.local(record).payload.get::<Record<Row>>(), Some(Record::Local { row: Some(_), .. }))
         }
         _ => false,
     })
 }
 
 /// A record becomes durable at the receiver.
-fn durable_at_receiver(moment: &Moment, record: &Record<Row>) -> Option<Text> {
-    let here = moment.display_name(moment.step().node);
+fn durable_at_receiver(context: &EventContext, record: &Record<Row>) -> Option<Text> {
+    let here = context.display_name(context.step().node);
     Some(match record {
         Record::Local { posting, row: Some(_) } => {
             let transaction = posting.transaction;
@@ -166,13 +169,13 @@ fn durable_at_receiver(moment: &Moment, record: &Record<Row>) -> Option<Text> {
 
 /// A message arrives at the broker. `from` is its sender's display name.
 pub fn at_broker<M: Carries<Brokered<Event>>>(
-    moment: &Moment,
+    context: &EventContext,
     from: impl Display,
     message: &Brokered<Event>,
 ) -> Option<Text> {
-    let node = moment.step().node;
-    let here = moment.display_name(node);
-    let (before, after) = (&*moment.before[node.index()], &*moment.after[node.index()]);
+    let node = context.step().node;
+    let here = context.display_name(node);
+    let (before, after) = (&*context.before[node.index()], &*context.after[node.index()]);
     let before = look::<Server<M, Event>>(before)?.0?;
     let after = look::<Server<M, Event>>(after)?.0?;
     Some(match message {
@@ -227,8 +230,8 @@ pub fn at_broker<M: Carries<Brokered<Event>>>(
 }
 
 /// A record becomes durable at the broker.
-fn durable_at_broker(moment: &Moment, record: &broker::Record<Event>) -> Option<Text> {
-    let here = moment.display_name(moment.step().node);
+fn durable_at_broker(context: &EventContext, record: &broker::Record<Event>) -> Option<Text> {
+    let here = context.display_name(context.step().node);
     Some(match record {
         broker::Record::Append { body, .. } => {
             let transaction = body.transaction;
@@ -276,11 +279,11 @@ fn durable_at_broker(moment: &Moment, record: &broker::Record<Event>) -> Option<
 }
 
 /// A broker timer fires.
-fn broker_timer<M: Carries<Brokered<Event>>>(moment: &Moment, timer: BrokerTimer) -> Option<Text> {
-    let node = moment.step().node;
-    let here = moment.display_name(node);
+fn broker_timer<M: Carries<Brokered<Event>>>(context: &EventContext, timer: BrokerTimer) -> Option<Text> {
+    let node = context.step().node;
+    let here = context.display_name(node);
     let transaction_at = |offset| {
-        let server = look::<Server<M, Event>>(&*moment.before[node.index()])?.0?;
+        let server = look::<Server<M, Event>>(&*context.before[node.index()])?.0?;
         server.log().entry(offset).map(|entry| entry.body.transaction)
     };
     Some(match timer {
@@ -303,11 +306,11 @@ fn broker_timer<M: Carries<Brokered<Event>>>(moment: &Moment, timer: BrokerTimer
 }
 
 /// Narrates faults that affect the receiver's deduplication.
-pub fn strike_at_receiver<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment) -> Option<Text> {
-    let node = moment.step().node;
-    let here = moment.display_name(node);
-    let (state_before, disk_before) = look::<Receiver<M>>(&*moment.before[node.index()])?;
-    let (state_after, disk_after) = look::<Receiver<M>>(&*moment.after[node.index()])?;
+pub fn fault_at_receiver<M: Carries<Direct> + Carries<Brokered<Event>>>(context: &EventContext) -> Option<Text> {
+    let node = context.step().node;
+    let here = context.display_name(node);
+    let (state_before, disk_before) = look::<Receiver<M>>(&*context.before[node.index()])?;
+    let (state_after, disk_after) = look::<Receiver<M>>(&*context.after[node.index()])?;
     if disk_before.table != disk_after.table && state_after.is_some() {
         return Some(say!(
             "{here} clears its dedup table, so duplicates will be treated as new messages",

@@ -49,8 +49,8 @@ pub const REDELIVER: Setting<Span> = time("redeliver", Span::millis(10)..=DURATI
     )
     .source("Amazon SQS: visibility timeout, 30 s", "Amazon SQS：可见性超时（visibility timeout），30 s");
 
-/// The intervention that clears the dedup table.
-pub const CLEAN: Intervention = Intervention {
+/// The custom fault that clears the dedup table.
+pub const CLEAN: CustomFault = CustomFault {
     key: "clean",
     name: Text::new("Clear the dedup table", "清空去重表"),
     help: Text::new(

@@ -5,35 +5,39 @@ use super::tables::Tables;
 use super::{RECEIVER, SENDER};
 use crate::components::business::{Business, PRICE_YUAN};
 use crate::components::database::Transaction;
-use crate::components::flexible::{Account, Elsewhere, Site, panel};
+use crate::components::eventual::{Account, InTransit, Site, panel};
 use faultline_protocol::prelude::*;
 
+#[doc(hidden)]
+#[expect(deprecated)]
+pub use crate::deprecated::messaging_show::{Look, Place};
+
 /// Read access to a run's nodes: a monitor's view, or a world.
-pub trait Look {
+pub trait NodeAccess {
     /// The node's volatile state (none while it is down) and its disk, if it runs that role.
     fn node<R: Role>(&self, node: NodeId) -> Option<(Option<&R>, &R::Durable)>;
 }
 
-impl Look for faultline_check::View<'_> {
+impl NodeAccess for faultline_check::View<'_> {
     fn node<R: Role>(&self, node: NodeId) -> Option<(Option<&R>, &R::Durable)> {
         faultline_check::View::node(self, node)
     }
 }
 
-impl Look for faultline_sim::world::World {
+impl NodeAccess for faultline_sim::world::World {
     fn node<R: Role>(&self, node: NodeId) -> Option<(Option<&R>, &R::Durable)> {
         faultline_sim::node::look(&**self.nodes().get(node.index())?)
     }
 }
 
 /// A service's node, its volatile state (none while it is down) and its disk.
-pub struct Place<'a, T> {
+pub struct ServiceNode<'a, T> {
     pub node: NodeId,
     pub working: Option<&'a Tables<T>>,
     pub stored: &'a Tables<T>,
 }
 
-impl<'a, T> Place<'a, T> {
+impl<'a, T> ServiceNode<'a, T> {
     fn site(&self, business: &Business, number: u8) -> Site<'a> {
         Site {
             node: self.node,
@@ -48,20 +52,20 @@ impl<'a, T> Place<'a, T> {
 /// Both databases, and the value of the orders in flight.
 pub fn ledger<S, R>(
     business: &Business,
-    sender: &Place<S>,
-    receiver: &Place<R>,
+    sender: &ServiceNode<S>,
+    receiver: &ServiceNode<R>,
     in_hands: impl Fn(Transaction) -> bool,
 ) -> Panel {
     let (stock, payments) = (&sender.stored, &receiver.stored);
     let unapplied = stock.done.difference(&payments.done).map(Transaction).next();
     let is_in_flight = unapplied.is_some_and(in_hands);
     let missing_yuan = -(stock.books.net_change() * PRICE_YUAN + payments.books.net_change());
-    let elsewhere = Elsewhere {
+    let in_transit = InTransit {
         name: Text::new("in flight", "在途资金"),
         yuan: if is_in_flight { missing_yuan.max(0) } else { 0 },
     };
     let sites = [sender.site(business, SENDER), receiver.site(business, RECEIVER)];
-    panel(Account::Direct, &sites, vec![elsewhere], is_in_flight)
+    panel(Account::Direct, &sites, vec![in_transit], is_in_flight)
 }
 
 /// The receiver's dedup table as a queue.

@@ -5,7 +5,7 @@
 
 use crate::components::business::{Business, Order};
 use crate::components::database::{Change, Schema, Transaction};
-use crate::components::flexible::{Operation, Posting, ServiceRows};
+use crate::components::eventual::{Operation, Posting, ServiceRows};
 use crate::components::ranges::Ranges;
 use faultline_protocol::prelude::*;
 
@@ -26,6 +26,8 @@ pub enum Record<R: Named> {
 /// The durable state: business rows, applied orders and the message table.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Tables<T> {
+    /// The service's rows.
+    #[doc(alias = "rows")]
     pub books: ServiceRows,
     /// The orders that this service has applied, as a unique key.
     pub done: Ranges,
@@ -128,7 +130,7 @@ impl<T: Durable> VolatileState<T> {
         Record::Local { posting, row }
     }
 
-    /// Applies an intervention to the durable message table.
+    /// Applies a custom fault to the durable message table.
     pub fn intervene(&mut self, key: &str, arguments: &[u32]) -> bool {
         self.tables.intervene(key, arguments)
     }
@@ -157,20 +159,20 @@ mod tests {
     fn unsynced_writes_are_visible_locally_and_lost_in_a_crash() {
         let model = business(2, 2, Refuser::Nobody);
         let disk = Tables::<Diskless>::default();
-        let mut desk = VolatileState::recovered(&model, RECEIVER, &disk);
+        let mut volatile = VolatileState::recovered(&model, RECEIVER, &disk);
         for number in 1..=2 {
-            desk.read(&desk.local(Transaction(number), Operation::Action, ORDER, None));
+            volatile.read(&volatile.local(Transaction(number), Operation::Action, ORDER, None));
         }
-        assert_eq!(desk.tables().books.net_change(), 120, "the second write reads the first");
-        assert!(desk.tables().has(Transaction(2)));
-        assert!(desk.is_ahead_of(&disk) && !desk.is_ahead_of(desk.tables()));
+        assert_eq!(volatile.tables().books.net_change(), 120, "the second write reads the first");
+        assert!(volatile.tables().has(Transaction(2)));
+        assert!(volatile.is_ahead_of(&disk) && !volatile.is_ahead_of(volatile.tables()));
         assert!(!VolatileState::recovered(&model, RECEIVER, &disk).tables().has(Transaction(1)));
     }
 
     #[test]
     fn an_order_beyond_the_limit_is_refused() {
         let model = business(2, 2, Refuser::Receiver);
-        let desk = VolatileState::recovered(&model, RECEIVER, &Tables::<Diskless>::default());
-        assert!(!desk.allows(Operation::Action, ORDER));
+        let volatile = VolatileState::recovered(&model, RECEIVER, &Tables::<Diskless>::default());
+        assert!(!volatile.allows(Operation::Action, ORDER));
     }
 }

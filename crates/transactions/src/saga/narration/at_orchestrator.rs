@@ -11,7 +11,7 @@ use faultline_protocol::prelude::*;
 impl Event<'_> {
     pub(super) fn at_orchestrator(&self, from: &Text, message: &Message) -> Option<Text> {
         let (here, transaction) = (&self.here, Transaction::of(message));
-        let (after, _) = self.moment.runs::<Orchestrator>()?;
+        let (after, _) = self.context.runs::<Orchestrator>()?;
         let wrote = self.writes();
         Some(match message {
             Message::Order { order, .. } if wrote == Some("opened") => {
@@ -40,7 +40,7 @@ impl Event<'_> {
                 "{from} rejects its step, so {here} starts compensating in reverse order",
                 "{from:#}执行失败，{here:#}开始逆序补偿"
             ),
-            Message::Refused { .. } => match after.course(transaction) {
+            Message::Refused { .. } => match after.state(transaction) {
                 Some(SagaState::Forward(_)) => say!(
                     "{from} rejects its step, but only forward recovery is possible, so {here} keeps retrying",
                     "{from:#}执行失败，但只能向前恢复：{here:#}会一直重试"
@@ -80,9 +80,9 @@ impl Event<'_> {
     pub(super) fn logged(&self, record: &Record) -> Option<Text> {
         let (here, transaction) = (&self.here, Transaction::of(record));
         Some(match record {
-            Record::Opened { .. } => match self.moment.sent::<Message>().next() {
+            Record::Opened { .. } => match self.context.sent::<Message>().next() {
                 Some((first, _)) => {
-                    let first = self.moment.display_name(first);
+                    let first = self.context.display_name(first);
                     say!(
                         "The start record for order {transaction:#} is on disk, so {here} calls {first}",
                         "订单 {transaction:#} 的开始记录已落盘，{here:#}调用{first:#}"
@@ -119,8 +119,8 @@ impl Event<'_> {
 
     pub(super) fn retries(&self, transaction: Transaction) -> Option<Text> {
         let here = &self.here;
-        let (after, _) = self.moment.runs::<Orchestrator>()?;
-        Some(match after.course(transaction)? {
+        let (after, _) = self.context.runs::<Orchestrator>()?;
+        Some(match after.state(transaction)? {
             SagaState::Forward(step) => say!(
                 "Step {step} of order {transaction:#} has not reported success, so {here} retries it",
                 "订单 {transaction:#} 的第 {step} 步没有返回成功，{here:#}重试"

@@ -3,7 +3,7 @@
 use super::Event;
 use crate::components::business::Business;
 use crate::components::database::Transaction;
-use crate::components::flexible::books::{Posting, Written};
+use crate::components::eventual::service_rows::{Posting, Written};
 use crate::saga::message::Message;
 use crate::saga::service::Service;
 use crate::saga::store::Record;
@@ -12,7 +12,7 @@ use faultline_protocol::prelude::*;
 impl Event<'_> {
     pub(super) fn at_service(&self, from: &Text, message: &Message) -> Option<Text> {
         let (here, transaction) = (&self.here, Transaction::of(message));
-        let (before, _) = self.moment.ran::<Service>()?;
+        let (before, _) = self.context.ran::<Service>()?;
         let why = Business::refusal(before.number());
         let wrote = self.writes();
         Some(match message {
@@ -25,15 +25,15 @@ impl Event<'_> {
                     "{here} rejects its step ({why}) and publishes an event that starts the rollback",
                     "{here:#}执行失败（{why:#}），发布事件触发 Saga 回滚"
                 ),
-                _ if self.moment.sends("busy") => say!(
+                _ if self.context.sends("busy") => say!(
                     "{here} finds the row locked by an unfinished saga and doesn’t run the step yet",
                     "{here:#}发现该行被未结束的 Saga 加了语义锁，暂不执行"
                 ),
-                _ if self.moment.sends("refused") => say!(
+                _ if self.context.sends("refused") => say!(
                     "{here} rejects its step for order {transaction:#}: {why}",
                     "{here:#}执行订单 {transaction:#} 的步骤失败：{why:#}"
                 ),
-                _ if self.moment.sends("done") || self.moment.sends("noted") => say!(
+                _ if self.context.sends("done") || self.context.sends("noted") => say!(
                     "{here} finds order {transaction:#} in its barrier table and skips the step, which has already been applied or compensated",
                     "{here:#}在屏障表里查到订单 {transaction:#}：这一步已执行或已补偿，直接跳过"
                 ),
@@ -80,8 +80,8 @@ impl Event<'_> {
     /// Whether a compensation fails because the credited amount is spent.
     fn lacks(&self, message: &Message) -> bool {
         let (Message::Compensate { order, .. } | Message::Unwound { order, .. }) = message else { return false };
-        let answers = self.moment.sends("compensated") || self.moment.sends("noted");
-        !answers && self.moment.ran::<Service>().is_some_and(|(service, _)| service.lacks(*order))
+        let responses = self.context.sends("compensated") || self.context.sends("noted");
+        !responses && self.context.ran::<Service>().is_some_and(|(service, _)| service.lacks(*order))
     }
 
     /// A local transaction of a service is durable.

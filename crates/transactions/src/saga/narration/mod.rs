@@ -12,30 +12,30 @@ use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 
 /// The narration of an event; `None` falls back to the generic one.
-pub fn narrate(moment: &Moment) -> Option<Text> {
-    let step = moment.step();
-    let event = Event { moment, here: moment.display_name(step.node) };
+pub fn narrate(context: &EventContext) -> Option<Text> {
+    let step = context.step();
+    let event = Event { context, here: context.display_name(step.node) };
     match step.kind {
         StepKind::Start => event.start(),
         StepKind::Deliver(message) => {
-            let message = moment.trace.message(message);
-            let (from, payload) = (&moment.display_name(message.name.from), message.payload.get()?);
-            if event.moment.ran::<Service>().is_some() {
+            let message = context.trace.message(message);
+            let (from, payload) = (&context.display_name(message.name.from), message.payload.get()?);
+            if event.context.ran::<Service>().is_some() {
                 event.at_service(from, payload)
-            } else if event.moment.ran::<Orchestrator>().is_some() {
+            } else if event.context.ran::<Orchestrator>().is_some() {
                 event.at_orchestrator(from, payload)
             } else {
                 event.at_client(payload)
             }
         }
         StepKind::Durable(record) => {
-            let payload = &moment.trace.local(record).payload;
+            let payload = &context.trace.local(record).payload;
             match payload.get::<store::Record>() {
                 Some(record) => event.committed(record),
                 None => event.logged(payload.get()?),
             }
         }
-        StepKind::Fire(timer) => event.fire(*moment.trace.local(timer).payload.get()?),
+        StepKind::Fire(timer) => event.fire(*context.trace.local(timer).payload.get()?),
         StepKind::Strike(_) => event.fault(),
         _ => None,
     }
@@ -43,27 +43,27 @@ pub fn narrate(moment: &Moment) -> Option<Text> {
 
 /// An event at its node.
 struct Event<'a> {
-    moment: &'a Moment<'a>,
+    context: &'a EventContext<'a>,
     here: Text,
 }
 
 impl Event<'_> {
     /// The kind of what is written in this event, if anything is.
     fn writes(&self) -> Option<&'static str> {
-        self.moment.written().next()
+        self.context.written().next()
     }
 
     fn start(&self) -> Option<Text> {
         let here = &self.here;
-        if self.moment.step().at == Instant::START {
-            return (self.moment.runs::<Client>().is_some()).then(|| {
+        if self.context.step().at == Instant::START {
+            return (self.context.runs::<Client>().is_some()).then(|| {
                 Text::new(
                     "An order passes through several services in sequence. Each step commits immediately, and only a compensation can undo it",
                     "一个订单依次经过多个服务；每一步立即提交，之后只能靠补偿撤销",
                 )
             });
         }
-        if let Some((_, disk)) = self.moment.runs::<Service>() {
+        if let Some((_, disk)) = self.context.runs::<Service>() {
             return Some(match disk.outbox().next() {
                 Some((transaction, _)) => say!(
                     "{here} restarts, finds an unacknowledged event for order {transaction:#} in its outbox and \
@@ -76,7 +76,7 @@ impl Event<'_> {
                 ),
             });
         }
-        if let Some((_, disk)) = self.moment.runs::<Orchestrator>() {
+        if let Some((_, disk)) = self.context.runs::<Orchestrator>() {
             let open = disk.all_open().next().map(|(transaction, _)| transaction);
             return Some(match open {
                 Some(transaction) => say!(
@@ -131,7 +131,7 @@ impl Event<'_> {
                 "Order {transaction:#} times out but can no longer roll back, so {here} keeps retrying",
                 "订单 {transaction:#} 超时，但已不能回滚，{here:#}继续重试"
             ),
-            Timer::Retry(_) if self.moment.runs::<Service>().is_some() => say!(
+            Timer::Retry(_) if self.context.runs::<Service>().is_some() => say!(
                 "The event for order {transaction:#} is unacknowledged, so {here} republishes it",
                 "订单 {transaction:#} 的事件没有收到确认，{here:#}重新发布"
             ),
@@ -142,7 +142,7 @@ impl Event<'_> {
     /// Narration of faults with a saga-specific consequence.
     fn fault(&self) -> Option<Text> {
         let here = &self.here;
-        if let (Some((before, _)), None) = (self.moment.ran::<Orchestrator>(), self.moment.runs::<Orchestrator>()) {
+        if let (Some((before, _)), None) = (self.context.ran::<Orchestrator>(), self.context.runs::<Orchestrator>()) {
             let (transaction, _) = before.log().all_open().next()?;
             return Some(say!(
                 "{here} crashes while processing order {transaction:#}: the committed steps stay visible while it is down",
@@ -155,7 +155,7 @@ impl Event<'_> {
                 "另一个事务花掉了{here:#}已入账的钱"
             ));
         }
-        let ((before, _), (after, _)) = (self.moment.ran::<Service>()?, self.moment.runs::<Service>()?);
+        let ((before, _), (after, _)) = (self.context.ran::<Service>()?, self.context.runs::<Service>()?);
         if let Some(broken) = after.failing().difference(before.failing()).next() {
             return Some(say!(
                 "{here} now throws an exception on every attempt to compensate order {broken:#}",

@@ -4,7 +4,7 @@ use super::Event;
 use crate::components::atomic_commitment::participant_number;
 use crate::components::business::Business;
 use crate::components::database::Transaction;
-use crate::components::flexible::books::{Levels, Operation, Posting, Written};
+use crate::components::eventual::service_rows::{Levels, Operation, Posting, Written};
 use crate::tcc::branch::Branch;
 use crate::tcc::message::Message;
 use crate::tcc::table::Record;
@@ -13,11 +13,11 @@ use faultline_protocol::prelude::*;
 impl Event<'_> {
     pub(super) fn at_branch(&self, message: &Message) -> Option<Text> {
         let (here, transaction) = (&self.here, Transaction::of(message));
-        let (before, _) = self.moment.ran::<Branch>()?;
+        let (before, _) = self.context.ran::<Branch>()?;
         let number = participant_number(self.node).unwrap_or(1);
         let had_reserved = before.table().has_reserved(transaction);
         Some(match message {
-            Message::Try { .. } if self.moment.sends("tried") && self.writes() => say!(
+            Message::Try { .. } if self.context.sends("tried") && self.writes() => say!(
                 "{here} reports success for order {transaction:#} before the reservation is on disk: a power failure \
                  now would lose it",
                 "订单 {transaction:#} 的预留记录还没落盘，{here:#}就返回 Try 成功：此时断电会丢失这条记录"
@@ -39,11 +39,11 @@ impl Event<'_> {
                 "{here} checks the available amount and reserves resources for order {transaction:#}",
                 "{here:#}检查可用量，为订单 {transaction:#} 预留资源"
             ),
-            Message::Try { .. } if self.moment.sends("refused") && self.had_fence_row(transaction) => say!(
+            Message::Try { .. } if self.context.sends("refused") && self.had_fence_row(transaction) => say!(
                 "{here} finds a fence row for order {transaction:#} and rejects the Try as late or duplicated",
                 "{here:#}查到订单 {transaction:#} 已有控制记录，拒绝这次迟到或重复的 Try"
             ),
-            Message::Try { .. } if self.moment.sends("refused") => {
+            Message::Try { .. } if self.context.sends("refused") => {
                 let why = Business::refusal(number);
                 say!("{here} rejects the Try and reserves nothing: {why}", "{here:#}的 Try 失败，没有预留资源：{why:#}")
             }
@@ -51,12 +51,12 @@ impl Event<'_> {
                 "{here} has already seen order {transaction:#}, so it skips the Try and returns success",
                 "{here:#}已处理过订单 {transaction:#}，跳过 Try，直接返回成功"
             ),
-            Message::Confirm { .. } if self.moment.sends("failed") && before.is_failing(transaction) => say!(
+            Message::Confirm { .. } if self.context.sends("failed") && before.is_failing(transaction) => say!(
                 "{here} fails to confirm order {transaction:#}: its local transaction rolls back, and the Confirm \
                  will be retried",
                 "{here:#}对订单 {transaction:#} 执行 Confirm 失败：本地事务回滚，等待重试"
             ),
-            Message::Confirm { .. } if self.moment.sends("failed") => say!(
+            Message::Confirm { .. } if self.context.sends("failed") => say!(
                 "{here} has no reservation to confirm for order {transaction:#} and returns an error",
                 "{here:#}找不到订单 {transaction:#} 的预留记录，Confirm 返回失败"
             ),
@@ -72,7 +72,7 @@ impl Event<'_> {
                 "{here} has already confirmed order {transaction:#} and just returns success",
                 "{here:#}已确认过订单 {transaction:#}，幂等返回成功"
             ),
-            Message::Cancel { .. } if self.moment.sends("failed") => say!(
+            Message::Cancel { .. } if self.context.sends("failed") => say!(
                 "{here} has already confirmed order {transaction:#}, so the Cancel fails",
                 "{here:#}已确认订单 {transaction:#}，Cancel 返回失败"
             ),
@@ -80,7 +80,7 @@ impl Event<'_> {
                 "{here} releases the reservation for order {transaction:#}",
                 "{here:#}释放为订单 {transaction:#} 预留的资源"
             ),
-            Message::Cancel { .. } if self.moment.writes("released") => say!(
+            Message::Cancel { .. } if self.context.writes("released") => say!(
                 "{here} releases what it never reserved for order {transaction:#}: no guard stops it",
                 "由于没有防护，{here:#}释放了从未为订单 {transaction:#} 预留的资源"
             ),
@@ -103,8 +103,8 @@ impl Event<'_> {
 
     /// Whether a Cancel of the order has already arrived here.
     fn was_cancelled(&self, transaction: Transaction) -> bool {
-        let trace = self.moment.trace;
-        let now = trace.events[self.moment.event as usize];
+        let trace = self.context.trace;
+        let now = trace.events[self.context.event as usize];
         let arrived = |end: &u32| *end < now && matches!(trace.steps[*end as usize].kind, StepKind::Deliver(_));
         trace.messages.iter().any(|message| {
             let name = &message.name;
@@ -115,12 +115,12 @@ impl Event<'_> {
 
     /// Whether the order had a fence row before this event.
     fn had_fence_row(&self, transaction: Transaction) -> bool {
-        self.moment.ran::<Branch>().is_some_and(|(branch, _)| branch.table().fence(transaction).is_some())
+        self.context.ran::<Branch>().is_some_and(|(branch, _)| branch.table().fence(transaction).is_some())
     }
 
     /// Whether it has a fence or barrier row after this event.
     fn has_guard_row(&self, transaction: Transaction) -> bool {
-        self.moment.runs::<Branch>().is_some_and(|(branch, _)| {
+        self.context.runs::<Branch>().is_some_and(|(branch, _)| {
             let table = branch.table();
             table.fence(transaction).is_some() || table.barrier.reason(transaction, Operation::Cancel).is_some()
         })

@@ -11,8 +11,8 @@ use faultline_protocol::prelude::*;
 impl Event<'_> {
     pub(super) fn at_coordinator(&self, from: &Text, message: &Message) -> Option<Text> {
         let (here, transaction) = (&self.here, Transaction::of(message));
-        let (after, _) = self.moment.runs::<Coordinator>()?;
-        let (before, _) = self.moment.ran::<Coordinator>()?;
+        let (after, _) = self.context.runs::<Coordinator>()?;
+        let (before, _) = self.context.ran::<Coordinator>()?;
         Some(match message {
             Message::Begin { order, .. } if self.writes() => {
                 let what = Business::describe(*order);
@@ -22,7 +22,7 @@ impl Event<'_> {
                 )
             }
             Message::Register { branch, .. } if self.writes() => {
-                let branch = self.moment.display_name(*branch);
+                let branch = self.context.display_name(*branch);
                 say!(
                     "{here} registers {branch} as a branch before its Try is sent",
                     "{here:#}先把{branch:#}注册为分支，之后才会调用它的 Try"
@@ -40,7 +40,7 @@ impl Event<'_> {
             },
             Message::Begin { .. } | Message::Register { .. } | Message::Submit { .. } | Message::GiveUp { .. } => {
                 match after.log().outcome(transaction) {
-                    Some(_) if self.moment.sends("result") => say!(
+                    Some(_) if self.context.sends("result") => say!(
                         "The request is late or duplicated: order {transaction:#} is already decided, so {here} \
                          returns the result",
                         "请求迟到或重复：订单 {transaction:#} 已有决定，{here:#}直接返回结果"
@@ -57,16 +57,16 @@ impl Event<'_> {
                 }
             }
             Message::Confirmed { .. } | Message::Cancelled { .. } => {
-                let waited = before.announcing(transaction).is_some_and(|announcing| !announcing.left.is_empty());
-                match (waited, after.announcing(transaction)) {
-                    (true, Some(announcing)) => {
-                        let left = self.moment.names(announcing.left.iter());
+                let waited = before.second_phase(transaction).is_some_and(|second_phase| !second_phase.left.is_empty());
+                match (waited, after.second_phase(transaction)) {
+                    (true, Some(second_phase)) => {
+                        let left = self.context.names(second_phase.left.iter());
                         say!(
                             "{from} has finished order {transaction:#}; {here} is still waiting for {left}",
                             "{from:#}已处理完订单 {transaction:#}；还在等待{left:#}的响应"
                         )
                     }
-                    (true, None) => match before.announcing(transaction)?.outcome {
+                    (true, None) => match before.second_phase(transaction)?.outcome {
                         Outcome::Commit => {
                             say!(
                                 "Every branch has confirmed order {transaction:#}",
@@ -133,30 +133,30 @@ impl Event<'_> {
     pub(super) fn logged(&self, record: &Record) -> Text {
         let (here, transaction) = (&self.here, Transaction::of(record));
         match record {
-            Record::Decided { outcome: Outcome::Commit, .. } if self.moment.sends("confirm") => say!(
+            Record::Decided { outcome: Outcome::Commit, .. } if self.context.sends("confirm") => say!(
                 "The commit decision for order {transaction:#} is durable: {here} sends Confirm to every branch",
                 "订单 {transaction:#} 的提交决定已落盘：{here:#}向所有分支发送 Confirm"
             ),
-            Record::Decided { outcome: Outcome::Abort, .. } if self.moment.sends("cancel") => say!(
+            Record::Decided { outcome: Outcome::Abort, .. } if self.context.sends("cancel") => say!(
                 "The rollback decision for order {transaction:#} is durable: {here} sends Cancel to every registered branch, whether or not its Try ran",
                 "订单 {transaction:#} 的回滚决定已落盘：{here:#}向所有已注册的分支发送 Cancel，无论是否执行过 Try"
             ),
-            Record::Opened { .. } if self.moment.sends("begun") => say!(
+            Record::Opened { .. } if self.context.sends("begun") => say!(
                 "{here} has logged order {transaction:#} and can finish it even after a crash",
                 "{here:#}已把订单 {transaction:#} 写入日志，宕机重启后也能继续处理"
             ),
-            Record::Branch { branch, .. } if self.moment.sends("registered") => {
-                let branch = self.moment.display_name(*branch);
+            Record::Branch { branch, .. } if self.context.sends("registered") => {
+                let branch = self.context.display_name(*branch);
                 say!(
                     "{branch} is registered: it will get a Confirm or Cancel even if its Try never arrives",
                     "{branch:#}已注册：即使 Try 没有到达，也会收到二阶段调用"
                 )
             }
-            _ if self.moment.sends("replicate") => say!(
+            _ if self.context.sends("replicate") => say!(
                 "{here} has the record for order {transaction:#} on disk and replicates it to the standby",
                 "{here:#}已持久化订单 {transaction:#} 的记录，接着复制给备用协调者"
             ),
-            _ if self.moment.sends("replicated") => say!(
+            _ if self.context.sends("replicated") => say!(
                 "{here} has the record for order {transaction:#} on disk and acknowledges it",
                 "{here:#}持久化订单 {transaction:#} 的记录后返回确认"
             ),
@@ -177,11 +177,11 @@ impl Event<'_> {
 
     pub(super) fn retries(&self, transaction: Transaction) -> Option<Text> {
         let here = &self.here;
-        let (after, _) = self.moment.runs::<Coordinator>()?;
-        match after.announcing(transaction) {
-            Some(announcing) => {
-                let left = self.moment.names(announcing.left.iter());
-                Some(match announcing.outcome {
+        let (after, _) = self.context.runs::<Coordinator>()?;
+        match after.second_phase(transaction) {
+            Some(second_phase) => {
+                let left = self.context.names(second_phase.left.iter());
+                Some(match second_phase.outcome {
                     Outcome::Commit => say!(
                         "{here} retries Confirm on {left}: it may retry forever, but must never switch to Cancel",
                         "{here:#}向{left:#}重发 Confirm：只能一直重试，不能改为 Cancel"
@@ -201,8 +201,8 @@ impl Event<'_> {
 
     pub(super) fn takes_over(&self, transaction: Transaction) -> Option<Text> {
         let here = &self.here;
-        let (after, _) = self.moment.runs::<Coordinator>()?;
-        Some(match after.announcing(transaction) {
+        let (after, _) = self.context.runs::<Coordinator>()?;
+        Some(match after.second_phase(transaction) {
             Some(_) => say!(
                 "{here} times out and takes over order {transaction:#}, and starts phase two at once",
                 "{here:#}等待超时，接管订单 {transaction:#}，随即开始二阶段"

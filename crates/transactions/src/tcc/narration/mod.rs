@@ -14,28 +14,28 @@ use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 
 /// The narration of an event; `None` falls back to the generic one.
-pub fn narrate(moment: &Moment) -> Option<Text> {
-    let step = moment.step();
-    let event = Event { moment, node: step.node, here: moment.display_name(step.node) };
+pub fn narrate(context: &EventContext) -> Option<Text> {
+    let step = context.step();
+    let event = Event { context, node: step.node, here: context.display_name(step.node) };
     match step.kind {
         StepKind::Start => event.start(),
         StepKind::Deliver(message) => {
-            let message = moment.trace.message(message);
+            let message = context.trace.message(message);
             let (from, payload) = (message.name.from, message.payload.get()?);
             match step.node {
-                INITIATOR => event.at_initiator(&moment.display_name(from), payload),
-                _ if event.moment.ran::<Branch>().is_some() => event.at_branch(payload),
-                _ => event.at_coordinator(&moment.display_name(from), payload),
+                INITIATOR => event.at_initiator(&context.display_name(from), payload),
+                _ if event.context.ran::<Branch>().is_some() => event.at_branch(payload),
+                _ => event.at_coordinator(&context.display_name(from), payload),
             }
         }
         StepKind::Durable(record) => {
-            let payload = &moment.trace.local(record).payload;
+            let payload = &context.trace.local(record).payload;
             match payload.get::<table::Record>() {
                 Some(record) => Some(event.committed(record)),
                 None => Some(event.logged(payload.get()?)),
             }
         }
-        StepKind::Fire(timer) => event.fire(*moment.trace.local(timer).payload.get()?),
+        StepKind::Fire(timer) => event.fire(*context.trace.local(timer).payload.get()?),
         StepKind::Strike(_) => event.fault(),
         _ => None,
     }
@@ -43,7 +43,7 @@ pub fn narrate(moment: &Moment) -> Option<Text> {
 
 /// An event at its node.
 struct Event<'a> {
-    moment: &'a Moment<'a>,
+    context: &'a EventContext<'a>,
     node: NodeId,
     here: Text,
 }
@@ -51,12 +51,12 @@ struct Event<'a> {
 impl Event<'_> {
     /// Whether anything is written in this event.
     fn writes(&self) -> bool {
-        self.moment.written().next().is_some()
+        self.context.written().next().is_some()
     }
 
     fn start(&self) -> Option<Text> {
         let here = &self.here;
-        if self.moment.step().at == Instant::START {
+        if self.context.step().at == Instant::START {
             return (self.node == INITIATOR).then(|| {
                 Text::new(
                     "An order spans several services. Instead of holding locks, each service first reserves its resources",
@@ -64,7 +64,7 @@ impl Event<'_> {
                 )
             });
         }
-        if let Some((_, disk)) = self.moment.runs::<Branch>() {
+        if let Some((_, disk)) = self.context.runs::<Branch>() {
             let disk: &Table = disk;
             return Some(match disk.reserved().next() {
                 Some(transaction) => say!(
@@ -78,7 +78,7 @@ impl Event<'_> {
                 ),
             });
         }
-        if let Some((_, disk)) = self.moment.runs::<Coordinator>() {
+        if let Some((_, disk)) = self.context.runs::<Coordinator>() {
             let disk: &Log = disk;
             return Some(match disk.all_open().next().map(|(transaction, entry)| (transaction, entry.decided)) {
                 Some((transaction, Some(Outcome::Commit))) => say!(
@@ -106,8 +106,8 @@ impl Event<'_> {
 
     fn at_initiator(&self, from: &Text, message: &Message) -> Option<Text> {
         let transaction = Transaction::of(message);
-        let (after, _) = self.moment.runs::<Initiator>()?;
-        let (before, _) = self.moment.ran::<Initiator>()?;
+        let (after, _) = self.context.runs::<Initiator>()?;
+        let (before, _) = self.context.ran::<Initiator>()?;
         let stage = after.stage(transaction);
         Some(match message {
             Message::Begun { .. } => say!(
@@ -115,7 +115,7 @@ impl Event<'_> {
                 "订单 {transaction:#} 获得全局事务 ID；各分支需先注册，再调用 Try"
             ),
             Message::Registered { branch, .. } => {
-                let branch = self.moment.display_name(*branch);
+                let branch = self.context.display_name(*branch);
                 say!(
                     "{branch} is registered, so the initiator can send its Try",
                     "{branch:#}已注册，发起方可以调用它的 Try"
@@ -129,7 +129,7 @@ impl Event<'_> {
                         "{from:#}的 Try 成功（目前已有 {tried} 个分支成功）：不持有行锁，订单 {transaction:#} 仍可回滚"
                     )
                 }
-                Some(Stage::Ending { wants: Outcome::Commit }) if self.moment.sends("submit") => say!(
+                Some(Stage::Ending { wants: Outcome::Commit }) if self.context.sends("submit") => say!(
                     "Every Try has succeeded, so the initiator asks the coordinator to commit order {transaction:#}",
                     "Try 全部成功，发起方请求提交订单 {transaction:#}"
                 ),
@@ -148,7 +148,7 @@ impl Event<'_> {
                     "{from:#}的响应迟到了：订单 {transaction:#} 正在回滚，该分支也会收到 Cancel"
                 ),
             },
-            Message::Refused { .. } if self.moment.sends("give-up") => say!(
+            Message::Refused { .. } if self.context.sends("give-up") => say!(
                 "A single failed Try forces a rollback: the initiator asks the coordinator to roll back order {transaction:#} on every branch, including {from}",
                 "一个 Try 失败就要全局回滚：订单 {transaction:#} 的所有分支都会收到 Cancel，包括{from:#}"
             ),
@@ -171,7 +171,7 @@ impl Event<'_> {
     fn fire(&self, timer: Timer) -> Option<Text> {
         let (here, transaction) = (&self.here, Transaction::of(&timer));
         Some(match timer {
-            Timer::Call(_) if self.moment.sends("give-up") => say!(
+            Timer::Call(_) if self.context.sends("give-up") => say!(
                 "A Try times out. The initiator cannot know whether it took effect, so it asks the coordinator to roll back order {transaction:#}",
                 "Try 调用超时，发起方不知道资源是否已预留，于是请求回滚订单 {transaction:#}"
             ),
@@ -196,7 +196,7 @@ impl Event<'_> {
     /// Narration of faults with a TCC-specific consequence.
     fn fault(&self) -> Option<Text> {
         let here = &self.here;
-        if let (Some((before, _)), None) = (self.moment.ran::<Coordinator>(), self.moment.runs::<Coordinator>()) {
+        if let (Some((before, _)), None) = (self.context.ran::<Coordinator>(), self.context.runs::<Coordinator>()) {
             let log = before.log();
             let (transaction, decided) =
                 log.all_open().next().map(|(transaction, entry)| (transaction, entry.decided))?;
@@ -213,14 +213,14 @@ impl Event<'_> {
                 ),
             });
         }
-        if let (Some((before, _)), None) = (self.moment.ran::<Initiator>(), self.moment.runs::<Initiator>()) {
+        if let (Some((before, _)), None) = (self.context.ran::<Initiator>(), self.context.runs::<Initiator>()) {
             let waiting = before.unanswered()??;
             return Some(say!(
                 "The initiator crashes while processing order {waiting:#}: unless it has already requested a commit, the reservations remain until the global timeout",
                 "发起方在处理订单 {waiting:#} 时宕机：若还没请求提交，预留的资源要等全局超时后才会释放"
             ));
         }
-        let ((before, _), (after, _)) = (self.moment.ran::<Branch>()?, self.moment.runs::<Branch>()?);
+        let ((before, _), (after, _)) = (self.context.ran::<Branch>()?, self.context.runs::<Branch>()?);
         if let Some(broken) = after.failing().difference(before.failing()).next() {
             return Some(say!(
                 "{here} starts throwing an exception on every Confirm of order {broken:#}",

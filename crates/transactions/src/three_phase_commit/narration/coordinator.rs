@@ -53,7 +53,7 @@ impl Event<'_> {
                 "{from:#}报告已作出相反的决定，协调者无法撤销"
             ),
             (Body::Done { .. }, Some(_), Some(Phase::Decided { missing, .. })) => {
-                shared::ack_received(from, &self.moment.names(missing))
+                shared::ack_received(from, &self.context.names(missing))
             }
             (Body::Done { .. }, Some(_), _) => shared::last_ack_received(transaction),
             (Body::Ack { .. }, Some(Phase::PreCommitting { .. }), Some(Phase::PreCommitting { acknowledged })) => {

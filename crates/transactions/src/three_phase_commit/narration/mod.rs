@@ -19,23 +19,23 @@ use faultline_sim::node::Node;
 use std::sync::Arc;
 
 /// The sentence for an event. `None` falls back to the generic narration.
-pub fn narrate(moment: &Moment) -> Option<Text> {
-    let step = moment.step();
-    let event = Event { moment, node: step.node, here: moment.display_name(step.node) };
+pub fn narrate(context: &EventContext) -> Option<Text> {
+    let step = context.step();
+    let event = Event { context, node: step.node, here: context.display_name(step.node) };
     match step.kind {
         StepKind::Start => event.start(),
         StepKind::Deliver(message) => {
-            let message = moment.trace.message(message);
+            let message = context.trace.message(message);
             event.deliver(message.name.from, message.payload.get()?)
         }
         StepKind::Durable(record) => {
-            let payload = &moment.trace.local(record).payload;
+            let payload = &context.trace.local(record).payload;
             match payload.get::<ParticipantRecord>() {
                 Some(record) => event.durable(record),
                 None => event.logged(payload.get()?),
             }
         }
-        StepKind::Fire(timer) => event.fire(*moment.trace.local(timer).payload.get()?),
+        StepKind::Fire(timer) => event.fire(*context.trace.local(timer).payload.get()?),
         StepKind::Strike(_) => event.fault(),
         _ => None,
     }
@@ -43,7 +43,7 @@ pub fn narrate(moment: &Moment) -> Option<Text> {
 
 /// An event, with its node and that node's display name.
 struct Event<'a> {
-    moment: &'a Moment<'a>,
+    context: &'a EventContext<'a>,
     node: NodeId,
     here: Text,
 }
@@ -60,31 +60,31 @@ fn coordinator_at(nodes: &[Arc<dyn Node>]) -> NodeState<'_, Coordinator> {
 
 impl Event<'_> {
     fn site_before(&self, transaction: Transaction) -> Option<&Site> {
-        self.moment.ran::<Participant>()?.0.sites.get(&transaction)
+        self.context.ran::<Participant>()?.0.sites.get(&transaction)
     }
 
     fn site_after(&self, transaction: Transaction) -> Option<&Site> {
-        self.moment.runs::<Participant>()?.0.sites.get(&transaction)
+        self.context.runs::<Participant>()?.0.sites.get(&transaction)
     }
 
     /// The local outcome before the event.
     fn outcome_before(&self, transaction: Transaction) -> Option<Outcome> {
-        let (role, disk) = self.moment.ran::<Participant>()?;
+        let (role, disk) = self.context.ran::<Participant>()?;
         role.database.outcome(&disk.stored, transaction)
     }
 
     fn phase_before(&self, transaction: Transaction) -> Option<&Phase> {
-        Some(&coordinator_at(self.moment.before)?.0?.runs.get(&transaction)?.phase)
+        Some(&coordinator_at(self.context.before)?.0?.runs.get(&transaction)?.phase)
     }
 
     fn phase_after(&self, transaction: Transaction) -> Option<&Phase> {
-        Some(&coordinator_at(self.moment.after)?.0?.runs.get(&transaction)?.phase)
+        Some(&coordinator_at(self.context.after)?.0?.runs.get(&transaction)?.phase)
     }
 
     /// The settings, taken from any running participant.
     fn settings(&self) -> Option<Settings> {
-        let nodes = (0..self.moment.after.len() as u8).map(NodeId);
-        let mut roles = nodes.filter_map(|node| participant_at(self.moment.after, node)?.0);
+        let nodes = (0..self.context.after.len() as u8).map(NodeId);
+        let mut roles = nodes.filter_map(|node| participant_at(self.context.after, node)?.0);
         roles.next().map(|role| role.settings)
     }
 
@@ -98,28 +98,28 @@ impl Event<'_> {
     }
 
     fn all(&self) -> usize {
-        self.moment.after.len().saturating_sub(2)
+        self.context.after.len().saturating_sub(2)
     }
 
     /// The participants whose durable state after the event satisfies `wanted`.
     fn participants_in(&self, transaction: Transaction, wanted: impl Fn(LocalState) -> bool) -> Vec<NodeId> {
-        let nodes = (0..self.moment.after.len() as u8).map(NodeId);
+        let nodes = (0..self.context.after.len() as u8).map(NodeId);
         nodes
             .filter(|node| {
-                participant_at(self.moment.after, *node).is_some_and(|(_, disk)| wanted(disk.state(transaction)))
+                participant_at(self.context.after, *node).is_some_and(|(_, disk)| wanted(disk.state(transaction)))
             })
             .collect()
     }
 
     fn start(&self) -> Option<Text> {
         let here = &self.here;
-        if self.moment.step().at == Instant::START {
+        if self.context.step().at == Instant::START {
             return (self.node == CLIENT).then_some(shared::OPENING);
         }
         if self.node == COORDINATOR {
-            return self.coordinator_restart(coordinator_at(self.moment.after)?.1);
+            return self.coordinator_restart(coordinator_at(self.context.after)?.1);
         }
-        let (after, disk) = self.moment.runs::<Participant>()?;
+        let (after, disk) = self.context.runs::<Participant>()?;
         let Some((transaction, _)) = disk.undecided().next() else {
             return Some(say!(
                 "{here} restarts with no in-doubt transactions in its log",
@@ -151,7 +151,7 @@ impl Event<'_> {
     }
 
     fn deliver(&self, from: NodeId, message: &Message) -> Option<Text> {
-        let (transaction, from_name) = (message.transaction, &self.moment.display_name(from));
+        let (transaction, from_name) = (message.transaction, &self.context.display_name(from));
         if self.node == CLIENT {
             let Body::Result { outcome } = message.body else { return None };
             return Some(shared::result_received(transaction, outcome));
@@ -176,17 +176,17 @@ impl Event<'_> {
     /// Narrates a crash of the coordinator.
     fn fault(&self) -> Option<Text> {
         let crashed = self.node == COORDINATOR
-            && coordinator_at(self.moment.before)?.0.is_some()
-            && coordinator_at(self.moment.after)?.0.is_none();
+            && coordinator_at(self.context.before)?.0.is_some()
+            && coordinator_at(self.context.after)?.0.is_none();
         if !crashed {
             return None;
         }
-        let open = coordinator_at(self.moment.before)?.0?.runs.keys().next().copied()?;
+        let open = coordinator_at(self.context.before)?.0?.runs.keys().next().copied()?;
         let mut ahead = self.participants_in(open, |state| state == LocalState::PreCommitted);
         ahead.extend(self.sent_pre_commits(open));
         let mut behind = self.participants_in(open, |state| state == LocalState::Ready);
         behind.retain(|node| !ahead.contains(node));
-        let (precommitted, ready) = (self.moment.names(&ahead), self.moment.names(&behind));
+        let (precommitted, ready) = (self.context.names(&ahead), self.context.names(&behind));
         Some(match (ahead.is_empty(), behind.is_empty()) {
             (false, false) if self.terminates() => say!(
                 "The coordinator crashes between two preCommits, leaving {precommitted} in PRECOMMIT and {ready} in READY. They must reach the same state before deciding",
@@ -212,7 +212,7 @@ impl Event<'_> {
 
     /// The recipients of the preCommits in flight.
     fn sent_pre_commits(&self, transaction: Transaction) -> Vec<NodeId> {
-        let here = self.moment.trace.events[self.moment.event as usize];
+        let here = self.context.trace.events[self.context.event as usize];
         let in_flight = |message: &&faultline_sim::trace::Message| {
             let ends = |at: &u32| *at > here;
             message.name.kind == "pre-commit"
@@ -220,6 +220,6 @@ impl Event<'_> {
                 && message.sent < here
                 && message.ends.iter().all(ends)
         };
-        self.moment.trace.messages.iter().filter(in_flight).map(|message| message.name.to).collect()
+        self.context.trace.messages.iter().filter(in_flight).map(|message| message.name.to).collect()
     }
 }

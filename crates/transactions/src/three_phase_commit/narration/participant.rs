@@ -32,13 +32,13 @@ impl Event<'_> {
     }
 
     pub(super) fn pre_commit(&self, from: NodeId, transaction: Transaction) -> Option<Text> {
-        let (here, leader) = (&self.here, self.moment.display_name(from));
+        let (here, leader) = (&self.here, self.context.display_name(from));
         let before = self.site_before(transaction);
-        let standing = self.moment.runs::<Participant>()?.0.database.standing(transaction);
+        let state = self.context.runs::<Participant>()?.0.database.state_of(transaction);
         let after = self.site_after(transaction).map(|site| (site.state, site.refuses));
-        Some(match (before.map(|site| site.state), after, standing) {
+        Some(match (before.map(|site| site.state), after, state) {
             (_, _, Some(TransactionState::Waiting(row))) => {
-                let holder = self.moment.runs::<Participant>()?.0.database.holder(row).map(order_name)?;
+                let holder = self.context.runs::<Participant>()?.0.database.holder(row).map(order_name)?;
                 say!(
                     "{here} cannot acknowledge preCommit for order {transaction:#} yet: phase 1 reserved nothing, \
                      and the row is locked by {holder}",
@@ -120,7 +120,7 @@ impl Event<'_> {
         let here = &self.here;
         let site = self.site_before(transaction);
         let after = self.site_after(transaction).map(|site| site.state);
-        let obeys = self.moment.written().next().is_some();
+        let obeys = self.context.written().next().is_some();
         Some(match (outcome, site.map(|site| site.state), self.outcome_before(transaction)) {
             (_, _, Some(known)) if known != outcome && obeys => say!(
                 "{here} reverses its decision on order {transaction:#} as instructed by {from}, although other nodes may have acted on the original decision",

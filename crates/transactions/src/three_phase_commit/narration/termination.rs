@@ -97,7 +97,7 @@ impl Event<'_> {
                 "{here:#}根据现有响应还无法决定订单 {transaction:#} 的结果，稍后重试"
             ));
         }
-        let moves = self.moment.sends("pre-commit") || self.moment.sends("pre-abort");
+        let moves = self.context.sends("pre-commit") || self.context.sends("pre-abort");
         Some(match (body, moves) {
             (_, true) => say!(
                 "{from} reports {state}. With all responses in, {here} moves the participants to the same state before deciding",
@@ -149,7 +149,7 @@ impl Event<'_> {
             }
             ParticipantRecord::Database(Record::Committed { transaction }) => {
                 let nodes = self.participants_in(*transaction, |state| state == LocalState::Decided(Outcome::Abort));
-                let aborted = self.moment.names(&nodes);
+                let aborted = self.context.names(&nodes);
                 match nodes.is_empty() {
                     true => say!(
                         "{here} commits order {transaction:#} and releases its lock",
@@ -164,7 +164,7 @@ impl Event<'_> {
             }
             ParticipantRecord::Database(Record::Aborted { transaction }) => {
                 let nodes = self.participants_in(*transaction, |state| state == LocalState::Decided(Outcome::Commit));
-                let committed = self.moment.names(&nodes);
+                let committed = self.context.names(&nodes);
                 match nodes.is_empty() {
                     true => say!(
                         "{here} has aborted order {transaction:#} and holds no locks for it",

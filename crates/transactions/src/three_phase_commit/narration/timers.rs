@@ -27,7 +27,7 @@ impl Event<'_> {
             },
             TimerKind::Retry => {
                 let Some(Phase::Decided { missing, .. }) = self.phase_after(transaction) else { return None };
-                shared::decision_resent(&self.moment.names(missing))
+                shared::decision_resent(&self.context.names(missing))
             }
             TimerKind::Patience => match (before?, after) {
                 (LocalState::PreCommitted, Some(LocalState::Decided(_))) => say!(

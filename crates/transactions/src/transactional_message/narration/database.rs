@@ -9,11 +9,11 @@ use faultline_protocol::prelude::*;
 impl Narrator<'_> {
     pub(super) fn database(&self, from: &Text, message: Database) -> Option<Text> {
         let here = self.here;
-        let store = || Some(self.moment.ran::<Store>()?.0);
+        let store = || Some(self.context.ran::<Store>()?.0);
         Some(match message {
             Database::Execute { transaction, .. } => {
-                let cannot_commit = store()?.desk().table().rules_out(transaction);
-                match (cannot_commit, store()?.desk().tables().has(transaction)) {
+                let cannot_commit = store()?.volatile_state().table().rules_out(transaction);
+                match (cannot_commit, store()?.volatile_state().tables().has(transaction)) {
                     (true, _) => say!(
                         "Order {transaction:#} arrives too late: a row with its unique key already exists, so it can't commit",
                         "订单 {transaction:#} 到达过晚：唯一键已被占用，无法提交",
@@ -39,7 +39,7 @@ impl Narrator<'_> {
                     "{here:#}得知订单 {transaction:#} 已提交；消息队列还不知道"
                 )
             }
-            Database::Executed { transaction, outcome: Outcome::Commit } => match self.moment.sends("end-commit") {
+            Database::Executed { transaction, outcome: Outcome::Commit } => match self.context.sends("end-commit") {
                 true => say!(
                     "Order {transaction:#} has committed: {here} sends the broker a one-way commit and responds to \
                      the client",
@@ -56,7 +56,7 @@ impl Narrator<'_> {
                 "订单 {transaction:#} 的本地事务没有提交：{here:#}响应客户端，并回滚已写入的半消息",
             ),
             Database::Query { transaction, .. } => {
-                let (before, open) = (store()?.desk().tables(), store()?.has_open(transaction));
+                let (before, open) = (store()?.volatile_state().tables(), store()?.has_open(transaction));
                 if before.has(transaction) {
                     say!(
                         "{here} finds the row for order {transaction:#}: the order has committed, regardless of which producer ran it",
@@ -67,12 +67,12 @@ impl Narrator<'_> {
                         "{here} has a record that order {transaction:#} will never commit",
                         "{here:#}的记录表明，订单 {transaction:#} 不会提交",
                     )
-                } else if self.moment.writes("tombstone") {
+                } else if self.context.writes("tombstone") {
                     say!(
                         "Order {transaction:#} has no row, so a tombstone is inserted under its unique key to prevent the order from committing",
                         "查不到订单 {transaction:#} 的记录，于是插入一条唯一键相同的墓碑记录，防止该订单之后再提交",
                     )
-                } else if open && !self.moment.sends("standing") {
+                } else if open && !self.context.sends("standing") {
                     say!(
                         "The transaction for order {transaction:#} is uncommitted and holds the lock on its unique key, so {from} waits",
                         "订单 {transaction:#} 的事务尚未提交，仍持有唯一键上的锁，{from:#}只能等待",
@@ -90,7 +90,7 @@ impl Narrator<'_> {
                     )
                 }
             }
-            Database::Standing { transaction, outcome, .. } => match (outcome, self.moment.sends("end-unknown")) {
+            Database::Standing { transaction, outcome, .. } => match (outcome, self.context.sends("end-unknown")) {
                 (Some(Outcome::Commit), _) => say!(
                     "{here} answers commit: the database shows that order {transaction:#} has committed",
                     "数据库显示订单 {transaction:#} 已提交，{here:#}返回 commit",

@@ -14,27 +14,27 @@ use faultline_components::broker::message::{Message as Brokered, Timer as Broker
 use faultline_components::broker::{self, End, Offset};
 use faultline_protocol::prelude::*;
 
-pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let event = Narrator { moment, here: &moment.display_name(moment.step().node) };
-    match moment.step().kind {
+pub(super) fn narrate(context: &EventContext) -> Option<Text> {
+    let event = Narrator { context, here: &context.display_name(context.step().node) };
+    match context.step().kind {
         StepKind::Start => event.start(),
         StepKind::Deliver(message) => {
-            event.deliver(&moment.display_name(moment.trace.message(message).name.from), moment.delivered()?)
+            event.deliver(&context.display_name(context.trace.message(message).name.from), context.delivered()?)
         }
-        StepKind::Strike(_) => shared::strike_at_receiver::<Message>(moment).or_else(|| event.fault()),
+        StepKind::Strike(_) => shared::fault_at_receiver::<Message>(context).or_else(|| event.fault()),
         _ => {
-            if let Some(record) = moment.durable() {
+            if let Some(record) = context.durable() {
                 Some(event.durable_at_store(record))
-            } else if let Some(record) = moment.durable() {
+            } else if let Some(record) = context.durable() {
                 event.durable_at_broker(record)
-            } else if let Some(timer) = moment.fired() {
+            } else if let Some(timer) = context.fired() {
                 Some(event.producer_timer(*timer))
-            } else if let Some(Work(transaction)) = moment.fired() {
+            } else if let Some(Work(transaction)) = context.fired() {
                 Some(event.work_finished(*transaction))
-            } else if let Some(timer) = moment.fired() {
+            } else if let Some(timer) = context.fired() {
                 event.broker_timer(*timer)
             } else {
-                shared::narrate::<Message>(moment)
+                shared::narrate::<Message>(context)
             }
         }
     }
@@ -42,21 +42,21 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
 
 /// The event being narrated, and the display name of its node.
 struct Narrator<'a> {
-    moment: &'a Moment<'a>,
+    context: &'a EventContext<'a>,
     here: &'a Text,
 }
 
 impl Narrator<'_> {
     /// Whether the producer crashes before sending commit for a half message.
     fn crashes_before_commit(&self, transaction: Transaction) -> bool {
-        let had_half = self.moment.ran::<Producer>().is_some_and(|(producer, _)| producer.will_commit(transaction));
-        had_half && !self.moment.sends("end-commit")
+        let had_half = self.context.ran::<Producer>().is_some_and(|(producer, _)| producer.will_commit(transaction));
+        had_half && !self.context.sends("end-commit")
     }
 
     fn start(&self) -> Option<Text> {
-        let (node, here) = (self.moment.step().node, self.here);
-        if self.moment.step().at == Instant::START {
-            if self.moment.runs::<Producer>().is_some() {
+        let (node, here) = (self.context.step().node, self.here);
+        if self.context.step().at == Instant::START {
+            if self.context.runs::<Producer>().is_some() {
                 return Some(say!("{here} starts and registers with the broker", "{here:#}启动，向消息队列注册",));
             }
             return (node == CLIENT).then(|| {
@@ -66,28 +66,28 @@ impl Narrator<'_> {
                 )
             });
         }
-        if self.moment.runs::<Producer>().is_some() {
+        if self.context.runs::<Producer>().is_some() {
             return Some(say!(
                 "{here} restarts and registers. Its in-memory state is lost, but it can still receive check-backs",
                 "{here:#}重启并重新注册。内存中的事务状态已丢失，但仍可能收到回查",
             ));
         }
-        if self.moment.runs::<Store>().is_some() {
+        if self.context.runs::<Store>().is_some() {
             return Some(say!(
                 "{here} restarts: committed data survives, and open transactions are rolled back",
                 "{here:#}重启：已提交的数据都在，未提交的事务全部回滚",
             ));
         }
-        if self.moment.runs::<Payments>().is_some() {
+        if self.context.runs::<Payments>().is_some() {
             return Some(shared::receiver_is_back(here));
         }
-        shared::narrate::<Message>(self.moment)
+        shared::narrate::<Message>(self.context)
     }
 
     fn deliver(&self, from: &Text, message: &Message) -> Option<Text> {
         match message {
             Message::Client(message) => self.client(*message),
-            Message::Broker(Brokered::Deliver { body, .. }) => shared::arrives::<Message>(self.moment, *body),
+            Message::Broker(Brokered::Deliver { body, .. }) => shared::arrives::<Message>(self.context, *body),
             Message::Broker(Brokered::Half { body, .. }) => Some(self.half(*body)),
             Message::Broker(Brokered::HalfStored { subject, .. }) => Some(self.half_stored(Transaction(subject.0))),
             Message::Broker(Brokered::End { subject, half, outcome }) => {
@@ -101,7 +101,7 @@ impl Narrator<'_> {
                     "{from:#}已注册到{here:#}，此后可接收同一生产者组内任意事务的回查请求",
                 ))
             }
-            Message::Broker(message) => shared::at_broker::<Message>(self.moment, from, message),
+            Message::Broker(message) => shared::at_broker::<Message>(self.context, from, message),
             Message::Database(message) => self.database(from, *message),
             Message::Receiver(_) => None,
         }
@@ -113,7 +113,7 @@ impl Narrator<'_> {
             client::Message::Order { transaction, order } => {
                 let description = Business::describe(order);
                 let (en, zh) = (description.en, description.zh);
-                Some(match self.moment.sends("half") {
+                Some(match self.context.sends("half") {
                     true => say!(
                         "{here} sends a half message for order {transaction:#} ({en}) before deducting any stock",
                         "{here:#}先发送订单 {transaction:#}（{zh}）的半消息，暂不扣库存",
@@ -130,7 +130,7 @@ impl Narrator<'_> {
 
     fn half(&self, event: Event) -> Text {
         let (here, transaction) = (self.here, event.transaction);
-        match self.moment.sends("deliver") {
+        match self.context.sends("deliver") {
             true => say!(
                 "{here} delivers the half message for order {transaction:#} immediately, before anything has \
                  committed",
@@ -145,13 +145,13 @@ impl Narrator<'_> {
 
     fn half_stored(&self, transaction: Transaction) -> Text {
         let here = self.here;
-        if self.moment.sends("end-commit") {
+        if self.context.sends("end-commit") {
             say!(
                 "{here} commits the message for order {transaction:#} before running the local transaction, which \
                  can still fail",
                 "{here:#}先提交订单 {transaction:#} 的消息，再执行本地事务，而本地事务还可能失败",
             )
-        } else if self.moment.sends("execute") {
+        } else if self.context.sends("execute") {
             say!(
                 "The half message for order {transaction:#} is stored, so {here} runs the local transaction",
                 "订单 {transaction:#} 的半消息已写入成功，{here:#}开始执行本地事务",
@@ -167,10 +167,10 @@ impl Narrator<'_> {
 
     fn end(&self, from: &Text, transaction: Transaction, half: Offset, outcome: Option<Outcome>) -> Option<Text> {
         let here = self.here;
-        let log = self.moment.ran::<Broker>()?.0.log();
+        let log = self.context.ran::<Broker>()?.0.log();
         let before = log.resolved_at(half);
-        let is_rejected = log.half(half).is_some() && self.moment.written().next().is_none();
-        let resolves_copy = self.moment.runs::<Broker>()?.0.log().halves().count() < log.halves().count();
+        let is_rejected = log.half(half).is_some() && self.context.written().next().is_none();
+        let resolves_copy = self.context.runs::<Broker>()?.0.log().halves().count() < log.halves().count();
         Some(match (outcome, before) {
             (Some(_), _) if is_rejected => say!(
                 "The immunity time for order {transaction:#} has expired, so {here} rejects the outcome from {from} \
@@ -207,12 +207,12 @@ impl Narrator<'_> {
 
     fn check_back(&self, transaction: Transaction) -> Text {
         let here = self.here;
-        if self.moment.sends("query") {
+        if self.context.sends("query") {
             say!(
                 "{here} receives a check-back for order {transaction:#} and queries the group's shared database",
                 "{here:#}收到订单 {transaction:#} 的回查请求，随即查询生产者组共用的数据库",
             )
-        } else if self.moment.sends("end-rollback") {
+        } else if self.context.sends("end-rollback") {
             say!(
                 "{here} has no record of order {transaction:#} in memory, so it returns “rollback” without querying the database",
                 "{here:#}的内存里没有订单 {transaction:#}，未查数据库就返回 rollback",
@@ -251,7 +251,7 @@ impl Narrator<'_> {
                     "订单 {transaction:#} 转人工处理：{here:#}不再回查，也不再投递该消息",
                 )
             }
-            _ => return shared::narrate::<Message>(self.moment),
+            _ => return shared::narrate::<Message>(self.context),
         })
     }
 
@@ -266,11 +266,11 @@ impl Narrator<'_> {
     fn producer_timer(&self, timer: ProducerTimer) -> Text {
         let here = self.here;
         match timer {
-            ProducerTimer::SendTimeout(transaction) if self.moment.sends("half") => say!(
+            ProducerTimer::SendTimeout(transaction) if self.context.sends("half") => say!(
                 "{here} gets no acknowledgement for the half message of order {transaction:#} and resends it",
                 "订单 {transaction:#} 的半消息没有得到确认，{here:#}无法确定是否写入成功，于是重发",
             ),
-            ProducerTimer::SendTimeout(transaction) if self.moment.sends("execute") => say!(
+            ProducerTimer::SendTimeout(transaction) if self.context.sends("execute") => say!(
                 "{here} never received an ack for order {transaction:#}'s half message, but runs the local transaction anyway",
                 "订单 {transaction:#} 的半消息始终没有得到确认，{here:#}却照样执行本地事务",
             ),
@@ -290,14 +290,14 @@ impl Narrator<'_> {
         let here = self.here;
         match timer {
             BrokerTimer::CheckHalves => {
-                let parks = self.moment.writes("park");
-                if self.moment.ran::<Broker>()?.0.log().halves().next().is_none() {
+                let parks = self.context.writes("park");
+                if self.context.ran::<Broker>()?.0.log().halves().next().is_none() {
                     return Some(say!(
                         "{here} scans its half messages and finds none unresolved",
                         "{here:#}扫描半消息，未发现未决消息",
                     ));
                 }
-                Some(match (parks, self.moment.sends("check-back"), self.moment.writes("append-half")) {
+                Some(match (parks, self.context.sends("check-back"), self.context.writes("append-half")) {
                     (true, ..) => say!(
                         "{here} reaches the check-back limit for an unresolved half message and parks the message",
                         "一条半消息达到回查次数上限后仍无结果，{here:#}停止回查，不再投递",
@@ -306,7 +306,7 @@ impl Narrator<'_> {
                         "{here} finds an unresolved half message and checks back with a producer in the group",
                         "{here:#}扫描到未决的半消息，向生产者组的一个实例回查",
                     ),
-                    (_, false, true) if self.moment.ran::<Broker>()?.0.has_message_immunity() => say!(
+                    (_, false, true) if self.context.ran::<Broker>()?.0.has_message_immunity() => say!(
                         "{here} sends no check-back in this scan, but the scan still counts towards the message's check-back limit",
                         "{here:#}本轮扫描没有向生产者发起回查，但这条消息的回查次数仍然加一",
                     ),
@@ -324,14 +324,14 @@ impl Narrator<'_> {
                 "{here} flushes its log; a power failure before this point would have lost everything acknowledged since the previous flush",
                 "{here:#}刷盘；若在此之前断电，上次刷盘后确认的消息都会丢失",
             )),
-            _ => shared::narrate::<Message>(self.moment),
+            _ => shared::narrate::<Message>(self.context),
         }
     }
 
     /// Narrates faults that have a protocol-specific effect.
     fn fault(&self) -> Option<Text> {
-        let index = self.moment.step().node.index();
-        let (before, after) = (&*self.moment.before[index], &*self.moment.after[index]);
+        let index = self.context.step().node.index();
+        let (before, after) = (&*self.context.before[index], &*self.context.after[index]);
         let here = self.here;
         let state_before = look::<Producer>(before)?.0?;
         (look::<Producer>(after)?.0.is_none() && state_before.is_busy()).then(|| {

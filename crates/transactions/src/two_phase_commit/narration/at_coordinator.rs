@@ -12,8 +12,8 @@ use faultline_protocol::prelude::*;
 impl Event<'_> {
     pub(super) fn at_coordinator(&self, from: &Text, message: &Message) -> Option<Text> {
         let transaction = Transaction::of(message);
-        let (before, _) = self.moment.ran::<Coordinator>()?;
-        let (after, disk) = self.moment.runs::<Coordinator>()?;
+        let (before, _) = self.context.ran::<Coordinator>()?;
+        let (after, disk) = self.context.runs::<Coordinator>()?;
         let (was, is) = (before.stage(transaction), after.stage(transaction));
         Some(match message {
             Message::Order { order, .. } => {
@@ -31,13 +31,13 @@ impl Event<'_> {
             Message::Yes { .. } => match (was, is) {
                 (Some(Stage::Collecting { .. }), Some(Stage::Collecting { yes, .. })) => {
                     let yes = yes.len();
-                    let all = self.moment.after.len() - 2;
+                    let all = self.context.after.len() - 2;
                     say!(
                         "The coordinator has {yes} of {all} yes votes; a single no vote or a timeout would still abort order {transaction:#}",
                         "协调者已收到 {yes}/{all} 张赞成票；只要一票反对或超时，订单 {transaction:#} 仍会回滚"
                     )
                 }
-                (Some(Stage::Collecting { .. }), _) if self.moment.sends("commit") => say!(
+                (Some(Stage::Collecting { .. }), _) if self.context.sends("commit") => say!(
                     "The coordinator sends commit before the decision is durable; a power failure now would erase \
                      the decision",
                     "决定尚未落盘，协调者就发出了 commit：此刻断电，决定就会丢失"
@@ -78,7 +78,7 @@ impl Event<'_> {
                         "{from:#}报告已对订单 {transaction:#} 作出相反的决定，协调者无法撤销"
                     ),
                     (Some(Stage::Announcing { .. }), Some(Stage::Announcing { unacknowledged, .. })) => {
-                        shared::ack_received(from, &self.moment.names(unacknowledged))
+                        shared::ack_received(from, &self.context.names(unacknowledged))
                     }
                     (Some(Stage::Announcing { .. }), None) => shared::last_ack_received(transaction),
                     _ => say!("The ack from {from} is no longer needed", "协调者收到{from:#}的 ack，但已无需处理"),

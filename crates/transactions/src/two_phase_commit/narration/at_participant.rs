@@ -11,11 +11,11 @@ use faultline_protocol::prelude::*;
 impl Event<'_> {
     pub(super) fn prepare(&self, transaction: Transaction) -> Option<Text> {
         let here = &self.here;
-        let (before, disk_before) = self.moment.ran::<Participant>()?;
-        let (after, _) = self.moment.runs::<Participant>()?;
-        let was = before.database().standing(transaction);
+        let (before, disk_before) = self.context.ran::<Participant>()?;
+        let (after, _) = self.context.runs::<Participant>()?;
+        let was = before.database().state_of(transaction);
         let decided = before.database().outcome(disk_before, transaction);
-        Some(match (after.database().standing(transaction), decided) {
+        Some(match (after.database().state_of(transaction), decided) {
             (Some(TransactionState::Prepared), Some(_)) => say!(
                 "{here} reopens order {transaction:#}, which it had already decided, and so reverses its decision",
                 "{here:#}重新执行订单 {transaction:#}，推翻了此前已作出的决定"
@@ -43,7 +43,7 @@ impl Event<'_> {
                 "{here} has already aborted order {transaction:#}, so it votes no on the late prepare",
                 "{here:#}已回滚订单 {transaction:#}，对迟到的 prepare 投反对票"
             ),
-            (Some(_), _) if self.moment.sends("yes") => say!(
+            (Some(_), _) if self.context.sends("yes") => say!(
                 "{here} votes yes before its prepared record is durable; a power failure now would erase the vote",
                 "{here:#}在日志落盘前就投了赞成票：若此时断电，投票记录就会丢失"
             ),
@@ -64,8 +64,8 @@ impl Event<'_> {
 
     pub(super) fn decision(&self, transaction: Transaction, outcome: Outcome) -> Option<Text> {
         let here = &self.here;
-        let (before, disk) = self.moment.ran::<Participant>()?;
-        let state = before.database().standing(transaction);
+        let (before, disk) = self.context.ran::<Participant>()?;
+        let state = before.database().state_of(transaction);
         let decided = before.database().outcome(disk, transaction);
         Some(match (outcome, state, decided) {
             (Outcome::Commit, Some(TransactionState::Prepared), _) => say!(
@@ -91,7 +91,7 @@ impl Event<'_> {
                 "{here} has already made the opposite decision on order {transaction:#} and cannot undo it",
                 "{here:#}已对订单 {transaction:#} 作出相反的决定，无法撤销"
             ),
-            (Outcome::Commit, None, None) if !disk.has_forgotten(transaction) && self.moment.sends("ack") => say!(
+            (Outcome::Commit, None, None) if !disk.has_forgotten(transaction) && self.context.sends("ack") => say!(
                 "{here} has no record of order {transaction:#} but acknowledges the commit anyway, which hides the \
                  loss",
                 "{here:#}没有订单 {transaction:#} 的记录，却照样返回 ack，掩盖了数据丢失"
@@ -136,8 +136,8 @@ impl Event<'_> {
                 open.filter(|(_, state)| matches!(state, TransactionState::Waiting(_))).map(|(t, _)| t).collect()
             })
         };
-        let after = waits(self.moment.runs::<Participant>());
-        match waits(self.moment.ran::<Participant>()).into_iter().find(|transaction| !after.contains(transaction)) {
+        let after = waits(self.context.runs::<Participant>());
+        match waits(self.context.ran::<Participant>()).into_iter().find(|transaction| !after.contains(transaction)) {
             Some(next) => say!("; order {next:#} acquires the lock", "；等待中的订单 {next:#} 获得行锁"),
             None => Text::new("", ""),
         }

@@ -14,23 +14,23 @@ use faultline_sim::node::Node;
 use std::sync::Arc;
 
 /// The sentence for an event. `None` falls back to the generic narration.
-pub fn narrate(moment: &Moment) -> Option<Text> {
-    let step = moment.step();
-    let event = Event { moment, node: step.node, here: moment.display_name(step.node) };
+pub fn narrate(context: &EventContext) -> Option<Text> {
+    let step = context.step();
+    let event = Event { context, node: step.node, here: context.display_name(step.node) };
     match step.kind {
         StepKind::Start => event.start(),
         StepKind::Deliver(message) => {
-            let message = moment.trace.message(message);
+            let message = context.trace.message(message);
             event.deliver(message.name.from, message.payload.get()?)
         }
         StepKind::Durable(record) => {
-            let payload = &moment.trace.local(record).payload;
+            let payload = &context.trace.local(record).payload;
             match payload.get::<Record>() {
                 Some(record) => Some(event.durable(record)),
                 None => event.decision_durable(payload.get()?),
             }
         }
-        StepKind::Fire(timer) => event.fire(*moment.trace.local(timer).payload.get()?),
+        StepKind::Fire(timer) => event.fire(*context.trace.local(timer).payload.get()?),
         StepKind::Strike(_) => event.fault(),
         _ => None,
     }
@@ -38,7 +38,7 @@ pub fn narrate(moment: &Moment) -> Option<Text> {
 
 /// An event, with its node and that node's display name.
 struct Event<'a> {
-    moment: &'a Moment<'a>,
+    context: &'a EventContext<'a>,
     node: NodeId,
     here: Text,
 }
@@ -56,9 +56,9 @@ fn coordinator(nodes: &[Arc<dyn Node>]) -> NodeState<'_, Coordinator> {
 impl Event<'_> {
     /// A transaction that this participant voted yes on but has no log record of.
     fn lost_vote(&self, disk: &Stored) -> Option<Transaction> {
-        let now = self.moment.step().at;
-        let yes = self.moment.trace.messages.iter().filter(|message| {
-            let sent = self.moment.trace.steps[message.sent as usize].at;
+        let now = self.context.step().at;
+        let yes = self.context.trace.messages.iter().filter(|message| {
+            let sent = self.context.trace.steps[message.sent as usize].at;
             message.name.from == self.node && message.name.kind == "yes" && sent <= now
         });
         yes.map(|message| Transaction(message.name.subject.0)).find(|transaction| {
@@ -70,9 +70,9 @@ impl Event<'_> {
     fn in_doubt(&self) -> (Vec<NodeId>, Option<Transaction>) {
         let mut nodes = Vec::new();
         let mut first = None;
-        for index in 0..self.moment.after.len() {
+        for index in 0..self.context.after.len() {
             let node = NodeId(index as u8);
-            let Some((Some(role), disk)) = participant(self.moment.after, node) else { continue };
+            let Some((Some(role), disk)) = participant(self.context.after, node) else { continue };
             let mut open = role.database().open().map(|(transaction, _)| transaction);
             if let Some(transaction) = open.find(|transaction| role.database().in_doubt(disk, *transaction)) {
                 nodes.push(node);
@@ -84,10 +84,10 @@ impl Event<'_> {
 
     fn start(&self) -> Option<Text> {
         let here = &self.here;
-        if self.moment.step().at == faultline_sim::time::Instant::START {
+        if self.context.step().at == faultline_sim::time::Instant::START {
             return (self.node == CLIENT).then_some(shared::OPENING);
         }
-        if let Some((_, disk)) = self.moment.runs::<Participant>() {
+        if let Some((_, disk)) = self.context.runs::<Participant>() {
             return Some(match (disk.prepared().next(), self.lost_vote(disk)) {
                 (Some(transaction), _) => say!(
                     "{here} restarts and finds order {transaction:#} prepared in its log: it reacquires the locks \
@@ -104,7 +104,7 @@ impl Event<'_> {
                 ),
             });
         }
-        let (_, disk) = self.moment.runs::<Coordinator>().filter(|_| self.node == COORDINATOR)?;
+        let (_, disk) = self.context.runs::<Coordinator>().filter(|_| self.node == COORDINATOR)?;
         Some(match disk.unacknowledged().next() {
             Some((transaction, Outcome::Commit)) => say!(
                 "The coordinator restarts, finds a commit record for order {transaction:#}, and resends commit",
@@ -124,7 +124,7 @@ impl Event<'_> {
 
     fn deliver(&self, from: NodeId, message: &Message) -> Option<Text> {
         if self.node == COORDINATOR {
-            return self.at_coordinator(&self.moment.display_name(from), message);
+            return self.at_coordinator(&self.context.display_name(from), message);
         }
         match *message {
             Message::Order { transaction, order, .. } => {
@@ -151,24 +151,24 @@ impl Event<'_> {
                  {transaction:#}",
                 "投票超时：未投票的视为反对，协调者回滚订单 {transaction:#}"
             ),
-            Timer::Retry(_) => match self.moment.runs::<Coordinator>()?.0.stage(transaction) {
+            Timer::Retry(_) => match self.context.runs::<Coordinator>()?.0.stage(transaction) {
                 Some(Stage::Announcing { outcome: Outcome::Abort, unacknowledged })
                     if self.was_committing(transaction) =>
                 {
-                    let left = self.moment.names(unacknowledged);
+                    let left = self.context.names(unacknowledged);
                     say!(
                         "The coordinator has no ack from {left} and wrongly switches to abort after the commit point",
                         "协调者没有收到{left:#}的 ack，在提交点之后错误地改发 abort"
                     )
                 }
                 Some(Stage::Announcing { unacknowledged, .. }) => {
-                    shared::decision_resent(&self.moment.names(unacknowledged))
+                    shared::decision_resent(&self.context.names(unacknowledged))
                 }
                 _ => return None,
             },
             Timer::Inquiry(_) => {
-                let (after, _) = self.moment.runs::<Participant>()?;
-                match after.database().standing(transaction) {
+                let (after, _) = self.context.runs::<Participant>()?;
+                match after.database().state_of(transaction) {
                     Some(TransactionState::Prepared) => say!(
                         "{here} is still in doubt about order {transaction:#}: it asks the coordinator for the decision and keeps its locks",
                         "{here:#}仍不知道订单 {transaction:#} 的结果：询问协调者，继续持锁"
@@ -194,7 +194,7 @@ impl Event<'_> {
 
     fn recover(&self) -> Text {
         let here = &self.here;
-        if self.moment.sends("inquire") {
+        if self.context.sends("inquire") {
             say!(
                 "{here} receives xa_recover from the restarted coordinator and reports its in-doubt transactions",
                 "{here:#}收到协调者重启后发来的 xa_recover，上报未决事务"
@@ -208,14 +208,14 @@ impl Event<'_> {
     }
 
     fn was_committing(&self, transaction: Transaction) -> bool {
-        let stage = self.moment.ran::<Coordinator>().and_then(|(role, _)| role.stage(transaction));
+        let stage = self.context.ran::<Coordinator>().and_then(|(role, _)| role.stage(transaction));
         matches!(stage, Some(Stage::Announcing { outcome: Outcome::Commit, .. }))
     }
 
     /// Narrates the faults that have a specific meaning in 2PC.
     fn fault(&self) -> Option<Text> {
         if self.node == COORDINATOR {
-            let (before, after) = (coordinator(self.moment.before)?.1, coordinator(self.moment.after)?.1);
+            let (before, after) = (coordinator(self.context.before)?.1, coordinator(self.context.after)?.1);
             let mut decided = before.unacknowledged();
             if let Some((lost, _)) = decided.find(|(transaction, _)| after.decision(*transaction).is_none()) {
                 return Some(say!(
@@ -224,11 +224,11 @@ impl Event<'_> {
                     "协调者的磁盘丢失了订单 {lost:#} 的决定记录，重启后将查不到该记录"
                 ));
             }
-            let crashed = self.moment.ran::<Coordinator>().is_some() && self.moment.runs::<Coordinator>().is_none();
+            let crashed = self.context.ran::<Coordinator>().is_some() && self.context.runs::<Coordinator>().is_none();
             let (blocked, transaction) = self.in_doubt();
             let transaction = transaction.filter(|_| crashed)?;
-            let who = self.moment.names(&blocked);
-            return Some(match coordinator(self.moment.after)?.1.decision(transaction) {
+            let who = self.context.names(&blocked);
+            return Some(match coordinator(self.context.after)?.1.decision(transaction) {
                 Some(_) => say!(
                     "The coordinator crashes after deciding order {transaction:#}: {who} must keep the row locked \
                      until the decision arrives",
@@ -241,8 +241,8 @@ impl Event<'_> {
                 ),
             });
         }
-        let (before, disk_before) = participant(self.moment.before, self.node)?;
-        let (after, disk_after) = participant(self.moment.after, self.node)?;
+        let (before, disk_before) = participant(self.context.before, self.node)?;
+        let (after, disk_after) = participant(self.context.after, self.node)?;
         let here = &self.here;
         if let Some(lost) = disk_before
             .prepared()
@@ -256,7 +256,7 @@ impl Event<'_> {
         let (before, after) = (before?, after?);
         let (transaction, state) = after.database().open().find(|(transaction, state)| {
             matches!(state, TransactionState::Deciding(_))
-                && before.database().standing(*transaction) == Some(TransactionState::Prepared)
+                && before.database().state_of(*transaction) == Some(TransactionState::Prepared)
         })?;
         Some(match state {
             TransactionState::Deciding(Outcome::Commit) => say!(

@@ -1,6 +1,6 @@
 //! Zab: discovery, synchronisation and atomic broadcast.
 
-use super::super::ensemble::{Follower, Leading, Phase, Place, Stage};
+use super::super::ensemble::{Follower, Leading, Phase, ServerState, Stage};
 use super::super::message::{Message, Origin, PeerMessage, Timer};
 use super::super::tree::Change;
 use super::super::{Error, INIT_LIMIT_TICKS, Request, SYNC_LIMIT_TICKS, SessionId, Zxid};
@@ -12,7 +12,7 @@ impl<M: Carries<Message>> Server<M> {
     /// Advances the leader's phase and commits what a quorum has acknowledged.
     pub(super) fn advance(&mut self, turn: &mut Turn<Self>) {
         let quorum = self.setup.quorum();
-        let Place::Leading(leading) = &mut self.place else { return };
+        let ServerState::Leading(leading) = &mut self.state else { return };
         // The leader counts itself only for durable records.
         let (promised, epoch, logged) = (turn.disk().promised(), turn.disk().epoch(), turn.disk().tree().last());
         match leading.phase {
@@ -51,7 +51,7 @@ impl<M: Carries<Message>> Server<M> {
                     let has = |follower: &Follower| follower.stage == Stage::Loaded && follower.accepted >= zxid;
                     leading.count(logged >= zxid, has) >= quorum
                 };
-                while let Place::Leading(leading) = &self.place
+                while let ServerState::Leading(leading) = &self.state
                     && let Some(next) = self.pending.front().cloned()
                     && is_agreed(next.zxid, leading)
                 {
@@ -75,7 +75,7 @@ impl<M: Carries<Message>> Server<M> {
 
     /// Sets the timer for the next session that may expire.
     fn watch_sessions(&mut self, turn: &mut Turn<Self>) {
-        let Place::Leading(leading) = &mut self.place else { return };
+        let ServerState::Leading(leading) = &mut self.state else { return };
         let next = leading.sessions.next();
         if std::mem::replace(&mut leading.expiry, next) == next {
             return;
@@ -88,7 +88,7 @@ impl<M: Carries<Message>> Server<M> {
 
     /// Expires the sessions that have timed out.
     pub(super) fn expire(&mut self, turn: &mut Turn<Self>) {
-        let Place::Leading(leading) = &mut self.place else { return };
+        let ServerState::Leading(leading) = &mut self.state else { return };
         leading.expiry = None;
         for session in leading.sessions.expired(turn.now()) {
             self.propose(None, Change::CloseSession { session }, turn);
@@ -101,12 +101,13 @@ impl<M: Carries<Message>> Server<M> {
         if !self.is_leader() {
             return;
         }
-        let Place::Leading(leading) = &self.place else { return };
+        let ServerState::Leading(leading) = &self.state else { return };
         match said {
             PeerMessage::Forward { origin, session, request } => {
                 // Reject requests still in flight from a session's previous server, to preserve order. A close is
                 // accepted from any server.
-                let is_late = leading.sessions.is_elsewhere(session, origin.server) && request != Request::Close;
+                let is_late =
+                    leading.sessions.is_connected_elsewhere(session, origin.server) && request != Request::Close;
                 let change = match is_late {
                     true => Change::Refuse(Error::SessionMoved),
                     false => leading.ahead.decide(session, &request),
@@ -121,7 +122,7 @@ impl<M: Carries<Message>> Server<M> {
                 let timeout = leading.ahead.session(session);
                 self.touch_via(session, origin.server, turn.now());
                 self.watch_sessions(turn);
-                self.answer_validity(origin, session, timeout, turn);
+                self.report_validity(origin, session, timeout, turn);
             }
             _ => {}
         }
@@ -130,12 +131,12 @@ impl<M: Carries<Message>> Server<M> {
     /// Records a session's activity and its current server.
     fn touch_via(&mut self, session: SessionId, server: NodeId, now: LocalTime) {
         self.touch(session, now);
-        if let Place::Leading(leading) = &mut self.place {
+        if let ServerState::Leading(leading) = &mut self.state {
             leading.sessions.move_to(session, server);
         }
     }
 
-    fn answer_validity(&mut self, origin: Origin, session: SessionId, timeout: Option<Span>, turn: &mut Turn<Self>) {
+    fn report_validity(&mut self, origin: Origin, session: SessionId, timeout: Option<Span>, turn: &mut Turn<Self>) {
         if origin.server == turn.me() {
             return self.attach(origin, session, timeout, turn);
         }
@@ -144,7 +145,7 @@ impl<M: Carries<Message>> Server<M> {
 
     /// Assigns the next zxid and broadcasts the proposal.
     fn propose(&mut self, origin: Option<Origin>, change: Change, turn: &mut Turn<Self>) {
-        let Place::Leading(leading) = &mut self.place else { return };
+        let ServerState::Leading(leading) = &mut self.state else { return };
         if let Change::CloseSession { session } = change {
             leading.sessions.forget(session);
         }
@@ -166,7 +167,7 @@ impl<M: Carries<Message>> Server<M> {
 
     /// Deletes a sequential znode by number at the leader. Returns whether one without children exists.
     pub(super) fn delete_numbered(&mut self, number: u32, turn: &mut Turn<Self>) -> bool {
-        let Place::Leading(leading) = &self.place else { return false };
+        let ServerState::Leading(leading) = &self.state else { return false };
         let Some(path) = leading.ahead.numbered(number).filter(|_| self.is_leader()) else { return false };
         self.propose(None, Change::Delete { path }, turn);
         true
@@ -174,7 +175,7 @@ impl<M: Carries<Message>> Server<M> {
 
     /// Sends a follower a full snapshot.
     fn load(&mut self, follower: NodeId, turn: &mut Turn<Self>) {
-        let Place::Leading(leading) = &mut self.place else { return };
+        let ServerState::Leading(leading) = &mut self.state else { return };
         if let Some(of) = leading.followers.get_mut(&follower) {
             of.stage = Stage::Loading;
         }
@@ -185,7 +186,7 @@ impl<M: Carries<Message>> Server<M> {
     /// Handles a message from a follower or prospective follower.
     pub(super) fn on_follower_message(&mut self, from: NodeId, said: &PeerMessage, turn: &mut Turn<Self>) {
         let own = self.election_rank();
-        let Place::Leading(leading) = &mut self.place else { return };
+        let ServerState::Leading(leading) = &mut self.state else { return };
         if let PeerMessage::Follow { promised } = said {
             let stage = Stage::Asked { promised: *promised };
             // A repeated request does not undo an accepted epoch.
@@ -235,7 +236,7 @@ impl<M: Carries<Message>> Server<M> {
 
     /// Handles a message from the leader.
     pub(super) fn on_leader_message(&mut self, said: &PeerMessage, turn: &mut Turn<Self>) {
-        let Place::Following(following) = &mut self.place else { return };
+        let ServerState::Following(following) = &mut self.state else { return };
         following.heard = turn.now();
         let leader = following.leader;
         match said {
@@ -244,13 +245,13 @@ impl<M: Carries<Message>> Server<M> {
                 if *epoch < self.promised {
                     return self.look_for_leader(turn);
                 }
-                let standing = (*epoch > self.promised).then(|| self.election_rank());
-                if standing.is_some() {
+                let recency = (*epoch > self.promised).then(|| self.election_rank());
+                if recency.is_some() {
                     self.promised = *epoch;
                     turn.write(Record::Promise { epoch: *epoch });
                     turn.fsync();
                 }
-                self.say(leader, PeerMessage::Promised { epoch: *epoch, standing }, turn);
+                self.say(leader, PeerMessage::Promised { epoch: *epoch, standing: recency }, turn);
             }
             PeerMessage::NewLeader { epoch, tree, proposals } => {
                 self.tree = tree.clone();
@@ -290,22 +291,24 @@ impl<M: Carries<Message>> Server<M> {
     pub(super) fn half_tick(&mut self, turn: &mut Turn<Self>) {
         let (tick, now, quorum) = (self.setup.tick, turn.now(), self.setup.quorum());
         let limit = |ticks: u64| tick.times(ticks);
-        let is_lost = match &self.place {
-            Place::Looking(_) => return,
-            Place::Following(following) if following.serving => now.since(following.heard) > limit(SYNC_LIMIT_TICKS),
-            Place::Following(following) => now.since(following.since) > limit(INIT_LIMIT_TICKS),
-            Place::Leading(leading) if leading.phase == Phase::Broadcast => {
+        let is_lost = match &self.state {
+            ServerState::Looking(_) => return,
+            ServerState::Following(following) if following.serving => {
+                now.since(following.heard) > limit(SYNC_LIMIT_TICKS)
+            }
+            ServerState::Following(following) => now.since(following.since) > limit(INIT_LIMIT_TICKS),
+            ServerState::Leading(leading) if leading.phase == Phase::Broadcast => {
                 let is_there = |follower: &Follower| {
                     follower.stage == Stage::Loaded && now.since(follower.heard) <= limit(SYNC_LIMIT_TICKS)
                 };
                 leading.count(true, is_there) < quorum
             }
-            Place::Leading(leading) => now.since(leading.since) > limit(INIT_LIMIT_TICKS),
+            ServerState::Leading(leading) => now.since(leading.since) > limit(INIT_LIMIT_TICKS),
         };
         if is_lost {
             return self.look_for_leader(turn);
         }
-        if let Place::Leading(leading) = &self.place {
+        if let ServerState::Leading(leading) = &self.state {
             for follower in leading.at_least(Stage::Loaded) {
                 self.say(follower, PeerMessage::Heartbeat, turn);
             }

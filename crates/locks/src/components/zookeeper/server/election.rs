@@ -1,6 +1,6 @@
 //! Fast leader election.
 
-use super::super::ensemble::{FINALIZE_WAIT, Following, JOIN_AGAIN, Leading, Looking, Place, REPEAT_MAX};
+use super::super::ensemble::{FINALIZE_WAIT, Following, JOIN_AGAIN, Leading, Looking, REPEAT_MAX, ServerState};
 use super::super::message::{Message, PeerMessage, Timer, Vote};
 use super::Server;
 use faultline_components::Carries;
@@ -19,13 +19,13 @@ impl<M: Carries<Message>> Server<M> {
         }
         self.round += 1;
         let own = Vote { standing: self.election_rank(), leader: turn.me() };
-        self.place = Place::Looking(Looking::begin(self.round, own));
+        self.state = ServerState::Looking(Looking::begin(self.round, own));
         self.announce(turn);
     }
 
     /// Broadcasts the vote and schedules a resend.
     fn announce(&mut self, turn: &mut Turn<Self>) {
-        let Place::Looking(looking) = &self.place else { return };
+        let ServerState::Looking(looking) = &self.state else { return };
         let (me, round, vote) = (turn.me(), looking.round, looking.vote);
         for peer in self.setup.ensemble.iter().filter(|peer| **peer != me) {
             turn.send(*peer, M::carrying(Message::Between(PeerMessage::Vote { round, vote, settled: false })));
@@ -34,7 +34,7 @@ impl<M: Carries<Message>> Server<M> {
     }
 
     pub(super) fn repeat_vote(&mut self, turn: &mut Turn<Self>) {
-        if let Place::Looking(looking) = &mut self.place {
+        if let ServerState::Looking(looking) = &mut self.state {
             looking.repeat_after = Span::micros(looking.repeat_after.as_micros() * 2).min(REPEAT_MAX);
             self.announce(turn);
         }
@@ -42,17 +42,17 @@ impl<M: Carries<Message>> Server<M> {
 
     pub(super) fn on_vote(&mut self, from: NodeId, round: u32, vote: Vote, settled: bool, turn: &mut Turn<Self>) {
         let quorum = self.setup.quorum();
-        let leader = match &mut self.place {
-            Place::Looking(looking) if settled => {
+        let leader = match &mut self.state {
+            ServerState::Looking(looking) if settled => {
                 looking.settled.insert(from, vote.leader);
                 if looking.settled_on(vote.leader) >= quorum.min(self.setup.ensemble.len() - 1) {
                     return self.follow(vote.leader, turn);
                 }
                 return;
             }
-            Place::Looking(_) => return self.on_looking_vote(from, round, vote, turn),
-            Place::Following(following) => following.leader,
-            Place::Leading(_) => turn.me(),
+            ServerState::Looking(_) => return self.on_looking_vote(from, round, vote, turn),
+            ServerState::Following(following) => following.leader,
+            ServerState::Leading(_) => turn.me(),
         };
         if !settled {
             let vote = Vote { leader, ..vote };
@@ -64,7 +64,7 @@ impl<M: Carries<Message>> Server<M> {
     /// Handles a vote from another looking server.
     fn on_looking_vote(&mut self, from: NodeId, round: u32, vote: Vote, turn: &mut Turn<Self>) {
         let own = Vote { standing: self.election_rank(), leader: turn.me() };
-        let Place::Looking(looking) = &mut self.place else { return };
+        let ServerState::Looking(looking) = &mut self.state else { return };
         if round < looking.round {
             // The sender missed the start of this round.
             let again = PeerMessage::Vote { round: looking.round, vote: looking.vote, settled: false };
@@ -95,7 +95,7 @@ impl<M: Carries<Message>> Server<M> {
 
     /// Concludes the election after `finalizeWait`.
     pub(super) fn elected(&mut self, turn: &mut Turn<Self>) {
-        let Place::Looking(looking) = &self.place else { return };
+        let ServerState::Looking(looking) = &self.state else { return };
         if looking.agreeing() >= self.setup.quorum() {
             self.follow(looking.vote.leader, turn);
         }
@@ -107,17 +107,17 @@ impl<M: Carries<Message>> Server<M> {
         turn.cancel(Timer::Elected);
         turn.set(Timer::HalfTick, self.half_a_tick());
         if leader == turn.me() {
-            self.place = Place::Leading(Leading::new(self.tree.clone(), turn.now()));
+            self.state = ServerState::Leading(Leading::new(self.tree.clone(), turn.now()));
             self.advance(turn);
         } else {
-            self.place = Place::Following(Following::new(leader, turn.now()));
+            self.state = ServerState::Following(Following::new(leader, turn.now()));
             self.join(turn);
         }
     }
 
     /// Sends FOLLOWERINFO until the leader responds.
     pub(super) fn join(&mut self, turn: &mut Turn<Self>) {
-        if let Place::Following(following) = &self.place {
+        if let ServerState::Following(following) = &self.state {
             self.say(following.leader, PeerMessage::Follow { promised: self.promised }, turn);
             turn.set(Timer::Join, JOIN_AGAIN);
         }

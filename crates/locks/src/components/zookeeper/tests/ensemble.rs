@@ -8,7 +8,7 @@ use super::{EPHEMERAL, NODE, SEQUENTIAL, create, created, exists, word};
 use faultline_components::Carries;
 use faultline_protocol::prelude::*;
 use faultline_sim::driver::{Driver, Limits};
-use faultline_sim::fault::{Fault, Place};
+use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::random::draw;
 use faultline_sim::recorder::Silent;
 
@@ -18,7 +18,7 @@ struct User {
     #[serde(skip)]
     script: Vec<(Span, Request)>,
     #[serde(skip)]
-    heard: Vec<(LocalTime, ClientEvent)>,
+    events: Vec<(LocalTime, ClientEvent)>,
     client: Client,
 }
 
@@ -63,21 +63,21 @@ impl Carries<ClientTimer> for UserTimer {
 }
 
 impl User {
-    fn hear(&mut self, heard: Vec<ClientEvent>, turn: &Turn<User>) {
-        self.heard.extend(heard.into_iter().map(|heard| (turn.now(), heard)));
+    fn hear(&mut self, events: Vec<ClientEvent>, turn: &Turn<User>) {
+        self.events.extend(events.into_iter().map(|events| (turn.now(), events)));
     }
 
     /// The answers, without their numbers.
-    fn answers(&self) -> Vec<Result<Response, Error>> {
-        let answer = |(_, heard): &(LocalTime, ClientEvent)| match heard {
+    fn responses(&self) -> Vec<Result<Response, Error>> {
+        let answer = |(_, events): &(LocalTime, ClientEvent)| match events {
             ClientEvent::Answer { answer, .. } => Some(answer.clone()),
             _ => None,
         };
-        self.heard.iter().filter_map(answer).collect()
+        self.events.iter().filter_map(answer).collect()
     }
 
     fn heard_at(&self, wanted: &ClientEvent) -> Option<u64> {
-        self.heard.iter().find(|(_, heard)| heard == wanted).map(|(at, _)| at.as_micros() / 1_000)
+        self.events.iter().find(|(_, events)| events == wanted).map(|(at, _)| at.as_micros() / 1_000)
     }
 }
 
@@ -93,22 +93,22 @@ impl Role for User {
         for (line, (at, _)) in setup.script.iter().enumerate() {
             turn.set(UserTimer::Script(line as u32), *at);
         }
-        User { script: setup.script.clone(), heard: Vec::new(), client }
+        User { script: setup.script.clone(), events: Vec::new(), client }
     }
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<User>) {
-        let heard = self.client.receive(from, message, turn);
-        self.hear(heard, turn);
+        let events = self.client.receive(from, message, turn);
+        self.hear(events, turn);
     }
     fn fire(&mut self, timer: &UserTimer, turn: &mut Turn<User>) {
-        let heard = match timer {
-            UserTimer::Script(line) => self.client.ask(self.script[*line as usize].1.clone(), turn).1,
+        let events = match timer {
+            UserTimer::Script(line) => self.client.send_request(self.script[*line as usize].1.clone(), turn).1,
             UserTimer::Library(timer) => self.client.fire(*timer, turn),
         };
-        self.hear(heard, turn);
+        self.hear(events, turn);
     }
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<User>) {
-        let heard = self.client.disconnected(peer, turn);
-        self.hear(heard, turn);
+        let events = self.client.disconnected(peer, turn);
+        self.hear(events, turn);
     }
     fn face(&self, _disk: &Diskless) -> NodeStatus {
         NodeStatus { word: Text::same("user"), mood: StatusKind::Idle }
@@ -168,8 +168,8 @@ impl Cluster {
     }
 }
 
-fn at(instant: Span) -> Place {
-    Place::At(Instant::START + instant)
+fn at(instant: Span) -> InjectionPoint {
+    InjectionPoint::At(Instant::START + instant)
 }
 
 #[test]
@@ -178,11 +178,11 @@ fn standalone_server_behaves_like_an_ensemble() {
     for servers in [1, 3] {
         let cluster = Cluster::after(Span::seconds(3), servers, std::slice::from_ref(&script), &[]);
         assert_eq!(cluster.leaders().len(), 1, "{servers} servers");
-        let answers = cluster.user(0).answers();
-        assert_eq!(created(&answers[0]), Some("/a"), "{servers} servers");
+        let responses = cluster.user(0).responses();
+        assert_eq!(created(&responses[0]), Some("/a"), "{servers} servers");
         assert!(
-            matches!(answers[1], Ok(Response::Stat(Stat { owner: Some(_), .. }))),
-            "{servers} servers: {answers:?}"
+            matches!(responses[1], Ok(Response::Stat(Stat { owner: Some(_), .. }))),
+            "{servers} servers: {responses:?}"
         );
     }
 }
@@ -198,11 +198,11 @@ fn watch_event_precedes_reads_of_the_change() {
     let watches = vec![(Span::seconds(1), exists("/a", true)), (Span::millis(1_500), exists("/a", true))];
     let creates = vec![(Span::millis(1_200), create("/a", NODE))];
     let cluster = Cluster::after(Span::seconds(3), 3, &[watches, creates], &[]);
-    let heard: Vec<&ClientEvent> = cluster.user(0).heard.iter().map(|(_, heard)| heard).collect();
+    let events: Vec<&ClientEvent> = cluster.user(0).events.iter().map(|(_, events)| events).collect();
     let event = ClientEvent::Event(Event { kind: EventKind::Created, path: word("/a") });
-    assert!(matches!(heard[1], ClientEvent::Answer { answer: Err(Error::NoNode), .. }));
-    assert_eq!(*heard[2], event);
-    assert!(matches!(heard[3], ClientEvent::Answer { answer: Ok(Response::Stat(_)), .. }));
+    assert!(matches!(events[1], ClientEvent::Answer { answer: Err(Error::NoNode), .. }));
+    assert_eq!(*events[2], event);
+    assert!(matches!(events[3], ClientEvent::Answer { answer: Ok(Response::Stat(_)), .. }));
 }
 
 #[test]
@@ -223,7 +223,7 @@ fn leader_crash_preserves_sessions_and_acknowledged_writes() {
     let crash = Fault::Crash { node: NodeId(2), place: at(Span::seconds(3)) };
     let restart = Fault::Restart { node: NodeId(2), place: at(Span::seconds(8)) };
     let cluster = Cluster::after(Span::seconds(15), 3, &[user], &[crash, restart]);
-    assert_eq!(cluster.user(0).answers().iter().map(created).collect::<Vec<_>>(), [Some("/a"), Some("/b")]);
+    assert_eq!(cluster.user(0).responses().iter().map(created).collect::<Vec<_>>(), [Some("/a"), Some("/b")]);
     assert_eq!(cluster.leaders(), [1], "the one that comes back follows");
     for index in 0..3 {
         assert_eq!(cluster.paths(index), ["/a", "/b"], "server {index}");
@@ -243,10 +243,10 @@ fn isolated_leader_stops_serving_and_discards_uncommitted_proposals() {
         lasting: Some(Span::seconds(30)),
     };
     let cluster = Cluster::after(Span::seconds(60), 3, &[vec![], other, user], &[cut]);
-    let answers = cluster.user(2).answers();
-    assert_eq!(answers.iter().map(created).collect::<Vec<_>>(), [Some("/a"), None]);
-    assert_eq!(answers[1], Err(Error::ConnectionLoss));
-    assert_eq!(cluster.user(1).answers().iter().map(created).collect::<Vec<_>>(), [Some("/b")]);
+    let responses = cluster.user(2).responses();
+    assert_eq!(responses.iter().map(created).collect::<Vec<_>>(), [Some("/a"), None]);
+    assert_eq!(responses[1], Err(Error::ConnectionLoss));
+    assert_eq!(cluster.user(1).responses().iter().map(created).collect::<Vec<_>>(), [Some("/b")]);
     assert_eq!(cluster.leaders(), [1]);
     for index in 0..3 {
         assert_eq!(cluster.paths(index), ["/a", "/b"], "server {index}");
@@ -265,9 +265,9 @@ fn request_to_the_previous_server_has_no_effect() {
     // The server wakes with the request in its queue; by then the client has moved on to the next server.
     let pause = Fault::Pause { node, place: at(Span::millis(2_900)), lasting: Span::seconds(5) };
     let cluster = Cluster::after(Span::seconds(15), 3, &scripts, &[pause]);
-    let answers = cluster.user(user).answers();
-    assert_eq!(answers.iter().map(created).collect::<Vec<_>>(), [Some("/a"), None]);
-    assert_eq!(answers[1], Err(Error::ConnectionLoss));
+    let responses = cluster.user(user).responses();
+    assert_eq!(responses.iter().map(created).collect::<Vec<_>>(), [Some("/a"), None]);
+    assert_eq!(responses[1], Err(Error::ConnectionLoss));
     assert!(cluster.user(user).client.is_connected(), "its session has outlived the change of servers");
     for index in 0..3 {
         assert_eq!(cluster.paths(index), ["/a"], "server {index}");
@@ -314,10 +314,10 @@ fn acknowledged_writes_survive_random_faults() {
         for index in 1..3 {
             assert_eq!(cluster.paths(index), everywhere, "seed {seed}, server {index}");
         }
-        let answered = [0, 1].iter().flat_map(|user| cluster.user(*user).answers());
+        let answered = [0, 1].iter().flat_map(|user| cluster.user(*user).responses());
         let mut count = 0;
-        for answer in answered {
-            if let Ok(Response::Created(path, _)) = answer {
+        for response in answered {
+            if let Ok(Response::Created(path, _)) = response {
                 count += 1;
                 assert!(everywhere.contains(&path.to_string()), "seed {seed}: {path} was answered");
             }

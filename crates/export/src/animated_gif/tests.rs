@@ -1,0 +1,121 @@
+use super::*;
+use crate::carrier;
+use faultline_catalogue::CATALOGUE;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
+
+fn gif_of(text: &str) -> Result<GifLayout, Text> {
+    let link = Link::read(text, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+    let run = Run::of(link.scenario.clone());
+    Export::of(&run, &link).and_then(|export| GifLayout::of(&export))
+}
+
+/// A stand-in for the rendered sprite sheet, with a colour that varies by row and column.
+fn painted(gif: &GifLayout) -> Vec<u8> {
+    let pixel = |x: u32, y: u32| [(x % 15 * 17) as u8, (y % 15 * 17) as u8, 9, 255];
+    (0..gif.height).flat_map(|y| (0..gif.width).flat_map(move |x| pixel(x, y))).collect()
+}
+
+fn file(mut cut: GifEncoder) -> Vec<u8> {
+    while !cut.advance().unwrap() {}
+    assert_eq!(cut.done(), cut.frames());
+    cut.finish().unwrap()
+}
+
+fn cut(gif: GifLayout, repeats: bool) -> Vec<u8> {
+    let pixels = painted(&gif);
+    let (width, height) = (gif.width, gif.height);
+    file(gif.cut(width, height, &pixels, "https://example.org/#1/2pc-all-yes", repeats).unwrap())
+}
+
+#[test]
+fn the_playhead_advances_pauses_at_key_steps_and_ends_on_the_whole_run() {
+    let gif = gif_of("1/2pc-coordinator-dies").unwrap();
+    let frames = &gif.frames;
+    assert!(frames.windows(2).all(|pair| pair[0].at_ms < pair[1].at_ms));
+    assert!(frames[..frames.len() - 1].windows(2).all(|pair| pair[0].hidden_from <= pair[1].hidden_from));
+    let caption: Vec<Option<usize>> = frames.iter().map(|frame| frame.caption).collect();
+    assert_eq!(caption.first(), Some(&None));
+    assert!(caption.is_sorted());
+    let last = frames.last().unwrap();
+    assert_eq!((last.hidden_from, last.caption.is_some()), (None, true));
+    // Frames at key steps last long enough to read.
+    let rests = frames.windows(2).filter(|pair| pair[1].at_ms - pair[0].at_ms > 1_000.0).count();
+    assert_eq!(rests, last.caption.unwrap() + 1);
+}
+
+#[test]
+fn a_gif_of_ten_key_steps_plays_in_under_twenty_five_seconds() {
+    for link in ["1/kafka-replication-isr-shrinks", "1/redis-lock-pause", "1/2pc-coordinator-dies"] {
+        let seconds = gif_of(link).unwrap().frames.last().unwrap().at_ms / 1_000.0;
+        assert!((5.0..25.0).contains(&seconds), "{link}: {seconds} s");
+    }
+}
+
+#[test]
+fn a_gif_has_every_frame_and_ends_on_the_rendered_picture() {
+    let gif = gif_of("1/2pc-all-yes").unwrap();
+    let (width, lanes, sentence) = (gif.width as usize, gif.lanes, gif.sentence);
+    let (frames, last_caption) = (gif.frames(), gif.frames.last().unwrap().caption.unwrap());
+    let pixels = painted(&gif);
+    let file = cut(gif, false);
+    assert!(file.windows(30).any(|bytes| bytes == b"https://example.org/#1/2pc-all"), "it carries its link");
+
+    let mut reading = gif::DecodeOptions::new();
+    reading.set_color_output(gif::ColorOutput::RGBA);
+    let mut reader = reading.read_info(&file[..]).unwrap();
+    assert_eq!((usize::from(reader.width()), usize::from(reader.height())), (width, lanes + sentence));
+    assert_eq!(reader.repeat(), Repeat::Finite(0));
+    let mut screen = vec![0; 4 * width * (lanes + sentence)];
+    let (mut read, mut hundredths) = (0, 0);
+    while let Some(frame) = reader.read_next_frame().unwrap() {
+        let row_bytes = 4 * usize::from(frame.width);
+        for (row, pixels) in frame.buffer.chunks_exact(row_bytes).enumerate() {
+            let start = 4 * ((usize::from(frame.top) + row) * width + usize::from(frame.left));
+            screen[start..start + row_bytes].copy_from_slice(pixels);
+        }
+        (read, hundredths) = (read + 1, hundredths + u32::from(frame.delay));
+    }
+    assert_eq!(read, frames);
+    assert!((1_000..5_000).contains(&hundredths), "{hundredths}");
+    let lanes_bytes = 4 * width * lanes;
+    assert_eq!(screen[..lanes_bytes], pixels[..lanes_bytes]);
+    let caption = lanes_bytes + last_caption * 4 * width * sentence;
+    assert_eq!(screen[lanes_bytes..], pixels[caption..caption + 4 * width * sentence]);
+}
+
+#[test]
+fn every_key_step_has_its_own_cards_and_panel() {
+    for link in ["1/zookeeper-lock-middle-dies", "1/2pc-all-yes"] {
+        let gif = gif_of(link).unwrap();
+        assert!(gif.states.len() > 5 && gif.states.iter().all(|patches| patches.len() == 2), "{link}");
+        assert_eq!(gif.sprite_sheet().matches("data-panel").count(), gif.states.len() + 1, "{link}");
+    }
+}
+
+#[test]
+fn a_range_has_fewer_frames_and_too_long_a_range_is_rejected() {
+    let frames = |link| gif_of(link).map(|gif| gif.frames());
+    assert!(frames("1/2pc-all-yes?play=1ms-3ms").unwrap() < frames("1/2pc-all-yes").unwrap());
+    assert!(frames("1/2pc?orders=640&until=10000s").is_ok(), "the cards and panels of many key steps fit");
+    assert!(frames("1/2pc?orders=40&until=60s").unwrap() < 1_000, "of a long run the telling part");
+    let sentence = frames("1/2pc?orders=800&until=10000s&play=0us-").expect_err("nobody watches that");
+    assert!(sentence.en.contains("choose a shorter part"), "{sentence}");
+}
+
+#[test]
+fn a_gif_can_loop_and_rejects_a_sprite_sheet_of_the_wrong_size() {
+    let repeats = |file: &[u8]| file.windows(11).any(|bytes| bytes == b"NETSCAPE2.0");
+    let short = || gif_of("1/2pc-all-yes?play=-1ms").unwrap();
+    assert!(repeats(&cut(short(), true)));
+    // Both embed the link.
+    for file in [cut(short(), true), cut(short(), false)] {
+        let link = carrier::read(&file, Catalogue(CATALOGUE)).unwrap();
+        assert_eq!(link.to_string(), "1/2pc-all-yes");
+    }
+    assert!(!repeats(&cut(short(), false)));
+    let (width, height) = (short().width, short().height);
+    assert!(short().cut(width, height, &[0; 16], "", false).is_err());
+    assert!(short().cut(1, 4, &[0; 16], "", false).is_err());
+}

@@ -1,0 +1,360 @@
+//! The player state: the current run, the playhead and the open panels.
+
+use super::address::CATALOGUE;
+use super::exploring::saved_run::SavedRun;
+use super::history::History;
+use super::selection::{Anchor, Selection, Sweep};
+use super::shared::Shared;
+use super::{Pointing, ScenarioHandle, Section, partial_run};
+use faultline_picture::axis::{Axis, Scale};
+use faultline_picture::thumbnail::Thumbnail;
+use faultline_protocol::entry::Change as Suggested;
+use faultline_protocol::{Parameter, Protocol, Value};
+use faultline_scenario::Scenario;
+use faultline_scenario::link;
+use faultline_scenario::next::Before;
+use faultline_scenario::replay::Replay;
+use faultline_scenario::run::{Run, SNAPSHOT_EVERY_EVENTS, Scene};
+use faultline_scenario::side_by_side::carry;
+use faultline_sim::fault::Fault;
+use faultline_sim::time::Instant;
+use faultline_sim::trace::EventIndex;
+use faultline_text::Text;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+#[doc(hidden)]
+pub use crate::deprecated::bench::*;
+
+/// Playback speed, in percent of 96 px per second.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Speed(pub u16);
+
+impl Speed {
+    pub const NORMAL: Speed = Speed(100);
+    pub const ALL: [Speed; 5] = [Speed(25), Speed(50), Speed(100), Speed(200), Speed(400)];
+}
+
+/// The playback state, apart from the playhead's position.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PlaybackState {
+    pub playing: bool,
+    pub at_start: bool,
+    pub at_end: bool,
+}
+
+/// The target of the open popover.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Popover {
+    Verbs(Pointing),
+    Swept(Sweep, Anchor),
+}
+
+/// The preview of a menu item.
+#[derive(Clone, PartialEq)]
+pub struct Preview {
+    pub run: Shared<Run>,
+    /// The full description of the edit.
+    pub what: Text,
+    /// The first event at which the preview differs from the current run, if any.
+    pub differs_at: Option<EventIndex>,
+}
+
+/// The run on the screen.
+#[derive(Clone)]
+pub struct PlayerState {
+    /// The catalogue scenario that it began as.
+    #[doc(alias = "scenario_spec")]
+    pub entry: Option<ScenarioHandle>,
+    /// Whether the link opened with exactly that scenario.
+    pub as_written: bool,
+    /// The link's original scenario, before any edit.
+    pub author: Shared<Scenario>,
+    pub run: Shared<Run>,
+    pub axis: Shared<Axis>,
+    /// The scene at the playhead, or the previous one until that is computed.
+    pub scene: Shared<Scene>,
+    /// Whether the scene is stale and its replacement is pending.
+    pub behind: bool,
+    /// The cached replay position.
+    pub replay: Shared<RefCell<Replay>>,
+    /// The event at the playhead.
+    pub cursor: EventIndex,
+    /// Whether to animate the seek, as for one that the host page requests.
+    pub glides: bool,
+    /// The run before the last edit, until the next action.
+    pub ghost: Option<Shared<Run>>,
+    /// The same run, kept until the next edit to report what the edit fixed.
+    pub before: Option<Shared<Run>>,
+    pub preview: Option<Preview>,
+    /// The run beside this one in a comparison.
+    pub compared: Option<Shared<Run>>,
+    /// Whether the compared run has its own settings, not just another protocol.
+    pub has_settings: bool,
+    /// The saved run: the user's own, while a counterexample is shown.
+    #[doc(alias = "saved_run")]
+    pub beside: Option<Shared<SavedRun>>,
+    /// The faults that the run has from a counterexample that the user kept.
+    pub kept: Vec<Fault>,
+    pub playing: bool,
+    /// Whether playback passes the current event too fast for its narration to be read.
+    pub passes: bool,
+    pub speed: Speed,
+    /// Whether the user has placed the playhead. If not, the run plays or rests on its decisive event, and its link
+    /// needs no time.
+    pub touched: bool,
+    pub selection: Selection,
+    pub popover: Option<Popover>,
+    pub section: Option<Section>,
+    /// Whether the list of all actions is open beside the picture.
+    #[doc(alias = "is_action_list_open")]
+    pub sheet: bool,
+    /// Whether the legend is open beside the picture.
+    pub legend: bool,
+    /// The original scenario, while the user picks the next events.
+    pub choosing: Option<Before>,
+    /// The part of the run that plays, if not all of it.
+    pub range: link::Range,
+    /// Whether dragging injects faults on a touch screen.
+    pub breaking: bool,
+    pub history: History,
+    /// Earlier runs with their pictures, the latest first, at most [`EARLIER_MAX`].
+    pub earlier: Vec<(Shared<Run>, Rc<Thumbnail>)>,
+    /// The warning for an old link that no longer reproduces its run.
+    pub warning: Option<Text>,
+    /// The worker's wall-clock time for the run, if the worker computed it.
+    pub took_micros: Option<u64>,
+    /// The link's digest, to check once a partial run is complete.
+    pub expected: Option<u32>,
+}
+
+/// How many earlier runs are kept as thumbnails.
+pub const EARLIER_MAX: usize = 6;
+
+impl PlayerState {
+    /// Runs and lays out a scenario, with the playhead at its start.
+    pub fn open(scenario: Scenario, entry: Option<ScenarioHandle>) -> PlayerState {
+        let run = partial_run::begin(scenario.clone());
+        PlayerState {
+            entry,
+            as_written: entry.is_some(),
+            author: Shared::new(scenario),
+            axis: Shared::new(Axis::of(&run, Scale::Folded)),
+            scene: Shared::new(run.scene(0)),
+            behind: false,
+            replay: Shared::new(RefCell::default()),
+            run,
+            cursor: 0,
+            glides: false,
+            ghost: None,
+            before: None,
+            preview: None,
+            compared: None,
+            has_settings: false,
+            beside: None,
+            kept: Vec::new(),
+            playing: false,
+            passes: false,
+            speed: Speed::NORMAL,
+            touched: false,
+            selection: Selection::None,
+            popover: None,
+            section: None,
+            sheet: false,
+            legend: false,
+            choosing: None,
+            range: link::Range::default(),
+            breaking: false,
+            history: History::default(),
+            earlier: Vec::new(),
+            warning: None,
+            took_micros: None,
+            expected: None,
+        }
+    }
+
+    /// The catalogue scenario, if the current run matches it exactly.
+    pub fn written(&self) -> Option<ScenarioHandle> {
+        let changed = self.history.is_edited() || self.beside.is_some();
+        self.entry.filter(|_| self.as_written && (!changed || *self.author == self.run.scenario))
+    }
+
+    /// The catalogue scenario, if its question still applies: the only edits are added faults and suggested settings.
+    pub fn asks(&self) -> Option<ScenarioHandle> {
+        let spec = self.entry.filter(|_| self.beside.is_none())?;
+        let (now, base) = (&self.run.scenario, CATALOGUE.scenario_of(spec.0)?);
+        let suggests = |parameter: &Parameter, value: Value| {
+            let given = spec.0.parameters.iter().any(|(key, _)| *key == parameter.key);
+            let suggested = spec.0.suggestions.iter().any(|suggestion| match suggestion.change {
+                Suggested::Parameter(key, text) => key == parameter.key && parameter.parse(text) == Ok(value),
+                _ => false,
+            });
+            suggested && !given
+        };
+        let is_allowed = |parameter: &Parameter| {
+            let value = now.values.get(parameter.key);
+            value == base.values.get(parameter.key) || value.is_some_and(|value| suggests(parameter, value))
+        };
+        let fits = now.protocol.id() == base.protocol.id()
+            && now.seed == base.seed
+            && now.schedule.is_none()
+            && base.faults.iter().all(|fault| now.faults.contains(fault))
+            && now.protocol.parameters().iter().all(is_allowed);
+        fits.then_some(spec)
+    }
+
+    /// The run's question, or the protocol's name if that no longer applies.
+    pub fn title(&self) -> Text {
+        self.asks().map_or_else(|| self.run.scenario.protocol.name(), |spec| spec.0.question.clone())
+    }
+
+    /// Moves the playhead and updates the scene.
+    pub fn seek(&mut self, event: EventIndex) {
+        self.move_playhead(event, |player| {
+            player.run.approach(&mut player.replay.borrow_mut(), player.cursor, SNAPSHOT_EVERY_EVENTS)
+        });
+    }
+
+    /// Moves the playhead during a drag; work that needs a replay is deferred to later frames.
+    pub fn pass(&mut self, event: EventIndex) {
+        self.move_playhead(event, |_| None);
+    }
+
+    fn move_playhead(&mut self, event: EventIndex, nearby_scene: impl FnOnce(&PlayerState) -> Option<Scene>) {
+        let event = event.min(self.run.len().saturating_sub(1));
+        self.glides = false;
+        if event == self.cursor && self.scene.event == event {
+            return;
+        }
+        self.cursor = event;
+        let nearby_scene = nearby_scene(self);
+        self.behind = nearby_scene.is_none();
+        // Keep the previous scene until the new one is computed, to avoid flicker.
+        let fits = self.scene.nodes.len() == self.run.topology.nodes.len();
+        if let Some(scene) = nearby_scene.or_else(|| (!fits).then(|| self.run.sketch(event))) {
+            self.scene = Shared::new(scene);
+        }
+    }
+
+    /// Moves the playhead with an animation.
+    pub fn glide(&mut self, to: EventIndex) {
+        self.seek(to);
+        self.glides = true;
+    }
+
+    /// Whether a drag only moves the playhead.
+    pub fn is_calm(&self) -> bool {
+        let shows_more = self.ghost.is_some() || self.preview.is_some() || self.popover.is_some();
+        self.touched && !self.playing && !self.glides && !shows_more && self.selection == Selection::None
+    }
+
+    /// The playback state.
+    pub fn playback_state(&self) -> PlaybackState {
+        PlaybackState { playing: self.playing, at_start: self.cursor == 0, at_end: self.cursor + 1 >= self.run.len() }
+    }
+
+    /// The first event that plays.
+    pub fn plays_from(&self) -> EventIndex {
+        self.range.from.map_or(0, |from| self.run.trace.event_at(from))
+    }
+
+    /// The last event that plays.
+    pub fn plays_to(&self) -> EventIndex {
+        let last = self.run.len().saturating_sub(1);
+        self.range.to.map_or(last, |to| self.run.trace.event_at(to))
+    }
+
+    /// The event at which playback ends: the decisive one if that lies ahead, unless the link names an end.
+    pub fn stops_at(&self) -> EventIndex {
+        let decisive = self.run.story().decisive;
+        if self.range.to.is_none() && self.cursor < decisive { decisive } else { self.plays_to() }
+    }
+
+    /// Whether the playhead is where playback ends, so that Play starts again.
+    pub fn is_played(&self) -> bool {
+        let is_decisive = self.range.to.is_none() && self.cursor == self.run.story().decisive;
+        self.cursor >= self.plays_to() || (is_decisive && self.cursor > self.plays_from())
+    }
+
+    /// Starts playback: from the playhead, or from the start if there is nothing left to play.
+    pub(crate) fn play(&mut self) {
+        self.ghost = None;
+        self.passes = false;
+        self.leave();
+        if self.is_played() || self.cursor < self.plays_from() {
+            self.seek(self.plays_from());
+        }
+        // A range of one event has nothing to play.
+        self.playing = !self.is_played();
+    }
+
+    /// Stops on the decisive event, or as near to it as the link's range allows.
+    pub(crate) fn rest(&mut self) {
+        self.playing = false;
+        self.touched = false;
+        self.seek(self.run.story().decisive.max(self.plays_from()).min(self.plays_to()));
+    }
+
+    /// Closes the drawer beside the picture, which shows one panel at a time.
+    pub(crate) fn close_drawer(&mut self) {
+        (self.sheet, self.legend, self.choosing) = (false, false, None);
+        self.section = self.section.filter(|section| !section.is_settings());
+    }
+
+    /// The time at the playhead.
+    pub fn at(&self) -> Instant {
+        self.run.trace.event(self.cursor).at
+    }
+
+    /// Compares the run with the same seed and faults under another protocol; `None` ends the comparison.
+    pub fn compare_with(&mut self, protocol: Option<&'static dyn Protocol>) {
+        self.compared = protocol.map(|protocol| partial_run::begin(carry(&self.run, protocol).scenario));
+        self.has_settings = false;
+    }
+
+    /// Compares the run with another scenario, if given.
+    pub fn compare_settings(&mut self, scenario: Option<Scenario>) {
+        if let Some(scenario) = scenario {
+            self.compared = Some(partial_run::begin(scenario));
+            self.has_settings = true;
+        }
+    }
+
+    /// Compresses the time axis, or shows it to scale.
+    pub fn rescale(&mut self, scale: Scale) {
+        self.axis = self.axis_of(&self.run, scale);
+    }
+
+    /// A run's time axis, shared with any run beside it.
+    fn axis_of(&self, run: &Run, scale: Scale) -> Shared<Axis> {
+        match &self.beside {
+            Some(beside) if beside.is_compared => beside.axis_with(run, scale),
+            _ => Shared::new(Axis::of(run, scale)),
+        }
+    }
+
+    /// Replaces a partial run with the complete one. A playhead that the user has placed stays.
+    pub fn complete(&mut self, whole: Shared<Run>, took_micros: u64) {
+        let cursor = self.cursor;
+        self.replace_run(whole);
+        if self.touched || self.playing {
+            self.seek(cursor);
+        } else {
+            self.rest();
+        }
+        self.took_micros = Some(took_micros);
+        if let Some(digest) = self.expected {
+            self.warning = self.warning.take().or_else(|| link::mismatch(digest, self.run.digest));
+        }
+    }
+
+    /// Replaces the run; the caller places the playhead.
+    pub fn replace_run(&mut self, run: Shared<Run>) {
+        self.axis = self.axis_of(&run, self.axis.scale());
+        self.run = run;
+        self.before = None;
+        self.replay = Shared::new(RefCell::default());
+        self.took_micros = None;
+        self.cursor = EventIndex::MAX;
+    }
+}
