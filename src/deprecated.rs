@@ -64,12 +64,12 @@ pub mod scenario {
     #[deprecated = "moved to `faultline::search::share`"]
     pub mod share {
         pub use crate::search::share::*;
-        pub use crate::worker::merge::PartialResult;
+        pub use crate::worker::merge::PartialResult as Part;
     }
 
     #[deprecated = "moved to `faultline::shop`"]
     pub mod shop {
-        pub use crate::shop::{TierKind as PartialResult, *};
+        pub use crate::shop::{TierKind as Part, *};
     }
 
     #[deprecated = "moved to `faultline::search::sweep`"]

@@ -6,7 +6,7 @@ use faultline::protocols::CATALOGUE;
 use faultline::scenario::catalogue::Catalogue;
 use serde_json::Value;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 fn cli(arguments: &[&str]) -> (i32, String, String) {
     let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
@@ -178,12 +178,11 @@ fn utf8_with_a_bom_and_utf16_are_accepted() {
 
 /// Histories of real systems with published verdicts. They are not in the repository.
 fn external_histories() -> Option<PathBuf> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/vectors/histories");
-    if !folder.is_dir() {
-        faultline_testkit::skip(&format!("there is no {}", folder.display()));
-        return None;
+    let folder = std::env::var_os("FAULTLINE_HISTORIES").map(PathBuf::from);
+    if folder.is_none() {
+        faultline_testkit::skip("FAULTLINE_HISTORIES names no folder");
     }
-    Some(folder)
+    folder
 }
 
 #[test]

@@ -22,8 +22,14 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - run: sudo apt-get update --quiet=2 && sudo apt-get install --yes --quiet=2 --no-install-recommends redis-server memcached zookeeper postgresql
-      # Two tests read Jepsen histories that are not part of this repository. With CI set, skipping them would be a failure.
-      - run: env --unset=CI bash .ci/run
+      # `.ci/run` installs actionlint with it.
+      - uses: mamba-org/setup-micromamba@v2
+      - run: bash .ci/run
+        env:
+          # These read Jepsen histories that are not part of this repository. Any other skipped test is a failure.
+          FAULTLINE_ALLOWED_SKIPS: >-
+            external_histories_get_their_published_verdicts
+            the_first_non_linearizable_operation_is_reported_in_external_histories
 
   build:
     needs: test

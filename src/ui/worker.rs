@@ -30,7 +30,7 @@ impl Worker {
             let (worker, queue) = (worker.clone(), queue.clone());
             move |event: MessageEvent| {
                 let message: Array = event.data().unchecked_into();
-                let [header, attachment] = [0, 1].map(|place| Uint8Array::new(&message.get(place)));
+                let [header, attachment] = [0, 1].map(|index| Uint8Array::new(&message.get(index)));
                 match postcard::from_bytes(&header.to_vec()) {
                     Ok(Response::Ready) => queue.take().iter().flatten().for_each(|message| post(&worker, message)),
                     Ok(response) => receive(response, attachment),

@@ -6,7 +6,7 @@
 //! installs them where it can. Time-dependent replies are compared only at least 100 ms from a key's expiry (1.1 s for
 //! memcached, whose clock ticks once a second). No ZooKeeper session expires during a test.
 //!
-//! The language's `Database` is compared with PostgreSQL, which listens on a Unix socket in a temporary folder.
+//! The database models are compared with PostgreSQL, which listens on a Unix socket in a temporary folder.
 
 mod full {
     #[cfg(unix)]
@@ -14,8 +14,8 @@ mod full {
     mod jute;
     mod memcached;
     mod process;
+    mod program;
     mod redis;
-    mod resp;
     mod sequence;
     mod zookeeper;
 }

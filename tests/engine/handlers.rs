@@ -320,7 +320,7 @@ fn faults_at_one_anchor_are_injected_in_list_order() {
 }
 
 #[test]
-fn interventions_reach_a_running_process_and_the_disk_of_a_crashed_one() {
+fn custom_faults_reach_a_running_process_and_the_disk_of_a_crashed_one() {
     let script = || vec![(Start, vec![Write("one"), Write("two"), Fsync]), (Intervene, vec![Send(B, "ouch")])];
     let poke = |millis| Fault::Intervention { node: A, place: at(millis), key: "poke", arguments: vec![] };
     let lose = |millis| Fault::Intervention { node: A, place: at(millis), key: "lose-record", arguments: vec![] };

@@ -64,7 +64,7 @@ impl Model for AtomicHandlers {
     }
 }
 
-// Three-phase commit with timeout rules only, for two and three participants. Timers are patient unless stated.
+// Three-phase commit with timeout rules only, for two and three participants. Timers fire when idle unless stated.
 
 #[test]
 fn three_phase_commit_is_safe_without_faults() {
@@ -86,7 +86,7 @@ fn a_crash_between_two_sends_breaks_three_phase_commit() {
     }
 }
 
-/// Budget: one participant crash; patient timers.
+/// Budget: one participant crash; timers fire when idle.
 #[test]
 fn one_crash_of_a_participant_breaks_nothing() {
     for (link, names) in [("1/3pc?participants=2", &["p1", "p2"][..]), ("1/3pc?participants=3", &["p1", "p2", "p3"])] {
@@ -95,7 +95,7 @@ fn one_crash_of_a_participant_breaks_nothing() {
     }
 }
 
-/// Budget: one coordinator crash, but not in the middle of a handler; patient timers.
+/// Budget: one coordinator crash, but not in the middle of a handler; timers fire when idle.
 #[test]
 fn an_atomic_broadcast_is_safe() {
     for participants in [2, 3] {
@@ -158,7 +158,7 @@ fn mistakes_of_two_phase_commit_break_agreement() {
     }
 }
 
-/// Each mistake violates its property within the listed budget, and the correct protocol does not. Timers are patient.
+/// Each mistake violates its property within the listed budget, and the correct protocol does not. Timers fire when idle.
 #[test]
 fn each_ordering_mistake_violates_its_property() {
     let power = [(FaultKind::PowerLoss, 1), (FaultKind::Restart, 1)];
@@ -184,7 +184,7 @@ fn each_ordering_mistake_violates_its_property() {
 
 #[test]
 fn committing_on_a_majority_commits_without_a_vote() {
-    // No faults; patient timers.
+    // No faults; timers fire when idle.
     let (correct, buggy) =
         ("1/2pc?participants=3&refuse=p3", "1/2pc?participants=3&refuse=p3&mistake=commit-on-majority");
     counterexample(buggy, "commit-needs-every-yes", TimerRule::Patient, NO_FAULTS);
@@ -264,14 +264,14 @@ fn count_states(link: &str, rule: TimerRule, faults: &[(FaultKind, u8)], options
 /// The expected counts come from a search that stored unpacked states.
 #[test]
 fn packing_preserves_state_counts() {
-    let (patient, any) = (TimerRule::Patient, TimerRule::Any);
+    let (when_idle, any) = (TimerRule::Patient, TimerRule::Any);
     let two = "1/2pc?participants=2";
     for exact in [false, true] {
         let count_states = |rule, faults: &[(FaultKind, u8)], states_max| {
             count_states(two, rule, faults, Options { exact, states_max, ..Options::default() })
         };
-        assert_eq!(count_states(patient, &[(FaultKind::Crash, 1)], 10_000), (5_136, 6_643, 256));
-        assert_eq!(count_states(patient, &[(FaultKind::Pause, 1)], 5_000), (5_000, 13_338, 19));
+        assert_eq!(count_states(when_idle, &[(FaultKind::Crash, 1)], 10_000), (5_136, 6_643, 256));
+        assert_eq!(count_states(when_idle, &[(FaultKind::Pause, 1)], 5_000), (5_000, 13_338, 19));
         assert_eq!(count_states(any, NO_FAULTS, 3_000), (3_000, 11_591, 13));
     }
 }

@@ -17,7 +17,7 @@ fn no_violation_within(states_max: u32, link: &str, property: &str, rule: TimerR
 
 // TCC.
 
-/// Budget: one duplicated message; patient timers.
+/// Budget: one duplicated message; timers fire when idle.
 #[test]
 fn without_a_guard_a_duplicate_is_applied_twice() {
     let two = "1/tcc?participants=2";
@@ -43,7 +43,7 @@ fn without_a_cancel_record_a_late_try_takes_effect() {
     }
 }
 
-/// Budget: one dropped message; patient timers.
+/// Budget: one dropped message; timers fire when idle.
 #[test]
 fn a_lost_message_leaves_no_order_half_confirmed_and_nothing_reserved() {
     for property in ["all-or-nothing-in-the-end", "nothing-stays-reserved", "never-both-ways"] {
@@ -53,7 +53,7 @@ fn a_lost_message_leaves_no_order_half_confirmed_and_nothing_reserved() {
 
 // Saga.
 
-/// The money that a compensation must take back has been spent. Budget: one `spend` custom fault; patient timers.
+/// The money that a compensation must take back has been spent. Budget: one `spend` custom fault; timers fire when idle.
 #[test]
 fn one_payment_makes_a_compensation_impossible() {
     let is_stuck = |link: &str| {
@@ -72,7 +72,7 @@ fn one_payment_makes_a_compensation_impossible() {
     assert!(!is_stuck(&format!("{refused}&isolation=semantic-lock")), "a semantic lock prevents spending");
 }
 
-/// Budget: one dropped message, or for choreography one crash and restart; patient timers.
+/// Budget: one dropped message, or for choreography one crash and restart; timers fire when idle.
 #[test]
 fn a_saga_completes_or_is_fully_compensated() {
     for style in ["orchestrated", "choreographed"] {
@@ -86,7 +86,7 @@ fn a_saga_completes_or_is_fully_compensated() {
 
 // Message-based transactions.
 
-/// Budget: one duplicated message; patient timers.
+/// Budget: one duplicated message; timers fire when idle.
 #[test]
 fn without_a_dedup_table_a_duplicate_is_applied_twice() {
     for protocol in ["outbox", "mq-transaction"] {
@@ -96,7 +96,7 @@ fn without_a_dedup_table_a_duplicate_is_applied_twice() {
     }
 }
 
-/// Budget: one dropped message; patient timers.
+/// Budget: one dropped message; timers fire when idle.
 #[test]
 fn retries_recover_from_a_dropped_message() {
     for property in ["all-or-nothing-in-the-end", "acts-on-what-is-committed", "half-messages-stay-hidden"] {

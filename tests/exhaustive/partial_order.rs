@@ -13,7 +13,7 @@ fn both(
 ) -> [Report<()>; 2] {
     let space = || state_space_of(link, properties, rule, faults).1;
     let report = |space: StateSpace| Search::new(&space, options.clone()).run().without_states();
-    [report(space()), report(space().in_part().unwrap())]
+    [report(space()), report(space().with_partial_order_reduction().unwrap())]
 }
 
 #[test]
@@ -34,7 +34,7 @@ fn reduction_preserves_shortest_counterexamples() {
 #[test]
 fn reduction_is_refused_for_liveness_properties() {
     let (_, space) = state_space_of("1/2pc", &["nobody-stays-in-doubt"], TimerRule::Patient, NO_FAULTS);
-    assert!(space.in_part().is_none());
+    assert!(space.with_partial_order_reduction().is_none());
 }
 
 #[test]

@@ -77,7 +77,7 @@ fn it_is_refused_where_it_would_be_unsound() {
     assert_eq!(refusal("1/paxos", "a-value-is-chosen", NO_FAULTS), Some(Asymmetry::Liveness));
     assert_eq!(refusal("1/paxos", "one-value", &[(FaultKind::Pause, 1)]), Some(Asymmetry::InterruptedBroadcast));
     assert_eq!(refusal("1/paxos", "one-value", &[(FaultKind::Partition, 1)]), Some(Asymmetry::Partition));
-    assert!(reduced("1/paxos", &[], TimerRule::Patient, NO_FAULTS).unwrap().in_part().is_none());
+    assert!(reduced("1/paxos", &[], TimerRule::Patient, NO_FAULTS).unwrap().with_partial_order_reduction().is_none());
 }
 
 mod full {

@@ -22,17 +22,17 @@ fn successors(space: &StateSpace, state: &WorldState) -> Vec<(String, WorldState
 /// which the verdicts differ.
 fn divergence(scenario: &Scenario, seed: u64) -> Option<String> {
     let budget = FAULTS.iter().fold(Budget::default(), |budget, (allowed, most)| budget.with(*allowed, *most));
-    let [patient, any] = [TimerRule::Patient, TimerRule::Any]
+    let [when_idle, any] = [TimerRule::Patient, TimerRule::Any]
         .map(|rule| model_check::state_space(scenario, scenario.properties().collect(), rule, budget.clone()));
     // Several actions can have one name, so the replay keeps all candidates.
-    let (mut state, mut replayed) = (patient.initial_states().remove(0), any.initial_states());
+    let (mut state, mut replayed) = (when_idle.initial_states().remove(0), any.initial_states());
     for step in 0..STEPS_MAX {
-        let mut next = successors(&patient, &state);
+        let mut next = successors(&when_idle, &state);
         // Faults are listed last and outnumber the rest; the smaller of two picks spreads them over the walk.
         let pick = |purpose| draw(seed, purpose, &[step]).checked_rem(next.len() as u64);
         let (name, after) = next.swap_remove(pick("first")?.min(pick("second")?) as usize);
         let candidates = replayed.iter().flat_map(|state| successors(&any, state));
-        let same = candidates.filter(|(other, state)| *other == name && any.marks(state) == patient.marks(&after));
+        let same = candidates.filter(|(other, state)| *other == name && any.marks(state) == when_idle.marks(&after));
         replayed = same.map(|(_, state)| state).collect();
         replayed.dedup();
         if replayed.is_empty() {
@@ -85,7 +85,7 @@ mod full {
     use super::*;
 
     #[test]
-    fn any_replays_patient_runs_wherever_it_is_accepted() {
+    fn any_replays_when_idle_runs_wherever_it_is_accepted() {
         let scenarios = Catalogue(CATALOGUE).scenarios().map(|listed| (listed.entry.id, listed.scenario()));
         let accepted: Vec<_> =
             scenarios.filter(|(_, scenario)| timer_conflict(scenario, TimerRule::Any).is_none()).collect();

@@ -99,13 +99,13 @@ pub fn any_fault(run: &Run, picks: Picks) -> Option<Fault> {
             let number = |minimum: u32, maximum: u32| minimum + long % (maximum - minimum).clamp(1, 8);
             let arguments =
                 custom_fault.arguments.iter().map(|argument| number(argument.minimum, argument.maximum)).collect();
-            let place = if place_is_at(node, &place) { place } else { InjectionPoint::At(at) };
+            let place = if is_at_instant(node, &place) { place } else { InjectionPoint::At(at) };
             Fault::Intervention { node, place, key: custom_fault.key, arguments }
         }
     })
 }
 
-fn place_is_at(node: NodeId, place: &InjectionPoint) -> bool {
+fn is_at_instant(node: NodeId, place: &InjectionPoint) -> bool {
     match place {
         InjectionPoint::At(_) => true,
         InjectionPoint::Before(context) | InjectionPoint::After(context) => context.node() == node,

@@ -1,6 +1,7 @@
 //! `cargo xtask build` and `package`, and the development build.
 
 use crate::bundle::{self, Mode};
+use crate::finish::Edition;
 use crate::process::{Outcome, both, root, run, say, target};
 use crate::tools::{self, Profile, Program};
 use crate::{files, finish, optimiser};
@@ -14,7 +15,7 @@ pub fn dist() -> PathBuf {
 pub fn build(base: Option<&str>) -> Outcome {
     say("Building the release site");
     both(|| tools::compile(&[Program::WasmTool, Program::Manual, Program::Publish]), compile_release)?;
-    assemble_release(Profile::Dev, base)
+    assemble_release(Profile::Dev, Edition::Public { base })
 }
 
 pub fn compile_release() -> Outcome {
@@ -24,11 +25,11 @@ pub fn compile_release() -> Outcome {
 }
 
 /// Turns the compiled modules into `dist/`, which a failed build leaves as it was.
-pub fn assemble_release(tools: Profile, base: Option<&str>) -> Outcome {
+pub fn assemble_release(tools: Profile, edition: Edition) -> Outcome {
     // Beside `dist/`, because the target folder may be on another file system.
     let staging = root().join("dist.staging");
     bundle::stage(Mode::Release, tools, &staging)?;
-    finish::finish(&staging, Mode::Release, tools, base)?;
+    finish::finish(&staging, tools, edition)?;
     files::remove_folder(&dist())?;
     files::rename(&staging, &dist())?;
     let sizes: Vec<u64> = files::walk(&dist()).iter().filter_map(|file| Some(file.metadata().ok()?.len())).collect();
@@ -39,7 +40,7 @@ pub fn assemble_release(tools: Profile, base: Option<&str>) -> Outcome {
 /// Turns the compiled modules into a development site. Chapters and scenario pages are left to the server.
 pub fn assemble_development(tools: Profile, folder: &Path) -> Outcome {
     bundle::stage(Mode::Development, tools, folder)?;
-    finish::finish(folder, Mode::Development, tools, None)?;
+    finish::finish(folder, tools, Edition::Development)?;
     finish::write_manual(folder, tools)?;
     run(Program::Faultline.command(tools).arg("pages").arg(folder).args(["--only", "index"]))
 }

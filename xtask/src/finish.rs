@@ -6,7 +6,6 @@
 //!   worker of an earlier build.
 //! - Scripts, styles and the page lose their comments.
 
-use crate::bundle::Mode;
 use crate::process::{Outcome, both, root, run, say, target};
 use crate::split::WORKER_LOADER;
 use crate::tools::{self, Profile, Program};
@@ -20,6 +19,18 @@ const SOURCE_META: &str = "id=\"faultline-source\" content=";
 /// How the names of hand-written scripts begin.
 const SCRIPTS: [&str; 3] = ["boot-", "fault-line.js", "sw.js"];
 
+/// What a site is built for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Edition<'a> {
+    Development,
+    /// The release site with only a sample of its preview cards, which take minutes to render.
+    Test,
+    /// The release site. The site map and oEmbed need `base`, its URL.
+    Public {
+        base: Option<&'a str>,
+    },
+}
+
 /// `cargo xtask finish`: Trunk's `post_build` hook.
 pub fn trunk_hook() -> Outcome {
     let staging = env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);
@@ -27,15 +38,15 @@ pub fn trunk_hook() -> Outcome {
     if env::var_os("TRUNK_PROFILE").is_none_or(|profile| profile != "release") {
         // Trunk's server cannot render chapters on demand.
         files::replace(&staging.join("index.html"), "<meta name=\"faultline-pages\" content=\"\" />", "")?;
-        return finish(&staging, Mode::Development, Profile::Dev, None);
+        return finish(&staging, Profile::Dev, Edition::Development);
     }
     tools::compile(&[Program::WasmTool, Program::Manual, Program::Publish])?;
-    finish(&staging, Mode::Release, Profile::Dev, env::var("FAULTLINE_BASE").ok().as_deref())
+    finish(&staging, Profile::Dev, Edition::Public { base: env::var("FAULTLINE_BASE").ok().as_deref() })
 }
 
-pub fn finish(staging: &Path, mode: Mode, tools: Profile, base: Option<&str>) -> Outcome {
+pub fn finish(staging: &Path, tools: Profile, edition: Edition) -> Outcome {
     let worker = gather_worker(staging)?;
-    if mode == Mode::Release {
+    if edition != Edition::Development {
         let page = || {
             split::split_page(staging, tools)?;
             optimiser::optimise_page(&staging.join(format!("{}_bg.wasm", split::page_stem(staging)?)))
@@ -59,13 +70,14 @@ pub fn finish(staging: &Path, mode: Mode, tools: Profile, base: Option<&str>) ->
         let file = staging.join(name);
         files::write(&file, minify(&files::read_text(&file)?))?;
     }
-    if mode == Mode::Development {
-        return Ok(());
-    }
-    say("Writing the chapters, a page and a card for every scenario, and the single-file page");
-    let mut publish = Program::Publish.command(tools);
-    publish.args([staging, &target().join("cards"), &split::unsplit_folder()]);
-    run(publish.args(base.into_iter().flat_map(|base| ["--base", base])))?;
+    let options = match edition {
+        Edition::Development => return Ok(()),
+        Edition::Test => vec!["--sample-cards"],
+        Edition::Public { base } => base.map_or_else(Vec::new, |base| vec!["--base", base]),
+    };
+    say("Writing the chapters, the scenarios' pages and preview cards, and the single-file page");
+    let folders = [staging, &target().join("cards"), &split::unsplit_folder()];
+    run(Program::Publish.command(tools).args(folders).args(options))?;
     // After the offline cache's list is written, which leaves it out as it does the chapters.
     write_manual(staging, tools)
 }

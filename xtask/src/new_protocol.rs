@@ -54,12 +54,25 @@ pub fn new_protocol(place: &str) -> Outcome {
     }
     edit(&format!("crates/{package}/src/lib.rs"), &|text| with_protocol(text, &names))?;
     edit(CONTENTS, &|text| with_subject(text, neighbour, &names.id))?;
-    edit("tests/subjects.rs", &with_answer)?;
+    edit("tests/catalogue/subjects.rs", &with_answer)?;
     run(cargo().args(["fmt", "--all"]))?;
     say("Testing it, and recording its golden trace and its links");
     let bless = |selection: &[&str]| run(cargo().args(["test", "--quiet"]).args(selection).env("FAULTLINE_BLESS", "1"));
     bless(&["--package", &format!("faultline-{package}"), &names.folder])?;
-    bless(["registry", "links", "references", "subjects", "docs"].map(|name| ["--test", name]).as_flattened())?;
+    bless(&[
+        "--test",
+        "catalogue",
+        "--test",
+        "repository",
+        "--",
+        "--skip",
+        "full::",
+        "registry::",
+        "links::",
+        "subjects::",
+        "references::",
+        "docs::",
+    ])?;
     println!(
         "\n{own} runs. Read it from top to bottom, and change it step by step.\n\
          See it: cargo xtask serve, then #1/{id}-answer-lost\n\
@@ -117,7 +130,7 @@ fn with_subject(text: &str, neighbour: &str, id: &str) -> Option<String> {
     with_last_item(text, &format!("\"{neighbour}\""), "]", &format!("\"{id}\""))
 }
 
-/// Adds the template's question to `ANSWERS` in `tests/subjects.rs`.
+/// Adds the template's question to `ANSWERS` in `tests/catalogue/subjects.rs`.
 fn with_answer(text: &str) -> Option<String> {
     let answer = format!("(\"{QUESTION}\", \"drop=s:ack\", \"answered\", \"holds\")");
     if text.contains(&answer) { Some(text.to_owned()) } else { with_last_item(text, "ANSWERS:", "];", &answer) }

@@ -1,9 +1,11 @@
 //! Adds up what test runners report.
 
 use crate::process::Outcome;
-use std::fmt;
+use std::collections::BTreeSet;
+use std::{env, fmt};
 
-/// Begins the line of a Rust test that returns early for lack of a server or data. The runner counts it as passed.
+/// Precedes the name and the reason of a Rust test that returns early for lack of a server or data. The runner counts it
+/// as passed.
 const SKIPPED: &str = "SKIPPED: ";
 
 #[derive(Default)]
@@ -11,7 +13,26 @@ pub struct Tally {
     passed: u32,
     failed: u32,
     ignored: u32,
-    returned_early: u32,
+    /// The names of those tests.
+    returned_early: BTreeSet<String>,
+}
+
+/// Which tests may be skipped.
+pub enum Skips {
+    Any,
+    /// In CI: only the tests with these names.
+    Named(Vec<String>),
+}
+
+impl Skips {
+    pub fn from_environment() -> Skips {
+        if env::var_os("CI").is_none_or(|value| value.is_empty()) {
+            return Skips::Any;
+        }
+        Skips::Named(
+            env::var("FAULTLINE_ALLOWED_SKIPS").unwrap_or_default().split_whitespace().map(str::to_owned).collect(),
+        )
+    }
 }
 
 impl fmt::Display for Tally {
@@ -21,20 +42,20 @@ impl fmt::Display for Tally {
             "{} passed, {} failed, {} skipped",
             self.passed(),
             self.failed,
-            self.ignored + self.returned_early
+            self.ignored as usize + self.returned_early.len()
         )
     }
 }
 
 impl Tally {
     fn passed(&self) -> u32 {
-        self.passed.saturating_sub(self.returned_early)
+        self.passed.saturating_sub(self.returned_early.len() as u32)
     }
 
     /// Reads one line of Cargo's or Node's output.
     pub fn add(&mut self, line: &str) {
-        if line.contains(SKIPPED) {
-            self.returned_early += 1;
+        if let Some((_, skipped)) = line.split_once(SKIPPED) {
+            self.returned_early.insert(skipped.split_once(": ").map_or(skipped, |(name, _)| name).to_owned());
         } else if let Some(result) = line.strip_prefix("test result: ") {
             // `test result: ok. 12 passed; 0 failed; 1 ignored; …`
             let counts = result.split(['.', ';']).filter_map(|part| part.trim().split_once(' '));
@@ -55,21 +76,27 @@ impl Tally {
         }
     }
 
-    /// The summary line, as an error unless the runner succeeded and ran something. In CI nothing may be skipped.
-    pub fn summary(&self, name: &str, succeeded: bool, is_ci: bool) -> Outcome<String> {
+    /// The summary line, as an error unless the runner succeeded, ran something, and skipped only what it may.
+    pub fn summary(&self, name: &str, succeeded: bool, skips: &Skips) -> Outcome<String> {
         let line = format!("{name}: {self}");
-        match () {
-            () if !succeeded || self.failed > 0 => Err(format!("Not every test passed. {line}")),
-            () if self.passed() == 0 => Err(format!("No test ran. {line}")),
-            () if is_ci && self.ignored + self.returned_early > 0 => Err(format!("CI must not skip tests. {line}")),
-            () => Ok(line),
+        if !succeeded || self.failed > 0 {
+            return Err(format!("Not every test passed. {line}"));
+        }
+        if self.passed() == 0 {
+            return Err(format!("No test ran. {line}"));
+        }
+        let Skips::Named(allowed) = skips else { return Ok(line) };
+        match self.returned_early.iter().find(|test| !allowed.contains(test)) {
+            Some(test) => Err(format!("CI skipped {test}, which FAULTLINE_ALLOWED_SKIPS does not name. {line}")),
+            None if self.ignored > 0 => Err(format!("CI must not ignore tests. {line}")),
+            None => Ok(line),
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{SKIPPED, Tally};
+    use super::{SKIPPED, Skips, Tally};
 
     fn tally(lines: &[&str]) -> Tally {
         let mut tally = Tally::default();
@@ -94,16 +121,26 @@ mod tests {
     }
 
     #[test]
-    fn a_test_that_lacks_its_server_counts_as_skipped_and_fails_in_ci() {
-        let tally = tally(&[&format!("{SKIPPED}no server"), "test result: ok. 3 passed; 0 failed; 0 ignored"]);
-        assert_eq!(tally.summary("native", true, false).unwrap(), "native: 2 passed, 0 failed, 1 skipped");
-        assert!(tally.summary("native", true, true).is_err());
+    fn a_test_that_lacks_its_server_counts_as_skipped_and_ci_allows_it_only_by_name() {
+        let skipped = format!("{SKIPPED}full::redis: no server");
+        let tally = tally(&[&skipped, &skipped, "test result: ok. 3 passed; 0 failed; 0 ignored"]);
+        let summary = |skips| tally.summary("native", true, &skips);
+        assert_eq!(summary(Skips::Any).unwrap(), "native: 2 passed, 0 failed, 1 skipped");
+        assert_eq!(summary(Skips::Named(vec!["full::redis".to_owned()])), summary(Skips::Any));
+        assert!(summary(Skips::Named(vec!["redis".to_owned()])).unwrap_err().contains("full::redis"));
+    }
+
+    #[test]
+    fn ci_allows_no_ignored_test() {
+        let tally = tally(&["ℹ pass 1", "ℹ skipped 1"]);
+        assert!(tally.summary("browser", true, &Skips::Any).is_ok());
+        assert!(tally.summary("browser", true, &Skips::Named(Vec::new())).is_err());
     }
 
     #[test]
     fn a_run_without_tests_is_a_failure() {
-        assert!(tally(&[]).summary("native", true, false).is_err());
-        assert!(tally(&["ℹ pass 1"]).summary("native", true, true).is_ok());
-        assert!(tally(&["ℹ pass 1"]).summary("native", false, false).is_err());
+        assert!(tally(&[]).summary("native", true, &Skips::Any).is_err());
+        assert!(tally(&["ℹ pass 1"]).summary("native", true, &Skips::Any).is_ok());
+        assert!(tally(&["ℹ pass 1"]).summary("native", false, &Skips::Any).is_err());
     }
 }

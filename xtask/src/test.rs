@@ -2,9 +2,10 @@
 
 use crate::browser::{self, Browser};
 use crate::bundle::{self, Mode};
+use crate::finish::Edition;
 use crate::process::{Outcome, both, cargo, processors, root, run, run_observed, say, target};
 use crate::server::Server;
-use crate::tally::Tally;
+use crate::tally::{Skips, Tally};
 use crate::tools::Profile;
 use crate::{build, files, packages, servers, tools};
 use std::env;
@@ -23,7 +24,7 @@ pub fn default_tier() -> Outcome {
     let browser = browser::prepare();
     tools::install_target()?;
     both(|| compile_native(Profile::Dev), || bundle::compile(Mode::Development))?;
-    let (native, smoke) = both(|| Ok(quick_tests(Profile::Dev)), || smoke_tests(browser, Profile::Dev))?;
+    let (native, smoke) = both(|| Ok(quick_tests()), || smoke_tests(browser, Profile::Dev))?;
     report(vec![native, smoke])
 }
 
@@ -32,23 +33,24 @@ pub fn full_tier() -> Outcome {
     packages::install(&[browser::missing_packages(), servers::missing_packages()].concat())?;
     let browser = browser::prepare()?;
     both(|| compile_native(Profile::Full), build::compile_release)?;
-    let long_tests = || Ok(native_tests("full", Profile::Full, &[FULL_ONLY]));
-    let (long, ()) = both(long_tests, || build::assemble_release(Profile::Full, None))?;
-    build::pack(Profile::Full)?;
-
-    // Browser tests often wait for playback, which leaves the processors to the default tier.
-    let default_tests = || {
-        let native = quick_tests(Profile::Full);
-        bundle::compile(Mode::Development)?;
-        Ok((native, smoke_tests(Ok(browser.clone()), Profile::Full)?))
+    let assemble = || {
+        build::assemble_release(Profile::Full, Edition::Test)?;
+        build::pack(Profile::Full)
     };
-    let ((native, smoke), released) = both(default_tests, || Ok(release_tests(&browser, &all_files(&[])?)))?;
-    report(vec![native, smoke, long, released])
+    let (native, ()) = both(|| Ok(native_tests(Profile::Full, &[])), assemble)?;
+
+    // Browser tests often wait for playback, which leaves the processors to the development build.
+    let development = || {
+        bundle::compile(Mode::Development)?;
+        smoke_tests(Ok(browser.clone()), Profile::Full)
+    };
+    let (smoke, released) = both(development, || Ok(release_tests(&browser, &all_files(&[])?)))?;
+    report(vec![native, smoke, released])
 }
 
 /// Only the native tests of the default tier.
 pub fn native() -> Outcome {
-    report(vec![quick_tests(Profile::Dev)])
+    report(vec![quick_tests()])
 }
 
 /// The default tier's tests of the protocol in the folder of this name.
@@ -80,7 +82,7 @@ pub fn release_browser(names: &[&str]) -> Outcome {
     }
     let browser = browser::prepare()?;
     both(|| compile_native(Profile::Full), build::compile_release)?;
-    build::assemble_release(Profile::Full, None)?;
+    build::assemble_release(Profile::Full, Edition::Test)?;
     report(vec![release_tests(&browser, &files)])
 }
 
@@ -110,8 +112,10 @@ fn smoke_tests(browser: Outcome<Browser>, profile: Profile) -> Outcome<Outcome<S
     let files = test_files(SMOKE, &[])?;
     Ok(match browser {
         Ok(browser) => tallied("smoke", browser.run_tests(&files, 1, profile).env("FAULTLINE_SITE", &server.url)),
-        Err(reason) if is_ci() => Err(reason),
-        Err(reason) => Ok(format!("smoke: all skipped. {reason}")),
+        Err(reason) => match Skips::from_environment() {
+            Skips::Any => Ok(format!("smoke: all skipped. {reason}")),
+            Skips::Named(_) => Err(reason),
+        },
     })
 }
 
@@ -120,29 +124,25 @@ fn release_tests(browser: &Browser, files: &[PathBuf]) -> Outcome<String> {
 }
 
 /// The native tests of the default tier.
-fn quick_tests(profile: Profile) -> Outcome<String> {
-    native_tests("native", profile, &["--skip", FULL_ONLY])
+fn quick_tests() -> Outcome<String> {
+    native_tests(Profile::Dev, &["--skip", FULL_ONLY])
 }
 
-fn native_tests(name: &str, profile: Profile, filter: &[&str]) -> Outcome<String> {
-    tallied(name, profile.cargo("test").args(["--workspace", "--no-fail-fast", "--"]).args(filter))
+fn native_tests(profile: Profile, filter: &[&str]) -> Outcome<String> {
+    tallied("native", profile.cargo("test").args(["--workspace", "--no-fail-fast", "--"]).args(filter))
 }
 
 fn tallied(name: &str, runner: &mut Command) -> Outcome<String> {
     say(&format!("Running the {name} tests"));
     let mut tally = Tally::default();
     let succeeded = run_observed(runner, |line| tally.add(line))?;
-    tally.summary(name, succeeded, is_ci())
+    tally.summary(name, succeeded, &Skips::from_environment())
 }
 
 fn report(summaries: Vec<Outcome<String>>) -> Outcome {
     summaries.iter().flatten().for_each(|summary| println!("{summary}"));
     let errors: Vec<String> = summaries.into_iter().filter_map(Result::err).collect();
     if errors.is_empty() { Ok(()) } else { Err(errors.join("\n")) }
-}
-
-fn is_ci() -> bool {
-    env::var_os("CI").is_some_and(|value| !value.is_empty())
 }
 
 /// The test files for the release site: all, or those with these names.

@@ -11,12 +11,27 @@ pub mod load_balancer_properties {
 mod load_balancer_settings {
     use crate::load_balancer::settings::Settings;
     use faultline_components::balancing::Guarantee;
+    use faultline_components::balancing::Index;
+    use faultline_sim::trace::NodeId;
+    use std::ops::Range;
 
     impl Settings {
         #[deprecated = "renamed to `guarantees`"]
         #[doc(hidden)]
         pub fn aims_at(&self, guarantee: Guarantee) -> bool {
             self.guarantees(guarantee)
+        }
+
+        #[deprecated = "renamed to `provider_index`"]
+        #[doc(hidden)]
+        pub fn place(&self, node: NodeId) -> Option<Index> {
+            self.provider_index(node)
+        }
+
+        #[deprecated = "renamed to `provider_indices`"]
+        #[doc(hidden)]
+        pub fn places(&self) -> Range<Index> {
+            self.provider_indices()
         }
     }
 }

@@ -3,7 +3,7 @@
 
 use faultline_sim::time::Span;
 
-pub mod cache_beside_database_way {
+pub mod cache_beside_database_strategy {
     #[deprecated = "renamed to `Strategy`"]
     pub use crate::cache_beside_database::strategy::Strategy as Way;
 }

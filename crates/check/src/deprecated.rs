@@ -82,6 +82,12 @@ pub mod state_space {
         pub fn with_interventions(self, custom_faults: Vec<CustomFaultCall>) -> StateSpace {
             self.with_custom_faults(custom_faults)
         }
+
+        #[deprecated = "renamed to `with_partial_order_reduction`"]
+        #[doc(hidden)]
+        pub fn in_part(self) -> Option<StateSpace> {
+            self.with_partial_order_reduction()
+        }
     }
 }
 

@@ -36,7 +36,7 @@ impl<Memory: Clone + Serialize + Send + Sync + 'static> Monitor for Watching<Mem
     }
 }
 
-/// A monitor with initial state `memory` and step function `judge`. All of `memory` must be serialized, if
+/// A monitor with initial state `memory` and step function `evaluate`. All of `memory` must be serialized, if
 /// only as [`bookkeeping`](faultline_sim::bookkeeping).
 pub fn watching<Memory: Clone + Serialize + Send + Sync + 'static>(
     memory: Memory,

@@ -96,8 +96,11 @@ pub(super) fn check(
     let total = budget.in_all();
     let all = model_check::state_space(&scenario, properties, rule, budget);
     let all = if bounds.json { all } else { all.with_names(DisplayNames::of(&scenario)) };
-    let mut space =
-        if partial_order { all.in_part().ok_or_else(|| liveness_conflict("--partial-order"))? } else { all };
+    let mut space = if partial_order {
+        all.with_partial_order_reduction().ok_or_else(|| liveness_conflict("--partial-order"))?
+    } else {
+        all
+    };
     if symmetry {
         let nodes = scenario.protocol.interchangeable(&scenario.values);
         space = space.with_symmetry(&nodes).map_err(|asymmetry| symmetry_conflict(&scenario, asymmetry))?;

@@ -53,3 +53,16 @@ pub mod consensus_parameters {
     #[deprecated = "renamed to `TIMEOUT`"]
     pub const PATIENCE: Setting<Span> = crate::consensus::parameters::TIMEOUT;
 }
+
+mod balancing_fleet {
+    use crate::balancing::{Fleet, Index};
+    use std::ops::Range;
+
+    impl Fleet {
+        #[deprecated = "renamed to `indices`"]
+        #[doc(hidden)]
+        pub fn places(&self) -> Range<Index> {
+            self.indices()
+        }
+    }
+}

@@ -14,7 +14,7 @@ use faultline_text::say;
 use gif::{AnyExtension, DisposalMethod, Encoder, Frame, Repeat};
 
 #[doc(hidden)]
-pub use crate::deprecated::film::*;
+pub use crate::deprecated::animated_gif::*;
 
 /// The frame duration while the playhead moves, in milliseconds.
 const STEP_MS: f64 = 80.0;
@@ -111,8 +111,8 @@ impl GifLayout {
             states[index].push(Patch { from, to, size: pixel(area.width, area.height) });
         }
         let height = title_px + flow_px + atlas.bottom;
-        let moments = frames(&timeline, layout.lanes().x, width);
-        if width > WIDTH_PX_MAX || width * height > PIXELS_MAX || moments.len() > FRAMES_MAX {
+        let gif_frames = frames(&timeline, layout.lanes().x, width);
+        if width > WIDTH_PX_MAX || width * height > PIXELS_MAX || gif_frames.len() > FRAMES_MAX {
             return Err(too_long("a GIF", " GIF ", FRAMES_MAX, "frames", "帧"));
         }
         let mut beneath = format!("<g font-size=\"{SENTENCE_PX}\">");
@@ -129,7 +129,7 @@ impl GifLayout {
             lanes: (title_px + flow_px) as usize,
             states,
             sentence: timeline.sentence_px() as usize,
-            frames: moments,
+            frames: gif_frames,
             background: colour("surface", colour_scheme),
             foreground: colour("ink", colour_scheme),
         })

@@ -1,31 +1,14 @@
 //! Deprecated names, kept for programs written against an earlier release. Each module here is re-exported at the
 //! path that it is named after.
 
-pub mod film {
+pub mod animated_gif {
+    use crate::animated_gif::{GifEncoder, GifLayout};
+    use faultline_text::Text;
+
     #[deprecated = "renamed to `GifLayout`"]
     pub type Film = crate::animated_gif::GifLayout;
     #[deprecated = "renamed to `GifEncoder`"]
     pub type Cut = crate::animated_gif::GifEncoder;
-}
-
-pub mod root {
-    #[deprecated = "renamed to `EventRange`"]
-    pub type Part = crate::EventRange;
-
-    #[deprecated = "renamed to `animated_gif`"]
-    pub mod film {
-        pub use crate::animated_gif::*;
-    }
-}
-
-pub mod wire {
-    #[deprecated = "renamed to `ExportStatus`"]
-    pub use crate::wire::ExportStatus as News;
-}
-
-mod animated_gif {
-    use crate::animated_gif::{GifEncoder, GifLayout};
-    use faultline_text::Text;
 
     impl GifLayout {
         #[deprecated = "renamed to `sprite_sheet`"]
@@ -42,4 +25,19 @@ mod animated_gif {
             self.advance()
         }
     }
+}
+
+pub mod root {
+    #[deprecated = "renamed to `EventRange`"]
+    pub type Part = crate::EventRange;
+
+    #[deprecated = "renamed to `animated_gif`"]
+    pub mod film {
+        pub use crate::animated_gif::*;
+    }
+}
+
+pub mod wire {
+    #[deprecated = "renamed to `ExportStatus`"]
+    pub use crate::wire::ExportStatus as News;
 }

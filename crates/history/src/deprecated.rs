@@ -13,7 +13,7 @@ use faultline_text::Text;
 pub struct Recorded {
     pub history: linearizable::History<Keys>,
     /// One for each operation of the history.
-    pub places: Vec<InjectionPoints>,
+    pub places: Vec<Places>,
     /// The number of events read, including those of failed operations.
     pub events: usize,
     /// The number of reads that returned nil.
@@ -25,7 +25,7 @@ pub struct Recorded {
 /// An operation's source location.
 #[deprecated = "use `faultline::history::History::line`"]
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct InjectionPoints {
+pub struct Places {
     pub called: Line,
     pub answered: Option<Line>,
     /// The value observed by a read or a successful CAS.
@@ -67,7 +67,7 @@ pub fn read(text: &str, specification: Specification, nil: Nil) -> Result<Record
             called: operation.called.into(),
             returned: if is_completed { operation.returned.into() } else { u64::MAX },
         });
-        places.push(InjectionPoints {
+        places.push(Places {
             called: history.line(operation.invocation),
             answered: is_completed.then(|| history.line(operation.response)),
             found: operation.found().and_then(text),

@@ -129,7 +129,7 @@ impl crate::flow::Flow {
     }
 }
 
-pub mod flow_flow_layout {
+pub mod flow_layout {
     #[deprecated = "renamed to `FlowLayout`"]
     pub type Sheet<'a> = crate::flow::flow_layout::FlowLayout<'a>;
 }

@@ -58,7 +58,7 @@ pub const TOKENS: [(&str, &str, &str); 23] = [
     ("olive", "#657000", "#C3D24A"),
 ];
 
-/// What a picture shows of a sheet.
+/// What a picture shows of a flow layout.
 pub struct View<'a> {
     /// The colour scheme.
     #[doc(alias = "colour_scheme")]
@@ -86,7 +86,7 @@ pub struct Extras {
 }
 
 impl View<'_> {
-    /// All of a sheet.
+    /// All of a flow layout.
     pub fn whole(flow: &FlowLayout, colour_scheme: ColourScheme) -> View<'static> {
         View {
             inks: colour_scheme,
@@ -100,7 +100,7 @@ impl View<'_> {
 }
 
 impl View<'_> {
-    /// The layout of this view of a sheet.
+    /// The layout of this view of a flow layout.
     pub fn layout(&self, flow: &FlowLayout) -> Layout {
         let cards = if flow.geometry.orientation == Orientation::Right {
             HEADS_RIGHT_PX
@@ -127,7 +127,7 @@ impl View<'_> {
     }
 }
 
-/// Writes a sheet as a standalone file, under its title.
+/// Writes a flow layout as a standalone file, under its title.
 pub fn write(flow: &FlowLayout, view: &View) -> String {
     write_in(&view.layout(flow), flow, view)
 }
@@ -195,7 +195,7 @@ pub fn marks(text: &mut String, drawn: &[Drawn]) {
     }
 }
 
-/// The merged path of all pieces in a layer that have the same classes.
+/// The merged path of all segments in a layer that have the same classes.
 struct Stroke {
     class: (&'static str, &'static str),
     path: String,
@@ -203,7 +203,7 @@ struct Stroke {
     targets: Vec<(&'static str, String)>,
 }
 
-/// The strokes of a layer: a mark's pieces keep their order.
+/// The strokes of a layer: a mark's segments keep their order.
 fn strokes(layer: &[&Drawn]) -> Vec<Stroke> {
     let mut strokes: Vec<Stroke> = Vec::new();
     for mark in layer {
@@ -217,7 +217,7 @@ fn strokes(layer: &[&Drawn]) -> Vec<Stroke> {
                 next
             });
             strokes[at].path.push_str(&piece.path);
-            // A mark is named once, on its first piece.
+            // A mark is named once, on its first segment.
             if let Some((name, value)) = target.take().map(Target::attribute) {
                 strokes[at].add_target(name, value);
             }

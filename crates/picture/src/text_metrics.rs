@@ -68,14 +68,14 @@ fn words(sentence: &str) -> Vec<&str> {
     let mut words = Vec::new();
     let mut start = 0;
     let mut before = ' ';
-    for (place, letter) in sentence.char_indices() {
+    for (index, letter) in sentence.char_indices() {
         let new = (before == ' ' || is_han(before) || is_han(letter))
             && !CLOSING.contains(letter)
             && !OPENING.contains(before)
             && letter != ' ';
-        if new && place > start {
-            words.push(&sentence[start..place]);
-            start = place;
+        if new && index > start {
+            words.push(&sentence[start..index]);
+            start = index;
         }
         before = letter;
     }

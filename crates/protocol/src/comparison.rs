@@ -107,7 +107,7 @@ impl ComparedStrategy {
 
     /// The link that runs this strategy under a workload.
     pub fn under(&self, load: &Load) -> String {
-        let accident = load.accident.and_then(|place| self.accidents.get(place)).copied().unwrap_or_default();
+        let accident = load.accident.and_then(|index| self.accidents.get(index)).copied().unwrap_or_default();
         let query: Vec<&str> = [self.parameters, load.link, accident].concat();
         let mark = if query.is_empty() { "" } else { "?" };
         format!("1/{}{mark}{}", self.protocol, query.join("&"))

@@ -10,7 +10,7 @@ pub mod disk {
     use crate::CustomFault;
 
     #[deprecated = "renamed to `CUSTOM_FAULTS`"]
-    pub const INTERVENTIONS: &[CustomFault] = crate::disk::CUSTOM_FAULTS;
+    pub static INTERVENTIONS: &[CustomFault] = crate::disk::CUSTOM_FAULTS;
 
     #[deprecated = "renamed to `custom_fault`"]
     pub fn intervention(declared: &'static [CustomFault], key: &str) -> Option<&'static CustomFault> {
@@ -21,6 +21,7 @@ pub mod disk {
 pub mod entry {
     #[deprecated = "renamed to `ScenarioSpec`"]
     pub type Entry = crate::entry::ScenarioSpec;
+    pub use faultline_check::deprecated::expectation::*;
 }
 
 pub mod protocol {

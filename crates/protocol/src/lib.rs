@@ -23,6 +23,10 @@ pub use parameter::{Parameter, ParameterKind, Value, Values};
 pub use protocol::{Argument, ArgumentKind, CustomFault, EventContext, Family, Protocol, Reading, ShownBy, Term};
 pub use source::{Incident, Mutant, Source, Warning};
 
+#[doc(hidden)]
+#[expect(deprecated)]
+pub use deprecated::{entry::Entry, protocol::*};
+
 /// The items that derived code names, as `::faultline::derived::…`. The `faultline` library re-exports this module;
 /// crates below it declare `extern crate faultline_protocol as faultline`.
 #[doc(hidden)]
@@ -46,7 +50,7 @@ macro_rules! family {
                 const CATALOGUE: faultline_testkit::Catalogue = faultline_testkit::Catalogue(&[&super::super::$folder::$protocol]);
 
                 faultline_testkit::registry_tests!();
-                faultline_testkit::registry_tests!(traces::golden_traces_match,);
+                faultline_testkit::registry_tests!(golden::golden_traces_match,);
             })+
         }
     };

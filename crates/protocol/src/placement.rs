@@ -101,8 +101,8 @@ impl Placement {
     /// The keys remapped by the last membership change.
     pub fn moved(&self, ring: &HashRing) -> Option<Moved> {
         let before = self.before.as_ref()?;
-        let is = |place: &Option<u16>, is: fn(&Owner) -> bool| {
-            place.and_then(|place| ring.owners.get(usize::from(place))).is_some_and(is)
+        let is = |index: &Option<u16>, is: fn(&Owner) -> bool| {
+            index.and_then(|index| ring.owners.get(usize::from(index))).is_some_and(is)
         };
         let moved = || self.now.iter().zip(before).filter(|(now, was)| now != was);
         let is_unavoidable = |(now, was): &(&Option<u16>, &Option<u16>)| {

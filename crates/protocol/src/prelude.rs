@@ -10,6 +10,8 @@ pub use super::protocol::{
 };
 pub use super::setting::Settings as _;
 pub use super::setting::{DURATION_MAX, Setting, choice, either, mistakes, number, off, on, time, unless, word, wrong};
+#[doc(hidden)]
+pub use crate::deprecated::{entry::*, protocol::*};
 pub use crate::{settings, terms};
 #[doc(hidden)]
 pub use faultline_check::deprecated::property::*;

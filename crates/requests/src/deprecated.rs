@@ -1,7 +1,7 @@
 //! Deprecated names, kept for programs written against an earlier release. Each module here is re-exported at the
 //! path that it is named after.
 
-pub mod idempotent_request_way {
+pub mod idempotent_request_strategy {
     #[deprecated = "renamed to `Strategy`"]
     pub use crate::idempotent_request::strategy::Strategy as Way;
 }

@@ -9,8 +9,18 @@ pub mod peak_shaving_message {
 }
 
 pub mod peak_shaving_settings {
+    use crate::peak_shaving::settings::Settings;
+
     #[deprecated = "renamed to `Strategy`"]
     pub use crate::peak_shaving::settings::Strategy as Way;
+
+    impl Settings {
+        #[deprecated = "renamed to `queue_capacity`"]
+        #[doc(hidden)]
+        pub fn places(&self) -> Option<u32> {
+            self.queue_capacity()
+        }
+    }
 }
 
 pub mod resharding_settings {

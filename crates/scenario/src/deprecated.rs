@@ -1,14 +1,22 @@
 //! Deprecated names, kept for programs written against an earlier release. Each module here is re-exported at the
 //! path that it is named after.
 
-pub mod beat {
+pub mod key_event {
+    use crate::key_event::KeyEvent;
+    use faultline_sim::trace::{EventIndex, Trace};
+
     #[deprecated = "renamed to `KeyEvent`"]
     pub type Beat = crate::key_event::KeyEvent;
     #[deprecated = "renamed to `KeyEventKind`"]
     pub use crate::key_event::KeyEventKind as BeatKind;
+
+    #[deprecated = "renamed to `key_events`"]
+    pub fn beats(trace: &Trace, settled: &[EventIndex]) -> Vec<KeyEvent> {
+        crate::key_event::key_events(trace, settled)
+    }
 }
 
-pub mod judge {
+pub mod monitors {
     #[deprecated = "renamed to `RunMonitors`"]
     pub type Judge = crate::monitors::RunMonitors;
 }
@@ -83,16 +91,6 @@ mod catalogue {
         pub fn entry(self, id: &str) -> Option<Listed> {
             self.find(id)
         }
-    }
-}
-
-pub mod key_event {
-    use crate::key_event::KeyEvent;
-    use faultline_sim::trace::{EventIndex, Trace};
-
-    #[deprecated = "renamed to `key_events`"]
-    pub fn beats(trace: &Trace, settled: &[EventIndex]) -> Vec<KeyEvent> {
-        crate::key_event::key_events(trace, settled)
     }
 }
 

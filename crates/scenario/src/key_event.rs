@@ -7,9 +7,6 @@ use faultline_sim::trace::{EventIndex, StepKind, StretchKind, Trace};
 use serde::{Deserialize, Serialize};
 
 #[doc(hidden)]
-pub use crate::deprecated::beat::*;
-
-#[doc(hidden)]
 pub use crate::deprecated::key_event::*;
 
 /// A key event.

@@ -15,7 +15,7 @@ use std::mem::discriminant;
 use std::sync::Arc;
 
 #[doc(hidden)]
-pub use crate::deprecated::judge::*;
+pub use crate::deprecated::monitors::*;
 
 /// A property's monitor and its latest result.
 struct Monitored {

@@ -342,19 +342,19 @@ impl Narrator<'_> {
     }
 
     /// A crash or a power loss, with its consequences.
-    fn goes_down(&self, node: NodeId, predicate: Text, place: &InjectionPoint) -> Text {
+    fn goes_down(&self, node: NodeId, predicate: Text, point: &InjectionPoint) -> Text {
         let event = self.node_event(node, predicate);
         let outlook = match stays_down(self.context.trace, node, self.context.event) {
             true => Text::new("; it stays down", "；此后不再恢复"),
             false => Text::NONE,
         };
-        let in_flight = self.last_message(place).unwrap_or(Text::NONE);
+        let in_flight = self.last_message(point).unwrap_or(Text::NONE);
         say!("{event}{outlook}{in_flight}", "{event:#}{outlook:#}{in_flight:#}")
     }
 
     /// The fate of the message that the node sent just before it went down, which depends on the transport.
-    fn last_message(&self, place: &InjectionPoint) -> Option<Text> {
-        let InjectionPoint::After(NodeAction::Sends(name)) = place else { return None };
+    fn last_message(&self, point: &InjectionPoint) -> Option<Text> {
+        let InjectionPoint::After(NodeAction::Sends(name)) = point else { return None };
         let trace = self.context.trace;
         let message = trace.messages.iter().find(|message| message.name == *name)?;
         let (what, to) = (self.words.label(name.kind), self.name(name.to));

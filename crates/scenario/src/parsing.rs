@@ -105,7 +105,7 @@ impl<'a> InputSlice<'a> {
         })
     }
 
-    /// An error at this piece, with the problem and the fix.
+    /// An error at this slice, with the problem and the fix.
     pub fn bad(self, what: Text, fix: Text) -> Box<ParseError> {
         let part = match self.text.char_indices().nth(QUOTED_MAX) {
             Some((end, _)) => format!("{}…", &self.text[..end]),

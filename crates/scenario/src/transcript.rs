@@ -1,5 +1,5 @@
-//! The text transcript of a run: one line per event and one column per node. `faultline run` prints it, and the golden
-//! traces store it. It uses node IDs and link notation, so that any step can be copied into a fault.
+//! The text transcript of a run: one line per event and one column per node. `faultline run` prints it.
+//! It uses node IDs and link notation, so that any step can be copied into a fault.
 
 use super::link::Link;
 use super::notation::Notation;
@@ -17,7 +17,7 @@ use std::fmt::{self, Write};
 /// diff.
 const COLUMN_WIDTH: usize = 14;
 
-/// The transcript of a run. Its link is relative to `entry`, if given.
+/// The transcript of a run. Its link is relative to `spec`, if given.
 pub fn transcript(run: &Run, spec: Option<&'static ScenarioSpec>) -> String {
     let mut text = String::new();
     // Writing to a string cannot fail.
@@ -39,6 +39,11 @@ pub fn write_transcript(run: &Run, entry: Option<&'static ScenarioSpec>, out: &m
         writeln!(out, "{}", transcriber.line(event, &nodes, &awaits_start))?;
     }
     write_verdicts(run, out)
+}
+
+/// What happened in an event and what the node did, in link notation and without display text.
+pub fn describe_event(run: &Run, event: EventIndex) -> String {
+    Transcriber { run, notation: Notation::new(run.scenario.protocol, &run.topology) }.describe(event)
 }
 
 fn starts_or_crashes(run: &Run, kind: StepKind) -> bool {

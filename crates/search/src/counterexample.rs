@@ -108,7 +108,7 @@ impl Trial {
         Trial { is_allowed: Box::new(is_allowed), ..self }
     }
 
-    /// Judges liveness only in runs whose added faults end, except that this many nodes may stay down.
+    /// Checks liveness only in runs whose added faults end, except that this many nodes may stay down.
     pub fn after_recovery(self, stops: u8) -> Trial {
         Trial { stops: Some(stops), ..self }
     }
@@ -199,14 +199,14 @@ impl Trial {
 
     /// Removes every fault that the violation does not need.
     fn remove_redundant(&self, best: &mut Vec<Fault>, property: &'static Property) {
-        let mut place = 0;
-        while place < best.len() {
+        let mut index = 0;
+        while index < best.len() {
             let mut fewer = best.clone();
-            fewer.remove(place);
+            fewer.remove(index);
             if self.violates(&fewer, property) {
                 *best = fewer;
             } else {
-                place += 1;
+                index += 1;
             }
         }
     }
@@ -248,8 +248,8 @@ impl Trial {
         let trace = Run::of(scenario).trace;
         let [last, next] = anchors_around(&trace, node, at);
         let late_enough = |(when, _): &(Instant, Anchor)| self.from.is_none_or(|from| *when > from);
-        let named = last.filter(late_enough).map(|(_, moment)| InjectionPoint::After(moment));
-        for anchor in named.into_iter().chain(next.map(|(_, moment)| InjectionPoint::Before(moment))) {
+        let named = last.filter(late_enough).map(|(_, own)| InjectionPoint::After(own));
+        for anchor in named.into_iter().chain(next.map(|(_, own)| InjectionPoint::Before(own))) {
             if let Some(fault) = fault.at_point(anchor)
                 && self.replace(best, point, fault, property)
             {

@@ -54,13 +54,18 @@ pub(crate) struct Injector {
     protocol: &'static dyn Protocol,
     topology: Topology,
     cuts: Vec<Sides>,
-    one_way_cuts: Vec<Sides>,
+    one_way_partitions: Vec<Sides>,
 }
 
 impl Injector {
     pub fn new(protocol: &'static dyn Protocol, topology: Topology) -> Injector {
         let count = topology.nodes.len();
-        Injector { protocol, topology, cuts: partitions::both_ways(count), one_way_cuts: partitions::one_way(count) }
+        Injector {
+            protocol,
+            topology,
+            cuts: partitions::both_ways(count),
+            one_way_partitions: partitions::one_way(count),
+        }
     }
 
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
@@ -87,7 +92,7 @@ impl Injector {
             (FaultKind::Partition | FaultKind::OneWayPartition, Point::Network(at)) => {
                 let (one_way, lasting) = (kind == FaultKind::OneWayPartition, magnitudes.partition());
                 let partition = |groups: &Sides| Fault::Partition { groups: groups.clone(), one_way, at, lasting };
-                if one_way { &self.one_way_cuts } else { &self.cuts }.iter().map(partition).collect()
+                if one_way { &self.one_way_partitions } else { &self.cuts }.iter().map(partition).collect()
             }
             _ => Vec::new(),
         }

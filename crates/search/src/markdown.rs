@@ -1,7 +1,7 @@
 //! Verdicts as Markdown, for a design review.
 
 use crate::fault_injection::{Counterexample, in_words};
-use crate::verdicts::{BEYOND, NOT_CHECKED, NOT_MODELLED, Row, Verdicts};
+use crate::verdicts::{BEYOND, NOT_MODELLED, Row, Verdicts};
 use faultline_scenario::Scenario;
 use faultline_scenario::settings::non_default;
 use faultline_scenario::words::Words;
@@ -21,17 +21,13 @@ pub struct Review<'a> {
 
 impl Review<'_> {
     pub fn to_markdown(&self) -> String {
-        let Verdicts { rows, assumptions, beyond, left_out, notes, warnings } = self.verdicts;
+        let Verdicts { rows, assumptions, beyond, notes, .. } = self.verdicts;
         let header = Text::new("| Property | Verdict |\n| --- | --- |", "| 性质 | 结论 |\n| --- | --- |");
         let table =
             [header.in_language(self.language).to_owned()].into_iter().chain(rows.iter().map(|row| self.row(row)));
         let mut blocks = vec![format!("### {}", self.link(self.title, self.url)), table.collect::<Vec<_>>().join("\n")];
 
-        let warnings = warnings.iter().map(|warning| {
-            let (line, message) = (warning.line, &warning.message);
-            say!("Line {line}: {message}", "第 {line} 行：{message:#}")
-        });
-        let left_out = left_out.iter().map(|what| say!("{NOT_CHECKED}: {what}.", "{NOT_CHECKED:#}：{what:#}。"));
+        let (warnings, left_out) = (self.verdicts.warning_sentences(), self.verdicts.left_out_sentences());
         let design = non_default(self.scenario).into_iter().chain(self.own_faults());
         let sentences = warnings.chain(left_out).chain(design).chain(assumptions.iter().chain(notes).cloned());
         blocks.extend(sentences.map(|sentence| self.text(&sentence)));

@@ -365,9 +365,9 @@ fn bars(values: &[u64]) -> Vec<Bar> {
     let (Some(least), Some(greatest)) = (values.first(), values.last()) else { return Vec::new() };
     let width = (greatest - least) / BARS_MAX + 1;
     let mut bars: Vec<Bar> = (0..=(greatest - least) / width)
-        .map(|place| Bar {
-            from: least + place * width,
-            to: (least + place * width).saturating_add(width - 1),
+        .map(|index| Bar {
+            from: least + index * width,
+            to: (least + index * width).saturating_add(width - 1),
             count: 0,
         })
         .collect();

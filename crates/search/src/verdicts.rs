@@ -192,6 +192,18 @@ impl Verdicts {
         self.rows.iter().find(|row| row.property == property)
     }
 
+    /// Each warning with its line.
+    pub fn warning_sentences(&self) -> impl Iterator<Item = Text> {
+        let sentence =
+            |Warning { line, message, .. }: &Warning| say!("Line {line}: {message}", "第 {line} 行：{message:#}");
+        self.warnings.iter().map(sentence)
+    }
+
+    /// What the search has left out.
+    pub fn left_out_sentences(&self) -> impl Iterator<Item = Text> {
+        self.left_out.iter().map(|what| say!("{NOT_CHECKED}: {what}.", "{NOT_CHECKED:#}：{what:#}。"))
+    }
+
     pub fn has_violation(&self) -> bool {
         self.rows.iter().any(|row| row.verdict == Verdict::Violated)
     }

@@ -35,10 +35,28 @@ pub mod web_session_server {
 }
 
 pub mod web_session_settings {
+    use crate::web_session::settings::Settings;
+    use faultline_sim::trace::NodeId;
+    use std::ops::Range;
+
     #[deprecated = "renamed to `Storage`"]
     pub use crate::web_session::settings::Storage as Keeping;
     #[deprecated = "renamed to `REQUESTS_MAX`"]
     pub const CLICKS_MAX: u32 = crate::web_session::settings::REQUESTS_MAX;
+
+    impl Settings {
+        #[deprecated = "renamed to `server_index`"]
+        #[doc(hidden)]
+        pub fn place(&self, node: NodeId) -> Option<u8> {
+            self.server_index(node)
+        }
+
+        #[deprecated = "renamed to `server_indices`"]
+        #[doc(hidden)]
+        pub fn places(&self) -> Range<u8> {
+            self.server_indices()
+        }
+    }
 }
 
 impl crate::web_session::browser::Browser {

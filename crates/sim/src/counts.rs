@@ -150,7 +150,7 @@ impl Counts {
             return paged.get(&((key >> SUBJECT_BITS) as u32))?.get(key as u32);
         }
         let frozen = |layer: &Arc<[(Key, u32)]>| {
-            layer.binary_search_by_key(&key, |(key, _)| *key).ok().map(|place| layer[place].1)
+            layer.binary_search_by_key(&key, |(key, _)| *key).ok().map(|index| layer[index].1)
         };
         self.open.get(&key).copied().or_else(|| self.frozen.iter().rev().find_map(frozen))
     }

@@ -68,9 +68,11 @@ mod trace {
 }
 
 mod untimed {
+    use crate::fault::InjectionPoint;
     use crate::name::MessageName;
     use crate::recorder::Recorder;
     use crate::trace::{MessageIndex, NodeId};
+    use crate::untimed::TimerRule;
     use crate::world::{Action, World};
 
     impl World {
@@ -96,6 +98,12 @@ mod untimed {
         #[doc(hidden)]
         pub fn message_under_way(&self, index: MessageIndex) -> Option<MessageName> {
             self.message_in_flight(index)
+        }
+
+        #[deprecated = "renamed to `point_in_handler`"]
+        #[doc(hidden)]
+        pub fn place_in_part(&self, action: Action, rule: TimerRule, effects: u32) -> Option<InjectionPoint> {
+            self.point_in_handler(action, rule, effects)
         }
     }
 }

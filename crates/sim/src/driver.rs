@@ -320,7 +320,7 @@ impl PendingFaults {
         let before = self.anchored.len();
         let ready = &mut self.ready;
         self.anchored.retain(|(anchor, index)| {
-            let here = anchors.iter().any(|moment| side(*moment) == *anchor);
+            let here = anchors.iter().any(|named| side(*named) == *anchor);
             if here {
                 ready.push_back(*index);
             }

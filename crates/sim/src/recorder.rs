@@ -82,15 +82,15 @@ impl<W: Watcher> Recording<W> {
         let is = |stretch: &Stretch, node: NodeId, condition: &Condition| {
             stretch.node == node && matches!(&stretch.what, StretchKind::Condition(lasts) if lasts == condition)
         };
-        self.witnessed.retain(|place| {
-            let continued = now.iter().any(|(node, condition)| is(&stretches[*place], *node, condition));
+        self.witnessed.retain(|index| {
+            let continued = now.iter().any(|(node, condition)| is(&stretches[*index], *node, condition));
             if !continued {
-                stretches[*place].to = Some(event);
+                stretches[*index].to = Some(event);
             }
             continued
         });
         for (node, condition) in now {
-            if !self.witnessed.iter().any(|place| is(&stretches[*place], *node, condition)) {
+            if !self.witnessed.iter().any(|index| is(&stretches[*index], *node, condition)) {
                 self.witnessed.push(stretches.len());
                 let what = StretchKind::Condition(condition.clone());
                 stretches.push(Stretch { node: *node, what, from: event, to: None });

@@ -130,14 +130,14 @@ pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
     let mut from = order(items.len(), &|one, other| compare(&items[one], &items[other]));
     for first in 0..items.len() {
         // Apply one cycle of the permutation, marking each visited index as a fixed point.
-        let mut place = first;
+        let mut index = first;
         loop {
-            let next = std::mem::replace(&mut from[place], place);
+            let next = std::mem::replace(&mut from[index], index);
             if next == first {
                 break;
             }
-            items.swap(place, next);
-            place = next;
+            items.swap(index, next);
+            index = next;
         }
     }
 }
@@ -149,9 +149,9 @@ pub fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
 
 /// The permutation that sorts `count` items.
 fn order(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
-    let mut places: Vec<usize> = (0..count).collect();
-    places.sort_by(|one, other| compare(*one, *other));
-    places
+    let mut indices: Vec<usize> = (0..count).collect();
+    indices.sort_by(|one, other| compare(*one, *other));
+    indices
 }
 
 #[cfg(test)]

@@ -272,7 +272,7 @@ impl World {
 
     /// The anchor for a crash after `effects` effects of an action: before the next named effect, or else after the
     /// last named step. Unnamed effects in between do not survive a crash. `None` if no step has a name.
-    pub fn place_in_part(&self, action: Action, rule: TimerRule, effects: u32) -> Option<InjectionPoint> {
+    pub fn point_in_handler(&self, action: Action, rule: TimerRule, effects: u32) -> Option<InjectionPoint> {
         let node = self.node_of(action)?;
         let mut last = self.anchors(action).pop();
         let mut world = self.clone();

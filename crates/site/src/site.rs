@@ -46,7 +46,7 @@ pub fn write_with(
     // A chapter's searches take longest: start them early, and let the scenarios fill the other cores.
     let jobs: Vec<Job> = (0..CHAPTERS.len()).map(Job::Chapter).chain(others.into_iter().map(Job::Scenario)).collect();
     let counts = parallel::map(&jobs, |job| match *job {
-        Job::Chapter(place) => site.chapter(place, &thumbnails).map(|files| (0, files)),
+        Job::Chapter(index) => site.chapter(index, &thumbnails).map(|files| (0, files)),
         Job::Scenario(listed) => write_scenario(listed).map(|(files, _)| (files, 0)),
     })?;
     if let Some(base) = base {
@@ -74,10 +74,10 @@ pub fn write_page(catalogue: Catalogue, folder: &Path, page: &str) -> Result<Str
         }
         Some((CHAPTERS_FOLDER, id)) => {
             let found = CHAPTERS.iter().enumerate().find(|(_, chapter)| chapter.id == id);
-            let (place, chapter) = found.ok_or_else(|| unknown("no chapter has this ID"))?;
+            let (index, chapter) = found.ok_or_else(|| unknown("no chapter has this ID"))?;
             let cited = catalogue.scenarios().filter(|listed| chapters::cites(chapter, *listed));
             let thumbnail = |listed: Listed| (listed.entry.id, Thumbnail::of(&Run::of(listed.scenario())));
-            open()?.chapter(place, &cited.map(thumbnail).collect())?
+            open()?.chapter(index, &cited.map(thumbnail).collect())?
         }
         _ => return Err(unknown("expected index, learn/<chapter id> or s/<scenario id>")),
     };

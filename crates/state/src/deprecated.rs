@@ -1,14 +1,24 @@
 //! Deprecated names, kept for programs written against an earlier release. Each module here is re-exported at the
 //! path that it is named after.
 
-pub mod bench {
+pub mod player {
+    use crate::player::{PlaybackState, PlayerState};
+
     #[deprecated = "renamed to `PlaybackState`"]
     pub type Standing = crate::player::PlaybackState;
     #[deprecated = "renamed to `PlayerState`"]
     pub type Bench = crate::player::PlayerState;
+
+    impl PlayerState {
+        #[deprecated = "renamed to `playback_state`"]
+        #[doc(hidden)]
+        pub fn standing(&self) -> PlaybackState {
+            self.playback_state()
+        }
+    }
 }
 
-pub mod exploring_beside {
+pub mod exploring_saved_run {
     #[deprecated = "renamed to `SavedRun`"]
     pub type Beside = crate::exploring::saved_run::SavedRun;
 }
@@ -42,9 +52,10 @@ pub mod history {
     pub type Past = crate::history::UndoEntry;
 }
 
-pub mod moving {
+pub mod playhead {
     use faultline_scenario::run::Run;
     use faultline_sim::trace::EventIndex;
+    use faultline_text::Text;
 
     #[deprecated = "use `Story::next_step`"]
     pub fn next_beat(run: &Run, after: EventIndex) -> Option<EventIndex> {
@@ -54,6 +65,16 @@ pub mod moving {
     #[deprecated = "use `Story::is_step`"]
     pub fn is_beat(run: &Run, event: EventIndex) -> bool {
         run.story().is_step(event)
+    }
+
+    #[deprecated = "renamed to `resting_event`"]
+    pub fn resting_place(run: &Run) -> EventIndex {
+        crate::playhead::resting_event(run)
+    }
+
+    #[deprecated = "renamed to `edit_notice`"]
+    pub fn news(old: &Run, new: &Run) -> Option<&'static Text> {
+        crate::playhead::edit_notice(old, new)
     }
 }
 
@@ -134,30 +155,13 @@ pub mod exploring {
     }
 }
 
-mod player {
-    use crate::player::{PlaybackState, PlayerState};
-
-    impl PlayerState {
-        #[deprecated = "renamed to `playback_state`"]
-        #[doc(hidden)]
-        pub fn standing(&self) -> PlaybackState {
-            self.playback_state()
-        }
-    }
-}
-
-pub mod playhead {
-    use faultline_scenario::run::Run;
-    use faultline_sim::trace::EventIndex;
+pub mod words {
     use faultline_text::Text;
 
-    #[deprecated = "renamed to `resting_event`"]
-    pub fn resting_place(run: &Run) -> EventIndex {
-        crate::playhead::resting_event(run)
-    }
-
-    #[deprecated = "renamed to `edit_notice`"]
-    pub fn news(old: &Run, new: &Run) -> Option<&'static Text> {
-        crate::playhead::edit_notice(old, new)
-    }
+    #[deprecated = "renamed to `NEXT_KEY_EVENT`"]
+    pub const NEXT_BEAT: Text = crate::words::NEXT_KEY_EVENT;
+    #[deprecated = "renamed to `PREVIOUS_KEY_EVENT`"]
+    pub const PREVIOUS_BEAT: Text = crate::words::PREVIOUS_KEY_EVENT;
+    #[deprecated = "renamed to `EDIT_LINK`"]
+    pub const MEND_LINK: Text = crate::words::EDIT_LINK;
 }

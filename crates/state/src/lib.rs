@@ -31,7 +31,7 @@ pub use action::{Action, Change, Move, Pointing};
 pub use player::{PlayerState, Speed};
 
 #[doc(hidden)]
-pub use crate::deprecated::bench::*;
+pub use crate::deprecated::player::*;
 #[doc(hidden)]
 pub use crate::deprecated::root::*;
 
@@ -210,7 +210,7 @@ pub struct State {
     pub stage: Option<Presented>,
     /// The talk being assembled, or the one from the link.
     pub talk: Rc<Talk>,
-    /// The help sheet is open.
+    /// The help dialog is open.
     pub help: bool,
     /// Incremented by every action that does more than move the playhead.
     pub acts: u32,

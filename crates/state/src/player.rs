@@ -24,7 +24,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 #[doc(hidden)]
-pub use crate::deprecated::bench::*;
+pub use crate::deprecated::player::*;
 
 /// Playback speed, in percent of 96 px per second.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -9,9 +9,6 @@ use faultline_sim::trace::{EventIndex, NodeId, StepIndex};
 use faultline_text::Text;
 
 #[doc(hidden)]
-pub use crate::deprecated::moving::*;
-
-#[doc(hidden)]
 pub use crate::deprecated::playhead::*;
 
 /// The event that a move leads to from `cursor`.

@@ -326,7 +326,7 @@ impl State {
                 let new_verdict =
                     self.bench.before.as_ref().and_then(|before| playhead::edit_notice(before, &self.bench.run));
                 self.say(match new_verdict.filter(|_| name.is_none()) {
-                    Some(news) => say!("{what}. {news}.", "{}。{}。", what.zh, news.zh),
+                    Some(notice) => say!("{what}. {notice}.", "{}。{}。", what.zh, notice.zh),
                     None => what,
                 });
                 self.saying.notice = name.is_none();

@@ -2,6 +2,9 @@
 
 use faultline_text::Text;
 
+#[doc(hidden)]
+pub use crate::deprecated::words::*;
+
 macro_rules! words {
     ($($name:ident: $en:literal, $zh:literal;)*) => {
         $(pub const $name: Text = Text::new($en, $zh);)*
@@ -68,8 +71,8 @@ words! {
     REPLAY: "Replay", "重新播放";
     STEP: "Step", "下一步";
     STEP_BACK: "Step back", "上一步";
-    NEXT_BEAT: "Next step", "下一步";
-    PREVIOUS_BEAT: "Previous step", "上一步";
+    NEXT_KEY_EVENT: "Next step", "下一步";
+    PREVIOUS_KEY_EVENT: "Previous step", "上一步";
     SPEED: "Speed", "速度";
     POSITION: "Playback position", "播放进度";
     TRUE_SCALE: "True scale", "真实比例";
@@ -125,7 +128,7 @@ words! {
 
     // Errors.
     BAD_LINK: "This link cannot be opened", "无法打开此链接";
-    MEND_LINK: "Edit the link", "修改链接";
+    EDIT_LINK: "Edit the link", "修改链接";
     OPEN_LINK: "Open", "打开";
     NEAREST: "Closest scenario", "最接近的场景";
     NO_MATCH: "No scenario matches.", "没有匹配的场景。";

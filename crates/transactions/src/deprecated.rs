@@ -40,17 +40,17 @@ pub mod database {
     }
 }
 
-pub mod flexible_barrier {
+pub mod eventual_barrier {
     #[deprecated = "renamed to `BarrierDecision`"]
     pub type Passage = crate::components::eventual::barrier::BarrierDecision;
 }
 
-pub mod flexible_books {
+pub mod eventual_service_rows {
     #[deprecated = "renamed to `ServiceRows`"]
     pub type Books = crate::components::eventual::service_rows::ServiceRows;
 }
 
-pub mod flexible_fence {
+pub mod eventual_fence {
     #[deprecated = "renamed to `Response`"]
     pub use crate::components::eventual::fence::Response as Answer;
 }

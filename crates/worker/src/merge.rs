@@ -22,31 +22,32 @@ impl Task {
 
     /// Merges partial results, given in share order, and reports whether the result is final. `None` until every worker
     /// has reported.
-    pub fn together(&self, parts: &[Option<&PartialResult>], catalogue: Catalogue) -> Option<PartialResult> {
-        let parts: Vec<&PartialResult> = parts.iter().copied().collect::<Option<_>>()?;
-        if let [only] = parts[..] {
+    pub fn together(&self, partials: &[Option<&PartialResult>], catalogue: Catalogue) -> Option<PartialResult> {
+        let partials: Vec<&PartialResult> = partials.iter().copied().collect::<Option<_>>()?;
+        if let [only] = partials[..] {
             return Some(only.clone());
         }
-        let is_done = parts.iter().all(|(_, done)| *done);
+        let is_done = partials.iter().all(|(_, done)| *done);
         match self {
             Task::SearchFaults(request) => {
-                let explored = parts.iter().filter_map(|(answer, done)| Some((answer.explored()?, *done)));
+                let explored = partials.iter().filter_map(|(answer, done)| Some((answer.explored()?, *done)));
                 let parameters = request.parameters(catalogue).ok()?;
                 let (report, is_done) = Exploring::together(&explored.collect::<Vec<_>>(), &parameters);
                 Some((TaskResult::Explored(report), is_done))
             }
             Task::Reach(..) => {
-                let reached = parts.iter().filter_map(|(answer, _)| answer.reached());
+                let reached = partials.iter().filter_map(|(answer, _)| answer.reached());
                 let mut reached: Vec<_> = reached.flatten().copied().collect();
                 reached.sort_unstable_by_key(|(instant, _)| *instant);
                 Some((TaskResult::Reached(reached), is_done))
             }
             Task::FillTable(..) => {
-                let compared: Vec<&ComparisonTable> = parts.iter().filter_map(|(answer, _)| answer.table()).collect();
+                let compared: Vec<&ComparisonTable> =
+                    partials.iter().filter_map(|(answer, _)| answer.table()).collect();
                 Some((TaskResult::Table(ComparisonTable::together(&compared)), is_done))
             }
             Task::Sweep(_) => {
-                let mut grids = parts.iter().filter_map(|(answer, _)| answer.grid());
+                let mut grids = partials.iter().filter_map(|(answer, _)| answer.grid());
                 let mut grid = grids.next()?.clone();
                 grids.for_each(|other| grid.merge(other));
                 Some((TaskResult::Swept(grid), is_done))
@@ -56,7 +57,7 @@ impl Task {
             | Task::SearchOrders(_)
             | Task::RunSeeds(..)
             | Task::LoadTest(..)
-            | Task::StudyShop(_) => parts.first().map(|part| (*part).clone()),
+            | Task::StudyShop(_) => partials.first().map(|partial| (*partial).clone()),
         }
     }
 }
@@ -95,15 +96,15 @@ mod full {
     fn answer(task: &Task, workers: u8) -> TaskResult {
         let mut works: Vec<Work> =
             Share::among(workers).map(|share| Work::begin(task, share, KNOWN).expect("a task")).collect();
-        let mut parts: Vec<Option<PartialResult>> = vec![None; works.len()];
+        let mut partials: Vec<Option<PartialResult>> = vec![None; works.len()];
         loop {
             for (index, work) in works.iter_mut().enumerate() {
-                if parts[index].as_ref().is_none_or(|(_, done)| !done) {
+                if partials[index].as_ref().is_none_or(|(_, done)| !done) {
                     let done = work.advance(300 + 500 * index as u32);
-                    parts[index] = Some((work.answer(), done));
+                    partials[index] = Some((work.answer(), done));
                 }
             }
-            let known: Vec<Option<&PartialResult>> = parts.iter().map(Option::as_ref).collect();
+            let known: Vec<Option<&PartialResult>> = partials.iter().map(Option::as_ref).collect();
             if let Some((answer, true)) = task.together(&known, KNOWN) {
                 return answer;
             }

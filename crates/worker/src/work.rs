@@ -64,7 +64,7 @@ pub enum TaskResult {
     Mutated(Box<mutation::Report>),
 }
 
-/// A task in progress. [`Work::go_on`] advances it.
+/// A task in progress. [`Work::advance`] advances it.
 pub enum Work {
     SearchFaults(Box<Exploring>),
     Reach(Box<Reach>),

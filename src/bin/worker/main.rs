@@ -44,7 +44,7 @@ struct Worker {
 fn main() {
     let on_message = Closure::<dyn FnMut(MessageEvent)>::new(|event: MessageEvent| {
         let message: Array = event.data().unchecked_into();
-        let [header, attachment] = [0, 1].map(|place| Uint8Array::new(&message.get(place)));
+        let [header, attachment] = [0, 1].map(|index| Uint8Array::new(&message.get(index)));
         if let Ok(request) = postcard::from_bytes(&header.to_vec()) {
             WORKER.with_borrow_mut(|worker| worker.handle(request, &attachment));
         }

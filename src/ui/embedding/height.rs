@@ -28,12 +28,12 @@ pub fn measured(run: &Run) -> Option<u32> {
 /// A height that suits both a blog's column and a phone, for an iframe, which cannot resize itself.
 pub fn estimated(run: &Run, has_section: bool) -> u32 {
     /// The width of each, and the height of its question and verdict.
-    const PLACES: [(Orientation, f64, f64); 2] = [(Orientation::Right, 680.0, 56.0), (Orientation::Down, 380.0, 96.0)];
+    const SCREENS: [(Orientation, f64, f64); 2] = [(Orientation::Right, 680.0, 56.0), (Orientation::Down, 380.0, 96.0)];
     const CONTROLS_PX: f64 = 108.0;
     const LISTING_PX: f64 = 34.0;
     let share = if has_section { WITH_SECTION } else { 1.0 };
     let listing = if run.scenario.own_source().is_some() { LISTING_PX } else { 0.0 };
-    let heights = PLACES
+    let heights = SCREENS
         .map(|(orientation, width, header)| header + (Layout::height(run, orientation, width) + CONTROLS_PX) * share);
     ((heights[0].max(heights[1]) + listing) as u32).next_multiple_of(20)
 }

@@ -36,11 +36,6 @@ pub fn AssumptionsForm(AppProps { app }: &AppProps) -> Html {
         (0..=FAULTS_MAX).map(|count| (number(count), assumed(count), count == chosen)).collect()
     };
     let clocks = CLOCKS.map(|(_, clocks)| (clocks_name(clocks), Assumed::Clocks(clocks), clocks == now.clocks));
-    let dispatcher = app.dispatcher.clone();
-    let remove_faults = Callback::from(move |_: MouseEvent| {
-        dispatcher.emit(Action::Explore(Command::Return));
-        dispatcher.emit(Action::Change(Change::Faults(Vec::new())));
-    });
     html! {
         <details class="assumptions">
             <summary>{ app.text(&Text::new("Edit the assumptions", "修改假设")) }</summary>
@@ -52,10 +47,20 @@ pub fn AssumptionsForm(AppProps { app }: &AppProps) -> Html {
             { checkboxes(app, Text::new("Nodes that never crash or pause", "不会宕机或停顿的节点"), nodes.collect(), Assumed::Reliable) }
             { checkboxes(app, Text::new("Also inject", "额外注入的故障"), excluded.collect(), Assumed::Also) }
             if !faults.is_empty() {
-                <button class="button" id="remove-own-faults" onclick={remove_faults}>{ app.text(&words::SEARCH_WITHOUT_FAULTS) }</button>
+                { remove_own_faults(app, Some("remove-own-faults")) }
             }
         </details>
     }
+}
+
+/// The button that searches again without the faults of the user's own run.
+pub fn remove_own_faults(app: &AppContext, id: Option<&'static str>) -> Html {
+    let dispatcher = app.dispatcher.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        dispatcher.emit(Action::Explore(Command::Return));
+        dispatcher.emit(Action::Change(Change::Faults(Vec::new())));
+    });
+    html! { <button class="button" {id} {onclick}>{ app.text(&words::SEARCH_WITHOUT_FAULTS) }</button> }
 }
 
 fn clocks_name(clocks: Clocks) -> Text {

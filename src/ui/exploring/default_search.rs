@@ -11,7 +11,7 @@ use faultline::search::default_search::Report;
 use faultline::search::{Verdict, Verdicts};
 use faultline::state::exploring::command::Command;
 use faultline::state::exploring::inquiry::{Inquiry, SearchPhase, Trigger};
-use faultline::state::{Action, Change, words};
+use faultline::state::{Action, words};
 use faultline::text::Text;
 use std::borrow::Cow;
 use yew::prelude::*;
@@ -79,12 +79,11 @@ pub fn ResultPanel(AppProps { app }: &AppProps) -> Html {
 }
 
 fn untriggered(app: &AppContext, report: &Report) -> Html {
-    let onclick = app.dispatcher.on(|_: MouseEvent| Action::Change(Change::Faults(Vec::new())));
     html! {
         if let Some(warning) = &report.untriggered {
             <p class="warning">
                 { app.text(warning) }{ " " }
-                <button class="button" {onclick}>{ app.text(&words::SEARCH_WITHOUT_FAULTS) }</button>
+                { super::assumptions::remove_own_faults(app, None) }
             </p>
         }
     }

@@ -46,7 +46,7 @@ fn advanced(app: &AppContext, inquiry: &Inquiry) -> Html {
             if let Some(found) = found { { draw_counterexample(app, inquiry, found) } }
             if let Some(verdicts) = verdicts { { verdicts::caveats(app, verdicts) } { verdicts::assumptions(app, verdicts) } { verdicts::beyond(app, verdicts) } }
             if let Some(more) = inquiry.one_more() {
-                { ask_again(app, more, "explore-more", &Text::new("Allow one more fault", "再多允许一个故障")) }
+                { search_again(app, more, "explore-more", &Text::new("Allow one more fault", "再多允许一个故障")) }
             }
             { unreached(app, inquiry.answer.as_ref().map_or(&[], TaskResult::unreached_lines)) }
             if inquiry.is_in_progress() { { progress(app, inquiry) } }
@@ -225,7 +225,7 @@ pub fn counterexample_link(app: &AppContext, found: &Counterexample, class: &'st
 }
 
 /// A button that repeats a search with a larger budget.
-fn ask_again(app: &AppContext, asked: SubmittedTask, id: &'static str, label: &Text) -> Html {
+fn search_again(app: &AppContext, asked: SubmittedTask, id: &'static str, label: &Text) -> Html {
     let onclick = app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Ask(Box::new(asked.clone()))));
     html! { <p><button type="button" class="button" {id} {onclick}>{ app.text(label) }</button></p> }
 }

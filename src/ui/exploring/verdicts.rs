@@ -3,8 +3,7 @@
 use super::result::counterexample_link;
 use crate::ui::context::AppContext;
 use faultline::say;
-use faultline::scenario::program::Warning;
-use faultline::search::verdicts::{BEYOND, Beyond, NOT_CHECKED, Row};
+use faultline::search::verdicts::{BEYOND, Beyond, Row};
 use faultline::search::{Verdict, Verdicts};
 use faultline::state::verdict::fails;
 use faultline::text::Text;
@@ -40,16 +39,14 @@ pub fn table(app: &AppContext, verdicts: &Verdicts, is_running: bool) -> Html {
             </tr>
         }
     };
-    let warning = |Warning { line, message, .. }: &Warning| {
-        html! { <p class="warning line-warning">{ app.text(&say!("Line {line}: {message}", "第 {line} 行：{message:#}")) }</p> }
-    };
+    let warning = |sentence: Text| html! { <p class="warning line-warning">{ app.text(&sentence) }</p> };
     html! {
         if !verdicts.rows.is_empty() {
             <table class="verdict-table">
                 <caption class="unseen">{ app.text(&Text::new("Verdict for each property", "每条性质的结论")) }</caption>
                 <tbody>{ for verdicts.rows.iter().map(row) }</tbody>
             </table>
-            { for verdicts.warnings.iter().map(warning) }
+            { for verdicts.warning_sentences().map(warning) }
         }
     }
 }
@@ -60,13 +57,13 @@ pub fn sign(verdict: Option<Verdict>) -> Html {
 
 /// What the search has left out, and its notes.
 pub fn caveats(app: &AppContext, verdicts: &Verdicts) -> Html {
-    let not_checked = |what: &Text| {
-        let (line, verdict) = (say!("{NOT_CHECKED}: {what}.", "{NOT_CHECKED:#}：{what:#}。"), Verdict::NotChecked);
+    let not_checked = |line: Text| {
+        let verdict = Verdict::NotChecked;
         html! { <p class="left-out" data-verdict={verdict.word()}>{ sign(Some(verdict)) }{ app.text(&line) }</p> }
     };
     html! {
         <>
-            { for verdicts.left_out.iter().map(not_checked) }
+            { for verdicts.left_out_sentences().map(not_checked) }
             { for verdicts.notes.iter().map(|note| html! { <p class="note small">{ app.text(note) }</p> }) }
         </>
     }

@@ -73,12 +73,12 @@ fn for_targets(app: &AppContext, menu_state: &UseStateHandle<MenuState>, targets
         Target::Message(message) => words.message(&player.run.trace.message(*message).name),
         Target::Node { node, .. } => player.run.topology.display_name(*node),
     };
-    let places = match target {
+    let points = match target {
         Target::Node { node, event } => injection_points(player, node, event),
         Target::Message(_) => Vec::new(),
     };
     let durations = durations(player);
-    let at = places.get(place).or(places.first()).copied();
+    let at = points.get(place).or(points.first()).copied();
     let here = at.unwrap_or(faultline::sim::fault::InjectionPoint::At(player.at()));
     let offered = verbs(player, target, here, durations.get(duration).copied());
     let translate = |text: &Text| app.text(text);
@@ -101,11 +101,11 @@ fn for_targets(app: &AppContext, menu_state: &UseStateHandle<MenuState>, targets
             } else if targets.len() == 1 {
                 <h2>{ translate(&name_of(&target)) }</h2>
             }
-            if places.len() > 1 {
-                { select("choice when", &translate(&words::WHEN), place, places.iter().map(|p| translate(&words.when(p))).collect(),
+            if points.len() > 1 {
+                { select("choice when", &translate(&words::WHEN), place, points.iter().map(|p| translate(&words.when(p))).collect(),
                     pick(|menu_state, index| menu_state.place = index)) }
             }
-            if !places.is_empty() {
+            if !points.is_empty() {
                 { select("choice", &translate(&words::HOW_LONG), duration, {
                     let finite = durations.iter().map(|d| span(*d));
                     finite.chain([translate(&words::FOR_GOOD)]).collect()

@@ -100,6 +100,6 @@ fn pasted_history(event: &Event) -> Option<String> {
         selected.is_some_and(|(end, start)| end - start < field.text_length())
     };
     let text = event.dyn_ref::<ClipboardEvent>()?.clipboard_data()?.get_data("text/plain").ok()?;
-    let is_elsewhere = target.has_type::<HtmlInputElement>() || target.dyn_ref().is_some_and(is_edit);
-    (!is_elsewhere && !text.trim().is_empty()).then_some(text)
+    let is_in_another_field = target.has_type::<HtmlInputElement>() || target.dyn_ref().is_some_and(is_edit);
+    (!is_in_another_field && !text.trim().is_empty()).then_some(text)
 }

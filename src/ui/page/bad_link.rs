@@ -51,7 +51,7 @@ pub fn BadLinkPage(AppProps { app }: &AppProps) -> Html {
                 <p class="prose">{ app.text(&problem.sentence()) }</p>
                 <pre class="notation">{ before }<mark>{ wrong }</mark>{ after }</pre>
                 { likely.clone() }
-                <label for="mend">{ app.text(&words::MEND_LINK) }</label>
+                <label for="mend">{ app.text(&words::EDIT_LINK) }</label>
                 <textarea id="mend" class="field notation" spellcheck="false" defaultvalue={text.to_string()} />
                 <p><button class={classes!("button", likely.is_none().then_some("first"))} onclick={open}>{ app.text(&words::OPEN_LINK) }</button></p>
                 if let Some(listed) = nearest {

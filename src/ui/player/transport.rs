@@ -44,9 +44,9 @@ pub fn transport(app: &AppContext) -> Html {
     let onclick = app.dispatcher.on(move |_: MouseEvent| action.clone());
     html! {
         <div class="transport" role="group" aria-label={app.text(&words::TRANSPORT)}>
-            { button(app, &words::PREVIOUS_BEAT, icon::BACK, !at_start, Action::Move(Move::PreviousBeat)) }
+            { button(app, &words::PREVIOUS_KEY_EVENT, icon::BACK, !at_start, Action::Move(Move::PreviousBeat)) }
             <button class="button first" id="play" aria-label={name.clone()} {onclick}>{ icon(sign) }<span>{ name }</span></button>
-            { button(app, &words::NEXT_BEAT, icon::ON, !at_end, Action::Move(Move::NextBeat)) }
+            { button(app, &words::NEXT_KEY_EVENT, icon::ON, !at_end, Action::Move(Move::NextBeat)) }
         </div>
     }
 }

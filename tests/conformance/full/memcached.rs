@@ -81,7 +81,7 @@ impl Connection {
         (first, value)
     }
 
-    fn ask_meta(&mut self, command: &meta::Command) -> Response {
+    fn send_meta(&mut self, command: &meta::Command) -> Response {
         let timed = |letter, seconds: &Option<i64>| seconds.map(|it| format!(" {letter}{it}")).unwrap_or_default();
         let flag = |flag, is_set: &bool| if *is_set { flag } else { "" };
         let request = match command {
@@ -319,7 +319,7 @@ fn leases_agree_over_random_sequences_among_classic_commands() {
                 continue;
             }
             let command = meta_command(&mut choices, &prefix, &seen_tokens, may_empty);
-            let (response, reply) = (real.ask_meta(&command), model.execute_meta(&command, now));
+            let (response, reply) = (real.send_meta(&command), model.execute_meta(&command, now));
             assert!(
                 real.matches_model_meta(&reply, &response),
                 "{seed}, step {step}: {command:?}: {response:?}, not {reply:?}"

@@ -33,10 +33,10 @@ pub fn render(markdown: &str, links: &Links) -> Article {
     // Within a link: whether it is kept, or has become plain text.
     let mut link: Option<bool> = None;
     let raw = |html: &str| Event::Html(html.to_owned().into());
-    for (place, event) in events.iter().cloned().enumerate() {
+    for (index, event) in events.iter().cloned().enumerate() {
         match event {
             Event::Start(Tag::Heading { level, classes, attrs, .. }) => {
-                let text = text_until(&events[place..], TagEnd::Heading(level));
+                let text = text_until(&events[index..], TagEnd::Heading(level));
                 let anchor = anchor(&text, &headings);
                 output.push(Event::Start(Tag::Heading { level, id: Some(anchor.clone().into()), classes, attrs }));
                 headings.push(Heading { level, text, anchor });

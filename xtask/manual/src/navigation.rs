@@ -17,8 +17,8 @@ impl Navigation {
     pub fn of(readme: &str) -> Navigation {
         let events = parse(readme);
         let (mut groups, mut in_first_column) = (Vec::<Group>::new(), false);
-        for (place, event) in events.iter().enumerate() {
-            let text = |end| text_until(&events[place..], end);
+        for (index, event) in events.iter().enumerate() {
+            let text = |end| text_until(&events[index..], end);
             match (event, groups.last_mut()) {
                 (Event::Start(Tag::TableHead), _) => {
                     groups.push(Group { title: text(TagEnd::TableCell), pages: Vec::new() })

@@ -14,10 +14,19 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 use std::{fs, io};
 
+/// Which scenarios get a card.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Coverage {
+    All,
+    /// The first scenario of each protocol, for tests. The other cards are drawn as SVG, but not rendered.
+    Sample,
+}
+
 /// Writes cards into a site, from any number of threads.
 pub struct Cards<'a> {
     site: &'a Path,
     cache: &'a Path,
+    coverage: Coverage,
     fonts: Fonts,
     palette: Palette,
     /// The cache files in use, and whether this build rendered them.
@@ -25,15 +34,26 @@ pub struct Cards<'a> {
 }
 
 impl<'a> Cards<'a> {
-    pub fn new(site: &'a Path, cache: &'a Path) -> Outcome<Cards<'a>> {
+    pub fn new(site: &'a Path, cache: &'a Path, coverage: Coverage) -> Outcome<Cards<'a>> {
         fs::create_dir_all(cache).map_err(|error| unwritable(cache, &error))?;
-        Ok(Cards { site, cache, fonts: Fonts::of_this_machine(), palette: Palette::new(), used: Mutex::default() })
+        Ok(Cards {
+            site,
+            cache,
+            coverage,
+            fonts: Fonts::of_this_machine(),
+            palette: Palette::new(),
+            used: Mutex::default(),
+        })
     }
 
     pub fn write(&self, listed: Listed, run: &Run) -> Outcome {
+        let is_first = listed.protocol.first_entry().is_some_and(|first| first.id == listed.entry.id);
         for (language, under) in [(Language::English, ""), (Language::SimplifiedChinese, "zh/")] {
             let Some(font) = self.fonts.of(language) else { continue };
             let svg = card::write(listed, run, language);
+            if self.coverage == Coverage::Sample && !is_first {
+                continue;
+            }
             let cached = self.cache.join(format!("{:016x}.png", key(&svg, font)));
             let is_new = !cached.is_file();
             if is_new {
@@ -58,6 +78,9 @@ impl<'a> Cards<'a> {
             }
             Ok(())
         };
+        if self.coverage == Coverage::Sample {
+            return Ok(format!("A sample of {} preview cards; `cargo xtask build` writes all", used.len()));
+        }
         prune().map_err(|error| unwritable(self.cache, &error))?;
         let chinese = match self.fonts.of(Language::SimplifiedChinese) {
             Some(_) => "",

@@ -1,7 +1,7 @@
 //! Completes a built page for publication, and packs the result for other sites.
 //!
-//! - `publish <built page> <card cache> <unsplit page> [--base <URL>]` adds the static pages, their preview cards, the
-//!   single-file page and the service worker's file list.
+//! - `publish <built page> <card cache> <unsplit page> [--base <URL> | --sample-cards]` adds the static pages, their
+//!   preview cards, the single-file page and the service worker's file list.
 //! - `publish package <published folder> <archive>` writes the zip archive.
 
 mod cards;
@@ -11,7 +11,7 @@ mod package;
 mod palette;
 mod single;
 
-use cards::Cards;
+use cards::{Cards, Coverage};
 use faultline_catalogue::CATALOGUE;
 use faultline_scenario::catalogue::Catalogue;
 use std::path::Path;
@@ -22,7 +22,7 @@ use std::{env, fs, io};
 type Outcome<T = ()> = Result<T, String>;
 
 const USAGE: &str = "\
-Usage: publish <built page> <card cache> <unsplit page> [--base https://…]
+Usage: publish <built page> <card cache> <unsplit page> [--base https://… | --sample-cards]
        publish package <published folder> <archive>";
 
 fn main() -> ExitCode {
@@ -30,10 +30,13 @@ fn main() -> ExitCode {
     let outcome = match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["package", folder, archive] => package::write(folder.as_ref(), archive.as_ref()),
         ["package", ..] => Err(USAGE.to_owned()),
-        [folder, cache, unsplit] => publish(folder.as_ref(), cache.as_ref(), unsplit.as_ref(), None),
+        [folder, cache, unsplit] => publish(folder.as_ref(), cache.as_ref(), unsplit.as_ref(), None, Coverage::All),
+        [folder, cache, unsplit, "--sample-cards"] => {
+            publish(folder.as_ref(), cache.as_ref(), unsplit.as_ref(), None, Coverage::Sample)
+        }
         [folder, cache, unsplit, "--base", base] if base.starts_with("https://") || base.starts_with("http://") => {
             let base = format!("{}/", base.trim_end_matches('/'));
-            publish(folder.as_ref(), cache.as_ref(), unsplit.as_ref(), Some(&base))
+            publish(folder.as_ref(), cache.as_ref(), unsplit.as_ref(), Some(&base), Coverage::All)
         }
         _ => Err(USAGE.to_owned()),
     };
@@ -49,11 +52,11 @@ fn main() -> ExitCode {
     }
 }
 
-fn publish(folder: &Path, cache: &Path, unsplit: &Path, base: Option<&str>) -> Outcome<String> {
+fn publish(folder: &Path, cache: &Path, unsplit: &Path, base: Option<&str>, coverage: Coverage) -> Outcome<String> {
     // These two describe the app alone, so they come before the static pages.
     single::write(folder, unsplit)?;
     offline::write(folder)?;
-    let cards = Cards::new(folder, cache)?;
+    let cards = Cards::new(folder, cache, coverage)?;
     let pages = faultline_site::write_with(Catalogue(CATALOGUE), folder, base, &|listed, run| cards.write(listed, run));
     let pages = pages.map_err(|failure| failure.to_string())?;
     Ok(format!("{}\n{pages}", cards.finish()?))

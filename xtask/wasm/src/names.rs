@@ -1,6 +1,6 @@
 //! Parsing and normalisation of demangled function names.
 
-/// The crate whose modules several protocols share, without its prefix.
+/// The crate whose modules several families share, without its prefix, and the module that a family's protocols share.
 pub const SHARED: &str = "components";
 /// The family whose protocols are programs in the playground's language.
 pub const PROGRAMS: &str = "systems";
@@ -121,7 +121,7 @@ pub fn modules(name: &str) -> Vec<String> {
 pub fn protocol(name: &str) -> Option<String> {
     let own_path = own_path(name);
     let (family, folder) = folders(&own_path).next().filter(|_| own_path.starts_with(CRATE_PREFIX))?;
-    (family != SHARED).then(|| format!("{family}/{folder}"))
+    (family != SHARED && folder != SHARED).then(|| format!("{family}/{folder}"))
 }
 
 /// As [`protocol`], but only for a protocol's entry points: the methods of `Protocol`, or a program's description.
@@ -187,6 +187,7 @@ mod tests {
             Some("transactions/three_phase_commit")
         );
         assert_eq!(folder("core::ptr::drop_in_place::<faultline_components::locks::Locks>"), None);
+        assert_eq!(folder("<faultline_locks::components::locking::Hold>::token"), None);
         let participant = "faultline_transactions::two_phase_commit::participant::Participant";
         // An instantiation for a protocol's type belongs to that protocol.
         let instantiated = folder(&format!("faultline_protocol::protocol::running::<{participant}>"));

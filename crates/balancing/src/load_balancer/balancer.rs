@@ -93,7 +93,7 @@ impl Balancer {
     /// The fleet before the last membership change, if any.
     pub fn earlier_fleet(&self) -> Option<Fleet> {
         let mut fleet = self.fleet.clone();
-        for (index, available) in fleet.places().zip(self.earlier.as_ref()?) {
+        for (index, available) in fleet.indices().zip(self.earlier.as_ref()?) {
             fleet.set_available(index, *available);
         }
         Some(fleet)
@@ -133,8 +133,8 @@ impl Balancer {
     fn candidates(&self, tried: u32, is_healthy: impl Fn(Index) -> bool) -> Vec<bool> {
         let is_eligible = |index: Index| is_healthy(index) && tried & 1 << index == 0;
         let is_backup = |index: Index| self.settings.is_backup(index);
-        let has_others = self.fleet.places().any(|index| is_eligible(index) && !is_backup(index));
-        self.fleet.places().map(|index| is_eligible(index) && is_backup(index) != has_others).collect()
+        let has_others = self.fleet.indices().any(|index| is_eligible(index) && !is_backup(index));
+        self.fleet.indices().map(|index| is_eligible(index) && is_backup(index) != has_others).collect()
     }
 
     fn dispatch(&mut self, effort: Attempts, turn: &mut Turn) {
@@ -157,7 +157,7 @@ impl Balancer {
             turn.send_connected(CLIENT, Message::Failure { number });
             return;
         };
-        let open = self.candidates(tried, |place| self.believes_well(place));
+        let open = self.candidates(tried, |index| self.believes_well(index));
         let seen = Arc::new(Seen::of(&self.fleet, provider, &open));
         self.fleet.sent(provider);
         self.picks.record(key, attempt, provider, &self.settings);
@@ -234,9 +234,9 @@ impl Balancer {
     fn select_candidates(&mut self, tried: u32) {
         let ignores_health = self.settings.mistake == Mistake::IgnoresHealth;
         let is_healthy =
-            |place| self.believes_well(place) || (ignores_health && self.health[usize::from(place)].member);
-        for (place, open) in (0..).zip(self.candidates(tried, is_healthy)) {
-            self.fleet.set_available(place, open);
+            |index| self.believes_well(index) || (ignores_health && self.health[usize::from(index)].member);
+        for (index, open) in (0..).zip(self.candidates(tried, is_healthy)) {
+            self.fleet.set_available(index, open);
         }
     }
 
@@ -325,9 +325,9 @@ impl Role for Balancer {
     type Setup = Settings;
 
     fn start(settings: &Settings, turn: &mut Turn) -> Self {
-        let places = settings.places();
-        let fleet = places.clone().map(|place| Provider::new(settings.name(place), settings.weight(place)));
-        let health = places.map(|place| Health { member: settings.is_member_at_first(place), ..HEALTHY });
+        let indices = settings.provider_indices();
+        let fleet = indices.clone().map(|index| Provider::new(settings.name(index), settings.weight(index)));
+        let health = indices.map(|index| Health { member: settings.is_member_at_first(index), ..HEALTHY });
         let mut balancer = Balancer {
             settings: *settings,
             fleet: Fleet::of(fleet.collect()),
@@ -350,7 +350,7 @@ impl Role for Balancer {
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn) {
-        let provider = self.settings.place(from);
+        let provider = self.settings.provider_index(from);
         match (message, provider) {
             (Message::Request { number, key }, None) => {
                 self.dispatch(Attempts { number: *number, key: *key, attempt: 1, tried: 0 }, turn);
@@ -372,8 +372,8 @@ impl Role for Balancer {
                 }
             }
             Timer::NextCheck => self.check_all(turn),
-            Timer::TryAgain(place) => {
-                if let Some(health) = self.health.get_mut(*place as usize - 1) {
+            Timer::TryAgain(index) => {
+                if let Some(health) = self.health.get_mut(*index as usize - 1) {
                     health.suspended = false;
                 }
                 self.refresh_availability();
@@ -387,7 +387,7 @@ impl Role for Balancer {
 
     /// A lost connection fails every outstanding call to that provider.
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn) {
-        let Some(provider) = self.settings.place(peer) else { return };
+        let Some(provider) = self.settings.provider_index(peer) else { return };
         let lost: Vec<(u32, u32)> = self
             .awaited
             .iter()

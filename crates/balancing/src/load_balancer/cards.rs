@@ -13,10 +13,10 @@ use faultline_protocol::prelude::*;
 pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
     let view = context.view();
     let first_balancer = view.all::<Balancer>().find_map(|(_, balancer)| balancer);
-    let card = |node| match (settings.place(node), view.node::<Balancer>(node)) {
-        (Some(place), _) => {
+    let card = |node| match (settings.provider_index(node), view.node::<Balancer>(node)) {
+        (Some(index), _) => {
             let provider = view.node::<Provider>(node).and_then(|(provider, _)| provider);
-            provider_card(provider, place, first_balancer, settings)
+            provider_card(provider, index, first_balancer, settings)
         }
         (_, Some((balancer, _))) => balancer_card(balancer, context, settings),
         _ => clients_card(view.node::<Client>(node).and_then(|(client, _)| client)),
@@ -64,7 +64,7 @@ fn balancer_card(balancer: Option<&Balancer>, context: &EventContext, settings: 
         }
         _ => {
             let latest = picks.map(|picks| &picks.latest).filter(|latest| !latest.is_empty());
-            let latest = latest.map(|latest| listed(&mut latest.iter().map(|place| u32::from(*place) + 1), " "));
+            let latest = latest.map(|latest| listed(&mut latest.iter().map(|index| u32::from(*index) + 1), " "));
             card.optional(Text::new("recent picks", "最近选中"), latest)
         }
     };
@@ -75,12 +75,14 @@ fn balancer_card(balancer: Option<&Balancer>, context: &EventContext, settings: 
 }
 
 fn marked_down(balancer: &Balancer, context: &EventContext, settings: &Settings) -> Option<Band> {
-    let mut down = settings.places().filter(|place| balancer.has_marked_down(*place));
+    let mut down = settings.provider_indices().filter(|index| balancer.has_marked_down(*index));
     let (first, others) = (down.next()?, down.count());
     let count = others + 1;
     let name = match others {
         0 => context.display_name(settings.provider(first)),
-        _ if !settings.places().any(|place| balancer.believes_well(place)) => Text::new("all providers", "全部提供者"),
+        _ if !settings.provider_indices().any(|index| balancer.believes_well(index)) => {
+            Text::new("all providers", "全部提供者")
+        }
         _ => say!("{count} providers", "{count} 个提供者"),
     };
     let label = say!("{name} marked down", "已摘除{name:#}");

@@ -19,15 +19,15 @@ const REQUESTS_PER_PROVIDER: u64 = 2;
 pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
     let settings = Settings::of(reading.values);
     let every = settings.every;
-    let places = settings.places().len();
-    let requests = REQUESTS_IN_WINDOW.max(REQUESTS_PER_PROVIDER * places as u64);
+    let indices = settings.provider_indices().len();
+    let requests = REQUESTS_IN_WINDOW.max(REQUESTS_PER_PROVIDER * indices as u64);
     let window = Window::of(every.times(requests), every.times(settings.requests.into()));
     Box::new(Load {
         names: reading.topology.clone(),
         killing: killing(reading.faults),
-        providers: vec![Provider::default(); places],
+        providers: vec![Provider::default(); indices],
         window,
-        panes: VecDeque::from([Pane::of(places)]),
+        panes: VecDeque::from([Pane::of(indices)]),
         settings,
         sent_at: SortedMap::new(),
         awaited: SortedMap::new(),
@@ -65,8 +65,8 @@ struct Pane {
 }
 
 impl Pane {
-    fn of(places: usize) -> Pane {
-        Pane { latencies: Histogram::default(), calls: vec![0; places], available: 0 }
+    fn of(indices: usize) -> Pane {
+        Pane { latencies: Histogram::default(), calls: vec![0; indices], available: 0 }
     }
 }
 
@@ -145,8 +145,8 @@ impl Charting for Load {
 
 impl Load {
     fn provider(&mut self, node: NodeId) -> Option<&mut Provider> {
-        let place = self.settings.place(node)?;
-        self.providers.get_mut(usize::from(place))
+        let index = self.settings.provider_index(node)?;
+        self.providers.get_mut(usize::from(index))
     }
 
     fn sent(&mut self, from: NodeId, to: NodeId, message: &Message, at: Instant) {
@@ -157,7 +157,7 @@ impl Load {
                 self.sent_at.insert(*number, at);
             }
             Message::Call { number, attempt, key, seen } => {
-                let Some(place) = self.settings.place(to) else { return };
+                let Some(place) = self.settings.provider_index(to) else { return };
                 self.end_call(from, *number, None, at);
                 self.awaited.insert((from, *number), (place, *attempt));
                 self.calls += 1;
@@ -192,7 +192,7 @@ impl Load {
                 self.at_once_max = self.at_once_max.max(concurrency);
             }
             Message::Reply { number, attempt } | Message::Refusal { number, attempt } => {
-                let call = self.settings.place(from).map(|place| (place, *attempt));
+                let call = self.settings.provider_index(from).map(|index| (index, *attempt));
                 self.end_call(to, *number, call, at);
             }
             Message::Response { number } => {
@@ -214,19 +214,19 @@ impl Load {
     /// Ends a request's outstanding call: the given one, or any.
     fn end_call(&mut self, balancer: NodeId, number: u32, call: Option<(Index, u32)>, at: Instant) {
         let awaited = self.awaited.get(&(balancer, number)).copied();
-        let Some((place, _)) = awaited.filter(|awaited| call.is_none_or(|call| call == *awaited)) else { return };
+        let Some((index, _)) = awaited.filter(|awaited| call.is_none_or(|call| call == *awaited)) else { return };
         self.awaited.remove(&(balancer, number));
-        let in_flight = &mut self.providers[usize::from(place)].in_flight;
+        let in_flight = &mut self.providers[usize::from(index)].in_flight;
         in_flight.set(at, in_flight.value().saturating_sub(1));
     }
 
     /// Ends a balancer's calls to `peer`, or all of them if the balancer crashed.
     fn abandon_calls(&mut self, balancer: NodeId, peer: Option<NodeId>, at: Instant) {
-        let place = peer.map(|peer| self.settings.place(peer));
+        let index = peer.map(|peer| self.settings.provider_index(peer));
         let all = self
             .awaited
             .iter()
-            .filter(|((by, _), (of, _))| *by == balancer && place.is_none_or(|place| place == Some(*of)));
+            .filter(|((by, _), (of, _))| *by == balancer && index.is_none_or(|index| index == Some(*of)));
         let numbers: Vec<u32> = all.map(|((_, number), _)| *number).collect();
         for number in numbers {
             self.end_call(balancer, number, None, at);
@@ -259,10 +259,10 @@ impl Load {
         if calls.iter().sum::<u64>() < u64::from(among.count_ones()) {
             return None;
         }
-        let share = |(place, calls): (Index, &u64)| {
-            u128::from(*calls) * 1_000_000 / u128::from(self.settings.weight(place).max(1))
+        let share = |(position, calls): (Index, &u64)| {
+            u128::from(*calls) * 1_000_000 / u128::from(self.settings.weight(position).max(1))
         };
-        let shares = || (0..).zip(calls).filter(|(place, _)| among & 1 << place != 0).map(share);
+        let shares = || (0..).zip(calls).filter(|(position, _)| among & 1 << position != 0).map(share);
         let (sum, squares) = (shares().sum::<u128>(), shares().map(|share| share * share).sum::<u128>());
         let (numerator, denominator) = (1_000 * sum * sum, shares().count() as u128 * squares);
         (numerator + denominator / 2).checked_div(denominator).map(|index| index as u64)

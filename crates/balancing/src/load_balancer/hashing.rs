@@ -78,18 +78,18 @@ struct Placed {
 }
 
 fn owners_of(settings: &Settings, ring: &HashRing, is_available: fn(&Owner) -> bool, keys: &Keys) -> Placed {
-    let provider = |(place, owner): (Index, &Owner)| Provider::new(settings.name(place), owner.weight);
+    let provider = |(index, owner): (Index, &Owner)| Provider::new(settings.name(index), owner.weight);
     let mut fleet = Fleet::of((0..).zip(&ring.owners).map(provider).collect());
-    for (place, owner) in (0..).zip(&ring.owners) {
-        fleet.set_available(place, is_available(owner));
+    for (index, owner) in (0..).zip(&ring.owners) {
+        fleet.set_available(index, is_available(owner));
     }
     let mut picker = settings.picker();
-    let is_full = |place: &Index| ring.owners.get(usize::from(*place)).is_some_and(|owner| owner.full);
+    let is_full = |index: &Index| ring.owners.get(usize::from(*index)).is_some_and(|owner| owner.full);
     let table = picker.table(&fleet).map(<[Index]>::to_vec);
     let (arcs, shares, owners) = match picker.ring(&fleet) {
         Some(circle) => {
             // Key positions are precomputed; only the ring lookup depends on membership.
-            let owner = |position: &u64| circle.walk(*position).find(|place| !is_full(place));
+            let owner = |position: &u64| circle.walk(*position).find(|index| !is_full(index));
             (arcs(circle), shares(circle, ring.owners.len()), keys.positions.iter().map(owner).collect())
         }
         None => (Vec::new(), vec![Share::default(); ring.owners.len()], picked(&mut picker, &fleet, keys)),
@@ -200,7 +200,7 @@ mod tests {
                 let mut picker = Settings::of(&values).picker();
                 assert_eq!(placement.now, picked(&mut picker, &fleet, &keys), "{algorithm:?} without {removed:?}");
                 assert_eq!(placement.shares.iter().map(|share| share.keys).sum::<u32>(), 500);
-                for place in fleet.places() {
+                for place in fleet.indices() {
                     fleet.set_available(place, true);
                 }
                 let before = picked(&mut Settings::of(&values).picker(), &fleet, &keys);
@@ -226,10 +226,10 @@ mod tests {
 
     fn fleet_of(ring: &HashRing) -> Fleet {
         let settings = Settings::of(&Values::defaults(LoadBalancer.parameters()));
-        let provider = |(place, owner): (Index, &Owner)| Provider::new(settings.name(place), owner.weight);
+        let provider = |(index, owner): (Index, &Owner)| Provider::new(settings.name(index), owner.weight);
         let mut fleet = Fleet::of((0..).zip(&ring.owners).map(provider).collect());
-        for (place, owner) in (0..).zip(&ring.owners) {
-            fleet.set_available(place, owner.available);
+        for (index, owner) in (0..).zip(&ring.owners) {
+            fleet.set_available(index, owner.available);
         }
         fleet
     }
@@ -311,7 +311,7 @@ mod tests {
 
     /// The hashing view may offer only declared custom faults and selectable algorithms.
     #[test]
-    fn hashing_refers_to_declared_interventions_and_algorithms() {
+    fn hashing_refers_to_declared_custom_faults_and_algorithms() {
         let declared = |key: &str| LoadBalancer.interventions().iter().any(|custom_fault| custom_fault.key == key);
         assert!(declared(HASHING.join) && declared(HASHING.leave));
         let parameter = LoadBalancer.parameters().iter().find(|parameter| parameter.key == HASHING.algorithm).unwrap();

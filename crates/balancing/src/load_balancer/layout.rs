@@ -12,7 +12,7 @@ pub const PROVIDER_NAMES: [&str; (PROVIDERS_MAX + STANDBY_MAX) as usize] =
 
 impl Settings {
     /// The indices of all providers, including standbys.
-    pub fn places(&self) -> std::ops::Range<Index> {
+    pub fn provider_indices(&self) -> std::ops::Range<Index> {
         0..self.providers + self.standby
     }
 
@@ -75,9 +75,9 @@ impl Settings {
     }
 
     /// The node's index in the fleet, if it is a provider.
-    pub fn place(&self, node: NodeId) -> Option<Index> {
-        let place = u16::from(node.0).checked_sub(1 + self.balancers as u16)?;
-        self.places().contains(&place).then_some(place)
+    pub fn provider_index(&self, node: NodeId) -> Option<Index> {
+        let index = u16::from(node.0).checked_sub(1 + self.balancers as u16)?;
+        self.provider_indices().contains(&index).then_some(index)
     }
 }
 

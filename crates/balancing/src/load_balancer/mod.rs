@@ -130,9 +130,9 @@ impl Definition for LoadBalancer {
                 if number == 0 { Position::Decider } else { Position::Service(EXTRA_BALANCERS_OFFSET + number) };
             nodes.push(node::<Balancer>(name, Text::new("Balancer", "负载均衡器"), position, fsync, settings));
         }
-        for place in settings.places() {
-            let (title, position) = (Text::new("Provider", "提供者"), Position::Service(1 + place as u8));
-            nodes.push(node::<Provider>(settings.name(place), title, position, fsync, &(*settings, place)));
+        for index in settings.provider_indices() {
+            let (title, position) = (Text::new("Provider", "提供者"), Position::Service(1 + index as u8));
+            nodes.push(node::<Provider>(settings.name(index), title, position, fsync, &(*settings, index)));
         }
         Topology::of(nodes, Distribution::Fixed(settings.latency), settings.latency)
     }

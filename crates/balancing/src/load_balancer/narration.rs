@@ -138,8 +138,8 @@ impl Event<'_> {
                 say!("The client receives an error for request {number}", "客户端收到请求 {number} 的失败响应")
             }
             Message::Healthy { .. } => {
-                let place = balancer(self.context.after, self.node)?.settings().place(from)?;
-                match self.health(place)? {
+                let index = balancer(self.context.after, self.node)?.settings().provider_index(from)?;
+                match self.health(index)? {
                     (false, true) => say!(
                         "{sender} passes its health checks: {here} marks it up again",
                         "{sender:#} 通过了健康检查：{here:#} 重新向它发送请求"
@@ -190,7 +190,7 @@ impl Event<'_> {
         let Some(awaited) = before.awaited().find(|(awaited, _)| *awaited == number) else {
             return Some(say!("{en}, which {here} has already abandoned", "{zh}，而 {here:#} 已放弃这次尝试"));
         };
-        let is_marked_down = self.health(after.settings().place(provider)?) == Some((true, false));
+        let is_marked_down = self.health(after.settings().provider_index(provider)?) == Some((true, false));
         Some(match self.sent(|message| matches!(message, Message::Call { .. })) {
             Some(Message::Call { seen, .. }) => {
                 let next = self.provider_name(after.settings(), seen.picked);
@@ -215,17 +215,17 @@ impl Event<'_> {
         match timer {
             Timer::Unanswered(number) => {
                 let (_, awaited) = before.awaited().find(|(awaited, _)| *awaited == number)?;
-                let (settings, place) = (before.settings(), awaited.provider);
-                let (name, timeout) = (self.provider_name(settings, place), settings.timeout.short());
+                let (settings, index) = (before.settings(), awaited.provider);
+                let (name, timeout) = (self.provider_name(settings, index), settings.timeout.short());
                 let failure = say!(
                     "Request {number} to {name} times out after {timeout}",
                     "发给 {name:#} 的请求 {number} 等待 {timeout} 后超时"
                 );
-                self.failed(number, settings.provider(place), failure)
+                self.failed(number, settings.provider(index), failure)
             }
             Timer::NextCheck => {
-                let mut places = before.settings().places();
-                let Some(lost) = places.find(|place| self.health(*place) == Some((true, false))) else {
+                let mut indices = before.settings().provider_indices();
+                let Some(lost) = indices.find(|index| self.health(*index) == Some((true, false))) else {
                     return Some(self.checks());
                 };
                 let lost = self.provider_name(before.settings(), lost);
@@ -234,10 +234,10 @@ impl Event<'_> {
                     "{lost:#}健康检查失败次数达到阈值：{here:#} 将它摘除"
                 ))
             }
-            Timer::TryAgain(place) => {
-                let place = place as Index - 1;
-                let name = self.provider_name(before.settings(), place);
-                Some(match self.health(place)? {
+            Timer::TryAgain(index) => {
+                let index = index as Index - 1;
+                let name = self.provider_name(before.settings(), index);
+                Some(match self.health(index)? {
                     (true, _) => return None,
                     (_, true) => say!(
                         "The fail timeout of {name} expires: {here} routes to it again",
@@ -266,8 +266,8 @@ impl Event<'_> {
     fn disconnected(&self, peer: NodeId) -> Option<Text> {
         let (here, name) = (&self.here, self.context.display_name(peer));
         let before = balancer(self.context.before, self.node)?;
-        let place = before.settings().place(peer)?;
-        let lost = before.awaited().filter(|(_, awaited)| awaited.provider == place).count();
+        let index = before.settings().provider_index(peer)?;
+        let lost = before.awaited().filter(|(_, awaited)| awaited.provider == index).count();
         let failed = self.sent(|message| matches!(message, Message::Failure { .. })).is_some();
         Some(match lost {
             0 => say!(

@@ -35,19 +35,19 @@ fn loads(world: &World, settings: &Settings) -> Loads {
             waiting: provider.map_or(0, |provider| provider.load().1),
         }
     };
-    Loads { title: Text::new("Load", "负载"), nodes: settings.places().map(load).collect() }
+    Loads { title: Text::new("Load", "负载"), nodes: settings.provider_indices().map(load).collect() }
 }
 
 /// The ring's membership in one balancer's view.
 fn ring(node: NodeId, balancer: &Balancer, settings: &Settings) -> HashRing {
     let fleet = balancer.fleet();
     let earlier = balancer.earlier_fleet();
-    let owner = |(place, provider): (Index, &Seen)| Owner {
-        node: settings.provider(place),
+    let owner = |(index, provider): (Index, &Seen)| Owner {
+        node: settings.provider(index),
         available: provider.available,
-        was_available: earlier.as_ref().map_or(provider.available, |earlier| earlier.is_available(place)),
+        was_available: earlier.as_ref().map_or(provider.available, |earlier| earlier.is_available(index)),
         weight: provider.weight,
-        full: provider.available && balancer.picker().is_full(place, fleet),
+        full: provider.available && balancer.picker().is_full(index, fleet),
     };
     let name = match (settings.balancers, node.index()) {
         (1, _) => Text::new("Balancer", "负载均衡器"),

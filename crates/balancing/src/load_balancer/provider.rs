@@ -56,11 +56,11 @@ impl Provider {
     }
 
     fn serve(&mut self, job: Job, turn: &mut Turn) {
-        let (settings, place) = self.setup;
+        let (settings, index) = self.setup;
         // Seeded by the request alone, so that every algorithm gets the same workload.
         let service_time = settings.service().sample(turn.draw("service", &[u64::from(job.number)]));
         self.serving.push(job);
-        turn.set(Finished(job.job), service_time.times(settings.slowness(place)));
+        turn.set(Finished(job.job), service_time.times(settings.slowness(index)));
     }
 
     fn notify_balancers(&self, message: &Message, turn: &mut Turn) {
@@ -77,8 +77,8 @@ impl Role for Provider {
     type Setup = Setup;
 
     fn start(setup: &Setup, turn: &mut Turn) -> Self {
-        let (settings, place) = *setup;
-        let member = settings.is_member_at_first(place);
+        let (settings, index) = *setup;
+        let member = settings.is_member_at_first(index);
         let (serving, waiting) = (Vec::new(), Vec::new());
         let started = (turn.now() > LocalTime::default()).then_some(turn.now());
         Provider { setup: *setup, started, jobs: 0, serving, waiting, member, waiting_max: 0 }

@@ -363,7 +363,7 @@ impl Settings {
     /// unweighted guarantees coincide.
     pub fn guarantees(&self, guarantee: Guarantee) -> bool {
         let picker = self.picker();
-        let mut weights = self.places().map(|place| self.weight(place));
+        let mut weights = self.provider_indices().map(|index| self.weight(index));
         let has_equal_weights = weights.all(|weight| weight == self.weight(0)) && self.warm_up == Span::ZERO;
         let is_same = |aimed: Guarantee| match (guarantee, aimed) {
             (Guarantee::WeightedCycles, Guarantee::EqualCycles)

@@ -70,7 +70,7 @@ fn marker_and_placeholder_hold_in_all_interleavings() {
 
 #[test]
 fn recommended_fixes_work() {
-    for (link, claim) in [
+    for (link, spec) in [
         ("-late-fill?way=lease", AGREES),
         ("-late-fill?way=delete-twice", AGREES),
         ("-two-writers?way=version-set", AGREES),
@@ -86,7 +86,7 @@ fn recommended_fixes_work() {
         ("-server-returns?second-cache=flushed", MONOTONIC),
         ("-shared-load?shared-loads=forget", OWN_WRITE),
     ] {
-        assert!(holds(&run(link), claim), "{link}");
+        assert!(holds(&run(link), spec), "{link}");
     }
 }
 
@@ -131,7 +131,7 @@ fn leases_and_versions_tolerate_network_faults() {
         for seed in 1..=30 {
             let faults = "drop=w1:delete:c&drop=w2:set.90:c&twice=r1:fill.100:c+9ms&pause=r2@5ms+1s";
             let run = run(&format!("{link}&seed={seed}&{faults}"));
-            assert!([AGREES, BOUNDED, COMMITTED].iter().all(|claim| holds(&run, *claim)), "{strategy}, seed {seed}");
+            assert!([AGREES, BOUNDED, COMMITTED].iter().all(|spec| holds(&run, *spec)), "{strategy}, seed {seed}");
         }
         let link = format!("1/cache-beside-database?way={strategy}&cached=off");
         assert_eq!(can_break(&link, AGREES, "drop=1,delay=1"), None, "{strategy}");

@@ -119,7 +119,7 @@ fn a_cold_cache_stays_cold_without_rate_limiting() {
 #[test]
 fn protections_hold_when_an_instance_crashes() {
     for seed in 1..=30 {
-        let (strategy, claim) =
+        let (strategy, spec) =
             [("singleflight", ONE_PER_PROCESS), ("lock", ONE_LOAD), ("serve-stale", ONE_LOAD)][seed % 3];
         let (crash, restart, insert) = (40 + 3 * seed, 60 + 5 * seed, 10 * seed);
         let run = Run::of(scenario(&format!(
@@ -127,8 +127,8 @@ fn protections_hold_when_an_instance_crashes() {
              &load-time=20ms&connections=8&timeout=100ms&lock-ttl=150ms\
              &crash=s1@{crash}ms&restart=s1@{restart}ms&do=db@{insert}ms:insert"
         )));
-        for claim in [claim, DATABASE_COPES, NEVER_DENIED, RECOVERS] {
-            assert!(holds(&run, claim), "{seed}: {claim}");
+        for spec in [spec, DATABASE_COPES, NEVER_DENIED, RECOVERS] {
+            assert!(holds(&run, spec), "{seed}: {spec}");
         }
     }
 }

@@ -134,8 +134,8 @@ impl Watch {
     }
 
     fn settle(&mut self, value: u32) {
-        if let Some(Value { place: place @ None, .. }) = self.values.get_mut(&value) {
-            *place = Some(self.settled);
+        if let Some(Value { place: index @ None, .. }) = self.values.get_mut(&value) {
+            *index = Some(self.settled);
             self.settled += 1;
         }
     }
@@ -148,7 +148,7 @@ impl Watch {
     }
 
     fn precedes(&self, one: u32, other: u32) -> bool {
-        self.place(one).is_some_and(|place| place < self.follows(other))
+        self.place(one).is_some_and(|index| index < self.follows(other))
     }
 
     fn place(&self, value: u32) -> Option<u32> {

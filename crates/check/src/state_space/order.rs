@@ -79,14 +79,14 @@ impl Run<'_> {
         match act {
             Act::Happens(action) => self.happens(world, action),
             Act::CrashesIn(action, effects) => {
-                let place = world.place_in_part(action, rule, effects);
+                let place = world.point_in_handler(action, rule, effects);
                 self.happens(world, action);
                 let Some(node) = world.node_of(action) else { return };
                 let place = place.unwrap_or_else(|| InjectionPoint::At(self.now()));
                 self.inject(Fault::Crash { node, place });
             }
             Act::PausesIn(action, effects) => {
-                let place = world.place_in_part(action, rule, effects);
+                let place = world.point_in_handler(action, rule, effects);
                 self.happens(world, action);
                 let Some(node) = world.node_of(action) else { return };
                 let since = self.schedule().instant(self.actions.saturating_sub(1), self.pace());
@@ -140,8 +140,8 @@ impl Run<'_> {
     }
 
     fn inject_now(&mut self, fault: impl FnOnce(InjectionPoint) -> Fault) {
-        let place = InjectionPoint::At(self.now());
-        self.inject(fault(place));
+        let point = InjectionPoint::At(self.now());
+        self.inject(fault(point));
     }
 
     fn pauses(&mut self, node: NodeId) {

@@ -30,7 +30,7 @@ impl StateSpace {
 
     /// Enables partial-order reduction with sleep sets: the same states, depths and counterexamples with fewer
     /// transitions. None if there is a liveness property, which needs every transition, or with symmetry reduction.
-    pub fn in_part(self) -> Option<StateSpace> {
+    pub fn with_partial_order_reduction(self) -> Option<StateSpace> {
         (!self.has_liveness() && self.store.renamings.is_empty())
             .then_some(StateSpace { uses_sleep_sets: true, ..self })
     }

@@ -62,7 +62,7 @@ impl Fleet {
     }
 
     /// All provider indices.
-    pub fn places(&self) -> std::ops::Range<Index> {
+    pub fn indices(&self) -> std::ops::Range<Index> {
         0..self.providers.len() as Index
     }
 

@@ -58,7 +58,7 @@ const READER: &str = "r1";
 
 /// A server's ID, as in links.
 fn name(server: NodeId) -> &'static str {
-    server.index().checked_sub(1).and_then(|place| SERVERS.get(place)).copied().unwrap_or("?")
+    server.index().checked_sub(1).and_then(|index| SERVERS.get(index)).copied().unwrap_or("?")
 }
 
 const MEMBERS: &[Argument] = &members::arguments(settings::SERVERS_MAX);

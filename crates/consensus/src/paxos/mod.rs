@@ -87,8 +87,8 @@ impl Definition for Paxos {
         let proposer = |(id, name)| {
             node::<Proposer>(name, Text::new("Proposer", "提议者"), Position::Initiator, fsync(id), &(*settings, id))
         };
-        let acceptor = |(place, name)| {
-            node::<Acceptor>(name, Text::new("Acceptor", "接受者"), Position::Service(place), fsync(place), settings)
+        let acceptor = |(index, name)| {
+            node::<Acceptor>(name, Text::new("Acceptor", "接受者"), Position::Service(index), fsync(index), settings)
         };
         let nodes = settings.proposers().map(proposer).chain(settings.acceptor_names().map(acceptor)).collect();
         Topology::of(nodes, Distribution::Fixed(settings.latency), settings.latency)

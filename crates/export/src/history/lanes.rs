@@ -64,7 +64,7 @@ impl Lanes {
             (name.trim_end_matches(char::is_numeric).to_owned(), name.len(), name.clone())
         });
         let mut sorted = vec![NodeId(0); names.len()];
-        names.iter().zip(0..=u8::MAX).for_each(|((_, index), place)| sorted[*index] = NodeId(place));
+        names.iter().zip(0..=u8::MAX).for_each(|((_, index), position)| sorted[*index] = NodeId(position));
         let assigned = assigned.into_iter().map(|index| sorted[index]).collect();
         Ok(Lanes { names: names.into_iter().map(|(name, _)| name).collect(), assigned, are_shared })
     }

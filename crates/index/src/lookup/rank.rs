@@ -185,8 +185,8 @@ impl<'a> Ranker<'a> {
         let mut mentions = index.containing(&index.tokens(&word.keys)).into_iter();
         let is_mentioned = mentions.any(|passage| !matches!(self.field(passage), Field::NotModelled));
         let name = if word.keys == *keys || joined(word.text) == letters { typed.as_str() } else { word.text };
-        let places = topic.scenarios.iter().filter_map(|id| index.scenarios.iter().position(|it| it.entry.id == *id));
-        ((!is_mentioned).then(|| name.to_owned()), places.map(|place| self.hit(place, Vec::new())).collect())
+        let indices = topic.scenarios.iter().filter_map(|id| index.scenarios.iter().position(|it| it.entry.id == *id));
+        ((!is_mentioned).then(|| name.to_owned()), indices.map(|position| self.hit(position, Vec::new())).collect())
     }
 
     /// The first scenario of each protocol that says that it does not model the query.

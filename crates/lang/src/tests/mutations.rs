@@ -31,11 +31,11 @@ fn tokens(source: &str) -> Vec<&str> {
 
 fn mutated(source: &str, edits: &[(u8, Index, Index)]) -> String {
     let (mut tokens, extras) = (tokens(source), EXTRAS.split(' ').collect::<Vec<_>>());
-    for (kind, place, choice) in edits {
+    for (kind, position, choice) in edits {
         // Most edits replace a token with a similar one, so that the result often compiles.
         let is_word = |token: &str| token.starts_with(|letter: char| letter.is_alphanumeric());
         let words: Vec<usize> = (0..tokens.len()).filter(|index| is_word(tokens[*index])).collect();
-        let (index, word) = (place.index(tokens.len()), *place.get(&words));
+        let (index, word) = (position.index(tokens.len()), *position.get(&words));
         match kind {
             0 => drop(tokens.remove(index)),
             1 => tokens.insert(index, *choice.get(&extras)),
@@ -63,7 +63,7 @@ fn observe(network: &Network) {
 }
 
 /// Runs a program with one crash, and with every action of the node that crashes.
-fn first_error(source: &str, victim: Index, moment: usize) -> Option<Error> {
+fn first_error(source: &str, victim: Index, event_number: usize) -> Option<Error> {
     crate::errors(source);
     let mut network = match build(source) {
         Ok(system) => {
@@ -77,7 +77,7 @@ fn first_error(source: &str, victim: Index, moment: usize) -> Option<Error> {
     let victim = victim.index(nodes.into()) as u8;
     for event in 0..EVENTS_MAX {
         observe(&network);
-        if event == moment {
+        if event == event_number {
             let actions = network.system.nodes[usize::from(victim)].actions.clone();
             actions.into_iter().for_each(|action| network.handle(victim, Event::Action(action)));
             network.crash(victim);

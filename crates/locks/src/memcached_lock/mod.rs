@@ -87,9 +87,9 @@ impl Definition for MemcachedLock {
 
     fn topology(settings: &Settings) -> Topology {
         let setup = Setup { items_max: ITEMS_MAX, evictable: LOCK.into() };
-        let server = |(place, name)| {
+        let server = |(index, name)| {
             let title = Text::same("memcached");
-            node::<Server<Message>>(name, title, position(place), Distribution::Fixed(settings.fsync), &setup)
+            node::<Server<Message>>(name, title, position(index), Distribution::Fixed(settings.fsync), &setup)
         };
         let servers = (0..settings.servers).zip(SERVER_NAMES).map(server).collect();
         topology::<AddState>(settings, settings.clients, servers, settings.latency, settings.fsync)

@@ -129,10 +129,10 @@ impl Definition for RedisLock {
 
     fn topology(settings: &Settings) -> Topology {
         let clients: Vec<NodeId> = (0..settings.clients).map(NodeId).collect();
-        let server = |name, title, place, master| {
+        let server = |name, title, index, master| {
             let persistence = settings.persistence;
             let setup = Setup { persistence, master, clients: clients.clone(), restart_delay: Span::ZERO };
-            node::<Server<Message>>(name, title, position(place), Distribution::Fixed(settings.fsync), &setup)
+            node::<Server<Message>>(name, title, position(index), Distribution::Fixed(settings.fsync), &setup)
         };
         let mut servers = vec![server(PRIMARY, Text::same("Redis"), 0, None)];
         if settings.replica {

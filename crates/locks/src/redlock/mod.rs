@@ -81,9 +81,9 @@ impl Definition for RedLock {
         let clients: Vec<NodeId> = (0..settings.clients).map(NodeId).collect();
         let (persistence, restart_delay) = (settings.persistence, settings.restart_delay());
         let setup = Setup { persistence, master: None, clients: clients.clone(), restart_delay };
-        let master = |(place, name)| {
+        let master = |(index, name)| {
             let title = Text::same("Redis");
-            node::<Server<Message>>(name, title, position(place), Distribution::Fixed(settings.fsync), &setup)
+            node::<Server<Message>>(name, title, position(index), Distribution::Fixed(settings.fsync), &setup)
         };
         let masters = (0..settings.masters).zip(INSTANCE_IDS).map(master).collect();
         let far = Distribution::Fixed(settings.latency + settings.latency);

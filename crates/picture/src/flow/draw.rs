@@ -218,7 +218,7 @@ impl Painter<'_> {
     fn band(&self, lane: f64, kind: BandKind, (from, to): (f64, f64), ends: [bool; 2]) -> Vec<MarkPath> {
         let geometry = self.flow.geometry;
         let reach = geometry.band_reach();
-        // Neighbouring bands keep apart, and the pieces of one band overlap.
+        // Neighbouring bands keep apart, and the segments of one band overlap.
         let to = to + if ends[1] { -1.5 } else { 0.6 } / geometry.zoom;
         let class = label_class(kind).trim_start_matches("label ");
         let outline = mark_path(class, &|path| self.strip(path, lane, reach, (from, to), ends));
@@ -277,7 +277,7 @@ impl Painter<'_> {
                 path.stroke(self.at(from, across), self.at(to, across));
                 return;
             }
-            // Counted from the start of the axis, so that the pieces of one wall join.
+            // Counted from the start of the axis, so that the segments of one wall join.
             let tooth = ZIGZAG_PX / geometry.zoom;
             let offset = |along: f64| 7.0 * ((along / tooth).rem_euclid(2.0) - 1.0).abs() - 3.5;
             let (x, y) = self.at(from, across + offset(from));

@@ -1,4 +1,4 @@
-//! The sheet: a run's flow with its axis, geometry and language. It is the entry point for drawing and hit testing.
+//! The layout of a run: its flow with its axis, geometry and language. It is the entry point for drawing and hit testing.
 
 use super::bands::band_of;
 use super::camera::LABEL_AHEAD_PX;
@@ -17,7 +17,7 @@ use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::Language;
 
 #[doc(hidden)]
-pub use crate::deprecated::flow_flow_layout::*;
+pub use crate::deprecated::flow_layout::*;
 
 /// The length of a page of labels, in pixels along the axis. Labels never cross a page's edges, so pages are placed
 /// independently. A run up to [`SINGLE_PAGE_PX_MAX`] is one page.
@@ -40,7 +40,7 @@ pub struct FlowLayout<'a> {
 }
 
 impl FlowLayout<'_> {
-    /// The same sheet with another origin along the axis.
+    /// The same layout with another origin along the axis.
     pub fn from_origin(self, origin: f64) -> Self {
         FlowLayout { geometry: self.geometry.from_origin(origin), ..self }
     }

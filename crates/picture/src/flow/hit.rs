@@ -13,7 +13,7 @@ pub const REACH_PX: f64 = 12.0;
 /// See [`REACH_PX`].
 pub const REACH_TOUCH_PX: f64 = 22.0;
 
-/// A position on the sheet as a time, node and event.
+/// A position on the canvas as a time, node and event.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Here {
     /// In pixels along the axis.
@@ -27,7 +27,7 @@ pub struct Here {
 }
 
 impl FlowLayout<'_> {
-    /// Converts a point on the sheet to a time, node and event.
+    /// Converts a point on the canvas to a time, node and event.
     pub fn here(&self, point: Point) -> Here {
         let (along, across) = self.geometry.along_across(point);
         let node = self.geometry.nearest_lane(across);

@@ -1,6 +1,6 @@
 //! Labels, page by page, without overlaps.
 //!
-//! [`super::wanted`] collects them and [`super::place`] positions them. A label that doesn't fit is still shown while
+//! [`super::label_candidates`] collects them and [`super::place`] positions them. A label that doesn't fit is still shown while
 //! the playhead is at its event, and hides those that it overlaps.
 
 use super::flow_layout::FlowLayout;
@@ -19,7 +19,7 @@ pub struct Label {
     pub text: String,
     /// Its CSS classes.
     pub class: &'static str,
-    /// Its box on the sheet, by the estimate of [`crate::letters`].
+    /// Its box on the canvas, by the estimate of [`crate::text_metrics`].
     pub area: Area,
     /// Which point of the text [`Label::point`] is.
     pub anchor: Anchor,

@@ -1,4 +1,4 @@
-//! The geometry of lanes and time on a sheet, in either orientation.
+//! The geometry of lanes and time on a canvas, in either orientation.
 
 use faultline_sim::trace::NodeId;
 
@@ -15,14 +15,14 @@ pub enum Orientation {
     Down,
 }
 
-/// A point on the sheet in pixels.
+/// A point on the canvas in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Point {
     pub x: f64,
     pub y: f64,
 }
 
-/// An axis-aligned rectangle on the sheet, in pixels.
+/// An axis-aligned rectangle on the canvas, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Area {
     pub x: f64,
@@ -60,19 +60,19 @@ pub struct Geometry {
     pub lanes: usize,
     /// The axis position of the origin. Tiles of long runs are drawn near zero, to preserve precision.
     pub origin: f64,
-    /// Sheet pixels per axis pixel: 1, unless a short run is fitted or the user zooms.
+    /// Canvas pixels per axis pixel: 1, unless a short run is fitted or the user zooms.
     pub zoom: f64,
-    /// The sheet across the lanes, in pixels, without the ruler.
+    /// The canvas across the lanes, in pixels, without the ruler.
     pub across: f64,
     /// The position of the first lane and the lane spacing, in pixels across.
     pub first_lane: f64,
     pub lane_gap: f64,
-    /// How much of the past is in view at most, in sheet pixels.
+    /// How much of the past is in view at most, in canvas pixels.
     pub past: f64,
 }
 
 impl Geometry {
-    /// Distributes the lanes evenly over `across` pixels. If they would be too close, the sheet grows. The last
+    /// Distributes the lanes evenly over `across` pixels. If they would be too close, the canvas grows. The last
     /// argument is unused.
     pub fn fit(orientation: Orientation, lanes: usize, across: f64, _breaks: usize) -> Geometry {
         let (least, most) = match orientation {
@@ -111,7 +111,7 @@ impl Geometry {
         NodeId(lane.clamp(0.0, self.lanes.saturating_sub(1) as f64) as u8)
     }
 
-    /// Converts (along, across) to a point on the sheet.
+    /// Converts (along, across) to a point on the canvas.
     pub fn point(&self, along: f64, across: f64) -> Point {
         match self.orientation {
             Orientation::Right => Point { x: (along - self.origin) * self.zoom, y: across },
@@ -119,7 +119,7 @@ impl Geometry {
         }
     }
 
-    /// A point on the sheet, as along and across.
+    /// A point on the canvas, as along and across.
     pub fn along_across(&self, point: Point) -> (f64, f64) {
         match self.orientation {
             Orientation::Right => (point.x / self.zoom + self.origin, point.y),
@@ -127,7 +127,7 @@ impl Geometry {
         }
     }
 
-    /// Converts a length along the axis to sheet pixels.
+    /// Converts a length along the axis to canvas pixels.
     pub fn along_px(&self, extent: f64) -> f64 {
         extent * self.zoom
     }

@@ -61,13 +61,13 @@ impl Mark {
 /// What a mark looks like.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Shape {
-    /// A piece of a lifeline.
+    /// A segment of a lifeline.
     Line { node: NodeId, paused: bool },
     /// A condition that lasts, in a run without a story.
     Bar { node: NodeId, kind: ConditionKind },
-    /// A piece of a band, whether the band starts and ends on it, and how many concurrent tasks it stands for.
+    /// A segment of a band, whether the band starts and ends on it, and how many concurrent tasks it stands for.
     Band { node: NodeId, kind: BandKind, opens: bool, closes: bool, tasks: u8 },
-    /// A piece of the hatching while a node is crashed or paused.
+    /// A segment of the hatching while a node is crashed or paused.
     Outage { node: NodeId, opens: bool, closes: bool },
     /// Folded messages between these lanes.
     Fold { lanes: (NodeId, NodeId), is_lost: bool },

@@ -29,7 +29,7 @@ mod walls;
 pub mod words;
 
 #[doc(hidden)]
-pub use crate::deprecated::flow::*;
+pub use crate::deprecated::{flow::*, flow_layout::*};
 pub use flow_layout::FlowLayout;
 pub use lanes::{Area, Geometry, Orientation, Point};
 pub use layout::{Layers, Layout};

@@ -5,7 +5,7 @@ use crate::path::{Path, written};
 use crate::svg;
 use faultline_sim::trace::{EventIndex, MessageIndex};
 
-/// The distance from the playhead to the first number, and between numbers, in sheet pixels.
+/// The distance from the playhead to the first number, and between numbers, in canvas pixels.
 const FIRST_PX: f64 = 36.0;
 const NEXT_PX: f64 = 30.0;
 const RADIUS_PX: f64 = 9.0;
@@ -15,10 +15,10 @@ pub fn pending(flow: &FlowLayout, event: EventIndex, numbered: &[(usize, Message
     let (trace, geometry) = (&flow.run.trace, flow.geometry);
     let playhead = flow.axis.px(trace.event(event).at);
     let mut text = String::new();
-    for ((number, index), place) in numbered.iter().zip(0u32..) {
+    for ((number, index), position) in numbered.iter().zip(0u32..) {
         let message = trace.message(*index);
         let sent = flow.axis.px(trace.steps[message.sent as usize].at);
-        let along = playhead + (FIRST_PX + NEXT_PX * f64::from(place)) / geometry.zoom;
+        let along = playhead + (FIRST_PX + NEXT_PX * f64::from(position)) / geometry.zoom;
         let from = geometry.point(sent, geometry.lane(message.name.from));
         let to = geometry.point(along, geometry.lane(message.name.to));
         let mut line = Path::default();

@@ -96,7 +96,7 @@ impl Placing {
         Placing { candidates: candidate.into_iter(), room, page: Page::default() }
     }
 
-    /// Places up to `count` more labels, and returns whether any remain. `sheet` must be the one they were collected
+    /// Places up to `count` more labels, and returns whether any remain. `flow` must be the one they were collected
     /// from.
     pub fn advance(&mut self, flow: &FlowLayout, count: usize) -> bool {
         for candidate in self.candidates.by_ref().take(count) {

@@ -93,12 +93,12 @@ pub fn broken_at_once() -> History {
 /// Sequential operations by four clients in turn.
 pub fn long(count: u32) -> History {
     let lines: Vec<String> = (0..count)
-        .map(|place| {
-            let (client, what, value) = (place % 4, if place % 4 == 0 { "w" } else { "r" }, place / 4);
-            format!("{client} {what} {value} {} {}", place * 2 + 1, place * 2 + 2)
+        .map(|index| {
+            let (client, what, value) = (index % 4, if index % 4 == 0 { "w" } else { "r" }, index / 4);
+            format!("{client} {what} {value} {} {}", index * 2 + 1, index * 2 + 2)
         })
         .collect();
-    let values: Vec<String> = (0..count).map(|place| (place / 4).to_string()).collect();
+    let values: Vec<String> = (0..count).map(|index| (index / 4).to_string()).collect();
     let order: Vec<(u32, &str)> = (0..).zip(values.iter().map(String::as_str)).collect();
     history(&lines.iter().map(String::as_str).collect::<Vec<_>>(), in_order(&order))
 }

@@ -28,7 +28,7 @@ impl Window {
         let window = |length: u32| Window { last: 0, length: length.clamp(1, total.min(STEPS_MAX)), total };
         let Explained::Not(not) = &history.explained else { return window(fitting).around(0) };
         let few =
-            not.excluded_by.iter().chain([&not.operation]).filter_map(|place| history.operations.get(*place as usize));
+            not.excluded_by.iter().chain([&not.operation]).filter_map(|index| history.operations.get(*index as usize));
         let end = few.clone().next_back().and_then(|wrong| wrong.answered).unwrap_or(total);
         // Operations too far back for one picture appear only in the list below it.
         let reach = (3 * fitting).min(STEPS_MAX - 2 * CONTEXT);

@@ -104,7 +104,7 @@ impl Columns {
     /// The column of an entry.
     fn at(&self, entry: u32) -> Option<&Column> {
         let after = self.all.partition_point(|column| column.first <= entry);
-        after.checked_sub(1).and_then(|place| self.all.get(place))
+        after.checked_sub(1).and_then(|index| self.all.get(index))
     }
 
     /// Where the column of an entry ends.

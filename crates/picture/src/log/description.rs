@@ -53,12 +53,12 @@ fn server_summary(shown: &Shown, server: &ServerLog, name: &Text) -> Text {
         let (epochs, epoch) = (&shown.logs.epochs, &entry.epoch.name);
         say!("last entry in {epochs} {epoch}", "最后一条属于{} {epoch}", epochs.zh)
     });
-    let number = |place: usize| grouped(u64::from(server.snapshot) + place as u64 + 1);
+    let number = |index: usize| grouped(u64::from(server.snapshot) + index as u64 + 1);
     let hole = server.entries.iter().position(Option::is_none).map(number);
     let replaced = server.entries.iter().flatten().position(|entry| entry.state == EntryState::Conflicting);
     let snapshot = (server.snapshot > 0).then(|| grouped(server.snapshot.into()));
     let applied = (server.applied > 0).then(|| grouped(server.applied.into()));
-    let place = match server.place {
+    let index = match server.place {
         ServerRole::Follows | ServerRole::Leads => None,
         ServerRole::Asks => Some(Text::new("candidate", "Candidate")),
         ServerRole::Learns => Some(Text::new("non-voting", "暂无投票权")),
@@ -72,7 +72,7 @@ fn server_summary(shown: &Shown, server: &ServerLog, name: &Text) -> Text {
         hole.map(|hole| say!("gap at index {hole}", "索引 {hole} 处有空洞")),
         replaced.map(number).map(|from| say!("conflicting entries from index {from}", "从索引 {from} 起冲突")),
         applied.map(|applied| say!("{applied} applied", "已应用 {applied} 条")),
-        place,
+        index,
     ];
     let said = joined(all.into_iter().flatten(), ", ", "，");
     say!("{name}: {said}.", "{name:#}：{said:#}。")

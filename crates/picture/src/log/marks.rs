@@ -22,7 +22,7 @@ impl Picture {
     pub fn marks(&self) -> Vec<Group> {
         let size = self.size();
         let rows = self.rows.iter().enumerate();
-        let mut groups: Vec<Group> = rows.map(|(place, row)| self.row(place as u32, row, size)).collect();
+        let mut groups: Vec<Group> = rows.map(|(role, row)| self.row(role as u32, row, size)).collect();
         let mut over = Marks::default();
         let (x, epochs) = &self.epochs;
         over.words("index", *x, 16.0, epochs);
@@ -88,7 +88,7 @@ impl Picture {
                 path.outline(&[(x - 5.0, top - 8.0), (x + 5.0, top - 8.0), (*x, top - 1.0)]);
             }
         });
-        let place = match row.place {
+        let role = match row.place {
             ServerRole::Follows => "follows",
             ServerRole::Leads => "leader",
             ServerRole::Asks => "asks",
@@ -96,7 +96,7 @@ impl Picture {
             ServerRole::Left => "left",
             ServerRole::Down => "down",
         };
-        marks.group(key, format!("server {place}"))
+        marks.group(key, format!("server {role}"))
     }
 
     fn bar(&self, row: &Row, bar: &Bar, (size, letters): (&'static str, f64), is_last_replaced: bool) -> Group {

@@ -77,8 +77,8 @@ pub struct Cell {
 
 /// The entry at an index, unless it is missing or compacted into a snapshot.
 fn entry(server: &ServerLog, number: u32) -> Option<&LogEntry> {
-    let place = number.checked_sub(server.snapshot + 1)?;
-    server.entries.get(place as usize)?.as_ref()
+    let index = number.checked_sub(server.snapshot + 1)?;
+    server.entries.get(index as usize)?.as_ref()
 }
 
 /// A server's look in a column, and the fraction of the column that it fills.

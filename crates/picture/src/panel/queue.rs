@@ -157,8 +157,8 @@ pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (queue, kin
     let pitch = (row.width / tiles.len() as f64).min(PITCH_PX.1).floor();
     let gap = if pitch < 120.0 { 8.0 } else { 26.0 };
     let mut previous = None;
-    for (tile, place) in tiles.iter().zip(0u32..) {
-        let area = Area { x: row.x + f64::from(place) * pitch, width: pitch - gap, ..row };
+    for (tile, index) in tiles.iter().zip(0u32..) {
+        let area = Area { x: row.x + f64::from(index) * pitch, width: pitch - gap, ..row };
         tile.draw(canvas, area, scene.at);
         if tile.watches.is_some() && tile.watches == previous {
             let (tip, y) = (area.x - gap + 1.0, area.y + area.height / 2.0);

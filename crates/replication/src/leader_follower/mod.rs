@@ -120,7 +120,7 @@ impl Definition for LeaderFollower {
     }
 
     fn shown_by(property: &str) -> ShownBy {
-        let is_among = |claims: &[PropertySpec]| claims.iter().any(|claim| claim.id == property);
+        let is_among = |specs: &[PropertySpec]| specs.iter().any(|spec| spec.id == property);
         if is_among(&[property::MONOTONIC_READS, property::LINEARIZABLE]) {
             ShownBy::History
         } else if is_among(&[property::WRITES_KEPT, property::READS_KEPT, property::COPIES_EQUAL]) {

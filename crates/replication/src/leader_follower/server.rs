@@ -36,7 +36,7 @@ pub struct Server {
     pub(super) locked_until: LocalTime,
     /// When the work queue will be empty.
     pub(super) busy_until: LocalTime,
-    /// Reads waiting for their log position, each with its timer's ticket.
+    /// Reads waiting for their log position, each with its timer's request ID.
     pub(super) waiting_reads: Vec<(u32, Request)>,
     pub(super) request_ids: u32,
     /// Each client's latest request number, for deduplication.

@@ -101,8 +101,8 @@ fn semi_sync_with_fencing_and_primary_reads_is_linearizable() {
     for seed in 1..=30 {
         let link = format!("?way=after-sync&unconfirmed=wait&reads=leader&failover=fenced&{}", faults(seed));
         let run = run(&link);
-        for claim in [LINEARIZABLE, WRITES_KEPT, ONE_LEADER, COPIES_EQUAL] {
-            assert!(holds(&run, claim), "{claim}: {link}");
+        for spec in [LINEARIZABLE, WRITES_KEPT, ONE_LEADER, COPIES_EQUAL] {
+            assert!(holds(&run, spec), "{spec}: {link}");
         }
         assert_eq!((run.ending, lost(&run.trace)), (Ending::Horizon, Vec::new()), "{link}");
         failovers += u32::from(run.trace.messages.iter().any(|message| message.name.kind == "promote"));

@@ -55,7 +55,7 @@ macro_rules! custom_faults {
             applies: |node, topology| [$($object.title()),+].contains(&topology.nodes[node.index()].title),
             arguments: &[],
         }),*];
-        const INTERVENTION_TERMS: &[Term] = &[$(term($key, Text::new($en, $zh), Text::new($help, $help_zh))),*];
+        const CUSTOM_FAULT_TERMS: &[Term] = &[$(term($key, Text::new($en, $zh), Text::new($help, $help_zh))),*];
     };
 }
 
@@ -80,4 +80,4 @@ custom_faults! {
         ("The replica loses all its data, in memory and on disk, and continues with an empty state.", "副本丢失内存和磁盘上的全部数据，以空状态继续运行。");
 }
 
-pub static TERMS: &[Term] = terms![Message::TERMS, Cause::TERMS, Timer::TERMS, INTERVENTION_TERMS];
+pub static TERMS: &[Term] = terms![Message::TERMS, Cause::TERMS, Timer::TERMS, CUSTOM_FAULT_TERMS];

@@ -64,7 +64,7 @@ fn each_strategy_makes_its_trade_off_under_the_same_partition() {
     ] {
         let runs: Vec<Run> =
             (1..=6).map(|seed| run(&format!("way={strategy}&{LOAD}&{PARTITION}&seed={seed}"))).collect();
-        let always = |claim| runs.iter().all(|run| holds(run, claim));
+        let always = |spec| runs.iter().all(|run| holds(run, spec));
         assert!(is_linearizable.is_none_or(|expected| expected == always(LINEARIZABLE)), "{strategy}");
         assert_eq!(always(AVAILABLE), minority == Served::All, "{strategy}");
         // The lease expires by 250 ms, and a follower has noticed by 300 ms.
@@ -167,7 +167,7 @@ fn guarantees_hold_under_partitions_pauses_and_power_loss() {
             ("versions", &[CONVERGED, NOTHING_LOST]),
         ] {
             let run = run(&format!("way={strategy}&{load}&{faults}&seed={seed}"));
-            guarantees.iter().for_each(|claim| assert!(holds(&run, *claim), "{strategy}, seed {seed}: {claim}"));
+            guarantees.iter().for_each(|spec| assert!(holds(&run, *spec), "{strategy}, seed {seed}: {spec}"));
             assert_eq!(lost(&run.trace).is_empty(), holds(&run, NOTHING_LOST), "{strategy}, seed {seed}");
         }
     }

@@ -3,7 +3,7 @@
 use faultline_protocol::prelude::*;
 
 #[doc(hidden)]
-pub use crate::deprecated::idempotent_request_way::*;
+pub use crate::deprecated::idempotent_request_strategy::*;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Strategy {

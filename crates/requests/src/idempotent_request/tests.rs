@@ -18,9 +18,9 @@ const SAFE_STRATEGIES: [&str; 3] = ["transaction", "fenced", "provider-key"];
 #[test]
 fn safe_strategies_tolerate_power_loss_and_network_faults() {
     for strategy in SAFE_STRATEGIES {
-        for claim in [ONCE, PAID_IS_TRUE, NOT_LOCKED_OUT, SAME_ANSWER] {
+        for spec in [ONCE, PAID_IS_TRUE, NOT_LOCKED_OUT, SAME_ANSWER] {
             for faults in ["power=1,restart=1", "drop=1,twice=1", "do.throw=1,drop=1"] {
-                assert_eq!(can_break(&format!("1/idempotent-request?way={strategy}"), claim, faults), None, "{claim}");
+                assert_eq!(can_break(&format!("1/idempotent-request?way={strategy}"), spec, faults), None, "{spec}");
             }
         }
     }

@@ -95,7 +95,7 @@ impl Broker {
 
     fn publish(&mut self, ticket: RequestId, turn: &mut Turn<Self>) {
         let mut dropped = self.drop_late(turn);
-        if self.settings.places().is_some_and(|places| self.backlog() >= places as usize) {
+        if self.settings.queue_capacity().is_some_and(|capacity| self.backlog() >= capacity as usize) {
             let oldest = if self.settings.policy == Policy::DropOldest { self.waiting.pop_front() } else { None };
             let Some(oldest) = oldest else { return turn.send(GATE, Message::Rejected(ticket)) };
             dropped.push(oldest);

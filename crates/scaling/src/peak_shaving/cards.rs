@@ -104,7 +104,7 @@ fn redis_card(redis: Option<&Redis>, in_database: Option<i64>) -> Card {
 }
 
 fn broker_card(broker: Option<&Broker>, backlog: u32, now: LocalTime, settings: &Settings) -> Card {
-    let limit = settings.places();
+    let limit = settings.queue_capacity();
     let regime = match broker.and_then(|broker| broker.longest_wait(now)) {
         _ if limit.is_some_and(|limit| backlog >= limit) => {
             band(BandKind::Waiting, ["queue full", "full"], ["队列已满", "已满"])

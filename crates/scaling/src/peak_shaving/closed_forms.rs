@@ -24,7 +24,7 @@ impl Burst {
         let service = settings.service.as_micros();
         let served = buyers * workers * 1_000_000 / (u64::from(settings.rate) * service);
         let excess = buyers.saturating_sub(served);
-        let backlog = settings.places().map_or(excess, |places| excess.min(places.into()));
+        let backlog = settings.queue_capacity().map_or(excess, |capacity| excess.min(capacity.into()));
         Burst { backlog, wait: Span::micros(backlog * service / workers), refused: excess - backlog }
     }
 }

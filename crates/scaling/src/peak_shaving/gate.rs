@@ -1,4 +1,4 @@
-//! The gateway: a stateless service between the buyers and the backend. Each message carries its request's ticket.
+//! The gateway: a stateless service between the buyers and the backend. Each message carries its request's ID.
 
 use super::message::{Decision, Message, Reply, RequestId, Timer};
 use super::settings::{BUYERS, FIRST_MASTER, Mistake, Settings, Strategy};

@@ -78,7 +78,7 @@ impl Definition for PeakShaving {
     }
 
     fn is_judged(settings: &Settings, property: &Property) -> bool {
-        let is = |claim: PropertySpec| claim.id == property.id;
+        let is = |spec: PropertySpec| spec.id == property.id;
         if is(property::COUNTS_AGREE) || is(property::PUT_BACK_ONCE) {
             settings.way == Strategy::InAdvance
         } else if is(property::ANSWERED) || is(property::NOT_LOST) {

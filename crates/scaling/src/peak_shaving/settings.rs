@@ -189,7 +189,7 @@ impl Settings {
     }
 
     /// The queue limit, if the queue is bounded.
-    pub fn places(&self) -> Option<u32> {
+    pub fn queue_capacity(&self) -> Option<u32> {
         matches!(self.way, Strategy::BoundedQueue | Strategy::InAdvance).then_some(self.limit)
     }
 
@@ -231,7 +231,7 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
-            "limit" => self.places().is_some(),
+            "limit" => self.queue_capacity().is_some(),
             "policy" => self.way != Strategy::Direct,
             "replica" => self.way == Strategy::InAdvance,
             _ => true,

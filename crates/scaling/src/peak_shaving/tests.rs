@@ -67,15 +67,15 @@ fn bounded_queue_rejections_match_the_reference_table() {
     let lines = table::<10>(include_str!("../../../../tests/vectors/data/queueing.csv"));
     let bounded: Vec<_> = lines.iter().filter(|line| line[0] == "M/M/1/K").collect();
     assert_eq!(bounded.len(), 12);
-    for [_, _, places, load, share, ..] in bounded {
+    for [_, _, capacity, load, share, ..] in bounded {
         let (rate, share) = (load.parse::<f64>().unwrap() * 10.0, share.parse::<f64>().unwrap());
         let link = format!(
-            "1/peak-shaving?way=bounded-queue&limit={places}&arrivals={rate}&workers=1&service=100ms&random=both\
+            "1/peak-shaving?way=bounded-queue&limit={capacity}&arrivals={rate}&workers=1&service=100ms&random=both\
              &latency=10us&timeout=1h&retries=0"
         );
         let formula = blocking_probability(&Settings::of(&scenario(&link).values));
         assert!((formula as f64 / ONE as f64 - share).abs() < 1e-5, "{link}");
-        if [("2", "0.8"), ("5", "1.5")].contains(&(places, load)) {
+        if [("2", "0.8"), ("5", "1.5")].contains(&(capacity, load)) {
             let report = under_load(&link, 2_000);
             assert_near(figure(&report, "refused"), share * 2_000.0, 0.1);
             assert_near(figure(&report, "refused-formula"), share * 2_000.0, 0.01);
@@ -109,14 +109,14 @@ fn scenario_answers_match_their_runs() {
     let wait = |change| measured(&run(&format!("1/peak-shaving-hot-row?{change}")), "longest-wait");
     assert_eq!(wait("workers=10"), wait(""));
     assert!(wait("rows=10") < 500_000);
-    for (fixed, claim) in [
+    for (fixed, spec) in [
         ("undersold?crash=g@before:publish.1:mq&restart=g@16ms&do=db@100ms:reconcile", COUNTS_AGREE),
         ("ack-first?retries=2", ANSWERED),
         ("direct?workers=6", NOT_OVERRUN),
         ("endless-rush?way=bounded-queue", IN_TIME),
         ("oldest-first?policy=drop-late", IN_TIME),
     ] {
-        assert!(holds(&Run::of(scenario(&format!("1/peak-shaving-{fixed}"))), claim), "{fixed}");
+        assert!(holds(&Run::of(scenario(&format!("1/peak-shaving-{fixed}"))), spec), "{fixed}");
     }
     assert!(!holds(&Run::of(scenario("1/peak-shaving-redis-fail-over?update=unchecked")), NOT_OVERSOLD));
 }
@@ -134,8 +134,8 @@ fn the_default_strategy_is_safe_under_faults() {
             at + 4_000
         );
         let run = Run::of(scenario(&link));
-        for claim in [NOT_OVERSOLD, ONE_EACH, BOUGHT_IS_TRUE, NOT_LOST, PUT_BACK_ONCE, PAID_STAYS, COUNTS_AGREE] {
-            assert!(holds(&run, claim), "{link}: {claim}");
+        for spec in [NOT_OVERSOLD, ONE_EACH, BOUGHT_IS_TRUE, NOT_LOST, PUT_BACK_ONCE, PAID_STAYS, COUNTS_AGREE] {
+            assert!(holds(&run, spec), "{link}: {spec}");
         }
         // The broker reports a dropped order only once, and may crash before it does.
         assert!(holds(&run, ANSWERED) || (node == "mq" && policy.starts_with("drop")), "{link}");

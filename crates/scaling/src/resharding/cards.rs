@@ -23,8 +23,8 @@ pub(super) fn cards(view: &View, layout: &Layout) -> Vec<Card> {
             client_card(client, node, view, layout)
         } else if let Some((analyst, _)) = view.node::<Analyst>(node) {
             query_card(analyst, layout)
-        } else if let Some(place) = node.0.checked_sub(settings.shard(0).0) {
-            shard_card(place, &map, edited.as_ref(), copied_up_to)
+        } else if let Some(index) = node.0.checked_sub(settings.shard(0).0) {
+            shard_card(index, &map, edited.as_ref(), copied_up_to)
         } else {
             mover_card(checkpoint, copied_up_to, layout)
         }
@@ -50,8 +50,8 @@ impl EditedRow {
         let (layout, settings) = (map.layout, &map.layout.settings);
         let key = layout.shares().iter().filter_map(|share| share.leaving.first()).min().copied().unwrap_or(1);
         let mut writes: Vec<(u8, &Accepted)> = Vec::new();
-        for (place, store) in (0..).zip(&map.stores) {
-            writes.extend(store.log.iter().filter(|write| write.change.key == key).map(|write| (place, write)));
+        for (index, store) in (0..).zip(&map.stores) {
+            writes.extend(store.log.iter().filter(|write| write.change.key == key).map(|write| (index, write)));
         }
         let age = |write: &Accepted| write.change.row.map_or((u32::MAX, 0), |row| (write.epoch, row.version));
         let last = writes.iter().map(|(_, write)| *write).max_by_key(|write| age(write));
@@ -67,7 +67,7 @@ impl EditedRow {
             home: map.home(key),
             is_being_written: settings.way.writes_twice()
                 && pending.any(|(_, request)| request.key == key && request.epoch < map.epoch),
-            diverged: diverged.map(|(place, _)| *place),
+            diverged: diverged.map(|(index, _)| *index),
         }
     }
 

@@ -135,11 +135,11 @@ impl Role for Client {
     type Durable = Diskless;
     type Setup = (Arc<Layout>, u8);
 
-    fn start((layout, place): &Self::Setup, turn: &mut Turn<Client>) -> Client {
-        turn.set(Timer::Next, layout.settings.begins + STAGGER.times((*place).into()));
+    fn start((layout, index): &Self::Setup, turn: &mut Turn<Client>) -> Client {
+        turn.set(Timer::Next, layout.settings.begins + STAGGER.times((*index).into()));
         Client {
             layout: layout.clone(),
-            place: *place,
+            place: *index,
             epoch: 0,
             slots: SortedMap::new(),
             done: 0,

@@ -38,7 +38,7 @@ fn changes(changes: &[RowChange], settings: &Settings) -> Text {
 }
 
 pub(super) fn label(message: &Message, context: &EventContext, settings: &Settings) -> MessageLabel {
-    let redirect = |word, place| with(Text::same(word), &context.display_name(settings.shard(place)));
+    let redirect = |word, index| with(Text::same(word), &context.display_name(settings.shard(index)));
     match message {
         Message::Request(request) => request_label(request, settings),
         Message::Reply { reply, .. } => match *reply {

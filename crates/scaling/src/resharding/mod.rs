@@ -97,8 +97,8 @@ impl Definition for Resharding {
         let application = || Text::new("App", "应用");
         let mut nodes = Vec::new();
         let clients = [("c1", Position::Initiator), ("c2", Position::Service(u8::MAX))];
-        for (place, (name, position)) in (0..settings.writers()).zip(clients) {
-            nodes.push(node::<Client>(name, application(), position, fsync, &(layout.clone(), place)));
+        for (index, (name, position)) in (0..settings.writers()).zip(clients) {
+            nodes.push(node::<Client>(name, application(), position, fsync, &(layout.clone(), index)));
         }
         if settings.is_query() {
             nodes.push(node::<Analyst>("c1", application(), Position::Initiator, fsync, &layout));
@@ -106,13 +106,13 @@ impl Definition for Resharding {
         if settings.added > 0 {
             nodes.push(node::<Mover>("m", Text::new("Migrator", "迁移程序"), Position::Decider, fsync, &layout));
         }
-        for (place, name) in (0..settings.all_shards()).zip(words::SHARDS) {
-            let title = if place < settings.shards {
+        for (index, name) in (0..settings.all_shards()).zip(words::SHARDS) {
+            let title = if index < settings.shards {
                 Text::new("Shard", "分片")
             } else {
                 Text::new("New shard", "新分片")
             };
-            nodes.push(node::<Shard>(name, title, Position::Service(place + 1), fsync, &(layout.clone(), place)));
+            nodes.push(node::<Shard>(name, title, Position::Service(index + 1), fsync, &(layout.clone(), index)));
         }
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)
     }

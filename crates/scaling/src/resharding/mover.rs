@@ -185,8 +185,8 @@ impl Mover {
     }
 
     fn start_round(&mut self, round: Round, order: impl Fn(&Mover, u8) -> Option<Order>, turn: &mut Turn<Mover>) {
-        let places = 0..self.layout.settings.all_shards();
-        self.awaited = map_of(places.filter_map(|place| Some((place, order(self, place)?))));
+        let indices = 0..self.layout.settings.all_shards();
+        self.awaited = map_of(indices.filter_map(|index| Some((index, order(self, index)?))));
         self.round = round;
         self.send_orders(turn);
     }
@@ -196,15 +196,15 @@ impl Mover {
     }
 
     fn send_orders(&self, turn: &mut Turn<Mover>) {
-        for (place, order) in self.awaited.iter() {
+        for (index, order) in self.awaited.iter() {
             let order = Message::Order { call: self.call(), order: order.clone() };
-            turn.send_connected(self.layout.settings.shard(*place), order);
+            turn.send_connected(self.layout.settings.shard(*index), order);
         }
     }
 
     /// The index of a shard that has not responded.
     fn pending_index(&self, node: NodeId) -> Option<u8> {
-        self.awaited.keys().copied().find(|place| self.layout.settings.shard(*place) == node)
+        self.awaited.keys().copied().find(|index| self.layout.settings.shard(*index) == node)
     }
 
     fn on_report(&mut self, index: u8, report: &Report) {
@@ -333,9 +333,9 @@ impl Role for Mover {
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Mover>) {
         let Message::Report { call, report } = message else { return };
-        let Some(place) = self.pending_index(from).filter(|_| *call == self.call()) else { return };
-        self.awaited.remove(&place);
-        self.on_report(place, report);
+        let Some(index) = self.pending_index(from).filter(|_| *call == self.call()) else { return };
+        self.awaited.remove(&index);
+        self.on_report(index, report);
         if self.awaited.is_empty() {
             self.end_round(turn);
         }

@@ -14,26 +14,26 @@ const TITLE: Text = Text::new("Data distribution", "数据分布");
 
 pub(super) fn panel(map: &Map) -> Panel {
     let settings = &map.layout.settings;
-    let places = || (0..).zip(&map.stores).map(|(place, _)| place);
+    let indices = || (0..).zip(&map.stores).map(|(index, _)| index);
     let list = |name: Text, letters: &dyn Fn(u8) -> Vec<QueuedMessage>| {
-        let of = |place| Mailbox { node: settings.shard(place), name: name.clone(), letters: letters(place) };
-        Panel::Mailboxes(Mailboxes { title: TITLE, boxes: places().map(of).collect() })
+        let of = |index| Mailbox { node: settings.shard(index), name: name.clone(), letters: letters(index) };
+        Panel::Mailboxes(Mailboxes { title: TITLE, boxes: indices().map(of).collect() })
     };
     match settings.work {
-        Work::Insert => list(Text::new("New rows", "新增的行"), &|place| {
+        Work::Insert => list(Text::new("New rows", "新增的行"), &|index| {
             let letter = |id| QueuedMessage {
                 name: format!("#{id}"),
                 state: Text::new("inserted", "已插入"),
                 mood: StatusKind::Idle,
             };
-            map.stores[usize::from(place)].inserted.iter().map(letter).collect()
+            map.stores[usize::from(index)].inserted.iter().map(letter).collect()
         }),
         Work::Count if settings.tables > 1 => {
-            list(Text::new("Tables", "分表"), &|place| tables(&counts(map.layout, keys_at(map, place))))
+            list(Text::new("Tables", "分表"), &|index| tables(&counts(map.layout, keys_at(map, index))))
         }
         work => {
             let written = written(map);
-            let shards = places().map(|place| rows(map, place, &written)).collect();
+            let shards = indices().map(|index| rows(map, index, &written)).collect();
             Panel::Shards(Shards { title: TITLE, tells_all: matches!(work, Work::Nothing | Work::Count), shards })
         }
     }

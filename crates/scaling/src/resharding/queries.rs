@@ -115,8 +115,8 @@ impl Role for Analyst {
             Work::Insert => (Query::Insert, None),
             _ => (Query::Count, None),
         };
-        let places = (0..settings.shards).filter(|place| only.is_none_or(|only| only == *place));
-        let awaited: Vec<NodeId> = places.map(|place| settings.shard(place)).collect();
+        let indices = (0..settings.shards).filter(|index| only.is_none_or(|only| only == *index));
+        let awaited: Vec<NodeId> = indices.map(|index| settings.shard(index)).collect();
         for shard in &awaited {
             turn.send_connected(*shard, Message::Query(query));
         }

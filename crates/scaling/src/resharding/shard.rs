@@ -169,8 +169,8 @@ impl Role for Shard {
     type Durable = Store;
     type Setup = (Arc<Layout>, u8);
 
-    fn start((layout, place): &Self::Setup, turn: &mut Turn<Shard>) -> Shard {
-        Shard { layout: layout.clone(), place: *place, store: turn.disk().clone(), held: Vec::new() }
+    fn start((layout, index): &Self::Setup, turn: &mut Turn<Shard>) -> Shard {
+        Shard { layout: layout.clone(), place: *index, store: turn.disk().clone(), held: Vec::new() }
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Shard>) {

@@ -21,7 +21,7 @@ fn search_finds_each_strategys_anomalies_under_concurrent_writes() {
     ];
     for (strategy, expected) in strategies {
         let is_safe =
-            |(work, claim)| can_break(&format!("{SMALL}&way={strategy}&work={work}"), claim, "delay=1").is_none();
+            |(work, spec)| can_break(&format!("{SMALL}&way={strategy}&work={work}"), spec, "delay=1").is_none();
         assert_eq!(workloads.map(is_safe), expected, "{strategy}");
     }
 }
@@ -37,7 +37,7 @@ fn correct_strategies_are_safe_under_faults() {
                 at + 4,
                 100 - 7 * seed
             ));
-            assert!(SAFETY.iter().all(|claim| holds(&run, *claim)), "{strategy}, seed {seed}");
+            assert!(SAFETY.iter().all(|spec| holds(&run, *spec)), "{strategy}, seed {seed}");
             assert!(measured(&run, "move-time") > 0, "{strategy}, seed {seed}: the migration must finish");
         }
     }
@@ -63,7 +63,7 @@ fn write_downtime_equals_the_lag_up_to_the_timeout() {
     for (lag, millis) in [("5ms", 5), ("20s", 20_000), ("40s", 30_000)] {
         let run = run(&format!("1/resharding-lag?lag={lag}"));
         assert!((millis..millis + 10).contains(&(measured(&run, "writes-stopped") / 1_000)), "{lag}");
-        assert!(SAFETY.iter().all(|claim| holds(&run, *claim)), "{lag}");
+        assert!(SAFETY.iter().all(|spec| holds(&run, *spec)), "{lag}");
     }
 }
 
@@ -148,7 +148,7 @@ fn comparison_advice_matches_its_measures() {
         let mut runs = (1..=6).map(|seed| run(&format!("{}&seed={seed}", strategy.under(busy))));
         match name.contains("Dual writes") {
             true => assert!(runs.any(|run| !holds(&run, STAYS_DELETED)), "{name}"),
-            false => assert!(runs.all(|run| SAFETY.iter().all(|claim| holds(&run, *claim))), "{name}"),
+            false => assert!(runs.all(|run| SAFETY.iter().all(|spec| holds(&run, *spec))), "{name}"),
         }
     }
 }

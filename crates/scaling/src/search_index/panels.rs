@@ -13,7 +13,7 @@ pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {
         tables.documents().map(|document| queued_message(document.product.id, described(document), StatusKind::Idle));
     let mut boxes =
         vec![Mailbox { node: DATABASE, name: Text::new("Rows", "数据库记录"), letters: rows.collect() }];
-    for node in (0..=settings.replicas).map(|place| settings.copy(place)) {
+    for node in (0..=settings.replicas).map(|position| settings.copy(position)) {
         let Some((index, disk)) = view.node::<Index>(node) else { continue };
         let shard = index.map_or_else(|| Shard::recovered(settings, &disk.translog), |index| index.shard().clone());
         let letters = shard.latest().map(|operation| stored(operation, &tables)).collect();

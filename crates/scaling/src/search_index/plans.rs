@@ -79,7 +79,7 @@ impl Plan {
             Plan::Rebuild => vec![Action::Load, save(cheaper)],
         };
         // At 15 ms apart, fifty actions fit before the first refresh.
-        let mut actions: Vec<_> = (0..).map(|place| Span::millis(100 + 15 * place)).zip(work).collect();
+        let mut actions: Vec<_> = (0..).map(|index| Span::millis(100 + 15 * index)).zip(work).collect();
         let settled = Span::seconds(2) + settings.refresh_interval.times(2);
         actions.push((settled, Action::Search));
         if self == Plan::Delete {

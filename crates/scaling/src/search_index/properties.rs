@@ -188,7 +188,7 @@ fn fresh(lag: &mut Lag, view: &View) -> MonitorOutput {
     let since = late.filter_map(|(id, hit)| {
         // A document that mixes two versions never matched the database, so its lag counts from the last commit.
         let last_match = earlier.iter().rposition(|tables| tables.document(id) == hit);
-        Some((*last_match.map_or(lag.commits.last(), |place| lag.commits.get(place))?, id))
+        Some((*last_match.map_or(lag.commits.last(), |index| lag.commits.get(index))?, id))
     });
     lag.oldest = since.min();
     MonitorOutput::Unchanged

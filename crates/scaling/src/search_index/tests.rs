@@ -46,7 +46,7 @@ fn versions_are_accepted_as_in_elasticsearch() {
 
 #[test]
 fn recommended_fixes_restore_the_property() {
-    for (link, claim) in [
+    for (link, spec) in [
         ("-saved-not-found?refresh=wait-for", FINDS),
         ("-saved-not-found?refresh=true", FINDS),
         ("-list-and-page?list=rows", FINDS),
@@ -61,19 +61,19 @@ fn recommended_fixes_restore_the_property() {
         ("-dirty-read?way=log", AGREES),
         ("-async-translog?translog=request", KEPT),
     ] {
-        assert!(holds(&run(link), claim), "{link}");
+        assert!(holds(&run(link), spec), "{link}");
     }
 }
 
 #[test]
 fn documented_pitfalls_violate_the_property() {
-    for (link, claim) in [
+    for (link, spec) in [
         ("-saved-not-found?refresh=off", AGREES),
         ("-list-and-page?refresh=wait-for", FINDS),
         ("-rebuild?versions=none", AGREES),
         ("-category-renamed?versions=external", AGREES),
     ] {
-        assert!(!holds(&run(link), claim), "{link}");
+        assert!(!holds(&run(link), spec), "{link}");
     }
 }
 
@@ -138,8 +138,8 @@ fn cdc_with_a_replica_is_safe_under_faults() {
             crash_at + 700,
         );
         let run = run(&link);
-        for claim in [AGREES, COMMITTED, KEPT] {
-            assert!(holds(&run, claim), "{link}: {claim}");
+        for spec in [AGREES, COMMITTED, KEPT] {
+            assert!(holds(&run, spec), "{link}: {spec}");
         }
     }
 }

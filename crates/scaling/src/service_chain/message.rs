@@ -86,7 +86,7 @@ pub enum Message {
     BreakerOpen(CallId),
 }
 
-/// A response without its ticket.
+/// A response without its call ID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Response {
     Reply,

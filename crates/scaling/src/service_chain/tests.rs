@@ -110,7 +110,7 @@ fn a_worker_limit_that_is_never_reached_is_not_mentioned() {
 
 #[test]
 fn each_mitigation_fixes_its_scenario() {
-    for (rest, claim) in [
+    for (rest, spec) in [
         ("-outage-stays?retries=budget", RECOVERS),
         ("-outage-stays?queue=5", RECOVERS),
         ("-one-layer-busy?retries=budget", RECOVERS),
@@ -122,7 +122,7 @@ fn each_mitigation_fixes_its_scenario() {
         ("-bad-shard?breaker=per-shard", CONTAINED),
         ("-one-database?second-path=service", CONTAINED),
     ] {
-        assert!(holds(&run(rest), claim), "{rest}");
+        assert!(holds(&run(rest), spec), "{rest}");
     }
     assert_eq!(measured(&run("-mistake-count-refusals?mistake=none"), "answered"), 2, "the breaker closes again");
 }
@@ -138,12 +138,12 @@ fn availabilities_multiply() {
 #[test]
 fn database_queueing_matches_the_reference_table() {
     let mut tried = 0;
-    for [system, _, places, load, refused, _, time, ..] in
+    for [system, _, capacity, load, refused, _, time, ..] in
         table::<10>(include_str!("../../../../tests/vectors/data/queueing.csv"))
     {
-        let queue = match (system.as_str(), places.as_str(), load.as_str()) {
+        let queue = match (system.as_str(), capacity.as_str(), load.as_str()) {
             ("M/M/1", _, "0.5") => 10_000,
-            ("M/M/1/K", "2" | "5", "1.5") => places.parse::<u32>().unwrap() - 1,
+            ("M/M/1/K", "2" | "5", "1.5") => capacity.parse::<u32>().unwrap() - 1,
             _ => continue,
         };
         let rate = load.parse::<f64>().unwrap() * 1_000.0;
@@ -167,7 +167,7 @@ fn budgets_deadlines_and_breakers_hold_under_faults() {
              &back-off=100ms&jitter=on&errors=100&workers=2&do=db@1s:stall.2000&crash={node}@{at}ms&restart={node}@4s"
         ));
         assert_eq!(run.ending, Ending::Quiescent);
-        assert!([FEW_CALLS, NO_WASTE, BREAKER_PROBES].iter().all(|claim| holds(&run, *claim)), "seed {seed}");
+        assert!([FEW_CALLS, NO_WASTE, BREAKER_PROBES].iter().all(|spec| holds(&run, *spec)), "seed {seed}");
         assert_eq!(measured(&run, "answered") + measured(&run, "failed"), 20);
     }
 }

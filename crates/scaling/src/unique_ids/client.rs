@@ -43,11 +43,11 @@ impl Client {
     fn request_id(&mut self, turn: &mut Turn<Client>) {
         self.asked += 1;
         let (request, generators) = (self.asked, u64::from(self.settings.generator_count()));
-        let place = match self.settings.is_poisson {
+        let index = match self.settings.is_poisson {
             true => one_of(turn.draw("generator", &[request.into()]), generators),
             false => u64::from(request - 1) % generators,
         };
-        turn.send(self.settings.generator(place as u8), Message::Next { request });
+        turn.send(self.settings.generator(index as u8), Message::Next { request });
         self.open.insert(request, turn.now().after(self.settings.timeout));
         if self.open.len() == 1 {
             self.set_timeout(turn);

@@ -178,14 +178,14 @@ impl Role for Generator {
     /// The settings and the generator's index.
     type Setup = (Settings, u8);
 
-    fn start(&(settings, place): &(Settings, u8), turn: &mut Turn<Self>) -> Generator {
+    fn start(&(settings, index): &(Settings, u8), turn: &mut Turn<Self>) -> Generator {
         let (stage, queue) = (Stage::Registering, VecDeque::new());
         let mut generator = Generator { settings, stage, queue, wait: None, latest: None, reported: None };
         match settings.way {
             Strategy::Leaf => {
                 turn.send_connected(settings.store(), Message::Register { time: Millisecond::of(turn.wall()) })
             }
-            _ => generator.run_as(configured_worker(&settings, place), turn.disk()),
+            _ => generator.run_as(configured_worker(&settings, index), turn.disk()),
         }
         generator
     }

@@ -92,15 +92,15 @@ impl Definition for UniqueIds {
             node::<Database>(name, Text::new("Database", "数据库"), position, FSYNC, &counter)
         };
         let mut nodes = vec![node::<Client>("c", Text::new("Client", "客户端"), Position::Initiator, FSYNC, settings)];
-        for (place, name) in (0..settings.generator_count()).zip(["g1", "g2", "g3", "g4"]) {
-            let (title, position) = (Text::new("Generator", "发号器"), Position::Service(1 + place));
+        for (index, name) in (0..settings.generator_count()).zip(["g1", "g2", "g3", "g4"]) {
+            let (title, position) = (Text::new("Generator", "发号器"), Position::Service(1 + index));
             nodes.push(match settings.way {
                 Strategy::Snowflake | Strategy::Leaf => {
-                    node::<Generator>(name, title, position, FSYNC, &(*settings, place))
+                    node::<Generator>(name, title, position, FSYNC, &(*settings, index))
                 }
                 Strategy::Segments => node::<SegmentGenerator>(name, title, position, FSYNC, settings),
                 Strategy::Sequence => database(name, position, Counter::FROM_ONE),
-                Strategy::Steps => database(name, position, Counter::in_steps(place, settings.increment)),
+                Strategy::Steps => database(name, position, Counter::in_steps(index, settings.increment)),
                 Strategy::Random => node::<RandomGenerator>(name, title, position, FSYNC, &()),
             });
         }

@@ -160,8 +160,8 @@ fn at_generator(context: &EventContext, here: &Text) -> Option<Text> {
     let (generator, disk) = context.runs::<Generator>()?;
     let (step, settings) = (context.step(), &generator.settings);
     if step.kind == StepKind::Start {
-        let place = step.node.0 - settings.generator(0).0;
-        let (worker, [a, b, c, d]) = (configured_worker(settings, place), ADDRESSES[usize::from(place)]);
+        let index = step.node.0 - settings.generator(0).0;
+        let (worker, [a, b, c, d]) = (configured_worker(settings, index), ADDRESSES[usize::from(index)]);
         return Some(match (settings.way, settings.mistake, disk.limit) {
             (Strategy::Leaf, ..) => {
                 say!("{here} starts and requests its worker ID", "{here:#} 启动，向注册中心申请机器号")

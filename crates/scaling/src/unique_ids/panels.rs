@@ -31,7 +31,7 @@ pub(super) fn issued(context: &EventContext) -> Vec<IssuedId> {
 
 pub(super) fn panels(context: &EventContext, settings: &Settings) -> Vec<Panel> {
     let all = issued(context);
-    let generators = (0..settings.generator_count()).map(|place| settings.generator(place));
+    let generators = (0..settings.generator_count()).map(|index| settings.generator(index));
     let mut boxes: Vec<Mailbox> = generators.map(|node| latest(node, &all, settings)).collect();
     if settings.fills_shards() {
         boxes.insert(0, shards(&all, settings));

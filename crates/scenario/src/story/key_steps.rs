@@ -53,14 +53,14 @@ pub(super) fn decisive(run: &Run, observation: Option<&Observation>) -> EventInd
     if let Some((_, at)) = failure {
         return observation.last_alert(at).map_or(at, |alert| alert.from);
     }
-    let news = fault_events(run).into_iter().fold(observation.last_novelty, EventIndex::max);
-    let mut later = observation.changes.iter().filter(|change| change.event > news);
+    let last_change = fault_events(run).into_iter().fold(observation.last_novelty, EventIndex::max);
+    let mut later = observation.changes.iter().filter(|change| change.event > last_change);
     let outcome = match run.scenario.faults.is_empty() {
         // Without a fault there is no incident, and the result is the final state.
         true => later.rfind(|change| change.fields != 0),
-        false => later.rfind(|change| !change.is_routine && change.event <= news + AFTERMATH_EVENTS),
+        false => later.rfind(|change| !change.is_routine && change.event <= last_change + AFTERMATH_EVENTS),
     };
-    outcome.map_or(news, |change| change.event)
+    outcome.map_or(last_change, |change| change.event)
 }
 
 /// The highest-scoring events. Only faults and violations may share an instant with another key step.

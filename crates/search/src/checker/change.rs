@@ -1,4 +1,4 @@
-//! How a move changes a state. This follows the simulator's `delivery` and `strike` modules, without latency.
+//! How a move changes a state. This follows the simulator's `delivery` and `inject` modules, without latency.
 
 use super::local::{Item, LocalStep};
 use super::model::Model;

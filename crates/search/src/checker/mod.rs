@@ -296,7 +296,7 @@ impl Checker {
             self.model.seen.note_wait(*wait);
         }
         let mut is_stale = false;
-        if state.monitors.has_news {
+        if state.monitors.has_findings {
             for index in state.monitors.watch.reached() {
                 (self.results[index].is_reached, self.open[index], self.model.observer.open[index]) =
                     (true, false, false);

@@ -27,7 +27,7 @@ pub(super) struct Monitors {
     /// The safety properties that their latest steps have violated.
     pub violated: Properties,
     /// Whether a property is reached or at a limit.
-    pub has_news: bool,
+    pub has_findings: bool,
 }
 
 /// Shows steps to monitors.
@@ -63,8 +63,14 @@ impl Monitors {
     pub fn new(watch: Watch, violated: Properties) -> Arc<Monitors> {
         let mut hasher = Hasher::fast();
         watch.hash_into(&mut hasher);
-        let has_news = watch.reached().next().is_some() || watch.limits().next().is_some();
-        Arc::new(Monitors { identity: hasher.finish(), pending: set_of(watch.pending()), violated, has_news, watch })
+        let has_findings = watch.reached().next().is_some() || watch.limits().next().is_some();
+        Arc::new(Monitors {
+            identity: hasher.finish(),
+            pending: set_of(watch.pending()),
+            violated,
+            has_findings,
+            watch,
+        })
     }
 }
 

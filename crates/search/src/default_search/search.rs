@@ -43,7 +43,7 @@ const REPLANS_MAX: u8 = 2;
 /// A run of a user's program that ends with a liveness property pending is repeated with this many times its length.
 const EXTENSION_FACTOR: u64 = 8;
 
-/// A search in progress. [`Search::go_on`] advances it in slices, so that its caller can report and cancel.
+/// A search in progress. [`advance`](crate::Search::advance) advances it in slices, so that its caller can report and cancel.
 pub struct Search {
     pub(super) setup: Setup,
     pub(super) planner: Planner,

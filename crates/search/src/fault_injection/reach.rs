@@ -22,7 +22,7 @@ pub enum Reached {
     NotJudged,
 }
 
-/// One search per instant. [`Reach::go_on`] advances it in slices.
+/// One search per instant. [`Reach::advance`] advances it in slices.
 pub struct Reach {
     parameters: SearchParameters,
     /// In order.

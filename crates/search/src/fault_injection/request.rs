@@ -93,8 +93,8 @@ pub(crate) fn timed(link: &str, catalogue: Catalogue) -> Read<Link> {
 pub(crate) fn breakable(scenario: &Scenario, id: &str) -> Read<&'static Property> {
     let is_breakable = |property: &&Property| property.kind != PropertyKind::Sometimes;
     let property = scenario.property(id).and_then(|property| {
-        let breaks = Some(property).filter(is_breakable);
-        breaks.ok_or(Text::new("is not a safety or liveness property", "不是安全性或活性性质"))
+        let counterexamples = Some(property).filter(is_breakable);
+        counterexamples.ok_or(Text::new("is not a safety or liveness property", "不是安全性或活性性质"))
     });
     property.map_err(|why| {
         let known = listed(scenario.properties().filter(is_breakable).map(|property| property.id));
@@ -154,8 +154,11 @@ pub struct Counterexample {
 impl Report {
     /// The search's current report.
     pub fn of(search: &Search) -> Report {
-        let breaks = search.found().iter().map(Counterexample::of).collect();
-        Report { found_at: search.found_at().to_vec(), ..Report::new(&search.progress(), search.parameters(), breaks) }
+        let counterexamples = search.found().iter().map(Counterexample::of).collect();
+        Report {
+            found_at: search.found_at().to_vec(),
+            ..Report::new(&search.progress(), search.parameters(), counterexamples)
+        }
     }
 
     pub(crate) fn new(progress: &Progress, parameters: &SearchParameters, breaks: Vec<Counterexample>) -> Report {

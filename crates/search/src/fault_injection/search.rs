@@ -18,7 +18,7 @@ const BRANCH_BYTES: u64 = 16 * 1024;
 /// See [`Progress::place`].
 const FIRST_FAULT_SHIFT: u32 = 32;
 
-/// A search in progress. [`Search::go_on`] advances it in slices, so that its caller can report and cancel.
+/// A search in progress. [`Search::run_slice`] advances it in slices, so that its caller can report and cancel.
 pub struct Search {
     parameters: SearchParameters,
     points: InjectionPoints,
@@ -177,8 +177,8 @@ impl Search {
         let before = branch.driver.steps();
         let advance = branch.advance(&self.points, self.parameters.from, &mut self.record, &mut broken);
         self.progress.steps += u64::from(branch.driver.steps() - before);
-        for place in broken {
-            self.on_violation(place);
+        for index in broken {
+            self.on_violation(index);
         }
         match advance {
             Advance::Continued => {}
@@ -221,8 +221,8 @@ impl Search {
 
     fn on_cycle(&mut self, since: usize) {
         self.progress.repeating += 1;
-        for place in self.branches.last().map_or_else(Vec::new, |branch| branch.watch.pending_since(since)) {
-            self.on_violation(place);
+        for index in self.branches.last().map_or_else(Vec::new, |branch| branch.watch.pending_since(since)) {
+            self.on_violation(index);
         }
         self.end_run();
     }
@@ -230,8 +230,8 @@ impl Search {
     fn on_run_end(&mut self, ending: Ending) {
         let pending = self.branches.last().map_or_else(Vec::new, |branch| branch.watch.pending());
         if ending == Ending::Quiescent {
-            for place in pending {
-                self.on_violation(place);
+            for index in pending {
+                self.on_violation(index);
             }
         } else {
             self.progress.cut += 1;

@@ -89,9 +89,9 @@ impl Steering {
         }
         // Faults tied to an event or a message trigger by themselves.
         let is_self_triggering = |fault: &Fault| !matches!(fault.injection_point(), Some(InjectionPoint::At(_)));
-        let mut places = 0..;
+        let mut indices = 0..;
         let driver_indices =
-            faults.iter().map(|fault| is_self_triggering(fault).then(|| places.next().unwrap_or(0))).collect();
+            faults.iter().map(|fault| is_self_triggering(fault).then(|| indices.next().unwrap_or(0))).collect();
         let named: Vec<Fault> = faults.iter().filter(|fault| is_self_triggering(fault)).cloned().collect();
         let until = Instant::START + scenario.until;
         Steering {

@@ -29,26 +29,26 @@ pub(super) fn replay_mutated(walk: &mut Walk, steps: &[Step], context: &Context,
         if steps.is_empty() {
             break;
         }
-        let place = draws.place("place of a change", steps.len());
+        let index = draws.place("place of a change", steps.len());
         match draws.among("change", &[Remove, Remove, Replace, Replace, Insert, Insert, Move, Move, Swap, Extend]) {
-            Remove => drop(steps.drain(place..steps.len().min(place + draws.among("left out", &[1, 1, 2])))),
+            Remove => drop(steps.drain(index..steps.len().min(index + draws.among("left out", &[1, 1, 2])))),
             Replace => {
-                steps.remove(place);
-                gaps.push(place);
+                steps.remove(index);
+                gaps.push(index);
             }
-            Insert => gaps.push(place),
+            Insert => gaps.push(index),
             Move => {
-                let end = steps.len().min(place + draws.among("moved", &[1, 1, 2, 3]));
-                let moved: Vec<Step> = steps.drain(place..end).collect();
+                let end = steps.len().min(index + draws.among("moved", &[1, 1, 2, 3]));
+                let moved: Vec<Step> = steps.drain(index..end).collect();
                 let to = draws.place("moved to", steps.len() + 1);
                 steps.splice(to..to, moved);
             }
             Swap => {
-                let end = steps.len().min(place + draws.among("swapped", &[1, 2, 3, steps.len(), steps.len()]));
-                let (one, other) = (steps[place].cause.node(), draws.among("swapped with", &context.nodes));
-                steps[place..end].iter_mut().for_each(|step| step.cause.swap(one, other));
+                let end = steps.len().min(index + draws.among("swapped", &[1, 2, 3, steps.len(), steps.len()]));
+                let (one, other) = (steps[index].cause.node(), draws.among("swapped with", &context.nodes));
+                steps[index..end].iter_mut().for_each(|step| step.cause.swap(one, other));
             }
-            Extend => steps[place].extent = draws.among("extent", &[Extent::Begun, Extent::Durable, Extent::Answered]),
+            Extend => steps[index].extent = draws.among("extent", &[Extent::Begun, Extent::Durable, Extent::Answered]),
         }
     }
     // A mutation may leave the run one step short of its end.

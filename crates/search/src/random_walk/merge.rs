@@ -8,14 +8,15 @@ use faultline_sim::sorted::sort_by_key;
 impl Exploring {
     /// Merges each worker's report and done flag. A counterexample counts only once no worker can find an earlier one,
     /// so the result equals a single worker's.
-    pub fn together(parts: &[(&Report, bool)], parameters: &SearchParameters) -> (Report, bool) {
-        let breaks = first_counterexamples(parts, parameters.aim);
-        let can_stop = parameters.aim == StopCondition::First && breaks.iter().any(|(_, found)| found.is_new());
-        let is_past = |at: (u8, u64)| parts.iter().all(|(part, done)| *done || part.at > at);
-        let is_found = (can_stop || breaks.len() == parameters.properties.len())
-            && breaks.last().is_some_and(|(at, _)| is_past(*at));
-        let is_over = is_found || parts.iter().all(|(_, done)| *done);
-        let limit_reached = parts.iter().map(|(part, _)| part.standing);
+    pub fn together(partials: &[(&Report, bool)], parameters: &SearchParameters) -> (Report, bool) {
+        let counterexamples = first_counterexamples(partials, parameters.aim);
+        let can_stop =
+            parameters.aim == StopCondition::First && counterexamples.iter().any(|(_, found)| found.is_new());
+        let is_past = |at: (u8, u64)| partials.iter().all(|(partial, done)| *done || partial.at > at);
+        let is_found = (can_stop || counterexamples.len() == parameters.properties.len())
+            && counterexamples.last().is_some_and(|(at, _)| is_past(*at));
+        let is_over = is_found || partials.iter().all(|(_, done)| *done);
+        let limit_reached = partials.iter().map(|(partial, _)| partial.standing);
         let limit_reached =
             limit_reached.filter(|status| matches!(status, SearchStatus::OutOfRuns | SearchStatus::OutOfMemory)).min();
         let status = match (is_over, is_found, limit_reached) {
@@ -26,39 +27,42 @@ impl Exploring {
         };
         // Report on the walks while any worker is still walking, or if they found the counterexample.
         let walks = match is_over {
-            true => breaks.last().is_some_and(|((round, _), _)| *round == 0),
-            false => parts.iter().any(|(part, _)| part.at.0 == 0),
+            true => counterexamples.last().is_some_and(|((round, _), _)| *round == 0),
+            false => partials.iter().any(|(partial, _)| partial.at.0 == 0),
         };
         let reported: Vec<&Report> =
-            parts.iter().map(|(part, _)| *part).filter(|part| (part.at.0 == 0) == walks).collect();
-        let total = |count: fn(&Report) -> u64| reported.iter().map(|part| count(part)).sum::<u64>();
+            partials.iter().map(|(partial, _)| *partial).filter(|partial| (partial.at.0 == 0) == walks).collect();
+        let total = |count: fn(&Report) -> u64| reported.iter().map(|partial| count(partial)).sum::<u64>();
         let progress = Progress {
             standing: status,
-            runs: total(|part| part.runs),
-            merged: total(|part| part.merged),
-            repeating: total(|part| part.repeating),
-            cut: total(|part| part.cut),
-            open: reported.iter().flat_map(|part| part.open.iter().copied()).collect(),
-            candidates: total(|part| part.candidates),
-            steps: total(|part| part.steps),
-            states: total(|part| part.states),
-            depth: reported.iter().map(|part| part.depth).min().unwrap_or(0),
+            runs: total(|partial| partial.runs),
+            merged: total(|partial| partial.merged),
+            repeating: total(|partial| partial.repeating),
+            cut: total(|partial| partial.cut),
+            open: reported.iter().flat_map(|partial| partial.open.iter().copied()).collect(),
+            candidates: total(|partial| partial.candidates),
+            steps: total(|partial| partial.steps),
+            states: total(|partial| partial.states),
+            depth: reported.iter().map(|partial| partial.depth).min().unwrap_or(0),
             place: 0,
             // A worker that found a counterexample stopped early.
-            covered: reported.iter().map(|part| part.covered).min().flatten(),
+            covered: reported.iter().map(|partial| partial.covered).min().flatten(),
             trying: Vec::new(),
-            memory_bytes: total(|part| part.memory_bytes),
+            memory_bytes: total(|partial| partial.memory_bytes),
             not_replayed: 0,
         };
-        let (found_at, breaks): (Vec<_>, Vec<Counterexample>) =
-            breaks.into_iter().map(|(at, found)| (at, found.clone())).unzip();
-        let found_none = breaks.is_empty();
-        let mut report = Report { found_at, ..Report::new(&progress, parameters, breaks) };
+        let (found_at, counterexamples): (Vec<_>, Vec<Counterexample>) =
+            counterexamples.into_iter().map(|(at, found)| (at, found.clone())).unzip();
+        let found_none = counterexamples.is_empty();
+        let mut report = Report { found_at, ..Report::new(&progress, parameters, counterexamples) };
         report.trying =
-            reported.iter().map(|part| part.trying.clone()).find(|trying| !trying.is_empty()).unwrap_or_default();
-        report.unreached.retain(|line| parts.iter().all(|(part, _)| part.unreached.contains(line)));
+            reported.iter().map(|partial| partial.trying.clone()).find(|trying| !trying.is_empty()).unwrap_or_default();
+        report.unreached.retain(|line| partials.iter().all(|(partial, _)| partial.unreached.contains(line)));
         // Only the worker whose run reached a limit knows of it.
-        for row in parts.iter().flat_map(|(part, _)| &part.table.rows).filter(|row| row.verdict == Verdict::NotChecked)
+        for row in partials
+            .iter()
+            .flat_map(|(partial, _)| &partial.table.rows)
+            .filter(|row| row.verdict == Verdict::NotChecked)
         {
             let is_passed = |own: &&mut Row| own.property == row.property && own.verdict == Verdict::NoViolationFound;
             report.table.rows.iter_mut().filter(is_passed).for_each(|own| own.clone_from(row));
@@ -72,19 +76,20 @@ impl Exploring {
 
 /// The first counterexample of each property, in search order, up to the stopping condition.
 fn first_counterexamples<'a>(
-    parts: &[(&'a Report, bool)],
+    partials: &[(&'a Report, bool)],
     stop_condition: StopCondition,
 ) -> Vec<((u8, u64), &'a Counterexample)> {
     let mut found: Vec<_> =
-        parts.iter().flat_map(|(part, _)| part.found_at.iter().copied().zip(&part.breaks)).collect();
+        partials.iter().flat_map(|(partial, _)| partial.found_at.iter().copied().zip(&partial.breaks)).collect();
     sort_by_key(&mut found, |(at, _)| *at);
-    let mut breaks: Vec<((u8, u64), &Counterexample)> = Vec::new();
+    let mut counterexamples: Vec<((u8, u64), &Counterexample)> = Vec::new();
     for one in found {
-        let is_known = breaks.iter().any(|(_, other)| other.property == one.1.property);
-        let can_stop = stop_condition == StopCondition::First && breaks.iter().any(|(_, other)| other.is_new());
+        let is_known = counterexamples.iter().any(|(_, other)| other.property == one.1.property);
+        let can_stop =
+            stop_condition == StopCondition::First && counterexamples.iter().any(|(_, other)| other.is_new());
         if !is_known && !can_stop {
-            breaks.push(one);
+            counterexamples.push(one);
         }
     }
-    breaks
+    counterexamples
 }

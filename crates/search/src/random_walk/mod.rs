@@ -58,7 +58,7 @@ impl SearchParameters {
     }
 }
 
-/// A random-walk search in progress. [`Search::go_on`] advances it in slices.
+/// A random-walk search in progress. [`Search::run_slice`] advances it in slices.
 pub struct Search {
     parameters: SearchParameters,
     context: Context,

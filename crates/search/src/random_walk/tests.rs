@@ -179,12 +179,12 @@ fn any_number_of_workers_takes_the_same_walks() {
 fn any_number_of_workers_finds_the_same_short_run() {
     let Case { request, .. } = cases("raft").find(|case| case.name == "cuts-always").expect("a mistake");
     let parameters = request.parameters(KNOWN).expect("a question");
-    let breaks = |workers| {
+    let counterexamples = |workers| {
         let parts: Vec<Report> = Share::among(workers).filter_map(|share| run_walks(&request, share)).collect();
         let parts: Vec<(&Report, bool)> = parts.iter().map(|part| (part, true)).collect();
         Exploring::together(&parts, &parameters).0.breaks
     };
-    assert_eq!(breaks(3), breaks(1));
+    assert_eq!(counterexamples(3), counterexamples(1));
 }
 
 mod full {

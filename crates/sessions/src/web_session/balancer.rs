@@ -120,7 +120,7 @@ impl Role for Balancer {
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn) {
-        let server = self.settings.place(from);
+        let server = self.settings.server_index(from);
         match (message, server) {
             (Message::Ask(request), None) => self.dispatch(from, request.clone(), turn),
             (Message::Answer(response), Some(server)) => {
@@ -145,7 +145,7 @@ impl Role for Balancer {
     /// Retries a failed server's reads on another one. Writes are POSTs, which nginx does not retry once they have been
     /// sent.
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn) {
-        let Some(server) = self.settings.place(peer) else { return };
+        let Some(server) = self.settings.server_index(peer) else { return };
         self.set_available(server, false);
         let lost: Vec<u32> =
             self.awaited.iter().filter(|(_, awaited)| awaited.server == server).map(|(number, _)| *number).collect();

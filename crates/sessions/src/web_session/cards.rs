@@ -120,7 +120,7 @@ fn routing(balancer: Option<&Balancer>, settings: &Settings) -> Card {
         Routing::RoundRobin => Text::new("round robin", "轮询"),
     };
     let is_available = |index: &u8| balancer.is_some_and(|balancer| balancer.is_available(*index));
-    let pool = list(&mut settings.places().filter(is_available).map(|index| index + 1));
+    let pool = list(&mut settings.server_indices().filter(is_available).map(|index| index + 1));
     let band = pool.as_ref().map(|pool| {
         Band::new(BandKind::Value, say!("{rule}: servers {pool}", "{rule:#}：服务器 {pool}"), rule.clone())
     });

@@ -180,7 +180,7 @@ impl Definition for WebSession {
         }
         let title = Text::new("Balancer", "负载均衡");
         nodes.push(node::<Balancer>(BALANCER, title, Position::Decider, fsync, settings));
-        for (index, name) in settings.places().zip(SERVER_NAMES) {
+        for (index, name) in settings.server_indices().zip(SERVER_NAMES) {
             let (title, position) = (Text::new("Server", "服务器"), Position::Service(1 + index));
             nodes.push(node::<Server>(name, title, position, fsync, &(*settings, index)));
         }

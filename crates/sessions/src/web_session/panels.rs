@@ -13,7 +13,7 @@ pub(super) fn panels(world: &World, settings: &Settings) -> Vec<Panel> {
     let mut boxes: Vec<Mailbox> = match settings.keeping {
         Storage::Token => (1..=settings.users).map(|user| cookie(world, settings, user)).collect(),
         Storage::Container | Storage::Above if !settings.local_copy => Vec::new(),
-        _ => settings.places().map(|index| memory(world, settings, index)).collect(),
+        _ => settings.server_indices().map(|index| memory(world, settings, index)).collect(),
     };
     boxes.extend(settings.store().and_then(|node| store(world, node)));
     let title = Text::new("Where sessions are stored", "会话存储位置");
@@ -91,5 +91,5 @@ fn loads(world: &World, settings: &Settings) -> Loads {
         let available = balancer.is_some_and(|balancer| balancer.is_available(index));
         Load { node: settings.server(index), available, requests, in_flight, waiting: 0 }
     };
-    Loads { title: Text::new("Requests", "请求"), nodes: settings.places().map(load).collect() }
+    Loads { title: Text::new("Requests", "请求"), nodes: settings.server_indices().map(load).collect() }
 }

@@ -161,7 +161,7 @@ pub(super) fn sees_own_writes() -> Box<dyn Monitor> {
 /// The replicas of a session that a request could read, each with its node (`None` for the cookie).
 fn replicas(view: &View, settings: &Settings, browser: &Browser, id: SessionId) -> Vec<(Option<NodeId>, Session)> {
     let in_memory = || {
-        settings.places().filter_map(|index| {
+        settings.server_indices().filter_map(|index| {
             let kept = view.node::<Server>(settings.server(index))?.0?.local_session(id)?;
             Some((Some(settings.server(index)), kept.session))
         })
@@ -204,8 +204,8 @@ fn missing(view: &View, user: u8, browser: &Browser) -> Option<Text> {
 
 /// The display name of a server or Redis. Monitors have no topology to ask.
 fn display_name(settings: &Settings, node: NodeId) -> Text {
-    match settings.place(node).map(|index| index + 1) {
-        Some(_) if settings.places().len() == 1 => Text::new("Server", "服务器"),
+    match settings.server_index(node).map(|index| index + 1) {
+        Some(_) if settings.server_indices().len() == 1 => Text::new("Server", "服务器"),
         Some(number) => say!("Server {number}", "服务器 {number}"),
         None => Text::same("Redis"),
     }

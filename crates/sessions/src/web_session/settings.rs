@@ -310,13 +310,13 @@ impl Settings {
         NodeId(self.users + 1 + index)
     }
 
-    pub fn place(&self, node: NodeId) -> Option<u8> {
+    pub fn server_index(&self, node: NodeId) -> Option<u8> {
         let index = node.0.checked_sub(self.users + 1)?;
-        self.places().contains(&index).then_some(index)
+        self.server_indices().contains(&index).then_some(index)
     }
 
     /// The indexes of all servers, including standbys.
-    pub fn places(&self) -> std::ops::Range<u8> {
+    pub fn server_indices(&self) -> std::ops::Range<u8> {
         0..self.servers + self.standby
     }
 

@@ -60,8 +60,8 @@ impl Driver {
                 Phase::End => hash_fault_end(&self.faults[usize::from(*index)], &mut hasher),
             }
         }
-        for (place, index) in &self.plan.anchored {
-            hasher.number(self.counted(place));
+        for (point, index) in &self.plan.anchored {
+            hasher.number(self.counted(point));
             hash_into(&self.faults[usize::from(*index)], &mut hasher);
         }
         for index in self.plan.ready.iter().chain(&self.plan.first) {

@@ -141,7 +141,7 @@ impl Page<'_> {
 
     /// A link to the shop, if this is the chapter of its subject.
     fn shop_link(&self) -> Markup {
-        let is_shop = numbered().any(|(place, subject)| place == number(self.chapter) && subject.is_the_shop());
+        let is_shop = numbered().any(|(index, subject)| index == number(self.chapter) && subject.is_the_shop());
         html! {
             @if is_shop {
                 p.following {

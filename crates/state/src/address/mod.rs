@@ -185,11 +185,11 @@ fn of_design(design: &Design, embed: &str) -> String {
 }
 
 /// Shows a page without a run, and pauses the current run.
-fn show(state: &mut State, query: &str, place: Route) {
+fn show(state: &mut State, query: &str, route: Route) {
     read_appearance(state, query);
     state.bench.playing = false;
     state.frame.embedded = stays_embedded(state) || has_embed_flag(query);
-    state.place = place;
+    state.place = route;
 }
 
 /// Applies the language and theme of a query string.

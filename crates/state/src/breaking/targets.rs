@@ -46,22 +46,22 @@ pub fn injection_points(player: &PlayerState, node: NodeId, event: EventIndex) -
         let own = simultaneous.find(|earlier| trace.event(*earlier).node == node);
         return own.map_or_else(|| vec![at], |own| injection_points(player, node, own));
     }
-    let moments: Vec<(bool, Anchor)> = trace
+    let anchors: Vec<(bool, Anchor)> = trace
         .steps_of(event)
         .iter()
         .filter_map(|step| Some((matches!(step.kind, StepKind::Send(_)), trace.anchor(step.kind)?)))
         .collect();
-    let sends = moments.iter().filter(|(sends, _)| *sends).count();
-    let mut places: Vec<InjectionPoint> =
-        moments.first().map(|(_, first)| InjectionPoint::Before(*first)).into_iter().collect();
-    places.extend(moments.iter().map(|(_, context)| InjectionPoint::After(*context)));
-    places.push(at);
+    let sends = anchors.iter().filter(|(sends, _)| *sends).count();
+    let mut points: Vec<InjectionPoint> =
+        anchors.first().map(|(_, first)| InjectionPoint::Before(*first)).into_iter().collect();
+    points.extend(anchors.iter().map(|(_, anchor)| InjectionPoint::After(*anchor)));
+    points.push(at);
     // Protocols tend to fail between two sends of one handler. Otherwise default to the end of the event.
-    let default = match moments.iter().position(|(sends, _)| *sends) {
-        Some(first) if sends > 1 => InjectionPoint::After(moments[first].1),
-        _ => moments.last().map_or(at, |(_, last)| InjectionPoint::After(*last)),
+    let default = match anchors.iter().position(|(sends, _)| *sends) {
+        Some(first) if sends > 1 => InjectionPoint::After(anchors[first].1),
+        _ => anchors.last().map_or(at, |(_, last)| InjectionPoint::After(*last)),
     };
-    places.retain(|point| *point != default);
-    places.insert(0, default);
-    places
+    points.retain(|point| *point != default);
+    points.insert(0, default);
+    points
 }

@@ -21,7 +21,7 @@ use faultline_worker::work::TaskResult;
 use std::rc::Rc;
 
 #[doc(hidden)]
-pub use crate::deprecated::exploring_beside::*;
+pub use crate::deprecated::exploring_saved_run::*;
 
 /// The user's run, saved while a counterexample is shown.
 #[derive(Clone)]

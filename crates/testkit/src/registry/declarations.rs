@@ -141,7 +141,7 @@ pub fn suggestions_are_valid(catalogue: Catalogue) {
                         read.unwrap_or_else(|bad| panic!("{id}: {}", bad.sentence()));
                     }
                 }
-                // The target may be in another family, so `tests/registry.rs` checks it.
+                // The target may be in another family, so `tests/catalogue/registry.rs` checks it.
                 Change::Protocol(_) => {}
                 Change::Parameter(key, value) => {
                     let parameter = listed.protocol.parameters().iter().find(|parameter| parameter.key == key);

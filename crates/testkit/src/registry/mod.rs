@@ -2,6 +2,7 @@
 //! protocol is tested by being listed.
 
 pub mod declarations;
+pub mod golden;
 pub mod stories;
 mod text;
 pub mod timing;
@@ -24,7 +25,6 @@ macro_rules! registry_tests {
             titles::every_question_stands_alone,
             stories::every_scenario_rests_on_its_declared_event,
             traces::every_kind_in_a_trace_has_a_term,
-            traces::runs_are_deterministic,
             traces::measures_and_charts_survive_worker_transfer,
             traces::every_event_is_narrated_in_both_languages,
             verdicts::every_property_has_its_expected_verdict,

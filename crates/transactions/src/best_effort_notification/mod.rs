@@ -137,18 +137,18 @@ impl Definition for BestEffortNotification {
         else {
             return Vec::new();
         };
-        let sender_place = ServiceNode {
+        let sending = ServiceNode {
             node: SENDER_NODE,
             working: sender.map(|sender| sender.volatile_state().tables()),
             stored: stock,
         };
-        let receiver_place = ServiceNode {
+        let receiving = ServiceNode {
             node: RECEIVER_NODE,
             working: receiver.map(|receiver| receiver.volatile_state().tables()),
             stored: payments,
         };
         let in_hands = |transaction| in_hands(world, transaction);
-        let ledger = show::ledger(&settings.business(), &sender_place, &receiver_place, in_hands);
+        let ledger = show::ledger(&settings.business(), &sending, &receiving, in_hands);
         let is_delivered = |offset| server.is_some_and(|server| server.is_delivered(offset));
         let mut boxes = broker::show::mailboxes(BROKER, server.map_or(disk, Server::log), is_delivered);
         boxes.push(notices_mailbox(notifier.map_or(notices, Notifier::table), settings.schedule.gaps().len()));

@@ -14,8 +14,8 @@ impl Ranges {
 
     /// The last run that starts at a number or before it.
     fn starting_by(&self, number: u32) -> Option<(u32, u32)> {
-        let place = self.0.find_index(&number).map_or_else(|place| place, |place| place + 1);
-        self.0.get_indexed(place.checked_sub(1)?).map(|(first, last)| (*first, *last))
+        let index = self.0.find_index(&number).map_or_else(|index| index, |index| index + 1);
+        self.0.get_indexed(index.checked_sub(1)?).map(|(first, last)| (*first, *last))
     }
 
     /// Adds a number; whether it is new.

@@ -132,19 +132,19 @@ impl Definition for LocalMessageTable {
         let sender = NodeAccess::node::<Sender>(world, SENDER_NODE);
         let receiver = NodeAccess::node::<Payments>(world, receiver_node);
         let (Some((sender, stock)), Some((receiver, payments))) = (sender, receiver) else { return Vec::new() };
-        let sender_place = ServiceNode {
+        let sending = ServiceNode {
             node: SENDER_NODE,
             working: sender.map(|sender| sender.volatile_state().tables()),
             stored: stock,
         };
-        let receiver_place = ServiceNode {
+        let receiving = ServiceNode {
             node: receiver_node,
             working: receiver.map(|receiver| receiver.volatile_state().tables()),
             stored: payments,
         };
         let nodes = || (0..world.nodes().len() as u8).map(NodeId);
         let in_hands = |transaction| in_hands(world, nodes(), transaction);
-        let ledger = show::ledger(&settings.business(), &sender_place, &receiver_place, in_hands);
+        let ledger = show::ledger(&settings.business(), &sending, &receiving, in_hands);
         let mut boxes = vec![outbox_mailbox(&stock.table)];
         if let Some(node) = settings.broker_node()
             && let Some((server, disk)) = NodeAccess::node::<Broker>(world, node)

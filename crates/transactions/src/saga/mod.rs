@@ -12,7 +12,7 @@
 //!
 //! **Failure modes.** A step that timed out may have run, so it is compensated too. The compensation may then find
 //! nothing to undo (a *null compensation*), and the step may arrive after it (a *dangling action*). dtm's
-//! [barrier](crate::components::flexible::barrier) handles both. A failed compensation is retried forever. There is
+//! [barrier](crate::components::eventual::barrier) handles both. A failed compensation is retried forever. There is
 //! no isolation, so dirty reads and lost updates are possible. The countermeasures are commutative updates, a *semantic
 //! lock* (a flag on the row until the saga ends) and rereading the value before restoring it.
 //!

@@ -1,4 +1,4 @@
-//! The saga's properties: those of flexible transactions, and three of its own.
+//! The saga's properties: those of eventually consistent transactions, and three of its own.
 
 use super::client::Client;
 use super::message::Message;
@@ -52,7 +52,7 @@ pub static PROPERTIES: [Property; 12] = [
     eventual::intermediate::<SagaProbe>(),
 ];
 
-/// How the monitors of flexible transactions see this protocol.
+/// How the monitors of eventually consistent transactions see this protocol.
 pub struct SagaProbe;
 
 impl Probe for SagaProbe {
@@ -68,8 +68,8 @@ impl Probe for SagaProbe {
 
 /// A node's ID. Without an orchestrator the services follow the client.
 pub fn name(node: NodeId, orchestrated: bool) -> &'static str {
-    let place = if orchestrated || node.0 == 0 { node.index() } else { node.index() + 1 };
-    NAMES.get(place).copied().unwrap_or("?")
+    let index = if orchestrated || node.0 == 0 { node.index() } else { node.index() + 1 };
+    NAMES.get(index).copied().unwrap_or("?")
 }
 
 /// The steps and compensations that became durable in this event.

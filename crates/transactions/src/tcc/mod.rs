@@ -11,8 +11,8 @@
 //!
 //! **Failure modes.** Calls can be dropped, duplicated and reordered, so all three must be idempotent. A Cancel without
 //! a Try (*empty rollback*) must succeed and be recorded. A Try after its Cancel (*suspension*, 悬挂) must be rejected,
-//! or its reservation leaks. Seata's [fence](crate::components::flexible::fence) and dtm's
-//! [barrier](crate::components::flexible::barrier) handle all three with a row written in the business transaction.
+//! or its reservation leaks. Seata's [fence](crate::components::eventual::fence) and dtm's
+//! [barrier](crate::components::eventual::barrier) handle all three with a row written in the business transaction.
 //!
 //! **Limits.** Reservations are the only isolation: an order can be refused because of a reservation that is later
 //! cancelled. If a Confirm fails permanently, nothing undoes the other branches.

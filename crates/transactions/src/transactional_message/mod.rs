@@ -129,16 +129,16 @@ impl Definition for TransactionalMessage {
         let (Some((store, stock)), Some((receiver, payments)), Some((server, disk))) = (store, receiver, broker) else {
             return Vec::new();
         };
-        let sender_place =
+        let sending =
             ServiceNode { node: database, working: store.map(|store| store.volatile_state().tables()), stored: stock };
-        let receiver_place = ServiceNode {
+        let receiving = ServiceNode {
             node: receiver_node,
             working: receiver.map(|receiver| receiver.volatile_state().tables()),
             stored: payments,
         };
         let nodes = || (0..world.nodes().len() as u8).map(NodeId);
         let in_hands = |transaction| in_hands(world, nodes(), transaction);
-        let ledger = show::ledger(&settings.business(), &sender_place, &receiver_place, in_hands);
+        let ledger = show::ledger(&settings.business(), &sending, &receiving, in_hands);
         let log = server.map_or(disk, Server::log);
         let is_delivered = |offset| server.is_some_and(|server| server.is_delivered(offset));
         let node = settings.broker_node();

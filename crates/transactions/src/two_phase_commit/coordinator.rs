@@ -71,10 +71,10 @@ impl Coordinator {
             return;
         }
         self.answered_below = self.answered_below.max(answered_below);
-        let to_ask: Vec<NodeId> = self.participants().difference(&yes).copied().collect();
+        let recipients: Vec<NodeId> = self.participants().difference(&yes).copied().collect();
         self.open.insert(transaction, Stage::Collecting { yes, no: SortedSet::new() });
         let ended_below = self.ended_below();
-        for participant in to_ask {
+        for participant in recipients {
             turn.send(participant, Message::Prepare { transaction, order, ended_below });
         }
         turn.set(Timer::Votes(transaction), self.settings.vote_timeout);

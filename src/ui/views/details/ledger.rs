@@ -52,16 +52,16 @@ fn database(scene: &Scene, [ledger, number]: [usize; 2]) -> Option<&Database> {
     ledgers(scene).nth(ledger)?.databases.get(number)
 }
 
-fn table(ctx: &ViewContext, place: [usize; 2]) -> Html {
-    database(&ctx.scene, place).map(|database| draw_database(ctx, database)).unwrap_or_default()
+fn table(ctx: &ViewContext, index: [usize; 2]) -> Html {
+    database(&ctx.scene, index).map(|database| draw_database(ctx, database)).unwrap_or_default()
 }
 
 fn sum(scene: &Scene, [ledger, _]: [usize; 2]) -> Option<&ConservedSum> {
     ledgers(scene).nth(ledger)?.sum.as_ref()
 }
 
-fn sums(ctx: &ViewContext, place: [usize; 2]) -> Html {
-    sum(&ctx.scene, place).map(|sum| draw_sum(ctx, sum)).unwrap_or_default()
+fn sums(ctx: &ViewContext, index: [usize; 2]) -> Html {
+    sum(&ctx.scene, index).map(|sum| draw_sum(ctx, sum)).unwrap_or_default()
 }
 
 fn draw_database(ctx: &ViewContext, database: &Database) -> Html {

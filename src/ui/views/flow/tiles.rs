@@ -98,12 +98,12 @@ impl TileSet {
         let (low, high) = (from.max(-LEAD_PX), (from + TILE_PX).min(flow.end()));
         let flow = flow.from_origin(from);
         let drawn = [flow.draw_lasting(low, high), flow.draw_arrows(low, high), flow.draw_points(low, high)];
-        let (mut text, mut places) = (String::new(), Vec::new());
+        let (mut text, mut indices) = (String::new(), Vec::new());
         for (index, drawn) in drawn.iter().enumerate().filter(|(_, drawn)| !drawn.is_empty()) {
             self.write(&mut text, &flow, from, drawn);
-            places.push(index);
+            indices.push(index);
         }
-        let layers = places.into_iter().zip(self.parsed(&text)).collect();
+        let layers = indices.into_iter().zip(self.parsed(&text)).collect();
         self.tiles.insert(tile, Tile { layers, is_mounted: false, took_ms: now_ms() - start_ms });
     }
 
@@ -115,8 +115,8 @@ impl TileSet {
     pub fn mount(&mut self, tile: i64) {
         let Some(drawn) = self.tiles.get_mut(&tile) else { return };
         drawn.is_mounted = true;
-        for (place, element) in &drawn.layers {
-            append(&self.layers[*place], element);
+        for (index, element) in &drawn.layers {
+            append(&self.layers[*index], element);
         }
     }
 

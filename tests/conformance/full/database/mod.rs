@@ -1,11 +1,14 @@
-//! Differential tests of the language's `Database` against PostgreSQL at READ COMMITTED.
+//! Differential tests of the database models against PostgreSQL at READ COMMITTED. The language's `Database` runs every
+//! schedule, and each Rust component those whose statements it has.
 //!
 //! Two sessions take turns. Every result, the turn in which a blocked statement finishes, and the final table are
 //! compared.
 
-mod model;
+mod participant;
 mod postgres;
+mod program;
 mod schedule;
+mod store;
 
 use postgres::Postgres;
 use schedule::Outcome::{Changed, Done, Id, Raised, Row, Rows};
@@ -13,6 +16,8 @@ use schedule::Step::*;
 use schedule::{A, B, History, Outcome, Schedule, Step};
 
 const SCHEDULES: u64 = 100;
+/// For each Rust component.
+const SHARED_SCHEDULES: u64 = 30;
 
 /// A name, the steps, the turns whose statements block, and results that show the case is what its name says.
 type Case = (&'static str, Vec<(usize, Step)>, Vec<usize>, Vec<(usize, Outcome)>);
@@ -81,9 +86,14 @@ fn cases() -> Vec<Case> {
     ]
 }
 
-fn assert_conforms(name: &str, history: &History, rows: model::Rows) {
-    if let Some(difference) = model::difference(history, rows) {
-        panic!("{name}: the model differs from PostgreSQL: {difference}");
+fn assert_conforms(name: &str, history: &History, rows: program::Rows) {
+    if let Some(difference) = program::difference(history, rows) {
+        panic!("{name}: the language's database differs from PostgreSQL: {difference}");
+    }
+    for (component, replayed) in [("participant", participant::replay(history)), ("store", store::replay(history))] {
+        if let Some(replayed) = replayed {
+            assert_eq!(&replayed, history, "{name}: the {component} differs from PostgreSQL");
+        }
     }
 }
 
@@ -99,7 +109,7 @@ fn named_cases_match_postgresql() {
         for (turn, outcome) in outcomes {
             assert_eq!(history.turns[first + turn].outcome, outcome, "{name}, step {turn}");
         }
-        for rows in model::Rows::ALL {
+        for rows in program::Rows::ALL {
             assert_conforms(name, &history, rows);
         }
     }
@@ -111,7 +121,7 @@ fn random_schedules_match_postgresql() {
     let (mut waits, mut deadlocks) = (0, 0);
     for seed in 0..SCHEDULES {
         let history = postgres.run(&Schedule::random(seed));
-        assert_conforms(&format!("seed {seed}"), &history, model::Rows::ALL[seed as usize % 2]);
+        assert_conforms(&format!("seed {seed}"), &history, program::Rows::ALL[seed as usize % 2]);
         waits += (0..history.turns.len()).filter(|turn| history.has_waited(*turn)).count();
         deadlocks += history.turns.iter().filter(|turn| turn.outcome == Raised("Deadlock")).count();
     }
@@ -119,10 +129,36 @@ fn random_schedules_match_postgresql() {
 }
 
 #[test]
+fn row_locks_match_postgresql_in_both_implementations() {
+    let Some(mut postgres) = Postgres::start() else { return };
+    let mut waits = 0;
+    for seed in 0..SHARED_SCHEDULES {
+        let history = postgres.run(&Schedule::of_increments(seed));
+        assert!(participant::replay(&history).is_some(), "seed {seed} is left out");
+        assert_conforms(&format!("seed {seed}"), &history, program::Rows::Numbers);
+        waits += (0..history.turns.len()).filter(|turn| history.has_waited(*turn)).count();
+    }
+    assert!(waits >= 15, "too little contention: {waits} waits");
+}
+
+#[test]
+fn conditional_writes_match_postgresql_in_both_implementations() {
+    let Some(mut postgres) = Postgres::start() else { return };
+    let mut rollbacks = 0;
+    for seed in 0..SHARED_SCHEDULES {
+        let history = postgres.run(&Schedule::serial(seed));
+        assert!(store::replay(&history).is_some(), "seed {seed} is left out");
+        assert_conforms(&format!("seed {seed}"), &history, program::Rows::Numbers);
+        rollbacks += history.turns.iter().filter(|turn| turn.outcome == Raised("DuplicateKey")).count();
+    }
+    assert!(rollbacks >= 15, "too few conflicts: {rollbacks} rollbacks");
+}
+
+#[test]
 fn a_different_result_turn_or_table_is_noticed() {
     let turn = |session, finished| schedule::Executed { session, step: Get(1), finished, outcome: Row(Some(10)) };
     let history = History { before: vec![(1, 10)], turns: vec![turn(A, 0), turn(B, 1)], after: vec![(1, 10)] };
-    assert_conforms("two reads", &history, model::Rows::Numbers);
+    assert_conforms("two reads", &history, program::Rows::Numbers);
     let changes: [fn(&mut History); 3] = [
         |history| history.turns[1].outcome = Row(None),
         |history| history.turns[0].finished = 1,
@@ -131,6 +167,6 @@ fn a_different_result_turn_or_table_is_noticed() {
     for change in changes {
         let mut changed = history.clone();
         change(&mut changed);
-        assert!(model::difference(&changed, model::Rows::Numbers).is_some(), "{changed:?}");
+        assert!(program::difference(&changed, program::Rows::Numbers).is_some(), "{changed:?}");
     }
 }

@@ -51,7 +51,7 @@ pub struct Schedule {
 }
 
 /// A step that PostgreSQL has executed. Its index in the history is the turn in which it started.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Executed {
     pub session: usize,
     pub step: Step,
@@ -60,7 +60,7 @@ pub struct Executed {
     pub outcome: Outcome,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct History {
     pub before: Table,
     pub turns: Vec<Executed>,
@@ -90,14 +90,49 @@ impl Schedule {
             1 => scripts[B].push(single),
             _ => {}
         }
-        let mut steps = Vec::new();
-        while scripts.iter().any(|script| !script.is_empty()) {
-            let is_first = choices.below((scripts[A].len() + scripts[B].len()) as u64) < scripts[A].len() as u64;
-            let session = if is_first { A } else { B };
-            steps.push((session, scripts[session].remove(0)));
-        }
-        Schedule { table, steps }
+        Schedule { table, steps: interleave(scripts, choices) }
     }
+
+    /// Each session runs two transactions, which add to one row between two reads.
+    pub fn of_increments(seed: u64) -> Schedule {
+        let choices = &mut Choices::of(seed);
+        let mut transaction = || {
+            let (key, amount) = (choices.one_of(&[1, 1, 2]), choices.one_of(&[-1, 1, 5]));
+            let end = choices.one_of(&[Step::Commit, Step::Commit, Step::Rollback]);
+            [Step::Begin, Step::Get(1), Step::Add(key, amount, None), Step::Get(key), end]
+        };
+        let scripts = [A, B].map(|_| [transaction(), transaction()].concat());
+        Schedule { table: vec![(1, 1), (2, 2)], steps: interleave(scripts, choices) }
+    }
+
+    /// Single statements, and transactions of two writes, one after the other.
+    pub fn serial(seed: u64) -> Schedule {
+        let choices = &mut Choices::of(seed);
+        let mut steps = Vec::new();
+        for session in [A, B].repeat(4) {
+            let (key, value, old) = (choices.one_of(&[1, 2]), choices.one_of(&[1, 2, 3]), choices.one_of(&[1, 2]));
+            let script = match choices.below(8) {
+                0 => vec![Step::Get(key)],
+                1 => vec![Step::Scan(None)],
+                2 => vec![Step::InsertIfAbsent(key, value)],
+                3 | 4 => vec![Step::Update(key, value, Some(old))],
+                5 => vec![Step::Delete(key, None)],
+                _ => vec![Step::Begin, Step::Put(3, value), Step::Insert(key, value), Step::Commit],
+            };
+            steps.extend(script.into_iter().map(|step| (session, step)));
+        }
+        Schedule { table: vec![(1, 1)], steps }
+    }
+}
+
+fn interleave(mut scripts: [Vec<Step>; 2], choices: &mut Choices) -> Vec<(usize, Step)> {
+    let mut steps = Vec::new();
+    while scripts.iter().any(|script| !script.is_empty()) {
+        let is_first = choices.below((scripts[A].len() + scripts[B].len()) as u64) < scripts[A].len() as u64;
+        let session = if is_first { A } else { B };
+        steps.push((session, scripts[session].remove(0)));
+    }
+    steps
 }
 
 /// The values are few, so that conditions often hold.

@@ -14,7 +14,7 @@ impl Load {
             |id: &str, title, note, unit, shape, series| Chart { id: id.to_owned(), title, note, unit, shape, series };
         let each = |line: fn(&Provider) -> &Line| -> Vec<Series> {
             let provider =
-                |(place, provider)| named(self.settings.provider(place), &self.names, line(provider).points());
+                |(index, provider)| named(self.settings.provider(index), &self.names, line(provider).points());
             (0..).zip(&self.providers).map(provider).collect()
         };
         let measured = |name: Text, line| Series { name, node: None, points: self.window.points(line) };
@@ -106,15 +106,15 @@ impl Load {
             longest,
         ));
         let calls: Vec<u64> = self.providers.iter().map(|provider| provider.calls.value()).collect();
-        let called = (0..).zip(&calls).filter(|(_, calls)| **calls > 0).fold(0, |set, (place, _)| set | 1 << place);
+        let called = (0..).zip(&calls).filter(|(_, calls)| **calls > 0).fold(0, |set, (index, _)| set | 1 << index);
         figures.push(figure(
             "fairness".to_owned(),
             Text::new("Weighted fairness (Jain's index)", "公平性（按权重折算的 Jain 指数）"),
             Unit::Thousandths,
             self.fairness(&calls, called),
         ));
-        for (place, calls) in (0..).zip(calls) {
-            let (id, name) = (self.settings.name(place), self.names.display_name(self.settings.provider(place)));
+        for (index, calls) in (0..).zip(calls) {
+            let (id, name) = (self.settings.name(index), self.names.display_name(self.settings.provider(index)));
             figures.push(figure(
                 format!("requests-{id}"),
                 say!("Requests sent to {name}", "发往{name:#}的请求数"),

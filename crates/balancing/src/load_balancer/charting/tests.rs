@@ -56,7 +56,7 @@ fn in_flight_and_queue_charts_match_the_panel() {
 fn round_robin_is_fair_and_ip_hash_behind_a_nat_is_not() {
     let smooth = run("load-balancer-smooth");
     assert_eq!(
-        (0..3).map(|place| last(&chart(&smooth, "requests"), place)).max(),
+        (0..3).map(|position| last(&chart(&smooth, "requests"), position)).max(),
         Some(last(&chart(&smooth, "requests"), 0))
     );
     // Hashing by network, one of three providers gets everything.

@@ -49,7 +49,7 @@ impl Balancer for IpHash {
                 left = left.saturating_sub(weight);
                 inside
             };
-            let picked = fleet.places().find(within)?;
+            let picked = fleet.indices().find(within)?;
             if fleet.is_available(picked) {
                 return Some(picked);
             }

@@ -24,6 +24,6 @@ impl Balancer for RoundRobin {
 
 /// The first available provider at or after `start`, wrapping around.
 pub(super) fn next_available(fleet: &Fleet, start: Index) -> Option<Index> {
-    let rest = fleet.places().skip(usize::from(start));
-    rest.chain(fleet.places()).find(|index| fleet.is_available(*index))
+    let rest = fleet.indices().skip(usize::from(start));
+    rest.chain(fleet.indices()).find(|index| fleet.is_available(*index))
 }

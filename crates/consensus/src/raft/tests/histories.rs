@@ -40,7 +40,7 @@ fn a_stale_read_is_explained_by_the_write_that_it_missed() {
         ("Reader got 1 after Client had incremented to 2.", "客户端已将计数器加到 2，读客户端之后却读到旧值 1。")
     );
     let Explained::Not(not) = &history.explained else { unreachable!() };
-    let [wrong, other] = [not.operation, not.excluded_by[0]].map(|place| &history.operations[place as usize]);
+    let [wrong, other] = [not.operation, not.excluded_by[0]].map(|index| &history.operations[index as usize]);
     assert!(other.answered.unwrap() < wrong.called && other.changes && !wrong.changes);
 }
 

@@ -35,7 +35,7 @@ fn timeouts(topology: &Topology, seed: u64) -> Vec<Instant> {
 fn is_split(timeouts: &[Instant], servers: u32, latency: Span) -> bool {
     let first = *timeouts.iter().min().expect("a server");
     let votes_for_first = |(_, at): &(u32, &Instant)| **at == first || **at > first + latency;
-    let votes = (0..).zip(timeouts).filter(votes_for_first).fold(0, |votes, (place, _)| votes | 1 << place);
+    let votes = (0..).zip(timeouts).filter(votes_for_first).fold(0, |votes, (index, _)| votes | 1 << index);
     Voters::of((1 << servers) - 1).tally(votes, 0) != Tally::Won
 }
 

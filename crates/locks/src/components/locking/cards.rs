@@ -157,7 +157,7 @@ fn is_stale(context: &EventContext, node: NodeId, history: &History) -> bool {
         }
         _ => None,
     });
-    latest.is_some_and(|place| place > 0)
+    latest.is_some_and(|index| index > 0)
 }
 
 /// Whether the client that took a lock is running but no longer knows about it.

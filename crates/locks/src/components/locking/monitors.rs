@@ -49,20 +49,20 @@ impl Grants {
             self.count += 1;
             self.places.insert(*hold, self.count);
             let own = self.places.iter().filter(|(known, _)| known.client == hold.client);
-            let (kept, oldest) = own.fold((0, self.count), |(kept, oldest), (_, place)| (kept + 1, oldest.min(*place)));
+            let (kept, oldest) = own.fold((0, self.count), |(kept, oldest), (_, index)| (kept + 1, oldest.min(*index)));
             if kept > Self::KEPT_MAX {
-                self.places.retain(|_, place| *place != oldest);
+                self.places.retain(|_, index| *index != oldest);
             }
         }
     }
 
     /// Records a write. Returns the later holder that it overwrites, if any.
     fn write(&mut self, hold: Hold) -> Option<Hold> {
-        let place = *self.places.get(&hold)?;
+        let index = *self.places.get(&hold)?;
         match self.newest {
-            Some((newest, later)) if place < newest => Some(later),
+            Some((newest, later)) if index < newest => Some(later),
             _ => {
-                self.newest = Some((place, hold));
+                self.newest = Some((index, hold));
                 None
             }
         }

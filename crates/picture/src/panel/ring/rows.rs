@@ -15,10 +15,10 @@ pub(super) fn draw(canvas: &mut Canvas, area: Area, Placed { ring, placement, ..
     let (left, has_dots) = (area.x + 10.0 + NAME_PX, placement.now.len() <= KEYS_MAX);
     let room = area.x + area.width - left - if has_dots { 4.0 } else { COUNT_PX };
     let step = (room / most).min(pitch).min(2.0 * KEY_RADIUS_PX + 3.0);
-    for ((owner, share), place) in ring.owners.iter().zip(&placement.shares).zip(0u16..) {
-        let y = top + (f64::from(place) + 0.5) * pitch;
+    for ((owner, share), index) in ring.owners.iter().zip(&placement.shares).zip(0u16..) {
+        let y = top + (f64::from(index) + 0.5) * pitch;
         canvas.say(Style { class: "tiny", ..MUTED }, (area.x + 10.0, y + 4.0), &canvas.name(owner.node), NAME_PX - 4.0);
-        let keys = (0..).zip(&placement.now).filter(|(_, owner)| **owner == Some(place)).map(|(key, _)| key);
+        let keys = (0..).zip(&placement.now).filter(|(_, owner)| **owner == Some(index)).map(|(key, _)| key);
         let holding = holding(owner, share.keys);
         if has_dots && share.keys > 0 {
             canvas.description.push(holding.in_language(canvas.language).to_owned());
@@ -32,7 +32,7 @@ pub(super) fn draw(canvas: &mut Canvas, area: Area, Placed { ring, placement, ..
         let (width, height) = (room * f64::from(share.keys) / most, (pitch - 4.0).clamp(1.0, 16.0));
         let bar = Area { x: left, y: y - height / 2.0, width, height };
         svg::rect(&mut canvas.svg, "track", bar, 2.0);
-        svg::rect(&mut canvas.svg, &colour(place.into()), Area { width: room * moved / most, ..bar }, 2.0);
+        svg::rect(&mut canvas.svg, &colour(index.into()), Area { width: room * moved / most, ..bar }, 2.0);
         canvas.say(MUTED, (left + width + 4.0, y + 4.0), &holding, COUNT_PX - 6.0);
     }
 }

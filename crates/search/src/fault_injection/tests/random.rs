@@ -21,8 +21,8 @@ fn anchors(run: &Run) -> Vec<Anchor> {
 
 /// A fault of this kind at a random point in the run.
 fn random_fault(kind: FaultKind, run: &Run, name: &[u64]) -> Fault {
-    let moments = anchors(run);
-    let anchor = moments[random_index("moment", name, moments.len())];
+    let named = anchors(run);
+    let anchor = named[random_index("moment", name, named.len())];
     let sides = [InjectionPoint::Before(anchor), InjectionPoint::After(anchor)];
     let instants = run.trace.events.iter().map(|step| run.trace.steps[*step as usize].at).collect::<Vec<_>>();
     let after = |what| {

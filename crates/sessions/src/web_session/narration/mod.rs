@@ -158,7 +158,7 @@ impl Event<'_> {
         match message {
             Message::Ask(request) if self.server().is_some() => self.request_at_server(request),
             Message::Ask(request) => Some(self.routed(request)),
-            Message::Answer(response) if self.settings.place(from).is_some() => Some(match response.page {
+            Message::Answer(response) if self.settings.server_index(from).is_some() => Some(match response.page {
                 Page::Error => {
                     say!("{here} forwards the error page from {sender}", "{here:#}转发{sender:#}返回的错误页")
                 }
@@ -268,7 +268,7 @@ impl Event<'_> {
         };
         let (server, route) = (self.context.display_name(to), self.settings.route(http_request.cookie.as_ref()));
         match self.settings.routing {
-            Routing::Cookie if route.is_some() && route == self.settings.place(to) => {
+            Routing::Cookie if route.is_some() && route == self.settings.server_index(to) => {
                 say!(
                     "{here} routes {request} to {server} based on its cookie",
                     "{here:#}按 Cookie 把{request:#}转发给{server:#}"

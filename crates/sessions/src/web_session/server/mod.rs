@@ -207,7 +207,7 @@ impl Server {
     fn start_joining(&mut self, turn: &mut Turn) {
         let me = turn.me();
         if self.settings.replicates() {
-            let all = self.settings.places().map(|place| self.settings.server(place));
+            let all = self.settings.server_indices().map(|index| self.settings.server(index));
             self.awaits = all.filter(|server| *server != me).collect();
             for peer in self.awaits.iter() {
                 turn.send_connected(*peer, Message::Peer(Peer::Transfer));
@@ -247,13 +247,13 @@ impl Role for Server {
     type Setup = (Settings, u8);
 
     /// The configured servers start in the pool. A later start is a restart, so the server has to rejoin.
-    fn start((settings, place): &(Settings, u8), turn: &mut Turn) -> Self {
+    fn start((settings, index): &(Settings, u8), turn: &mut Turn) -> Self {
         let is_restart = turn.now() > LocalTime::default();
-        let is_member = !is_restart && *place < settings.servers;
-        let others = (0..settings.servers).filter(|other| other != place && is_member);
+        let is_member = !is_restart && *index < settings.servers;
+        let others = (0..settings.servers).filter(|other| other != index && is_member);
         let mut server = Server {
             settings: *settings,
-            place: *place,
+            place: *index,
             sessions: SortedMap::new(),
             located: SortedMap::new(),
             peers: others.map(|other| settings.server(other)).collect(),
@@ -287,7 +287,7 @@ impl Role for Server {
     }
 
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn) {
-        if self.settings.place(peer).is_some() {
+        if self.settings.server_index(peer).is_some() {
             self.on_peer_failure(peer, turn);
         }
     }

@@ -13,7 +13,7 @@ use faultline_sim::sorted::SortedMap;
 use serde::Serialize;
 
 #[doc(hidden)]
-pub use crate::deprecated::flexible_barrier::*;
+pub use crate::deprecated::eventual_barrier::*;
 
 /// A row of the barrier table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

@@ -1,6 +1,6 @@
-//! Shared code for flexible transactions: business data, fence and barrier tables, and properties.
+//! Shared code for eventually consistent transactions: business data, fence and barrier tables, and properties.
 //!
-//! A *flexible* (eventually consistent) transaction is a sequence of local transactions at different services.
+//! An *eventually consistent* (or flexible) transaction is a sequence of local transactions at different services.
 //! Intermediate states are visible; the guarantee is that eventually all are applied or all are undone. Properties are
 //! checked against the services' durable [books](books::Books), never against messages.
 //!
@@ -21,7 +21,7 @@ pub use monitors::Reader;
 pub use service_rows::{Levels, Operation, Posting, ServiceRows, Written};
 
 #[doc(hidden)]
-pub use crate::deprecated::flexible_books::*;
+pub use crate::deprecated::eventual_service_rows::*;
 
 use super::business::Business;
 use super::database::{Schema, Transaction};

@@ -13,7 +13,7 @@ pub trait Watch<P: Probe>: Clone + Default + Serialize + Send + Sync + 'static {
     fn check(&mut self, view: &View, postings: &[Posting]) -> MonitorOutput;
 }
 
-/// A cursor into each node's books. It is no part of the monitor's identity, which reflects what was read.
+/// A cursor into each node's rows. It is no part of the monitor's identity, which reflects what was read.
 #[derive(Clone, Default, Serialize)]
 pub struct Reader(#[serde(serialize_with = "bookkeeping::value")] SortedMap<NodeId, u32>);
 
@@ -59,7 +59,7 @@ impl NetEffect {
     }
 }
 
-/// The nodes that keep books.
+/// The nodes that keep service rows.
 fn services<'a, P: Probe>(view: &'a View) -> impl Iterator<Item = NodeId> + use<'a, P> {
     view.nodes().filter(|node| P::books(view, *node).is_some())
 }

@@ -1,4 +1,4 @@
-//! Settings shared by flexible transactions, so that the protocols run with the same load and timeouts.
+//! Settings shared by eventually consistent transactions, so that the protocols run with the same load and timeouts.
 
 use crate::components::atomic_commitment::{
     PARTICIPANTS_MAX,

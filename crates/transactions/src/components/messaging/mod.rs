@@ -6,7 +6,7 @@
 //! the receiver applies only committed orders, that no committed order's message is lost, and that both services
 //! eventually apply every order unless the receiver refuses it.
 //!
-//! Properties of every flexible transaction are in [`eventual`](super::eventual). A
+//! Properties of every eventually consistent transaction are in [`eventual`]. A
 //! protocol implements both [`Probe`]s and lists the properties. Sources: C. Richardson, *Microservices Patterns*,
 //! 2018, §3.3; P. Helland, *Life beyond Distributed Transactions*, 2007.
 

@@ -1,11 +1,8 @@
 //! Link tests on the real catalogue: round trips of random scenarios, the corpus of released links, and the examples in
 //! `docs/links.md`.
 
-#[path = "support/lease.rs"]
-mod lease;
-#[path = "support/wild.rs"]
-mod wild;
-
+use crate::lease;
+use crate::wild::{LIMITS, Picks, any_picks, any_scenario, cases, with_faults};
 use faultline::protocols::{CATALOGUE, Protocol};
 use faultline::scenario::Scenario;
 use faultline::scenario::catalogue::Catalogue;
@@ -14,10 +11,10 @@ use faultline::scenario::notation::{Notation, is_fault_key};
 use faultline::scenario::run::Run;
 use faultline::scenario::talk::{self, Talk};
 use proptest::prelude::*;
+use std::collections::HashMap;
 use std::fs;
 use std::path::PathBuf;
 use std::sync::LazyLock;
-use wild::{LIMITS, Picks, any_picks, any_scenario, cases, with_faults};
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
@@ -162,42 +159,65 @@ fn corpus_path() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/corpus/links.txt")
 }
 
-/// The corpus holds released links, which must open forever, as one `link digest` per line. `FAULTLINE_BLESS=1` adds
-/// new catalogue scenarios and never removes a line. If a link of the current model no longer matches its digest, the
-/// behaviour has changed: bump the model version instead of editing the digest.
+/// A line of the corpus: a released link, its digest, and its digest under the current model if that is a later one.
+struct Released {
+    link: String,
+    digest: String,
+    current_digest: Option<String>,
+}
+
+impl Released {
+    fn parse(line: &str) -> Released {
+        let mut fields = line.split(' ').map(str::to_owned);
+        let (link, digest) = (fields.next().unwrap_or_default(), fields.next().unwrap_or_default());
+        Released { link, digest, current_digest: fields.next() }
+    }
+
+    fn line(&self) -> String {
+        let current = self.current_digest.as_ref().map_or_else(String::new, |digest| format!(" {digest}"));
+        format!("{} {}{current}\n", self.link, self.digest)
+    }
+}
+
+/// The corpus holds released links, which must open forever. If one no longer matches its digest, the behaviour has changed:
+/// bump the model version instead of editing the digest. `FAULTLINE_BLESS=1` adds new scenarios and records how the links of
+/// earlier models replay; it never removes a line.
 #[test]
 fn every_link_of_the_corpus_opens_and_replays() {
-    let path = corpus_path();
-    let mut corpus = fs::read_to_string(&path).unwrap_or_default();
-    if faultline_testkit::is_blessing() {
-        for listed in KNOWN.scenarios() {
-            let run = Run::of(listed.scenario());
-            for link in [Link::of_scenario(listed), Link::of(listed.scenario())] {
-                let text = link.sharing(&run, None).to_string();
-                if !corpus.lines().any(|line| line.split(' ').next() == Some(&text)) {
-                    corpus.push_str(&format!("{text} {}\n", run.digest));
-                }
+    let is_blessing = faultline_testkit::is_blessing();
+    let mut corpus: Vec<Released> = fs::read_to_string(corpus_path()).unwrap().lines().map(Released::parse).collect();
+    for (listed, run) in crate::runs().iter().filter(|_| is_blessing) {
+        for link in [Link::of_scenario(*listed), Link::of(listed.scenario())] {
+            let link = link.sharing(run, None).to_string();
+            if corpus.iter().all(|released| released.link != link) {
+                corpus.push(Released { link, digest: run.digest.to_string(), current_digest: None });
             }
         }
-        fs::write(&path, &corpus).unwrap();
     }
+    // Most links are the catalogue's own scenarios, which have been simulated already.
+    let key = |scenario: &Scenario| Link::of(scenario.clone()).to_string();
+    let mut digests: HashMap<_, _> = crate::runs().iter().map(|(_, run)| (key(&run.scenario), run.digest)).collect();
     let mut failures = Vec::new();
-    for line in corpus.lines() {
-        let (text, digest) = line.split_once(' ').unwrap_or((line, ""));
-        match Link::read(text, KNOWN) {
-            Err(error) => failures.push(format!("{text}: {}", error.sentence())),
-            Ok(link) if link.warning().is_some() => {}
-            Ok(link) => {
-                let now = Run::of(link.scenario).digest.to_string();
-                if now != digest {
-                    failures.push(format!("{text}: {now} instead of {digest}"));
-                }
-            }
+    for Released { link: text, digest, current_digest } in &mut corpus {
+        let link = Link::read(text, KNOWN).unwrap_or_else(|error| panic!("{text}: {}", error.sentence()));
+        let is_outdated = link.scenario.version != link.scenario.protocol.version();
+        assert_eq!(link.warning().is_some(), is_outdated, "{text}: {:?}", link.warning());
+        let now = digests.entry(key(&link.scenario)).or_insert_with(|| Run::of(link.scenario).digest).to_string();
+        if is_outdated && is_blessing {
+            *current_digest = Some(now.clone());
+        }
+        let expected = if is_outdated { current_digest.as_ref() } else { Some(&*digest) };
+        if expected != Some(&now) {
+            failures
+                .push(format!("{text}: {now} instead of {}", expected.map_or("no recorded digest", String::as_str)));
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
-    let missing = KNOWN.scenarios().filter(|listed| !corpus.contains(&format!("1/{}?", listed.entry.id)));
-    let missing: Vec<&str> = missing.map(|listed| listed.entry.id).collect();
+    if is_blessing {
+        fs::write(corpus_path(), corpus.iter().map(Released::line).collect::<String>()).unwrap();
+    }
+    let is_missing = |id: &&str| !corpus.iter().any(|released| released.link.starts_with(&format!("1/{id}?")));
+    let missing: Vec<&str> = KNOWN.scenarios().map(|listed| listed.entry.id).filter(is_missing).collect();
     assert!(missing.is_empty(), "FAULTLINE_BLESS=1 adds {}", missing.join(", "));
 }
 

@@ -74,7 +74,7 @@ fn the_front_page_counts_the_catalogue() {
 
 #[test]
 fn every_subject_names_a_stock_picture() {
-    let pictures = include_str!("../static/topics.css");
+    let pictures = include_str!("../../static/topics.css");
     for (_, subject) in numbered() {
         let selector = format!("[data-picture=\"{}\"]", subject.picture);
         assert!(pictures.contains(&selector), "{}: static/topics.css has no {selector}", subject.name);

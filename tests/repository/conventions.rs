@@ -147,30 +147,3 @@ fn files_stay_short() {
         assert!(lines <= LINES_MAX, "{path} has {lines} lines: split it by concern");
     }
 }
-
-#[test]
-fn no_machine_specific_path_is_in_the_repository() {
-    let endings = [".rs", ".toml", ".md", ".html", ".css", ".js", ".mjs", ".json"];
-    let all =
-        ["src", "crates", "tests", "static", "xtask", "docs"].into_iter().flat_map(|folder| files(folder, &endings));
-    for (path, text) in all {
-        for machine in ["/home/", "/Users/", "/root/", concat!("/wo", "rk/"), "C:\\"] {
-            let itself = path == "tests/conventions.rs";
-            assert!(itself || !text.contains(machine), "{path} names {machine}");
-        }
-    }
-}
-
-/// Citations must point to the list of references, where readers can open them.
-#[test]
-fn no_text_cites_a_sheet_or_the_notes() {
-    let all = ["src", "crates", "tests", "docs"]
-        .into_iter()
-        .flat_map(|folder| files(folder, &[".rs", ".toml", ".md", ".mjs", ".txt"]));
-    for (path, text) in all.filter(|(path, _)| path != "tests/conventions.rs") {
-        let text = text.to_lowercase();
-        for cited in ["sheet §", "sheet section", "the sheet's", "the notes", "笔记里", "笔记中", "讲义"] {
-            assert!(!text.contains(cited), "{path} cites “{cited}”");
-        }
-    }
-}

@@ -112,7 +112,7 @@ pub fn words(command: &Command) -> Vec<String> {
 }
 
 /// The tolerance for a remaining TTL, in milliseconds: response latency plus rounding.
-const TTL_TOLERANCE_MS: i64 = 60;
+pub const TTL_TOLERANCE_MS: i64 = 60;
 
 /// Whether the real response matches the model's.
 pub fn matches_model(command: &Command, reply: &Reply, response: &Response) -> bool {

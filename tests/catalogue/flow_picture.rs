@@ -9,6 +9,7 @@ use faultline::picture::flow::{Flow, FlowLayout, Layout, Orientation, Target, ca
 use faultline::picture::svg::{ColourScheme, TOKENS, View, write};
 use faultline::picture::{Axis, Scale};
 use faultline::protocols::Value;
+use faultline::scenario::Scenario;
 use faultline::scenario::catalogue::{Catalogue, Listed};
 use faultline::scenario::link::Link;
 use faultline::scenario::run::Run;
@@ -29,32 +30,35 @@ fn catalogue() -> Catalogue {
     Catalogue(faultline::protocols::CATALOGUE)
 }
 
-static PICTURES: LazyLock<Vec<(Listed, Picture)>> = LazyLock::new(|| {
-    catalogue().scenarios().map(|listed| (listed, Picture::of_run(Run::of(listed.scenario())))).collect()
-});
+static PICTURES: LazyLock<Vec<(Listed, Picture)>> =
+    LazyLock::new(|| crate::runs().iter().map(|(listed, run)| (*listed, Picture::of_run(run))).collect());
 
 struct Picture {
-    run: Run,
+    run: &'static Run,
     axis: Axis,
     flow: Flow,
 }
 
 impl Picture {
-    fn of_run(run: Run) -> Picture {
-        let axis = Axis::of(&run, Scale::Folded);
-        let flow = Flow::of(&run, &axis);
+    fn of_run(run: &'static Run) -> Picture {
+        let axis = Axis::of(run, Scale::Folded);
+        let flow = Flow::of(run, &axis);
         Picture { run, axis, flow }
     }
 
+    fn of_scenario(scenario: Scenario) -> Picture {
+        Picture::of_run(Box::leak(Box::new(Run::of(scenario))))
+    }
+
     fn of(id: &str) -> Picture {
-        Picture::of_run(Run::of(catalogue().find(id).expect("the catalogue has it").scenario()))
+        Picture::of_scenario(catalogue().find(id).expect("the catalogue has it").scenario())
     }
 
     fn layout(&self, (orientation, width, height): (Orientation, f64, f64)) -> Layout {
         Layout::fit(&self.run, &self.axis, &self.flow, orientation, (width, height), 1.0)
     }
 
-    fn flow(&self, screen: (Orientation, f64, f64), language: Language) -> (FlowLayout<'_>, Camera) {
+    fn flow_layout(&self, screen: (Orientation, f64, f64), language: Language) -> (FlowLayout<'_>, Camera) {
         let Layout { geometry, camera, .. } = self.layout(screen);
         (FlowLayout { run: &self.run, axis: &self.axis, flow: &self.flow, geometry, language }, camera)
     }
@@ -78,7 +82,7 @@ fn in_the_resting_frame_no_label_overlaps_or_is_cut_and_a_failure_has_its_note()
         let (id, story) = (listed.entry.id, picture.run.story());
         for (screen, language) in VIEWPORTS.into_iter().flat_map(|screen| LANGUAGES.map(|language| (screen, language)))
         {
-            let (flow, camera) = picture.flow(screen, language);
+            let (flow, camera) = picture.flow_layout(screen, language);
             let start = camera.start(picture.px(story.decisive));
             let end = start + camera.view;
             assert!((start..end).contains(&picture.px(story.decisive)), "{id}, {screen:?}");
@@ -114,7 +118,8 @@ fn every_node_has_a_name_and_a_status_and_shows_its_data() {
         let names: BTreeSet<_> = nodes().map(|node| run.topology.display_name(node).en).collect();
         assert_eq!(names.len(), scene.cards.len(), "{id}: {names:?}");
         for screen in VIEWPORTS {
-            let drawn = cards::draw(&picture.flow(screen, Language::English).0, picture.layout(screen).cards, &scene);
+            let drawn =
+                cards::draw(&picture.flow_layout(screen, Language::English).0, picture.layout(screen).cards, &scene);
             for ((node, card), svg) in run.topology.nodes.iter().zip(&scene.cards).zip(drawn) {
                 let has = |class: &str| svg.contains(&format!("class=\"{class}"));
                 assert!(has("name") && has("status"), "{id}, {screen:?}: {svg}");
@@ -145,7 +150,7 @@ fn every_fault_before_the_decisive_event_is_in_the_resting_frame_or_in_its_recap
         for (listed, picture) in &*PICTURES {
             let (id, story, layout) = (listed.entry.id, picture.run.story(), picture.layout(screen));
             let (flow, start) =
-                (picture.flow(screen, Language::English).0, layout.camera.start(picture.px(story.decisive)));
+                (picture.flow_layout(screen, Language::English).0, layout.camera.start(picture.px(story.decisive)));
             let recap = Recap::of(&layout, &flow, start, story.decisive);
             for (event, fault) in story.faults.iter().filter(|(event, _)| *event <= story.decisive) {
                 assert!(picture.px(*event) >= recap.labels_from || recap.faults.contains(fault), "{id}, {screen:?}");
@@ -158,14 +163,14 @@ fn every_fault_before_the_decisive_event_is_in_the_resting_frame_or_in_its_recap
     }
     let picture = Picture::of("redis-lock-pause");
     let (layout, last) = (picture.layout(PHONE), picture.run.len() - 1);
-    let recap = Recap::of(&layout, &picture.flow(PHONE, Language::English).0, picture.px(last), last);
+    let recap = Recap::of(&layout, &picture.flow_layout(PHONE, Language::English).0, picture.px(last), last);
     assert!(recap.svg.contains("Earlier: Paused for 40 s (Client 1) · TTL expires"), "{}", recap.svg);
 }
 
 #[test]
 fn labels_show_the_state_and_messages_behind_a_stale_write() {
     let picture = Picture::of("redis-lock-pause");
-    let (flow, camera) = picture.flow(DESKTOP, Language::English);
+    let (flow, camera) = picture.flow_layout(DESKTOP, Language::English);
     let story = picture.run.story();
     let start = camera.start(picture.px(story.decisive));
     let labels = flow.still_labels(story.decisive, (start, start + camera.view));
@@ -197,7 +202,7 @@ fn within(area: &Area, canvas: &Area) -> bool {
 fn ruler_labels_do_not_overlap() {
     for (listed, picture) in &*PICTURES {
         for screen in VIEWPORTS {
-            let (flow, _) = picture.flow(screen, Language::SimplifiedChinese);
+            let (flow, _) = picture.flow_layout(screen, Language::SimplifiedChinese);
             for page in 0..flow.pages() {
                 for pair in flow.ruler(page).windows(2) {
                     let apart = pair[1].along - pair[0].along;
@@ -217,8 +222,8 @@ fn ruler_labels_do_not_overlap() {
 #[test]
 fn consecutive_ruler_labels_differ() {
     let long = Link::read("1/2pc?orders=800&at-once=32&rows=64&until=100000s", catalogue()).expect("it is a link");
-    let picture = Picture::of_run(Run::of(long.scenario));
-    let (flow, _) = picture.flow(DESKTOP, Language::English);
+    let picture = Picture::of_scenario(long.scenario);
+    let (flow, _) = picture.flow_layout(DESKTOP, Language::English);
     assert!(flow.pages() > 10, "the edges of pages are what matters");
     let ticks: Vec<_> = (0..flow.pages()).flat_map(|page| flow.ruler(page)).collect();
     let instants: Vec<_> = ticks.iter().filter(|tick| tick.stroke.is_some()).map(|tick| &tick.text).collect();
@@ -286,7 +291,7 @@ fn a_fault_moves_nothing_before_it() {
     let at = before.run.trace.event(middle).at;
     let mut scenario = catalogue().find("2pc-all-yes").expect("it is there").scenario();
     scenario.faults.push(Fault::Crash { node: NodeId(1), place: InjectionPoint::At(at) });
-    let after = Picture::of_run(Run::of(scenario));
+    let after = Picture::of_scenario(scenario);
     for event in 0..middle {
         assert_eq!(before.px(event), after.px(event), "event {event}");
     }
@@ -307,13 +312,13 @@ fn several_runs_share_one_axis() {
 #[test]
 fn exported_svg_has_every_message_and_the_theme_colours() {
     let picture = Picture::of("2pc-all-yes");
-    let (flow, _) = picture.flow(DESKTOP, Language::English);
+    let (flow, _) = picture.flow_layout(DESKTOP, Language::English);
     let text = write(&flow, &View::whole(&flow, ColourScheme::Both));
     let named = text.split("data-message=\"").skip(1).filter_map(|rest| rest.split('"').next());
     let mut named: Vec<usize> = named.flat_map(str::split_whitespace).map(|index| index.parse().unwrap()).collect();
     named.sort_unstable();
     assert_eq!(named, (0..picture.run.trace.messages.len()).collect::<Vec<_>>(), "each message once");
-    let page = include_str!("../static/faultline.css");
+    let page = include_str!("../../static/faultline.css");
     for (name, light, dark) in TOKENS {
         assert!(page.contains(&format!("--{name}: light-dark({light}, {dark});")), "{name}");
     }
@@ -326,9 +331,9 @@ fn drawing_a_long_run_costs_only_what_is_visible() {
     let mut scenario = catalogue().find("2pc-rush").expect("it is there").scenario();
     scenario.values.set("orders", Value::Number(800));
     scenario.until = Span::seconds(10_000);
-    let picture = Picture::of_run(Run::of(scenario));
+    let picture = Picture::of_scenario(scenario);
     assert!(!picture.run.story().is_detailed, "{} events", picture.run.len());
-    let (flow, camera) = picture.flow(DESKTOP, Language::English);
+    let (flow, camera) = picture.flow_layout(DESKTOP, Language::English);
     let trace = &picture.run.trace;
     for part in 0..40 {
         let playhead = picture.flow.length() * f64::from(part) / 40.0;

@@ -44,8 +44,8 @@ fn fails_after_a_fault(run: &Run) -> bool {
     story.note.is_some() && story.faults.first().is_some_and(|(event, _)| *event <= story.decisive)
 }
 
-static FAILURES: LazyLock<Vec<(&str, Run)>> = LazyLock::new(|| {
-    let runs = catalogue().scenarios().map(|listed| (listed.entry.id, Run::of(listed.scenario())));
+static FAILURES: LazyLock<Vec<(&str, &Run)>> = LazyLock::new(|| {
+    let runs = crate::runs().iter().map(|(listed, run)| (listed.entry.id, run));
     runs.filter(|(_, run)| fails_after_a_fault(run)).collect()
 });
 

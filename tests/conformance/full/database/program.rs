@@ -1,10 +1,7 @@
 //! A history as a program, whose property says that the model gives the same results in the same turns.
 
-use super::schedule::{A, B, History, Outcome, Step, Table};
-use faultline::check::Verdict;
-use faultline::scenario::notation::Notation;
-use faultline::scenario::run::Run;
-use faultline::scenario::{Scenario, program};
+use super::schedule::{A, B, Executed, History, Outcome, Step, Table};
+use crate::full::program::failure;
 
 /// Longer than the second after which the model checks for a deadlock.
 const TURN_SECONDS: usize = 2;
@@ -166,17 +163,9 @@ fn source(history: &History, rows: Rows) -> String {
 /// How the model differs from a history, if it does.
 pub fn difference(history: &History, rows: Rows) -> Option<String> {
     let source = source(history, rows);
-    let protocol = program::compile(&source)
-        .unwrap_or_else(|error| panic!("line {}: {}\n{source}", error.at.line, error.message.en));
-    let mut scenario = Scenario::of(protocol);
-    let topology = protocol.topology(&scenario.values);
-    for (turn, executed) in history.turns.iter().enumerate().filter(|(_, turn)| turn.step == Step::Disconnect) {
-        let crash = format!("crash={}@{}ms", CLIENTS[executed.session], turn * TURN_SECONDS * 1_000 + 100);
-        scenario.faults.push(Notation::new(protocol, &topology).fault(&crash).expect("a fault"));
-    }
-    let run = Run::of(scenario);
-    assert!(run.verdicts.iter().any(|checked| checked.property.id == "conforms"));
-    // In reverse, because a run-time error explains a wrong result.
-    let failed = run.verdicts.iter().rev().find(|checked| checked.verdict != Verdict::Holds)?;
-    Some(format!("{:?}\n{source}", failed.verdict))
+    let disconnects = history.turns.iter().enumerate().filter(|(_, turn)| turn.step == Step::Disconnect);
+    let crash = |(turn, executed): (usize, &Executed)| {
+        format!("crash={}@{}ms", CLIENTS[executed.session], turn * TURN_SECONDS * 1_000 + 100)
+    };
+    failure(&source, &disconnects.map(crash).collect::<Vec<_>>())
 }

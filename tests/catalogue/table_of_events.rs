@@ -13,8 +13,8 @@ const EVENTS_MAX: EventIndex = 3_000;
 const LANGUAGES: [Language; 2] = [Language::English, Language::SimplifiedChinese];
 
 /// Every scenario's run, with its id.
-fn runs() -> impl Iterator<Item = (&'static str, Run)> {
-    let all = Catalogue(CATALOGUE).scenarios().map(|listed| (listed.entry.id, Run::of(listed.scenario())));
+fn runs() -> impl Iterator<Item = (&'static str, &'static Run)> {
+    let all = crate::runs().iter().map(|(listed, run)| (listed.entry.id, run));
     all.filter(|(_, run)| run.len() <= EVENTS_MAX)
 }
 

@@ -137,8 +137,8 @@ mod full {
     #[test]
     fn queues_rings_and_shards_are_whole_and_legible_in_the_resting_frame() {
         let mut found = Vec::new();
-        for listed in KNOWN.scenarios() {
-            let defects = defects(&Run::of(listed.scenario()));
+        for (listed, run) in crate::runs() {
+            let defects = defects(run);
             found.extend(defects.into_iter().map(|defect| format!("{}: {defect}", listed.entry.id)));
         }
         assert!(found.is_empty(), "{}", found.join("\n"));

@@ -1,8 +1,5 @@
 //! The checks that need the whole catalogue. Those of single protocols run in their family's crate.
 
-#[path = "support/product_values.rs"]
-mod product_values;
-
 use faultline::protocols::entry::Change;
 use faultline::protocols::{CATALOGUE, ParameterKind, Value};
 use faultline::scenario::catalogue::Catalogue;
@@ -11,7 +8,7 @@ use faultline::scenario::run::Run;
 use faultline::sim::trace::StepKind;
 use faultline::text::Text;
 use faultline_testkit::is_blessing;
-use faultline_testkit::registry::{declarations, traces};
+use faultline_testkit::registry::{declarations, golden};
 use std::collections::BTreeMap;
 use std::fs;
 
@@ -46,7 +43,7 @@ fn suggested_protocols_exist() {
 
 #[test]
 fn every_golden_trace_has_a_scenario() {
-    for file in fs::read_dir(traces::golden_folder()).unwrap() {
+    for file in fs::read_dir(golden::folder()).unwrap() {
         let path = file.unwrap().path();
         if KNOWN.find(&path.file_stem().unwrap().to_string_lossy()).is_none() {
             assert!(is_blessing(), "{}: no such scenario; FAULTLINE_BLESS=1 removes it", path.display());
@@ -79,7 +76,7 @@ mod full {
     #[test]
     fn a_setting_that_does_not_apply_changes_nothing() {
         let (mut checked, mut wrong) = (0, Vec::new());
-        for listed in KNOWN.scenarios() {
+        for (listed, run) in crate::runs() {
             let (protocol, scenario) = (listed.protocol, listed.scenario());
             let mut changed = scenario.clone();
             for parameter in protocol.parameters().iter().filter(|known| !protocol.applies(&scenario.values, known.key))
@@ -96,7 +93,7 @@ mod full {
             }
             if changed != scenario {
                 checked += 1;
-                if Run::of(changed.clone()).digest != Run::of(scenario).digest {
+                if Run::of(changed.clone()).digest != run.digest {
                     wrong.push(format!("{}: {}", listed.entry.id, Link::of(changed)));
                 }
             }

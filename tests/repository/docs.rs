@@ -162,7 +162,7 @@ fn commands_are_accepted_by_the_parser() {
 const INDEX_INTRODUCTION: &str = "\
 # Protocols
 
-<!-- Generated from the catalogue: FAULTLINE_BLESS=1 cargo test --test docs -->
+<!-- Generated from the catalogue: FAULTLINE_BLESS=1 cargo test --test repository docs -->
 
 Each protocol is a model, and a verdict says nothing about what the model leaves out. Its link opens it with default
 settings and no faults. `faultline describe <protocol>` lists its parameters, faults and properties, and

@@ -135,12 +135,14 @@ fn broken_rules(listed: &Listed, change: &Change, before: &Run, after: &Run) -> 
 }
 
 fn short_runs() -> impl Iterator<Item = &'static (Listed, Run)> {
-    faultline_testkit::runs(KNOWN).iter().filter(|(_, run)| run.len() <= EVENTS_MAX)
+    crate::runs().iter().filter(|(_, run)| run.len() <= EVENTS_MAX)
 }
 
+/// `tried_min` is the number of cases in the catalogue, which only grows. Fewer means that a filter drops some.
 fn assert_no_failures(wrong: Vec<String>, tried: usize, tried_min: usize) {
+    eprintln!("TRIED {tried} {tried_min}");
     assert!(wrong.is_empty(), "of {tried}:\n{}", wrong.join("\n"));
-    assert!(tried >= tried_min, "{tried}");
+    assert!(tried >= tried_min, "only {tried} of at least {tried_min} cases were tried");
 }
 
 mod full {
@@ -149,7 +151,7 @@ mod full {
     #[test]
     fn every_suggestion_keeps_its_meaning_and_runs_long_enough() {
         let (mut wrong, mut tried) = (Vec::new(), 0);
-        for (listed, run) in faultline_testkit::runs(KNOWN) {
+        for (listed, run) in crate::runs() {
             for suggestion in listed.entry.suggestions {
                 let Some(scenario) = suggested(run, &suggestion.change) else { continue };
                 tried += 1;

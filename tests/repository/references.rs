@@ -39,7 +39,7 @@ fn cites(source: &str) -> bool {
 
 #[test]
 fn every_citation_can_be_opened() {
-    let unknown = |source: &String| cites(source) && spans(source).iter().all(|piece| piece.reference.is_none());
+    let unknown = |source: &String| cites(source) && spans(source).iter().all(|span| span.reference.is_none());
     let sources = sources();
     let unknown: Vec<String> = sources
         .iter()
@@ -54,7 +54,7 @@ fn every_citation_can_be_opened() {
 fn every_reference_is_cited_and_listed_once() {
     let sources = sources();
     let cited: Vec<&Reference> =
-        sources.iter().flat_map(|(_, source)| spans(source)).filter_map(|piece| piece.reference).collect();
+        sources.iter().flat_map(|(_, source)| spans(source)).filter_map(|span| span.reference).collect();
     for (index, reference) in references::all().enumerate() {
         let title = reference.title;
         assert!(cited.contains(&reference), "{title} is never cited");
@@ -71,7 +71,7 @@ fn every_reference_is_cited_and_listed_once() {
 #[test]
 fn the_longest_reference_name_matches() {
     let text = "nginx, commit 52327e06: smooth; Ongaro 2014, §4.2; mynginx";
-    let found: Vec<(&str, bool)> = spans(text).iter().map(|piece| (piece.text, piece.reference.is_some())).collect();
+    let found: Vec<(&str, bool)> = spans(text).iter().map(|span| (span.text, span.reference.is_some())).collect();
     let expected =
         [("nginx, commit 52327e06", true), (": smooth; ", false), ("Ongaro 2014", true), (", §4.2; mynginx", false)];
     assert_eq!(found, expected);

@@ -96,7 +96,7 @@ fn runs_first_differ_after_the_dropped_message() {
 
 #[test]
 fn mapping_a_scenario_to_its_own_protocol_keeps_nodes_and_times() {
-    for &(listed, ref run) in faultline_testkit::runs(Catalogue(CATALOGUE)) {
+    for &(listed, ref run) in crate::runs() {
         if run.len() > EVENTS_MAX {
             continue;
         }
@@ -173,7 +173,7 @@ mod full {
 
     #[test]
     fn mapped_faults_keep_node_positions_and_unmapped_ones_are_listed() {
-        for (number, (from, run)) in faultline_testkit::runs(Catalogue(CATALOGUE)).iter().enumerate() {
+        for (number, (from, run)) in crate::runs().iter().enumerate() {
             if run.len() > EVENTS_MAX {
                 continue;
             }

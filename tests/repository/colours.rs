@@ -32,7 +32,7 @@ type Palette = BTreeMap<String, Rgb>;
 
 /// The light and dark palettes, from `--name: light-dark(#rrggbb, #rrggbb)` in the style sheet.
 fn themes() -> [Palette; 2] {
-    let sheet = include_str!("../static/faultline.css");
+    let sheet = include_str!("../../static/faultline.css");
     let mut themes = [Palette::new(), Palette::new()];
     for line in sheet.lines() {
         let Some((name, value)) = line.trim().strip_prefix("--").and_then(|rest| rest.split_once(':')) else {
