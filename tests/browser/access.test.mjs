@@ -3,9 +3,10 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { AxeBuilder } from "@axe-core/playwright";
+import { axe, axeInDark } from "./lib/axe.mjs";
 import { laboratory, press } from "./lib/laboratory.mjs";
 import { browser, site } from "./lib/stage.mjs";
+import { fastForward, frames } from "./lib/wait.mjs";
 
 const pages = {
   front: "",
@@ -26,15 +27,15 @@ const pages = {
 
 for (const [name, link] of Object.entries(pages)) {
   test(`axe finds nothing serious: ${name}`, async () => {
-    for (const colorScheme of ["light", "dark"]) {
-      const visit = await laboratory(browser, site, link, { colorScheme });
-      const { violations } = await new AxeBuilder({ page: visit.page }).analyze();
+    const visit = await laboratory(browser, site, link);
+    for (const rules of [axe, axeInDark]) {
+      const { violations } = await (await rules(visit.page)).analyze();
       const serious = violations.filter(({ impact }) => impact === "serious" || impact === "critical");
       const told = serious.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 160)).join(" | ")}`);
       assert.deepEqual(told, []);
-      visit.assertQuiet();
-      await visit.close();
     }
+    visit.assertQuiet();
+    await visit.close();
   });
 
   test(`nothing scrolls sideways at 320 px, and targets can be hit: ${name}`, async () => {
@@ -84,11 +85,12 @@ test("no animation runs when less motion is wanted", async () => {
   const visit = await laboratory(browser, site, "1/2pc-heuristic");
   const { page } = visit;
   await page.locator("#play").click();
+  await fastForward(page);
   for (let look = 0; look < 20; look += 1) {
     const running = await page.evaluate(() =>
       document.getAnimations().filter((animation) => animation.playState === "running").length);
     assert.equal(running, 0);
-    await page.waitForTimeout(50);
+    await frames(page, 1);
   }
   visit.assertQuiet();
   await visit.close();

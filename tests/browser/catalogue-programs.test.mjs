@@ -2,14 +2,14 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import AxeBuilder from "@axe-core/playwright";
+import { axe } from "./lib/axe.mjs";
 import { faultline } from "./lib/command.mjs";
 import { address, press } from "./lib/laboratory.mjs";
 import { found, visiting } from "./lib/search.mjs";
 
 const phone = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
 const violation = (page) => page.locator(".verdict-line .glyph.violated");
-const violations = async (page) => (await new AxeBuilder({ page }).analyze()).violations.map(({ id }) => id);
+const violations = async (page) => (await axe(page).analyze()).violations.map(({ id }) => id);
 
 test("the source is beside the run and follows the playhead, and a copy keeps the run", () =>
   visiting("1/twilio-2013-outage", async (page) => {
@@ -62,6 +62,8 @@ test("the default search finds an incident's failure from a run without faults",
 test("on a phone, two taps lead from the front page to each topic's answer", () =>
   visiting("", async (page) => {
     const front = page.url();
+    // The answers are text, so the frames of the pictures need not start the app.
+    await page.addInitScript(() => self !== top && stop());
     for (const [chapter, term] of [
       ["message-loss", /min\.insync\.replicas/],
       ["consumer-offsets", /max\.poll\.interval\.ms/],

@@ -18,7 +18,7 @@ let browser;
 let site;
 before(async () => {
   // The chapter sizes its pictures, so the app in their frames can be an empty page.
-  [browser, site] = await Promise.all([launch(), serve({ files: { "/": "" } })]);
+  [browser, site] = await Promise.all([launch(), serve({ cache: true, files: { "/": "" } })]);
 });
 after(async () => {
   await browser?.close();

@@ -2,16 +2,16 @@
 
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
-import { readdir } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import AxeBuilder from "@axe-core/playwright";
+import { axe, axeInDark } from "./lib/axe.mjs";
 import { launch, open } from "./lib/browser.mjs";
 import { laboratory } from "./lib/laboratory.mjs";
 import { dist, serve } from "./lib/server.mjs";
 
 let browser, site, ids;
 before(async () => {
-  [browser, site, ids] = await Promise.all([launch(), serve({ under: "/talks/lab/" }), readdir(join(dist, "learn"))]);
+  [browser, site, ids] = await Promise.all([launch(), serve({ under: "/talks/lab/", cache: true }), readdir(join(dist, "learn"))]);
   assert.ok(ids.length >= 13, `only ${ids.length} chapters`);
 });
 after(async () => {
@@ -19,7 +19,7 @@ after(async () => {
   await site?.close();
 });
 
-const chapter = (id, options) => open(browser, `${site.url}learn/${id}/`, options);
+const chapter = (id, options) => open(browser, `${site.url}learn/${id}/`, { warm: site.url, ...options });
 const phone = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
 
 /** The words of the step that a run is at. */
@@ -40,26 +40,30 @@ async function readThrough(page, stage) {
   }
   return said.join(" ");
 }
-const headline = (page, stage, hasText) => page.locator(`#${stage} .headline`, { hasText }).waitFor({ timeout: 60_000 });
+const headline = (page, stage, hasText) => page.locator(`#${stage} .headline`, { hasText }).waitFor();
 
-test("without scripts every chapter says all of it, and leads nowhere that is not", async () => {
-  const known = new Map();
-  const there = async (address) => {
-    if (!known.has(address)) known.set(address, fetch(address).then(({ status }) => status));
-    return known.get(address);
-  };
-  const visit = await chapter(ids[0], { javaScriptEnabled: false });
-  const { page } = visit;
-  for (const path of ids.flatMap((id) => [`${id}/`, `${id}/zh/`])) {
-    await page.goto(`${site.url}learn/${path}`);
-    const steps = await page.locator(".steps li:visible").count();
-    assert.ok(steps >= 8, path);
-    assert.equal(await page.locator("img:visible").count(), 4, `${path}: a picture for each stage`);
-    const han = /\p{Script=Han}/u.test(await page.locator("main").innerText());
-    assert.equal(han, path.endsWith("zh/"), `${path} is in the other language`);
-    for (const address of await page.locator("a, img, link").evaluateAll((all) => all.map((it) => it.href || it.src).filter(Boolean))) {
-      assert.equal(await there(String(address).split("#")[0]), 200, `${path} leads to ${address}`);
+test("every chapter has its steps and pictures in its own language, and leads nowhere that is not", async () => {
+  for (const path of ids.flatMap((id) => [`learn/${id}/`, `learn/${id}/zh/`])) {
+    const html = await readFile(join(dist, path, "index.html"), "utf8");
+    const main = /<main[^]*<\/main>/.exec(html)[0];
+    const steps = main.match(/<ol class="steps"[^]*?<\/ol>/g).join("").match(/<li\b/g);
+    assert.ok(steps.length >= 8, path);
+    assert.equal(main.match(/<img /g).length, 4, `${path}: a picture for each stage`);
+    assert.equal(/\p{Script=Han}/u.test(main.replace(/<[^>]*>/g, "")), path.endsWith("zh/"), `${path} is in the other language`);
+    for (const [, to] of html.matchAll(/<(?:a|img|link)\b[^>]* (?:href|src)="([^"]*)"/g)) {
+      assert.ok(site.has(new URL(to, site.url + path)), `${path} leads to ${to}`);
     }
+  }
+});
+
+// All chapters have one template and one style sheet, which decide what is visible.
+test("without scripts a chapter says all of it", async () => {
+  const visit = await open(browser, `${site.url}learn/${ids[0]}/`, { javaScriptEnabled: false });
+  const { page } = visit;
+  for (const [place, id] of ids.filter((_, place) => place % 8 === 0).entries()) {
+    await page.goto(`${site.url}learn/${id}/${place % 2 ? "zh/" : ""}`);
+    assert.ok((await page.locator(".steps li:visible").count()) >= 8, id);
+    assert.equal(await page.locator("img:visible").count(), 4, `${id}: a picture for each stage`);
   }
   await visit.close();
 });
@@ -155,7 +159,7 @@ test("the search runs in the browser, draws what it tries, and shows what it fin
   await headline(page, "search", "check the connection");
   await ask.tap();
   await page.locator("#search progress[value]:visible").waitFor();
-  await page.locator("#search .searching.done .coverage").waitFor({ timeout: 120_000 });
+  await page.locator("#search .searching.done .coverage").waitFor();
   assert.equal(await page.locator("#search progress:visible").count(), 0);
   const verdicts = await page.locator("#search .verdict-lines li").allTextContents();
   assert.ok(verdicts.length >= 4 && verdicts.every((line) => /^[✗✓○!]\w/.test(line)), String(verdicts));
@@ -293,11 +297,11 @@ test("a post has a chapter whole or one stage of it, and that stores nothing", a
 });
 
 test("axe finds nothing serious in a chapter", async () => {
-  for (const colorScheme of ["light", "dark"]) {
-    const visit = await chapter("tcc", { colorScheme });
-    const { violations } = await new AxeBuilder({ page: visit.page }).exclude("fault-line").analyze();
+  const visit = await chapter("tcc");
+  for (const rules of [axe, axeInDark]) {
+    const { violations } = await (await rules(visit.page)).exclude("fault-line").analyze();
     const serious = violations.filter(({ impact }) => ["serious", "critical"].includes(impact));
     assert.deepEqual(serious.map(({ id, nodes }) => `${id}: ${nodes[0].html}`), []);
-    await visit.close();
   }
+  await visit.close();
 });

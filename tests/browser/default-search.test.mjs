@@ -2,17 +2,17 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import AxeBuilder from "@axe-core/playwright";
+import { axe } from "./lib/axe.mjs";
 import { faultline } from "./lib/command.mjs";
 import { address, press, question, section } from "./lib/laboratory.mjs";
 import { concluded, found, rows, visiting } from "./lib/search.mjs";
 
 const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
-const violations = async (page, area) => (await new AxeBuilder({ page }).include(area).analyze()).violations.map(({ id }) => id);
+const violations = async (page, area) => (await axe(page).include(area).analyze()).violations.map(({ id }) => id);
 
 /** For each row of the sweep, the cells in which this kind of fault is enough for a violation. */
 async function swept(page, kind) {
-  await page.locator(".swept table[aria-busy=false]").waitFor({ timeout: 120_000 });
+  await page.locator(".swept table[aria-busy=false]").waitFor();
   const marks = (rows, cause) =>
     rows.map((row) => [...row.querySelectorAll("td")].map((cell) => (cell.querySelector("small")?.textContent === cause ? "x" : ".")).join(""));
   return page.locator(".swept tbody tr").evaluateAll(marks, kind);

@@ -2,29 +2,56 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
+import { existsSync, readFileSync } from "node:fs";
 import { faultline } from "./lib/command.mjs";
-import { follow, laboratory, question, section } from "./lib/laboratory.mjs";
+import { follow, laboratory, section } from "./lib/laboratory.mjs";
 import { browser, site } from "./lib/stage.mjs";
+import { TIMEOUT_MS } from "./lib/wait.mjs";
+
+/** The short digest of a scenario: from its golden trace, to which the native tests hold it, or else from the command line. */
+async function nativeDigest(id) {
+  const golden = new URL(`../golden/${id}.txt`, import.meta.url);
+  const trace = existsSync(golden) ? readFileSync(golden, "utf8") : (await faultline("run", id)).output;
+  return /^digest ([0-9a-f]{8})/m.exec(trace)[1];
+}
+
+/** Runs in the page. Opens each link, and gives those that have a warning once their question is there. */
+async function warnedOf({ runs, timeout }) {
+  const warned = [];
+  for (const { link, asked } of runs) {
+    await new Promise((resolve, reject) => {
+      const deadline = setTimeout(() => reject(new Error(`${link} did not open`)), timeout);
+      const changes = new MutationObserver(() => {
+        if (document.querySelector("h1.question")?.textContent !== asked) return;
+        changes.disconnect();
+        clearTimeout(deadline);
+        resolve();
+      });
+      changes.observe(document.body, { subtree: true, childList: true, characterData: true });
+      location.hash = link;
+    });
+    if (document.querySelector(".warning")) warned.push(link);
+  }
+  return warned;
+}
 
 test("every scenario of the catalogue has its native digest here", async (context) => {
-  const { output } = await faultline("list", "--json");
-  const entries = JSON.parse(output);
+  const entries = JSON.parse((await faultline("list", "--json")).output);
   assert.ok(entries.length >= 30, `only ${entries.length} scenarios`);
-  const visit = await laboratory(browser, site, `1/${entries[0].id}`);
-  for (const [place, { id, question: asked }] of entries.entries()) {
-    const run = await faultline("run", id, "--json");
-    assert.equal(run.code, 0, `${id}: ${run.complaint}`);
-    const { digest } = JSON.parse(run.output.trim().split("\n").at(-1));
-    const short = digest.slice(0, 8);
-    await follow(visit.page, `1/${id}?digest=${short}`);
-    await question(visit.page).filter({ hasText: asked.en }).waitFor();
-    assert.equal(await visit.page.locator(".warning").count(), 0, `${id} ends differently in the browser`);
-    // The same check with another digest must speak up: silence above is no accident. It is the same for every scenario.
-    if (place % 25 !== 0) continue;
-    const wrong = ((parseInt(short, 16) ^ 1) >>> 0).toString(16).padStart(8, "0");
-    await follow(visit.page, `1/${id}?digest=${wrong}`);
-    await visit.page.locator(".warning").waitFor();
+  const [right, wrong] = [[], []];
+  for (const [place, { id, question: { en: asked } }] of entries.entries()) {
+    const digest = await nativeDigest(id);
+    right.push({ link: `1/${id}?digest=${digest}`, asked });
+    const other = ((parseInt(digest, 16) ^ 1) >>> 0).toString(16).padStart(8, "0");
+    if (place % 25 === 0) wrong.push({ link: `1/${id}?digest=${other}`, asked });
   }
+  const visit = await laboratory(browser, site, "1/2pc?seed=7");
+  const { page } = visit;
+  // Layout and painting would take most of the time, and a digest needs neither.
+  await page.evaluate(() => (document.body.style.display = "none"));
+  assert.deepEqual(await page.evaluate(warnedOf, { runs: right, timeout: TIMEOUT_MS }), [], "they end differently in the browser");
+  // The same check with another digest must speak up: silence above is no accident. It is the same for every scenario.
+  assert.deepEqual(await page.evaluate(warnedOf, { runs: wrong, timeout: TIMEOUT_MS }), wrong.map(({ link }) => link));
   visit.assertQuiet();
   await visit.close();
   context.diagnostic(`${entries.length} scenarios`);
@@ -37,7 +64,7 @@ test("the worker's build ends a long run as the native one does", async (context
   assert.ok(events > 20_000, `${events} events are not a long run`);
   const visit = await laboratory(browser, site, `${link}&digest=${digest.slice(0, 8)}`);
   const made = visit.page.locator(".making", { hasText: /events, simulated in the background/ });
-  await made.waitFor({ timeout: 60_000 });
+  await made.waitFor();
   context.diagnostic(await made.innerText());
   assert.match(await made.innerText(), new RegExp(`^${events} events`));
   assert.equal(await visit.page.locator(".warning").count(), 0);

@@ -2,7 +2,7 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import AxeBuilder from "@axe-core/playwright";
+import { axe } from "./lib/axe.mjs";
 import { question } from "./lib/laboratory.mjs";
 import { edit, editor, exampleLink, text } from "./lib/program.mjs";
 import { found, visiting } from "./lib/search.mjs";
@@ -65,7 +65,7 @@ test("the Chinese page has Chinese examples, a tutorial whose program opens, and
     await page.locator("faultline-help dd", { hasText: "持久化字段" }).waitFor();
     await page.locator("#show-tutorial").click();
     await page.locator("faultline-help button").click();
-    const { violations } = await new AxeBuilder({ page }).include(".program-help").analyze();
+    const { violations } = await axe(page).include(".program-help").analyze();
     assert.deepEqual(violations.map(({ id }) => id), []);
     await page.locator("#close-help").click();
     await titled(page, "已确认的订单");
@@ -94,8 +94,8 @@ test("another program typed over a draft becomes a draft of its own", async () =
 test("mutation testing links each needed safeguard to its counterexample", async () => {
   await visiting(await exampleLink("oversell.py?for-update=on"), async (page) => {
     await page.locator("#default-search").click();
-    await page.locator("#mutate-next").click({ timeout: 120_000 });
-    await page.locator(".safeguards[aria-busy=false]").waitFor({ timeout: 120_000 });
+    await page.locator("#mutate-next").click();
+    await page.locator(".safeguards[aria-busy=false]").waitFor();
     const link = page.locator("[data-outcome=needed] a", { hasText: "without for_update" });
     assert.match(await link.getAttribute("href"), /^#1\/own\?.*code=/);
   }, desk);

@@ -8,6 +8,7 @@ import { open } from "./lib/browser.mjs";
 import { post, snippet } from "./lib/post.mjs";
 import { brotli, dist, gzip } from "./lib/server.mjs";
 import { browser, site } from "./lib/stage.mjs";
+import { fastForward, frames, idle } from "./lib/wait.mjs";
 
 /** What the script and an embed that nobody opens may weigh, in bytes of Brotli. */
 const scriptMax = 3_000;
@@ -19,7 +20,7 @@ const gap = '<div class="gap"></div>';
 /** Opens a post, leaves it to `use`, and hears what the runs in it report. */
 async function posted(body, { element, ...options } = {}, use) {
   const blog = await post(site, `<h1>A post</h1>${body}`, { element });
-  const visit = await open(browser, blog.url, { origins: [site.origin], reducedMotion: "reduce", viewport: { width: 820, height: 900 }, ...options });
+  const visit = await open(browser, blog.url, { origins: [site.origin], reducedMotion: "reduce", viewport: { width: 820, height: 900 }, warm: site.url, ...options });
   const { page } = visit;
   try {
     if (options.javaScriptEnabled !== false) {
@@ -41,8 +42,19 @@ async function posted(body, { element, ...options } = {}, use) {
 const named = (id, link = dies, attributes = "") => snippet(site, link, `id="${id}" height="440" ${attributes}`);
 const shown = (page, id) => page.waitForFunction((id) => document.getElementById(id).shown, id);
 const heard = (page, holds) => page.waitForFunction(holds);
-/** Waits until a run was played to its end, which takes as long as its sentences take to read. */
-const ended = (page) => page.waitForFunction(() => heard.some(({ ended }) => ended), null, { timeout: 60_000 });
+/** The frame of a run. */
+const inside = async (page, id) => (await page.locator(`#${id} iframe`).elementHandle()).contentFrame();
+/** Waits until the post and a run in view have nothing left to do or to tell each other. */
+async function settled(page, id) {
+  await idle(page);
+  await idle(await inside(page, id));
+  await idle(page);
+}
+/** Plays a run quickly until it has ended. */
+async function ended(page, id = "run") {
+  await fastForward(await inside(page, id));
+  await page.waitForFunction(() => heard.some(({ ended }) => ended));
+}
 const last = (page, name, id) =>
   page.evaluate(([name, id]) => heard.filter((one) => one.name === name && one.id === id).at(-1), [name, id]);
 const lives = (page) => page.locator("fault-line iframe").count();
@@ -67,7 +79,7 @@ test("an embed that nobody opens costs next to nothing, and keeps its height", a
   context.diagnostic(`fault-line.js: ${script.length} bytes raw, ${weight.brotli} Brotli, ${weight.gzip} gzip`);
   assert.ok(weight.brotli <= scriptMax, `${weight.brotli} bytes of Brotli, ${scriptMax} at most`);
   await posted(gap + gap + named("run") + "<p id=after>After</p>", {}, async ({ page, blog, requests }) => {
-    await page.waitForTimeout(500);
+    await idle(page);
     assert.equal(await lives(page), 0);
     assert.deepEqual(requests.filter((address) => address.startsWith(site.origin)), [], "the page was asked for unseen");
     const { brotli: bytes } = await blog.weigh({ without: ["/", "index.html", "post.css"] });
@@ -123,7 +135,7 @@ test("autoplay plays once where most of it is in view, and pauses outside", asyn
     const playing = (wanted) => page.waitForFunction((wanted) => document.getElementById("run").playing === wanted, wanted);
     await to(0.4);
     await heard(page, () => heard.some(({ name }) => name === "ready"));
-    await page.waitForTimeout(600);
+    await settled(page, "run");
     assert.equal(await page.evaluate(() => document.getElementById("run").playing), false, "it plays with 40 % in view");
     await to(0.7);
     await playing(true);
@@ -135,14 +147,14 @@ test("autoplay plays once where most of it is in view, and pauses outside", asyn
     await ended(page);
     assert.ok((await last(page, "step", "run")).number > at.number);
     await to(-0.2);
-    await page.waitForTimeout(300);
+    await idle(page);
     await to(1);
-    await page.waitForTimeout(1500);
+    await settled(page, "run");
     assert.equal(await page.evaluate(() => document.getElementById("run").playing), false, "it plays again");
   });
   await posted(named("run", "1/2pc-all-yes", "autoplay"), {}, async ({ page }) => {
     await heard(page, () => heard.some(({ name }) => name === "ready"));
-    await page.waitForTimeout(1000);
+    await settled(page, "run");
     assert.ok(!(await page.evaluate(() => document.getElementById("run").shown)), "it moves for those who want less motion");
   });
 });
@@ -153,7 +165,7 @@ test("of twenty at most four live; the others are pictures that return to their 
     // The first one is broken by its reader, at an instant of its own.
     await run("run0").locator("button").click();
     await shown(page, "run0");
-    await ended(page);
+    await ended(page, "run0");
     await page.evaluate(() => document.getElementById("run0").seek("2ms"));
     await frame("run0").locator(".now", { hasText: "· 2 ms" }).waitFor();
     await frame("run0").locator("#flow").press("Enter");
@@ -163,7 +175,8 @@ test("of twenty at most four live; the others are pictures that return to their 
     let most = 0;
     for (const id of ids) {
       await run(id).scrollIntoViewIfNeeded();
-      await page.waitForTimeout(120);
+      // Intersections are reported after the next frame.
+      await frames(page);
       most = Math.max(most, await lives(page));
     }
     assert.ok(most > 1 && most <= 4, `${most} live`);
@@ -220,8 +233,9 @@ test("range, loop, view, language and read-only are attributes", async () => {
     await shown(page, "run");
     await frame("run").locator("html[lang=zh-Hans]").waitFor({ state: "attached" });
     await frame("run").locator("#section table").waitFor();
+    await fastForward(await inside(page, "run"));
     // Twice round, and never out of the range.
-    await page.waitForFunction(() => heard.filter(({ name, ended }) => name === "step" && ended).length >= 2, null, { timeout: 60_000 });
+    await page.waitForFunction(() => heard.filter(({ name, ended }) => name === "step" && ended).length >= 2);
     const instants = await page.evaluate(() => [...new Set(heard.filter(({ name }) => name === "step").map(({ t }) => t))].sort());
     assert.deepEqual(instants, ["1ms", "2.5ms", "2ms"]);
     await frame("run").locator("#flow").press("Enter");
@@ -248,7 +262,7 @@ test("the post's own script plays, seeks, loads and follows", async () => {
     await ended(page);
     assert.equal((await last(page, "step", "run")).t, "2.5ms");
     await call("play", { from: "0us" });
-    await page.waitForFunction(() => heard.some(({ ended, number, t }) => ended && number > 12 && t !== "2.5ms"), null, { timeout: 60_000 });
+    await page.waitForFunction(() => heard.some(({ ended, number, t }) => ended && number > 12 && t !== "2.5ms"));
     await call("load", `${site.url}#1/2pc-all-yes?t=1ms`);
     await page.waitForFunction(() => heard.findLast(({ link }) => link).link.startsWith("1/2pc-all-yes"));
     assert.equal(await frame("run").locator("header.bar").count(), 0);
@@ -258,7 +272,7 @@ test("the post's own script plays, seeks, loads and follows", async () => {
     // Nonsense is nothing.
     for (const instant of ["soon", 7, null, {}]) await call("seek", instant);
     await call("play", { from: "2ms", to: "1ms" });
-    await page.waitForTimeout(300);
+    await settled(page, "run");
     await at("0ms");
     await page.evaluate(() => { window.unfollow = document.getElementById("run").follow(".step"); });
     const pass = (number) => page.locator(".step").nth(number).evaluate((step) => step.scrollIntoView({ block: "center" }));
@@ -268,18 +282,23 @@ test("the post's own script plays, seeks, loads and follows", async () => {
     }
     await page.evaluate(() => unfollow());
     await pass(2);
-    await page.waitForTimeout(400);
-    await at("0ms");
+    await idle(page);
+    // The frame obeys in order, so a seek from the scrolling would be heard before this one.
+    const before = await page.evaluate(() => heard.length);
+    await call("seek", "1ms");
+    await at("1ms");
+    assert.ok(await page.evaluate((before) => heard.slice(before - 1).every(({ t }) => t !== "3.5ms"), before), "it still follows");
   });
 });
 
 test("links of the post lead a run by its name, picture or not", async () => {
   const text = `<p><a id="lead" target="run" href="${site.url}#${dies}?t=2ms">two milliseconds in</a></p>`;
   await posted(`${named("run", dies, 'name="run"')}${text}`, {}, async ({ page, frame }) => {
+    const tabs = page.context().pages().length;
     await page.locator("#lead").click();
     await shown(page, "run");
     await frame("run").locator(".now", { hasText: "· 2 ms" }).waitFor();
-    assert.equal(page.context().pages().length, 1);
+    assert.equal(page.context().pages().length, tabs);
   });
 });
 
@@ -287,14 +306,20 @@ test("what other frames say is not heard as the run's", async () => {
   const other = `<iframe name="other" title="Somebody else" src="${site.url}#1/2pc-all-yes?embed=1"></iframe>`;
   await posted(named("run") + other, {}, async ({ page }) => {
     await heard(page, () => heard.some(({ name }) => name === "step"));
-    await page.waitForTimeout(300);
+    await settled(page, "run");
     const before = await page.evaluate(() => heard.length);
+    await page.evaluate(() => {
+      window.markers = 0;
+      addEventListener("message", ({ data }) => (markers += data === "last"));
+    });
     const say = (frame, data) => frame.evaluate((data) => parent.postMessage(data, "*"), data);
     await say(page.frame("other"), { faultline: 1, event: "step", number: 1, of: 1, playing: true });
-    const inside = page.frames().find((frame) => frame.url().includes("2pc-coordinator-dies"));
-    for (const event of ["click", "toString", 7, undefined]) await say(inside, { faultline: 1, event });
+    const own = await inside(page, "run");
+    for (const event of ["click", "toString", 7, undefined]) await say(own, { faultline: 1, event });
     await page.evaluate(() => postMessage({ faultline: 1, event: "step" }, "*"));
-    await page.waitForTimeout(300);
+    // The messages of each sender keep their order.
+    for (const sender of page.frames()) await say(sender, "last");
+    await page.waitForFunction(() => markers === 3);
     assert.equal(await page.evaluate(() => heard.length), before);
   });
 });

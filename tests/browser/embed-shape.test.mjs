@@ -23,7 +23,7 @@ const PADDING = 40;
 async function posted(body, width, use) {
   const blog = await post(site, body);
   const viewport = { width: width + PADDING, height: 1000 };
-  const visit = await open(browser, blog.url, { origins: [site.origin], reducedMotion: "reduce", viewport });
+  const visit = await open(browser, blog.url, { origins: [site.origin], reducedMotion: "reduce", viewport, warm: site.url });
   try {
     await use(visit.page);
     visit.assertQuiet();

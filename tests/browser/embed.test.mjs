@@ -6,11 +6,12 @@ import assert from "node:assert/strict";
 import { launch, open } from "./lib/browser.mjs";
 import { post } from "./lib/post.mjs";
 import { serve } from "./lib/server.mjs";
+import { frames, idle, paceFrames, until } from "./lib/wait.mjs";
 
 let browser, site;
 before(async () => {
   // A frame without an origin may load modules only from hosts that let everybody read their files, as static hosts do.
-  [browser, site] = await Promise.all([launch(), serve({ headers: { "access-control-allow-origin": "*" } })]);
+  [browser, site] = await Promise.all([launch(), serve({ cache: true, headers: { "access-control-allow-origin": "*" } })]);
 });
 after(async () => {
   await browser?.close();
@@ -36,13 +37,13 @@ async function framed(link, { attributes = "", text = "", ...options } = {}, use
   }
 }
 
-/** Waits until something said of the page holds. */
-async function until(page, what, holds) {
-  for (let look = 0; look < 200; look += 1) {
-    if (await holds()) return;
-    await page.waitForTimeout(50);
-  }
-  assert.fail(`never: ${what}`);
+/** Waits until the frame has handled all that the post has sent to it, and the post all its answers: messages keep their order. */
+async function delivered(page, inside) {
+  await inside.evaluate(() => addEventListener("message", ({ data }) => data === "last" && (window.hasLast = true)));
+  await page.evaluate(() => window.frames[0].postMessage("last", "*"));
+  await inside.waitForFunction(() => window.hasLast);
+  await idle(inside);
+  await idle(page);
 }
 
 for (const [name, attributes] of [["a plain frame", ""], ["a frame without an origin", 'sandbox="allow-scripts"']]) {
@@ -109,14 +110,14 @@ test("a frame takes no focus by itself, and leaves storage, cookies and history 
     await page.evaluate((link) => { document.querySelector("iframe").src = link; }, `${site.url}?again#${dies}?embed=1`);
     const frame = page.frameLocator("iframe");
     await frame.locator(".embedded #flow").waitFor();
-    await page.waitForTimeout(500);
+    await idle(page.frames()[1]);
     const length = await page.evaluate(() => history.length);
     assert.equal(await page.evaluate(() => document.activeElement.tagName), "BODY");
     await frame.locator("#flow").press("ArrowRight");
     await frame.locator("#flow").press("Enter");
     await frame.locator("[role=menuitem]").first().click();
     await frame.locator("#restore").waitFor();
-    await page.waitForTimeout(500);
+    await idle(page.frames()[1]);
     assert.equal(await page.evaluate(() => history.length), length);
   });
 });
@@ -137,7 +138,7 @@ test("wheels and fingers on a frame scroll the post", () =>
       await finger("touchStart", y);
       for (let by = 10; by <= 240; by += 10) {
         await finger("touchMove", y - by);
-        await page.waitForTimeout(16);
+        await frames(page, 1);
       }
       await finger("touchEnd");
     }
@@ -184,7 +185,9 @@ test("the pen goes before one's eyes where a link leads, and at once for those w
   const text = `<a id="far" target="run" href="${site.url}#${dies}?t=1002ms">far</a>`;
   const seen = async ({ page, frame, inside }) => {
     await frame.locator("#play").waitFor();
-    await page.waitForTimeout(300);
+    await idle(inside);
+    // However slow the machine is, the animation gets its frames.
+    await paceFrames(inside, 16);
     await inside.evaluate(() => {
       window.places = [];
       const look = () => { places.push(document.querySelector("#scrubber").value); requestAnimationFrame(look); };
@@ -192,7 +195,7 @@ test("the pen goes before one's eyes where a link leads, and at once for those w
     });
     await page.locator("#far").click();
     await frame.locator(".now", { hasText: "· 1 s" }).waitFor();
-    await page.waitForTimeout(800);
+    await idle(inside);
     return inside.evaluate(() => new Set(places).size);
   };
   const link = `${dies}?embed=1&t=1ms`;
@@ -283,7 +286,7 @@ test("a thousand messages of every shape change nothing, and are answered by not
     });
     const before = await inside.evaluate(() => [location.hash, document.body.innerText]);
     assert.equal(await page.evaluate(nonsense, { seed: 20261123, count: 1000, link: dies }), 1000);
-    await page.waitForTimeout(500);
+    await delivered(page, inside);
     assert.deepEqual(await inside.evaluate(() => [location.hash, document.body.innerText]), before);
     assert.deepEqual(await page.evaluate(() => heard), []);
     // It is not deaf, only particular.
@@ -307,7 +310,7 @@ test("only the page around a frame is obeyed, and only it is answered", async ()
     await other.evaluate(() => parent.frames[0].postMessage({ faultline: 1, do: "hello" }, "*"));
     await other.evaluate(() => parent.frames[0].postMessage({ faultline: 1, do: "seek", to: "1ms" }, "*"));
     await inside.evaluate(() => postMessage({ faultline: 1, do: "seek", to: "1ms" }, "*"));
-    await page.waitForTimeout(500);
+    await delivered(page, inside);
     assert.match(await inside.locator(".now").innerText(), /2 ms/);
     assert.deepEqual(await page.evaluate(() => heard), []);
     await page.evaluate(() => window.frames[0].postMessage({ faultline: 1, do: "hello" }, "*"));

@@ -67,7 +67,7 @@ test("that a run is broken already is said while what else breaks is looked for"
     await page.locator("input[value=pause]").check();
     await page.locator("#explore-number").selectOption({ label: "2 faults in total" });
     await page.locator("#explore-start").click();
-    await page.locator("#explore-answer .outcome.broken", { hasText: "Your run already violates" }).waitFor({ timeout: 10_000 });
+    await page.locator("#explore-answer .outcome.broken", { hasText: "Your run already violates" }).waitFor();
     await page.locator("#explore-stop").click();
     assert.match(await answered(page), /^Your run already violates .*\. Incomplete: stopped after/);
   });
@@ -84,7 +84,7 @@ test("by keys alone: the advanced search after the playhead names its time range
     await page.keyboard.press("Tab");
     assert.equal(await page.evaluate(() => document.activeElement.id), "explore-more");
     await page.keyboard.press("Enter");
-    await page.waitForFunction(() => /at most 3 crashes/.test(document.querySelector("#explore-answer .outcome")?.textContent ?? ""), null, { timeout: 120_000 });
+    await page.waitForFunction(() => /at most 3 crashes/.test(document.querySelector("#explore-answer .outcome")?.textContent ?? ""));
   });
 });
 

@@ -9,6 +9,7 @@ import { copied, follow, laboratory, said, share } from "./lib/laboratory.mjs";
 import { dropped } from "./lib/mouse.mjs";
 import { serve } from "./lib/server.mjs";
 import { browser, site } from "./lib/stage.mjs";
+import { idle } from "./lib/wait.mjs";
 
 const granted = { permissions: ["clipboard-read", "clipboard-write"] };
 const dies = "1/2pc-coordinator-dies";
@@ -105,7 +106,7 @@ test("a file that is dropped before any other move of a hand is read, and no bro
   // While the run plays, what reads files is yet to come.
   await shared(dies, async (page) => {
     assert.deepEqual(await dropped(page, "run.svg", file), [true, true]);
-    await page.waitForFunction(() => location.hash.includes("crash=c@"), null, { timeout: 10_000 });
+    await page.waitForFunction(() => location.hash.includes("crash=c@"));
   }, { reducedMotion: "no-preference" });
 });
 
@@ -236,7 +237,7 @@ test("the table opens as one: every row has every column", () =>
 test("nothing of it is loaded before somebody shares", async () => {
   const visit = await laboratory(browser, site, dies);
   await visit.page.mouse.move(40, 40);
-  await visit.page.waitForTimeout(1_000);
+  await idle(visit.page);
   assert.ok(!visit.requests.some((address) => /worker|sharing/.test(address)));
   await visit.close();
 });

@@ -4,7 +4,7 @@ import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { gzipSync } from "node:zlib";
-import AxeBuilder from "@axe-core/playwright";
+import { axe } from "./lib/axe.mjs";
 import { launch, open } from "./lib/browser.mjs";
 import { laboratory } from "./lib/laboratory.mjs";
 import { dropped } from "./lib/mouse.mjs";
@@ -12,7 +12,7 @@ import { serve } from "./lib/server.mjs";
 
 let browser, site;
 before(async () => {
-  [browser, site] = await Promise.all([launch(), serve({ under: "/talks/lab/" })]);
+  [browser, site] = await Promise.all([launch(), serve({ under: "/talks/lab/", cache: true })]);
 });
 after(async () => {
   await browser?.close();
@@ -37,7 +37,7 @@ test("a file that is dropped on a run is judged, and goes on as a picture and as
   assert.equal(sentence, "p1 read 1 after p0 had read 2, and nobody wrote 1 in between.");
   assert.deepEqual(await page.locator(".judged-history > .file-lines span").allInnerTexts(), ["line 2", "line 9", "line 14"]);
   await page.getByText("could only be 2 or 4").waitFor();
-  assert.deepEqual((await new AxeBuilder({ page }).analyze()).violations.map(({ id }) => id), []);
+  assert.deepEqual((await axe(page).analyze()).violations.map(({ id }) => id), []);
 
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save image").click()]);
   const picture = await readFile(await download.path());

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { open, started } from "./lib/browser.mjs";
 import { dist, serve } from "./lib/server.mjs";
 import { browser } from "./lib/stage.mjs";
+import { until } from "./lib/wait.mjs";
 
 const spaced = (text) => text.replace(/\s+/g, " ").trim();
 
@@ -24,7 +25,8 @@ test("the documented header is the policy that the page carries, and changes not
       await started(visit.page);
       await visit.page.locator("#flow").waitFor();
       await visit.page.mouse.move(40, 40);
-      await visit.page.waitForFunction(async () => (await navigator.serviceWorker.getRegistration())?.active?.state === "activated");
+      await until(visit.page, "the service worker is active", () =>
+        visit.page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.active?.state === "activated"));
       visit.assertQuiet();
       await visit.close();
     }

@@ -3,7 +3,7 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import AxeBuilder from "@axe-core/playwright";
+import { axe } from "./lib/axe.mjs";
 import { laboratory, press } from "./lib/laboratory.mjs";
 import { browser, site } from "./lib/stage.mjs";
 
@@ -64,7 +64,7 @@ for (const [link, view] of [
     test(`${link} reads well on ${name}`, async () => {
       await visiting(link, view, options, async (page) => {
         assert.deepEqual(await badly(page, view), []);
-        const { violations } = await new AxeBuilder({ page }).include(view).analyze();
+        const { violations } = await axe(page).include(view).analyze();
         assert.deepEqual(violations.map((violation) => `${violation.id}: ${violation.nodes[0].html}`), []);
       });
     });

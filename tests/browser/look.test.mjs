@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import { open } from "./lib/browser.mjs";
 import { laboratory, press } from "./lib/laboratory.mjs";
 import { browser, site } from "./lib/stage.mjs";
+import { fastForward } from "./lib/wait.mjs";
 
 const runs = ["2pc-coordinator-dies", "2pc-partition-in-phase-two", "3pc-between-two-pre-commits"];
 const viewports = [{ width: 360, height: 740 }, { width: 820, height: 1100 }, { width: 1440, height: 900 }];
@@ -97,7 +98,8 @@ for (const viewport of [viewports[0], viewports[2]]) {
         }
       }).observe({ type: "layout-shift" });
     });
-    await page.waitForFunction(() => !/Pause/.test(document.querySelector("#play").textContent), null, { timeout: 60_000 });
+    await fastForward(page);
+    await page.waitForFunction(() => !/Pause/.test(document.querySelector("#play").textContent));
     assert.deepEqual(await page.evaluate(() => window.shifts), []);
     visit.assertQuiet();
     await visit.close();

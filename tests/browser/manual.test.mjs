@@ -12,7 +12,7 @@ const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile:
 
 let browser, site;
 before(async () => {
-  [browser, site] = await Promise.all([launch(), serve({ under: "/talks/lab/" })]);
+  [browser, site] = await Promise.all([launch(), serve({ under: "/talks/lab/", cache: true })]);
 });
 after(() => Promise.all([browser?.close(), site?.close()]));
 

@@ -4,11 +4,12 @@ import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { cp, mkdtemp, readFile, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { launch, open, started } from "./lib/browser.mjs";
 import { chunkFiles } from "./lib/chunks.mjs";
 import { follow, question, section } from "./lib/laboratory.mjs";
 import { dist, serve } from "./lib/server.mjs";
+import { idle, until } from "./lib/wait.mjs";
 
 let browser;
 before(async () => {
@@ -25,17 +26,14 @@ async function visiting(site, options = {}) {
 }
 
 /** Resolves once something that is asked of the page is so. */
-async function until(page, what, holds, argument) {
-  for (let look = 0; look < 400; look += 1) {
-    if (await page.evaluate(holds, argument).catch(() => false)) return;
-    await page.waitForTimeout(50);
-  }
-  assert.fail(`never: ${what}`);
-}
+const untilInPage = (page, what, holds, argument) => until(page, what, () => page.evaluate(holds, argument).catch(() => false));
+
+/** Copies the app without the static pages, which are most of the site. */
+const copyApp = (folder) => cp(dist, folder, { recursive: true, filter: (path) => !["s", "learn", "manual"].includes(relative(dist, path)) });
 
 /** Resolves once everything is kept and served by the service worker. */
 const kept = (page) =>
-  until(page, "the page is kept", async () => {
+  untilInPage(page, "the page is kept", async () => {
     const { active, scope } = (await navigator.serviceWorker.getRegistration()) ?? {};
     return active?.state === "activated" && Boolean(navigator.serviceWorker.controller) && Boolean(await caches.match(scope));
   });
@@ -62,7 +60,7 @@ for (const under of ["/", "/talks/lab/"]) {
       assert.match(await page.title(), /third round/);
       await follow(page, "1/2pc?mistake=prepared-timeout-commit&t=0ms&view=explore");
       await page.locator("#explore-start").click();
-      await page.locator(".trial").waitFor({ timeout: 120_000 });
+      await page.locator(".trial").waitFor();
       await page.goto(`${site.url}s/2pc-coordinator-dies/zh/`);
       await question(page).filter({ hasText: /协调者随后宕机/ }).waitFor();
       assert.match(decodeURIComponent(new URL(page.url()).hash), /^#1\/2pc-coordinator-dies\?.*lang=zh/);
@@ -84,8 +82,8 @@ test("nothing is kept before the rest of the page has come, and never by a frame
   try {
     const visit = await open(browser, `${site.url}post.html`, { serviceWorkers: "allow", reducedMotion: "reduce" });
     await visit.page.frameLocator("iframe").locator("#flow").waitFor();
-    await until(visit.page, "all parts came", () => frames[0].performance.getEntriesByType("resource").filter(({ name }) => name.endsWith(".wasm")).length >= 3);
-    await visit.page.waitForTimeout(500);
+    await untilInPage(visit.page, "all parts came", () => frames[0].performance.getEntriesByType("resource").filter(({ name }) => name.endsWith(".wasm")).length >= 3);
+    await idle(visit.page.frame("run"));
     assert.equal(await visit.page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length), 0);
     visit.assertQuiet();
     await visit.close();
@@ -120,7 +118,7 @@ async function renewed(folder) {
 
 test("a new version takes over at once and whole, and what an open page still needs is kept until it is closed", async () => {
   const folder = await mkdtemp(join(tmpdir(), "offline-"));
-  await cp(dist, folder, { recursive: true });
+  await copyApp(folder);
   const site = await serve({ root: folder });
   try {
     const visit = await visiting(site);
@@ -134,7 +132,7 @@ test("a new version takes over at once and whole, and what an open page still ne
     await page.goto(site.url);
     await started(page);
     assert.ok((await module(page)).includes(hash), "the visitor has a network, and an old page");
-    await until(page, "the new version is kept too", async () => (await caches.keys()).length === 2 && !(await navigator.serviceWorker.getRegistration()).installing);
+    await untilInPage(page, "the new version is kept too", async () => (await caches.keys()).length === 2 && !(await navigator.serviceWorker.getRegistration()).installing);
     assert.ok((await versions(page)).includes(before), "the open page may still want a part");
     site.down = true;
     await page.reload();
@@ -147,7 +145,7 @@ test("a new version takes over at once and whole, and what an open page still ne
     site.down = false;
     await page.reload();
     await started(page);
-    await until(page, "what nobody needs is forgotten", async (before) => !(await caches.keys()).includes(before), before);
+    await untilInPage(page, "what nobody needs is forgotten", async (before) => !(await caches.keys()).includes(before), before);
     assert.equal((await versions(page)).length, 1);
     assert.deepEqual(uncaught(visit), []);
     await visit.close();
@@ -159,16 +157,19 @@ test("a new version takes over at once and whole, and what an open page still ne
 
 test("what does not fit together is not kept", async () => {
   const folder = await mkdtemp(join(tmpdir(), "offline-"));
-  await cp(dist, folder, { recursive: true });
+  await copyApp(folder);
   // As if the site were renewed between the list and the index.
   const list = await readFile(join(folder, "sw.js"), "utf8");
   await writeFile(join(folder, "sw.js"), list.replace(/"page-[0-9a-f]+\.js"/, '"page-0123456789abcdef.js"'));
   const site = await serve({ root: folder });
   try {
     const visit = await visiting(site);
-    await started(visit.page);
-    await until(visit.page, "it was tried", () => performance.getEntriesByType("resource").some(({ name }) => name.endsWith(".wasm")));
-    await visit.page.waitForTimeout(1000);
+    // The installation opens its cache first, and a failed one leaves no worker.
+    await untilInPage(visit.page, "the installation has ended", async () => {
+      if ((await caches.keys()).length === 0) return false;
+      const registration = await navigator.serviceWorker.getRegistration();
+      return !registration?.installing && !registration?.waiting;
+    });
     assert.equal(await visit.page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.active ?? null), null);
     await visit.close();
   } finally {

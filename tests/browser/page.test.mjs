@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { launch, open, playing, started } from "./lib/browser.mjs";
 import { chunkFiles } from "./lib/chunks.mjs";
 import { serve } from "./lib/server.mjs";
+import { fastForward, idle } from "./lib/wait.mjs";
 
 /** The most bytes for the static front page, which is complete without the app. */
 const staticMax = { brotli: 40_000, gzip: 50_000 };
@@ -79,8 +80,7 @@ test("what the front page loads before any input grows no heavier, and arrives c
     parts.push(...(await page.evaluate(() => [...document.getElementById("later-styles").content.children].map((link) => link.getAttribute("href").slice(2)))));
     release();
     await page.locator("#flow svg.paper[data-written]").waitFor();
-    // Time enough for any chunk that would come by itself.
-    await page.waitForTimeout(2_000);
+    await idle(page);
     const isAskedFor = (file) => visit.requests.some((address) => address.endsWith(file));
     assert.deepEqual(parts.filter(isAskedFor), []);
     await assertWeight("with the main module", interactiveMax);
@@ -105,8 +105,11 @@ for (const [id, options] of [["2pc-coordinator-dies", {}], ["2pc-abort-overtakes
       const visit = await open(browser, `${site.url}#1/${id}`, { reducedMotion: "no-preference", ...options });
       await started(visit.page);
       // An embed plays by itself. Elsewhere the first picture is what counts, with the suggestions that follow it.
-      if (id.includes("embed")) await playing(visit.page, true).then(() => playing(visit.page, false, 120_000));
-      else await visit.page.locator(".suggestions button").first().waitFor();
+      if (id.includes("embed")) {
+        await playing(visit.page, true);
+        await fastForward(visit.page);
+        await playing(visit.page, false);
+      } else await visit.page.locator(".suggestions button").first().waitFor();
       const all = await visit.page.evaluate(() => performance.getEntriesByType("resource").map(({ name, initiatorType }) => ({ name, initiatorType })));
       assert.deepEqual(all.filter(({ initiatorType }) => initiatorType === "xmlhttprequest"), []);
       visit.assertQuiet();
@@ -222,9 +225,10 @@ test("the name of the worker leads to a worker", async () => {
     assert.match(loader, /^worker-[0-9a-f]{16}\/worker_loader\.js$/);
     await visit.page.evaluate(async (name) => {
       const worker = new Worker(new URL(name, document.baseURI), { type: "module" });
-      await new Promise((_, reject) => {
+      await new Promise((resolve, reject) => {
         worker.onerror = (event) => reject(new Error(event.message || "the worker did not load"));
-        setTimeout(_, 1000);
+        // Its first message says that it is ready.
+        worker.onmessage = resolve;
       });
     }, loader);
     visit.assertQuiet();

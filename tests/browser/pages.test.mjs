@@ -2,18 +2,20 @@
 
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
+import { existsSync, readFileSync } from "node:fs";
 import { mkdtemp, cp, readFile, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import AxeBuilder from "@axe-core/playwright";
+import { axe } from "./lib/axe.mjs";
 import { launch, open } from "./lib/browser.mjs";
 import { chunkFiles } from "./lib/chunks.mjs";
 import { faultline } from "./lib/command.mjs";
 import { dist, serve } from "./lib/server.mjs";
+import { idle } from "./lib/wait.mjs";
 
 let browser, site, ids;
 before(async () => {
-  [browser, site] = await Promise.all([launch(), serve({ under: "/talks/lab/" })]);
+  [browser, site] = await Promise.all([launch(), serve({ under: "/talks/lab/", cache: true })]);
   const { output } = await faultline("list", "--json");
   ids = JSON.parse(output).map(({ id, question }) => ({ id, question }));
 });
@@ -30,15 +32,15 @@ const all = () => ids.flatMap(({ id, question }) => [
 
 const text = (html) => html.replace(/&lt;/g, "<").replace(/&gt;/g, ">").replace(/&quot;/g, '"').replace(/&amp;/g, "&");
 
-test("every scenario's page names itself, draws its run, and leads nowhere that is not", async () => {
+test("every scenario's page names itself, draws its run, and leads nowhere that is not", () => {
   const found = new Map();
-  const there = async (address) => {
-    if (!found.has(address)) found.set(address, fetch(address).then(({ status }) => status));
+  const there = (address) => {
+    if (!found.has(address)) found.set(address, site.has(address));
     return found.get(address);
   };
   for (const { id, path, tag, question } of all()) {
     const address = new URL(path, site.url);
-    const html = await (await fetch(address)).text();
+    const html = readFileSync(join(dist, path, "index.html"), "utf8");
     assert.equal(text(/<title>(.*?)<\/title>/.exec(html)[1]), `${question} · Faultline`, path);
     assert.match(html, new RegExp(`<html lang="${tag}">`));
     assert.equal(html.match(/<meta name="description"/g).length, 1, path);
@@ -46,28 +48,32 @@ test("every scenario's page names itself, draws its run, and leads nowhere that 
     assert.match(html, new RegExp(`name="faultline-scenario" content="1/${id}\\?lang=`));
     assert.ok(html.match(/<path /g).length > 3 && !html.includes("<style"), `${path} draws nothing, or what its policy forbids`);
     const card = /<meta property="og:image" content="([^"]+)" \/>/.exec(html)?.[1];
-    assert.ok(card && html.includes('name="twitter:card" content="summary_large_image"'), `${path} has no picture for links`);
+    const file = [`${path}card.png`, `s/${id}/card.png`].find((file) => existsSync(join(dist, file)));
+    assert.equal(card && new URL(card, address).href, file && site.url + file, `${path} names a card if and only if it has one`);
+    assert.ok(html.includes(`name="twitter:card" content="${card ? "summary_large_image" : "summary"}"`), path);
     const data = JSON.parse(/<script type="application\/ld\+json">(.*?)<\/script>/.exec(html)[1]);
     assert.deepEqual([data["@type"], data.name, data.inLanguage], ["LearningResource", question, tag], path);
     const led = [...html.matchAll(/(?:href|src)="([^"]*)"/g)].map(([, to]) => new URL(text(to), address).href);
-    led.push(new URL(card, address).href);
     const parts = chunkFiles(html).values();
     led.push(...[...parts, "run.svg"].map((to) => new URL(to, address).href));
     // Workers are named by their place beside the page's module.
     const workers = ["worker"].map((name) => new RegExp(`faultline-${name}" content="([^"]*)"`).exec(html)[1]);
     led.push(...workers.map((to) => new URL(to, site.url).href));
-    for (const to of led) assert.equal(await there(to), 200, `${path} leads to ${to}`);
+    for (const to of led) assert.ok(there(to), `${path} leads to ${to}`);
   }
 });
 
-test("the pictures for links have the size that sites ask for", async () => {
-  for (const path of ["s/2pc-coordinator-dies/", "s/3pc-all-yes/zh/"]) {
-    const html = await (await fetch(site.url + path)).text();
-    const card = new URL(/og:image" content="([^"]+)"/.exec(html)[1], site.url + path);
-    const bytes = Buffer.from(await (await fetch(card)).arrayBuffer());
-    assert.equal(bytes.subarray(1, 4).toString(), "PNG");
-    assert.deepEqual([bytes.readUInt32BE(16), bytes.readUInt32BE(20)], [1200, 630]);
-    assert.ok(bytes.length > 10_000 && bytes.length < 300_000, `${bytes.length} bytes`);
+test("the pictures for links have the size that sites ask for", () => {
+  const pictured = all().filter(({ path }) => existsSync(join(dist, path, "card.png")));
+  // The site may have been built with the cards of only one scenario of each protocol.
+  const scenarios = new Set(pictured.map(({ id }) => id));
+  assert.ok(scenarios.size >= 45, `only ${scenarios.size} scenarios have a card`);
+  for (const { path } of pictured) {
+    const bytes = readFileSync(join(dist, path, "card.png"));
+    assert.equal(bytes.toString("latin1", 0, 16), "\x89PNG\r\n\x1a\n\0\0\0\rIHDR", path);
+    assert.equal(bytes.toString("latin1", bytes.length - 8), "IEND\xaeB`\x82", `${path} is cut short`);
+    assert.deepEqual([bytes.readUInt32BE(16), bytes.readUInt32BE(20)], [1200, 630], path);
+    assert.ok(bytes.length > 10_000 && bytes.length < 300_000, `${path}: ${bytes.length} bytes`);
   }
 });
 
@@ -99,7 +105,7 @@ test("axe finds nothing serious in what is there before the run", async () => {
     // The page's own script would start the run.
     await visit.page.route("**/boot-*.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
     await visit.page.goto(`${site.url}s/2pc-coordinator-dies/`);
-    const { violations } = await new AxeBuilder({ page: visit.page }).analyze();
+    const { violations } = await axe(visit.page).analyze();
     const serious = violations.filter(({ impact }) => impact === "serious" || impact === "critical");
     assert.deepEqual(serious.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 120)).join(" | ")}`), []);
     await visit.close();
@@ -110,7 +116,7 @@ const sizes = [[360, 740], [390, 844], [412, 915], [820, 1180], [1366, 768], [14
 const places = [["s/2pc-coordinator-dies/", sizes], ["s/2pc-coordinator-dies/zh/", [[360, 740]]], ["", sizes], ["#1/2pc-coordinator-dies", [[360, 740], [1440, 900]]], ["s/2pc-all-yes/#1/2pc-coordinator-dies", [[1440, 900]]]];
 for (const [path, [width, height]] of places.flatMap(([path, sizes]) => sizes.map((size) => [path, size]))) {
   test(`at ${width} × ${height} the run takes over ${path || "the front page"} without a jump`, async () => {
-    const visit = await open(browser, "about:blank", { origins: [site.origin, "null"], viewport: { width, height }, reducedMotion: "no-preference" });
+    const visit = await open(browser, "about:blank", { origins: [site.origin, "null"], viewport: { width, height }, reducedMotion: "no-preference", warm: site.url });
     const { page } = visit;
     await page.addInitScript(() => {
       window.shifted = [];
@@ -145,7 +151,7 @@ for (const [path, [width, height]] of places.flatMap(([path, sizes]) => sizes.ma
     }).observe(document.body, { childList: true, subtree: true }));
     come();
     await page.locator("#flow").waitFor();
-    await page.waitForTimeout(500);
+    await idle(page);
     const after = await places();
     assert.equal(await page.locator("h1").count(), 1);
     assert.equal(await page.evaluate(() => window.saidFirst), said);
@@ -191,7 +197,7 @@ test("with the page's address there are a site map and oEmbed", async () => {
     const needed = (await readdir(dist)).filter((name) => name === "index.html" || name.endsWith(".css"));
     for (const name of needed) await cp(join(dist, name), join(folder, name));
     // One picture was drawn, in English only.
-    const { id: pictured } = ids[0];
+    const { id: pictured } = ids.find(({ id }) => existsSync(join(dist, `s/${id}/card.png`)));
     await cp(join(dist, `s/${pictured}/card.png`), join(folder, `s/${pictured}/card.png`));
     const { code, complaint } = await faultline("pages", folder, "--base", "https://example.org/lab");
     assert.equal(code, 0, complaint);

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { open, started } from "./lib/browser.mjs";
 import { actions, address, follow, laboratory, offered } from "./lib/laboratory.mjs";
 import { browser, site } from "./lib/stage.mjs";
+import { frames, idle } from "./lib/wait.mjs";
 
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, locale: "zh-CN", deviceScaleFactor: 1 };
 
@@ -25,16 +26,24 @@ async function pinyin(page, letters, characters) {
   await session.send("Input.insertText", { text: characters });
 }
 
+/** Lets the page render between two keys. */
+async function typeByFrames(page, text) {
+  for (const letter of text) {
+    await page.keyboard.type(letter);
+    await frames(page);
+  }
+}
+
 test("the search field takes what is typed, key by key, whatever is found", async () => {
   const visit = await laboratory(browser, site, "", phone);
   const { page } = visit;
   const field = page.locator("#search");
   await field.tap();
   await field.evaluate((element) => (element.dataset.first = "yes"));
-  await page.keyboard.type("redis lock", { delay: 40 });
+  await typeByFrames(page, "redis lock");
   assert.equal(await field.inputValue(), "redis lock");
   await page.keyboard.press("ControlOrMeta+a");
-  await page.keyboard.type("zzz", { delay: 40 });
+  await typeByFrames(page, "zzz");
   await page.locator(".contents .none").waitFor();
   await page.keyboard.press("ControlOrMeta+a");
   await page.keyboard.press("Backspace");
@@ -81,7 +90,7 @@ test("a tap on the picture opens what can be done there, and does none of it", a
   for (const [across, along] of [[0.45, 0.5], [0.6, 0.7], [0.8, 0.85], [0.3, 0.9]]) {
     await page.touchscreen.tap(x + width * across, y + height * along);
     // The click of the tap comes last; whatever it did would be seen by then.
-    await page.waitForTimeout(400);
+    await idle(page);
     assert.doesNotMatch(await page.evaluate(() => location.hash), /drop|crash|delay|pause/, "something was done unasked");
     if ((await page.locator(".popover").count()) === 0) continue;
     await page.locator(".veil").tap({ position: { x: 10, y: 60 } });
@@ -158,7 +167,7 @@ test("closing the actions does nothing else", async () => {
     await page.locator(part).tap();
     await page.locator("#drawer").waitFor({ state: "detached" });
     // The click of the tap comes last.
-    await page.waitForTimeout(400);
+    await idle(page);
     assert.equal(await page.locator(".popover, .folded [aria-expanded=true]").count(), 0, part);
     assert.equal(await page.evaluate(() => location.hash), link, part);
   }

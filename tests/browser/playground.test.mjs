@@ -4,7 +4,7 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFile, readdir } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import AxeBuilder from "@axe-core/playwright";
+import { axe } from "./lib/axe.mjs";
 import { started } from "./lib/browser.mjs";
 import { faultline } from "./lib/command.mjs";
 import { address, follow, question } from "./lib/laboratory.mjs";
@@ -37,7 +37,7 @@ test("the bar leads to the first example, with the program beside its run", asyn
     assert.ok(await fits(page));
     assert.ok(await page.locator(".program-note").isHidden());
     assert.deepEqual(await drafts(page), []);
-    const { violations } = await new AxeBuilder({ page }).include(".program-pane").analyze();
+    const { violations } = await axe(page).include(".program-pane").analyze();
     assert.deepEqual(violations.map(({ id }) => id), []);
   }, desk);
 });

@@ -2,7 +2,7 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { AxeBuilder } from "@axe-core/playwright";
+import { axe } from "./lib/axe.mjs";
 import { open, started } from "./lib/browser.mjs";
 import { address, laboratory, narration, press, question, unfold } from "./lib/laboratory.mjs";
 import { browser, site } from "./lib/stage.mjs";
@@ -99,7 +99,7 @@ test("the last row can read it: words of the picture are some 3 % of the screen'
     return holder.scrollHeight <= holder.clientHeight + 1 && document.documentElement.scrollWidth <= innerWidth;
   });
   assert.equal(fits, true, "all lanes are in sight");
-  const { violations } = await new AxeBuilder({ page }).analyze();
+  const { violations } = await axe(page).analyze();
   assert.deepEqual(violations.map(({ id, nodes }) => [id, nodes.map(({ html }) => html)]), []);
   visit.assertQuiet();
   await visit.close();

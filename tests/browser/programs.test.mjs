@@ -81,7 +81,7 @@ test("a sweep tries every kind of fault, so a long lease does not pass a lock wi
       await page.keyboard.press("Enter");
       await page.locator(".swept th", { hasText: values.split(" ")[1] }).waitFor();
     }
-    await page.locator(".swept table[aria-busy=false]").waitFor({ timeout: 120_000 });
+    await page.locator(".swept table[aria-busy=false]").waitFor();
     const violated = await page.locator(".swept tbody td").evaluateAll((cells) => cells.map((cell) => cell.matches(".violated")));
     assert.deepEqual(violated, [true, true, true, true]);
     assert.match(await page.locator(".swept tbody td").last().innerText(), /duplicated message/);

@@ -4,6 +4,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { launch, open, playing, started } from "./lib/browser.mjs";
 import { serve } from "./lib/server.mjs";
+import { idle } from "./lib/wait.mjs";
 
 const [watched, list, file] = process.argv.slice(2);
 /** So many pages at once. */
@@ -57,7 +58,7 @@ async function visit(browser, url, { times, ...look }) {
     }
     await playing(page, false, RUN_MS_MAX);
     // What the end itself draws.
-    await page.waitForTimeout(1_000);
+    await idle(page);
     return await page.evaluate(async () => {
       const glue = await import(document.querySelector("link[rel=modulepreload]").href);
       const all = Object.entries(await glue.default());

@@ -4,6 +4,7 @@ import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { launch, open, started } from "./lib/browser.mjs";
 import { serve, strictPolicy } from "./lib/server.mjs";
+import { idle } from "./lib/wait.mjs";
 
 let browser;
 before(async () => {
@@ -17,7 +18,7 @@ async function complaintsOf(body, { policy = null } = {}) {
   const site = await serve({ files: { "/noisy.html": html }, policy });
   try {
     const visit = await open(browser, site.origin + "/noisy.html");
-    await visit.page.waitForTimeout(300);
+    await idle(visit.page);
     await visit.close();
     return visit.complaints.join("\n");
   } finally {

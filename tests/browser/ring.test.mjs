@@ -3,7 +3,7 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import AxeBuilder from "@axe-core/playwright";
+import { axe, axeInDark } from "./lib/axe.mjs";
 import { address, laboratory } from "./lib/laboratory.mjs";
 import { browser, site } from "./lib/stage.mjs";
 
@@ -225,17 +225,17 @@ test("ten providers, 1,600 points and 10,000 keys are a few paths", async () => 
 });
 
 for (const [width, lang] of [[320, "zh-CN"], [390, "en"], [820, "zh-CN"], [1440, "en"]]) {
-  for (const colorScheme of ["light", "dark"]) {
-    test(`at ${width} px in ${lang}, ${colorScheme}: nothing is wider than the page, and axe finds nothing`, async () => {
-      await visiting(many, { viewport: { width, height: 800 }, locale: lang, colorScheme, hasTouch: width < 720, isMobile: width < 720 }, async (page) => {
-        await page.locator(".ring summary").last().click();
-        await page.locator(".beside-others table").waitFor();
-        assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "the page scrolls sideways");
-        const wide = await page.$$eval(".ring > *", (parts) => parts.filter((part) => part.scrollWidth > part.clientWidth + 1 && !part.matches(".scroll")).map((part) => part.className || part.tagName));
-        assert.deepEqual(wide, []);
-        const { violations } = await new AxeBuilder({ page }).include(".ring").analyze();
+  test(`at ${width} px in ${lang}, light and dark: nothing is wider than the page, and axe finds nothing`, async () => {
+    await visiting(many, { viewport: { width, height: 800 }, locale: lang, hasTouch: width < 720, isMobile: width < 720 }, async (page) => {
+      await page.locator(".ring summary").last().click();
+      await page.locator(".beside-others table").waitFor();
+      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "the page scrolls sideways");
+      const wide = await page.$$eval(".ring > *", (parts) => parts.filter((part) => part.scrollWidth > part.clientWidth + 1 && !part.matches(".scroll")).map((part) => part.className || part.tagName));
+      assert.deepEqual(wide, []);
+      for (const rules of [axe, axeInDark]) {
+        const { violations } = await (await rules(page)).include(".ring").analyze();
         assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`), []);
-      });
+      }
     });
-  }
+  });
 }

@@ -3,15 +3,16 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { AxeBuilder } from "@axe-core/playwright";
 import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { axe } from "./lib/axe.mjs";
 import { open, playing, started } from "./lib/browser.mjs";
-import { address, copied, copiedLink, laboratory, panel, press, question, said, share, unfold } from "./lib/laboratory.mjs";
+import { address, copied, copiedLink, laboratory, panel, press, question, said, share, step, unfold } from "./lib/laboratory.mjs";
 import { post } from "./lib/post.mjs";
 import { browser, site } from "./lib/stage.mjs";
+import { until } from "./lib/wait.mjs";
 
 const granted = { permissions: ["clipboard-read", "clipboard-write"] };
 const dies = "1/2pc-coordinator-dies";
@@ -52,7 +53,7 @@ test("a link opens where the run was paused, and nowhere in particular if it pla
   assert.equal(await isTicked(), false, "it rested on its decisive event");
   await page.locator("#play").click();
   await playing(page, true);
-  await page.waitForTimeout(500);
+  await until(page, "it has left its start", async () => (await step(page)) > 1);
   assert.equal(await isTicked(), false, "it played");
   await press(page, "Home");
   assert.equal(await isTicked(), false, "it stood at its start");
@@ -305,7 +306,7 @@ for (const [name, options] of [
     const visit = await laboratory(browser, site, dies, { ...granted, ...options });
     for (const form of ["link", "mermaid", "animation"]) {
       await share(visit.page, form);
-      const { violations } = await new AxeBuilder({ page: visit.page }).include("dialog.sharing").analyze();
+      const { violations } = await axe(visit.page).include("dialog.sharing").analyze();
       assert.deepEqual(violations.map(({ id, nodes }) => [id, nodes.map(({ html }) => html)]), []);
       const wider = await visit.page.evaluate(() => document.querySelector("dialog.sharing").scrollWidth > document.querySelector("dialog.sharing").clientWidth);
       assert.equal(wider, false, "the panel scrolls sideways");

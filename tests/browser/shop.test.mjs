@@ -2,14 +2,14 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import AxeBuilder from "@axe-core/playwright";
+import { axe } from "./lib/axe.mjs";
 import { open } from "./lib/browser.mjs";
 import { faultline } from "./lib/command.mjs";
 import { address, laboratory } from "./lib/laboratory.mjs";
 import { browser, site } from "./lib/stage.mjs";
 
 const phone = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
-const says = (page, hasText) => page.locator(".shop[aria-busy=false] > .narration", { hasText }).waitFor({ timeout: 60_000 });
+const says = (page, hasText) => page.locator(".shop[aria-busy=false] > .narration", { hasText }).waitFor();
 const technique = (page, hasText) => page.locator(".techniques button", { has: page.locator("b", { hasText }) });
 const next = (page) => page.locator(".offered .suggested");
 const selectedLoads = (page) => page.locator(".offered .first").allInnerTexts();
@@ -41,7 +41,7 @@ test("on a phone nine presses lead from a small shop to an answer and its link",
   await page.locator(".limit", { hasText: "30 台机器" }).waitFor();
   await page.waitForFunction(() => document.querySelectorAll(".bought .thumbnail").length === 12);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
-  assert.deepEqual((await new AxeBuilder({ page }).analyze()).violations.map(({ id }) => id), []);
+  assert.deepEqual((await axe(page).analyze()).violations.map(({ id }) => id), []);
 
   await page.locator(".send .first").tap();
   await page.getByText("链接已复制").waitFor();

@@ -2,14 +2,14 @@
 
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
-import { mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { launch, open, started } from "./lib/browser.mjs";
 import { faultline } from "./lib/command.mjs";
 import { address, follow, press, question } from "./lib/laboratory.mjs";
-import { dist, brotli } from "./lib/server.mjs";
+import { dist } from "./lib/server.mjs";
 
 let browser, folder, file;
 before(async () => {
@@ -32,8 +32,7 @@ const visiting = async (path, link = "", options = {}) => {
 /** Requests for anything but the file itself and what it holds. */
 const foreign = ({ requests }, path) => requests.filter((request) => !/^(data|blob):/.test(request) && request.split("#")[0] !== pathToFileURL(path).href);
 
-test("every digest is the native one, from both families", async (context) => {
-  context.diagnostic(`${(await stat(file)).size} bytes, ${(await brotli(await readFile(file))).length} with Brotli`);
+test("every digest is the native one, from both families", async () => {
   const visit = await visiting(file, "#1/2pc-coordinator-dies", { reducedMotion: "reduce" });
   for (const id of ["2pc-coordinator-dies", "3pc-all-yes"]) {
     const run = await faultline("run", id, "--json");
@@ -58,7 +57,7 @@ test("it plays, is stepped through and broken, and searches without a worker", a
   await address(page, /[?&]t=/);
   await follow(page, "1/2pc?mistake=prepared-timeout-commit&t=0ms&view=explore");
   await page.locator("#explore-start").click();
-  await page.locator(".trial").waitFor({ timeout: 120_000 });
+  await page.locator(".trial").waitFor();
   assert.deepEqual(foreign(visit, file), []);
   visit.assertQuiet();
   await visit.close();

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { actions, address, apply, copiedLink, follow, laboratory, narration, offered, press, question, section, step } from "./lib/laboratory.mjs";
 import { browser, site } from "./lib/stage.mjs";
+import { fastForward, idle } from "./lib/wait.mjs";
 
 const granted = { permissions: ["clipboard-read", "clipboard-write"] };
 
@@ -16,7 +17,8 @@ test("a scenario rests on its decisive event; Play replays it from the start and
   await page.locator("#play").click();
   await page.locator("#play[aria-label=Pause]").waitFor();
   assert.ok((await step(page)) < decisive);
-  await page.locator("#play:not([aria-label=Pause])").waitFor({ timeout: 60_000 });
+  await fastForward(page);
+  await page.locator("#play:not([aria-label=Pause])").waitFor();
   assert.deepEqual([await step(page), await narration(page)], [decisive, sentence]);
   visit.assertQuiet();
   await visit.close();
@@ -70,7 +72,8 @@ test("the front page's run replays and comes to rest where it was", async () => 
   await page.locator("#play", { hasText: "Replay" }).click();
   await page.locator("#play", { hasText: "Pause" }).waitFor();
   await page.locator(".narration", { hasNotText: resting }).waitFor();
-  await page.locator("#play", { hasText: "Replay" }).waitFor({ timeout: 120_000 });
+  await fastForward(page);
+  await page.locator("#play", { hasText: "Replay" }).waitFor();
   await page.locator(".narration", { hasText: resting }).waitFor();
   visit.assertQuiet();
   await visit.close();
@@ -157,12 +160,7 @@ test("a key pressed right after the pen was led somewhere goes on from there", a
   const box = await page.locator("#scrubber").boundingBox();
   await page.mouse.click(box.x + box.width * 0.2, box.y + box.height / 2);
   // A hand shares its frames with what is late: by then nothing is.
-  await page.evaluate(() => new Promise((done) => {
-    const rests = () => setTimeout(() => { changes.disconnect(); done(); }, 500);
-    let waiting = rests();
-    const changes = new MutationObserver(() => { clearTimeout(waiting); waiting = rests(); });
-    changes.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
-  }));
+  await idle(page);
   const steps = await page.evaluate(async () => {
     const frame = () => new Promise((done) => requestAnimationFrame(done));
     const step = () => Number(/step ([\d,]+)/.exec(document.querySelector("#scrubber").ariaValueText)[1].replaceAll(",", ""));
@@ -400,8 +398,8 @@ test("while a followed link waits for its chunks, the run that is left does not 
   });
   await follow(page, "1/shop");
   await press(page, "ArrowRight");
-  // Longer than the address waits for further edits.
-  await page.waitForTimeout(1_000);
+  // The timer that writes the address has fired by then.
+  await idle(page);
   assert.equal(await page.evaluate(() => location.hash), "#1/shop");
   await page.evaluate(() => window.release());
   await page.locator("#flow").waitFor({ state: "detached" });

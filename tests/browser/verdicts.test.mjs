@@ -2,7 +2,7 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import AxeBuilder from "@axe-core/playwright";
+import { axe } from "./lib/axe.mjs";
 import { faultline } from "./lib/command.mjs";
 import { address } from "./lib/laboratory.mjs";
 import { exampleLink } from "./lib/program.mjs";
@@ -30,7 +30,7 @@ test("Paxos has no violation inside its assumptions, and offers a longer search 
     await concluded(page);
     assert.ok(!(await verdicts(page)).includes("violated"));
     assert.ok(await page.locator("#search-longer").isVisible());
-    assert.deepEqual((await new AxeBuilder({ page }).include("#result").analyze()).violations.map(({ id }) => id), []);
+    assert.deepEqual((await axe(page).include("#result").analyze()).violations.map(({ id }) => id), []);
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
     await page.locator(".beyond a").first().click();
     await page.locator(".trial .added li").first().waitFor();

@@ -5,10 +5,11 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, started } from "./lib/browser.mjs";
 import { browser, site } from "./lib/stage.mjs";
+import { idle } from "./lib/wait.mjs";
 
 /** Opens a link and hands over the page; afterwards nothing may have been complained of. */
 async function visiting(link, options, story) {
-  const visit = await open(browser, site.url + link, { viewport: { width: 1440, height: 900 }, locale: "en", ...options });
+  const visit = await open(browser, site.url + link, { viewport: { width: 1440, height: 900 }, locale: "en", warm: site.url, ...options });
   try {
     await started(visit.page);
     await visit.page.waitForSelector(":is(.section, #drawer) > *");
@@ -49,7 +50,7 @@ test("of the table of events only a window is in the document, and the current r
     await page.focus(".events .scroller");
     await page.keyboard.press("End");
     await page.waitForFunction(() => document.querySelector('.events tr[aria-current="step"]'));
-    await page.waitForTimeout(200);
+    await idle(page);
     const last = await table(page);
     assert.equal(last.indices.at(-1), last.all + 1, "the last row is drawn");
     assert.ok(last.inView, "the current row is in view");
@@ -61,7 +62,7 @@ test("the table filters by node, kind and text, and never sorts", async () => {
   await visiting("#1/2pc-coordinator-dies?t=5ms&view=events", {}, async (page) => {
     const whole = await table(page);
     await page.selectOption(".filters select >> nth=0", { label: "Stock" });
-    await page.waitForTimeout(100);
+    await idle(page);
     const some = await table(page);
     assert.ok(some.all > 0 && some.all < whole.all, `${some.all} of ${whole.all}`);
     const nodes = await page.$$eval(".events tbody tr[aria-rowindex] td:nth-of-type(2)", (cells) => cells.map((cell) => cell.textContent));
@@ -70,7 +71,7 @@ test("the table filters by node, kind and text, and never sorts", async () => {
     assert.deepEqual(numbers, [...numbers].sort((a, b) => a - b));
     await page.selectOption(".filters select >> nth=0", "");
     await page.fill('.filters input[type="search"]', "CRASH");
-    await page.waitForTimeout(100);
+    await idle(page);
     const found = await page.$$eval(".events tbody tr[aria-rowindex]", (rows) => rows.map((row) => row.textContent));
     assert.ok(found.length >= 1 && found.every((row) => row.toLowerCase().includes("crash")), found.join("\n"));
   });

@@ -84,7 +84,7 @@ test("many seeds: distributions as charts and as a table, and a share that fails
 test("the strip: from each beat on, how few faults suffice; its pieces lead there by key", async () => {
   await visiting("1/2pc?mistake=prepared-timeout-commit&t=0ms&view=explore", async (page) => {
     await page.locator("#explore-strip").click();
-    await page.locator(".reach[aria-busy=false]").waitFor({ timeout: 120_000 });
+    await page.locator(".reach[aria-busy=false]").waitFor();
     const pieces = page.locator(".reach .piece");
     const told = await pieces.evaluateAll((all) => all.map((piece) => [piece.getAttribute("aria-label"), piece.textContent]));
     assert.ok(told.length > 1, JSON.stringify(told));

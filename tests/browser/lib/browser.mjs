@@ -6,8 +6,8 @@ import assert from "node:assert/strict";
 import { chromium } from "playwright-core";
 import { isBenchmark } from "./benchmark.mjs";
 import { instantRenders } from "./clock.mjs";
-
-const waitMax = 30_000;
+import { freshProfile, reusedProfile } from "./profiles.mjs";
+import { TIMEOUT_MS, trackWork } from "./wait.mjs";
 
 /** The browser that `cargo xtask test` found, or the first on the PATH. */
 function program() {
@@ -27,6 +27,9 @@ export function launch({ args = [] } = {}) {
       "--headless=new",
       "--no-sandbox",
       "--disable-gpu",
+      "--disable-software-rasterizer",
+      // A new page joins the renderer that its profile already has (profiles.mjs).
+      "--process-per-site",
       "--disable-dev-shm-usage",
       "--disable-quic",
       "--no-first-run",
@@ -46,41 +49,49 @@ export function launch({ args = [] } = {}) {
  * Options are those of Playwright's `browser.newContext` (viewport, locale, colorScheme, reducedMotion, …), and
  * `origins`: every origin that a request may go to, beside the page's own. Without `serviceWorkers: "allow"` the page is
  * not kept for times without a network, so that tests see every request and may stand in for its answer.
+ * With `warm`, the URL of a site that may be cached, the profile is one that earlier visits to that site have warmed up.
  *
  * Returns `page`, `context`, `complaints` (console errors and warnings, uncaught errors, failed and foreign requests),
  * `requests` (the address of each), `assertQuiet()`, and `close()`.
  */
-export async function open(browser, url, { origins = [], clock = instantRenders, ...options } = {}) {
+export async function open(browser, url, { origins = [], clock = instantRenders, warm, ...options } = {}) {
   const usual = { viewport: { width: 1440, height: 900 }, locale: "en", serviceWorkers: "block" };
-  const context = await browser.newContext({ ...usual, ...options });
-  context.setDefaultTimeout(waitMax);
-  if (!isBenchmark) await context.addInitScript(clock);
+  async function create(settings) {
+    const context = await browser.newContext(settings);
+    context.setDefaultTimeout(TIMEOUT_MS);
+    await context.addInitScript(trackWork);
+    if (!isBenchmark) await context.addInitScript(clock);
+    return context;
+  }
+  const isReused = warm && !isBenchmark && clock === instantRenders && options.serviceWorkers !== "allow";
+  const { context, page, release } = await (isReused ? reusedProfile : freshProfile)(create, { ...usual, ...options }, warm);
+  const listeners = [];
+  const listen = (event, listener) => listeners.push([event, listener]) && context.on(event, listener);
   const complaints = [];
   const requests = [];
   const allowed = new Set([new URL(url).origin, ...origins]);
 
-  context.on("request", (request) => {
+  listen("request", (request) => {
     const address = request.url();
     requests.push(address);
     if (/^(data|blob):/.test(address)) return;
     if (!allowed.has(new URL(address).origin)) complaints.push(`A request left the origin: ${address}`);
   });
-  context.on("requestfailed", (request) => {
+  listen("requestfailed", (request) => {
     // Leaving a page ends what it was still loading; that is nobody's mistake.
     const reason = request.failure()?.errorText;
     if (reason !== "net::ERR_ABORTED") complaints.push(`A request failed (${reason}): ${request.url()}`);
   });
-  context.on("response", (response) => {
+  listen("response", (response) => {
     if (response.status() >= 400) complaints.push(`${response.status()} for ${response.url()}`);
   });
-  context.on("console", (message) => {
+  listen("console", (message) => {
     // The driver's own notice that it keeps service workers away, as it was told to.
     if (message.text() === "Service Worker registration blocked by Playwright") return;
     if (["error", "warning"].includes(message.type())) complaints.push(`${message.type()}: ${message.text()}`);
   });
-  context.on("weberror", (error) => complaints.push(`Uncaught: ${error.error().stack ?? error.error()}`));
+  listen("weberror", (error) => complaints.push(`Uncaught: ${error.error().stack ?? error.error()}`));
 
-  const page = await context.newPage();
   await page.goto(url);
   return {
     page,
@@ -90,7 +101,10 @@ export async function open(browser, url, { origins = [], clock = instantRenders,
     assertQuiet() {
       assert.deepEqual(complaints, [], "the page complained");
     },
-    close: () => context.close(),
+    close() {
+      for (const [event, listener] of listeners) context.off(event, listener);
+      return release();
+    },
   };
 }
 

@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { open, started } from "./browser.mjs";
 
-/** Opens a link (what stands after the `#`) in a fresh profile, still, so that nothing plays by itself. */
+/** Opens a link (what stands after the `#`) in an empty profile, still, so that nothing plays by itself. */
 export async function laboratory(browser, site, link = "", options = {}) {
-  const visit = await open(browser, `${site.url}#${link}`, { reducedMotion: "reduce", ...options });
+  const visit = await open(browser, `${site.url}#${link}`, { reducedMotion: "reduce", warm: site.cache && site.url, ...options });
   await started(visit.page);
   // The front page loads the rest of the app on the first input.
   await visit.page.dispatchEvent("body", "pointermove");

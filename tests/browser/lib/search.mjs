@@ -18,21 +18,19 @@ export async function visiting(link, story, options = {}) {
 export async function answered(page) {
   await page.waitForFunction(
     () => document.querySelector("#explore-stop")?.disabled && document.querySelector("#explore-answer .outcome"),
-    null,
-    { timeout: 120_000 },
   );
   return page.locator("#explore-answer .outcome").innerText();
 }
 
 /** The cause of the counterexample on the screen. */
 export async function found(page) {
-  await page.locator(".trial").waitFor({ state: "attached", timeout: 120_000 });
+  await page.locator(".trial").waitFor({ state: "attached" });
   return page.locator(".trial");
 }
 
 /** The headline of the default search's result, once it has ended. */
 export async function concluded(page) {
-  return page.locator("#result[aria-busy=false] .outcome").innerText({ timeout: 120_000 });
+  return page.locator("#result[aria-busy=false] .outcome").innerText();
 }
 
 /** The default search's rows with this verdict. */

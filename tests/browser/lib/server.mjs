@@ -7,6 +7,7 @@ import { extname, join, normalize, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import zlib from "node:zlib";
+import { isBenchmark } from "./benchmark.mjs";
 import { brotli } from "./brotli.mjs";
 
 /** The built page. `cargo xtask build` makes it. */
@@ -32,6 +33,7 @@ const types = {
 
 /** Sizes as a good static host would send them. */
 const compressGzip = promisify(zlib.gzip);
+const quickBrotli = (bytes) => zlib.brotliCompressSync(bytes, { params: { [zlib.constants.BROTLI_PARAM_QUALITY]: 4 } });
 export { brotli };
 export const gzip = (bytes) => compressGzip(bytes, { level: 9 });
 
@@ -51,11 +53,12 @@ export async function filesIn(folder) {
  * - `files`: pages that exist only here, by path: { "/post.html": "<!doctype html>…" }.
  * - `policy`: the content-security policy that goes with everything; `null` for none.
  * - `headers`: further headers.
- * - `compress`: answers with Brotli or gzip, where the browser accepts it. Done before the first request, so that nobody
- *   measures how long it takes.
+ * - `compress`: answers with Brotli or gzip, where the browser accepts it. A benchmark gets the best compression, done
+ *   before the first request, so that nobody measures how long it takes.
+ * - `cache`: lets the browser cache everything, so that `requests` misses repeated ones. Not in a benchmark.
  *
  * Returns `origin`, `url` (of `under`), `requests` (path, status and bytes sent of each), `down` (while it is true nobody
- * gets an answer), `close()`, and `weigh()`: what
+ * gets an answer), `close()`, `has(address)`: whether the folder has a file for it, and `weigh()`: what
  * everything requested so far weighs, each file once and `without` some, as { raw, brotli, gzip }.
  */
 export async function serve({
@@ -66,6 +69,7 @@ export async function serve({
   policy = strictPolicy,
   headers = {},
   compress = false,
+  cache = false,
 } = {}) {
   if (root === dist && !existsSync(join(dist, "index.html"))) {
     throw new Error("There is no built page in dist/. Run `cargo xtask build` first.");
@@ -82,15 +86,15 @@ export async function serve({
 
   async function compressed(path) {
     const body = await read(path);
-    const [br, zipped] = await Promise.all([brotli(body), gzip(body)]);
+    const [br, zipped] = await Promise.all([isBenchmark ? brotli(body) : quickBrotli(body), gzip(body)]);
     return { br, gzip: zipped };
   }
   // Pages in folders, the workers and the page in one file take most of the time, and no first run asks for them.
   const isOfFirstRun = (file) => !file.includes(sep) && file !== "faultline.html";
-  const paths = compress ? (await filesIn(root)).filter(isOfFirstRun).map((file) => under + file) : [];
+  const paths = compress && isBenchmark ? (await filesIn(root)).filter(isOfFirstRun).map((file) => under + file) : [];
   const ready = new Map(await Promise.all(paths.map(async (path) => [path, await compressed(path)])));
 
-  const site = { down: false };
+  const site = { down: false, cache };
   const server = createServer(async (request, response) => {
     if (site.down) return request.socket.destroy();
     const path = decodeURIComponent(new URL(request.url, "http://any").pathname);
@@ -100,7 +104,7 @@ export async function serve({
     response.setHeader("Content-Type", types[extname(path)] ?? types[status === 200 ? ".html" : ""] ?? "text/plain");
     response.setHeader("X-Content-Type-Options", "nosniff");
     response.setHeader("Referrer-Policy", "no-referrer");
-    response.setHeader("Cache-Control", "no-store");
+    response.setHeader("Cache-Control", cache && !isBenchmark ? "max-age=3600" : "no-store");
     if (policy) response.setHeader("Content-Security-Policy", policy);
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
 
@@ -125,6 +129,11 @@ export async function serve({
     origin,
     url: origin + under,
     requests,
+    has(address) {
+      const { origin: other, pathname } = new URL(address);
+      const file = decodeURIComponent(pathname).slice(under.length);
+      return other === origin && pathname.startsWith(under) && existsSync(join(root, file, extname(file) ? "" : "index.html"));
+    },
     async weigh({ without = [] } = {}) {
       const weight = { raw: 0, brotli: 0, gzip: 0 };
       const paths = requests.map((request) => request.path).filter((path) => !without.some((file) => path.endsWith(file)));

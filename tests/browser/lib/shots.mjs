@@ -1,7 +1,7 @@
 // Screenshots for people to look at, in every combination that the page promises to look good in.
 //
 //   node tests/browser/lib/shots.mjs '#2pc/coordinator-dies' --name blocked --themes dark --languages zh --widths 360
-//        --press Home,ArrowRight*5 --wait 500 --full
+//        --press Home,ArrowRight*5 --full
 //
 // They go to tests/browser/shots/, which is never committed: `<name>-<theme>-<language>-<width>.png`.
 
@@ -11,6 +11,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { launch, open, started } from "./browser.mjs";
 import { serve } from "./server.mjs";
+import { idle } from "./wait.mjs";
 
 export const shotsFolder = fileURLToPath(new URL("../shots/", import.meta.url));
 
@@ -94,7 +95,6 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
       languages: list,
       widths: list,
       press: list,
-      wait: list,
       full: { type: "boolean" },
     },
   });
@@ -108,7 +108,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
     full: values.full,
     act: async (page) => {
       await press(page, split(values.press) ?? []);
-      if (values.wait) await page.waitForTimeout(Number(values.wait));
+      await idle(page);
     },
   });
   console.log(paths.join("\n"));

@@ -8,7 +8,7 @@ import { serve } from "./server.mjs";
 export let browser, site;
 
 before(async () => {
-  [browser, site] = await Promise.all([launch(), serve()]);
+  [browser, site] = await Promise.all([launch(), serve({ cache: true })]);
 });
 after(async () => {
   await browser?.close();

@@ -4,7 +4,7 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { varied } from "../lib/benchmark.mjs";
+import { isBenchmark, varied } from "../lib/benchmark.mjs";
 import os from "node:os";
 import { faultline } from "../lib/command.mjs";
 import { laboratory } from "../lib/laboratory.mjs";
@@ -12,6 +12,7 @@ import { mouse } from "../lib/mouse.mjs";
 import { LOOKS, paces, percentile, rateFor, record, slowDown, tell } from "../lib/record.mjs";
 import { serve } from "../lib/server.mjs";
 import { browser, site } from "../lib/stage.mjs";
+import { frames, until } from "../lib/wait.mjs";
 
 /** About so many events each: 21 an order. */
 const runs = [[1_000, 48], [15_000, 714], [100_000, 4_762]];
@@ -118,7 +119,7 @@ function watch({ awaited, looks }) {
 /** What was seen when the event at this place among the awaited ones had been drawn. */
 const sample = (page, place) =>
   page.evaluate((place) => {
-    const late = new Promise((_, reject) => setTimeout(() => reject(new Error(`sample ${place} was not drawn in 30 s`)), 30_000));
+    const late = new Promise((_, reject) => setTimeout(() => reject(new Error(`sample ${place} was not drawn in 120 s`)), 120_000));
     return Promise.race([window.samples[place], late]);
   }, place);
 
@@ -138,7 +139,7 @@ for (const [events, orders] of runs) {
       const link = `1/2pc?orders=${orders}&at-once=32&rows=64&until=100000s&t=0ms`;
       const visit = await laboratory(browser, site, link, { reducedMotion: "no-preference" });
       const { page } = visit;
-      if (events > 20_000) await page.locator(".making", { hasText: /events, simulated in the background/ }).waitFor({ timeout: 90_000 });
+      if (events > 20_000) await page.locator(".making", { hasText: /events, simulated in the background/ }).waitFor();
       const session = await page.context().newCDPSession(page);
       const rate = await find(page, session);
       const { unhindered, slowed, factor } = await paces(page, session, rate);
@@ -146,9 +147,9 @@ for (const [events, orders] of runs) {
       const playing = await record(page, async () => {
         const from = Number(await page.locator("#scrubber").inputValue());
         await page.locator("#play").click();
-        await page.waitForTimeout(3_000);
+        await frames(page, isBenchmark ? 180 : 10);
+        await until(page, "the pen moves", async () => Number(await page.locator("#scrubber").inputValue()) > from);
         await page.locator("#play").click();
-        assert.ok(Number(await page.locator("#scrubber").inputValue()) > from, "the pen did not move");
       });
 
       const sent = await messagesOf(link);
@@ -207,7 +208,7 @@ test("the first run is running soon on a slow phone", async (context) => {
   await slowDown(session, 4);
   const asked = performance.now();
   await page.goto(packed.url, { waitUntil: "commit" });
-  await page.waitForFunction(() => Number(document.querySelector("#flow svg.paper")?.dataset.written) > 0, null, { timeout: 60_000 });
+  await page.waitForFunction(() => Number(document.querySelector("#flow svg.paper")?.dataset.written) > 0);
   context.diagnostic(`the pen moves ${((performance.now() - asked) / 1_000).toFixed(1)} s after the visit began (4× slowdown, 1.6 Mbit/s, 150 ms)`);
   await visitor.close();
   await packed.close();

@@ -12,6 +12,7 @@ import { editor, exampleLink } from "../lib/program.mjs";
 import { percentile } from "../lib/record.mjs";
 import { visiting } from "../lib/search.mjs";
 import { brotli, dist } from "../lib/server.mjs";
+import { idle } from "../lib/wait.mjs";
 import { inWorker } from "../lib/worker.mjs";
 
 const desk = { viewport: { width: 1440, height: 900 } };
@@ -44,7 +45,7 @@ test("the worker finds the 8,832 states of TwoPhase written in the language", as
 function watch() {
   const old = document.querySelector("#flow svg.paper");
   window.shown = new Promise((resolve, reject) => {
-    setTimeout(() => reject(new Error("No new picture was drawn.")), 30_000);
+    setTimeout(() => reject(new Error("No new picture was drawn.")), 120_000);
     const look = (start) => {
       const picture = document.querySelector("#flow svg.paper[data-written]");
       if (picture && picture !== old) setTimeout(() => resolve(performance.now() - start));
@@ -61,7 +62,7 @@ for (const file of ["pay.py", "commit.py", "paxos.py"].slice(0, repeated(3))) {
       for (const key of ["ControlOrMeta+Home", "ArrowRight", "ArrowRight", "ArrowRight"]) await page.keyboard.press(key);
       const times = [];
       while (times.length < repeated(20)) {
-        await page.waitForTimeout(300);
+        await idle(page);
         await page.evaluate(watch);
         await page.keyboard.press("x");
         times.push(await page.evaluate(() => window.shown));

@@ -18,7 +18,7 @@ test("the front page, a scenario and an embed score at least 95", async (context
   try {
     const low = [];
     for (const path of ["", "s/2pc-coordinator-dies/", "s/2pc-coordinator-dies/zh/", "#1/2pc-coordinator-dies?embed=1"]) {
-      const { lhr } = await lighthouse(site.url + path, { port, logLevel: "error", onlyCategories: varied([held, "performance"]).flat() });
+      const { lhr } = await lighthouse(site.url + path, { port, logLevel: "error", disableFullPageScreenshot: true, onlyCategories: varied([held, "performance"]).flat() });
       const scores = Object.entries(lhr.categories).map(([name, { score }]) => [name, Math.round(score * 100)]);
       context.diagnostic(`${path || "the front page"}: ${scores.map(([name, score]) => `${name} ${score}`).join(", ")}`);
       for (const [name, score] of scores.filter(([name, score]) => held.includes(name) && score < least)) {

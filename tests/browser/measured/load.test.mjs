@@ -4,24 +4,26 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import os from "node:os";
-import { varied } from "../lib/benchmark.mjs";
+import { isBenchmark, varied } from "../lib/benchmark.mjs";
 import { faultline } from "../lib/command.mjs";
 import { laboratory, section } from "../lib/laboratory.mjs";
 import { browser, site } from "../lib/stage.mjs";
 
 const scenarios = ["load-balancer-smooth", "cache-under-load-hot-key", "peak-shaving-in-advance", "service-chain-budget", "unique-ids-skew"];
+const requests = isBenchmark ? 1_000_000 : 100_000;
+const label = `${requests.toLocaleString("en")} requests`;
 
 for (const scenario of varied(scenarios)) {
-  test(`a million requests, natively and in the worker: ${scenario}`, (context) => measure(context, scenario));
+  test(`${label}, natively and in the worker: ${scenario}`, (context) => measure(context, scenario));
 }
 
 async function measure(context, scenario) {
-  const native = JSON.parse((await faultline("sample", scenario, "--requests", "1000000", "--json")).output);
+  const native = JSON.parse((await faultline("sample", scenario, "--requests", String(requests), "--json")).output);
   const visit = await laboratory(browser, site, `1/${scenario}?t=0ms`);
   const { page } = visit;
   await section(page, "explore");
   await page.locator("input[name=way][value=load]").check();
-  await page.locator("#explore-requests").selectOption({ label: "1,000,000 requests" });
+  await page.locator("#explore-requests").selectOption({ label });
   await page.locator("#explore-start").click();
   await page.locator("[data-figure=digest]").waitFor({ timeout: 300_000 });
   const figure = (key) => page.locator(`[data-figure=${key}] dd`).innerText();

@@ -4,7 +4,7 @@
 
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
-import { repeated } from "../lib/benchmark.mjs";
+import { isBenchmark } from "../lib/benchmark.mjs";
 import { open } from "../lib/browser.mjs";
 import { slowDown } from "../lib/record.mjs";
 import { serve } from "../lib/server.mjs";
@@ -12,7 +12,7 @@ import { browser } from "../lib/stage.mjs";
 
 const goalMs = 1_000;
 /** So many visits are printed: other work on the machine can only make one slower, so the quickest says most. */
-const visits = repeated(3);
+const visits = 3;
 
 // One server for all visits: it compresses the whole page before the first.
 let site;
@@ -36,6 +36,7 @@ for (const [path, [what, width, height]] of places.flatMap((path) => devices.map
     await held.page.waitForFunction(painted);
     assert.equal(await held.page.locator("[data-written]").count(), 0);
     await held.close();
+    if (!isBenchmark) return;
 
     const seen = [];
     for (let number = 0; number < visits; number += 1) {

@@ -4,12 +4,13 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { varied } from "../lib/benchmark.mjs";
+import { isBenchmark, varied } from "../lib/benchmark.mjs";
 import os from "node:os";
 import { laboratory } from "../lib/laboratory.mjs";
 import { mouse } from "../lib/mouse.mjs";
 import { record, slowDown, tell } from "../lib/record.mjs";
 import { browser, site } from "../lib/stage.mjs";
+import { fastForward, frames } from "../lib/wait.mjs";
 
 const link =
   "1/load-balancer?algorithm=dubbo-ring&providers=10&standby=1&keys=10000&requests=100&until=1200ms&do=p4@60ms:leave&do=p11@120ms:join&t=0ms&view=events";
@@ -31,8 +32,9 @@ for (const slowdown of varied([1, 4])) {
 
     const playing = await record(page, async () => {
       await page.locator("#play").click();
-      await page.waitForFunction(() => document.querySelector(".ring > .told")?.innerText.startsWith("The last change moved"), null, { timeout: 60_000 });
-      await page.waitForTimeout(3_000);
+      if (!isBenchmark) await fastForward(page);
+      await page.waitForFunction(() => document.querySelector(".ring > .told")?.innerText.startsWith("The last change moved"));
+      await frames(page, isBenchmark ? 180 : 5);
       await page.locator("#play").click();
     });
     assert.equal(await keys(page), 10_000);
@@ -50,8 +52,8 @@ for (const slowdown of varied([1, 4])) {
       const hand = mouse(session);
       await hand.press(box.x + box.width * 0.62, y);
       for (const share of [0.3, 0.8, 0.5, 0.1, 0.95, 0.4, 0.7]) {
-        await hand.drag(box.x + box.width * share, y, 20);
-        await page.waitForTimeout(60);
+        await hand.drag(box.x + box.width * share, y, isBenchmark ? 20 : 2);
+        await frames(page, 4);
         seen.add(Math.max(...(await points(page))));
       }
       await hand.release();

@@ -5,6 +5,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import os from "node:os";
+import { isBenchmark, repeated } from "../lib/benchmark.mjs";
 import { faultline } from "../lib/command.mjs";
 import { laboratory } from "../lib/laboratory.mjs";
 import { percentile, record } from "../lib/record.mjs";
@@ -16,22 +17,22 @@ const frameMillis = 1_000 / 60;
 const longTaskMillis = 50;
 const machine = `machine: ${os.cpus()[0]?.model}, ${os.cpus().length} threads`;
 
-/** The pauses between the frames of so many milliseconds, as the page is given them. */
-const frames = (page, millis) =>
+/** The pauses between so many frames, as the page is given them. */
+const frames = (page, count) =>
   page.evaluate(
-    (millis) =>
+    (count) =>
       new Promise((resolve) => {
-        const [begun, pauses] = [performance.now(), []];
+        const pauses = [];
         let before = null;
         const frame = (now) => {
           if (before !== null) pauses.push(now - before);
           before = now;
-          if (now - begun < millis) requestAnimationFrame(frame);
+          if (pauses.length < count) requestAnimationFrame(frame);
           else resolve(pauses.sort((a, b) => a - b));
         };
         requestAnimationFrame(frame);
       }),
-    millis,
+    count,
   );
 
 test("frames while the worker searches, and without", async (context) => {
@@ -40,19 +41,19 @@ test("frames while the worker searches, and without", async (context) => {
   await page.locator("input[value=orders]").check();
   await page.locator("input[value=restart]").check();
   await page.locator("#explore-states").selectOption({ label: "10,000,000 states" });
-  const quiet = await frames(page, 3_000);
+  const quiet = await frames(page, isBenchmark ? 180 : 10);
   await page.locator("#explore-start").click();
   await page.locator("#explore-answer .figures").waitFor();
   let searching;
   const { busiest } = await record(page, async () => {
-    searching = await frames(page, 3_000);
+    searching = await frames(page, isBenchmark ? 180 : 60);
   });
   assert.ok(!(await page.locator("#explore-stop").isDisabled()), "the search was over before it was measured");
   await page.locator("#explore-stop").click();
   for (const [name, pauses] of Object.entries({ quiet, searching })) {
     const missed = pauses.filter((pause) => pause > 1.5 * frameMillis).length;
     context.diagnostic(
-      `${name}: ${pauses.length} frames in 3 s, ${missed} late; pauses at the median ${percentile(pauses, 0.5).toFixed(1)} ms, ` +
+      `${name}: ${pauses.length} frames, ${missed} late; pauses at the median ${percentile(pauses, 0.5).toFixed(1)} ms, ` +
         `99th percentile ${percentile(pauses, 0.99).toFixed(1)} ms`,
     );
   }
@@ -70,7 +71,7 @@ test("correct two-phase commit, three participants, up to two crashes, restarts 
   await page.locator("input[value=restart]").check();
   const native = JSON.parse((await faultline("explore", "1/2pc?participants=3", "--faults", "crash,restart,drop", "--json")).output);
   const taken = [];
-  for (let turn = 0; turn < 3; turn += 1) {
+  for (let turn = 0; turn < repeated(3); turn += 1) {
     taken.push(
       await page.evaluate(
         () =>
