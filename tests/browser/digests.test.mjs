@@ -47,8 +47,8 @@ test("every scenario of the catalogue has its native digest here", async (contex
   }
   const visit = await laboratory(browser, site, "1/2pc?seed=7");
   const { page } = visit;
-  // Layout and painting would take most of the time, and a digest needs neither.
-  await page.evaluate(() => (document.body.style.display = "none"));
+  // Painting would take most of the time, and a digest does not need it.
+  await page.evaluate(() => (document.body.style.visibility = "hidden"));
   assert.deepEqual(await page.evaluate(warnedOf, { runs: right, timeout: TIMEOUT_MS }), [], "they end differently in the browser");
   // The same check with another digest must speak up: silence above is no accident. It is the same for every scenario.
   assert.deepEqual(await page.evaluate(warnedOf, { runs: wrong, timeout: TIMEOUT_MS }), wrong.map(({ link }) => link));
