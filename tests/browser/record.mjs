@@ -4,7 +4,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { launch, open, playing, started } from "./lib/browser.mjs";
 import { serve } from "./lib/server.mjs";
-import { idle } from "./lib/wait.mjs";
+import { frames } from "./lib/wait.mjs";
 
 const [watched, list, file] = process.argv.slice(2);
 /** So many pages at once. */
@@ -57,8 +57,8 @@ async function visit(browser, url, { times, ...look }) {
       await playing(page, true, RUN_MS_MAX);
     }
     await playing(page, false, RUN_MS_MAX);
-    // What the end itself draws.
-    await idle(page);
+    // What the end itself draws. The withheld part keeps the page from ever being idle.
+    await frames(page, 60);
     return await page.evaluate(async () => {
       const glue = await import(document.querySelector("link[rel=modulepreload]").href);
       const all = Object.entries(await glue.default());
