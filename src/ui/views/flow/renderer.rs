@@ -204,6 +204,8 @@ impl Renderer {
         (self.size, self.scale) = measure(container, Some(ctx));
         let (width, height) = self.size;
         if width < 1.0 || height < 1.0 {
+            // It is hidden, and the old layout may belong to another run.
+            (self.layout, self.skeleton, self.window) = (None, None, None);
             return;
         }
         let layout = Layout::of(ctx, self.size, self.zoom_factor, self.is_resting());
