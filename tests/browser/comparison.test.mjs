@@ -40,8 +40,8 @@ async function compared(context, id, use = () => {}, options = {}) {
 
 const phone = (width) => ({ viewport: { width, height: 740 }, isMobile: true, hasTouch: true });
 
-// Measuring is slow, so the tests below that need a measured table compare theirs: locks, cap and stores.
-for (const id of ["transactions", "balancing", "hashing", "sessions", "consensus"]) {
+// Measuring is slow, and the same code for every comparison. The tests below compare three more: locks, cap and stores.
+for (const id of ["transactions", "sessions"]) {
   test(`the page measures what the command line measures: ${id}`, (context) => compared(context, id));
 }
 

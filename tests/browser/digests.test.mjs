@@ -2,17 +2,15 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { faultline } from "./lib/command.mjs";
 import { follow, laboratory, section } from "./lib/laboratory.mjs";
 import { browser, site } from "./lib/stage.mjs";
 import { TIMEOUT_MS } from "./lib/wait.mjs";
 
-/** The short digest of a scenario: from its golden trace, to which the native tests hold it, or else from the command line. */
-async function nativeDigest(id) {
-  const golden = new URL(`../golden/${id}.txt`, import.meta.url);
-  const trace = existsSync(golden) ? readFileSync(golden, "utf8") : (await faultline("run", id)).output;
-  return /^digest ([0-9a-f]{8})/m.exec(trace)[1];
+/** The short digest of a scenario, from its golden trace, to which the native tests hold it. */
+function nativeDigest(id) {
+  return /^digest ([0-9a-f]{8})/m.exec(readFileSync(new URL(`../golden/${id}.txt`, import.meta.url), "utf8"))[1];
 }
 
 /** Runs in the page. Opens each link, and gives those that have a warning once their question is there. */
@@ -40,7 +38,7 @@ test("every scenario of the catalogue has its native digest here", async (contex
   assert.ok(entries.length >= 30, `only ${entries.length} scenarios`);
   const [right, wrong] = [[], []];
   for (const [place, { id, question: { en: asked } }] of entries.entries()) {
-    const digest = await nativeDigest(id);
+    const digest = nativeDigest(id);
     right.push({ link: `1/${id}?digest=${digest}`, asked });
     const other = ((parseInt(digest, 16) ^ 1) >>> 0).toString(16).padStart(8, "0");
     if (place % 25 === 0) wrong.push({ link: `1/${id}?digest=${other}`, asked });

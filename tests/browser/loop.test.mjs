@@ -68,7 +68,7 @@ async function loop(page, index) {
   const changed = await address(page, /view=search/);
   assert.deepEqual(faultsOf(changed).filter((fault) => added.includes(fault)), [], "the counterexample's faults are gone");
 
-  // Reloading is the same for every protocol, and tests/links.rs covers their links.
+  // Reloading is the same for every protocol, and tests/catalogue/links.rs covers their links.
   if (index % 5 === 0) await page.reload();
   await page.locator("#result .verdict-table").waitFor();
   assert.equal(await address(page, /view=search/), changed);

@@ -42,7 +42,7 @@ test("every page fits a phone under the strict policy, is linked to, and has no 
   const unlinked = new Set(urls);
   for (const { from, to } of links.filter((link) => link.to.origin === site.origin)) {
     const [target, anchor] = [to.origin + to.pathname, decodeURIComponent(to.hash.slice(1))];
-    // The app's links are parsed by tests/docs.rs.
+    // The app's links are parsed by tests/repository/docs.rs.
     const exists = anchors.has(target)
       ? !anchor || anchors.get(target).includes(anchor)
       : target === site.url || files.includes(target.replace(`${site.url}manual/`, ""));

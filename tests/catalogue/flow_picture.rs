@@ -55,12 +55,12 @@ impl Picture {
     }
 
     fn layout(&self, (orientation, width, height): (Orientation, f64, f64)) -> Layout {
-        Layout::fit(&self.run, &self.axis, &self.flow, orientation, (width, height), 1.0)
+        Layout::fit(self.run, &self.axis, &self.flow, orientation, (width, height), 1.0)
     }
 
     fn flow_layout(&self, screen: (Orientation, f64, f64), language: Language) -> (FlowLayout<'_>, Camera) {
         let Layout { geometry, camera, .. } = self.layout(screen);
-        (FlowLayout { run: &self.run, axis: &self.axis, flow: &self.flow, geometry, language }, camera)
+        (FlowLayout { run: self.run, axis: &self.axis, flow: &self.flow, geometry, language }, camera)
     }
 
     /// Whether a message has its own arrow.
@@ -245,7 +245,7 @@ fn a_window_shows_exactly_the_marks_of_the_trace_in_it() {
         let mut from = -LEAD_PX;
         while from < picture.flow.length() {
             let to = from + 211.0;
-            let marks = picture.flow.marks(&picture.run, &picture.axis, from, to);
+            let marks = picture.flow.marks(picture.run, &picture.axis, from, to);
             let drawn: BTreeSet<MessageIndex> = marks
                 .iter()
                 .filter_map(|mark| match (&mark.shape, mark.target) {
@@ -274,7 +274,7 @@ fn every_message_leaves_in_exactly_one_tile() {
         let drawn: Vec<Target> = (-1..tiles)
             .flat_map(|tile| {
                 let from = tile_start(tile);
-                picture.flow.arrows_starting(&picture.run, &picture.axis, from, from + TILE_PX)
+                picture.flow.arrows_starting(picture.run, &picture.axis, from, from + TILE_PX)
             })
             .filter_map(|mark| mark.target)
             .collect();
@@ -301,7 +301,7 @@ fn a_fault_moves_nothing_before_it() {
 #[test]
 fn several_runs_share_one_axis() {
     let (one, other) = (Picture::of("2pc-all-yes").run, Picture::of("2pc-vote-lost").run);
-    let axis = Axis::shared(&[&one, &other], Scale::Folded);
+    let axis = Axis::shared(&[one, other], Scale::Folded);
     let stations: BTreeSet<Instant> = axis.stations(0.0, axis.length()).map(|(at, _)| at).collect();
     for run in [&one, &other] {
         let own = Axis::of(run, Scale::Folded);

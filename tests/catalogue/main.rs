@@ -22,10 +22,20 @@ mod subjects;
 mod table_of_events;
 mod windows;
 
-use faultline::protocols::CATALOGUE;
+use faultline::protocols::{CATALOGUE, Protocol};
 use faultline::scenario::catalogue::{Catalogue, Listed};
 use faultline::scenario::run::Run;
+use faultline::scenario::side_by_side::are_comparable;
 
 fn runs() -> &'static [(Listed, Run)] {
     faultline_testkit::runs(Catalogue(CATALOGUE))
+}
+
+/// Whether tests carry the scenarios of one protocol to another. Programs are slow to run, so they are paired only where the
+/// page offers it.
+fn are_paired(own: &dyn Protocol, other: &dyn Protocol) -> bool {
+    match own.source().or(other.source()) {
+        Some(_) => are_comparable(own, other),
+        None => other.id() != own.id() && other.family() == own.family(),
+    }
 }

@@ -177,11 +177,11 @@ mod full {
             if run.len() > EVENTS_MAX {
                 continue;
             }
-            // Its whole family, plus one other protocol in rotation: all pairs would be quadratic.
+            // Its pairs, plus one other protocol in rotation: all pairs would be quadratic.
             let rotating = CATALOGUE[number % CATALOGUE.len()].id();
             let others = CATALOGUE.iter().filter(|protocol| protocol.id() != from.protocol.id());
             for protocol in
-                others.filter(|protocol| protocol.family() == from.protocol.family() || protocol.id() == rotating)
+                others.filter(|protocol| crate::are_paired(from.protocol, **protocol) || protocol.id() == rotating)
             {
                 let carried = carry(run, *protocol);
                 let other = Run::of(carried.scenario.clone());
@@ -196,8 +196,8 @@ mod full {
                 // Each fault either triggered in the other run or is listed as left behind, never both.
                 let left = carried.left_behind_by(&other);
                 for index in 0..run.scenario.faults.len() as FaultIndex {
-                    let place = carried.origins.iter().position(|origin| *origin == index);
-                    let applied = place.is_some_and(|place| other.trace.applied(place as FaultIndex));
+                    let mapped = carried.origins.iter().position(|origin| *origin == index);
+                    let applied = mapped.is_some_and(|mapped| other.trace.applied(mapped as FaultIndex));
                     assert_eq!(
                         applied,
                         !left.iter().any(|left| left.fault == index),

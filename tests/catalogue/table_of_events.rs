@@ -26,9 +26,9 @@ fn all_of(table: &Table, filter: &Filter) -> Vec<EventIndex> {
 fn every_event_has_text_in_both_languages_and_exports_as_six_columns() {
     let mut seen = 0;
     for (id, run) in runs() {
-        let causes = Causes::of_run(&run);
+        let causes = Causes::of_run(run);
         for language in LANGUAGES {
-            let table = Table::of(&run, language);
+            let table = Table::of(run, language);
             for event in 0..run.len() {
                 assert!(!table.event(event).is_empty(), "{id}: event {event} has no text");
                 seen += 1;
@@ -46,9 +46,9 @@ fn every_event_has_text_in_both_languages_and_exports_as_six_columns() {
 #[test]
 fn causes_precede_their_effects_and_refer_to_scenario_faults() {
     for (id, run) in runs() {
-        let causes = Causes::of_run(&run);
+        let causes = Causes::of_run(run);
         for event in 0..run.len() {
-            match causes.of(&run, event) {
+            match causes.of(run, event) {
                 Some(Cause::Event(origin)) => {
                     assert!(origin < event, "{id}: event {event} follows from {origin}");
                     let effects = &run.trace.steps_of(origin)[1..];
@@ -64,7 +64,7 @@ fn causes_precede_their_effects_and_refer_to_scenario_faults() {
 #[test]
 fn node_and_kind_filters_partition_the_events_in_order() {
     for (id, run) in runs() {
-        let table = Table::of(&run, Language::English);
+        let table = Table::of(run, Language::English);
         let nodes =
             (0..run.topology.nodes.len() as u8).map(|node| Filter { node: Some(NodeId(node)), ..Filter::default() });
         let sorts = Sort::ALL.iter().map(|sort| Filter { sort: Some(*sort), ..Filter::default() });

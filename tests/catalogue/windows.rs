@@ -5,13 +5,13 @@
 use faultline::check::Verdict;
 use faultline::protocols::comparison::{Column, Trial};
 use faultline::protocols::entry::Change;
-use faultline::protocols::{CATALOGUE, COMPARISONS, Protocol};
+use faultline::protocols::{CATALOGUE, COMPARISONS};
 use faultline::scenario::Scenario;
 use faultline::scenario::catalogue::{Catalogue, Listed};
 use faultline::scenario::link::Link;
 use faultline::scenario::notation::Notation;
 use faultline::scenario::run::{PropertyVerdict, Run};
-use faultline::scenario::side_by_side::{are_comparable, carry};
+use faultline::scenario::side_by_side::carry;
 use faultline::scenario::window::{left_open, long_enough, told};
 use faultline::sim::driver::Limits;
 use faultline::sim::fault::Fault;
@@ -140,7 +140,6 @@ fn short_runs() -> impl Iterator<Item = &'static (Listed, Run)> {
 
 /// `tried_min` is the number of cases in the catalogue, which only grows. Fewer means that a filter drops some.
 fn assert_no_failures(wrong: Vec<String>, tried: usize, tried_min: usize) {
-    eprintln!("TRIED {tried} {tried_min}");
     assert!(wrong.is_empty(), "of {tried}:\n{}", wrong.join("\n"));
     assert!(tried >= tried_min, "only {tried} of at least {tried_min} cases were tried");
 }
@@ -161,7 +160,7 @@ mod full {
                 }
             }
         }
-        assert_no_failures(wrong, tried, 100);
+        assert_no_failures(wrong, tried, 2_496);
     }
 
     #[test]
@@ -173,20 +172,14 @@ mod full {
             let changes = changed_verdicts(run).into_iter().filter(|change| change.starts_with(&asked));
             wrong.extend(changes.map(|change| format!("{}, {change}", listed.entry.id)));
         }
-        assert_no_failures(wrong, tried, 300);
+        assert_no_failures(wrong, tried, 826);
     }
 
     #[test]
     fn every_scenario_runs_long_enough_under_the_other_protocols_of_its_family() {
         let (mut wrong, mut tried) = (Vec::new(), 0);
         for (listed, run) in short_runs() {
-            let own = listed.protocol;
-            // Programs are slow to run, so they are paired only where the page offers it.
-            let is_paired = |other: &&dyn Protocol| match own.source().or(other.source()) {
-                Some(_) => are_comparable(own, *other),
-                None => other.id() != own.id() && other.family() == own.family(),
-            };
-            for other in KNOWN.protocols().filter(is_paired) {
+            for other in KNOWN.protocols().filter(|other| crate::are_paired(listed.protocol, *other)) {
                 tried += 1;
                 let scenario = carry(run, other).scenario;
                 let changed = changed_verdicts(&Run::of(scenario.clone()));
@@ -195,7 +188,7 @@ mod full {
                 }
             }
         }
-        assert_no_failures(wrong, tried, 500);
+        assert_no_failures(wrong, tried, 2_464);
     }
 
     #[test]
@@ -215,6 +208,6 @@ mod full {
                 }
             }
         }
-        assert_no_failures(wrong, tried, 50);
+        assert_no_failures(wrong, tried, 231);
     }
 }

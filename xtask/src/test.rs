@@ -120,7 +120,8 @@ fn smoke_tests(browser: Outcome<Browser>, profile: Profile) -> Outcome<Outcome<S
 }
 
 fn release_tests(browser: &Browser, files: &[PathBuf]) -> Outcome<String> {
-    tallied("browser", &mut browser.run_tests(files, processors(), Profile::Full))
+    // One more than there are processors, because a test often waits for the next frame.
+    tallied("browser", &mut browser.run_tests(files, processors() + 1, Profile::Full))
 }
 
 /// The native tests of the default tier.

@@ -170,7 +170,7 @@ for (const [events, orders] of runs) {
           assert.equal(seen.drawn, String(step - 1));
           assert.ok(Math.abs(seen.at - share) < 0.1, `asked for ${share}, the scrubber stands at ${seen.at}: ${told}`);
           assert.ok(step >= 1 && step <= of && of === sent.length, told);
-          // A short run folds its workload; tests/look_flow.rs checks exactly which of its messages are drawn.
+          // A short run folds its workload; tests/catalogue/flow_picture.rs checks exactly which of its messages are drawn.
           if (events > 12_000) assertDrawn(sent, step - 1, seen.messages);
           else assert.ok(seen.messages.length > 0 && Math.max(...seen.messages) < sent.at(-1).after, `${seen.messages}`);
         }

@@ -34,7 +34,7 @@ fn golden_trace(run: &Run) -> String {
         lines.extend((0..run.len()).map(event));
     }
     lines.extend(run.verdicts.iter().map(verdict));
-    lines.extend(untriggered(run).into_iter().map(|fault| format!("untriggered {}", notation.write(fault))));
+    lines.extend(untriggered(run).map(|fault| format!("untriggered {}", notation.write(fault))));
     lines.push(format!("{} after {} events at {}", ending_word(run.ending), run.len(), run.trace.end()));
     lines.push(format!("digest {}\n", run.digest));
     lines.join("\n")

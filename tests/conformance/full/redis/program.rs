@@ -46,6 +46,8 @@ struct Step {
 /// A command as a method call, if the language has it.
 pub fn call(command: &Command) -> Option<String> {
     Some(match command {
+        // In a program, an overflow is an error of the program and not a response.
+        Command::Set { value, .. } if value.parse() == Ok(i64::MAX) => return None,
         Command::Set { key, value, only_new, expires_ms } => {
             let px = expires_ms.map_or("None".to_owned(), |milliseconds| format!("ms({milliseconds})"));
             format!("set('{key}', '{value}', nx={}, px={px})", boolean(*only_new))
