@@ -1,10 +1,9 @@
-//! The exhaustive search beside Stateright 0.31: the same models on the same machine, one thread each, every state, the
-//! same properties, no reductions. Prints states a second, wall time and peak memory, and their ratios.
+//! The model checker against Stateright 0.31: the same models and properties, one thread each, all states, no reductions.
+//! Prints states per second, wall time and peak memory, and their ratios.
 //!
-//! `cargo bench --bench stateright` runs all; `-- two-phase-7` (or two-phase-8, paxos-2, paxos-3,
-//! protocol-3) runs one, and
-//! `-- threads` compares one thread with two on Paxos with 3 clients, in turns, because other work on the machine slows
-//! both down. Each search is a process of its own, so that its peak memory is its own.
+//! `cargo bench --bench stateright` runs all models, and `-- two-phase-7` only that one. `-- threads` compares one thread with
+//! two on Paxos with 3 clients, in turns, because other work on the machine slows both down. Each search has its own process,
+//! so that its peak memory can be measured.
 
 #[path = "stateright/paxos.rs"]
 mod paxos;
