@@ -1,18 +1,16 @@
 //! Snapshot tests of the comparison tables: every strategy under the same loads, faults and seeds. `FAULTLINE_BLESS=1`
 //! updates the snapshots.
 
+use crate::KNOWN;
 use faultline::command;
+use faultline::protocols::COMPARISONS;
 use faultline::protocols::comparison::{Column, Comparison};
-use faultline::protocols::{CATALOGUE, COMPARISONS};
-use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::link::Link;
 use faultline::scenario::run::Run;
 use faultline::search::comparison_table::{Tabulation, figure, link};
 use faultline::search::share::Share;
 use std::fs;
 use std::path::PathBuf;
-
-const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
 /// The number that the app uses.
 const SEEDS: &str = "40";

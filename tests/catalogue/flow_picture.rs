@@ -1,5 +1,6 @@
 //! The picture of every catalogue scenario at phone and desktop size: cards, labels, folding and the resting frame.
 
+use crate::KNOWN;
 use faultline::picture::flow::camera::{Camera, TILE_PX, tile_start};
 use faultline::picture::flow::flow_layout::LEAD_PX;
 use faultline::picture::flow::lanes::Area;
@@ -10,7 +11,7 @@ use faultline::picture::svg::{ColourScheme, TOKENS, View, write};
 use faultline::picture::{Axis, Scale};
 use faultline::protocols::Value;
 use faultline::scenario::Scenario;
-use faultline::scenario::catalogue::{Catalogue, Listed};
+use faultline::scenario::catalogue::Listed;
 use faultline::scenario::link::Link;
 use faultline::scenario::run::Run;
 use faultline::sim::fault::{Fault, InjectionPoint};
@@ -25,10 +26,6 @@ const PHONE: (Orientation, f64, f64) = (Orientation::Down, 366.0, 430.0);
 const DESKTOP: (Orientation, f64, f64) = (Orientation::Right, 1_390.0, 620.0);
 const VIEWPORTS: [(Orientation, f64, f64); 2] = [PHONE, DESKTOP];
 const LANGUAGES: [Language; 2] = [Language::English, Language::SimplifiedChinese];
-
-fn catalogue() -> Catalogue {
-    Catalogue(faultline::protocols::CATALOGUE)
-}
 
 static PICTURES: LazyLock<Vec<(Listed, Picture)>> =
     LazyLock::new(|| crate::runs().iter().map(|(listed, run)| (*listed, Picture::of_run(run))).collect());
@@ -51,7 +48,7 @@ impl Picture {
     }
 
     fn of(id: &str) -> Picture {
-        Picture::of_scenario(catalogue().find(id).expect("the catalogue has it").scenario())
+        Picture::of_scenario(KNOWN.find(id).expect("the catalogue has it").scenario())
     }
 
     fn layout(&self, (orientation, width, height): (Orientation, f64, f64)) -> Layout {
@@ -221,7 +218,7 @@ fn ruler_labels_do_not_overlap() {
 
 #[test]
 fn consecutive_ruler_labels_differ() {
-    let long = Link::read("1/2pc?orders=800&at-once=32&rows=64&until=100000s", catalogue()).expect("it is a link");
+    let long = Link::read("1/2pc?orders=800&at-once=32&rows=64&until=100000s", KNOWN).expect("it is a link");
     let picture = Picture::of_scenario(long.scenario);
     let (flow, _) = picture.flow_layout(DESKTOP, Language::English);
     assert!(flow.pages() > 10, "the edges of pages are what matters");
@@ -289,7 +286,7 @@ fn a_fault_moves_nothing_before_it() {
     let before = Picture::of("2pc-all-yes");
     let middle = before.run.len() / 2;
     let at = before.run.trace.event(middle).at;
-    let mut scenario = catalogue().find("2pc-all-yes").expect("it is there").scenario();
+    let mut scenario = KNOWN.find("2pc-all-yes").expect("it is there").scenario();
     scenario.faults.push(Fault::Crash { node: NodeId(1), place: InjectionPoint::At(at) });
     let after = Picture::of_scenario(scenario);
     for event in 0..middle {
@@ -328,7 +325,7 @@ fn exported_svg_has_every_message_and_the_theme_colours() {
 
 #[test]
 fn drawing_a_long_run_costs_only_what_is_visible() {
-    let mut scenario = catalogue().find("2pc-rush").expect("it is there").scenario();
+    let mut scenario = KNOWN.find("2pc-rush").expect("it is there").scenario();
     scenario.values.set("orders", Value::Number(800));
     scenario.until = Span::seconds(10_000);
     let picture = Picture::of_scenario(scenario);

@@ -1,6 +1,7 @@
 //! Link tests on the real catalogue: round trips of random scenarios, the corpus of released links, and the examples in
 //! `docs/links.md`.
 
+use crate::KNOWN;
 use crate::lease;
 use crate::wild::{LIMITS, Picks, any_picks, any_scenario, cases, with_faults};
 use faultline::protocols::{CATALOGUE, Protocol};
@@ -15,8 +16,6 @@ use std::collections::HashMap;
 use std::fs;
 use std::path::PathBuf;
 use std::sync::LazyLock;
-
-const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
 /// The catalogue plus one external protocol.
 static ALL: LazyLock<Vec<&'static dyn Protocol>> = LazyLock::new(|| {

@@ -1,17 +1,16 @@
 //! The lock queue panel, checked against the traces and verdicts of the same runs.
 
+use crate::KNOWN;
 use faultline::check::Verdict;
+use faultline::protocols::Protocol;
 use faultline::protocols::locks::components::locking::property;
-use faultline::protocols::{CATALOGUE, Protocol};
-use faultline::scenario::catalogue::{Catalogue, Listed};
+use faultline::scenario::catalogue::Listed;
 use faultline::scenario::run::Run;
 use faultline::sim::show::{
     Condition, ConditionKind, Holder, LockState, Panel, Queue, ResourceWrite, WaitsOn, WriterStatus,
 };
 use faultline::sim::time::Instant;
 use faultline::sim::trace::{NodeId, StretchKind};
-
-const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
 /// The scenarios of all lock protocols.
 fn locks() -> impl Iterator<Item = Listed> {

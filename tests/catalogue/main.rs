@@ -27,8 +27,14 @@ use faultline::scenario::catalogue::{Catalogue, Listed};
 use faultline::scenario::run::Run;
 use faultline::scenario::side_by_side::are_comparable;
 
+const KNOWN: Catalogue = Catalogue(CATALOGUE);
+
+fn run(link: &str) -> Run {
+    Run::of(faultline_testkit::scenario(KNOWN, link))
+}
+
 fn runs() -> &'static [(Listed, Run)] {
-    faultline_testkit::runs(Catalogue(CATALOGUE))
+    faultline_testkit::runs(KNOWN)
 }
 
 /// Whether tests carry the scenarios of one protocol to another. Programs are slow to run, so they are paired only where the

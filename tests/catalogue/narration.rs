@@ -1,14 +1,7 @@
 //! Narration describes what really happens, even when a node is wrong about it.
 
+use crate::run;
 use faultline::check::measure::Extent;
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
-use faultline::scenario::run::Run;
-
-fn run(link: &str) -> Run {
-    Run::of(Link::read(link, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario)
-}
 
 #[test]
 fn raft_narration_follows_the_disks_not_the_leaders_view() {

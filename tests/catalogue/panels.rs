@@ -1,16 +1,14 @@
 //! The panels that are drawn together with the messages, over the whole catalogue, at desktop and phone size.
 
+use crate::KNOWN;
 use faultline::picture::flow::{Area, Flow, FlowLayout, Layout, Orientation};
 use faultline::picture::panel::{Drawing, Painter};
 use faultline::picture::text_metrics;
 use faultline::picture::{Axis, Scale};
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::run::Run;
 use faultline::sim::show::Panel;
 use faultline::text::Language;
 
-const KNOWN: Catalogue = Catalogue(CATALOGUE);
 const DESKTOP: (Orientation, (f64, f64)) = (Orientation::Right, (1_390.0, 620.0));
 const PHONE: (Orientation, (f64, f64)) = (Orientation::Down, (366.0, 430.0));
 

@@ -1,5 +1,6 @@
 //! The checks that need the whole catalogue. Those of single protocols run in their family's crate.
 
+use crate::KNOWN;
 use faultline::protocols::entry::Change;
 use faultline::protocols::{CATALOGUE, ParameterKind, Value};
 use faultline::scenario::catalogue::Catalogue;
@@ -11,8 +12,6 @@ use faultline_testkit::is_blessing;
 use faultline_testkit::registry::{declarations, golden};
 use std::collections::BTreeMap;
 use std::fs;
-
-const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
 #[test]
 fn ids_are_unique_across_families() {

@@ -1,13 +1,6 @@
 //! The cards of consensus and replication protocols blame the right node, and only for a real anomaly.
 
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
-use faultline::scenario::run::Run;
-
-fn run(link: &str) -> Run {
-    Run::of(Link::read(link, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario)
-}
+use crate::run;
 
 /// Every alert that is ever raised in a scenario, as "node: alert", in order.
 fn alerts(id: &str) -> Vec<String> {

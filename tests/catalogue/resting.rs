@@ -1,13 +1,7 @@
 //! The event on which a run opens.
 
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::run::Run;
+use crate::run;
 use faultline::sim::trace::StepKind;
-
-fn run(link: &str) -> Run {
-    Run::of(faultline_testkit::scenario(Catalogue(CATALOGUE), link))
-}
 
 #[track_caller]
 fn assert_rests_on(link: &str, words: &str) {

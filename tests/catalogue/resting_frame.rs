@@ -1,11 +1,11 @@
 //! The resting frame of a failed run has its faults and its violation in one picture, and an embed is tall enough for it.
 
+use crate::KNOWN;
 use faultline::picture::flow::marks::Shape;
 use faultline::picture::flow::recap::Recap;
 use faultline::picture::flow::{Flow, FlowLayout, Layout, Orientation};
 use faultline::picture::panel::Kind;
 use faultline::picture::{Axis, Scale};
-use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::link::Link;
 use faultline::scenario::run::Run;
 use faultline::sim::trace::MessageIndex;
@@ -34,10 +34,6 @@ const COUNTEREXAMPLES: [&str; 5] = [
      &crash=s1@after:done.3:c1&about=writes-kept",
     "1/kafka-replication?until=33s&crash=broker1@after:produce-reply:producer&pause=broker2@before:fetch:broker1+22s&about=two-replicas",
 ];
-
-fn catalogue() -> Catalogue {
-    Catalogue(faultline::protocols::CATALOGUE)
-}
 
 fn fails_after_a_fault(run: &Run) -> bool {
     let story = run.story();
@@ -110,7 +106,7 @@ fn a_failed_scenario_shows_its_faults_and_its_violation_together() {
 #[test]
 fn a_counterexample_shows_and_names_its_faults() {
     for link in COUNTEREXAMPLES {
-        let run = Run::of(Link::read(link, catalogue()).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario);
+        let run = Run::of(Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario);
         assert!(fails_after_a_fault(&run), "{link}");
         for screen in SCREENS {
             let frame = Frame::resting(&run, screen);

@@ -1,12 +1,10 @@
 //! The front page's subjects cover the whole catalogue, and each question leads to a scenario that answers it.
 
+use crate::KNOWN;
+use faultline::protocols::COMPARISONS;
 use faultline::protocols::subjects::{SCENARIO_COUNT, numbered, subject_of};
-use faultline::protocols::{CATALOGUE, COMPARISONS};
-use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::front::VARIANTS;
 use faultline::scenario::run::Run;
-
-const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
 #[test]
 fn every_scenario_and_comparison_of_a_subject_exists() {

@@ -2,12 +2,13 @@
 //! under each other protocol of its family, and every comparison cell is rerun for much longer. No verdict may change
 //! unless the note beside the verdicts says what was still pending.
 
+use crate::KNOWN;
 use faultline::check::Verdict;
+use faultline::protocols::COMPARISONS;
 use faultline::protocols::comparison::{Column, Trial};
 use faultline::protocols::entry::Change;
-use faultline::protocols::{CATALOGUE, COMPARISONS};
 use faultline::scenario::Scenario;
-use faultline::scenario::catalogue::{Catalogue, Listed};
+use faultline::scenario::catalogue::Listed;
 use faultline::scenario::link::Link;
 use faultline::scenario::notation::Notation;
 use faultline::scenario::run::{PropertyVerdict, Run};
@@ -21,8 +22,6 @@ use faultline::state::breaking::purpose::{Purpose, by_effect};
 use faultline::state::headline::Headline;
 use faultline::state::variation::changed_settings;
 use faultline::state::verdict::PropertyStatus;
-
-const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
 /// Longer runs are load tests, and are not extended.
 const EVENTS_MAX: u32 = 3_000;
