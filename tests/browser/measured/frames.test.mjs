@@ -148,7 +148,7 @@ for (const [events, orders] of runs) {
         const from = Number(await page.locator("#scrubber").inputValue());
         await page.locator("#play").click();
         await frames(page, isBenchmark ? 180 : 10);
-        await until(page, "the pen moves", async () => Number(await page.locator("#scrubber").inputValue()) > from);
+        await until(page, "the playhead moves", async () => Number(await page.locator("#scrubber").inputValue()) > from);
         await page.locator("#play").click();
       });
 

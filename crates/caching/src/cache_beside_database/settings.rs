@@ -12,8 +12,8 @@ const CLOCK_AT_START: i64 = 100_000;
 settings! {
     pub struct Settings {
         /// The strategy.
-#[doc(alias = "strategy")]
-way: Strategy = choice("way")
+        #[doc(alias = "strategy")]
+        way: Strategy = choice("way")
             .named("Strategy", "一致性方案")
             .help("How a write updates or invalidates the cache.", "写请求如何更新或删除缓存。")
             .source(

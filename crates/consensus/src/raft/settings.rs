@@ -36,8 +36,8 @@ settings! {
             .help("How many times a second client reads the counter.", "另一个客户端读取计数器的次数。"),
         interval: Span = shared::INTERVAL,
         /// The request timeout.
-#[doc(alias = "timeout")]
-patience: Span = shared::TIMEOUT,
+        #[doc(alias = "timeout")]
+        patience: Span = shared::TIMEOUT,
         election: Span = time("election", Span::millis(1)..=DURATION_MAX, Span::millis(150))
             .named("Election timeout", "选举超时")
             .help(

@@ -12,8 +12,8 @@ pub use crate::deprecated::leader_follower_settings::*;
 settings! {
     pub struct Settings {
         /// The strategy.
-#[doc(alias = "strategy")]
-way: SyncMode = choice("way")
+        #[doc(alias = "strategy")]
+        way: SyncMode = choice("way")
             .named("Replication mode", "复制模式")
             .help(
                 "Whether the primary acknowledges a write only after one replica has received or applied it.", "主库返回成功之前，是否等待一个从库收到或回放这次写入。",
@@ -59,8 +59,8 @@ way: SyncMode = choice("way")
                 "Whether a monitor replaces an unresponsive primary, and whether the old primary is fenced.", "主库失联后是否由监控节点切换，以及是否隔离旧主库。",
             ),
         /// The request timeout.
-#[doc(alias = "timeout")]
-patience: Span = time("failover-after", Span::millis(30)..=DURATION_MAX, Span::seconds(3))
+        #[doc(alias = "timeout")]
+        patience: Span = time("failover-after", Span::millis(30)..=DURATION_MAX, Span::seconds(3))
             .named("Failure-detection timeout", "故障检测超时")
             .help(
                 "How long the monitor waits for a heartbeat. The heartbeat interval is a third of this timeout, and the lease is 90% of it.", "监控节点超过该时长未收到心跳，就发起主从切换。心跳间隔是该时长的 1/3，租约是该时长的 90%。",

@@ -10,8 +10,8 @@ pub use crate::deprecated::partitioned_register_settings::*;
 settings! {
     pub struct Settings {
         /// The strategy.
-#[doc(alias = "strategy")]
-way: Strategy = choice("way")
+        #[doc(alias = "strategy")]
+        way: Strategy = choice("way")
             .named("Strategy", "复制策略")
             .help("Which replicas a server must contact before it responds.", "服务器响应之前必须联系哪些副本。"),
         replicas: u8 = number("replicas", 2..=5, 3)

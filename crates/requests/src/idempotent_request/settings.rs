@@ -8,8 +8,8 @@ use faultline_protocol::prelude::*;
 settings! {
     pub struct Settings {
         /// The strategy.
-#[doc(alias = "strategy")]
-way: Strategy = choice("way")
+        #[doc(alias = "strategy")]
+        way: Strategy = choice("way")
             .named("Strategy", "幂等方案")
             .help("How the service detects a duplicate payment request.", "服务如何识别重复的支付请求。"),
         plan: Plan = choice("customer")

@@ -28,8 +28,8 @@ pub fn place(instance: NodeId) -> u8 {
 settings! {
     pub struct Settings {
         /// The strategy.
-#[doc(alias = "strategy")]
-way: Strategy = choice("way")
+        #[doc(alias = "strategy")]
+        way: Strategy = choice("way")
             .named("Strategy", "分发方式")
             .help("How steps are dispatched to threads.", "请求如何分发到线程。"),
         guard: Guard = choice("guard")

@@ -14,8 +14,8 @@ pub const FSYNC: Span = Span::micros(500);
 settings! {
     pub struct Settings {
         /// The strategy.
-#[doc(alias = "strategy")]
-way: Strategy = choice("way")
+        #[doc(alias = "strategy")]
+        way: Strategy = choice("way")
             .named("Strategy", "削峰方案")
             .help("How requests reach the database.", "请求以什么方式到达数据库。"),
         stock: u32 = number("stock", 1..=1_000_000, 100)

@@ -10,8 +10,8 @@ pub use crate::deprecated::resharding_settings::*;
 settings! {
     pub struct Settings {
         /// The strategy.
-#[doc(alias = "strategy")]
-way: Strategy = choice("way")
+        #[doc(alias = "strategy")]
+        way: Strategy = choice("way")
             .named("Strategy", "迁移方案")
             .help("How rows are migrated to their new shards.", "将数据迁移到新分片的方式。")
             .cited("Vitess, VReplication"),

@@ -11,8 +11,8 @@ pub use crate::deprecated::search_index_settings::*;
 settings! {
     pub struct Settings {
         /// The strategy.
-#[doc(alias = "strategy")]
-way: Strategy = choice("way")
+        #[doc(alias = "strategy")]
+        way: Strategy = choice("way")
             .named("Strategy", "同步方案")
             .help("How a change gets from the database into the index.", "数据库的变更怎样进入索引。"),
         plan: Plan = choice("plan")

@@ -16,8 +16,8 @@ pub const SEGMENT_MAX: u32 = 1_000_000;
 settings! {
     pub struct Settings {
         /// The strategy.
-#[doc(alias = "strategy")]
-way: Strategy = choice("way")
+        #[doc(alias = "strategy")]
+        way: Strategy = choice("way")
             .named("Strategy", "发号方案")
             .help("How IDs are generated.", "ID 的生成方式。"),
         generators: u8 = number("generators", 1..=4, 3)

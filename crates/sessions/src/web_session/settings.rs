@@ -29,8 +29,8 @@ settings! {
     /// The parameters, in form order.
     pub struct Settings {
         /// The session storage.
-#[doc(alias = "storage")]
-keeping: Storage = choice("keeping")
+        #[doc(alias = "storage")]
+        keeping: Storage = choice("keeping")
             .named("Session storage", "会话存储方式")
             .help(
                 "Where sessions are stored. A container's session manager loads and saves the whole session; Spring \
@@ -99,8 +99,8 @@ keeping: Storage = choice("keeping")
                 "各个用户位于不同网段，还是共用同一个 NAT 出口。",
             ),
         /// The number of requests.
-#[doc(alias = "requests")]
-clicks: u32 = number("clicks", 0..=REQUESTS_MAX, 3)
+        #[doc(alias = "requests")]
+        clicks: u32 = number("clicks", 0..=REQUESTS_MAX, 3)
             .named("Requests per user", "每个用户的请求数")
             .help("How many items each user adds to the session after logging in.", "每个用户登录后添加商品的次数。"),
         think: Span = time("think", Span::millis(1)..=DURATION_MAX, Span::seconds(7))
