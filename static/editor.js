@@ -2,7 +2,7 @@
 //
 // The textarea is the source of truth and the fallback. The editor writes to it and dispatches `input`; the page writes
 // to it and dispatches `change`. Each line of `data-marks` is `<kind> <line> <column> <length> <label…>`.
-// A read-only textarea gives a viewer.
+// A read-only textarea gives a viewer. With `data-first-line`, the text is the end of a program, and lines are numbered as there.
 
 import * as cm from "./vendor/codemirror.js";
 import { assistance } from "./editor/assistance.js";
@@ -42,12 +42,13 @@ const highlighter = cm.tagHighlighter([
 ]);
 
 const naming = new cm.Compartment();
+const numbering = new cm.Compartment();
 const assisting = new cm.Compartment();
 const extensions = [
   cm.pythonLanguage,
   cm.syntaxHighlighting(highlighter),
   cm.highlightSpecialChars(),
-  cm.lineNumbers(),
+  numbering.of(cm.lineNumbers()),
   cm.EditorView.lineWrapping,
   wrapIndentation,
   marksField,
@@ -140,11 +141,13 @@ function keyRow(view) {
 }
 
 class Editor extends HTMLElement {
-  static observedAttributes = ["data-marks", "data-label"];
+  static observedAttributes = ["data-marks", "data-label", "data-first-line"];
 
   /** @type {cm.EditorView | undefined} */
   #view;
   #timer = 0;
+  /** How many lines of the program precede the text, as the gutter has it. */
+  #skipped = 0;
   // The page may add the textarea after it has connected this element, and may switch its language at any time.
   #observer = new MutationObserver(() => (this.#view ? this.#label() : this.#mount()));
 
@@ -164,6 +167,7 @@ class Editor extends HTMLElement {
     clearTimeout(this.#timer);
     this.#view?.destroy();
     this.#view = undefined;
+    this.#skipped = 0;
     this.shadowRoot?.replaceChildren();
   }
 
@@ -266,7 +270,12 @@ class Editor extends HTMLElement {
     const view = this.#view;
     // Redrawing a line would interrupt the IME. `#store` applies the marks afterwards.
     if (!view || view.composing) return;
-    const marks = readMarks(this.dataset.marks ?? "", view.state.doc);
+    const skipped = Number(this.dataset.firstLine ?? 1) - 1;
+    const marks = readMarks(this.dataset.marks ?? "", view.state.doc, skipped);
+    if (skipped !== this.#skipped) {
+      this.#skipped = skipped;
+      view.dispatch({ effects: numbering.reconfigure(cm.lineNumbers({ formatNumber: (number) => `${number + skipped}` })) });
+    }
     view.dispatch({ effects: setMarks.of(decorate(marks)) });
     const [target] = ["error", "failed", "latest"].flatMap((wanted) => marks.filter(({ kind }) => kind === wanted));
     if (scroll && target && !this.shadowRoot?.activeElement) reveal(view, target.line.from);

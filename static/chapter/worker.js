@@ -12,6 +12,7 @@ const CHAPTER_HEADER = Uint8Array.of(0);
 
 let started;
 let last = Promise.resolve();
+let abort;
 
 /** The worker, once it has said that it is ready. */
 function start() {
@@ -23,18 +24,18 @@ function start() {
   });
 }
 
-async function carryOut(order, onReport) {
+async function carryOut(order, onReport, header) {
   let worker;
   try {
     worker = await (started ??= start());
     return await new Promise((resolve, reject) => {
-      worker.onerror = reject;
+      abort = worker.onerror = reject;
       worker.onmessage = ({ data }) => {
         const { outcome, refused, ...interim } = JSON.parse(new TextDecoder().decode(data[1]));
         if (outcome || refused) resolve(outcome ?? { failed: true, headline: refused });
         else onReport?.(interim);
       };
-      worker.postMessage([CHAPTER_HEADER, new TextEncoder().encode(JSON.stringify(order))]);
+      worker.postMessage([header, new TextEncoder().encode(JSON.stringify(order))]);
     });
   } catch {
     worker?.terminate();
@@ -46,7 +47,10 @@ async function carryOut(order, onReport) {
 export const orderOf = (element) => JSON.parse(element.dataset.order);
 
 /** Gives an order's outcome; where there is none, `failed` and a headline that says why. */
-export const ask = (order, onReport) => (last = last.then(() => carryOut(order, onReport)));
+export const ask = (order, onReport, header = CHAPTER_HEADER) => (last = last.then(() => carryOut(order, onReport, header)));
+
+/** Makes the order in progress fail. */
+export const cancel = () => abort?.();
 
 /** Writes an outcome into an element, behind a sign: "held", "unrefuted" or "broken". Without one, that it is being computed. */
 export function tell(within, { headline = WORKING, detail } = {}, sign = "") {

@@ -52,11 +52,13 @@ class GutterTint extends cm.GutterMarker {
  * Reads `data-marks`, and drops the marks that are malformed or outside the document.
  * @param {string} text
  * @param {Doc} doc
+ * @param {number} skipped How many lines of the program precede the document.
  */
-export function readMarks(text, doc) {
+export function readMarks(text, doc, skipped) {
   return text.split("\n").flatMap((row) => {
     const [, kind = "", ...fields] = /^(\w+) (\d+) (\d+) (\d+)(?: (.*))?$/s.exec(row) ?? [];
-    const [number, column, length] = fields.map(Number);
+    const [inProgram, column, length] = fields.map(Number);
+    const number = inProgram - skipped;
     if (!KINDS.includes(kind) || number < 1 || number > doc.lines) return [];
     const line = doc.line(number);
     // Columns count code points, and CodeMirror counts UTF-16 units. An error may point just past the line's end.

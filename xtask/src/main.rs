@@ -34,9 +34,9 @@ cargo xtask package
     Builds the release site and packs it into target/faultline-site.zip, to be unpacked into any static site.
 cargo xtask test
     Runs the native tests and the browser smoke tests.
-cargo xtask test --full
+cargo xtask test --full [--no-run]
     Also runs the long sweeps, the conformance tests and the browser tests of the release site. It installs missing
-    system packages where it can.
+    system packages where it can. With --no-run it only installs and compiles.
 cargo xtask test <protocol folder>
     Runs the native tests of one protocol, such as redis_lock. It builds no other family.
 cargo xtask test native
@@ -79,6 +79,7 @@ fn dispatch(arguments: &[&str]) -> Outcome {
         ["package"] => build::build(None).and_then(|()| build::pack(tools::Profile::Dev)),
         ["test"] => test::default_tier(),
         ["test", "--full"] => test::full_tier(),
+        ["test", "--full", "--no-run"] => test::prepare_full_tier().map(drop),
         ["test", "native"] => test::native(),
         ["test", "browser", files @ ..] => test::release_browser(files),
         ["test", protocol] if !protocol.starts_with('-') => test::protocol(protocol),

@@ -16,6 +16,8 @@ use std::thread;
 
 /// The folders whose subfolders are rendered on demand.
 const RENDERED: [&str; 2] = ["learn", "s"];
+/// The folders that are rendered on demand as a whole.
+const RENDERED_WHOLE: [&str; 2] = ["course", "interview"];
 
 const REQUEST_BYTES_MAX: u64 = 64 * 1024;
 
@@ -93,11 +95,14 @@ impl Site {
         let path = url.split('?').next().unwrap_or_default();
         let Some(segments) = segments(path) else { return Reply::text(404, "Not found") };
         let mut _rendering = None;
-        if let [kind, id, ..] = segments[..]
-            && RENDERED.contains(&kind)
-        {
+        let page = match segments[..] {
+            [kind, id, ..] if RENDERED.contains(&kind) => Some(format!("{kind}/{id}")),
+            [folder, ..] if RENDERED_WHOLE.contains(&folder) => Some(folder.to_owned()),
+            _ => None,
+        };
+        if let Some(page) = page {
             _rendering = Some(self.rendering.lock().unwrap_or_else(PoisonError::into_inner));
-            if let Err(reply) = self.render(&format!("{kind}/{id}")) {
+            if let Err(reply) = self.render(&page) {
                 return reply;
             }
         }

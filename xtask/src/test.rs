@@ -7,7 +7,7 @@ use crate::process::{Outcome, both, cargo, processors, root, run, run_observed, 
 use crate::server::Server;
 use crate::tally::{Skips, Tally};
 use crate::tools::Profile;
-use crate::{build, files, packages, servers, tools};
+use crate::{build, files, optimiser, packages, servers, tools};
 use std::env;
 use std::path::PathBuf;
 use std::process::Command;
@@ -28,11 +28,21 @@ pub fn default_tier() -> Outcome {
     report(vec![native, smoke])
 }
 
+/// Compiles the full tier, and meanwhile installs what its tests need, which mostly waits for the network and the disk.
+pub fn prepare_full_tier() -> Outcome<Browser> {
+    let install = || {
+        packages::install(&[browser::missing_packages(), servers::missing_packages()].concat())?;
+        optimiser::install()?;
+        browser::prepare()
+    };
+    tools::install_target()?;
+    let compile = || both(|| compile_native(Profile::Full), || bundle::compile(Mode::Release));
+    Ok(both(install, compile)?.0)
+}
+
 /// The tests of the default tier and all others, on one optimised build.
 pub fn full_tier() -> Outcome {
-    packages::install(&[browser::missing_packages(), servers::missing_packages()].concat())?;
-    let browser = browser::prepare()?;
-    both(|| compile_native(Profile::Full), build::compile_release)?;
+    let browser = prepare_full_tier()?;
     let assemble = || {
         build::assemble_release(Profile::Full, Edition::Test)?;
         build::pack(Profile::Full)

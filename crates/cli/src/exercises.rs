@@ -4,7 +4,8 @@ use super::options::{self, Parsed};
 use super::table::write_table;
 use super::{FINE, Failure, help, input};
 use clap::{Arg, ArgMatches, Command};
-use faultline_course::{Exercise, TRACKS, listed};
+use faultline_course::{Exercise, OWN, Shared, TRACKS, listed};
+use faultline_index::front::COURSE_FOLDER;
 use faultline_text::{Language, Text};
 use serde_json::json;
 use std::fmt::Alignment;
@@ -20,10 +21,13 @@ enum Part {
     Hints,
     Solution,
     File,
+    Link,
 }
 
 pub(super) fn argument() -> Arg {
-    Arg::new("exercise").value_name("EXERCISE").help("An exercise's ID or number, or a .toml file")
+    Arg::new("exercise")
+        .value_name("EXERCISE")
+        .help("An exercise's ID or number, a .toml file, or a link that carries one")
 }
 
 pub(super) fn command() -> Command {
@@ -33,6 +37,7 @@ pub(super) fn command() -> Command {
         ("hints", Part::Hints),
         ("solution", Part::Solution),
         ("file", Part::File),
+        ("link", Part::Link),
     ];
     let languages = [("en", Language::English), ("zh", Language::SimplifiedChinese)];
     Command::new("exercises")
@@ -51,7 +56,7 @@ pub(super) fn command() -> Command {
         .arg(options::json().help("Print the list as JSON").conflicts_with("exercise"))
         .after_help(help::notes(
             "Save a starter as a `.py` file, edit it, and pass it to `faultline grade`. `--show file` prints the whole \
-             exercise, as a model for your own. docs/course.md describes the format.",
+             exercise, as a model for your own, and `--show link` a link that carries it, to append to the site's URL. docs/course.md describes the format.",
             &[("List the exercises", "exercises"), ("Print a task with its starter", "exercises charge-once")],
         ))
 }
@@ -60,6 +65,12 @@ pub(super) fn command() -> Command {
 pub(super) fn open(name: &str) -> Result<(String, Exercise), Failure> {
     let file = match listed(name) {
         Some(listed) => listed.file.to_owned(),
+        None if name.contains("#1?") => {
+            let shared = Shared::read(name).map_err(|why| Failure::Input(why.to_string()))?;
+            shared
+                .file
+                .ok_or_else(|| Failure::Input("the link carries no exercise; give the exercise's ID".to_owned()))?
+        }
         None if name.contains(['.', '/', '\\']) => input::read(name).map_err(Failure::Input)?,
         None => return Err(Failure::Input(format!("there is no exercise “{name}”; `faultline exercises` lists them"))),
     };
@@ -83,6 +94,7 @@ pub(super) fn exercises(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i
             .collect(),
         Part::Solution => format!("{}\n{}", commented(&exercise.explanation), exercise.solution),
         Part::File => file,
+        Part::Link => format!("{COURSE_FOLDER}/{OWN}/#{}\n", Shared { file: Some(file), answer: None }),
     };
     out.write_all(text.as_bytes())?;
     Ok(FINE)

@@ -8,7 +8,7 @@ use clap::{Arg, ArgAction, ArgMatches, Command};
 use faultline_course::{Cost, Grade, Grader};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::program::{Error, Location};
-use faultline_text::{Text, counted};
+use faultline_text::Text;
 use serde_json::{Value, json};
 use std::fmt::Alignment;
 use std::io::Write;
@@ -132,9 +132,7 @@ fn write_details(
         Grade::Passed { coverage, cost } => {
             writeln!(out, "Passed.")?;
             (1..).zip(coverage).try_for_each(|(number, covered)| writeln!(out, "    workload {number}: {covered}"))?;
-            let [own, reference] =
-                [*cost, reference].map(|it| format!("{} and {}", counted(it.messages as u64, "message"), it.time));
-            writeln!(out, "Without faults, workload 1 takes {own}. The reference solution takes {reference}.")?;
+            writeln!(out, "{}", cost.beside(reference))?;
         }
         Grade::Failed(failure) => {
             writeln!(out, "Failed: {}.", grade.summary())?;

@@ -10,10 +10,10 @@ use std::path::Path;
 pub(super) fn command() -> Command {
     let folder = Arg::new("folder").value_name("DIRECTORY").required(true).value_hint(ValueHint::DirPath);
     Command::new("pages")
-        .about("Generate the static pages of scenarios and chapters in a built site")
+        .about("Generate the static pages of scenarios, chapters and the course in a built site")
         .arg(folder.help("The directory of the built site"))
         .arg(options::option("base", "URL", "The site's public URL; adds a sitemap and oEmbed").value_parser(base))
-        .arg(options::option("only", "PAGE", "Write one page: index, learn/<chapter> or s/<scenario>").conflicts_with("base"))
+        .arg(options::option("only", "PAGE", "Write one page: index, course, interview, learn/<chapter> or s/<scenario>").conflicts_with("base"))
         .after_help(help::notes(
             "The pages serve link previews and readers without JavaScript. `cargo xtask build` runs this command for you.",
             &[("Prepare a built site for its URL", "pages dist --base https://example.org/faultline")],

@@ -1,11 +1,12 @@
 //! The file format of an exercise.
 
-use faultline_text::{Text, say};
-use serde::{Deserialize, Deserializer};
-use std::collections::BTreeMap;
+use crate::texts::{ChineseTitles, text, texts};
+use faultline_program::TITLE;
+use faultline_text::{Language, Text, say};
+use serde::Deserialize;
 
 const VERSION: u32 = 1;
-const BYTES_MAX: usize = 64 * 1024;
+pub(crate) const BYTES_MAX: usize = 64 * 1024;
 const DEADLINE_MS_DEFAULT: u32 = 15_000;
 
 /// `docs/course.md` describes each key.
@@ -38,34 +39,8 @@ pub struct Exercise {
     pub given: String,
     pub starter: String,
     pub solution: String,
-    /// The properties' titles, by their IDs.
     #[serde(default)]
-    pub(crate) chinese: BTreeMap<String, String>,
-}
-
-/// In one language, or in both.
-#[derive(Deserialize)]
-#[serde(untagged, deny_unknown_fields, expecting = "a text is a string, or a table with the strings en and zh")]
-enum Written {
-    One(String),
-    Both { en: String, zh: String },
-}
-
-impl From<Written> for Text {
-    fn from(written: Written) -> Text {
-        match written {
-            Written::One(text) => Text { en: text.clone().into(), zh: text.into() },
-            Written::Both { en, zh } => Text { en: en.into(), zh: zh.into() },
-        }
-    }
-}
-
-fn text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Text, D::Error> {
-    Written::deserialize(deserializer).map(Text::from)
-}
-
-fn texts<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Text>, D::Error> {
-    Ok(Vec::<Written>::deserialize(deserializer)?.into_iter().map(Text::from).collect())
+    pub(crate) chinese: ChineseTitles,
 }
 
 fn default_deadline() -> u32 {
@@ -97,5 +72,11 @@ impl Exercise {
             ));
         }
         toml::from_str(file).map_err(located)
+    }
+
+    /// What follows the answer in the program of this workload.
+    pub(crate) fn given_with(&self, workload: &str, language: Language) -> String {
+        let title = self.title.in_language(language).replace(char::is_control, " ");
+        format!("{TITLE}{title}\n{}\n\n{}", workload.trim(), self.chinese.translate(&self.given, language))
     }
 }

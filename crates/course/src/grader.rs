@@ -12,16 +12,21 @@ use faultline_search::verdicts::Row;
 use faultline_search::{Search as _, Verdict, Verdicts};
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::EventIndex;
-use faultline_text::{Text, say};
+use faultline_text::{Language, Text, counted, say};
 
 const NO_CATALOGUE: Catalogue = Catalogue(&[]);
 /// The model checker's budgets where it need not cover faults: for the first workload, and for each other.
 const FIRST_WORK_MAX: u64 = 1_000_000;
 const LATER_WORK_MAX: u64 = 100_000;
+/// A search stops at a violation of its first property. After this much of its budget, any violation will do.
+const HEADLINE_PERCENT: u8 = 3;
+const SLICE_STEPS: u32 = 5_000;
 
 pub struct Grader {
     exercise: Exercise,
     reference: Cost,
+    /// Of the properties' titles in runs.
+    language: Language,
 }
 
 #[derive(Clone, Debug)]
@@ -78,9 +83,10 @@ impl Grader {
         if exercise.workloads.is_empty() {
             return Err(say!("it has no workloads", "题目没有任何工作负载"));
         }
-        let served = Program::all(&exercise, &exercise.solution, Text::clone).and_then(|all| Program::serve_all(&all));
+        let served = Program::all(&exercise, &exercise.solution, Language::English, Text::clone)
+            .and_then(|all| Program::serve_all(&all));
         match served.map_err(|grade| grade.summary()) {
-            Ok(reference) => Ok(Grader { exercise, reference }),
+            Ok(reference) => Ok(Grader { exercise, reference, language: Language::English }),
             Err(why) => Err(say!("its own solution does not pass: {why}", "题目自己的参考答案未能通过：{why:#}")),
         }
     }
@@ -90,14 +96,23 @@ impl Grader {
         self.reference
     }
 
+    pub(crate) fn in_language(self, language: Language) -> Grader {
+        Grader { language, ..self }
+    }
+
     pub fn grade(&self, answer: &str) -> Grade {
+        self.grade_reporting(answer, &mut |_, _| ())
+    }
+
+    /// Reports the workload that is being searched, and how much of its budget is used, in percent.
+    pub(crate) fn grade_reporting(&self, answer: &str, report: &mut dyn FnMut(usize, u8)) -> Grade {
         let misfit =
             |why: &Text| say!("The given code cannot use your answer: {why}", "题目的代码无法使用你的答案：{why:#}");
-        let passed = Program::all(&self.exercise, answer, misfit).and_then(|programs| {
+        let passed = Program::all(&self.exercise, answer, self.language, misfit).and_then(|programs| {
             let cost = Program::serve_all(&programs)?;
             let (mut coverage, mut undecided) = (Vec::new(), None);
             for program in &programs {
-                match program.search() {
+                match program.search(report) {
                     Ok(covered) => coverage.push(covered),
                     // A later workload may have a counterexample, which says more.
                     Err(grade @ Grade::Undecided { .. }) => undecided = undecided.or(Some(grade)),
@@ -107,6 +122,20 @@ impl Grader {
             undecided.map_or(Ok(Grade::Passed { coverage, cost }), Err)
         });
         passed.unwrap_or_else(|grade| grade)
+    }
+}
+
+impl Cost {
+    /// This cost beside the reference solution's, in two sentences.
+    pub fn beside(self, reference: Cost) -> Text {
+        let [own, reference] = [self, reference].map(|Cost { messages, time }| {
+            let counted = counted(messages as u64, "message");
+            say!("{counted} and {time}", "{messages} 条消息、{time}")
+        });
+        say!(
+            "Without faults, workload 1 takes {own}. The reference solution takes {reference}.",
+            "没有故障时，工作负载 1 需要 {own:#}；参考答案需要 {reference:#}。"
+        )
     }
 }
 
@@ -143,11 +172,16 @@ impl Grade {
 
 impl<'a> Program<'a> {
     /// One for each workload. `misfit` words an error on a line of the given code.
-    fn all(exercise: &'a Exercise, answer: &str, misfit: impl Fn(&Text) -> Text) -> Result<Vec<Program<'a>>, Grade> {
+    fn all(
+        exercise: &'a Exercise,
+        answer: &str,
+        language: Language,
+        misfit: impl Fn(&Text) -> Text,
+    ) -> Result<Vec<Program<'a>>, Grade> {
         let interface =
             Interface { class: &exercise.class, allowed: &exercise.allowed, may_read_clock: exercise.clock };
         let compile = |(workload, constants): (usize, &String)| {
-            let given = format!("# Given by the exercise\n{}\n\n{}", constants.trim(), exercise.given);
+            let given = exercise.given_with(constants, language);
             let answer = interface.confine(answer, &given).map_err(Grade::Rejected)?;
             let source = format!("{}\n\n{given}", answer.trim_end());
             let located = |error: Error| match usize::from(error.at.line) <= answer.trim_end().lines().count() {
@@ -174,11 +208,6 @@ impl<'a> Program<'a> {
 
     fn undecided(&self, why: Text) -> Grade {
         Grade::Undecided { workload: self.workload, why, link: format!("{PATH}?{CODE}={}", self.code) }
-    }
-
-    fn title(&self, id: &str, title: &Text) -> Text {
-        let chinese = self.exercise.chinese.get(id).map_or_else(|| title.zh.clone(), |chinese| chinese.clone().into());
-        Text { en: title.en.clone(), zh: chinese }
     }
 
     /// The cost of the first, which exists.
@@ -208,7 +237,7 @@ impl<'a> Program<'a> {
                     "运行达到了模拟器的上限；请检查是否有不带 sleep 的循环"
                 )));
             }
-            let (workload, title) = (self.workload, self.title(property.id, &property.title));
+            let (workload, title) = (self.workload, self.exercise.chinese.title(property.id, &property.title));
             let link = self.link(&format!("{query}&about={}", property.id))?.to_string();
             return Err(Grade::Failed(Box::new(Failure {
                 workload,
@@ -226,7 +255,7 @@ impl<'a> Program<'a> {
     }
 
     /// The first workload gets all the faults that the exercise assumes, and the others at most one.
-    fn search(&self) -> Result<Text, Grade> {
+    fn search(&self, report: &mut dyn FnMut(usize, u8)) -> Result<Text, Grade> {
         let (request, is_first) = (Request::of(&self.link("")?), self.workload == 1);
         let proof = self.exercise.proof.filter(|_| is_first);
         let mut options = Options { looks_beyond: false, ..Options::of(&request) };
@@ -234,9 +263,20 @@ impl<'a> Program<'a> {
             options.checker.work_max = if is_first { FIRST_WORK_MAX } else { LATER_WORK_MAX };
         }
         let search = Search::with(&Request { pairs: is_first, ..request }, options, NO_CATALOGUE);
-        let verdicts = search.map_err(|error| self.undecided(error.sentence()))?.run();
+        let mut search = search.map_err(|error| self.undecided(error.sentence()))?;
+        let mut reported = None;
+        while !search.advance(SLICE_STEPS) {
+            let percent = search.percent_spent();
+            if reported.replace(percent) != Some(percent) {
+                report(self.workload, percent);
+            }
+            if percent >= HEADLINE_PERCENT && search.has_counterexample() {
+                search.stop();
+            }
+        }
+        let verdicts = search.verdicts();
         if let Some((row, found)) = verdicts.rows.iter().find_map(|row| Some((row, row.counterexample.clone()?))) {
-            let (workload, title) = (self.workload, self.title(&row.property, &row.title));
+            let (workload, title) = (self.workload, self.exercise.chinese.title(&row.property, &row.title));
             let (why, faults, link, at) = (found.why, found.added, found.link, found.at);
             return Err(Grade::Failed(Box::new(Failure {
                 workload,
@@ -256,7 +296,7 @@ impl<'a> Program<'a> {
         let is_open =
             |row: &&Row| !row.is_complete || !matches!(row.verdict, Verdict::Verified | Verdict::NoViolationFound);
         if let Some(row) = verdicts.rows.iter().find(is_open) {
-            let (title, detail) = (self.title(&row.property, &row.title), &row.detail);
+            let (title, detail) = (self.exercise.chinese.title(&row.property, &row.title), &row.detail);
             let sentences = verdicts.warning_sentences().chain(verdicts.notes.iter().cloned());
             let why = sentences
                 .fold(say!("“{title}”: {detail}.", "“{title:#}”：{detail:#}。"), |all, next| {

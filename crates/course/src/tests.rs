@@ -1,6 +1,12 @@
 //! The grader against answers whose grades are known from reading them.
 
+use crate::puzzle::Attempt;
 use crate::{Exercise, Grade, Grader, TRACKS, listed};
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_search::default_search::{Options, Request, Search};
+use faultline_search::{Search as _, Verdict};
+use faultline_text::Language;
 
 /// Starts each answer in `answers/`, and is followed by `pass`, `rejected` or the violated property.
 const MARK: &str = "# Expected: ";
@@ -42,7 +48,7 @@ fn every_exercise_is_complete_in_both_languages() {
         let properties = given.split("\n@").skip(1).filter_map(|rest| rest.split_once("def ")?.1.split_once('('));
         let mut ids: Vec<String> = properties.map(|(name, _)| name.replace('_', "-")).collect();
         ids.sort();
-        assert_eq!(ids, chinese.into_keys().collect::<Vec<_>>(), "{}", listed.id);
+        assert_eq!(ids, chinese.0.into_keys().collect::<Vec<_>>(), "{}", listed.id);
     }
 }
 
@@ -137,6 +143,36 @@ fn a_mistake_in_an_exercise_is_not_blamed_on_an_answer() {
         let error = error(&file.replace(from, to));
         assert!(error.contains(message), "{to}: {error}");
     }
+}
+
+#[test]
+fn every_puzzle_is_solved_by_its_fewest_faults_and_by_no_fewer() {
+    for (id, puzzle) in TRACKS.iter().map(|track| (track.puzzle_id(), track.puzzle())) {
+        let link = puzzle.link(Language::SimplifiedChinese);
+        assert!(
+            puzzle.code(Language::English).is_ascii() && !puzzle.code(Language::SimplifiedChinese).is_ascii(),
+            "{id}"
+        );
+        let solved = |link: &str| Attempt::of(link, puzzle.fewest).unwrap().solved;
+        assert_eq!(solved(&link), None, "{id}");
+        assert_eq!(solved(&puzzle.solved_link(Language::English).unwrap().to_string()), Some(puzzle.fewest), "{id}");
+        if puzzle.fewest > 1 {
+            let fewer = Link::read(&format!("{link}&assume.faults={}", puzzle.fewest - 1), Catalogue(&[])).unwrap();
+            let request = Request::of(&fewer);
+            let options = Options { looks_beyond: false, ..Options::of(&request) };
+            let verdicts = Search::with(&request, options, Catalogue(&[])).unwrap().run();
+            assert_eq!(verdicts.rows[0].verdict, Verdict::Verified, "{id}: {}", verdicts.rows[0].detail);
+        }
+    }
+}
+
+#[test]
+fn a_puzzle_is_not_solved_by_a_fault_that_its_design_excludes_and_needless_faults_count() {
+    let link = TRACKS[0].puzzle().solved_link(Language::English).unwrap();
+    let attempt = |more: &str| Attempt::of(&format!("{link}&{more}"), 1).unwrap();
+    let excluded = attempt("crash=bank@50s");
+    assert!(excluded.solved.is_none() && excluded.headline.en.contains("does not allow"), "{excluded:?}");
+    assert_eq!(attempt("pause=api@50s+1s").headline.en, "Solved with 2 faults. It can be done with 1");
 }
 
 mod full {

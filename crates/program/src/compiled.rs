@@ -19,6 +19,8 @@ use faultline_sim::topology::Topology;
 use faultline_text::{Text, say};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
+/// Starts a comment that stands in for a docstring where the first line is taken, as by an exercise's answer.
+pub const TITLE: &str = "# title: ";
 const INSTANCES_KEPT: usize = 8;
 /// The most characters of the docstring that the title shows.
 const QUESTION_MAX: usize = 160;
@@ -56,10 +58,9 @@ impl Compiled {
             is_reserved(key) || matches!(key, "latency" | "fsync")
         })?;
         check_keys(&mut module.properties.iter().map(|it| (&*it.name, it.at)), &|key| key == properties::NO_ERRORS)?;
-        let name = module
-            .docstring
-            .as_ref()
-            .map_or(Text::new("Untitled program", "未命名程序"), |text| literal(excerpt(text, QUESTION_MAX)));
+        let title = module.docstring.as_deref().or_else(|| source.lines().find_map(|line| line.strip_prefix(TITLE)));
+        let name =
+            title.map_or(Text::new("Untitled program", "未命名程序"), |text| literal(excerpt(text, QUESTION_MAX)));
 
         let has_database = module.components().any(|component| component == Component::Database);
         let common = [LATENCY.parameter(), FSYNC.parameter()];

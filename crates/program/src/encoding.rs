@@ -16,6 +16,11 @@ pub fn encode(source: &str) -> String {
 
 /// None if the text is damaged, or unpacks to more than a program may have.
 pub fn decode(encoded: &str) -> Option<String> {
+    decode_within(encoded, SOURCE_BYTES)
+}
+
+/// As [`decode`], for a text with another limit. It may be one byte longer, so that its reader can name the limit.
+pub fn decode_within(encoded: &str, bytes_max: usize) -> Option<String> {
     let packed = BASE64.decode(encoded.strip_suffix(TERMINATOR)?).ok()?;
-    String::from_utf8(decompress_to_vec_zlib_with_limit(&packed, SOURCE_BYTES + 1).ok()?).ok()
+    String::from_utf8(decompress_to_vec_zlib_with_limit(&packed, bytes_max + 1).ok()?).ok()
 }

@@ -20,6 +20,7 @@ pub mod trace;
 mod views;
 mod warnings;
 
+pub use compiled::TITLE;
 pub use faultline_lang::{Error, Location};
 pub use program::{ID, Program, compile, errors};
 pub use properties::NO_ERRORS;

@@ -24,6 +24,10 @@ impl Edition {
         text.in_language(self.language).to_owned()
     }
 
+    pub fn say(self, en: &'static str, zh: &'static str) -> String {
+        self.words(&Text::new(en, zh))
+    }
+
     /// The value of `lang=` in a link.
     pub fn code(self) -> &'static str {
         &self.tag[..2]

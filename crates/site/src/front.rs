@@ -103,6 +103,10 @@ fn tiles(edition: Edition) -> Markup {
             @if let Some((_, subject)) = numbered().next() {
                 a.learn href=(href(subject, edition)) { (label(&texts::LEARN, &texts::start(subject))) }
             }
+            a.interview href={ (texts::INTERVIEW_FOLDER) "/" (edition.under) } {
+                (label(&texts::INTERVIEW, &texts::INTERVIEW_INVITATION))
+            }
+            a.course href={ (texts::COURSE_FOLDER) "/" (edition.under) } { (label(&texts::COURSE, &texts::COURSE_INVITATION)) }
             a.browse href={ "#" (anchor("topics", edition)) } data-jump="scenarios" {
                 (label(&texts::BROWSE, &texts::scenario_count()))
             }

@@ -1,12 +1,16 @@
-//! The static site generator: scenario pages, chapters, the front page's first frame and the site map.
+//! The static site generator: scenario pages, chapters, the course, the interview path, the front page's first frame and the site map.
 
 mod chapters;
+mod course;
+mod document;
 mod edition;
 mod failure;
 mod files;
 mod first_frame;
 mod front;
+mod interview;
 mod parallel;
+mod prose;
 mod scenario;
 mod shell;
 mod site;

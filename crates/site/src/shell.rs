@@ -74,9 +74,9 @@ impl Shell {
         replaced(&page, &[("<title>Faultline</title>", &head.0), (BODY, &format!("{BODY}{}\n", frame.0))])
     }
 
-    /// The elements that name the icon and the worker, for the head of a chapter.
-    pub fn icon_and_worker(&self, edition: Edition) -> Result<Markup, Failure> {
-        let icon = between(&self.0, "<link rel=\"icon\"", "/>")?.replace("./", edition.up());
+    /// The elements that name the icon and the worker, for the head of a document. `up` leads to the site's root.
+    pub fn icon_and_worker(&self, up: &str) -> Result<Markup, Failure> {
+        let icon = between(&self.0, "<link rel=\"icon\"", "/>")?.replace("./", up);
         let worker = between(&self.0, "<meta name=\"faultline-worker\"", ">")?;
         Ok(html! { (PreEscaped(icon)) (PreEscaped(worker)) })
     }

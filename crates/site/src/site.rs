@@ -4,8 +4,9 @@ use crate::failure::Failure;
 use crate::files::{CHAPTERS_FOLDER, FIRST_SHEET, SCENARIOS, save};
 use crate::shell::{Shell, first_sheet};
 use crate::site_map::site_map;
-use crate::{chapters, front, parallel, scenario};
+use crate::{chapters, course, front, interview, parallel, scenario};
 use faultline_chapters::CHAPTERS;
+use faultline_index::front::{COURSE_FOLDER, INTERVIEW_FOLDER};
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::run::Run;
@@ -49,6 +50,8 @@ pub fn write_with(
         Job::Chapter(index) => site.chapter(index, &thumbnails).map(|files| (0, files)),
         Job::Scenario(listed) => write_scenario(listed).map(|(files, _)| (files, 0)),
     })?;
+    site.course()?;
+    site.interview()?;
     if let Some(base) = base {
         save(&folder.join("sitemap.xml"), &site_map(catalogue, base))?;
     }
@@ -58,8 +61,8 @@ pub fn write_with(
     Ok(format!("{scenario_files} files for {scenarios} scenarios, {chapter_files} for {} chapters", CHAPTERS.len()))
 }
 
-/// Writes one page in both languages, with its pictures and `first.css`. `page` is `index`, `learn/<chapter id>` or
-/// `s/<scenario id>`. Calls may be repeated and may overlap. Returns a summary.
+/// Writes one page in both languages, with its pictures and `first.css`. `page` is `index`, `interview`, `learn/<chapter id>`,
+/// `s/<scenario id>`, or `course` for all of the course. Calls may be repeated and may overlap. Returns a summary.
 pub fn write_page(catalogue: Catalogue, folder: &Path, page: &str) -> Result<String, Failure> {
     let open = || Site::open(catalogue, folder, None);
     let unknown = |reason: &str| Failure::Input(format!("pages: unknown page “{page}”: {reason}"));
@@ -68,6 +71,8 @@ pub fn write_page(catalogue: Catalogue, folder: &Path, page: &str) -> Result<Str
             let site = open()?;
             catalogue.opening().map_or(Ok(0), |listed| site.front(&Run::of(listed.scenario())))?
         }
+        None if page == COURSE_FOLDER => open()?.course()?,
+        None if page == INTERVIEW_FOLDER => open()?.interview()?,
         Some((SCENARIOS, id)) => {
             let listed = catalogue.find(id).ok_or_else(|| unknown("no scenario has this ID"))?;
             open()?.scenario(listed, &Run::of(listed.scenario()))?
@@ -79,7 +84,7 @@ pub fn write_page(catalogue: Catalogue, folder: &Path, page: &str) -> Result<Str
             let thumbnail = |listed: Listed| (listed.entry.id, Thumbnail::of(&Run::of(listed.scenario())));
             open()?.chapter(index, &cited.map(thumbnail).collect())?
         }
-        _ => return Err(unknown("expected index, learn/<chapter id> or s/<scenario id>")),
+        _ => return Err(unknown("expected index, course, interview, learn/<chapter id> or s/<scenario id>")),
     };
     Ok(format!("{} files for {page}", files + 1))
 }
@@ -117,6 +122,14 @@ impl<'a> Site<'a> {
     fn chapter(&self, index: usize, thumbnails: &BTreeMap<&str, Thumbnail>) -> Result<usize, Failure> {
         let (chapter, next) = (CHAPTERS.get(index).expect("a place in the list"), CHAPTERS.get(index + 1));
         self.save(&chapters::files(chapter, next, self.catalogue, thumbnails, &self.shell, self.base)?)
+    }
+
+    fn course(&self) -> Result<usize, Failure> {
+        self.save(&course::files(&self.shell, self.base)?)
+    }
+
+    fn interview(&self) -> Result<usize, Failure> {
+        self.save(&interview::files(&self.shell, self.base)?)
     }
 
     fn save(&self, files: &[(String, String)]) -> Result<usize, Failure> {

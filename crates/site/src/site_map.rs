@@ -1,13 +1,16 @@
 //! `sitemap.xml`.
 
+use crate::course;
 use crate::edition::EDITIONS;
 use crate::files::{CHAPTERS_FOLDER, SCENARIOS};
 use faultline_chapters::CHAPTERS;
+use faultline_index::front::INTERVIEW_FOLDER;
 use faultline_scenario::catalogue::Catalogue;
 use maud::{PreEscaped, html};
 
 /// Lists every page in both languages.
 pub(crate) fn site_map(catalogue: Catalogue, base: &str) -> String {
+    let chapters = CHAPTERS.iter().map(|chapter| format!("{CHAPTERS_FOLDER}/{}", chapter.id));
     let map = html! {
         (PreEscaped("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"))
         urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9" xmlns:xhtml="http://www.w3.org/1999/xhtml" {
@@ -24,10 +27,8 @@ pub(crate) fn site_map(catalogue: Catalogue, base: &str) -> String {
                     "\n"
                 }
             }
-            @for chapter in CHAPTERS.iter() {
-                @for edition in EDITIONS {
-                    url { loc { (base) (CHAPTERS_FOLDER) "/" (chapter.id) "/" (edition.under) } } "\n"
-                }
+            @for folder in chapters.chain(course::folders()).chain([INTERVIEW_FOLDER.to_owned()]) {
+                @for edition in EDITIONS { url { loc { (base) (folder) "/" (edition.under) } } "\n" }
             }
         }
         "\n"

@@ -124,6 +124,21 @@ fn the_high_concurrency_chapter_links_to_the_shop_and_the_next_chapter() {
 }
 
 #[test]
+fn every_exercise_links_to_its_chapter_which_links_back() {
+    let built = Built::new("course");
+    write_page(ALL, &built.0, "course").unwrap();
+    for (_, listed) in faultline_course::numbered() {
+        let (id, chapter) = (listed.id, listed.exercise().chapter.unwrap());
+        let page = built.read(&format!("course/{id}/zh/index.html"));
+        assert!(page.contains(&format!("href=\"../../../learn/{chapter}/zh/\"")), "{id}");
+        assert!(built.read("course/index.html").contains(&format!("href=\"../course/{id}/\"")), "{id}");
+    }
+    write_page(ALL, &built.0, "learn/tcc").unwrap();
+    let chapter = built.read("learn/tcc/index.html");
+    assert!(chapter.contains("\"../../course/cancel-reservation/\"") && chapter.contains("\"../../interview/#tcc\""));
+}
+
+#[test]
 fn an_unknown_page_is_an_error() {
     let built = Built::new("unknown");
     for (page, reason) in [("s/../x", "no scenario"), ("learn/x", "no chapter"), ("x", "expected"), ("x/y", "expected")]
@@ -145,6 +160,6 @@ fn a_failed_preparation_stops_the_site() {
 #[test]
 fn the_site_map_lists_every_page_and_escapes_the_base() {
     let map = site_map(ALL, "https://example.org/a&b/");
-    assert_eq!(map.matches("<loc>").count(), 1 + 2 * (ALL.scenarios().count() + CHAPTERS.len()));
+    assert_eq!(map.matches("<loc>").count(), 1 + 2 * (ALL.scenarios().count() + CHAPTERS.len() + 1 + 6 + 30 + 1));
     assert!(map.contains("<loc>https://example.org/a&amp;b/s/2pc-all-yes/zh/</loc>") && !map.contains("a&b"));
 }

@@ -3,10 +3,11 @@
 use crate::shared::Shared;
 use crate::{Action, PlayerState, Section, State};
 use faultline_scenario::Scenario;
-use faultline_scenario::program::{Error, Location, Warning};
-use faultline_sim::show::{Panel, ProgramMarks};
-use faultline_text::{Language, Text, say};
+use faultline_scenario::program::{Error, Location, Warning, marks};
+use faultline_text::{Language, Text};
 use faultline_worker::work::TaskResult;
+
+pub use faultline_scenario::program::marks::of_errors as error_marks;
 
 /// The action that replaces the run and rests on its decisive event. Only the way it is viewed survives: a
 /// counterexample, a comparison, earlier runs and the undo history all belong to the old text.
@@ -26,13 +27,9 @@ pub fn text_of(scenario: &Scenario) -> &'static str {
     scenario.protocol.source().map_or("", |source| source.text())
 }
 
-fn at_playhead(player: &PlayerState) -> Option<&ProgramMarks> {
-    player.scene.panels.iter().find_map(|panel| if let Panel::Program(marks) = panel { Some(marks) } else { None })
-}
-
 /// The number and text of the line that ran last in the event at the playhead.
 pub fn latest_line(player: &PlayerState) -> Option<(u16, &'static str)> {
-    let line = *at_playhead(player)?.ran.last()?;
+    let line = *marks::lines_at(&player.scene)?.ran.last()?;
     Some((line, text_of(&player.run.scenario).lines().nth(usize::from(line).checked_sub(1)?)?.trim()))
 }
 
@@ -47,49 +44,26 @@ fn result(state: &State) -> Option<&TaskResult> {
 pub fn warning_marks(state: &State, known: &[Warning]) -> String {
     let searched = result(state).and_then(TaskResult::verdicts).filter(|_| known.is_empty());
     let marked = |Warning { line, column, length, message, .. }: &Warning| {
-        mark("warning", Location { line: *line, column: *column, length: *length }, message.in_language(state.language))
+        marks::row(
+            "warning",
+            Location { line: *line, column: *column, length: *length },
+            message.in_language(state.language),
+        )
     };
     searched.map_or(known, |verdicts| &verdicts.warnings).iter().map(marked).collect()
 }
 
-/// One line of the editor's `data-marks` (`static/editor.js`).
-fn mark(kind: &str, Location { line, column, length }: Location, label: &str) -> String {
-    format!("{kind} {line} {column} {length} {}\n", label.replace(['\n', '\r'], " "))
-}
-
 /// The editor's marks for the run's own text.
 pub fn marks(state: &State) -> String {
-    let mut all = String::new();
-    let mut add = |kind, line, label: &Text| {
-        all += &mark(kind, Location { line, column: 0, length: 0 }, label.in_language(state.language));
-    };
-    for (line, _) in result(state).map_or(&[][..], TaskResult::unreached_lines) {
-        add("unreached", *line, &Text::new("never ran", "从未执行"));
-    }
-    if let Some(ProgramMarks { ran, waiting, failed, .. }) = at_playhead(&state.bench) {
-        if let Some((latest, earlier)) = ran.split_last() {
-            earlier.iter().filter(|line| *line != latest).for_each(|line| add("ran", *line, &Text::NONE));
-            add("latest", *latest, &Text::new("just ran", "刚刚执行"));
-        }
-        for (index, task) in waiting.iter().enumerate() {
-            if !waiting[..index].contains(task) {
-                let name = state.bench.run.topology.name(task.0);
-                add("waiting", task.1, &say!("{name} waits", "{name} 等待中"));
-            }
-        }
-        failed.iter().for_each(|(line, why)| add("failed", *line, why));
-    }
-    all
-}
-
-/// The editor's marks for compile errors, with their messages.
-pub fn error_marks(errors: &[Error], language: Language) -> String {
-    errors.iter().map(|error| mark("error", error.at, error.message.in_language(language))).collect()
+    let (player, never_ran) = (&state.bench, Text::new("never ran", "从未执行"));
+    let unreached = result(state).map_or(&[][..], TaskResult::unreached_lines).iter();
+    let unreached = unreached.map(|(line, _)| marks::line("unreached", *line, never_ran.in_language(state.language)));
+    unreached.chain([marks::of_scene(&player.scene, &player.run.topology, state.language)]).collect()
 }
 
 #[deprecated = "use `error_marks`"]
 pub fn error_mark(error: &Error) -> String {
-    mark("error", error.at, "")
+    marks::row("error", error.at, "")
 }
 
 /// A compile error as the status area shows it.
@@ -141,12 +115,6 @@ mod tests {
         let mut state = page(PATH);
         state.frame.read_only = true;
         assert!(state.after(append_comment(&state)).is_none());
-    }
-
-    #[test]
-    fn a_label_cannot_add_a_mark() {
-        let at = Location { line: 3, column: 0, length: 0 };
-        assert_eq!(mark("failed", at, "a\nerror 1 1 1"), "failed 3 0 0 a error 1 1 1\n");
     }
 
     #[test]

@@ -22,12 +22,14 @@ pub enum Request {
     Model,
     Simulation(Order),
     Export(export::Order),
+    /// The attachment is a request of the course, as JSON. Its response is a [`Response::Chapter`].
+    Course,
 }
 
 /// A message from the worker.
 #[derive(Serialize, Deserialize)]
 pub enum Response {
-    /// The attachment is the response to a chapter's request, as JSON.
+    /// The attachment is the response to a request of a chapter or of the course, as JSON.
     Chapter,
     /// The attachment is `<distinct states> <generated states> <microseconds>`, or empty if there is no such model.
     Model,
@@ -83,7 +85,8 @@ mod tests {
     /// `static/chapter/worker.js` and the model benchmark write these headers by hand.
     #[test]
     fn requests_from_scripts_have_one_byte_headers() {
-        let headers = [Request::Chapter, Request::Model].map(|request| postcard::to_allocvec(&request).unwrap());
-        assert_eq!(headers, [[0], [1]]);
+        let headers =
+            [Request::Chapter, Request::Model, Request::Course].map(|request| postcard::to_allocvec(&request).unwrap());
+        assert_eq!(headers, [[0], [1], [4]]);
     }
 }

@@ -6,6 +6,7 @@
 
 mod chapter;
 mod chunks;
+mod course;
 mod export;
 mod model;
 mod port;
@@ -59,6 +60,7 @@ impl Worker {
         let text = || String::from_utf8_lossy(&attachment.to_vec()).into_owned();
         match request {
             Request::Chapter => self.jobs.push(chapter::job(text())),
+            Request::Course => self.jobs.push(course::job(text())),
             Request::Model => self.jobs.push(model::job(text())),
             Request::Simulation(order) => self.simulator.handle(order),
             Request::Export(order) => self.jobs.push(export::job(order, attachment.clone())),

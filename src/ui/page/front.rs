@@ -113,11 +113,17 @@ fn tiles(app: &AppContext) -> Html {
     let label = |title: &Text, detail: &Text| {
         html! { <><b>{ app.text(title) }</b><small>{ app.text(detail) }</small></> }
     };
+    let page = |folder: &'static str, title: &Text, detail: &Text| {
+        let href = environment::page_of(folder, app.language())?;
+        Some(html! { <a class={folder} {href}>{ label(title, detail) }</a> })
+    };
     html! {
         <div class="tiles">
             if let Some((href, detail)) = reading_position(app.language()) {
                 <a class="learn" id="go-on" {href}>{ label(&texts::LEARN, &detail) }</a>
             }
+            { page(texts::INTERVIEW_FOLDER, &texts::INTERVIEW, &texts::INTERVIEW_INVITATION) }
+            { page(texts::COURSE_FOLDER, &texts::COURSE, &texts::COURSE_INVITATION) }
             <a class="browse" href={format!("#{}", address::FRONT)} data-jump="scenarios">
                 { label(&texts::BROWSE, &texts::scenario_count()) }
             </a>

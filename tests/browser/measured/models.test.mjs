@@ -4,7 +4,7 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { repeated } from "../lib/benchmark.mjs";
+import { isBenchmark, repeated } from "../lib/benchmark.mjs";
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { faultline } from "../lib/command.mjs";
@@ -13,12 +13,13 @@ import { browser, site } from "../lib/stage.mjs";
 import { inWorker } from "../lib/worker.mjs";
 
 const turns = repeated(3);
+const clients = isBenchmark ? 3 : 2;
 const stateright = process.env.FAULTLINE_STATERIGHT;
 
 /** A model with its constants, and what the benchmark calls it. */
 const models = [
   { name: "two-phase", constants: { rms: 7 }, benchmark: "two-phase-7" },
-  { name: "stateright-paxos", constants: { servers: 3, clients: 3 }, benchmark: "paxos-3" },
+  { name: "stateright-paxos", constants: { servers: 3, clients }, benchmark: `paxos-${clients}` },
 ];
 
 async function natively({ name, constants }) {

@@ -11,8 +11,8 @@ const SERVICE_WORKER: &str = "sw.js";
 const EXCLUDED: [&str; 6] =
     [SERVICE_WORKER, "fault-line.js", "faultline.html", "index.html", "manual.css", "scriptless.css"];
 
-/// The folders of the static scenario and chapter pages.
-const PAGES: [&str; 3] = ["s", "learn", "chapter"];
+/// The folders of the static pages, and of their scripts.
+const PAGES: [&str; 6] = ["s", "learn", "chapter", "course", "interview", "study"];
 
 pub fn write(folder: &Path) -> Outcome {
     let mut files = Vec::new();

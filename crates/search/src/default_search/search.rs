@@ -154,6 +154,11 @@ impl Search {
         self.runs
     }
 
+    /// Whether a violation inside the assumptions has been found, of any property.
+    pub fn has_counterexample(&self) -> bool {
+        self.findings.0.iter().any(|finding| finding.counterexample.is_some())
+    }
+
     /// The faults that the latest run added.
     pub fn latest(&self) -> &[Fault] {
         &self.latest

@@ -1,14 +1,15 @@
 //! A chapter's document around its stages: the head, the answer, the follow-up questions and the footer.
 
 use super::page::Page;
-use crate::edition::alternates;
-use crate::files::{CHAPTERS_FOLDER, FIRST_SHEET};
+use crate::document::Metadata;
+use crate::failure::Failure;
+use crate::files::CHAPTERS_FOLDER;
+use crate::prose::bullets;
+use crate::{course, interview};
 use faultline_chapters::{Chapter, FollowUp};
 use faultline_index::subjects::{SHOP, numbered};
 use faultline_picture::thumbnail::Thumbnail;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
-
-const POLICY: &str = "default-src 'self'; img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'none'";
 
 /// A chapter's number on the front page.
 fn number(chapter: &Chapter) -> usize {
@@ -16,22 +17,21 @@ fn number(chapter: &Chapter) -> usize {
 }
 
 impl Page<'_> {
-    pub(super) fn document(&self, next: Option<&Chapter>, icon_and_worker: &Markup, base: Option<&str>) -> Markup {
+    pub(super) fn html(&self, next: Option<&Chapter>) -> Result<Markup, Failure> {
         let Chapter { id, name, question, begins, table, answer, follow_ups, .. } = self.chapter;
-        let (other_tag, other_path, other_name) = self.edition.other();
-        html! {
+        let metadata = Metadata { title: name, description: question, preview_title: question, preview: answer };
+        let script = html! { script src={ (self.edition.up()) "chapter/main.js" } type="module" {} };
+        let actions = html! {
+            a.quiet href={ (self.edition.up()) "?search" } { (self.say("Search", "搜索")) }
+            button.quiet.scripted id="share" aria-live="polite"
+                data-copied=(self.say("Link copied", "链接已复制")) { (self.say("Share", "分享")) }
+        };
+        Ok(html! {
             (DOCTYPE)
             html lang=(self.edition.tag) data-chapter=(id) {
-                (self.head(icon_and_worker, base))
+                (self.document.head(&metadata, &script)?)
                 body {
-                    header.bar {
-                        a.mark href=(self.edition.up()) { "Faultline" }
-                        span.place { (number(self.chapter)) " " (self.words(name)) }
-                        a.quiet href={ (self.edition.up()) "?search" } { (self.say("Search", "搜索")) }
-                        button.quiet.scripted id="share" aria-live="polite"
-                            data-copied=(self.say("Link copied", "链接已复制")) { (self.say("Share", "分享")) }
-                        a.quiet href=(other_path) hreflang=(other_tag) { (other_name) }
-                    }
+                    (self.document.bar(&format!("{} {}", number(self.chapter), self.words(name)), &actions))
                     main.page.chapter {
                         h1.question { (self.words(question)) }
                         p.prose.begins { (self.words(begins)) }
@@ -45,7 +45,7 @@ impl Page<'_> {
                         (self.task())
                         section.said id="answer" {
                             h2 { (self.say("Thirty-second answer", "三十秒讲清楚")) }
-                            p.narration.prose { (self.words(answer)) }
+                            (bullets(&self.words(answer)))
                         }
                         section.said id="follow-ups" {
                             h2 { (self.say("Follow-up questions", "常见追问")) }
@@ -60,36 +60,7 @@ impl Page<'_> {
                     }
                 }
             }
-        }
-    }
-
-    fn head(&self, icon_and_worker: &Markup, base: Option<&str>) -> Markup {
-        let Chapter { id, name, question, answer, .. } = self.chapter;
-        let up = self.edition.up();
-        html! {
-            head {
-                meta charset="utf-8";
-                meta http-equiv="Content-Security-Policy" content=(POLICY);
-                meta name="viewport" content="width=device-width, initial-scale=1";
-                meta name="color-scheme" content="light dark";
-                title { (self.words(name)) " · Faultline" }
-                meta name="description" content=(self.words(question));
-                meta property="og:title" content=(self.words(question));
-                meta property="og:description" content=(self.words(answer));
-                meta property="og:type" content="article";
-                @if let Some(base) = base {
-                    @let english = format!("{base}{CHAPTERS_FOLDER}/{id}/");
-                    link rel="canonical" href={ (english) (self.edition.under) };
-                    (alternates(&english))
-                }
-                (icon_and_worker)
-                link rel="stylesheet" href={ (up) (FIRST_SHEET) };
-                link rel="stylesheet" href={ (up) "chapter/chapter.css" };
-                script src={ (up) "chapter/first.js" } {}
-                script src={ (up) "fault-line.js" } defer {}
-                script src={ (up) "chapter/main.js" } type="module" {}
-            }
-        }
+        })
     }
 
     /// Links to the sections. They are named by kind, since their titles would give away the guess.
@@ -99,11 +70,11 @@ impl Page<'_> {
             true => (self.say("The partition", "网络分区"), self.say("The trade-off", "取舍")),
             false => (self.say("The failure", "故障"), self.say("The fix", "修复")),
         };
-        let before = [("calm", self.say("Normal case", "正常流程")), ("guess", guess), ("cure", fix)];
+        let answer = ("answer", self.say("Thirty-second answer", "三十秒讲清楚"));
+        let before = [answer, ("calm", self.say("Normal case", "正常流程")), ("guess", guess), ("cure", fix)];
         let after = [
             ("search", self.say("Counterexamples", "搜索反例")),
             ("task", self.say("Your turn", "轮到你了")),
-            ("answer", self.say("Thirty-second answer", "三十秒讲清楚")),
             ("follow-ups", self.say("Follow-up questions", "常见追问")),
         ];
         html! {
@@ -130,7 +101,7 @@ impl Page<'_> {
                     p.prose { (self.words(&asked.better)) }
                 }
                 p {
-                    a.proof href=(self.address(&format!("1/{}", asked.run))) {
+                    a.proof href=(self.document.address(&format!("1/{}", asked.run))) {
                         (PreEscaped(thumbnail.svg()))
                         (self.say("Watch the run", "查看运行过程"))
                     }
@@ -146,7 +117,7 @@ impl Page<'_> {
             @if is_shop {
                 p.following {
                     span { (self.say("Raise the load, find the bottleneck and scale it.", "加大流量，找到瓶颈，动手扩容。")) }
-                    a.button href=(self.address(&format!("1/{SHOP}"))) {
+                    a.button href=(self.document.address(&format!("1/{SHOP}"))) {
                         (self.say("Open the shop simulator", "打开商店模拟器"))
                     }
                 }
@@ -161,7 +132,7 @@ impl Page<'_> {
             @for (number, subject) in later.take_while(|(_, subject)| subject.chapter().is_none()) {
                 p.following {
                     span { b { (number) " " (self.words(&subject.name)) } br; (self.words(&subject.question)) }
-                    a.button href=(self.address(&format!("1/{}", subject.answer()))) {
+                    a.button href=(self.document.address(&format!("1/{}", subject.answer()))) {
                         (self.say("Open in the simulator", "在模拟器中打开"))
                     }
                 }
@@ -174,6 +145,8 @@ impl Page<'_> {
         let up = self.edition.up();
         html! {
             footer {
+                (course::exercises_of(self.chapter.id, &self.document))
+                (interview::way_back(self.chapter.id, &self.document))
                 (self.shop_link())
                 (self.subjects_before_next_chapter())
                 p.following {

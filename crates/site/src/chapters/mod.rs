@@ -7,6 +7,7 @@ mod runs;
 mod searches;
 mod stories;
 
+use crate::document::Document;
 use crate::edition::EDITIONS;
 use crate::failure::Failure;
 use crate::files::CHAPTERS_FOLDER;
@@ -40,13 +41,13 @@ pub(crate) fn files(
     let runs = &Runs::of(chapter, catalogue, thumbnails).map_err(|bad| failed(bad.sentence()))?;
     let mut files = Vec::new();
     for edition in EDITIONS {
-        let own = format!("{CHAPTERS_FOLDER}/{}/{}", chapter.id, edition.under);
-        let page = Page { chapter, runs, edition };
-        let document = page.document(next, &shell.icon_and_worker(edition)?, base);
-        files.push((format!("{own}index.html"), document.into_string()));
+        let document = Document { folder: format!("{CHAPTERS_FOLDER}/{}", chapter.id), edition, shell, base };
+        let page = Page { chapter, runs, edition, document };
+        files.push((page.document.file("index.html"), page.html(next)?.into_string()));
         for staged in [&runs.calm, &runs.guess, &runs.fix, &runs.task] {
             let link = Link { language: Some(edition.language), ..staged.link.clone().unframed() };
-            files.push((format!("{own}{}.svg", staged.id), svg::picture(&staged.run, &link).map_err(failed)?));
+            let picture = svg::picture(&staged.run, &link).map_err(failed)?;
+            files.push((page.document.file(&format!("{}.svg", staged.id)), picture));
         }
     }
     Ok(files)

@@ -1,6 +1,7 @@
 //! The input of a chapter's templates, and the layout that its stages share.
 
 use super::runs::{Runs, Staged};
+use crate::document::Document;
 use crate::edition::Edition;
 use faultline_chapters::Chapter;
 use faultline_scenario::link::Link;
@@ -13,6 +14,7 @@ pub(super) struct Page<'a> {
     pub chapter: &'static Chapter,
     pub runs: &'a Runs,
     pub edition: Edition,
+    pub document: Document<'a>,
 }
 
 /// The text of a stage with a run.
@@ -30,19 +32,13 @@ impl Page<'_> {
     }
 
     pub fn say(&self, en: &'static str, zh: &'static str) -> String {
-        self.words(&Text::new(en, zh))
-    }
-
-    /// The URL that opens a link in the app, in this language.
-    pub fn address(&self, link: &str) -> String {
-        let mark = if link.contains('?') { '&' } else { '?' };
-        format!("{}#{link}{mark}lang={}", self.edition.up(), self.edition.code())
+        self.edition.say(en, zh)
     }
 
     /// Text beside the run that it describes, embedded as `framed` with the playhead at `event`.
     pub fn stage(&self, staged: &Staged, text: &StageText, framed: &Link, event: EventIndex) -> Markup {
         let StageText { title, telling, afterword } = text;
-        let [source, whole] = [framed, &framed.clone().unframed()].map(|link| self.address(&link.to_string()));
+        let [source, whole] = [framed, &framed.clone().unframed()].map(|link| self.document.address(&link.to_string()));
         html! {
             section id=(staged.id) data-nodes=(staged.run.topology.nodes.len()) {
                 div.scene {

@@ -84,7 +84,7 @@ impl Page<'_> {
                     (self.default_search())
                     @if let Some(((name, search), outcome)) = further { (self.searching(name, *search, outcome)) }
                     p {
-                        a.onward.small href={ (self.address(self.chapter.search.run)) "&view=search" } {
+                        a.onward.small href={ (self.document.address(self.chapter.search.run)) "&view=search" } {
                             (self.say("Search for other faults in the simulator", "在模拟器中搜索其他故障"))
                         }
                     }

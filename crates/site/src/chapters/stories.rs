@@ -127,7 +127,7 @@ impl Page<'_> {
         let summary = html! {
             p.summary { (self.words(&fix.words)) }
             p {
-                a.onward.small href=(self.address(&fixed.link.clone().unframed().to_string())) {
+                a.onward.small href=(self.document.address(&fixed.link.clone().unframed().to_string())) {
                     (self.say("Open this run in the simulator", "在模拟器中打开这次运行"))
                 }
             }

@@ -1,5 +1,7 @@
 //! Scenarios of programs that users write (`docs/language.md`).
 
+pub mod marks;
+
 use crate::Scenario;
 use crate::catalogue::Catalogue;
 use crate::link::is_reserved;

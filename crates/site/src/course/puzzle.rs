@@ -1,0 +1,68 @@
+//! A puzzle's page: its run, into which the reader injects faults.
+
+use super::{Lesson, SYLLABUS, onward, status};
+use crate::document::Document;
+use crate::failure::Failure;
+use crate::prose::with_code;
+use crate::svg;
+use faultline_course::Track;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
+use faultline_text::{Text, say};
+use maud::html;
+
+const PICTURE: &str = "run.svg";
+
+/// The page and its picture.
+pub(super) fn files(
+    track: &Track,
+    next: Option<&Lesson>,
+    document: &Document,
+) -> Result<[(String, String); 2], Failure> {
+    let (puzzle, edition) = (track.puzzle(), document.edition);
+    let failed = |reason: Text| Failure::Input(format!("puzzle {}: {reason}", track.puzzle_id()));
+    let start = puzzle.link(edition.language);
+    let link = Link::read(&start, Catalogue(&[])).map_err(|bad| failed(bad.sentence()))?;
+    let solution = puzzle.solved_link(edition.language).map_err(|bad| failed(bad.sentence()))?;
+    let run = Run::of(link.scenario.clone());
+    let property = run.asked().map_or(&Text::NONE, |result| &result.property.title);
+    let goal =
+        say!("Violate “{property}” with as few faults as you can.", "用尽量少的故障，让“{property:#}”不再成立。");
+    let main = html! {
+        h1.question { (edition.words(&puzzle.title)) }
+        p.prose.begins { (with_code(&edition.words(&puzzle.brief))) }
+        section id="puzzle" data-id=(track.puzzle_id()) data-fewest=(puzzle.fewest) data-link=(start) data-steps=(run.len()) {
+            div.goal {
+                p { b { (edition.words(&goal)) } }
+                p.small.muted.scripted {
+                    (edition.say(
+                        "Select an arrow to drop or delay that message. Select a point on a node's line to crash or pause it there. Restarts are not counted.",
+                        "点箭头，可以丢弃或延迟这条消息；点节点时间线上的任意位置，可以让它在那一刻宕机或停顿。重启不计入故障数。",
+                    ))
+                }
+            }
+            fault-line src=(document.address(&start)) theme="host" {
+                a href=(document.address(&start)) { img src=(PICTURE) alt=(edition.words(&puzzle.title)); }
+            }
+            div.judging.scripted { (status()) }
+            div.afterword {
+                p.tools.scripted {
+                    button.button id="again" { (edition.say("Start again", "重新开始")) }
+                    button.button id="give-up" data-link=(solution) { (edition.say("Show a solution", "查看解法")) }
+                }
+                details { summary { (edition.say("Hint", "提示")) } p { (with_code(&edition.words(&puzzle.hint))) } }
+                details id="explanation" {
+                    summary { (edition.say("Why it breaks", "为什么会出错")) }
+                    p { (with_code(&edition.words(&puzzle.explanation))) }
+                }
+            }
+        }
+        footer { (onward(next, document)) }
+    };
+    let picture = svg::picture(&run, &Link { language: Some(edition.language), ..link }).map_err(failed)?;
+    Ok([
+        document.study_page([&puzzle.title, &puzzle.brief], "puzzle", SYLLABUS, &main)?,
+        (document.file(PICTURE), picture),
+    ])
+}

@@ -1,0 +1,9 @@
+//! The course's grader, links and puzzles.
+
+use crate::{Job, port};
+use faultline::worker::message::Response;
+use faultline_course::live;
+
+pub fn job(request: String) -> Job {
+    Box::new(move |_| live::answer(&request, &mut |json| port::post(&Response::Chapter, json.as_bytes())))
+}

@@ -1,0 +1,209 @@
+// An exercise: its texts, the reader's answer, and links to both.
+
+import { isFramed, language } from "../chapter/page.js";
+import { element, sentence } from "../editor/reference.js";
+import { mark, textArea, write } from "./editors.js";
+import { grade, noteEdit } from "./grading.js";
+import { compute, find, onFile, say, workerLanguage } from "./page.js";
+import { recall, remember, replacing } from "./progress.js";
+
+/**
+ * `Shown` in crates/course/src/live.rs.
+ * @typedef {Record<"key" | "title" | "brief" | "starter" | "solution" | "explanation" | "file", string>
+ *   & Record<"allowed" | "given" | "hints", string[]>} Exercise
+ */
+
+/** The worker names the real limit, which is lower. */
+const FILE_BYTES_MAX = 1024 * 1024;
+
+const builtIn = find("#workspace").dataset.exercise;
+const answer = textArea("answer-code");
+
+/** @param {string} text */
+const withCode = (text) => sentence({ [language]: text });
+
+/** @param {string} text */
+function complain(text) {
+  Object.assign(find("#problem"), { textContent: text, hidden: !text });
+}
+
+/** @param {{ file?: string, answer?: string }} shared */
+async function fragmentOf(shared) {
+  const outcome = await compute({ share: shared });
+  if (outcome.failed) complain(outcome.headline[language]);
+  return /** @type {string | undefined} */ (outcome.fragment);
+}
+
+/** @param {Exercise} exercise */
+function showTask({ allowed, given, solution, explanation }) {
+  const names = allowed.flatMap((name) => [say(", ", "、"), element("code", "", name)]).slice(1);
+  find("#allowed").append(...(names.length > 0 ? names : [say("nothing", "无")]));
+
+  const workloads = find("#workload", HTMLSelectElement);
+  workloads.append(...given.map((_, at) => new Option(say(`Workload ${at + 1} of ${given.length}`, `工作负载 ${at + 1} / ${given.length}`))));
+  workloads.onchange = () => write("given-code", given[workloads.selectedIndex].trimEnd());
+  workloads.oninput = () => mark("");
+  write("given-code", given[0].trimEnd());
+
+  find("#explanation").append(...withCode(explanation));
+  write("solution-code", solution.trimEnd());
+  find("#reference").ontoggle = () => (find("faultline-help").dataset.page ??= "reference");
+}
+
+/** @param {Exercise} exercise */
+function offerHints({ key, hints }) {
+  const button = find("#hint");
+  function show() {
+    const shown = hints.slice(0, recall("exercises", key).hints);
+    find("#hints").append(...shown.slice(find("#hints").children.length).map((hint) => element("li", "", ...withCode(hint))));
+    button.textContent = say(`Show hint ${shown.length + 1} of ${hints.length}`, `查看提示 ${shown.length + 1} / ${hints.length}`);
+    button.hidden = shown.length === hints.length;
+  }
+  button.onclick = () => {
+    remember("exercises", key, { hints: recall("exercises", key).hints + 1 });
+    show();
+  };
+  show();
+}
+
+/**
+ * Keeps the reader's answer. Returns what shows the answer of a link, which is stored only once the reader edits it.
+ * @param {Exercise} exercise
+ * @param {string} link The fragment of the exercise alone; empty for a built-in one.
+ */
+function keepAnswer({ key, title, starter, file }, link) {
+  const fromLink = find("#from-link");
+  const record = () => recall("exercises", key);
+  /** @param {Partial<import("./progress.js").Records["exercises"]>} changes */
+  function save(changes) {
+    find("#unsaved").hidden = remember("exercises", key, { ...changes, ...(link && { title, link }) });
+    find("#earlier").hidden = record().earlier.length === 0;
+  }
+  /** @param {string} text */
+  function show(text) {
+    write("answer-code", text);
+    noteEdit();
+  }
+  function leaveLink() {
+    if (!fromLink.hidden) history.replaceState(null, "", link ? `#${link}` : location.pathname + location.search);
+    fromLink.hidden = true;
+  }
+  function showOwn() {
+    leaveLink();
+    show(record().answer ?? starter);
+  }
+
+  answer.oninput = () => {
+    save(fromLink.hidden ? { answer: answer.value } : replacing(record(), answer.value));
+    leaveLink();
+    noteEdit();
+  };
+  find("#own-answer").onclick = showOwn;
+  find("#reset").onclick = () => {
+    save(replacing(record(), undefined));
+    showOwn();
+  };
+  find("#earlier").onclick = () => {
+    const { answer: current, earlier } = record();
+    save({ answer: earlier.at(-1), earlier: [...(current ? [current] : []), ...earlier.slice(0, -1)] });
+    showOwn();
+  };
+  async function gradeAnswer() {
+    const isOwn = fromLink.hidden;
+    if (!(await grade(file))) return;
+    if (isOwn) save({ passed: true });
+    find("#solution", HTMLDetailsElement).open = true;
+  }
+  find("#grade").onclick = gradeAnswer;
+
+  show(record().answer ?? starter);
+  find("#earlier").hidden = record().earlier.length === 0;
+  find("#passed").hidden = !record().passed;
+  return (/** @type {string} */ shared) => {
+    fromLink.hidden = false;
+    show(shared);
+  };
+}
+
+/**
+ * Fills the field of a `<details>` whenever it is opened. It closes when the answer changes.
+ * @param {string} id
+ * @param {() => Promise<string | undefined>} text
+ */
+function offerCopy(id, text) {
+  const [details, field, button] = [find(`#${id}`, HTMLDetailsElement), find(`#${id} textarea`, HTMLTextAreaElement), find(`#${id} button`)];
+  const label = button.textContent;
+  details.ontoggle = async () => {
+    [field.value, button.textContent] = ["", label];
+    if (details.open) field.value = (await text()) ?? "";
+  };
+  for (const type of ["input", "change"]) answer.addEventListener(type, () => (details.open = false));
+  field.onfocus = () => field.select();
+  // Where the browser cannot copy, the text is at least selected.
+  button.onclick = async () => {
+    field.select();
+    await navigator.clipboard?.writeText(field.value).then(() => (button.textContent = button.dataset.copied ?? ""), () => {});
+  };
+}
+
+/**
+ * @param {Exercise} exercise
+ * @param {string} link As for `keepAnswer`.
+ */
+function begin(exercise, link) {
+  const page = new URL("./", location.href).href;
+  showTask(exercise);
+  offerHints(exercise);
+  offerCopy("share-answer", async () => {
+    const fragment = await fragmentOf({ file: link ? exercise.file : undefined, answer: answer.value });
+    return fragment && `${page}#${fragment}`;
+  });
+  offerCopy("embed", async () => {
+    const frame = { title: document.title, width: "100%", height: 900, loading: "lazy", src: link ? `${page}#${link}` : page };
+    return Object.assign(document.createElement("iframe"), frame).outerHTML;
+  });
+  find("#workspace").hidden = find("footer").hidden = false;
+  if (isFramed) find(".whole-chapter a").setAttribute("href", location.href);
+  return keepAnswer(exercise, link);
+}
+
+/** @param {string} [file] The page's own exercise. */
+async function openLink(file) {
+  const outcome = await compute({ open: { link: location.hash, file, language: workerLanguage } });
+  if (outcome.failed) complain(outcome.headline[language]);
+  return /** @type {{ exercise?: Exercise, answer?: string }} */ (outcome);
+}
+
+/** @param {File} chosen */
+async function openFile(chosen) {
+  const bytes = new Uint8Array(await chosen.slice(0, FILE_BYTES_MAX).arrayBuffer());
+  // Windows tools save UTF-16 with a byte order mark.
+  const file = new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
+  const { exercise } = await openLink(file);
+  const fragment = exercise && (await fragmentOf({ file }));
+  if (fragment) location.hash = fragment;
+}
+
+async function openOwn() {
+  onFile(find("#choose input", HTMLInputElement), openFile);
+  const { exercise, answer: shared } = location.hash ? await openLink() : {};
+  const link = exercise && (await fragmentOf({ file: exercise.file }));
+  if (!exercise || !link) return;
+  find("#choose").hidden = true;
+  find("h1").textContent = find(".bar .place").textContent = exercise.title;
+  document.title = `${exercise.title} · Faultline`;
+  find("#brief").replaceChildren(...withCode(exercise.brief));
+  const showShared = begin(exercise, link);
+  if (typeof shared === "string") showShared(shared);
+}
+
+/** @param {Exercise} exercise */
+async function openBuiltIn(exercise) {
+  const showShared = begin(exercise, "");
+  // Without a link this only loads the grader, while the reader is reading.
+  const { answer: shared } = await openLink(exercise.file);
+  if (typeof shared === "string") showShared(shared);
+}
+
+addEventListener("hashchange", () => location.reload());
+await (builtIn ? openBuiltIn(JSON.parse(builtIn)) : openOwn());

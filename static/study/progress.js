@@ -1,0 +1,149 @@
+// The reader's progress, in this browser and in a file (docs/course.md#progress). A frame stores nothing.
+
+import { isFramed } from "../chapter/page.js";
+
+/**
+ * @typedef {object} Records
+ * @property {{ answer?: string, earlier: string[], passed: boolean, hints: number, title?: string, link?: string }} exercises
+ *   `earlier` has the answers that a reset, a link or an import has replaced. Only an exercise from a link has the last two.
+ * @property {{ faults?: number }} puzzles The fewest with which the reader has solved it.
+ * @property {{ known?: boolean }} cards
+ */
+/** @typedef {keyof Records} Kind */
+
+export const VERSION = 1;
+/** Each record has a key of its own, so that two tabs do not overwrite each other. */
+const PREFIX = `faultline.course.${VERSION}.`;
+const FORMAT = "faultline-progress";
+/** @type {Kind[]} */
+const KINDS = ["exercises", "puzzles", "cards"];
+
+/** @param {unknown} value */
+const text = (value) => (typeof value === "string" ? value : undefined);
+/** @param {any} value */
+const count = (value) => (Number.isSafeInteger(value) && value >= 0 ? Number(value) : undefined);
+
+/** The valid part of whatever was stored or imported. @type {{ [K in Kind]: (value: any) => Records[K] }} */
+const VALID = {
+  exercises: (value) => ({
+    answer: text(value?.answer),
+    earlier: Array.isArray(value?.earlier) ? value.earlier.filter(text) : [],
+    passed: value?.passed === true,
+    hints: count(value?.hints) ?? 0,
+    title: text(value?.title),
+    link: text(value?.link),
+  }),
+  puzzles: (value) => ({ faults: count(value?.faults) }),
+  cards: (value) => ({ known: typeof value?.known === "boolean" ? value.known : undefined }),
+};
+
+/** Neither record loses anything. @type {{ [K in Kind]: (own: Records[K], imported: Records[K]) => Records[K] }} */
+const MERGED = {
+  exercises: (own, imported) => ({
+    ...replacing({ ...own, earlier: [...own.earlier, ...imported.earlier] }, imported.answer ?? own.answer),
+    passed: own.passed || imported.passed,
+    hints: Math.max(own.hints, imported.hints),
+    title: own.title ?? imported.title,
+    link: own.link ?? imported.link,
+  }),
+  puzzles: (own, imported) => ({ faults: Math.min(own.faults ?? Infinity, imported.faults ?? Infinity) }),
+  cards: (own, imported) => ({ known: imported.known ?? own.known }),
+};
+
+/** What could not be stored still holds until the page is left. @type {Map<string, string>} */
+const unsaved = new Map();
+
+/**
+ * @template T
+ * @param {(storage: Storage) => T} use
+ */
+function withStorage(use) {
+  try {
+    return isFramed ? undefined : use(localStorage);
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * @template {Kind} K
+ * @param {K} kind
+ * @param {string} id
+ * @returns {Records[K]}
+ */
+export function recall(kind, id) {
+  const key = `${PREFIX}${kind}.${id}`;
+  const stored = unsaved.get(key);
+  return VALID[kind](stored ? JSON.parse(stored) : withStorage((storage) => JSON.parse(storage.getItem(key) ?? "null")));
+}
+
+/**
+ * Changes some fields of a record. Returns whether the browser has stored it.
+ * @template {Kind} K
+ * @param {K} kind
+ * @param {string} id
+ * @param {Partial<Records[K]>} changes
+ */
+export function remember(kind, id, changes) {
+  const [key, record] = [`${PREFIX}${kind}.${id}`, JSON.stringify({ ...recall(kind, id), ...changes })];
+  const isStored = withStorage((storage) => (storage.setItem(key, record), true)) ?? false;
+  if (isStored) unsaved.delete(key);
+  else unsaved.set(key, record);
+  return isStored;
+}
+
+/**
+ * The IDs that have a record.
+ * @param {Kind} kind
+ */
+export function ids(kind) {
+  const [prefix, keys] = [`${PREFIX}${kind}.`, new Set([...(withStorage(Object.keys) ?? []), ...unsaved.keys()])];
+  return [...keys].filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length)).sort();
+}
+
+/**
+ * The record with another answer. The one that it had becomes the last of the earlier ones.
+ * @param {Records["exercises"]} record
+ * @param {string | undefined} answer
+ */
+export function replacing(record, answer) {
+  const earlier = [...record.earlier.filter((it) => it !== record.answer), ...(record.answer ? [record.answer] : [])];
+  return { ...record, answer, earlier: [...new Set(earlier)].filter((it) => it !== answer) };
+}
+
+/**
+ * The option that the reader has guessed in a chapter (static/chapter/memory.js), or -1.
+ * @param {string} chapter
+ */
+export const guessIn = (chapter) =>
+  Number(new URLSearchParams(withStorage((storage) => storage.getItem(`faultline.chapter.${chapter}`)) ?? "").get("option") ?? -1);
+
+export function exported() {
+  const records = KINDS.map((kind) => [kind, Object.fromEntries(ids(kind).map((id) => [id, recall(kind, id)]))]);
+  return JSON.stringify({ [FORMAT]: VERSION, ...Object.fromEntries(records) }, null, 2);
+}
+
+/**
+ * Merges a file into the progress.
+ * @param {string} file
+ * @returns {{ version?: unknown, records: number, stored: number }} A file that is not progress has no version.
+ */
+export function merge(file) {
+  const result = { version: undefined, records: 0, stored: 0 };
+  let parsed;
+  try {
+    parsed = JSON.parse(file);
+  } catch {
+    return result;
+  }
+  result.version = parsed?.[FORMAT];
+  /** @type {<K extends Kind>(kind: K, id: string, value: unknown) => boolean} */
+  const add = (kind, id, value) => remember(kind, id, MERGED[kind](recall(kind, id), VALID[kind](value)));
+  for (const kind of result.version === VERSION ? KINDS : []) {
+    for (const [id, value] of Object.entries(typeof parsed[kind] === "object" ? (parsed[kind] ?? {}) : {})) {
+      result.records += 1;
+      result.stored += Number(add(kind, id, value));
+    }
+  }
+  return result;
+}

@@ -1,0 +1,43 @@
+// A puzzle: each change that the reader makes to the run is checked.
+
+import { onceSeen, reveal } from "../chapter/page.js";
+import { tell } from "../chapter/worker.js";
+import { compute, find } from "./page.js";
+import { recall, remember } from "./progress.js";
+
+const { id = "", link: start = "", fewest, steps } = find("#puzzle").dataset;
+const run = /** @type {import("./page.js").Run} */ (find("fault-line"));
+const status = find(".judging");
+let latest = "";
+/** What the reader does with the given solution is not their own. */
+let isGivenAway = false;
+
+/** @param {string} link */
+async function check(link) {
+  latest = link;
+  const outcome = await compute({ attempt: { link, fewest: Number(fewest) } });
+  if (latest !== link) return;
+  tell(status, outcome, outcome.solved ? "held" : "");
+  if (!outcome.solved) return;
+  find("#explanation", HTMLDetailsElement).open = true;
+  if (!isGivenAway) remember("puzzles", id, { faults: Math.min(outcome.solved, recall("puzzles", id).faults ?? Infinity) });
+}
+
+/**
+ * @param {string} link
+ * @param {boolean} isSolution
+ */
+function open(link, isSolution) {
+  isGivenAway = isSolution;
+  run.load(link);
+  if (!isSolution) run.step(Number(steps));
+  reveal(run);
+  // A frame that has this run already reports no edit.
+  void check(link);
+}
+
+run.addEventListener("edit", (event) => check(/** @type {CustomEvent} */ (event).detail.link));
+find("#again").onclick = () => open(start, false);
+find("#give-up").onclick = () => open(find("#give-up").dataset.link ?? "", true);
+onceSeen(run, () => run.step(Number(steps)));
+void check(start);

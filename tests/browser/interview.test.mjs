@@ -1,0 +1,39 @@
+// The interview path, on a phone.
+
+import { test } from "node:test";
+import assert from "node:assert/strict";
+import { phone, studying } from "./lib/course.mjs";
+
+test("the path leads from the front page to answers, flashcards and a list of mistakes that empties again", async () => {
+  await studying("", async (page) => {
+    await page.locator(".tiles .interview:visible").tap();
+    await page.locator("#cap .bullets", { hasText: "partition" }).waitFor();
+    assert.equal(await page.locator("#path > section").count(), 15);
+
+    await page.locator("#tcc").getByRole("link", { name: "4 flashcards" }).tap();
+    const card = page.locator("[data-card]:visible");
+    const missed = await card.locator("h2").innerText();
+    for (const button of ["#missed", "#knew", "#knew", "#knew"]) {
+      assert.equal(await card.locator(".back").isVisible(), false);
+      await page.locator("#reveal").tap();
+      await card.locator(".back").waitFor();
+      await page.locator(button).tap();
+    }
+    await page.getByText("You knew 3 of 4.").waitFor();
+    await page.locator("#onward").tap();
+    await page.locator("#outbox").getByRole("link", { name: "Watch it fail" }).tap();
+    await page.locator("#guess .options button:not([data-verdict^=Correct])").first().tap();
+    await page.getByRole("link", { name: "Back to the path" }).tap();
+
+    await page.getByRole("link", { name: "Mistakes 2" }).tap();
+    const listed = await page.locator("#mistakes summary:visible").allInnerTexts();
+    assert.ok(listed.length === 2 && listed[0] === `TCC: ${missed}` && listed[1].startsWith("Outbox: "), `${listed}`);
+    await page.locator("#practise").tap();
+    await page.locator("#reveal").tap();
+    await page.locator("#knew").tap();
+    await page.reload();
+    await page.getByRole("link", { name: "Mistakes 1" }).waitFor();
+    await page.getByRole("link", { name: "Questions", exact: true }).tap();
+    await page.locator("#tcc .held", { hasText: "4 of 4 known" }).waitFor();
+  }, phone);
+});
