@@ -84,6 +84,6 @@ export async function grade(file) {
   if (isCurrent()) mark(errors);
   if (run) showRun(run);
   // On a phone the result is below the editor, which has the marks for errors.
-  if (!errors && result.getBoundingClientRect().top > innerHeight / 2) scrollToTopOf(result);
+  if (!errors && (run || result.getBoundingClientRect().top > innerHeight / 2)) scrollToTopOf(result);
   return name === "passed";
 }

@@ -1,5 +1,6 @@
 //! The interview path: chapters in an order for revision, their follow-up questions as flashcards, and the reader's mistakes.
 
+use crate::chapters::better_answer;
 use crate::document::Document;
 use crate::edition::EDITIONS;
 use crate::failure::Failure;
@@ -133,10 +134,7 @@ fn flashcard(chapter: &Chapter, asked: &FollowUp, document: &Document) -> Markup
             p.small.muted { (edition.words(&chapter.name)) }
             h2 tabindex="-1" { (edition.words(&asked.question)) }
             div.back tabindex="-1" {
-                p.prose { (edition.words(&asked.better)) }
-                @if let Some(heard) = &asked.often_heard {
-                    p.prose.small.muted { (edition.words(&say!("A common but imprecise answer: {heard}", "常见但不准确的回答：{heard:#}"))) }
-                }
+                (better_answer(asked, edition))
                 a.onward.small href=(document.address(&format!("1/{}", asked.run))) { (edition.say("Watch the run", "查看运行过程")) }
             }
         }

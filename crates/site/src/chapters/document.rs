@@ -2,6 +2,7 @@
 
 use super::page::Page;
 use crate::document::Metadata;
+use crate::edition::Edition;
 use crate::failure::Failure;
 use crate::files::CHAPTERS_FOLDER;
 use crate::prose::bullets;
@@ -14,6 +15,22 @@ use maud::{DOCTYPE, Markup, PreEscaped, html};
 /// A chapter's number on the front page.
 fn number(chapter: &Chapter) -> usize {
     numbered().find(|(_, subject)| subject.chapter().as_deref() == Some(chapter.id)).map_or(0, |(number, _)| number)
+}
+
+/// The answer to a follow-up question. It may reply to the common answer, which therefore comes first.
+pub(crate) fn better_answer(asked: &FollowUp, edition: Edition) -> Markup {
+    html! {
+        @if let Some(heard) = &asked.often_heard {
+            dl {
+                dt { (edition.say("Common answer", "常见回答")) }
+                dd.muted { (edition.words(heard)) }
+                dt { (edition.say("Better answer", "更好的回答")) }
+                dd { (edition.words(&asked.better)) }
+            }
+        } @else {
+            p.prose { (edition.words(&asked.better)) }
+        }
+    }
 }
 
 impl Page<'_> {
@@ -90,16 +107,7 @@ impl Page<'_> {
         html! {
             details {
                 summary { (self.words(&asked.question)) }
-                @if let Some(heard) = &asked.often_heard {
-                    dl {
-                        dt { (self.say("Common answer", "常见回答")) }
-                        dd.muted { (self.words(heard)) }
-                        dt { (self.say("Better answer", "更好的回答")) }
-                        dd { (self.words(&asked.better)) }
-                    }
-                } @else {
-                    p.prose { (self.words(&asked.better)) }
-                }
+                (better_answer(asked, self.edition))
                 p {
                     a.proof href=(self.document.address(&format!("1/{}", asked.run))) {
                         (PreEscaped(thumbnail.svg()))

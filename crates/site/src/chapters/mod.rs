@@ -22,6 +22,8 @@ use page::Page;
 use runs::Runs;
 use std::collections::BTreeMap;
 
+pub(crate) use document::better_answer;
+
 /// Whether one of the chapter's follow-up questions shows a thumbnail of the scenario.
 pub(crate) fn cites(chapter: &Chapter, listed: Listed) -> bool {
     chapter.follow_ups.iter().any(|asked| asked.run == listed.entry.id)
