@@ -10,7 +10,7 @@ import { recall, remember, replacing } from "./progress.js";
 /**
  * `Shown` in crates/course/src/live.rs.
  * @typedef {Record<"key" | "title" | "brief" | "starter" | "solution" | "explanation" | "file", string>
- *   & Record<"allowed" | "given" | "hints", string[]>} Exercise
+ *   & Record<"allowed" | "given" | "hints", string[]> & { clock: boolean }} Exercise
  */
 
 /** The worker names the real limit, which is lower. */
@@ -35,9 +35,16 @@ async function fragmentOf(shared) {
 }
 
 /** @param {Exercise} exercise */
-function showTask({ allowed, given, solution, explanation }) {
-  const names = allowed.flatMap((name) => [say(", ", "、"), element("code", "", name)]).slice(1);
-  find("#allowed").append(...(names.length > 0 ? names : [say("nothing", "无")]));
+function showTask({ allowed, clock, given, solution, explanation }) {
+  const names = allowed.map((name) => `\`${name}\``).join(say(", ", "、"));
+  const rules = [
+    names ? say(`Of the given code, you may use only ${names}.`, `给定的代码中，你只能使用 ${names}。`) : say("Your class calls no other node.", "你的类不需要调用其他节点。"),
+    clock ? "" : say(" You cannot read the clock with `now()`.", "不能用 `now()` 读取时钟。"),
+  ];
+  find("#allowed").append(...withCode(rules.join("")));
+  // The reference then shows these components first, and leaves out the others.
+  const components = ["Database", "Redis", "Queue"].filter((name) => given[0].includes(`${name}(`));
+  find("faultline-help").dataset.components = components.join(" ");
 
   const workloads = find("#workload", HTMLSelectElement);
   workloads.append(...given.map((_, at) => new Option(say(`Workload ${at + 1} of ${given.length}`, `工作负载 ${at + 1} / ${given.length}`))));
@@ -110,9 +117,7 @@ function keepAnswer({ key, title, starter, file }, link) {
   };
   async function gradeAnswer() {
     const isOwn = fromLink.hidden;
-    if (!(await grade(file))) return;
-    if (isOwn) save({ passed: true });
-    find("#solution", HTMLDetailsElement).open = true;
+    if ((await grade(file)) && isOwn) save({ passed: true });
   }
   find("#grade").onclick = gradeAnswer;
 

@@ -1,8 +1,8 @@
 // Grades the answer in the editor, and shows the result: for a failure, its run and the lines that each step has run.
 
-import { address, language, scrollToTopOf } from "../chapter/page.js";
+import { address, scrollToTopOf } from "../chapter/page.js";
 import { cancel, tell } from "../chapter/worker.js";
-import { element } from "../editor/reference.js";
+import { element, sentence } from "../editor/reference.js";
 import { mark, textArea } from "./editors.js";
 import { compute, find, say, workerLanguage } from "./page.js";
 
@@ -12,6 +12,7 @@ const SIGNS = { passed: "held", failed: "broken", rejected: "broken", undecided:
 const STOPPED = { en: "Stopped before a result", zh: "已停止，还没有结果" };
 
 const [button, result, bar] = [find("#grade"), find("#result"), find("#result progress", HTMLProgressElement)];
+const solution = find("#solution", HTMLDetailsElement);
 const label = button.textContent;
 /** The answer that the result is about. */
 let graded = "";
@@ -24,6 +25,8 @@ const isCurrent = () => textArea("answer-code").value === graded;
 export function noteEdit() {
   result.dataset.stale = isCurrent() ? "" : say("You have changed your answer since. Grade it again.", "答案已经修改，请重新判题。");
   if (!isCurrent()) mark("");
+  // The given code follows the answer in one program, after a blank line.
+  find("#given-code").dataset.firstLine = `${textArea("answer-code").value.trimEnd().split("\n").length + 2}`;
 }
 
 /** @param {Counterexample} counterexample */
@@ -70,6 +73,7 @@ export async function grade(file) {
   }
   graded = textArea("answer-code").value;
   for (const id of ["#run", "#details"]) find(id).replaceChildren();
+  if (result.contains(solution)) find("#help").append(Object.assign(solution, { open: false }));
   mark("");
   noteEdit();
   tell(result);
@@ -80,9 +84,10 @@ export async function grade(file) {
   /** @type {{ grade: keyof SIGNS, details?: Record<string, string>[], errors?: string, run?: Counterexample }} */
   const { grade: name, details = [], errors = "", run } = outcome;
   tell(result, outcome, SIGNS[name]);
-  find("#details").replaceChildren(...details.map((detail) => element("li", "", detail[language])));
+  find("#details").replaceChildren(...details.map((detail) => element("li", "", ...sentence(detail))));
   if (isCurrent()) mark(errors);
   if (run) showRun(run);
+  if (name === "passed") result.append(Object.assign(solution, { open: true }));
   // On a phone the result is below the editor, which has the marks for errors.
   if (!errors && (run || result.getBoundingClientRect().top > innerHeight / 2)) scrollToTopOf(result);
   return name === "passed";

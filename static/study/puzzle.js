@@ -2,12 +2,13 @@
 
 import { onceSeen, reveal } from "../chapter/page.js";
 import { tell } from "../chapter/worker.js";
-import { compute, find } from "./page.js";
+import { compute, find, say } from "./page.js";
 import { recall, remember } from "./progress.js";
 
 const { id = "", link: start = "", fewest, steps } = find("#puzzle").dataset;
 const run = /** @type {import("./page.js").Run} */ (find("fault-line"));
 const status = find(".judging");
+const explanation = find("#explanation", HTMLDetailsElement);
 let latest = "";
 /** What the reader does with the given solution is not their own. */
 let isGivenAway = false;
@@ -19,7 +20,9 @@ async function check(link) {
   if (latest !== link) return;
   tell(status, outcome, outcome.solved ? "held" : "");
   if (!outcome.solved) return;
-  find("#explanation", HTMLDetailsElement).open = true;
+  Object.assign(explanation, { hidden: false, open: true });
+  // On a phone the result is below the run.
+  if (!isGivenAway) reveal(status);
   if (!isGivenAway) remember("puzzles", id, { faults: Math.min(outcome.solved, recall("puzzles", id).faults ?? Infinity) });
 }
 
@@ -40,4 +43,8 @@ run.addEventListener("edit", (event) => check(/** @type {CustomEvent} */ (event)
 find("#again").onclick = () => open(start, false);
 find("#give-up").onclick = () => open(find("#give-up").dataset.link ?? "", true);
 onceSeen(run, () => run.step(Number(steps)));
+const { faults: best } = recall("puzzles", id);
+const solved = say(`You have solved this with ${best} ${best === 1 ? "fault" : "faults"}.`, `你已经用 ${best} 个故障完成过这道挑战。`);
+Object.assign(find("#best"), { hidden: best === undefined, textContent: solved });
+explanation.hidden = best === undefined;
 void check(start);

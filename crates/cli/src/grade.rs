@@ -107,7 +107,9 @@ fn cost(Cost { messages, time }: Cost) -> Value {
 
 fn as_json(Graded { file, grade, .. }: &Graded) -> Value {
     let mut value = match grade {
-        Grade::Passed { coverage, cost: own } => json!({ "coverage": coverage, "cost": cost(*own) }),
+        Grade::Passed { coverage, scope, cost: own } => {
+            json!({ "coverage": coverage, "scope": scope, "cost": cost(*own) })
+        }
         Grade::Failed(it) => {
             json!({ "workload": it.workload, "property": it.property, "why": it.why, "faults": it.faults, "link": it.link })
         }
@@ -129,9 +131,10 @@ fn write_details(
     out: &mut dyn Write,
 ) -> Result<(), Failure> {
     match grade {
-        Grade::Passed { coverage, cost } => {
+        Grade::Passed { coverage, scope, cost } => {
             writeln!(out, "Passed.")?;
             (1..).zip(coverage).try_for_each(|(number, covered)| writeln!(out, "    workload {number}: {covered}"))?;
+            scope.iter().try_for_each(|sentence| writeln!(out, "{sentence}"))?;
             writeln!(out, "{}", cost.beside(reference))?;
         }
         Grade::Failed(failure) => {

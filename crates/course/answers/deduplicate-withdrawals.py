@@ -45,3 +45,17 @@ class Account(Node):
                 self.balance -= amount
             self.responses[request] = self.balance if is_covered else None
         return self.responses[request]
+
+# Expected: debited-once
+# Answers a repeat with the current balance.
+class Account(Node):
+    balance = durable(0)
+    seen = durable(set())
+
+    def withdraw(self, request, amount):
+        if request not in self.seen:
+            if amount > self.balance:
+                return None
+            self.balance -= amount
+            self.seen.add(request)
+        return self.balance

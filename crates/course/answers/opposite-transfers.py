@@ -26,3 +26,14 @@ class Server(Node):
             if tx.put("transfers", id, amount) is None:
                 for account, change in sorted([(payer, -amount), (payee, amount)]):
                     tx.add("accounts", account, change)
+
+# Expected: no-deadlock
+# Takes turns by sleeping.
+class Server(Node):
+    def transfer(self, id, payer, payee, amount):
+        if payer > payee:
+            sleep(ms(100))
+        with db.transaction() as tx:
+            if tx.insert("transfers", id, amount, if_absent=True):
+                tx.add("accounts", payer, -amount)
+                tx.add("accounts", payee, amount)

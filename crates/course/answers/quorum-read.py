@@ -33,3 +33,14 @@ class Reader(Node):
         if len(replicas.store(latest, need=2)) < 2:
             raise Failed("no quorum")
         return latest[1]
+
+# Expected: linearizable
+# Does not check that the write-back has reached a quorum.
+class Reader(Node):
+    def read(self):
+        pairs = replicas.fetch(need=2)
+        if len(pairs) < 2:
+            raise Failed("no quorum")
+        latest = max(pairs.values())
+        replicas.store(latest, need=2)
+        return latest[1]

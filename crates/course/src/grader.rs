@@ -3,6 +3,7 @@
 use crate::Exercise;
 use faultline_check::{PropertyKind, Verdict as RunVerdict};
 use faultline_lang::{Error, Interface, Location};
+use faultline_scenario::assumptions::statement;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::program::{self, CODE, PATH};
@@ -22,6 +23,13 @@ const LATER_WORK_MAX: u64 = 100_000;
 const HEADLINE_PERCENT: u8 = 3;
 const SLICE_STEPS: u32 = 5_000;
 
+const LEGEND: Text = Text::new(
+    "“Verified” is a proof: the model checker has tried every interleaving, with all those faults unless it names fewer. \
+     “No violation in … runs” means that the faults were injected into that many timed runs, which is not a proof.",
+    "“已验证”是证明：模型检查穷举了所有执行顺序；除非另有注明，其中包含上述全部故障。\
+     “运行若干次”是指在这么多次模拟运行中注入了上述故障，都没有违反性质，但这不是证明。",
+);
+
 pub struct Grader {
     exercise: Exercise,
     reference: Cost,
@@ -34,6 +42,8 @@ pub enum Grade {
     Passed {
         /// What the search has covered, for each workload.
         coverage: Vec<Text>,
+        /// The faults that the searches were confined to, and what their words mean.
+        scope: Vec<Text>,
         cost: Cost,
     },
     Failed(Box<Failure>),
@@ -54,6 +64,8 @@ pub struct Failure {
     pub workload: usize,
     pub property: String,
     pub title: Text,
+    /// Whether the property should have become true, instead of staying true.
+    is_progress: bool,
     pub why: Text,
     /// In link syntax.
     pub faults: Vec<String>,
@@ -119,7 +131,7 @@ impl Grader {
                     Err(grade) => return Err(grade),
                 }
             }
-            undecided.map_or(Ok(Grade::Passed { coverage, cost }), Err)
+            undecided.map_or(Ok(Grade::Passed { coverage, scope: programs[0].scope()?, cost }), Err)
         });
         passed.unwrap_or_else(|grade| grade)
     }
@@ -156,7 +168,14 @@ impl Grade {
             Grade::Passed { coverage, .. } => coverage.first().cloned().unwrap_or(Text::same("")),
             Grade::Failed(failure) => {
                 let Failure { workload, title, .. } = &**failure;
-                say!("“{title}” is violated in workload {workload}", "工作负载 {workload} 中“{title:#}”不成立")
+                match failure.is_progress {
+                    true => {
+                        say!("“{title}” is not met in workload {workload}", "工作负载 {workload} 中“{title:#}”未达成")
+                    }
+                    false => {
+                        say!("“{title}” is violated in workload {workload}", "工作负载 {workload} 中“{title:#}”不成立")
+                    }
+                }
             }
             Grade::Undecided { workload, why, .. } => {
                 say!("workload {workload}: {why}", "工作负载 {workload}：{why:#}")
@@ -210,6 +229,19 @@ impl<'a> Program<'a> {
         Grade::Undecided { workload: self.workload, why, link: format!("{PATH}?{CODE}={}", self.code) }
     }
 
+    /// For the first workload.
+    fn scope(&self) -> Result<Vec<Text>, Grade> {
+        let assumed = statement(&self.link("")?.scenario);
+        let later = match self.exercise.workloads.len() {
+            1 => Text::NONE,
+            _ => Text::new(
+                " The timed runs of the other workloads have one fault each.",
+                "其余工作负载的每次模拟运行只注入一个故障。",
+            ),
+        };
+        Ok(vec![say!("{assumed}{later}", "{assumed:#}{later:#}"), LEGEND])
+    }
+
     /// The cost of the first, which exists.
     fn serve_all(programs: &[Program]) -> Result<Cost, Grade> {
         Ok(programs.iter().map(Program::serve).collect::<Result<Vec<_>, _>>()?[0])
@@ -220,7 +252,10 @@ impl<'a> Program<'a> {
         let query = format!("until={}ms", self.exercise.deadline_ms);
         let run = Run::of(self.link(&query)?.scenario);
         let (last, deadline) = (run.len().saturating_sub(1), Span::millis(self.exercise.deadline_ms.into()));
-        let late = say!("without faults, it must be true within {deadline}", "没有故障时，它必须在 {deadline} 内成立");
+        let late = say!(
+            "the property is still false after {deadline}, the limit for a run without faults",
+            "过了 {deadline} 这条性质仍未成立，而没有故障时必须在这个时限内成立"
+        );
         let failure = |result: &'_ PropertyVerdict| match &result.verdict {
             RunVerdict::Holds => None,
             // A run-time error or a wrong result explains a lack of progress.
@@ -243,6 +278,7 @@ impl<'a> Program<'a> {
                 workload,
                 property: property.id.to_owned(),
                 title,
+                is_progress: property.kind != PropertyKind::Always,
                 why,
                 faults: Vec::new(),
                 link,
@@ -282,6 +318,7 @@ impl<'a> Program<'a> {
                 workload,
                 property: row.property.clone(),
                 title,
+                is_progress: search.scenario().property(&row.property).is_ok_and(|it| it.kind != PropertyKind::Always),
                 why,
                 faults,
                 link,

@@ -9,6 +9,7 @@ use faultline_scenario::link::Link;
 use faultline_scenario::program::marks;
 use faultline_scenario::run::Run;
 use faultline_scenario::words::Words;
+use faultline_sim::fault::Fault;
 use faultline_sim::trace::EventIndex;
 use faultline_text::{Language, Text, say};
 use serde::{Deserialize, Serialize};
@@ -17,6 +18,11 @@ use std::collections::BTreeMap;
 
 /// The editor follows the playhead through this many events, and to the violation.
 const MARKED_EVENTS_MAX: usize = 1_000;
+
+const REORDERING: Text = Text::new(
+    "Messages may arrive in any order. A short delay that only reorders them does not count towards the limit on faults.",
+    "消息本来就可能以任意顺序到达。只改变到达顺序的短暂延迟，不计入故障数的上限。",
+);
 
 #[derive(Deserialize)]
 #[serde(rename_all = "lowercase")]
@@ -66,6 +72,7 @@ pub struct Shown {
     title: String,
     brief: String,
     allowed: Vec<String>,
+    clock: bool,
     /// For each workload.
     given: Vec<String>,
     starter: String,
@@ -104,6 +111,7 @@ impl Shown {
             title: words(&exercise.title),
             brief: words(&exercise.brief),
             allowed: exercise.allowed.clone(),
+            clock: exercise.clock,
             given: exercise.workloads.iter().map(|workload| exercise.given_with(workload, language)).collect(),
             starter: exercise.starter.clone(),
             hints: exercise.hints.iter().map(words).collect(),
@@ -154,12 +162,17 @@ fn grade(file: &str, answer: &str, language: Language, report: &mut dyn FnMut(Re
     let mut graded =
         Graded { grade: grade.word(), headline: Text::NONE, details: Vec::new(), errors: String::new(), run: None };
     match &grade {
-        Grade::Passed { coverage, cost } => {
+        Grade::Passed { coverage, scope, cost } => {
             let covered = |(number, covered): (usize, &Text)| {
                 say!("Workload {number}: {covered}.", "工作负载 {number}：{covered:#}。")
             };
             graded.headline = Text::new("Passed", "通过");
-            graded.details = (1..).zip(coverage).map(covered).chain([cost.beside(grader.reference())]).collect();
+            graded.details = (1..)
+                .zip(coverage)
+                .map(covered)
+                .chain(scope.clone())
+                .chain([cost.beside(grader.reference())])
+                .collect();
         }
         Grade::Failed(failure) => {
             let run = Run::of(Link::read(&failure.link, Catalogue(&[])).map_err(|bad| bad.sentence())?.scenario);
@@ -167,7 +180,12 @@ fn grade(file: &str, answer: &str, language: Language, report: &mut dyn FnMut(Re
             let faults = in_sentence(run.scenario.faults.iter().map(|fault| words.fault(fault)));
             graded.headline = say!("Failed: {summary}", "未通过：{summary:#}");
             graded.details = vec![faults, say!("Result: {why}.", "结果：{why:#}。")];
-            graded.run = Some(Counterexample::of(failure, &run, &exercise, language));
+            let counterexample = Counterexample::of(failure, &run, &exercise, language);
+            graded.details.extend(counterexample.cited_line(failure, &run));
+            if run.scenario.faults.iter().filter(|fault| matches!(fault, Fault::Delay { .. })).count() > 1 {
+                graded.details.push(REORDERING);
+            }
+            graded.run = Some(counterexample);
         }
         Grade::Undecided { workload, why, .. } => {
             graded.headline = Text::new(
@@ -186,6 +204,18 @@ fn grade(file: &str, answer: &str, language: Language, report: &mut dyn FnMut(Re
 }
 
 impl Counterexample {
+    /// The line that the failure names, which says what was expected, and where to find it.
+    fn cited_line(&self, failure: &Failure, run: &Run) -> Option<Text> {
+        let scene = run.scene(failure.at.min(run.len().checked_sub(1)?));
+        let mut failed = marks::lines_at(&scene)?.failed.iter().map(|(line, _)| usize::from(*line));
+        let line = failed.find(|line| failure.why.en.contains(&format!("line {line}")))?;
+        let code = run.scenario.protocol.source()?.text().lines().nth(line.checked_sub(1)?)?.trim();
+        Some(match line < self.given_line {
+            true => say!("Line {line} is in your answer: `{code}`", "第 {line} 行在你的答案里：`{code}`"),
+            false => say!("Line {line} is in the given code: `{code}`", "第 {line} 行在题目给定的代码里：`{code}`"),
+        })
+    }
+
     fn of(failure: &Failure, run: &Run, exercise: &Exercise, language: Language) -> Counterexample {
         let given = exercise.given_with(&exercise.workloads[failure.workload - 1], language);
         let source = run.scenario.protocol.source().map_or("", |source| source.text());

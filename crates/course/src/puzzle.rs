@@ -13,6 +13,8 @@ use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::{untriggered, warning};
 use faultline_scenario::window::long_enough;
 use faultline_scenario::words::Words;
+use faultline_sim::trace::NodeId;
+use faultline_sim::world::Status;
 use faultline_text::{Language, Text, counted, say};
 use serde::{Deserialize, Serialize};
 
@@ -62,6 +64,16 @@ impl Puzzle {
     }
 }
 
+/// The fault menu's default is a crash without an end, after which nothing more can go wrong at that node.
+fn restart_advice(run: &Run) -> Option<Text> {
+    let nodes = run.scene(run.len().checked_sub(1)?).nodes;
+    let node = run.topology.display_name(NodeId(nodes.iter().position(|node| node.status == Status::Down)? as u8));
+    Some(say!(
+        "{node} stays down. To restart it, undo the crash, and set “Duration” before you choose “Crash”.",
+        "{node:#}一直没有重启。要让它重启，请撤销这次宕机，先选好“持续时间”，再点“宕机”。"
+    ))
+}
+
 impl Attempt {
     /// A fault counts only if the program's assumptions allow it.
     pub(crate) fn of(link: &str, fewest: usize) -> Read<Attempt> {
@@ -88,12 +100,12 @@ impl Attempt {
             }
             (false, missed) => unsolved(
                 say!("With {number}, the property still holds", "注入 {number:#}后，性质仍然成立"),
-                missed.map_or(listed, |fault| warning(&run, fault)),
+                missed.map(|fault| warning(&run, fault)).or_else(|| restart_advice(&run)).unwrap_or(listed),
             ),
             (true, _) => {
                 let headline = match count <= fewest {
                     true => {
-                        say!("Solved with {number}, the fewest possible", "挑战成功：只用了 {number:#}，不能再少了")
+                        say!("Solved with {number}, the fewest possible", "挑战成功：用了 {number:#}，已是最少")
                     }
                     false => say!(
                         "Solved with {number}. It can be done with {fewest}",

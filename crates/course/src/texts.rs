@@ -33,7 +33,7 @@ pub(crate) fn texts<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Te
 pub(crate) fn in_sentence(faults: impl Iterator<Item = Text>) -> Text {
     match faults.reduce(|all, next| say!("{all}; {next}", "{all:#}；{next:#}")) {
         Some(all) => say!("Faults: {all}.", "故障：{all:#}。"),
-        None => Text::new("No fault is needed.", "不需要注入任何故障。"),
+        None => Text::new("This happens even without a fault.", "即使没有任何故障，也会出现这个问题。"),
     }
 }
 

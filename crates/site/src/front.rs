@@ -53,6 +53,7 @@ fn bar(edition: Edition) -> Markup {
                 a href={ "#" (topics) } data-jump="scenarios" { (edition.words(&texts::SCENARIOS)) }
                 a href={ "#" (HISTORY) } { (edition.words(&texts::CHECK_HISTORY)) }
                 a.write href={ "#" (program::PATH) } { (edition.words(&texts::PLAYGROUND)) }
+                a.course href={ (texts::COURSE_FOLDER) "/" (edition.under) } { (edition.words(&texts::COURSE)) }
             }
         }
     }

@@ -1,10 +1,16 @@
 //! Plain text as markup.
 
+use faultline_text::Text;
 use maud::{Markup, html};
 
 /// What stands between backticks is code.
 pub(crate) fn with_code(text: &str) -> Markup {
     html! { @for (index, piece) in text.split('`').enumerate() { @if index % 2 == 1 { code { (piece) } } @else { (piece) } } }
+}
+
+/// For where there is no markup.
+pub(crate) fn without_code_marks(text: &Text) -> Text {
+    Text { en: text.en.replace('`', "").into(), zh: text.zh.replace('`', "").into() }
 }
 
 /// One list item for each sentence.

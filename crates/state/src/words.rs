@@ -134,7 +134,7 @@ words! {
     NO_MATCH: "No scenario matches.", "没有匹配的场景。";
 
     OPEN_IN_FULL: "Open full page", "打开完整页面";
-    AUTHORS_RUN: "Author’s run", "作者的版本";
+    AUTHORS_RUN: "Original run", "恢复原样";
     READERS_RUN: "Your run", "你的运行";
     RESTORED: "Restored the author’s run", "已恢复为作者分享的版本";
 }

@@ -60,6 +60,16 @@ pub fn Popover(AppProps { app }: &AppProps) -> Html {
             move || drop(frame.take())
         });
     }
+    {
+        // Another target, step or duration changes what the selected item would inject.
+        let (dispatcher, MenuState { target, place, duration, verb }) = (app.dispatcher.clone(), *menu_state);
+        let change = offered.get(verb).map(|verb| verb.change.clone()).filter(|_| app.state.bench.preview.is_some());
+        use_effect_with((target, place, duration), move |_| {
+            if change.is_some() {
+                dispatcher.emit(Action::Preview(change));
+            }
+        });
+    }
     menu(app, &menu_state, &root, head, &offered)
 }
 

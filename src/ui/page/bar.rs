@@ -3,7 +3,7 @@
 use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::icon::{self, icon};
-use faultline::scenario::front::{CHECK_HISTORY, PLAYGROUND, SCENARIOS, TOPICS};
+use faultline::scenario::front::{CHECK_HISTORY, COURSE, COURSE_FOLDER, PLAYGROUND, SCENARIOS, TOPICS};
 use faultline::scenario::program;
 use faultline::state::{Action, Route, Theme, address, words};
 use faultline::text::Language;
@@ -71,6 +71,9 @@ fn sections(app: &AppContext) -> Html {
                 { app.text(&CHECK_HISTORY) }
             </a>
             <a class="write" href={format!("#{}", program::PATH)}>{ app.text(&PLAYGROUND) }</a>
+            if let Some(href) = environment::page_of(COURSE_FOLDER, app.language()) {
+                <a class="course" {href}>{ app.text(&COURSE) }</a>
+            }
         </nav>
     }
 }

@@ -13,6 +13,7 @@ mod workspace;
 use super::context::{AppContext, AppProps};
 use super::page::scenario::{embed, screen};
 use super::style_sheet::style_sheet;
+use crate::ui::environment;
 use faultline::scenario::program::{EXAMPLES, Example, TEMPLATE};
 use faultline::state::program::text_of;
 use faultline::text::{Language, Text};
@@ -55,6 +56,11 @@ fn example_of(text: &str) -> Option<&'static Example> {
     examples().find(|example| example.source == text || is_translation(example))
 }
 
+/// Whether a page of this origin embeds the run, and so answers for its text.
+fn is_in_own_site() -> bool {
+    environment::window().frame_element().is_ok_and(|frame| frame.is_some())
+}
+
 /// The program without an editor and without access to the user's drafts.
 fn listing(app: &AppContext) -> Html {
     let scenario = &app.state.bench.run.scenario;
@@ -64,7 +70,7 @@ fn listing(app: &AppContext) -> Html {
         <details class="program-listing">
             <summary>
                 { app.text(&PROGRAM) }
-                if example_of(text).is_none() { <span class="program-note">{ app.text(&FOREIGN) }</span> }
+                if example_of(text).is_none() && !is_in_own_site() { <span class="program-note">{ app.text(&FOREIGN) }</span> }
             </summary>
             <div>
                 if let Some(warning) = warning { <p class="warning">{ app.text(&warning) }</p> }

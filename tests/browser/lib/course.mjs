@@ -37,7 +37,15 @@ export const answer = (page) => page.locator("#answer-code textarea").inputValue
  * @param {Target} page
  * @param {string} text
  */
-export const paste = (page, text) => page.locator("#answer-code .cm-content").fill(text);
+export async function paste(page, text) {
+  const content = page.locator("#answer-code .cm-content");
+  await content.press("ControlOrMeta+a");
+  await content.evaluate((element, text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", text);
+    element.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+  }, text);
+}
 
 /**
  * Presses Grade, and gives the text of the result.

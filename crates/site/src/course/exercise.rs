@@ -5,7 +5,7 @@ use crate::document::Document;
 use crate::edition::Edition;
 use crate::failure::Failure;
 use crate::files::CHAPTERS_FOLDER;
-use crate::prose::with_code;
+use crate::prose::{with_code, without_code_marks};
 use faultline_chapters::CHAPTERS;
 use faultline_course::Listed;
 use faultline_course::live::Shown;
@@ -38,7 +38,7 @@ pub(super) fn page(
         footer { (onward(next, document)) (sharing(edition)) }
         p.whole-chapter.small { a href="./" { (edition.words(&title)) " · Faultline" } }
     };
-    let brief = Text { en: exercise.brief.en.replace('`', "").into(), zh: exercise.brief.zh.replace('`', "").into() };
+    let brief = without_code_marks(&exercise.brief);
     document.study_page([&title, &brief], "exercise", SYLLABUS, &main)
 }
 
@@ -114,7 +114,7 @@ fn answer(edition: Edition) -> Markup {
     html! {
         section id="answer" {
             header { h2 { (say("Your answer", "你的答案")) } span.held.small id="passed" hidden { (say("Passed before", "曾经通过")) } }
-            p.small.muted id="allowed" { (say("Of the given code, you may use: ", "给定的代码中，你可以使用：")) }
+            p.small.muted id="allowed" {}
             p.small.note id="from-link" hidden {
                 (say("This answer comes from a link. ", "这份答案来自链接。"))
                 button.quiet id="own-answer" { (say("Open my own", "打开我自己的答案")) }
@@ -144,8 +144,8 @@ fn help(edition: Edition) -> Markup {
             }
             details id="solution" {
                 summary { (say("Reference solution", "参考答案")) }
-                p id="explanation" {}
                 (editor("solution-code", &say("Reference solution", "参考答案"), true))
+                p id="explanation" { b { (say("Why it works: ", "思路：")) } }
             }
         }
     }

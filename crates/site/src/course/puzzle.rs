@@ -3,7 +3,7 @@
 use super::{Lesson, SYLLABUS, onward, status};
 use crate::document::Document;
 use crate::failure::Failure;
-use crate::prose::with_code;
+use crate::prose::{with_code, without_code_marks};
 use crate::svg;
 use faultline_course::Track;
 use faultline_scenario::catalogue::Catalogue;
@@ -29,16 +29,20 @@ pub(super) fn files(
     let property = run.asked().map_or(&Text::NONE, |result| &result.property.title);
     let goal =
         say!("Violate “{property}” with as few faults as you can.", "用尽量少的故障，让“{property:#}”不再成立。");
+    let brief = without_code_marks(&puzzle.brief);
     let main = html! {
         h1.question { (edition.words(&puzzle.title)) }
         p.prose.begins { (with_code(&edition.words(&puzzle.brief))) }
         section id="puzzle" data-id=(track.puzzle_id()) data-fewest=(puzzle.fewest) data-link=(start) data-steps=(run.len()) {
             div.goal {
                 p { b { (edition.words(&goal)) } }
+                p.small.held id="best" hidden {}
                 p.small.muted.scripted {
                     (edition.say(
-                        "Select an arrow to drop or delay that message. Select a point on a node's line to crash or pause it there. Restarts are not counted.",
-                        "点箭头，可以丢弃或延迟这条消息；点节点时间线上的任意位置，可以让它在那一刻宕机或停顿。重启不计入故障数。",
+                        "Select an arrow to delay that message, or to drop it unless it is on a connection to Redis or a database. Select a node's line \
+                         to crash or pause the node at the nearest step. A crash with a “Duration” ends in a restart, which is not counted.",
+                        "点箭头，可以延迟这条消息；除了与 Redis、数据库之间的消息，也都可以丢弃。点节点的时间线，可以让它在最近的一步宕机或停顿。\
+                         给宕机选一个“持续时间”，节点就会在这之后重启；重启不计入故障数。",
                     ))
                 }
             }
@@ -61,8 +65,5 @@ pub(super) fn files(
         footer { (onward(next, document)) }
     };
     let picture = svg::picture(&run, &Link { language: Some(edition.language), ..link }).map_err(failed)?;
-    Ok([
-        document.study_page([&puzzle.title, &puzzle.brief], "puzzle", SYLLABUS, &main)?,
-        (document.file(PICTURE), picture),
-    ])
+    Ok([document.study_page([&puzzle.title, &brief], "puzzle", SYLLABUS, &main)?, (document.file(PICTURE), picture)])
 }

@@ -8,12 +8,12 @@ use faultline_index::front::{INTERVIEW, INTERVIEW_FOLDER};
 use faultline_text::Text;
 use maud::{Markup, html};
 
-const TITLE: Text = Text::new("A course that the model checker grades", "由模型检查来判题的分布式系统课程");
+const TITLE: Text = Text::new("A course that the model checker grades", "用模型检查判题的分布式系统课程");
 const INTRODUCTION: Text = Text::new(
     "Each track opens with a puzzle that needs no typing: break a plausible design. Then write a few lines of Python that survive \
      lost messages, crashes and races. You get either a pass within stated bounds or the run that breaks your code.",
     "每个单元从一道不用写代码的挑战开始：攻破一个看似合理的设计。然后用几行 Python 写出能扛住消息丢失、宕机和并发竞争的代码。\
-     判题结果要么是在给定范围内通过，要么是一次让你的代码出错的运行。",
+     判题要么在注明的范围内通过，要么给出一个反例。",
 );
 
 pub(super) fn page(document: &Document) -> Result<(String, String), Failure> {

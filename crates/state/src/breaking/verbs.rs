@@ -53,7 +53,9 @@ fn of_message(player: &PlayerState, message: MessageIndex) -> Vec<Verb> {
     if !sent.connected {
         verbs.push(verb(Text::new("Drop", "丢弃"), Fault::Drop { message: sent.name }));
     }
-    for by in [base.times(4), base.times(40)] {
+    // A program's timeouts are usually seconds long.
+    let long = player.run.scenario.own_source().map(|_| durations(player)[DURATIONS - 1]);
+    for by in [base.times(4), base.times(40)].into_iter().chain(long) {
         let delay = span(by);
         verbs.push(verb(say!("Delay by {delay}", "延迟 {delay}"), Fault::Delay { message: sent.name, by }));
     }

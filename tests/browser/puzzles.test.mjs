@@ -1,0 +1,44 @@
+// The course's puzzles, on a phone.
+
+import { test } from "node:test";
+import assert from "node:assert/strict";
+import { phone, studying } from "./lib/course.mjs";
+
+/** Taps the last arrow with this label, and gives the run's frame with the open menu. */
+async function tapArrow(page, label) {
+  const run = page.frameLocator("fault-line iframe");
+  await page.locator("fault-line iframe:not([inert])").scrollIntoViewIfNeeded();
+  const text = run.locator("#flow svg text", { hasText: label }).last();
+  await text.scrollIntoViewIfNeeded();
+  const { x, y, width, height } = await text.boundingBox();
+  await page.touchscreen.tap(x + width / 2, y + height / 2);
+  await run.locator(".popover").waitFor();
+  return run;
+}
+
+const headline = (page, hasText) => page.locator(".judging .headline", { hasText });
+
+test("a puzzle is solved by taps alone, and the course remembers it", async () => {
+  await studying("course/overwrite-document/", async (page) => {
+    await headline(page, "Without faults, the property holds").waitFor();
+    assert.equal(await page.locator("#explanation").isVisible(), false);
+    await (await tapArrow(page, "save([1])")).getByRole("menuitem", { name: "Delay by 4 ms" }).tap();
+    await headline(page, "With 1 fault, the property still holds").waitFor();
+    await page.locator("#again").tap();
+    await headline(page, "Without faults").waitFor();
+    await (await tapArrow(page, "save([1])")).getByRole("menuitem", { name: /Delay by \d+ s/ }).tap();
+    await headline(page, "Solved with 1 fault, the fewest possible").waitFor();
+    await page.getByText("fencing token").waitFor();
+    await page.getByRole("link", { name: "All exercises" }).tap();
+    await page.locator("[data-puzzle=overwrite-document] .held", { hasText: "1 fault" }).waitFor();
+  }, phone);
+});
+
+test("the given solution solves a puzzle, but not for the reader", async () => {
+  await studying("course/lose-quorum-write/zh/", async (page) => {
+    await page.locator("#give-up").tap();
+    await headline(page, "用了 2 个故障，已是最少").waitFor();
+    await page.frameLocator("fault-line iframe").locator(".is-violated").first().waitFor();
+    assert.equal(await page.evaluate(() => localStorage.length), 0);
+  }, phone);
+});
