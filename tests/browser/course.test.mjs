@@ -29,7 +29,7 @@ test("from the front page, a starter fails on its own lines, and a correct answe
     await run.locator(".is-violated").first().waitFor();
     const [, line] = /Result: line (\d+) is false/.exec(await page.locator("#details").innerText());
     await page.locator("#given-code .cm-gutterElement.line-failed", { hasText: line }).waitFor();
-    await run.getByRole("button", { name: /Previous/ }).click();
+    await run.getByRole("button", { name: /Previous step|Step back/ }).click();
     await page.locator("#answer-code .line-latest", { hasText: "bank.charge(unique(), amount)" }).waitFor();
 
     await page.locator("#hint").click();

@@ -9,6 +9,9 @@
 //! The database models are compared with PostgreSQL and MySQL, which listen on Unix sockets in temporary folders.
 //! `mysqld` and `mysql` come from the PATH.
 
+#[path = "../support/command.rs"]
+mod command;
+
 mod full {
     #[cfg(unix)]
     mod database;

@@ -1,7 +1,6 @@
 //! Program files on the command line.
 
 use super::*;
-use faultline::command;
 use std::fs;
 
 /// Saves a file, and runs a command in which `FILE` stands for it. Returns the exit code and all output.
@@ -9,9 +8,7 @@ fn run(name: &str, content: &[u8], command: &str) -> (i32, String) {
     let file = format!("{}/{name}", env!("CARGO_TARGET_TMPDIR"));
     fs::write(&file, content).expect("a temporary file");
     let arguments: Vec<String> = command.split(' ').map(|word| word.replace("FILE", &file)).collect();
-    let (mut out, mut err) = (Vec::new(), Vec::new());
-    let code = command::main(KNOWN, &arguments, &mut out, &mut err);
-    (code, String::from_utf8([out, err].concat()).expect("text"))
+    command::cli(&arguments.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
 #[test]

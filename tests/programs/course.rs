@@ -1,43 +1,13 @@
 //! `faultline exercises` and `faultline grade`, as a learner and a teacher use them.
 
 use super::*;
-use faultline::command::{self, BAD_INPUT, FINE, UNEXPECTED};
+use crate::command::cli;
+use crate::folder::Folder;
+use faultline::command::{BAD_INPUT, FINE, UNEXPECTED};
 use serde_json::Value;
-use std::fs;
-use std::path::PathBuf;
-
-/// The exit code, and the output or the error.
-fn cli(arguments: &[&str]) -> (i32, String) {
-    let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
-    let (mut out, mut err) = (Vec::new(), Vec::new());
-    let code = command::main(KNOWN, &arguments, &mut out, &mut err);
-    (code, String::from_utf8([out, err].concat()).unwrap())
-}
 
 fn part(name: &str) -> String {
     cli(&["exercises", "charge-once", "--show", name]).1
-}
-
-/// Removed on drop.
-struct Folder(PathBuf);
-
-impl Folder {
-    fn new(name: &str) -> Folder {
-        let path = std::env::temp_dir().join(format!("faultline-{}-{name}", std::process::id()));
-        fs::create_dir_all(&path).unwrap();
-        Folder(path)
-    }
-
-    fn write(&self, name: &str, contents: impl AsRef<[u8]>) -> String {
-        fs::write(self.0.join(name), contents).unwrap();
-        self.0.join(name).display().to_string()
-    }
-}
-
-impl Drop for Folder {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.0);
-    }
 }
 
 #[test]
@@ -88,4 +58,12 @@ fn a_folder_is_graded_with_a_private_workload() {
         let (code, message) = cli(arguments);
         assert!(code == BAD_INPUT && message.contains(cause), "{arguments:?}: {message}");
     }
+}
+
+#[test]
+fn a_link_carries_an_exercise() {
+    let link = format!("https://example.org/{}", part("link").trim());
+    assert_eq!(cli(&["exercises", &link, "--show", "file"]), (FINE, part("file")));
+    let (code, message) = cli(&["exercises", &link[..link.len() - 5]]);
+    assert!(code == BAD_INPUT && message.contains("The exercise in this link is truncated"), "{message}");
 }

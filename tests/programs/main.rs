@@ -1,10 +1,14 @@
 //! Programs in the playground's language, run as ordinary protocols.
 
 mod assumptions;
+#[path = "../support/command.rs"]
+mod command;
 mod command_line;
 mod course;
 mod databases;
+mod documents;
 mod examples;
+mod folder;
 mod links;
 mod mutation;
 mod outcomes;

@@ -143,8 +143,9 @@ fn parse_command(line: &str) -> Result<(), String> {
     if error.contains("For more information") || (arguments[0] == "help" && exit_code != command::FINE) {
         return Err(error);
     }
+    let is_link = |word: &str| !word.starts_with('-') && !word.ends_with(".md") && !Path::new(ROOT).join(word).is_dir();
     match arguments[0].as_str() {
-        "run" | "next" | "sample" | "explore" | "sweep" | "check" | "export" if !arguments[1].starts_with('-') => {
+        "run" | "next" | "sample" | "explore" | "sweep" | "check" | "export" if is_link(&arguments[1]) => {
             parse_link(&arguments[1])
         }
         _ => Ok(()),

@@ -10,10 +10,10 @@ const exempt = readFileSync(new URL("exempt.txt", import.meta.url), "utf8")
   .filter((line) => line !== "" && !line.startsWith("#"));
 
 export default defineConfig(
-  globalIgnores(["target/", "dist/", "dist.staging/", ".tools/", "static/vendor/", "**/node_modules/", ...exempt]),
+  globalIgnores(["target/", "dist/", "dist.staging/", ".tools/", "static/vendor/", "tests/browser/generators/projects/", "**/node_modules/", ...exempt]),
   js.configs.recommended,
   { linterOptions: { reportUnusedDisableDirectives: "error" } },
-  // Tools run in Node and everything else in the browser. Browser tests run in Node and send functions to the page.
-  { ignores: ["xtask/**"], languageOptions: { globals: globals.browser } },
-  { files: ["xtask/**", "**/tests/**"], languageOptions: { globals: globals.nodeBuiltin } },
+  // Tools and the npm package run in Node, and everything else in the browser. Browser tests run in Node and send functions to the page.
+  { ignores: ["xtask/**", "npm/**"], languageOptions: { globals: globals.browser } },
+  { files: ["xtask/**", "npm/**", "**/tests/**"], languageOptions: { globals: globals.nodeBuiltin } },
 );

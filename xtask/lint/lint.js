@@ -12,7 +12,7 @@ const segments = (file) => relative(root, file).split(sep);
 /** @param {string} file */
 const isTest = (file) => segments(file).includes("tests");
 /** @param {string} file */
-const isTool = (file) => segments(file)[0] === "xtask";
+const runsInNode = (file) => ["xtask", "npm"].includes(segments(file)[0]);
 
 /**
  * Uses the compiler's API because the `tsc` command would also report errors in exempt files that these files import.
@@ -43,9 +43,9 @@ process.stdout.write(await formatter.format(results));
 const lintProblems = results.flatMap((result) => result.messages).length;
 
 const sources = results.map((result) => result.filePath).filter((file) => !isTest(file));
-const browserSources = sources.filter((file) => !isTool(file));
+const browserSources = sources.filter((file) => !runsInNode(file));
 const diagnostics = ts.sortAndDeduplicateDiagnostics([
-  ...typeErrors(sources.filter(isTool), { lib: ["es2023"], types: ["node"] }),
+  ...typeErrors(sources.filter(runsInNode), { lib: ["es2023"], types: ["node"] }),
   ...typeErrors(browserSources, { lib: ["es2023", "dom", "dom.iterable", "dom.asynciterable"], types: [] }),
 ]);
 process.stdout.write(

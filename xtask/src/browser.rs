@@ -4,7 +4,7 @@ use crate::files;
 use crate::process::{Outcome, command, find, output, root, run, say};
 use crate::tools::{Profile, Program};
 use std::env;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// The first version with `--test-concurrency` and `--test-reporter`. Debian 12 ships a later 18.x.
@@ -115,15 +115,26 @@ fn has_chinese_fonts() -> bool {
     !cfg!(target_os = "linux") || fonts().is_some_and(|fonts| !fonts.is_empty())
 }
 
-/// Runs `npm ci` if the lock file has changed since the last install.
 pub fn install_node_packages() -> Outcome {
-    let lock = files::read_text(&folder().join("package-lock.json"))?;
-    let installed = folder().join("node_modules/.installed-lock.json");
+    install_locked(&folder())
+}
+
+/// Installs the site generators and the language server with which the npm package is tested.
+pub fn install_generators() -> Outcome {
+    install_locked(&folder().join("generators"))
+}
+
+/// Runs `npm ci` in a folder if its lock file has changed since the last install.
+fn install_locked(folder: &Path) -> Outcome {
+    let lock = files::read_text(&folder.join("package-lock.json"))?;
+    let installed = folder.join("node_modules/.installed-lock.json");
     if files::read_text(&installed).is_ok_and(|earlier| earlier == lock) {
         return Ok(());
     }
-    say("Installing the browser tests' packages with npm");
+    say(&format!("Installing the npm packages of {}", folder.display()));
     let npm = find("npm").ok_or("npm was not found. Install it.")?;
-    run(command(npm).current_dir(folder()).args(["ci", "--no-audit", "--no-fund"]))?;
+    let install = || run(command(&npm).current_dir(folder).args(["ci", "--no-audit", "--no-fund"]));
+    // npm does not retry a download that breaks off.
+    install().or_else(|_| install())?;
     files::write(&installed, lock)
 }

@@ -4,7 +4,7 @@ use crate::bundle::{self, Mode};
 use crate::finish::Edition;
 use crate::process::{Outcome, both, root, run, say, target};
 use crate::tools::{self, Profile, Program};
-use crate::{files, finish, optimiser};
+use crate::{files, finish, npm, optimiser};
 use std::path::{Path, PathBuf};
 
 pub fn dist() -> PathBuf {
@@ -45,7 +45,14 @@ pub fn assemble_development(tools: Profile, folder: &Path) -> Outcome {
     run(Program::Faultline.command(tools).arg("pages").arg(folder).args(["--only", "index"]))
 }
 
-/// Packs `dist/` into `target/faultline-site.zip`.
+pub fn package() -> Outcome {
+    build(None)?;
+    npm::compile()?;
+    pack(Profile::Dev)
+}
+
+/// Packs `dist/` into `target/faultline-site.zip` and, with the compiled command line, into the npm package.
 pub fn pack(tools: Profile) -> Outcome {
-    run(Program::Publish.command(tools).arg("package").arg(dist()).arg(target().join("faultline-site.zip")))
+    run(Program::Publish.command(tools).arg("package").arg(dist()).arg(target().join("faultline-site.zip")))?;
+    npm::pack(tools)
 }

@@ -16,6 +16,8 @@ use std::path::{Path, PathBuf};
 const WORKER_FILES: [&str; 3] = ["worker.js", "worker_bg.wasm", WORKER_LOADER];
 /// Where `index.html` has the URL of the source code.
 const SOURCE_META: &str = "id=\"faultline-source\" content=";
+/// Says that the site has static pages.
+pub const PAGES_META: &str = "<meta name=\"faultline-pages\" content=\"\" />";
 /// How the names of hand-written scripts begin.
 const SCRIPTS: [&str; 3] = ["boot-", "fault-line.js", "sw.js"];
 
@@ -37,7 +39,7 @@ pub fn trunk_hook() -> Outcome {
     let staging = staging.ok_or("`cargo xtask finish` is a hook for Trunk. Use `cargo xtask build`.")?;
     if env::var_os("TRUNK_PROFILE").is_none_or(|profile| profile != "release") {
         // Trunk's server cannot render chapters on demand.
-        files::replace(&staging.join("index.html"), "<meta name=\"faultline-pages\" content=\"\" />", "")?;
+        files::replace(&staging.join("index.html"), PAGES_META, "")?;
         return finish(&staging, Profile::Dev, Edition::Development);
     }
     tools::compile(&[Program::WasmTool, Program::Manual, Program::Publish])?;

@@ -8,6 +8,7 @@ mod files;
 mod finish;
 mod minify;
 mod new_protocol;
+mod npm;
 mod optimiser;
 mod packages;
 mod process;
@@ -32,6 +33,7 @@ cargo xtask build [--base <URL>]
     Set FAULTLINE_SOURCE to the source code's URL, and the front page and the manual link to it.
 cargo xtask package
     Builds the release site and packs it into target/faultline-site.zip, to be unpacked into any static site.
+    Also builds the npm package, target/faultline.tgz.
 cargo xtask test
     Runs the native tests and the browser smoke tests.
 cargo xtask test --full [--no-run]
@@ -76,7 +78,7 @@ fn dispatch(arguments: &[&str]) -> Outcome {
         ["build", "--base", ..] => {
             Err("`--base` takes the site's URL, such as https://example.org/faultline.".to_owned())
         }
-        ["package"] => build::build(None).and_then(|()| build::pack(tools::Profile::Dev)),
+        ["package"] => build::package(),
         ["test"] => test::default_tier(),
         ["test", "--full"] => test::full_tier(),
         ["test", "--full", "--no-run"] => test::prepare_full_tier().map(drop),

@@ -7,7 +7,7 @@ use crate::process::{Outcome, both, cargo, processors, root, run, run_observed, 
 use crate::server::Server;
 use crate::tally::{Skips, Tally};
 use crate::tools::Profile;
-use crate::{build, files, optimiser, packages, servers, tools};
+use crate::{build, files, npm, optimiser, packages, servers, tools};
 use std::env;
 use std::path::PathBuf;
 use std::process::Command;
@@ -15,6 +15,8 @@ use std::process::Command;
 /// Native tests in a module of this name run only with `--full`.
 const FULL_ONLY: &str = "full::";
 const TEST_SUFFIX: &str = ".test.mjs";
+/// How the names of the npm package's test files begin.
+const PACKAGE_TESTS: &str = "package";
 /// Folders under `tests/browser`.
 const SMOKE: &str = "smoke";
 const MEASURED: &str = "measured";
@@ -33,10 +35,12 @@ pub fn prepare_full_tier() -> Outcome<Browser> {
     let install = || {
         packages::install(&[browser::missing_packages(), servers::missing_packages()].concat())?;
         optimiser::install()?;
+        browser::install_generators()?;
         browser::prepare()
     };
     tools::install_target()?;
-    let compile = || both(|| compile_native(Profile::Full), || bundle::compile(Mode::Release));
+    let compile =
+        || both(|| compile_native(Profile::Full), || bundle::compile(Mode::Release).and_then(|()| npm::compile()));
     Ok(both(install, compile)?.0)
 }
 
@@ -93,6 +97,7 @@ pub fn release_browser(names: &[&str]) -> Outcome {
     let browser = browser::prepare()?;
     both(|| compile_native(Profile::Full), build::compile_release)?;
     build::assemble_release(Profile::Full, Edition::Test)?;
+    prepare_package(&files, Profile::Full)?;
     report(vec![release_tests(&browser, &files)])
 }
 
@@ -104,10 +109,22 @@ pub fn bench(names: &[&str]) -> Outcome {
     }
     let browser = browser::prepare()?;
     build::build(None)?;
+    prepare_package(&files, Profile::Dev)?;
     run(cargo().args(["build", "--release", "--bin", "faultline"]))?;
     let mut node = browser.run_tests(&files, 1, Profile::Dev);
     node.env("FAULTLINE_COMMAND", target().join(format!("release/faultline{}", env::consts::EXE_SUFFIX)));
     report(vec![tallied("benchmarks", node.env("FAULTLINE_BENCHMARK", "1"))])
+}
+
+/// Builds the npm package from `dist/`, if one of these files tests it.
+fn prepare_package(files: &[PathBuf], tools: Profile) -> Outcome {
+    if !files.iter().any(|file| file.file_name().is_some_and(|name| name.to_string_lossy().starts_with(PACKAGE_TESTS)))
+    {
+        return Ok(());
+    }
+    browser::install_generators()?;
+    npm::compile()?;
+    npm::pack(tools)
 }
 
 /// Compiles the native tests and every [`tools::Program`] in one invocation, so that they share their dependencies.

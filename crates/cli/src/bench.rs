@@ -14,7 +14,8 @@ use faultline_sim::time::Span;
 use serde_json::json;
 use std::fs;
 use std::io::Write;
-use std::time::{Duration, Instant};
+use std::time::Duration;
+use web_time::Instant;
 
 /// The number of timed runs. The fastest counts, because other processes can only slow a run down.
 const RUNS: usize = 5;

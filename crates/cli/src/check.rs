@@ -24,7 +24,7 @@ use faultline_sim::trace::NodeId;
 use faultline_sim::untimed::Names;
 use serde_json::{Map, Value};
 use std::io::Write;
-use std::time::Instant;
+use web_time::Instant;
 
 struct Request {
     scenario: Scenario,

@@ -15,7 +15,7 @@ use faultline_search::default_search::{Options, Request, Search, Status};
 use faultline_search::verdicts::{Row, Verdict};
 use serde_json::{Value, json};
 use std::io::Write;
-use std::time::Instant;
+use web_time::Instant;
 
 /// Without a limit of the user's, the model checker gets this many times its default budget.
 const BUDGET_FACTOR: u64 = 10;

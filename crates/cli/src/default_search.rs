@@ -4,45 +4,81 @@ use super::explore::{Options, per_second, property};
 use super::memory::Memory;
 use super::{Failure, verdicts};
 use faultline_export::json;
+use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_search::Search as _;
 use faultline_search::default_search::{KindCoverage, Report, Request, STEPS_DEFAULT, Search, Status};
 use serde_json::{Value, json};
 use std::io::Write;
-use std::time::Instant;
+use std::time::Duration;
+use web_time::Instant;
+
+/// A finished search.
+pub(super) struct Searched {
+    pub report: Report,
+    request: Request,
+    scenario: Scenario,
+    elapsed: Duration,
+    peak_memory_bytes: Option<u64>,
+}
 
 pub(super) fn explore(options: &Options, catalogue: Catalogue, out: &mut dyn Write) -> Result<i32, Failure> {
     let link = options.link(catalogue)?;
-    let properties = options.properties.iter().map(|id| Ok(property(&link.scenario, id)?.id.to_owned()));
-    let request = Request {
+    let searched = Searched::of(&request(&link, &options.properties, options)?, catalogue)?;
+    if options.json {
+        writeln!(out, "{}", searched.to_json())?;
+    } else {
+        searched.write(catalogue, out)?;
+    }
+    Ok(options.exit_code(&searched.report.verdicts))
+}
+
+pub(super) fn request(link: &Link, properties: &[&str], options: &Options) -> Result<Request, Failure> {
+    let properties = properties.iter().map(|id| Ok(property(&link.scenario, id)?.id.to_owned()));
+    Ok(Request {
         // A URL copied from the page carries the playhead as `t=`, which is not meant to limit the search.
         from: link.at.filter(|_| options.from.is_some()),
         properties: properties.collect::<Result<_, Failure>>()?,
         steps_max: options.steps.unwrap_or(STEPS_DEFAULT),
         keeps_going: options.keeps_going,
-        ..Request::of(&link)
-    };
-    let (memory, start) = (Memory::watch(), Instant::now());
-    let mut search = Search::new(&request, catalogue)?;
-    while !search.advance(u32::MAX) {}
-    let (report, elapsed) = (search.report(), start.elapsed());
-    if options.json {
-        let mut object = to_json(&report);
-        object["scenario"] = Link::of(search.scenario().clone()).to_string().into();
-        object["seconds"] = elapsed.as_secs_f64().into();
-        object["runs_per_second"] = per_second(report.runs, elapsed).into();
-        object["peak_memory_bytes"] = memory.peak_bytes().into();
-        verdicts::add_to_json(&report.verdicts, &mut object);
-        writeln!(out, "{object}")?;
-    } else {
-        writeln!(out, "{}", report.summary)?;
-        verdicts::write(&report.verdicts, &link.scenario, catalogue, out)?;
-        if report.can_go_further && !report.has_violation() {
-            writeln!(out, "To search longer, add --steps {}", request.longer().steps_max)?;
-        }
+        ..Request::of(link)
+    })
+}
+
+impl Searched {
+    pub fn of(request: &Request, catalogue: Catalogue) -> Result<Searched, Failure> {
+        let (memory, start) = (Memory::watch(), Instant::now());
+        let mut search = Search::new(request, catalogue)?;
+        while !search.advance(u32::MAX) {}
+        let (report, elapsed, peak_memory_bytes) = (search.report(), start.elapsed(), memory.peak_bytes());
+        Ok(Searched {
+            report,
+            request: request.clone(),
+            scenario: search.scenario().clone(),
+            elapsed,
+            peak_memory_bytes,
+        })
     }
-    Ok(options.exit_code(&report.verdicts))
+
+    pub fn to_json(&self) -> Value {
+        let mut object = to_json(&self.report);
+        object["scenario"] = Link::of(self.scenario.clone()).to_string().into();
+        object["seconds"] = self.elapsed.as_secs_f64().into();
+        object["runs_per_second"] = per_second(self.report.runs, self.elapsed).into();
+        object["peak_memory_bytes"] = self.peak_memory_bytes.into();
+        verdicts::add_to_json(&self.report.verdicts, &mut object);
+        object
+    }
+
+    pub fn write(&self, catalogue: Catalogue, out: &mut dyn Write) -> Result<(), Failure> {
+        writeln!(out, "{}", self.report.summary)?;
+        verdicts::write(&self.report.verdicts, &self.scenario, catalogue, out)?;
+        if self.report.can_go_further && !self.report.has_violation() {
+            writeln!(out, "To search longer, add --steps {}", self.request.clone().longer().steps_max)?;
+        }
+        Ok(())
+    }
 }
 
 /// Includes the keys of the exhaustive search, for scripts that read them. The timed runs merge no states.

@@ -2,7 +2,7 @@
 
 use super::memory::Memory;
 use super::options::{self, Parsed};
-use super::{Failure, checked_property, default_search, help, open, random_walk, verdicts};
+use super::{Failure, checked_property, default_search, designs, help, open, random_walk, verdicts};
 use clap::{ArgMatches, Command};
 use faultline_check::{Property, PropertyKind};
 use faultline_export::json;
@@ -18,7 +18,8 @@ use faultline_search::{Search as _, Verdicts, follow_up};
 use faultline_text::{Text, grouped};
 use serde_json::{Value, json};
 use std::io::Write;
-use std::time::{Duration, Instant};
+use std::time::Duration;
+use web_time::Instant;
 
 pub(super) struct Options<'a> {
     scenario: Option<&'a str>,
@@ -29,7 +30,7 @@ pub(super) struct Options<'a> {
     method: Method,
     pub steps: Option<u64>,
     pub keeps_going: bool,
-    requires_complete: bool,
+    pub requires_complete: bool,
     pub json: bool,
 }
 
@@ -64,7 +65,9 @@ pub(super) fn command() -> Command {
     Command::new("explore")
         .about("Search for a run that violates a property, or verify that there is none")
         .args([
-            options::scenario().required(false).required_unless_present("from"),
+            options::scenario().required(false).required_unless_present("from").num_args(1..).help(
+                "A scenario ID, a protocol ID, a link, a .py file, a Markdown file or a folder; or several of these",
+            ),
             options::property(),
             options::faults(),
             options::number_option("at-most", 1, FAULTS_IN_ALL_MAX.into(), at_most),
@@ -76,12 +79,15 @@ pub(super) fn command() -> Command {
             options::require_complete(),
             options::json(),
         ])
+        .args(designs::arguments())
         .after_help(help::notes(
             &format!(
                 "The default search is the page's: every kind of fault inside the assumptions, against all properties. Timed runs\n\
                  come first, then the model checker. Each property is violated (✗), verified (✓), without a violation found (○)\n\
                  or not checked (!). It stops at a violation of the headline property or the first `--property`, unless `--keep-going`.\n\
                  Exits with 1 if a property is violated. What fails only beyond the assumptions is listed, and changes no exit code.\n\n\
+                 In a Markdown file, it searches each fenced block marked `python faultline`. A block that is also marked `fails`\n\
+                 must have a violation. With several designs, `--json` prints one line for each. docs/ci.md has the details.\n\n\
                  `--faults`, `--at-most` or `--by faults` select an exhaustive search of the chosen faults (by default crashes and\n\
                  dropped messages) after the link's `t=`, against safety properties unless others are named. It stops\n\
                  {STEPS_AFTER_VIOLATION} steps after its latest violation, unless `--steps` or `--require-complete` is given.\n\
@@ -126,6 +132,10 @@ impl<'a> Options<'a> {
     /// The argument that names the starting run.
     pub fn start(&self) -> &'a str {
         self.from.or(self.scenario).expect("a scenario is required without --from")
+    }
+
+    pub fn is_default_search(&self) -> bool {
+        self.method == Method::Default && self.from.is_none()
     }
 
     pub fn exit_code(&self, verdicts: &Verdicts) -> i32 {
@@ -203,8 +213,16 @@ struct Cost {
     memory_bytes: Option<u64>,
 }
 
-pub(super) fn explore(catalogue: Catalogue, arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn explore(
+    catalogue: Catalogue,
+    arguments: &ArgMatches,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<i32, Failure> {
     let options = Options::read(arguments);
+    if designs::are_asked_for(arguments, catalogue) {
+        return designs::explore(&options, arguments, catalogue, out, err);
+    }
     match options.method {
         Method::Default => default_search::explore(&options, catalogue, out),
         Method::Faults => exhaustively(&options, catalogue, out),

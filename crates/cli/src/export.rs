@@ -76,5 +76,8 @@ pub(super) fn render(language: Language, svg: &str, scale: f32) -> Result<(u32, 
 
 #[cfg(not(feature = "raster"))]
 pub(super) fn render(_: Language, _: &str, _: f32) -> Result<(u32, u32, Vec<u8>), Failure> {
-    Err(Failure::Input("This build cannot write PNG or GIF: build it with the default features".into()))
+    Err(Failure::Input(
+        "This build cannot write PNG or GIF: export SVG, or use the native command line with its default features"
+            .into(),
+    ))
 }

@@ -1,9 +1,9 @@
 //! `faultline grade`: one answer in detail, or many as a table.
 
 use super::options::{self, Parsed};
-use super::program::{underlined, write_counterexample};
+use super::program::{is_program, underlined, write_counterexample};
 use super::table::write_table;
-use super::{FINE, Failure, UNEXPECTED, exercises, help, input};
+use super::{FINE, Failure, UNEXPECTED, exercises, help, host, input};
 use clap::{Arg, ArgAction, ArgMatches, Command};
 use faultline_course::{Cost, Grade, Grader};
 use faultline_scenario::catalogue::Catalogue;
@@ -12,7 +12,6 @@ use faultline_text::Text;
 use serde_json::{Value, json};
 use std::fmt::Alignment;
 use std::io::Write;
-use std::path::Path;
 
 struct Graded {
     file: String,
@@ -66,18 +65,12 @@ pub(super) fn grade(catalogue: Catalogue, arguments: &ArgMatches, out: &mut dyn 
 
 /// A file, or a folder's own programs by name.
 fn files(path: &str) -> Result<Vec<String>, Failure> {
-    let unreadable = |error| Failure::Input(format!("“{path}” cannot be read: {error}"));
-    if path == "-" || !Path::new(path).metadata().map_err(unreadable)?.is_dir() {
+    let Some(entries) = host::entries(path).map_err(Failure::Input)? else {
+        // A path that cannot be opened is a mistake in the command, not in an answer.
+        host::read(path, 0).map_err(|error| Failure::Input(format!("“{path}” cannot be read: {error}")))?;
         return Ok(vec![path.to_owned()]);
-    }
-    let mut files = Vec::new();
-    for entry in std::fs::read_dir(path).map_err(unreadable)? {
-        let entry = entry.map_err(unreadable)?;
-        let name = entry.file_name().to_string_lossy().to_lowercase();
-        // Archives from macOS have a hidden `._` file beside each answer.
-        files.extend((name.ends_with(".py") && !name.starts_with('.')).then(|| entry.path().display().to_string()));
-    }
-    files.sort();
+    };
+    let files: Vec<String> = entries.into_iter().map(|entry| entry.path).filter(|path| is_program(path)).collect();
     if files.is_empty() {
         Err(Failure::Input(format!("“{path}” has no .py files; name the folder that has the answers")))
     } else {

@@ -1,8 +1,7 @@
 //! Text input from a file or standard input.
 
+use super::host;
 use faultline_export::encoding::decoded;
-use std::fs::File;
-use std::io::{self, Read};
 
 pub(super) const BYTES_MAX: u64 = 1 << 30;
 
@@ -19,11 +18,7 @@ pub(super) fn read(file: &str) -> Result<String, String> {
 
 pub(super) fn bytes(file: &str) -> Result<Vec<u8>, String> {
     let name = display_name(file);
-    let read_error = |error: io::Error| format!("{name} cannot be read: {error}");
-    let mut bytes = Vec::new();
-    let mut source: Box<dyn Read> =
-        if file == "-" { Box::new(io::stdin().lock()) } else { Box::new(File::open(file).map_err(read_error)?) };
-    source.by_ref().take(BYTES_MAX + 1).read_to_end(&mut bytes).map_err(read_error)?;
+    let bytes = host::read(file, BYTES_MAX as u32 + 1).map_err(|error| format!("{name} cannot be read: {error}"))?;
     if bytes.len() as u64 > BYTES_MAX {
         return Err(format!("{name} cannot be read: it is larger than {BYTES_MAX} bytes"));
     }

@@ -9,11 +9,13 @@ mod comparison_table;
 mod completions;
 mod default_search;
 mod describe;
+mod designs;
 mod exercises;
 mod explore;
 mod export;
 mod grade;
 mod help;
+mod host;
 mod input;
 mod linearizable;
 mod list;
@@ -184,7 +186,7 @@ fn execute(
         "next" => next::next(link()?, json(), out),
         "compare" => compare::compare(catalogue, arguments, out),
         "sample" => sample::sample(link()?.scenario, arguments, out),
-        "explore" => explore::explore(catalogue, arguments, out),
+        "explore" => explore::explore(catalogue, arguments, out, err),
         "sweep" => sweep::sweep(&link()?, catalogue, arguments, out),
         "mutate" => mutate::mutate(&link()?, catalogue, arguments, out),
         "check" => check::check(link()?.scenario, catalogue, arguments, out),
@@ -195,6 +197,9 @@ fn execute(
         "exercises" => exercises::exercises(arguments, out),
         "grade" => grade::grade(catalogue, arguments, out),
         "pick" => pick::pick(arguments, out),
+        "link" if designs::is_document(arguments.value::<String>("scenario")) => {
+            designs::links(arguments.value::<String>("scenario"), catalogue, out, err)
+        }
         "link" => program::link(&link()?, out),
         "source" => program::source(&link()?, out),
         "export" => export::export(&link()?, arguments, out),

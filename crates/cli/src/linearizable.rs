@@ -1,7 +1,7 @@
 //! `faultline linearizable`: the linearizability checker for histories recorded by other tools.
 
 use super::options::{self, Parsed};
-use super::{FINE, Failure, UNEXPECTED, export, help, input};
+use super::{FINE, Failure, UNEXPECTED, export, help, host, input};
 use clap::{Arg, ArgAction, ArgMatches, Command, ValueHint};
 use faultline_export::carrier;
 use faultline_export::history::{Key, file, format};
@@ -15,7 +15,7 @@ use faultline_text::{Language, Text};
 use serde_json::{Value, json};
 use std::io::Write;
 use std::num::NonZero;
-use std::{fs, thread};
+use std::thread;
 
 /// The default search limit is this, plus some for each operation.
 const CONFIGURATIONS_DEFAULT: u64 = 5_000_000;
@@ -98,8 +98,7 @@ pub(super) fn linearizable(arguments: &ArgMatches, out: &mut dyn Write) -> Resul
         analysis.write(out)?;
     }
     if let Some((path, is_png)) = picture.zip(is_png) {
-        let unwritable = |error| Failure::Input(format!("“{path}” cannot be written: {error}"));
-        fs::write(path, analysis.picture(is_png)?).map_err(unwritable)?;
+        host::write(path, &analysis.picture(is_png)?)?;
     }
     Ok(if analysis.report.is_linearizable() == Some(true) { FINE } else { UNEXPECTED })
 }

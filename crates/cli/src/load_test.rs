@@ -11,7 +11,7 @@ use faultline_scenario::link::Link;
 use faultline_search::load_test::{LoadReport, LoadTest};
 use serde_json::{Value, json};
 use std::io::Write;
-use std::time::Instant;
+use web_time::Instant;
 
 /// A finished load test with its wall time and memory.
 pub(super) struct Measurement {

@@ -37,6 +37,16 @@ pub(super) fn one_of<T: Copy + Send + Sync + 'static>(
     names.map(value).into()
 }
 
+/// `--base <URL>`, parsed so that it ends in one slash.
+pub(super) fn base(help: &'static str) -> Arg {
+    option("base", "URL", help).value_parser(|url: &str| {
+        if !url.starts_with("https://") && !url.starts_with("http://") {
+            return Err("expected a URL that starts with https:// or http://");
+        }
+        Ok(format!("{}/", url.trim_end_matches('/')))
+    })
+}
+
 pub(super) fn json() -> Arg {
     flag("json", "Print JSON")
 }

@@ -19,7 +19,8 @@ const EVENTS_PRINTED: usize = 50;
 
 pub(super) fn link_command() -> Command {
     Command::new("link").about("Print the link of a program or a scenario").arg(options::scenario()).after_help(help::notes(
-        "A program's link carries its source. Append it to the page's URL after a `#` to open it in the playground.",
+        "A program's link carries its source. Append it to the page's URL after a `#` to open it in the playground.\n\
+         A Markdown file gives one link for each `python faultline` block: that of its counterexample, if it is marked `fails`.",
         &[("Print the link of the playground's first example, with a fault", "link '1/own?drop=bank:charge-reply:api'")],
     ))
 }
@@ -47,10 +48,14 @@ pub(super) fn source(link: &Link, out: &mut dyn Write) -> Result<i32, Failure> {
     Ok(FINE)
 }
 
+pub(super) fn is_program(file: &str) -> bool {
+    file.to_ascii_lowercase().ends_with(".py")
+}
+
 /// The link for `file.py` or `file.py?query`; `None` for any other argument.
 pub(super) fn link_of_file(argument: &str) -> Result<Option<String>, Failure> {
     let (file, query) = argument.split_once('?').unwrap_or((argument, ""));
-    if !file.to_ascii_lowercase().ends_with(".py") {
+    if !is_program(file) {
         return Ok(None);
     }
     let text = input::read(file).map_err(Failure::Input)?;

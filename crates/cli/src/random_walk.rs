@@ -12,7 +12,7 @@ use faultline_search::random_walk::{STEPS_MAX, Search, SearchParameters};
 use faultline_search::share::Share;
 use serde_json::json;
 use std::io::Write;
-use std::time::Instant;
+use web_time::Instant;
 
 fn request(options: &Options, catalogue: Catalogue) -> Result<SearchParameters, Failure> {
     if options.faults.is_some() || options.at_most.is_some() || options.from.is_some() {

@@ -11,7 +11,7 @@ use faultline_search::load_test::REQUESTS_MAX;
 use faultline_search::seed_sweep::{Quantiles, SEEDS_MAX, Sampling, Spread, SweepResults, Tally, advice};
 use serde_json::{Value, json};
 use std::io::Write;
-use std::time::Instant;
+use web_time::Instant;
 
 const SEEDS_DEFAULT: u32 = 1_000;
 

@@ -2,12 +2,13 @@
 
 use super::memory::Memory;
 use super::options::{self, Parsed, number_option};
-use super::{Failure, search_exit_code};
+use super::{Failure, host, search_exit_code};
 use clap::{Arg, ArgMatches};
 use faultline_check::search::{End, Finding, Identity, Options, Outcome, Path, Report, Watch};
 use serde_json::{Map, Value, json};
 use std::io::Write;
-use std::time::{Duration, Instant};
+use std::time::Duration;
+use web_time::Instant;
 
 /// One year.
 const SECONDS_MAX: u64 = 365 * 24 * 3_600;
@@ -52,7 +53,7 @@ impl Bounds {
                 .number("memory-mb")
                 .map_or(unbounded.memory_bytes_max, |megabytes| megabytes * 1_000_000),
             exact: arguments.get_flag("exact"),
-            threads: arguments.number("threads").map_or(cores, |threads| threads as usize),
+            threads: arguments.number("threads").map_or(cores, |threads| host::THREADS_MAX.min(threads as usize)),
         };
         let time_max = Duration::from_secs(arguments.number("seconds").unwrap_or(SECONDS_MAX));
         let require_complete = arguments.get_flag("require-complete");

@@ -13,8 +13,8 @@ use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::{untriggered, warning};
 use faultline_scenario::window::long_enough;
 use faultline_scenario::words::Words;
+use faultline_sim::recorder::Status;
 use faultline_sim::trace::NodeId;
-use faultline_sim::world::Status;
 use faultline_text::{Language, Text, counted, say};
 use serde::{Deserialize, Serialize};
 

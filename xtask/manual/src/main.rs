@@ -1,9 +1,12 @@
 //! `manual <repository> <site> [<source URL>]` renders the README, `CONTRIBUTING.md` and `docs/` into `<site>/manual/`.
+//! It also writes the language's reference for programs to read: `llms.txt` and `faultline.pyi`.
 
 mod layout;
 mod links;
 mod markdown;
 mod navigation;
+mod plain;
+mod stubs;
 
 use layout::Assets;
 use links::{Links, Page};
@@ -36,22 +39,27 @@ fn write(repository: &Path, site: &Path, source: Option<&str>) -> Outcome {
         fs::read_to_string(&path).map_err(|error| failed(&path, &error))
     };
     let save = |name: &str, content: &[u8]| {
-        let path = site.join(FOLDER).join(name);
+        let path = site.join(name);
         let folder = path.parent().map_or(Ok(()), fs::create_dir_all);
         folder.and_then(|()| fs::write(&path, content)).map_err(|error| failed(&path, &error))
     };
     for file in &files {
         let Some(page) = Page::of(file) else {
             let path = repository.join(file);
-            save(links::asset(file), &fs::read(&path).map_err(|error| failed(&path, &error))?)?;
+            save(
+                &format!("{FOLDER}/{}", links::asset(file)),
+                &fs::read(&path).map_err(|error| failed(&path, &error))?,
+            )?;
             continue;
         };
         let links = Links { page: &page, files: &files, source };
         let navigation = Navigation::of(&read(page.readme())?);
         let document = layout::document(&links, &markdown::render(&read(file)?, &links), &navigation, &assets);
-        save(&format!("{}index.html", page.folder()), document.0.as_bytes())?;
+        save(&format!("{FOLDER}/{}index.html", page.folder()), document.0.as_bytes())?;
     }
-    Ok(())
+    let pages = plain::PAGES.iter().map(|page| read(page)).collect::<Outcome<Vec<_>>>()?;
+    save("llms.txt", plain::reference(&pages).as_bytes())?;
+    save("faultline.pyi", stubs::of(&read(stubs::SOURCE)?)?.as_bytes())
 }
 
 /// A file, or all files under a folder, by their paths in the repository.

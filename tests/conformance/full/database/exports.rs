@@ -4,11 +4,11 @@ use super::client::Server;
 use super::cluster::Running;
 use super::mysql::MySql;
 use super::replay::difference;
+use crate::command::cli;
 use crate::full::sequence::Choices;
-use faultline::command::{self, FINE};
+use faultline::command::FINE;
 use faultline::protocols::CATALOGUE;
 use faultline::scenario::Scenario;
-use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::program::compile;
 use faultline::scenario::run::Run;
 use faultline::scenario::sql::scripts;
@@ -29,13 +29,6 @@ class Client(Node):
 clients = many(Client, 2)
 db = Database(engine=ENGINE, order={"x": {"select": None, "Group": False, "id": 0}})
 "#;
-
-fn cli(arguments: &[&str]) -> (i32, String) {
-    let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
-    let (mut out, mut err) = (Vec::new(), Vec::new());
-    let code = command::main(Catalogue(CATALOGUE), &arguments, &mut out, &mut err);
-    (code, String::from_utf8([out, err].concat()).expect("text"))
-}
 
 fn export(link: &str) -> String {
     let (code, script) = cli(&["export", link, "--as", "sql"]);

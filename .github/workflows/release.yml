@@ -1,0 +1,84 @@
+# Attaches the native command line, the npm package and the site archive to the release of a tag such as v0.1.0.
+name: Release
+
+on:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+jobs:
+  native:
+    strategy:
+      matrix:
+        include:
+          # The oldest Ubuntu, for the oldest glibc.
+          - { runner: ubuntu-22.04, name: linux-x86_64 }
+          - { runner: macos-latest, name: macos-arm64 }
+          - { runner: windows-latest, name: windows-x86_64 }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 45
+    defaults:
+      run:
+        shell: bash
+    env:
+      ARCHIVE: faultline-${{ matrix.name }}
+    steps:
+      # Content files are compiled in, and their line endings are part of links.
+      - run: git config --global core.autocrlf false
+      - uses: actions/checkout@v4
+      - run: cargo build --release --locked --bin faultline
+      - name: Check that the tag names this version, and that a search works
+        run: |
+          test "$(target/release/faultline --version)" = "faultline ${GITHUB_REF_NAME#v}"
+          target/release/faultline explore --require-complete tests/programs/documents/payments.md
+      - if: runner.os != 'Windows'
+        run: tar --create --gzip --file "$ARCHIVE.tar.gz" LICENSE -C target/release faultline
+      - if: runner.os == 'Windows'
+        run: 7z a "$ARCHIVE.zip" LICENSE ./target/release/faultline.exe
+      - uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.name }}
+          path: faultline-${{ matrix.name }}.*
+          if-no-files-found: error
+
+  packages:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - run: sudo apt-get update --quiet=2 && sudo apt-get install --yes --quiet=2 --no-install-recommends fonts-noto-cjk
+      - run: cargo xtask package
+        env:
+          FAULTLINE_SOURCE: ${{ github.server_url }}/${{ github.repository }}/tree/${{ github.ref_name }}
+      - uses: ./action
+        with:
+          package: target/faultline.tgz
+          paths: tests/programs/documents/payments.md
+      - uses: actions/upload-artifact@v4
+        with:
+          name: packages
+          path: |
+            target/faultline.tgz
+            target/faultline-site.zip
+          if-no-files-found: error
+
+  release:
+    needs: [native, packages]
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          merge-multiple: true
+      - run: sha256sum faultline* >SHA256SUMS
+      # The tag may have been made together with its release.
+      - run: |
+          gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1 || gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes
+          gh release upload "$GITHUB_REF_NAME" --clobber faultline* SHA256SUMS
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}

@@ -1,0 +1,32 @@
+name: Faultline
+description: Search design documents and programs for counterexamples, and report them on the lines of a pull request.
+
+inputs:
+  package:
+    description: The URL or the path of Faultline's npm tarball.
+    required: true
+  paths:
+    description: Markdown files, programs and folders, one on each line.
+    default: .
+  base:
+    description: The URL of a Faultline site, on which the links open.
+    default: ""
+  require-complete:
+    description: Whether a search that does not finish, or leaves a property not checked, fails the step.
+    default: "true"
+  junit:
+    description: Where to write a JUnit XML report, if anywhere.
+    default: ""
+
+runs:
+  using: composite
+  steps:
+    # Inputs are passed as variables, so that none is read as shell code.
+    - run: bash "$GITHUB_ACTION_PATH/explore.sh"
+      shell: bash
+      env:
+        PACKAGE: ${{ inputs.package }}
+        PATHS: ${{ inputs.paths }}
+        BASE: ${{ inputs.base }}
+        REQUIRE_COMPLETE: ${{ inputs.require-complete }}
+        JUNIT: ${{ inputs.junit }}

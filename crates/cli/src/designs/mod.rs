@@ -1,0 +1,135 @@
+//! `faultline explore` on design documents, folders and several files, and `faultline link` on a document (`docs/ci.md`).
+
+mod check;
+mod find;
+mod reports;
+
+use super::default_search::Searched;
+use super::explore::{Options, property};
+use super::options::{self, Parsed};
+use super::{FINE, Failure, UNEXPECTED, host};
+use check::{Checked, Outcome};
+use clap::{Arg, ArgMatches};
+use faultline_scenario::catalogue::Catalogue;
+use faultline_search::default_search::Request;
+use find::{Design, Expected};
+use reports::{Results, github_annotations, without_workflow_commands};
+use std::io::Write;
+
+pub(super) use find::is_document;
+
+/// The options that only this module reads.
+pub(super) fn arguments() -> [Arg; 4] {
+    [
+        options::base("The URL of a Faultline site, on which links then open"),
+        options::option("markdown", "FILE", "Also write a summary with links, as Markdown"),
+        options::option("junit", "FILE", "Also write a JUnit XML report"),
+        options::flag("github", "Also print annotations for GitHub Actions").conflicts_with("json"),
+    ]
+}
+
+/// Whether the arguments name more than one scenario or program, or ask for a report.
+pub(super) fn are_asked_for(arguments: &ArgMatches, catalogue: Catalogue) -> bool {
+    let has_report =
+        arguments.get_flag("github") || ["base", "markdown", "junit"].iter().any(|id| arguments.contains_id(id));
+    match arguments.texts("scenario")[..] {
+        [] => has_report,
+        [one] => has_report || is_document(one) || find::is_folder(one, catalogue),
+        _ => true,
+    }
+}
+
+/// Finding nothing is an error, so that a mistyped mark or path cannot pass.
+fn designs_in(named: &[&str], catalogue: Catalogue) -> Result<Vec<Design>, Failure> {
+    let designs: Vec<Design> = named.iter().flat_map(|argument| find::designs(argument, catalogue)).collect();
+    if designs.is_empty() {
+        let place = if let [one] = named { format!("“{one}”") } else { "these files".to_owned() };
+        return Err(Failure::Input(format!(
+            "there is no design in {place}; start a fenced block with ```python faultline"
+        )));
+    }
+    Ok(designs)
+}
+
+pub(super) fn explore(
+    options: &Options,
+    arguments: &ArgMatches,
+    catalogue: Catalogue,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<i32, Failure> {
+    if !options.is_default_search() {
+        return Err(Failure::Input(
+            "documents, folders, several designs and reports need the default search; leave out --faults, --at-most, --by and --from".to_owned(),
+        ));
+    }
+    let is_github = arguments.get_flag("github");
+    let mut results = Results { all: Vec::new(), requires_complete: options.requires_complete };
+    for design in designs_in(&arguments.texts("scenario"), catalogue)? {
+        let checked = Checked::of(&design, options, arguments.text("base"), catalogue);
+        let Checked { place, title, outcome, summary, text, json, .. } = &checked;
+        let printable = |text: &str| if is_github { without_workflow_commands(text) } else { text.to_owned() };
+        match outcome {
+            Outcome::Invalid => write!(err, "{}", printable(text))?,
+            _ if options.json => {}
+            Outcome::FailsAsExpected | Outcome::DoesNotFail => {
+                writeln!(out, "{}", printable(&format!("== {place} {title}\n{summary}\n{text}")))?
+            }
+            _ => writeln!(out, "{}", printable(&format!("== {place} {title}\n{text}")))?,
+        }
+        if options.json {
+            writeln!(out, "{json}")?;
+        } else if is_github {
+            write!(out, "{}", github_annotations(&checked))?;
+        }
+        // The next search may take a while.
+        out.flush()?;
+        results.all.push(checked);
+    }
+    if !options.json {
+        writeln!(out, "{}.", results.tally())?;
+    }
+    if let Some(file) = arguments.text("markdown") {
+        host::write(file, results.markdown().as_bytes())?;
+    }
+    if let Some(file) = arguments.text("junit") {
+        host::write(file, results.junit().as_bytes())?;
+    }
+    Ok(results.exit_code())
+}
+
+/// Prints the link of each block of a document. Only a block that is marked `fails` is searched.
+pub(super) fn links(
+    document: &str,
+    catalogue: Catalogue,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<i32, Failure> {
+    for design in designs_in(&[document], catalogue)? {
+        let program = match design {
+            Design::Program(program) => program,
+            Design::Unreadable(_, why) | Design::Link(why) => return Err(Failure::Input(why)),
+        };
+        let opened = program.open(catalogue).map_err(|errors| {
+            Failure::Input(errors.into_iter().map(|error| error.message).collect::<Vec<_>>().join("\n"))
+        })?;
+        let mut link = opened.link.to_string();
+        if program.expected != Expected::NoViolation {
+            let named = program.expected.property().map(|id| property(&opened.link.scenario, id)).transpose()?;
+            let properties = named.iter().map(|property| property.id.to_owned()).collect();
+            let verdicts =
+                Searched::of(&Request { properties, ..Request::of(&opened.link) }, catalogue)?.report.verdicts;
+            let Some(found) = program.expected.found(&verdicts).and_then(|row| row.counterexample.as_ref()) else {
+                writeln!(
+                    err,
+                    "{}:{}: the block is marked `fails`, but no such counterexample was found",
+                    program.file, program.fence
+                )?;
+                return Ok(UNEXPECTED);
+            };
+            link.clone_from(&found.link);
+        }
+        writeln!(out, "{}", opened.unpadded(&link))?;
+    }
+    Ok(FINE)
+}

@@ -1,0 +1,13 @@
+#!/usr/bin/env node
+import { run } from "../lib/command.js";
+
+/** As for invalid input: no verdict was reached. */
+const CRASHED = 2;
+
+try {
+  process.exitCode = run(process.argv.slice(2));
+} catch (error) {
+  if (!(error instanceof Error) || !["RuntimeError", "RangeError"].includes(error.name)) throw error;
+  console.error(`faultline: stopped (${error.message}). WebAssembly has at most 4 GB of memory: set a lower limit, or use the native command line.`);
+  process.exitCode = CRASHED;
+}

@@ -1,0 +1,58 @@
+// Projects that have installed the packed npm package.
+
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
+import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+
+export const repository = fileURLToPath(new URL("../../../", import.meta.url));
+export const tarball = resolve(repository, process.env.CARGO_TARGET_DIR ?? "target", "faultline.tgz");
+/** Projects are inside this folder, so that they find the generators that it has installed. */
+const generators = fileURLToPath(new URL("../generators/", import.meta.url));
+
+export const payments = await readFile(join(repository, "tests/programs/documents/payments.md"), "utf8");
+
+/**
+ * Runs a program, and gives its exit code and what it has printed.
+ * @param {string} program
+ * @param {string[]} words
+ * @param {{ cwd: string, input?: string, env?: object }} options
+ * @returns {Promise<{ code: number, output: string, complaint: string }>}
+ */
+export function execute(program, words, { cwd, input = "", env }) {
+  return new Promise((resolve, reject) => {
+    const options = { cwd, env: { ...process.env, ASTRO_TELEMETRY_DISABLED: "1", NO_COLOR: "1", ...env }, maxBuffer: 1 << 28 };
+    const child = execFile(program, words, options, (error, output, complaint) => {
+      if (error && typeof error.code !== "number") reject(error);
+      else resolve({ code: error?.code ?? 0, output, complaint });
+    });
+    // A command that fails early does not read its input.
+    child.stdin.on("error", () => {}).end(input);
+  });
+}
+
+/**
+ * A new folder with these files, into which npm has installed the tarball without a network.
+ * @param {string} name
+ * @param {Record<string, string | Buffer>} files
+ */
+export async function project(name, files) {
+  assert.ok(existsSync(tarball), "There is no npm package. Run `cargo xtask package` first.");
+  const folder = join(generators, "projects", name);
+  await rm(folder, { recursive: true, force: true });
+  const write = async (/** @type {string} */ path, /** @type {string | Buffer} */ content) => {
+    await mkdir(dirname(join(folder, path)), { recursive: true });
+    await writeFile(join(folder, path), content);
+  };
+  for (const [path, content] of Object.entries({ "package.json": '{ "private": true, "type": "module" }', ...files })) await write(path, content);
+  const installed = await execute("npm", ["install", "--offline", "--no-audit", "--no-fund", "--cache", ".npm", tarball], { cwd: folder });
+  assert.equal(installed.code, 0, installed.complaint);
+  return {
+    folder,
+    write,
+    faultline: (/** @type {string[]} */ words, input = "") => execute(join(folder, "node_modules/.bin/faultline"), words, { cwd: folder, input }),
+    tool: (/** @type {string} */ name, /** @type {string[]} */ ...words) => execute(join(generators, "node_modules/.bin", name), words, { cwd: folder }),
+  };
+}
