@@ -3,6 +3,7 @@
 // The textarea is the source of truth and the fallback. The editor writes to it and dispatches `input`; the page writes
 // to it and dispatches `change`. Each line of `data-marks` is `<kind> <line> <column> <length> <label…>`.
 // A read-only textarea gives a viewer. With `data-first-line`, the text is the end of a program, and lines are numbered as there.
+// With `data-wrap="off"`, long lines scroll instead of wrapping.
 
 import * as cm from "./vendor/codemirror.js";
 import { assistance } from "./editor/assistance.js";
@@ -49,10 +50,9 @@ const extensions = [
   cm.syntaxHighlighting(highlighter),
   cm.highlightSpecialChars(),
   numbering.of(cm.lineNumbers()),
-  cm.EditorView.lineWrapping,
-  wrapIndentation,
   marksField,
 ];
+const wrapping = [cm.EditorView.lineWrapping, wrapIndentation];
 const viewing = [cm.EditorView.editable.of(false), cm.EditorView.contentAttributes.of({ "aria-readonly": "true" })];
 const editing = [
   cm.history(),
@@ -197,6 +197,7 @@ class Editor extends HTMLElement {
       selection: focused ? { anchor: selectionStart, head: selectionEnd } : undefined,
       extensions: [
         extensions,
+        this.dataset.wrap === "off" ? [] : wrapping,
         readOnly ? viewing : editing,
         naming.of([]),
         cm.EditorView.updateListener.of((it) => it.docChanged && this.#store()),

@@ -87,6 +87,6 @@ sheet.replaceSync(`
 :host .cm-editor:has([aria-readonly]) { font-size: .75rem; }
 /* A wrapped line must not look dedented. */
 :host .cm-editor .cm-line { padding-left: calc(4px + var(--hang, 0px)); text-indent: calc(-1 * var(--hang, 0px)); }
-${Array.from({ length: INDENT_MAX + 1 }, (_, width) => `.indent-${width} { --hang: min(${width + 2}ch, var(--hang-max, 100%)); }`).join("\n")}
+${Array.from({ length: INDENT_MAX + 1 }, (_, width) => `.indent-${width} { --hang: ${width + 2}ch; }`).join("\n")}
 @media (forced-colors: active) { .badge, .cm-line:is(.line-latest, .line-failed, .line-error) { outline: 1px solid; } }
 `);

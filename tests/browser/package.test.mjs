@@ -25,7 +25,7 @@ const MEASURED = /"(seconds|\w+_per_second|\w*memory_bytes)":[^,}]+|^(time|memor
 const comparable = ({ code, output, complaint }) => ({ code, output: output.replace(MEASURED, ""), complaint });
 
 const commands = [
-  ["--version"], ["--help"], ["help", "explore"], ["completions", "bash"], ["list", "锁过期"], ["describe", "raft"], ["next", "1/2pc?t=1ms"],
+  ["--version"], ["--help"], ["help", "explore"], ["completions", "bash"], ["list", "锁过期"], ["list", "--json"], ["describe", "raft"], ["next", "1/2pc?t=1ms"],
   ["run", "2pc-coordinator-dies"], ["run", "1/raft?seed=7&crash=s1@1s&until=10s", "--json"], ["run", "database-gap-locks-deadlock"],
   ["compare", "2pc-coordinator-dies", "3pc"], ["sample", "redis-lock-pause", "--seeds", "20", "--json"],
   ["explore", "redis-lock-pause?faults=none"], ["explore", "3pc", "--faults", "crash:c=1", "--json"], ["explore", "docs", "--json"],

@@ -115,9 +115,10 @@ fn reports_link_to_the_site_and_keep_a_title_as_text() {
             && out.contains("%0ACounterexample: https://example.org/lab/#1/own?"),
         "{out}"
     );
-    assert!(markdown.contains(r"| ✗ The order is charged \<b\>\|\[once\](x) \&  100% |"), "{markdown}");
+    assert!(markdown.contains(r"| ✗ The order is charged \<b\>\|\[once\](x) \& "), "{markdown}");
+    assert!(!markdown.contains('\u{1}') && !junit.contains('\u{1}'));
     assert!(
-        junit.contains("tests=\"2\" failures=\"1\" errors=\"0\"") && junit.contains("&lt;b&gt;|[once](x) &amp;  100%"),
+        junit.contains("tests=\"2\" failures=\"1\" errors=\"0\"") && junit.contains("&lt;b&gt;|[once](x) &amp; "),
         "{junit}"
     );
 

@@ -43,6 +43,7 @@ pub fn pack(tools: Profile) -> Outcome {
     files::copy(&root().join("npm"), &folder)?;
     files::copy(&root().join("LICENSE"), &folder.join("LICENSE"))?;
     files::copy(&dist().join(REFERENCE), &folder.join(REFERENCE))?;
+    files::empty_folder(&folder.join("stubs"))?;
     files::copy(&dist().join(STUBS), &folder.join("stubs").join(STUBS))?;
     copy_embed(&folder.join("site"))?;
     let module = target().join(WASM_TARGET).join(PROFILE).join(format!("{CRATE}.wasm"));
@@ -59,6 +60,7 @@ pub fn pack(tools: Profile) -> Outcome {
 
 /// The app alone. It then links to no chapter, as under `trunk serve`.
 fn copy_embed(site: &Path) -> Outcome {
+    files::empty_folder(site)?;
     for name in files::names(&dist())?.into_iter().filter(|name| !NOT_EMBEDDED.contains(&name.as_str())) {
         files::copy(&dist().join(&name), &site.join(&name))?;
     }

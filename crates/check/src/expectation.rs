@@ -25,7 +25,7 @@ impl Expectation {
     }
 }
 
-/// A scenario's expected verdicts. Used by the command line and tests; left out of the wasm build.
+/// A scenario's expected verdicts. Used by the command line and tests; left out of the page.
 pub struct Expectations {
     defaults: &'static [Expectation],
     overrides: &'static [Expectation],
@@ -38,7 +38,7 @@ impl Expectations {
 
     /// The default verdicts, with overrides.
     pub const fn but(defaults: &'static [Expectation], overrides: &'static [Expectation]) -> Expectations {
-        if cfg!(target_family = "wasm") {
+        if cfg!(all(target_family = "wasm", not(feature = "wasm-expectations"))) {
             Expectations { defaults: &[], overrides: &[] }
         } else {
             Expectations { defaults, overrides }

@@ -8,6 +8,7 @@ use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::program::{self, CODE, PATH};
 use faultline_scenario::run::{PropertyVerdict, Run};
+use faultline_scenario::words::span;
 use faultline_search::default_search::{Options, Request, Search};
 use faultline_search::verdicts::Row;
 use faultline_search::{Search as _, Verdict, Verdicts};
@@ -141,7 +142,7 @@ impl Cost {
     /// This cost beside the reference solution's, in two sentences.
     pub fn beside(self, reference: Cost) -> Text {
         let [own, reference] = [self, reference].map(|Cost { messages, time }| {
-            let counted = counted(messages as u64, "message");
+            let (counted, time) = (counted(messages as u64, "message"), span(time.since(Instant::START)));
             say!("{counted} and {time}", "{messages} 条消息、{time}")
         });
         say!(
@@ -251,7 +252,7 @@ impl<'a> Program<'a> {
     fn serve(&self) -> Result<Cost, Grade> {
         let query = format!("until={}ms", self.exercise.deadline_ms);
         let run = Run::of(self.link(&query)?.scenario);
-        let (last, deadline) = (run.len().saturating_sub(1), Span::millis(self.exercise.deadline_ms.into()));
+        let (last, deadline) = (run.len().saturating_sub(1), span(Span::millis(self.exercise.deadline_ms.into())));
         let late = say!(
             "the property is still false after {deadline}, the limit for a run without faults",
             "过了 {deadline} 这条性质仍未成立，而没有故障时必须在这个时限内成立"

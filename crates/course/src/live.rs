@@ -206,9 +206,7 @@ fn grade(file: &str, answer: &str, language: Language, report: &mut dyn FnMut(Re
 impl Counterexample {
     /// The line that the failure names, which says what was expected, and where to find it.
     fn cited_line(&self, failure: &Failure, run: &Run) -> Option<Text> {
-        let scene = run.scene(failure.at.min(run.len().checked_sub(1)?));
-        let mut failed = marks::lines_at(&scene)?.failed.iter().map(|(line, _)| usize::from(*line));
-        let line = failed.find(|line| failure.why.en.contains(&format!("line {line}")))?;
+        let line = marks::cited_line(&failure.why)?;
         let code = run.scenario.protocol.source()?.text().lines().nth(line.checked_sub(1)?)?.trim();
         Some(match line < self.given_line {
             true => say!("Line {line} is in your answer: `{code}`", "第 {line} 行在你的答案里：`{code}`"),
@@ -256,12 +254,12 @@ mod tests {
         let failed = marks[&run["step"].to_string()].as_str().unwrap().split("failed ").nth(1).unwrap();
         let line: usize = failed.split(' ').next().unwrap().parse().unwrap();
         let given = exercise.given_with(&exercise.workloads[0], language);
-        let lines: Vec<&str> = given.lines().take(1 + line - run["given_line"].as_u64().unwrap() as usize).collect();
-        let [.., title, statement] = lines[..] else { panic!("{lines:?}") };
+        let statement = given.lines().nth(line - run["given_line"].as_u64().unwrap() as usize).unwrap().trim();
         assert!(
-            title.contains("订单不会被重复扣款") && statement.contains("return is_within("),
-            "{title}\n{statement}"
+            statement.starts_with("return all(some.count(") && given.contains("\"\"\"订单不会被重复扣款"),
+            "{given}"
         );
+        assert_eq!(report["outcome"]["details"][2]["en"], format!("Line {line} is in the given code: `{statement}`"));
     }
 
     #[test]

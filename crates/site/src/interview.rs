@@ -7,29 +7,10 @@ use crate::failure::Failure;
 use crate::files::CHAPTERS_FOLDER;
 use crate::prose::bullets;
 use crate::shell::Shell;
-use faultline_chapters::{CHAPTERS, Chapter, FollowUp};
+use faultline_chapters::{CHAPTERS, Chapter, FollowUp, INTERVIEW_PATH};
 use faultline_index::front::{COURSE, COURSE_FOLDER, INTERVIEW, INTERVIEW_FOLDER};
 use faultline_text::{Text, say};
 use maud::{Markup, html};
-
-/// The concepts first, then what builds on them: caches, locks, queues, transactions, and consensus last.
-const PATH: [&str; 15] = [
-    "cap",
-    "read-write-splitting",
-    "isolation-levels",
-    "idempotency",
-    "cache-consistency",
-    "cache-stampede",
-    "redis-lock",
-    "message-loss",
-    "ordering",
-    "2pc",
-    "tcc",
-    "outbox",
-    "rate-limiting",
-    "sharding",
-    "raft",
-];
 
 const INTRODUCTION: Text = Text::new(
     "Common interview questions, from CAP to Raft. Read the thirty-second answer, watch the failure in its chapter, then test yourself on the follow-up questions.",
@@ -37,7 +18,7 @@ const INTRODUCTION: Text = Text::new(
 );
 
 fn chapters() -> impl Iterator<Item = &'static Chapter> {
-    PATH.iter().filter_map(|id| CHAPTERS.iter().find(|chapter| chapter.id == *id))
+    INTERVIEW_PATH.iter().filter_map(|id| CHAPTERS.iter().find(|chapter| chapter.id == *id))
 }
 
 /// Under which the reader's result is stored. A question that is reworded starts afresh.
@@ -74,8 +55,8 @@ pub(crate) fn files(shell: &Shell, base: Option<&str>) -> Result<Vec<(String, St
 /// A link from a chapter on the path to its place there.
 pub(crate) fn way_back(chapter: &str, document: &Document) -> Markup {
     html! {
-        @if let Some((number, _)) = (1..).zip(PATH).find(|(_, id)| *id == chapter) {
-            @let count = PATH.len();
+        @if let Some((number, _)) = (1..).zip(INTERVIEW_PATH).find(|(_, id)| *id == chapter) {
+            @let count = INTERVIEW_PATH.len();
             p.following {
                 b { (document.edition.words(&say!("{INTERVIEW}: question {number} of {count}", "{INTERVIEW:#}：第 {number} 题，共 {count} 题"))) }
                 a.button href={ (document.href(INTERVIEW_FOLDER)) "#" (chapter) } {
@@ -176,7 +157,7 @@ mod tests {
 
     #[test]
     fn every_chapter_of_the_path_exists_and_every_flashcard_has_its_own_key() {
-        assert_eq!(chapters().map(|chapter| chapter.id).collect::<Vec<_>>(), PATH);
+        assert_eq!(chapters().map(|chapter| chapter.id).collect::<Vec<_>>(), INTERVIEW_PATH);
         let keys: Vec<String> =
             chapters().flat_map(|chapter| chapter.follow_ups.iter().map(|asked| key(chapter, asked))).collect();
         assert_eq!(keys.iter().collect::<BTreeSet<_>>().len(), keys.len());

@@ -9,7 +9,6 @@ use faultline_lang::limits::SOURCE_BYTES;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::program::{self, CODE, Error, NO_ERRORS, PATH, marks};
-use faultline_scenario::run::Run;
 use faultline_search::verdicts::Row;
 use faultline_search::{Verdict, Verdicts};
 use serde_json::{Value, json};
@@ -128,14 +127,8 @@ impl Opened {
     }
 
     /// The line that is false or has raised, or else the property's definition.
-    fn line_of(&self, row: &Row, catalogue: Catalogue) -> Option<usize> {
-        let failed = row.counterexample.as_ref().and_then(|found| {
-            let run = Run::of(Link::read(&found.link, catalogue).ok()?.scenario);
-            let scene = run.scene(found.at.min(run.len().checked_sub(1)?));
-            let failed = &marks::lines_at(&scene)?.failed;
-            let is_named = |line: u16| found.why.en.contains(&format!("line {line}"));
-            failed.iter().map(|(line, _)| *line).find(|line| is_named(*line)).map(usize::from)
-        });
+    fn line_of(&self, row: &Row) -> Option<usize> {
+        let failed = row.counterexample.as_ref().and_then(|found| marks::cited_line(&found.why));
         let defines = |line: &str| {
             line.strip_prefix("def ")
                 .and_then(|rest| rest.split_once('('))
@@ -225,7 +218,7 @@ impl Checked {
             _ if verdicts.is_complete() => (Outcome::NoViolation, searched.report.summary.to_string()),
             _ => (Outcome::Incomplete, searched.report.summary.to_string()),
         };
-        self.annotate(opened, &verdicts, program.fence.max(1), options.requires_complete, catalogue);
+        self.annotate(opened, &verdicts, program.fence.max(1), options.requires_complete);
 
         // Links open on the site. JSON keeps them as `explore` prints them for a single design.
         let url = |link: &str| {
@@ -250,14 +243,7 @@ impl Checked {
         Ok(())
     }
 
-    fn annotate(
-        &mut self,
-        opened: &Opened,
-        verdicts: &Verdicts,
-        first_line: usize,
-        requires_complete: bool,
-        catalogue: Catalogue,
-    ) {
+    fn annotate(&mut self, opened: &Opened, verdicts: &Verdicts, first_line: usize, requires_complete: bool) {
         let mut add = |is_error, line, message| self.annotations.push(Annotation { is_error, line, message });
         match self.outcome {
             Outcome::DoesNotFail => add(true, first_line, self.summary.clone()),
@@ -269,7 +255,7 @@ impl Checked {
                         .counterexample
                         .as_ref()
                         .map(|found| format!("\n{}\nCounterexample: {}\n", found.why, found.link));
-                    let line = opened.line_of(row, catalogue).unwrap_or(first_line);
+                    let line = opened.line_of(row).unwrap_or(first_line);
                     add(true, line, format!("“{title}”: {detail}{}", run.unwrap_or_default()));
                 }
             }

@@ -83,7 +83,7 @@ fn explore_reports_invalid_arguments() {
     for (arguments, part) in [
         (&["explore"][..], "not provided:\n  <SCENARIO>"),
         (&["explore", "nonsense"], "“nonsense”"),
-        (&["explore", "2pc", "3pc"], "'3pc'"),
+        (&["explore", "2pc", "3pc", "--at-most", "1"], "need the default search"),
         (&["explore", "2pc", "--fault", "crash"], "'--fault'"),
         (&["explore", "2pc", "--faults"], "a value is required for '--faults"),
         (&["explore", "2pc", "--faults", "crush=1"], "“crush”"),

@@ -25,7 +25,9 @@ struct Lesson {
 impl Lesson {
     fn of_exercise((number, listed): (usize, &Listed)) -> Lesson {
         let title = listed.exercise().title;
-        Lesson { folder: folder_of(listed.id), title: say!("{number}. {title}", "{number}. {title:#}") }
+        Lesson {
+            folder: folder_of(listed.id), title: say!("Exercise {number}: {title}", "练习 {number}：{title:#}")
+        }
     }
 
     /// In the order of the course.
