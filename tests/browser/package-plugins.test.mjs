@@ -4,7 +4,7 @@ import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { launch, open } from "./lib/browser.mjs";
-import { payments, project } from "./lib/package.mjs";
+import { execute, payments, project } from "./lib/package.mjs";
 import { serve } from "./lib/server.mjs";
 
 const TITLE = "<img src=x onerror=alert(1)> {{ 6 * 7 }} & 'twice'?";
@@ -74,3 +74,17 @@ for (const [name, { post: path, built, under, page: address, files }] of Object.
     assert.ok(code !== 0 && (output + complaint).includes("post.md:40: the block is marked `fails`"), output + complaint);
   });
 }
+
+test("plain markdown-it takes the options, and a folder that is not the plugin's own is left alone", async () => {
+  const render = (options) => `import MarkdownIt from "markdown-it";
+    import faultline from "faultline/markdown-it";
+    import { readFileSync } from "node:fs";
+    console.log(new MarkdownIt().use(faultline, ${JSON.stringify(options)}).render(readFileSync("post.md", "utf8")));`;
+  const blog = await project("markdown-it", { "post.md": post, "public/faultline-embed/mine.txt": "" });
+  const rendered = (options) => execute("node", ["--input-type=module"], { cwd: blog.folder, input: render(options) });
+
+  const { output } = await rendered({ site: "https://example.com/lab", lang: "zh", keepCode: false });
+  assert.equal(output.match(/<fault-line src="https:\/\/example.com\/lab\/index.html#1\/[\w-]+\?lang=zh/g).length, 3);
+  assert.ok(output.includes('<script src="https://example.com/lab/fault-line.js" defer>') && !/<pre|<img src=x|\{\{/.test(output), output);
+  assert.match((await rendered({})).complaint, /faultline-embed was not made by this plugin/);
+});

@@ -30,7 +30,7 @@ fn a_starter_fails_on_its_own_line_and_the_solution_passes() {
     assert_eq!(violated(&Run::of(link.scenario)), ["charged-once"]);
 
     let (code, out) = cli(&["grade", "charge-once", &folder.write("solution.py", part("solution"))]);
-    assert!(code == FINE && out.contains("workload 1: verified") && out.contains("takes 4 messages and 4ms"), "{out}");
+    assert!(code == FINE && out.contains("workload 1: verified") && out.contains("takes 4 messages and 4 ms"), "{out}");
 }
 
 #[test]

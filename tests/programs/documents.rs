@@ -85,7 +85,10 @@ fn folders_are_searched_without_their_ordinary_python_and_finding_nothing_is_an_
         folder.write(name, text);
     }
     let (root, plain) = (folder.0.join("a").display().to_string(), folder.write("plain.md", "```python\npass\n```\n"));
-    assert_eq!(outcomes(&[&root, &plain, "absent.md"]).1, ["fails-as-expected", "no-violation", "violated", "invalid"]);
+    assert_eq!(
+        outcomes(&[&root, "--keep-going", &plain, "absent.md"]).1,
+        ["fails-as-expected", "no-violation", "violated", "invalid"]
+    );
     let (code, _, err) = streams(&["explore", &plain]);
     assert!(code == BAD_INPUT && err.contains("there is no design in"), "{err}");
     let (code, _, err) = streams(&["explore", &root, "--faults", "crash"]);

@@ -3,7 +3,7 @@
 use super::memory::Memory;
 use super::options::{self, Parsed};
 use super::{Failure, checked_property, default_search, designs, help, open, random_walk, verdicts};
-use clap::{ArgMatches, Command};
+use clap::{ArgAction, ArgMatches, Command};
 use faultline_check::{Property, PropertyKind};
 use faultline_export::json;
 use faultline_scenario::Scenario;
@@ -65,7 +65,7 @@ pub(super) fn command() -> Command {
     Command::new("explore")
         .about("Search for a run that violates a property, or verify that there is none")
         .args([
-            options::scenario().required(false).required_unless_present("from").num_args(1..).help(
+            options::scenario().required(false).required_unless_present("from").num_args(1..).action(ArgAction::Append).help(
                 "A scenario ID, a protocol ID, a link, a .py file, a Markdown file or a folder; or several of these",
             ),
             options::property(),

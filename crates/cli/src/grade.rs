@@ -25,7 +25,7 @@ pub(super) fn command() -> Command {
     Command::new("grade")
         .about("Grade answers to an exercise with the default search")
         .arg(exercises::argument().required(true))
-        .arg(Arg::new("answers").value_name("ANSWER").required(true).num_args(1..).help("Files, or folders of .py files"))
+        .arg(Arg::new("answers").value_name("ANSWER").required(true).num_args(1..).action(ArgAction::Append).help("Files, or folders of .py files"))
         .arg(options::option("workload", "FILE", workload).action(ArgAction::Append))
         .arg(options::json())
         .after_help(help::notes(

@@ -53,7 +53,10 @@ impl Bounds {
                 .number("memory-mb")
                 .map_or(unbounded.memory_bytes_max, |megabytes| megabytes * 1_000_000),
             exact: arguments.get_flag("exact"),
-            threads: arguments.number("threads").map_or(cores, |threads| host::THREADS_MAX.min(threads as usize)),
+            threads: arguments
+                .number("threads")
+                .filter(|_| host::HAS_THREADS)
+                .map_or(cores, |threads| threads as usize),
         };
         let time_max = Duration::from_secs(arguments.number("seconds").unwrap_or(SECONDS_MAX));
         let require_complete = arguments.get_flag("require-complete");

@@ -109,6 +109,14 @@ for (const [path, options, heading] of [["learn/redis-lock/", {}, /You lock with
     }, options));
 }
 
+test("the interview path leads to the course, which grades a starter", () =>
+  visiting("interview/", async (page) => {
+    await page.getByRole("link", { name: "Course", exact: true }).click();
+    await page.locator("[data-exercise=deduplicate-withdrawals]").click();
+    await page.locator("#grade").click();
+    await page.locator("#result .headline.broken").waitFor();
+  }));
+
 test("a scenario's own page hands over to the app", () =>
   visiting("s/3pc-all-yes/", async (page) => {
     await started(page);

@@ -88,7 +88,7 @@ impl Expected {
     pub fn found<'a>(&self, verdicts: &'a Verdicts) -> Option<&'a Row> {
         let Expected::Violation(wanted) = self else { return None };
         let is_wanted = |row: &Row| wanted.as_ref().map_or(row.property != NO_ERRORS, |id| *id == row.property);
-        verdicts.rows.iter().find(|row| row.verdict == Verdict::Violated && is_wanted(row))
+        verdicts.rows.iter().find(|row| row.counterexample.is_some() && is_wanted(row))
     }
 
     pub fn property(&self) -> Option<&str> {

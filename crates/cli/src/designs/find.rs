@@ -88,7 +88,13 @@ fn in_folder(folder: &str) -> Vec<Design> {
 fn in_file(file: &str, query: &str) -> Vec<Design> {
     match input::read(file) {
         Err(why) => vec![Design::Unreadable(file.to_owned(), why)],
-        Ok(text) if is_document(file) => blocks(file, &text).into_iter().map(Design::Program).collect(),
+        Ok(text) if is_document(file) => {
+            let unparsed = unparsed_blocks(&text).into_iter().map(|line| {
+                let why = "Markdown reads this block as HTML or as indented text; put a blank line before it, and remove its indentation";
+                Design::Unreadable(file.to_owned(), format!("{file}:{line}: {why}"))
+            });
+            blocks(file, &text).into_iter().map(Design::Program).chain(unparsed).collect()
+        }
         Ok(source) => vec![Design::Program(Program {
             file: file.to_owned(),
             source,
@@ -119,6 +125,23 @@ fn marked(info: &str) -> Option<Program> {
     (is_python && is_marked).then_some(program)
 }
 
+/// The lines of the marked fences that Markdown does not take for fences, outside comments. Skipping them would be a false pass.
+fn unparsed_blocks(text: &str) -> Vec<usize> {
+    let is_marked = |line: &str| {
+        line.trim_start().starts_with(['`', '~']) && marked(line.trim_start().trim_start_matches(['`', '~'])).is_some()
+    };
+    let (mut lines, mut line, mut counted) = (Vec::new(), 1, 0);
+    for (event, range) in Parser::new(text).into_offset_iter() {
+        let is_opaque = matches!(event, Event::Start(Tag::HtmlBlock | Tag::CodeBlock(CodeBlockKind::Indented)));
+        if is_opaque && !text[range.clone()].trim_start().starts_with("<!--") {
+            line += text[counted..range.start].matches('\n').count();
+            counted = range.start;
+            lines.extend((line..).zip(text[range].lines()).filter(|(_, text)| is_marked(text)).map(|(line, _)| line));
+        }
+    }
+    lines
+}
+
 fn blocks(file: &str, text: &str) -> Vec<Program> {
     let (mut all, mut open) = (Vec::new(), None);
     let (mut line, mut counted) = (1, 0);
@@ -141,6 +164,13 @@ fn blocks(file: &str, text: &str) -> Vec<Program> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_marked_block_that_is_not_parsed_as_one_is_noticed() {
+        let text =
+            "<details>\n```python faultline\na\n```\n\n<!--\n```python faultline\n-->\n\n    ```py faultline\n    b\n";
+        assert_eq!(unparsed_blocks(text), [2, 10]);
+    }
 
     #[test]
     fn marked_blocks_are_found_in_lists_and_quotes_but_not_in_other_blocks() {

@@ -7,7 +7,7 @@ mod system;
 use super::Failure;
 use std::path::Path;
 
-pub(super) use system::{THREADS_MAX, read};
+pub(super) use system::{HAS_THREADS, read};
 
 /// A file or a folder in a folder.
 pub(super) struct Entry {

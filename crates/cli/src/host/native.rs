@@ -4,7 +4,7 @@ use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::Path;
 
-pub const THREADS_MAX: usize = usize::MAX;
+pub const HAS_THREADS: bool = true;
 
 /// At most this many bytes of a file, or of standard input for `-`.
 pub fn read(path: &str, bytes_max: u32) -> io::Result<Vec<u8>> {

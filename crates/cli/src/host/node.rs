@@ -3,7 +3,7 @@
 use std::io;
 use wasm_bindgen::JsValue;
 
-pub const THREADS_MAX: usize = 1;
+pub const HAS_THREADS: bool = false;
 
 mod script {
     use wasm_bindgen::prelude::*;
