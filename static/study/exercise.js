@@ -119,7 +119,7 @@ function keepAnswer({ key, title, starter, file }, link) {
     const isOwn = fromLink.hidden;
     if ((await grade(file)) && isOwn) save({ passed: true });
   }
-  find("#grade").onclick = gradeAnswer;
+  Object.assign(find("#grade"), { onclick: gradeAnswer, disabled: false });
 
   show(record().answer ?? starter);
   find("#earlier").hidden = record().earlier.length === 0;

@@ -65,6 +65,9 @@ fn errors_and_violations_name_the_lines_of_the_document_however_it_was_saved() {
     let long = folder.write("long.md", "\n".repeat(70_000) + &unmarked());
     assert!(streams(&["explore", "--github", &long]).1.contains(&format!(",line={},", 70_000 + RETURN)));
 
+    let hidden = folder.write("c.md", "Text\n\n<details>\n```python faultline\n```\n");
+    assert!(streams(&["explore", "--github", &hidden]).1.contains("c.md,line=4,"));
+
     let nested = folder
         .write("b.md", "- A list\n\n  ```python faultline\n  class A(Node):\n      x = missing\n  a = A()\n  ```\n");
     let (code, _, err) = streams(&["explore", &nested]);

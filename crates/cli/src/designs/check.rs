@@ -148,12 +148,12 @@ fn message_of(failure: Failure) -> String {
 
 impl Checked {
     pub fn of(design: &Design, options: &Options, base: Option<&str>, catalogue: Catalogue) -> Checked {
-        let unplaced = |message| vec![Annotation { is_error: true, line: 1, message }];
         let (file, fence, name) = match design {
             Design::Link(link) => (None, 0, link),
             Design::Program(Program { file, fence, .. }) => (Some(file), *fence, file),
-            Design::Unreadable(file, _) => (Some(file), 0, file),
+            Design::Unreadable { file, line, .. } => (Some(file), *line, file),
         };
+        let error = |message| vec![Annotation { is_error: true, line: fence.max(1), message }];
         let mut checked = Checked {
             file: file.cloned(),
             place: if fence == 0 { name.clone() } else { format!("{name}:{fence}") },
@@ -166,7 +166,7 @@ impl Checked {
             json: json!({}),
         };
         let searched = match design {
-            Design::Unreadable(_, why) => Err(unplaced(why.clone())),
+            Design::Unreadable { why, .. } => Err(error(why.clone())),
             Design::Link(link) => open(catalogue, link)
                 .and_then(|link| {
                     checked.search(
@@ -177,7 +177,7 @@ impl Checked {
                         catalogue,
                     )
                 })
-                .map_err(|failure| unplaced(message_of(failure))),
+                .map_err(|failure| error(message_of(failure))),
             Design::Program(program) => program.open(catalogue).and_then(|opened| {
                 let searched = checked.search(&opened, program, options, base, catalogue);
                 searched.map_err(|failure| vec![program.error(fence, &message_of(failure))])

@@ -17,8 +17,12 @@ pub(super) enum Design {
     /// A scenario's ID, or a link.
     Link(String),
     Program(Program),
-    /// A file or a folder, and why it cannot be read.
-    Unreadable(String, String),
+    /// A file, a folder, or the block on a line. Line 0 stands for all of it.
+    Unreadable {
+        file: String,
+        line: usize,
+        why: String,
+    },
 }
 
 #[derive(Debug, Default, PartialEq)]
@@ -69,7 +73,7 @@ pub(super) fn designs(argument: &str, catalogue: Catalogue) -> Vec<Design> {
 fn in_folder(folder: &str) -> Vec<Design> {
     let entries = match host::entries(folder) {
         Ok(entries) => entries.unwrap_or_default(),
-        Err(why) => return vec![Design::Unreadable(folder.to_owned(), why)],
+        Err(why) => return vec![Design::Unreadable { file: folder.to_owned(), line: 0, why }],
     };
     let has_property = |design: &Design| match design {
         Design::Program(program) => program.source.lines().any(|line| PROPERTIES.iter().any(|it| line.starts_with(it))),
@@ -87,11 +91,11 @@ fn in_folder(folder: &str) -> Vec<Design> {
 
 fn in_file(file: &str, query: &str) -> Vec<Design> {
     match input::read(file) {
-        Err(why) => vec![Design::Unreadable(file.to_owned(), why)],
+        Err(why) => vec![Design::Unreadable { file: file.to_owned(), line: 0, why }],
         Ok(text) if is_document(file) => {
             let unparsed = unparsed_blocks(&text).into_iter().map(|line| {
                 let why = "Markdown reads this block as HTML or as indented text; put a blank line before it, and remove its indentation";
-                Design::Unreadable(file.to_owned(), format!("{file}:{line}: {why}"))
+                Design::Unreadable { file: file.to_owned(), line, why: format!("{file}:{line}: {why}") }
             });
             blocks(file, &text).into_iter().map(Design::Program).chain(unparsed).collect()
         }

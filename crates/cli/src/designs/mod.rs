@@ -108,7 +108,7 @@ pub(super) fn links(
     for design in designs_in(&[document], catalogue)? {
         let program = match design {
             Design::Program(program) => program,
-            Design::Unreadable(_, why) | Design::Link(why) => return Err(Failure::Input(why)),
+            Design::Unreadable { why, .. } | Design::Link(why) => return Err(Failure::Input(why)),
         };
         let opened = program.open(catalogue).map_err(|errors| {
             Failure::Input(errors.into_iter().map(|error| error.message).collect::<Vec<_>>().join("\n"))

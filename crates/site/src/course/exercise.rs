@@ -1,5 +1,6 @@
 //! An exercise's page. `static/study/exercise.js` fills it in, from `data-exercise` or from the exercise in a link.
 
+use super::legend::legend;
 use super::{Lesson, SYLLABUS, onward, status};
 use crate::document::Document;
 use crate::edition::Edition;
@@ -82,6 +83,7 @@ fn workspace(shown: Option<&str>, origin: &Markup, document: &Document) -> Marku
                     (status())
                     ul.small id="details" {}
                     div id="run" {}
+                    (legend(edition, false))
                 }
                 section id="given" {
                     header {
@@ -126,7 +128,7 @@ fn answer(edition: Edition) -> Markup {
                 (say("This page cannot store your answer. Copy it before you leave.", "这个页面无法保存你的答案，离开前请先复制。"))
             }
             p.tools {
-                button.button.first id="grade" data-stop=(say("Stop", "停止")) { (say("Grade", "判题")) }
+                button.button.first id="grade" data-stop=(say("Stop", "停止")) disabled { (say("Grade", "判题")) }
                 button.quiet id="reset" { (say("Reset to the starter", "恢复初始代码")) }
                 button.quiet id="earlier" hidden { (say("Restore an earlier answer", "找回之前的答案")) }
             }

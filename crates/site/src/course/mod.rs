@@ -1,6 +1,7 @@
 //! The course: its syllabus, and a page for each puzzle and exercise. `static/study/` makes them work.
 
 mod exercise;
+mod legend;
 mod puzzle;
 mod syllabus;
 

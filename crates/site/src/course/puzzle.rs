@@ -1,5 +1,6 @@
 //! A puzzle's page: its run, into which the reader injects faults.
 
+use super::legend::legend;
 use super::{Lesson, SYLLABUS, onward, status};
 use crate::document::Document;
 use crate::failure::Failure;
@@ -55,6 +56,7 @@ pub(super) fn files(
                     button.button id="again" { (edition.say("Start again", "重新开始")) }
                     button.button id="give-up" data-link=(solution) { (edition.say("Show a solution", "查看解法")) }
                 }
+                (legend(edition, true))
                 details { summary { (edition.say("Hint", "提示")) } p { (with_code(&edition.words(&puzzle.hint))) } }
                 details id="explanation" {
                     summary { (edition.say("Why it breaks", "为什么会出错")) }
