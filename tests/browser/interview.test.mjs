@@ -22,6 +22,7 @@ test("the path leads from the front page to answers, flashcards and a list of mi
     await page.getByText("You knew 3 of 4.").waitFor();
     await page.locator("#onward").tap();
     await page.locator("#outbox").getByRole("link", { name: "Watch it fail" }).tap();
+    await page.waitForURL(/learn/);
     await page.locator("#guess .options button:not([data-verdict^=Correct])").first().tap();
     await page.getByRole("link", { name: "Back to the path" }).tap();
 
