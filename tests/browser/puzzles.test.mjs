@@ -4,8 +4,8 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { phone, studying } from "./lib/course.mjs";
 
-/** Taps the last arrow with this label, and gives the run's frame with the open menu. */
-async function tapArrow(page, label) {
+/** Taps the last arrow or call with this label, and gives the run's frame with the open menu. */
+async function tapLabel(page, label) {
   const run = page.frameLocator("fault-line iframe");
   await page.locator("fault-line iframe:not([inert])").scrollIntoViewIfNeeded();
   const text = run.locator("#flow svg text", { hasText: label }).last();
@@ -22,11 +22,11 @@ test("a puzzle is solved by taps alone, and the course remembers it", async () =
   await studying("course/overwrite-document/", async (page) => {
     await headline(page, "Without faults, the property holds").waitFor();
     assert.equal(await page.locator("#explanation").isVisible(), false);
-    await (await tapArrow(page, "save([1])")).getByRole("menuitem", { name: "Delay by 4 ms" }).tap();
+    await (await tapLabel(page, "save([1])")).getByRole("menuitem", { name: "Delay by 4 ms" }).tap();
     await headline(page, "With 1 fault, the property still holds").waitFor();
     await page.locator("#again").tap();
     await headline(page, "Without faults").waitFor();
-    await (await tapArrow(page, "save([1])")).getByRole("menuitem", { name: /Delay by \d+ s/ }).tap();
+    await (await tapLabel(page, "save([1])")).getByRole("menuitem", { name: /Delay by \d+ s/ }).tap();
     await headline(page, "Solved with 1 fault, the fewest possible").waitFor();
     await page.getByText("fencing token").waitFor();
     await page.getByRole("link", { name: "All exercises" }).tap();
@@ -40,5 +40,21 @@ test("the given solution solves a puzzle, but not for the reader", async () => {
     await headline(page, "用了 2 个故障，已是最少").waitFor();
     await page.frameLocator("fault-line iframe").locator(".is-violated").first().waitFor();
     assert.equal(await page.evaluate(() => localStorage.length), 0);
+  }, phone);
+});
+
+test("the fault menu's preview follows the duration, and a crash without a restart gets advice", async () => {
+  await studying("course/charge-twice/", async (page) => {
+    const run = await tapLabel(page, /^charge$/);
+    await run.locator(".said", { hasText: "Crash api" }).waitFor();
+    await run.locator(".when select").selectOption({ label: "just before it receives “charge response” from bank" });
+    await run.locator(".said", { hasText: "Crash api just before it receives" }).waitFor();
+    const preview = run.locator(".said", { hasText: "holds → violated" });
+    assert.equal(await preview.count(), 0);
+    await run.getByLabel("Duration").selectOption("1 s");
+    await preview.waitFor();
+    await run.getByLabel("Duration").selectOption("forever");
+    await run.getByRole("menuitem", { name: "Crash" }).tap();
+    await page.getByText("api stays down").waitFor();
   }, phone);
 });
