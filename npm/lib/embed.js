@@ -96,8 +96,7 @@ export class Embedder {
     const name = /\.(mdx?|markdown)$/i.test(document.path ?? "") ? `${document.path}` : "document.md";
     const fence = "~".repeat(3 + Math.max(0, ...(code.match(/~+/g) ?? []).map((run) => run.length)));
     const text = `${"\n".repeat(linesBefore(document) + line - 1)}${fence}${info}\n${code.replace(/\n$/, "")}\n${fence}\n`;
-    const linked = capture(["link", name], new Map([[name, text]]));
-    const embed = linked.code === 0 ? this.#of(linked.output.trim()) : linked.errors;
+    const embed = this.#of(name, new Map([[name, text]]));
     if (typeof embed === "string") throw new Error(embed.trim());
     return embed;
   }
@@ -108,8 +107,7 @@ export class Embedder {
    */
   ofLink(url) {
     if (!/#1\/[\w-]/.test(url)) return undefined;
-    const linked = capture(["link", url]);
-    const embed = linked.code === 0 ? this.#of(linked.output.trim()) : linked.errors;
+    const embed = this.#of(url);
     if (typeof embed !== "string") return embed;
     console.warn(`${url} stays a link. ${embed.trim()}`);
     return undefined;
@@ -117,9 +115,13 @@ export class Embedder {
 
   /**
    * The element, or the reason why the run cannot be drawn.
-   * @param {string} link
+   * @param {string} design A URL, or the name of one of the `files`.
+   * @param {Map<string, string>} [files]
    */
-  #of(link) {
+  #of(design, files) {
+    const linked = capture(["link", design], files);
+    if (linked.code !== 0) return linked.errors;
+    const link = linked.output.trim();
     const shown = this.#lang && !/[?&]lang=/.test(link) ? link.replace(/\?|$/, `?lang=${this.#lang}&`).replace(/&$/, "") : link;
     const { code, output: picture, errors } = capture(["export", shown, "--as", "svg"]);
     if (code !== 0) return errors;

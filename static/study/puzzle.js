@@ -21,9 +21,10 @@ async function check(link) {
   tell(status, outcome, outcome.solved ? "held" : "");
   if (!outcome.solved) return;
   Object.assign(explanation, { hidden: false, open: true });
+  if (isGivenAway) return;
   // On a phone the result is below the run.
-  if (!isGivenAway) reveal(status);
-  if (!isGivenAway) remember("puzzles", id, { faults: Math.min(outcome.solved, recall("puzzles", id).faults ?? Infinity) });
+  reveal(status);
+  remember("puzzles", id, { faults: Math.min(outcome.solved, recall("puzzles", id).faults ?? Infinity) });
 }
 
 /**
