@@ -1,6 +1,6 @@
 // What both Markdown plugins do: make the embed of a block or a link, and copy the files that it loads (docs/npm.md).
 
-import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { capture } from "./command.js";
@@ -41,8 +41,9 @@ function copySite(publicDir) {
     throw new Error(`faultline: ${folder} was not made by this plugin. Move it away, or set the option publicDir.`);
   }
   rmSync(folder, { recursive: true, force: true });
-  cpSync(SITE, folder, { recursive: true, filter: (path) => path !== join(SITE, "index.html") });
+  mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, MARKER), "The Faultline plugin replaces this folder when it is updated.\n");
+  cpSync(SITE, folder, { recursive: true, filter: (path) => path !== join(SITE, "index.html") });
   // Last, so that an interrupted copy is repeated.
   cpSync(join(SITE, "index.html"), join(folder, "index.html"));
 }
