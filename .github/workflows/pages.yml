@@ -26,6 +26,8 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - run: bash .ci/run
         env:
+          # Every case is tested before the site is published.
+          FAULTLINE_SAMPLE: 1
           # These read Jepsen histories that are not part of this repository. Any other skipped test is a failure.
           FAULTLINE_ALLOWED_SKIPS: >-
             external_histories_get_their_published_verdicts

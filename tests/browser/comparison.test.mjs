@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { axe } from "./lib/axe.mjs";
 import { faultline } from "./lib/command.mjs";
 import { address, laboratory, question } from "./lib/laboratory.mjs";
+import { sample } from "./lib/sample.mjs";
 import { visiting } from "./lib/search.mjs";
 import { browser, site } from "./lib/stage.mjs";
 
@@ -40,8 +41,8 @@ async function compared(context, id, use = () => {}, options = {}) {
 
 const phone = (width) => ({ viewport: { width, height: 740 }, isMobile: true, hasTouch: true });
 
-// Measuring is slow, and the same code for every comparison. The tests below compare three more: locks, cap and stores.
-for (const id of ["transactions", "sessions"]) {
+// Measuring is slow, and the same code for every comparison. The tests below compare three more: transactions, cap and stores.
+for (const id of sample(["sessions", "locks"])) {
   test(`the page measures what the command line measures: ${id}`, (context) => compared(context, id));
 }
 
@@ -68,8 +69,8 @@ test("the table of cache recipes is searched in the page as on the command line,
   await visit.close();
 });
 
-test("locks: on a phone the rows are stacked, each figure is labelled and in view, and opens the run that it comes from", (context) =>
-  compared(context, "locks", async (page) => {
+test("transactions: on a phone the rows are stacked, each figure is labelled and in view, and opens the run that it comes from", (context) =>
+  compared(context, "transactions", async (page) => {
     const cells = await page.locator("table.compared td").evaluateAll((all) =>
       all.map((cell) => ({ label: getComputedStyle(cell, "::before").content, right: cell.firstElementChild.getBoundingClientRect().right })),
     );
@@ -83,8 +84,8 @@ test("locks: on a phone the rows are stacked, each figure is labelled and in vie
     await page.locator("#flow").waitFor();
     const { output } = await faultline("sample", to, "--seeds", "1", "--json");
     const { costs } = JSON.parse(output);
-    const tenths = costs.find(({ measure }) => measure === "messages-per-grant").quantiles.median;
-    assert.equal(Number(number), tenths / 10);
+    const median = costs.find(({ measure }) => measure === "messages").quantiles.median;
+    assert.equal(Number(number), median);
   }, phone(320)));
 
 test("a comparison speaks both languages, stands in a frame, and says it where there is none of that name", async () => {

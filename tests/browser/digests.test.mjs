@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { faultline } from "./lib/command.mjs";
 import { follow, laboratory, section } from "./lib/laboratory.mjs";
+import { sample } from "./lib/sample.mjs";
 import { browser, site } from "./lib/stage.mjs";
 import { TIMEOUT_MS } from "./lib/wait.mjs";
 
@@ -33,11 +34,11 @@ async function warnedOf({ runs, timeout }) {
   return warned;
 }
 
-test("every scenario of the catalogue has its native digest here", async (context) => {
+test("the catalogue's scenarios have their native digests here", async (context) => {
   const entries = JSON.parse((await faultline("list", "--json")).output);
   assert.ok(entries.length >= 30, `only ${entries.length} scenarios`);
   const [right, wrong] = [[], []];
-  for (const [place, { id, question: { en: asked } }] of entries.entries()) {
+  for (const [place, { id, question: { en: asked } }] of sample(entries).entries()) {
     const digest = nativeDigest(id);
     right.push({ link: `1/${id}?digest=${digest}`, asked });
     const other = ((parseInt(digest, 16) ^ 1) >>> 0).toString(16).padStart(8, "0");
@@ -52,7 +53,7 @@ test("every scenario of the catalogue has its native digest here", async (contex
   assert.deepEqual(await page.evaluate(warnedOf, { runs: wrong, timeout: TIMEOUT_MS }), wrong.map(({ link }) => link));
   visit.assertQuiet();
   await visit.close();
-  context.diagnostic(`${entries.length} scenarios`);
+  context.diagnostic(`${right.length} scenarios`);
 });
 
 test("the worker's build ends a long run as the native one does", async (context) => {

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open } from "./lib/browser.mjs";
 import { laboratory, press } from "./lib/laboratory.mjs";
+import { sample } from "./lib/sample.mjs";
 import { browser, site } from "./lib/stage.mjs";
 import { fastForward } from "./lib/wait.mjs";
 
@@ -53,34 +54,32 @@ function complaints() {
 
 const drawn = (page) => page.locator("#flow svg.paper").getAttribute("data-written");
 
-for (const id of runs) {
-  for (const viewport of viewports) {
-    test(`words stand apart and whole at every beat: ${id} at ${viewport.width} px`, async (context) => {
-      for (const locale of ["en", "zh-CN"]) {
-        const visit = await laboratory(browser, site, `1/${id}?t=0ms`, { viewport, locale });
-        const { page } = visit;
-        const wrong = [];
-        let [beats, words] = [0, 0];
-        for (let before = null; beats < beatsMax; beats += 1) {
-          await page.locator("#flow svg.paper[data-written]").waitFor();
-          const at = await drawn(page);
-          if (at === before) break;
-          before = at;
-          wrong.push(...(await page.evaluate(complaints)).map((complaint) => `event ${at}, ${locale}: ${complaint}`));
-          words += await page.locator("#flow .words text, #flow svg.ruler text").count();
-          await press(page, "Shift+ArrowRight");
-          // Every run has these beats: a page that is slow to draw has not come to its end.
-          if (beats < 3) await page.locator(`#flow svg.paper[data-written]:not([data-written="${at}"])`).waitFor();
-        }
-        assert.ok(beats > 3 && beats < beatsMax, `${beats} beats`);
-        assert.ok(words > beats, `only ${words} words in ${beats} beats`);
-        context.diagnostic(`${locale}: ${beats} beats`);
-        assert.deepEqual(wrong, []);
-        visit.assertQuiet();
-        await visit.close();
+for (const [id, viewport] of sample(runs.flatMap((id) => viewports.map((viewport) => [id, viewport])))) {
+  test(`words stand apart and whole at every beat: ${id} at ${viewport.width} px`, async (context) => {
+    for (const locale of ["en", "zh-CN"]) {
+      const visit = await laboratory(browser, site, `1/${id}?t=0ms`, { viewport, locale });
+      const { page } = visit;
+      const wrong = [];
+      let [beats, words] = [0, 0];
+      for (let before = null; beats < beatsMax; beats += 1) {
+        await page.locator("#flow svg.paper[data-written]").waitFor();
+        const at = await drawn(page);
+        if (at === before) break;
+        before = at;
+        wrong.push(...(await page.evaluate(complaints)).map((complaint) => `event ${at}, ${locale}: ${complaint}`));
+        words += await page.locator("#flow .words text, #flow svg.ruler text").count();
+        await press(page, "Shift+ArrowRight");
+        // Every run has these beats: a page that is slow to draw has not come to its end.
+        if (beats < 3) await page.locator(`#flow svg.paper[data-written]:not([data-written="${at}"])`).waitFor();
       }
-    });
-  }
+      assert.ok(beats > 3 && beats < beatsMax, `${beats} beats`);
+      assert.ok(words > beats, `only ${words} words in ${beats} beats`);
+      context.diagnostic(`${locale}: ${beats} beats`);
+      assert.deepEqual(wrong, []);
+      visit.assertQuiet();
+      await visit.close();
+    }
+  });
 }
 
 for (const viewport of [viewports[0], viewports[2]]) {

@@ -43,18 +43,29 @@ test("the given solution solves a puzzle, but not for the reader", async () => {
   }, phone);
 });
 
-test("the fault menu's preview follows the duration, and a crash without a restart gets advice", async () => {
+test("the fault menu describes a fault without giving its verdict away, and a crash without a restart gets advice", async () => {
   await studying("course/charge-twice/", async (page) => {
     const run = await tapLabel(page, /^charge$/);
     await run.locator(".said", { hasText: "Crash api" }).waitFor();
     await run.locator(".when select").selectOption({ label: "just before it receives “charge response” from bank" });
     await run.locator(".said", { hasText: "Crash api just before it receives" }).waitFor();
-    const preview = run.locator(".said", { hasText: "holds → violated" });
-    assert.equal(await preview.count(), 0);
     await run.getByLabel("Duration").selectOption("1 s");
-    await preview.waitFor();
+    await run.locator(".said", { hasText: "Restart api" }).waitFor();
+    assert.equal(await run.locator(".said p").count(), 1, "this fault solves the puzzle, which the menu must not say");
     await run.getByLabel("Duration").selectOption("forever");
-    await run.getByRole("menuitem", { name: "Crash" }).tap();
+    await run.getByRole("menuitem", { name: "Crash", exact: true }).tap();
     await page.getByText("api stays down").waitFor();
   }, phone);
+});
+
+test("on the narrowest phone, the menu's common faults and then every card are in view", async () => {
+  await studying("course/credit-twice/", async (page) => {
+    const run = await tapLabel(page, /^put$/);
+    const items = ["Crash", "Crash and restart", "Pause", "Isolate (partition)", "More faults…"];
+    assert.deepEqual(await run.getByRole("menuitem").allInnerTexts(), items);
+    await run.getByRole("menuitem", { name: "Crash and restart" }).tap();
+    await run.locator("#restore").waitFor();
+    const overflow = (parts) => parts.filter((part) => part.getBoundingClientRect().right > innerWidth).length;
+    assert.equal(await run.locator("#flow, #flow .head, .embed-tools > *").evaluateAll(overflow), 0);
+  }, { ...phone, viewport: { width: 320, height: 640 } });
 });

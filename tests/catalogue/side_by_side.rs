@@ -173,7 +173,7 @@ mod full {
 
     #[test]
     fn mapped_faults_keep_node_positions_and_unmapped_ones_are_listed() {
-        for (number, (from, run)) in crate::runs().iter().enumerate() {
+        for (number, (from, run)) in faultline_testkit::sample(crate::runs()).enumerate() {
             if run.len() > EVENTS_MAX {
                 continue;
             }

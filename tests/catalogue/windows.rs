@@ -149,14 +149,13 @@ mod full {
     #[test]
     fn every_suggestion_keeps_its_meaning_and_runs_long_enough() {
         let (mut wrong, mut tried) = (Vec::new(), 0);
-        for (listed, run) in crate::runs() {
-            for suggestion in listed.entry.suggestions {
-                let Some(scenario) = suggested(run, &suggestion.change) else { continue };
-                tried += 1;
-                let broken = broken_rules(listed, &suggestion.change, run, &Run::of(scenario));
-                if !broken.is_empty() {
-                    wrong.push(format!("{}, “{}”: {}", listed.entry.id, suggestion.name.en, broken.join("; ")));
-                }
+        let suggestions = crate::runs().iter().flat_map(|(listed, run)| {
+            listed.entry.suggestions.iter().filter_map(move |it| Some((listed, run, it, suggested(run, &it.change)?)))
+        });
+        for (listed, run, suggestion, scenario) in faultline_testkit::sample(suggestions.inspect(|_| tried += 1)) {
+            let broken = broken_rules(listed, &suggestion.change, run, &Run::of(scenario));
+            if !broken.is_empty() {
+                wrong.push(format!("{}, “{}”: {}", listed.entry.id, suggestion.name.en, broken.join("; ")));
             }
         }
         assert_no_failures(wrong, tried, 2_496);
@@ -177,14 +176,15 @@ mod full {
     #[test]
     fn every_scenario_runs_long_enough_under_the_other_protocols_of_its_family() {
         let (mut wrong, mut tried) = (Vec::new(), 0);
-        for (listed, run) in short_runs() {
-            for other in KNOWN.protocols().filter(|other| crate::are_paired(listed.protocol, *other)) {
-                tried += 1;
-                let scenario = carry(run, other).scenario;
-                let changed = changed_verdicts(&Run::of(scenario.clone()));
-                if !changed.is_empty() {
-                    wrong.push(format!("{} from {}: {}", Link::of(scenario), listed.entry.id, changed.join("; ")));
-                }
+        let pairs = short_runs().flat_map(|(listed, run)| {
+            let others = KNOWN.protocols().filter(|other| crate::are_paired(listed.protocol, *other));
+            others.map(move |other| (listed, run, other))
+        });
+        for (listed, run, other) in faultline_testkit::sample(pairs.inspect(|_| tried += 1)) {
+            let scenario = carry(run, other).scenario;
+            let changed = changed_verdicts(&Run::of(scenario.clone()));
+            if !changed.is_empty() {
+                wrong.push(format!("{} from {}: {}", Link::of(scenario), listed.entry.id, changed.join("; ")));
             }
         }
         assert_no_failures(wrong, tried, 2_464);

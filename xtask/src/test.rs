@@ -47,18 +47,18 @@ pub fn prepare_full_tier() -> Outcome<Browser> {
 /// The tests of the default tier and all others, on one optimised build.
 pub fn full_tier() -> Outcome {
     let browser = prepare_full_tier()?;
-    let assemble = || {
-        build::assemble_release(Profile::Full, Edition::Test)?;
-        build::pack(Profile::Full)
-    };
-    let (native, ()) = both(|| Ok(native_tests(Profile::Full, &[])), assemble)?;
-
-    // Browser tests often wait for playback, which leaves the processors to the development build.
+    // Tests often wait for a server or for playback, which leaves the processors to the other half.
     let development = || {
+        let native = native_tests(Profile::Full, &[]);
         bundle::compile(Mode::Development)?;
-        smoke_tests(Ok(browser.clone()), Profile::Full)
+        Ok((native, smoke_tests(Ok(browser.clone()), Profile::Full)?))
     };
-    let (smoke, released) = both(development, || Ok(release_tests(&browser, &all_files(&[])?)))?;
+    let release = || {
+        build::assemble_release(Profile::Full, Edition::Test)?;
+        build::pack(Profile::Full)?;
+        Ok(release_tests(&browser, &all_files(&[])?))
+    };
+    let ((native, smoke), released) = both(development, release)?;
     report(vec![native, smoke, released])
 }
 

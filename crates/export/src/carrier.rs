@@ -51,7 +51,7 @@ pub fn read(file: &[u8], catalogue: Catalogue) -> Result<Link, Text> {
     let mut wrong = None;
     for address in text.split([' ', '\t', '\n', '\r', '<', '>', '"']).filter(|word| is_address(word)) {
         match Link::read(address, catalogue) {
-            Ok(link) => return Ok(Link { embed: false, readonly: false, note: None, ..link }),
+            Ok(link) => return Ok(Link { embed: false, is_puzzle: false, readonly: false, note: None, ..link }),
             Err(bad) => wrong = wrong.or_else(|| Some(bad.sentence())),
         }
     }

@@ -77,12 +77,12 @@ impl Kinds {
                 term(request, name.clone(), gloss),
                 term(
                     response,
-                    say!("{name} response", "{name:#} 的响应"),
+                    say!("{name} response", "{name:#} 响应"),
                     Text::new("The method's return value.", "方法的返回值。"),
                 ),
                 term(
                     failure,
-                    say!("{name} failure", "{name:#} 的失败响应"),
+                    say!("{name} failure", "{name:#} 失败响应"),
                     Text::new("The method raised an exception.", "方法抛出了异常。"),
                 ),
             ]);

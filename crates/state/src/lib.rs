@@ -83,6 +83,8 @@ pub struct Frame {
     /// Shows only the caption, the flow and one row of controls.
     pub embedded: bool,
     pub read_only: bool,
+    /// The fault menu does not preview verdicts.
+    pub is_puzzle: bool,
     /// Loops playback.
     pub repeats: bool,
     /// Shows only this picture.

@@ -95,6 +95,7 @@ words! {
 
     // Fault injection.
     BREAK_WHAT: "Choose a target", "选择对象";
+    MORE_FAULTS: "More faults…", "更多故障…";
     WHEN: "When", "时机";
     HOW_LONG: "Duration", "持续时间";
     FOR_GOOD: "forever", "不再恢复";

@@ -1,4 +1,4 @@
-//! The fault menu. Arrow keys select, Enter applies and Escape closes; the focused or hovered item previews its effect.
+//! The fault menu. Arrow keys select, Enter applies and Escape closes; the focused item previews its effect.
 
 use super::targets::{FLOW_ID, selection_anchor};
 use crate::ui::context::{AppContext, AppProps};
@@ -25,6 +25,9 @@ use yew::prelude::*;
 /// The popover's distance from its target and from the edge of the window.
 const MARGIN_PX: f64 = 12.0;
 
+/// The longest menu that is not folded.
+const UNFOLDED_MAX: usize = 6;
+
 /// The index of "permanently", after all finite durations.
 const PERMANENT: usize = DURATIONS;
 
@@ -35,11 +38,13 @@ struct MenuState {
     place: usize,
     duration: usize,
     verb: usize,
+    /// Whether "More faults" has been chosen.
+    shows_all: bool,
 }
 
 impl Default for MenuState {
     fn default() -> MenuState {
-        MenuState { target: 0, place: 0, duration: PERMANENT, verb: 0 }
+        MenuState { target: 0, place: 0, duration: PERMANENT, verb: 0, shows_all: false }
     }
 }
 
@@ -47,30 +52,46 @@ impl Default for MenuState {
 pub fn Popover(AppProps { app }: &AppProps) -> Html {
     let menu_state = use_state_eq(MenuState::default);
     let root = use_node_ref();
-    let (anchor, (head, offered)) = match &app.state.bench.popover {
+    let (anchor, (head, mut offered)) = match &app.state.bench.popover {
         None => (Anchor::default(), (Html::default(), Vec::new())),
         Some(Open::Verbs(pointing)) => (pointing.anchor, for_targets(app, &menu_state, &pointing.targets)),
         Some(Open::Swept(sweep, anchor)) => (*anchor, for_sweep(app, sweep, *anchor)),
     };
+    let has_more = fold(&mut offered, menu_state.shows_all);
     {
-        let root = root.clone();
-        use_effect_with(anchor, move |anchor| {
+        // Unfolding changes the popover's height.
+        let (root, verb) = (root.clone(), if menu_state.shows_all { menu_state.verb } else { 0 });
+        use_effect_with((anchor, menu_state.shows_all), move |(anchor, _)| {
             let frame = Rc::new(RefCell::new(None));
-            position_when_drawn(root, *anchor, frame.clone(), FRAMES_MAX);
+            position_when_drawn(root, (*anchor, verb), frame.clone(), FRAMES_MAX);
             move || drop(frame.take())
         });
     }
     {
         // Another target, step or duration changes what the selected item would inject.
-        let (dispatcher, MenuState { target, place, duration, verb }) = (app.dispatcher.clone(), *menu_state);
-        let change = offered.get(verb).map(|verb| verb.change.clone()).filter(|_| app.state.bench.preview.is_some());
-        use_effect_with((target, place, duration), move |_| {
+        let (dispatcher, MenuState { target, place, duration, verb, shows_all }) =
+            (app.dispatcher.clone(), *menu_state);
+        let change = offered.get(verb).map(|verb| verb.change.clone());
+        let change = change.filter(|_| shows_all || app.state.bench.preview.is_some());
+        use_effect_with((target, place, duration, shows_all), move |_| {
             if change.is_some() {
                 dispatcher.emit(Action::Preview(change));
             }
         });
     }
-    menu(app, &menu_state, &root, head, &offered)
+    menu(app, &menu_state, &root, head, (&offered, has_more))
+}
+
+/// Puts the common faults of a long menu first, and drops the others unless all are shown. Returns whether it dropped any.
+fn fold(verbs: &mut Vec<Verb>, shows_all: bool) -> bool {
+    if verbs.len() <= UNFOLDED_MAX {
+        return false;
+    }
+    let (common, rare): (Vec<Verb>, Vec<Verb>) = verbs.drain(..).partition(Verb::is_common);
+    let has_more = !shows_all && !rare.is_empty();
+    *verbs = common;
+    verbs.extend(rare.into_iter().filter(|_| shows_all));
+    has_more
 }
 
 /// The header and the menu items for the selected target.
@@ -100,15 +121,20 @@ fn for_targets(app: &AppContext, menu_state: &UseStateHandle<MenuState>, targets
             menu_state.set(changed);
         })
     };
+    let count = targets.len();
+    let which = {
+        let choose = &words::BREAK_WHAT;
+        say!("{choose}: there are {count} here", "{choose:#}（此处共 {count} 个）")
+    };
     let head = html! {
         <>
-            if targets.len() > 1 {
-                { select("choice", &translate(&words::BREAK_WHAT), chosen, targets.iter().map(|t| translate(&name_of(t))).collect(),
+            if count > 1 {
+                { select("choice target", &translate(&which), chosen, targets.iter().map(|t| translate(&name_of(t))).collect(),
                     pick(|menu_state, index| *menu_state = MenuState { target: index, ..MenuState::default() })) }
             }
             if let Target::Node { node, .. } = target {
                 { node_state(app, node) }
-            } else if targets.len() == 1 {
+            } else if count == 1 {
                 <h2>{ translate(&name_of(&target)) }</h2>
             }
             if points.len() > 1 {
@@ -207,10 +233,17 @@ fn with_node_moved(sweep: &Sweep, node: NodeId) -> Sweep {
 }
 
 /// The menu items, and the preview of the focused one.
-fn menu(app: &AppContext, menu_state: &UseStateHandle<MenuState>, root: &NodeRef, head: Html, verbs: &[Verb]) -> Html {
-    let current = menu_state.verb.min(verbs.len().saturating_sub(1));
+fn menu(
+    app: &AppContext,
+    menu_state: &UseStateHandle<MenuState>,
+    root: &NodeRef,
+    head: Html,
+    (verbs, has_more): (&[Verb], bool),
+) -> Html {
+    let count = verbs.len() + usize::from(has_more);
+    let current = menu_state.verb.min(count.saturating_sub(1));
     let onkeydown = {
-        let (root, dispatcher, count) = (root.clone(), app.dispatcher.clone(), verbs.len());
+        let (root, dispatcher) = (root.clone(), app.dispatcher.clone());
         Callback::from(move |event: KeyboardEvent| {
             let in_choice = environment::is_typing(event.target());
             let next = match event.key().as_str() {
@@ -233,25 +266,31 @@ fn menu(app: &AppContext, menu_state: &UseStateHandle<MenuState>, root: &NodeRef
             }
         })
     };
-    let items = verbs.iter().enumerate().map(|(index, verb)| {
-        let change = verb.change.clone();
-        let apply = app.dispatcher.on(move |_: MouseEvent| Action::Inject(change.clone()));
-        let onclick = Callback::from(move |event| {
-            apply.emit(event);
-            environment::focus(FLOW_ID);
-        });
-        let show = {
-            let (dispatcher, change, menu_state) = (app.dispatcher.clone(), verb.change.clone(), menu_state.clone());
-            move || {
-                menu_state.set(MenuState { verb: index, ..*menu_state });
-                dispatcher.emit(Action::Preview(Some(change.clone())));
+    // The item after the last fault is "More faults".
+    let items = (0..count).map(|index| {
+        let verb = verbs.get(index);
+        let change = verb.map(|verb| verb.change.clone());
+        let onclick = {
+            let (dispatcher, change, menu_state) = (app.dispatcher.clone(), change.clone(), menu_state.clone());
+            move |_: MouseEvent| match change.clone() {
+                Some(change) => {
+                    dispatcher.emit(Action::Inject(change));
+                    environment::focus(FLOW_ID);
+                }
+                None => menu_state.set(MenuState { verb: index, shows_all: true, ..*menu_state }),
             }
         };
-        let (onfocus, onpointerenter) = (show.clone(), show);
+        let (dispatcher, menu_state, root) = (app.dispatcher.clone(), menu_state.clone(), root.clone());
+        let onfocus = move |_: FocusEvent| {
+            menu_state.set(MenuState { verb: index, ..*menu_state });
+            dispatcher.emit(Action::Preview(change.clone()));
+        };
+        // The focus follows the pointer, so that Enter applies the item that is previewed.
+        let onpointerenter = move |_: PointerEvent| root.cast().iter().for_each(|root| focus_item(root, index));
         html! {
-            <button role="menuitem" key={index} tabindex={if index == current { "0" } else { "-1" }} {onclick}
-                onfocus={move |_: FocusEvent| onfocus()} onpointerenter={move |_: PointerEvent| onpointerenter()}>
-                { app.text(&verb.name) }
+            <button role="menuitem" key={index} tabindex={if index == current { "0" } else { "-1" }}
+                {onclick} {onfocus} {onpointerenter}>
+                { app.text(verb.map_or(&words::MORE_FAULTS, |verb| &verb.name)) }
             </button>
         }
     });
@@ -268,10 +307,14 @@ fn menu(app: &AppContext, menu_state: &UseStateHandle<MenuState>, root: &NodeRef
     }
 }
 
-/// The verdicts that the previewed fault would change.
+/// The previewed fault and, unless that would solve a puzzle for the reader, the verdicts that it would change.
 fn preview_summary(app: &AppContext) -> Html {
     let player = &app.state.bench;
     let Some(preview) = &player.preview else { return Html::default() };
+    let what = html! { <p class="foreseen what">{ app.text(&preview.what) }</p> };
+    if app.state.frame.is_puzzle {
+        return what;
+    }
     let changes = verdict::changes(&player.run, &preview.run);
     let line = |(before, after): &(&PropertyVerdict, &PropertyVerdict)| {
         let (title, was, is) = (&after.property.title, verdict::word(before), verdict::word(after));
@@ -284,7 +327,7 @@ fn preview_summary(app: &AppContext) -> Html {
     };
     html! {
         <>
-            <p class="foreseen what">{ app.text(&preview.what) }</p>
+            { what }
             { for changes.iter().map(line) }
             if let Some(nothing) = nothing { <p class="muted">{ app.text(&nothing) }</p> }
         </>
@@ -294,19 +337,24 @@ fn preview_summary(app: &AppContext) -> Html {
 /// How many frames a popover opened by keyboard waits for the flow to draw the selection.
 const FRAMES_MAX: u32 = 12;
 
-/// Positions and focuses the popover once the flow has drawn its anchor.
-fn position_when_drawn(root: NodeRef, anchor: Anchor, frame: Rc<RefCell<Option<AnimationFrame>>>, frames_left: u32) {
+/// Positions the popover and focuses an item once the flow has drawn its anchor.
+fn position_when_drawn(
+    root: NodeRef,
+    (anchor, item): (Anchor, usize),
+    frame: Rc<RefCell<Option<AnimationFrame>>>,
+    frames_left: u32,
+) {
     let next = frame.clone();
     let request = request_animation_frame(move |_| {
         let by_keyboard = anchor.width == 0.0 && anchor.height == 0.0;
         let drawn = if by_keyboard { selection_anchor() } else { Some(anchor) };
         match (drawn, root.cast::<HtmlElement>()) {
             (None, _) if frames_left > 0 && Rc::strong_count(&next) > 1 => {
-                position_when_drawn(root, anchor, next, frames_left - 1);
+                position_when_drawn(root, (anchor, item), next, frames_left - 1);
             }
             (drawn, Some(root)) => {
                 position_next_to(&root, &drawn.unwrap_or(anchor));
-                focus_item(&root, 0);
+                focus_item(&root, item);
             }
             (_, None) => {}
         }

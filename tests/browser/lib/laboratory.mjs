@@ -38,12 +38,13 @@ export async function press(page, ...keys) {
 /** The names of the verbs in the open popover. */
 export const verbs = (page) => page.locator("[role=menuitem]").allInnerTexts();
 
-/** Opens the popover on what is selected and applies the first verb whose name matches. */
+/** Opens the popover on what is selected and applies the first verb whose name matches, if need be under "More faults". */
 export async function apply(page, name) {
   await page.locator("#flow").focus();
   await page.keyboard.press("Enter");
   await page.locator(".popover").waitFor();
   const item = page.locator("[role=menuitem]", { hasText: name }).first();
+  if ((await item.count()) === 0) await page.locator("[role=menuitem]").last().click();
   assert.ok((await item.count()) > 0, `no verb ${name} among ${await verbs(page)}`);
   await item.click();
   await page.locator(".popover").waitFor({ state: "detached" });

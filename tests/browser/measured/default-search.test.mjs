@@ -8,7 +8,7 @@ import { exampleLink } from "../lib/program.mjs";
 import { concluded, visiting } from "../lib/search.mjs";
 
 // Each uses its whole budget. The consensus protocols have the most expensive steps.
-const scenarios = ["raft", "multi-paxos-slow-clock", "partitioned-register-slow-clock", "redis-lock-flush-all"];
+const scenarios = ["redis-lock-flush-all", "raft", "multi-paxos-slow-clock", "partitioned-register-slow-clock"];
 // Correct programs, whose searches include the model checker.
 const programs = [
   "cache.py?set-nx=on",

@@ -8,9 +8,9 @@ import { faultline } from "../lib/command.mjs";
 import { payments, project } from "../lib/package.mjs";
 
 const searches = [
+  ["explore", "database-isolation-lost-update?faults=none", "--keep-going"],
   ["explore", "1/own?send-key=on"],
   ["explore", "1/raft"],
-  ["explore", "database-isolation-lost-update?faults=none", "--keep-going"],
   ["explore", "1/2pc?participants=2", "--faults", "crash=1,restart=1,drop=1"],
   ["model", "two-phase", "--set", "rms=8", "--threads", "1"],
 ];

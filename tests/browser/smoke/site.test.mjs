@@ -6,6 +6,7 @@ import { after, before, test } from "node:test";
 import { launch, open, started } from "../lib/browser.mjs";
 import { faultline } from "../lib/command.mjs";
 import { follow, narration, press, question, share } from "../lib/laboratory.mjs";
+import { sample } from "../lib/sample.mjs";
 
 const site = process.env.FAULTLINE_SITE;
 const phone = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true, locale: "zh-CN" };
@@ -46,7 +47,7 @@ test("the first scenario of every protocol plays to its end", async () => {
   assert.ok(firsts.length >= 45, `only ${firsts.length} protocols`);
   await visiting(`#1/${firsts.at(-1).id}`, async (page) => {
     await started(page);
-    for (const scenario of firsts) {
+    for (const scenario of sample(firsts)) {
       await follow(page, `1/${scenario.id}`);
       await question(page).filter({ hasText: scenario.question.en }).waitFor();
       await press(page, "End");

@@ -44,6 +44,11 @@ impl Tick {
         self.fits(from, to) && (self.along - playhead).abs() > self.extent / 2.0 + PLAYHEAD_REACH_PX / zoom
     }
 
+    /// Whether it would repeat the playhead's time, which is rounded in the same way.
+    pub fn repeats(&self, playhead: Instant) -> bool {
+        self.text == instant(playhead)
+    }
+
     fn meets(&self, other: &Tick) -> bool {
         let room = (self.extent + other.extent) * 0.75 + 8.0;
         (self.along - other.along).abs() < room

@@ -92,6 +92,8 @@ pub struct Link {
     pub theme: Option<Theme>,
     /// Uses the compact layout for an iframe.
     pub embed: bool,
+    /// In an embed, the fault menu does not preview verdicts.
+    pub is_puzzle: bool,
     /// Allows playback, but not fault injection.
     pub readonly: bool,
     /// Loops the run in an embed.
@@ -118,6 +120,7 @@ impl Link {
             language: None,
             theme: None,
             embed: false,
+            is_puzzle: false,
             readonly: false,
             repeats: false,
             only: None,
@@ -147,7 +150,7 @@ impl Link {
     /// The same link without its embed options.
     #[must_use]
     pub fn unframed(self) -> Link {
-        Link { embed: false, readonly: false, repeats: false, only: None, ..self }
+        Link { embed: false, is_puzzle: false, readonly: false, repeats: false, only: None, ..self }
     }
 
     /// The link as a URL fragment, with its `#`.
@@ -202,7 +205,7 @@ impl PartialEq for Link {
             && self.language == other.language
             && self.theme == other.theme
             && (self.embed, self.readonly, self.repeats) == (other.embed, other.readonly, other.repeats)
-            && self.only == other.only
+            && (self.only, self.is_puzzle) == (other.only, other.is_puzzle)
             && self.digest == other.digest
     }
 }

@@ -215,7 +215,10 @@ fn read_option(
             link.language = Some(one_of(value, &languages)?);
         }
         "theme" => link.theme = Some(one_of(value, &[("light", Theme::Light), ("dark", Theme::Dark)])?),
-        "embed" => link.embed = one_of(value, &[("1", true), ("0", false), ("embed", true)])?,
+        "embed" => {
+            link.embed = one_of(value, &[("1", true), ("0", false), ("embed", true), ("puzzle", true)])?;
+            link.is_puzzle = value.text() == "puzzle";
+        }
         "readonly" => link.readonly = one_of(value, &[("1", true), ("0", false), ("readonly", true)])?,
         "loop" => link.repeats = one_of(value, &[("1", true), ("0", false), ("loop", true)])?,
         "only" => link.only = Some(one_of(value, &[("messages", Picture::Messages), ("panel", Picture::Panel)])?),

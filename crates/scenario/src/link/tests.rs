@@ -62,6 +62,7 @@ fn default_and_inherited_values_are_omitted() {
         ("1/errand-done?seed=1&workers=2", "1/errand-done?seed=1&workers=2"),
         ("1/errand-lost?drop=a:ask.1:w1&crash=w2@before:a:ask.1", "1/errand-lost"),
         ("1/errand?model=2", "1/errand"),
+        ("1/errand?readonly&embed=puzzle", "1/errand?embed=puzzle&readonly=1"),
         ("1/errand?embed&readonly&loop", "1/errand?embed=1&readonly=1&loop=1"),
         ("1/errand?view=faults,faults", "1/errand?view=faults"),
     ] {

@@ -66,7 +66,7 @@ impl Link {
             None => {}
         }
         if self.embed {
-            parts.push("embed=1".to_owned());
+            parts.push(if self.is_puzzle { "embed=puzzle" } else { "embed=1" }.to_owned());
         }
         if self.readonly {
             parts.push("readonly=1".to_owned());

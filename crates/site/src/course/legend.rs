@@ -30,8 +30,8 @@ const MENU: [Text; 2] = [
         "“宕机”会丢失节点内存中的数据；“断电”还会丢失已经写入、但尚未刷盘的数据。",
     ),
     Text::new(
-        "The foot of the fault menu previews whether the selected fault would change the verdict. If you tap near several arrows, its first list chooses among them.",
-        "故障菜单的底部会预览选中的故障是否改变结论。如果点到的位置附近有多个箭头，可以在菜单的第一个下拉框里选择。",
+        "If you tap near several arrows, the fault menu's first list chooses among them.",
+        "如果点到的位置附近有多个箭头，可以在故障菜单的第一个下拉框里选择。",
     ),
 ];
 

@@ -41,13 +41,13 @@ pub(super) fn files(
                 p.small.muted.scripted {
                     (edition.say(
                         "Select an arrow to delay that message, or to drop it unless it is on a connection to Redis or a database. Select a node's line \
-                         to crash or pause the node at the nearest step. A crash with a “Duration” ends in a restart, which is not counted.",
+                         to crash or pause the node at the nearest step. A crash and its restart count as one fault.",
                         "点箭头，可以延迟这条消息；除了与 Redis、数据库之间的消息，也都可以丢弃。点节点的时间线，可以让它在最近的一步宕机或停顿。\
-                         给宕机选一个“持续时间”，节点就会在这之后重启；重启不计入故障数。",
+                         宕机和随后的重启只算一个故障。",
                     ))
                 }
             }
-            fault-line src=(document.address(&start)) theme="host" {
+            fault-line src={ (document.address(&start)) "&embed=puzzle" } theme="host" {
                 a href=(document.address(&start)) { img src=(PICTURE) alt=(edition.words(&puzzle.title)); }
             }
             div.judging.scripted { (status()) }

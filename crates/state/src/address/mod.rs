@@ -264,6 +264,7 @@ fn open(state: &mut State, link: Link) {
         return seek_embed(state, &link);
     }
     state.frame.embedded = is_embed || link.embed;
+    state.frame.is_puzzle = link.is_puzzle || is_embed && state.frame.is_puzzle;
     state.frame.repeats = link.repeats || is_embed && state.frame.repeats;
     state.frame.only = link.only.or(state.frame.only.filter(|_| is_embed)).filter(|_| state.frame.embedded);
     state.frame.read_only = link.readonly || is_embed && state.frame.read_only;
@@ -358,6 +359,7 @@ fn link_of(state: &State) -> Link {
     }
     link.play = (player.range != link::Range::default()).then_some(player.range);
     link.embed = state.frame.embedded;
+    link.is_puzzle = state.frame.is_puzzle;
     link.readonly = state.frame.read_only;
     link.repeats = state.frame.repeats;
     link.only = state.frame.only;

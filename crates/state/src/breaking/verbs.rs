@@ -21,6 +21,21 @@ pub struct Verb {
     pub change: Change,
 }
 
+impl Verb {
+    /// Whether the menu lists it at once, and not under "More faults".
+    pub fn is_common(&self) -> bool {
+        let Change::Add(faults) = &self.change else { return true };
+        match faults.first() {
+            Some(Fault::Partition { one_way, .. }) => !one_way,
+            Some(Fault::Intervention { key, .. }) => *key != STALL,
+            Some(
+                Fault::PowerLoss { .. } | Fault::SlowLink { .. } | Fault::ClockJump { .. } | Fault::ClockRate { .. },
+            ) => false,
+            _ => true,
+        }
+    }
+}
+
 fn verb(name: Text, fault: Fault) -> Verb {
     Verb { name, change: Change::Add(vec![fault]) }
 }
@@ -112,16 +127,20 @@ fn of_node(
         (0..player.run.topology.nodes.len() as u8).map(NodeId).filter(|other| *other != node).collect();
     let mut verbs = removals(player, |fault| fault.node() == Some(node));
     // An outage with a duration ends in a restart.
-    let down = |outage: Fault| {
+    let down = |outage: Fault, lasting: Option<Span>| {
         let restart = lasting.map(|lasting| Fault::Restart { node, place: InjectionPoint::At(at + lasting) });
         Change::Add([outage].into_iter().chain(restart).collect())
     };
     if is_down {
         verbs.insert(0, verb(Text::new("Restart", "重启"), Fault::Restart { node, place: InjectionPoint::At(at) }));
     } else {
-        verbs.push(Verb { name: Text::new("Crash", "宕机"), change: down(Fault::Crash { node, place: point }) });
+        let crash = |name, lasting| Verb { name, change: down(Fault::Crash { node, place: point }, lasting) };
+        verbs.push(crash(Text::new("Crash", "宕机"), lasting));
+        if lasting.is_none() {
+            verbs.push(crash(Text::new("Crash and restart", "宕机后重启"), Some(durations(player)[DURATIONS - 2])));
+        }
         let power_loss = Fault::PowerLoss { node, place: point, kept: 0 };
-        verbs.push(Verb { name: Text::new("Power loss", "断电"), change: down(power_loss) });
+        verbs.push(Verb { name: Text::new("Power loss", "断电"), change: down(power_loss, lasting) });
         // An endless pause would be a crash, so use the longest duration instead.
         let paused = lasting.unwrap_or(durations(player)[DURATIONS - 1]);
         verbs.push(verb(Text::new("Pause", "停顿（如 GC）"), Fault::Pause { node, place: point, lasting: paused }));

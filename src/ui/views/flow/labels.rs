@@ -163,7 +163,9 @@ pub fn show(
             &mut budget,
             |text, label: &Label| svg::label(text, label),
         );
-        let inside = |tick: &&Tick| tick.is_visible((view.ticks_from, to), view.playhead, geometry.zoom);
+        let now = flow.run.trace.event(view.at).at;
+        let inside =
+            |tick: &&Tick| tick.is_visible((view.ticks_from, to), view.playhead, geometry.zoom) && !tick.repeats(now);
         let displayed = by_address(ruler.iter().filter(inside));
         ticks.show(*page, &displayed, (geometry, along), &mut budget, |text, tick: &Tick| {
             svg::tick(text, geometry, tick)
