@@ -59,13 +59,17 @@ pub(super) fn link_of_file(argument: &str) -> Result<Option<String>, Failure> {
         return Ok(None);
     }
     let text = input::read(file).map_err(Failure::Input)?;
-    let program = program::compile(&text).map_err(|first| {
-        let diagnostic = |Error { at, message, .. }| {
-            format!("{file}:{}:{}: {message}\n{}", at.line, at.column, underlined(&text, at))
-        };
-        Failure::Input(program::all_errors(&text, *first).into_iter().map(diagnostic).collect::<Vec<_>>().join("\n"))
-    })?;
-    Ok(program.source().map(|source| format!("{PATH}?{query}&{CODE}={}", source.encoded())))
+    let diagnostic =
+        |Error { at, message, .. }| format!("{file}:{}:{}: {message}\n{}", at.line, at.column, underlined(&text, at));
+    let code = code_of(&text)
+        .map_err(|errors| Failure::Input(errors.into_iter().map(diagnostic).collect::<Vec<_>>().join("\n")))?;
+    Ok(Some(format!("{PATH}?{query}&{CODE}={code}")))
+}
+
+/// A program as the `code` of a link, or all of its errors.
+pub(super) fn code_of(source: &str) -> Result<&'static str, Vec<Error>> {
+    let compiled = program::compile(source).map_err(|first| program::all_errors(source, *first))?;
+    Ok(compiled.source().map_or("", |source| source.encoded()))
 }
 
 /// A line of the source, and below it the range, unless that is the whole line.

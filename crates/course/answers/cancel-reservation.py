@@ -55,3 +55,17 @@ class Inventory(Node):
 
     def available(self):
         return self.stock - sum(self.held.values())
+
+# Expected: stock-is-right
+# Holds more than is available.
+class Inventory(Node):
+    stock = durable(0)
+    held = durable({})
+    def reserve(self, order, count):
+        if order not in self.held:
+            self.held[order] = count if self.available() > 0 else 0
+        return self.held[order] > 0
+    def cancel(self, order):
+        self.held[order] = 0
+    def available(self):
+        return self.stock - sum(self.held.values())

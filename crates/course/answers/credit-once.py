@@ -24,3 +24,12 @@ class Consumer(Node):
         with db.transaction() as tx:
             if tx.insert("inbox", amount, amount, if_absent=True):
                 tx.add("accounts", 1, amount)
+
+# Expected: all-acknowledged
+# A duplicate fails on the primary key, and is redelivered forever.
+class Consumer(Node):
+    def consume(self, message):
+        id, amount = message
+        with db.transaction() as tx:
+            tx.insert("inbox", id, amount)
+            tx.add("accounts", 1, amount)

@@ -1,5 +1,17 @@
 # Expected: pass
-# Keeps the events on its own disk.
+# Keeps the events in one hash, and repairs the score until it agrees with them.
+class Consumer(Node):
+    def consume(self, message):
+        player = message[1]
+        redis.hset("events", message[0], message)
+        while True:
+            total = sum(points for id, own, points in redis.hgetall("events").values() if own == player)
+            if redis.zscore("board", player) == total:
+                return
+            redis.zadd("board", player, total)
+
+# Expected: scores-converge
+# Keeps the events on its own disk, where the other consumer cannot see them.
 class Consumer(Node):
     events = durable(set())
 
@@ -14,3 +26,11 @@ class Consumer(Node):
         id, player, points = message
         if redis.set(f"seen:{id}", 1, nx=True):
             redis.zadd("board", player, redis.incr(f"total:{player}", points))
+
+# Expected: scores-converge
+# Writes a total that may be out of date.
+class Consumer(Node):
+    def consume(self, message):
+        id, player, points = message
+        redis.hset(f"events:{player}", id, points)
+        redis.zadd("board", player, sum(redis.hgetall(f"events:{player}").values()))

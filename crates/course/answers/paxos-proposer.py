@@ -71,3 +71,37 @@ class Proposer(Node):
         if sum(acceptors.accept(ballot, value, need=1).values()) < 1:
             raise Failed("no majority")
         return value
+
+# Expected: decided-is-chosen
+# Returns after one acceptance.
+class Proposer(Node):
+    rounds = durable(0)
+    def propose(self, value):
+        self.rounds += 1
+        ballot = 2 * self.rounds + self.number
+        promises = [pair for is_ok, pair in acceptors.prepare(ballot, need=2).values() if is_ok]
+        if len(promises) < 2:
+            raise Failed("no majority")
+        accepted = [pair for pair in promises if pair]
+        if accepted:
+            value = max(accepted)[1]
+        if not any(acceptors.accept(ballot, value, need=2).values()):
+            raise Failed("no majority")
+        return value
+
+# Expected: agreement
+# Goes on after one promise.
+class Proposer(Node):
+    rounds = durable(0)
+    def propose(self, value):
+        self.rounds += 1
+        ballot = 2 * self.rounds + self.number
+        promises = [pair for is_ok, pair in acceptors.prepare(ballot, need=2).values() if is_ok]
+        if not promises:
+            raise Failed("no majority")
+        accepted = [pair for pair in promises if pair]
+        if accepted:
+            value = max(accepted)[1]
+        if sum(acceptors.accept(ballot, value, need=2).values()) < 2:
+            raise Failed("no majority")
+        return value

@@ -36,3 +36,17 @@ class Server(Node):
             return False
         db.put("orders", order, count)
         return True
+
+# Expected: stock-is-conserved
+# Refuses only when no book at all is left.
+class Server(Node):
+    def buy(self, order, count):
+        with db.transaction() as tx:
+            left = tx.get("stock", "book", for_update=True)
+            if tx.get("orders", order) is not None:
+                return True
+            if left == 0:
+                return False
+            tx.update("stock", "book", left - count)
+            tx.insert("orders", order, count)
+        return True

@@ -3,12 +3,12 @@
 use super::find::{Design, Expected, Program};
 use crate::default_search::{Searched, request};
 use crate::explore::Options;
-use crate::program::underlined;
+use crate::program::{code_of, underlined};
 use crate::{BAD_INPUT, FINE, Failure, INCOMPLETE, UNEXPECTED, open};
 use faultline_lang::limits::SOURCE_BYTES;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::program::{self, CODE, Error, NO_ERRORS, PATH, marks};
+use faultline_scenario::program::{CODE, Error, NO_ERRORS, PATH, marks};
 use faultline_search::verdicts::Row;
 use faultline_search::{Verdict, Verdicts};
 use serde_json::{Value, json};
@@ -107,10 +107,7 @@ impl Program {
             let message = format!("{}:{line}:{column}: {message}\n{}", self.file, underlined(&self.source, at));
             Annotation { is_error: true, line, message }
         };
-        let code = |source: &str| match program::compile(source) {
-            Ok(compiled) => Ok(compiled.source().map_or("", |source| source.encoded())),
-            Err(first) => Err(program::all_errors(source, *first).into_iter().map(located).collect::<Vec<_>>()),
-        };
+        let code = |source: &str| code_of(source).map_err(|all| all.into_iter().map(located).collect::<Vec<_>>());
         let padding = if self.fence + self.source.len() <= SOURCE_BYTES { self.fence } else { 0 };
         let (alone, padded) = (code(&self.source)?, code(&("\n".repeat(padding) + &self.source))?);
         let link = Link::read(&format!("{PATH}?{}&{CODE}={padded}", self.query), catalogue).map_err(|error| {

@@ -13,6 +13,7 @@ use faultline_course::{Listed, OWN, TRACKS, numbered};
 use faultline_index::front::COURSE_FOLDER;
 use faultline_text::{Text, say};
 use maud::{Markup, html};
+use std::sync::LazyLock;
 
 /// The link to the syllabus.
 const SYLLABUS: (&str, &Text) = (COURSE_FOLDER, &Text::new("All exercises", "全部练习"));
@@ -85,7 +86,9 @@ pub(crate) fn files(shell: &Shell, base: Option<&str>) -> Result<Vec<(String, St
 
 /// Links from a chapter to the exercises that practise it.
 pub(crate) fn exercises_of(chapter: &str, document: &Document) -> Markup {
-    let own = numbered().filter(|(_, listed)| listed.exercise().chapter.as_deref() == Some(chapter));
+    static CHAPTERS: LazyLock<Vec<Option<String>>> =
+        LazyLock::new(|| numbered().map(|(_, listed)| listed.exercise().chapter).collect());
+    let own = numbered().filter(|(number, _)| CHAPTERS[number - 1].as_deref() == Some(chapter));
     let label = document.edition.say("Solve the exercise", "去做练习");
     html! { @for lesson in own.map(Lesson::of_exercise) { (lesson.link(document, &label, false)) } }
 }
