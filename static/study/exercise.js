@@ -38,7 +38,7 @@ async function fragmentOf(shared) {
 function showTask({ allowed, clock, given, solution, explanation }) {
   const names = allowed.map((name) => `\`${name}\``).join(say(", ", "、"));
   const rules = [
-    names ? say(`Of the given code, you may use only ${names}.`, `给定的代码中，你只能使用 ${names}。`) : say("Your class calls no other node.", "你的类不需要调用其他节点。"),
+    names ? say(`Of the given code, you may use only ${names}.`, `题目提供的对象中，你的答案只能使用 ${names}。`) : say("Your class calls no other node.", "你的类不需要调用其他节点。"),
     clock ? "" : say(" You cannot read the clock with `now()`.", "不能用 `now()` 读取时钟。"),
   ];
   find("#allowed").append(...withCode(rules.join("")));

@@ -52,10 +52,10 @@ test("the fault menu highlights one item, previews its verdicts, and unfolds the
   await press(page, "Enter");
   const item = (name) => page.getByRole("menuitem", { name, exact: true });
   await item("Crash").and(page.locator(":focus")).waitFor();
-  await item("Pause").hover();
+  await page.getByRole("menuitem", { name: /^Pause/ }).hover();
   await page.locator(".popover .said", { hasText: /^Pause.*(→|same)/ }).waitFor();
   const highlighted = (items) => items.filter((it) => getComputedStyle(it).backgroundColor !== "rgba(0, 0, 0, 0)").map((it) => it.innerText);
-  assert.deepEqual(await page.getByRole("menuitem").evaluateAll(highlighted), ["Pause"]);
+  assert.match((await page.getByRole("menuitem").evaluateAll(highlighted)).join(), /^Pause for [^,]+$/);
   assert.equal(await item("Power loss").count(), 0);
   await page.mouse.move(0, 0);
   await page.keyboard.press("End");

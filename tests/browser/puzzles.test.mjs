@@ -3,6 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { phone, studying } from "./lib/course.mjs";
+import { idle } from "./lib/wait.mjs";
 
 /** Taps the last arrow or call with this label, and gives the run's frame with the open menu. */
 async function tapLabel(page, label) {
@@ -43,6 +44,16 @@ test("the given solution solves a puzzle, but not for the reader", async () => {
   }, phone);
 });
 
+test("the ruler does not repeat the playhead's time", async () => {
+  await studying("course/charge-twice/", async (page) => {
+    await page.locator("#give-up").click();
+    const run = page.frameLocator("fault-line iframe");
+    await run.locator("#flow svg text", { hasText: "Line 30 is false" }).waitFor();
+    await idle(page.frames()[1]);
+    assert.equal(await run.locator("#flow svg text").getByText("3 s", { exact: true }).count(), 1);
+  });
+});
+
 test("the fault menu describes a fault without giving its verdict away, and a crash without a restart gets advice", async () => {
   await studying("course/charge-twice/", async (page) => {
     const run = await tapLabel(page, /^charge$/);
@@ -61,11 +72,25 @@ test("the fault menu describes a fault without giving its verdict away, and a cr
 test("on the narrowest phone, the menu's common faults and then every card are in view", async () => {
   await studying("course/credit-twice/", async (page) => {
     const run = await tapLabel(page, /^put$/);
-    const items = ["Crash", "Crash and restart", "Pause", "Isolate (partition)", "More faults…"];
+    const items = ["Crash", "Crash, restart after 1 s", "Pause for 10 s", "Isolate (partition)", "More faults…"];
     assert.deepEqual(await run.getByRole("menuitem").allInnerTexts(), items);
-    await run.getByRole("menuitem", { name: "Crash and restart" }).tap();
+    await run.getByRole("menuitem", { name: "Crash, restart" }).tap();
     await run.locator("#restore").waitFor();
     const overflow = (parts) => parts.filter((part) => part.getBoundingClientRect().right > innerWidth).length;
     assert.equal(await run.locator("#flow, #flow .head, .embed-tools > *").evaluateAll(overflow), 0);
   }, { ...phone, viewport: { width: 320, height: 640 } });
+});
+
+test("a tap on an idle stretch of a lifeline injects the fault before the node's next event", async () => {
+  await studying("course/lose-quorum-write/", async (page) => {
+    const run = page.frameLocator("fault-line iframe");
+    await page.locator("fault-line iframe:not([inert])").scrollIntoViewIfNeeded();
+    for (const lane of [1, 2]) {
+      const card = await run.locator("#flow .head").nth(lane).boundingBox();
+      const gap = await run.locator("#flow svg text", { hasText: /^\+(30|29) s$/ }).boundingBox();
+      await page.touchscreen.tap(card.x + card.width / 2, gap.y + gap.height);
+      await run.getByRole("menuitem", { name: "Crash, restart" }).tap();
+      await headline(page, lane === 1 ? "With 1 fault" : "Solved with 2 faults").waitFor();
+    }
+  }, phone);
 });

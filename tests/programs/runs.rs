@@ -56,6 +56,18 @@ fn a_violation_names_its_line_and_the_fields_that_it_read() {
 }
 
 #[test]
+fn a_violation_names_the_propertys_line_and_not_a_helpers_unless_that_asserts() {
+    for (helper, line) in [("return [a.count]", 8), ("assert a.count, 'none'", 5)] {
+        let source = format!(
+            "class A(Node):\n  count = 0\na = A()\ndef counts():\n  {helper}\n@always\ndef positive():\n  return counts() == [1]"
+        );
+        let run = run_of(&source, "");
+        let Verdict::Violated { why, .. } = &run.verdicts[0].verdict else { panic!("a violation") };
+        assert!(why.en.starts_with(&format!("line {line} is false")), "{why}");
+    }
+}
+
+#[test]
 fn an_error_stops_its_node_on_the_programs_own_line() {
     for (body, expected) in [
         ("while True: pass", "a stops on line 3: This ran 100,000 steps"),

@@ -3,6 +3,7 @@
 use crate::Exercise;
 use faultline_check::{PropertyKind, Verdict as RunVerdict};
 use faultline_lang::{Error, Interface, Location};
+use faultline_scenario::assumed::in_force;
 use faultline_scenario::assumptions::statement;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
@@ -24,12 +25,16 @@ const LATER_WORK_MAX: u64 = 100_000;
 const HEADLINE_PERCENT: u8 = 3;
 const SLICE_STEPS: u32 = 5_000;
 
-const LEGEND: Text = Text::new(
-    "“Verified” is a proof: the model checker has tried every interleaving, with all those faults unless it names fewer. \
-     “No violation in … runs” means that the faults were injected into that many timed runs, which is not a proof.",
-    "“已验证”是证明：模型检查穷举了所有执行顺序；除非另有注明，其中包含上述全部故障。\
-     “运行若干次”是指在这么多次模拟运行中注入了上述故障，都没有违反性质，但这不是证明。",
+const VERIFIED: Text = Text::new(
+    "“Verified” is a proof: the model checker has tried every order of events.",
+    "“已验证”是证明：模型检查穷举了事件的所有执行顺序。",
 );
+const SAMPLED: Text = Text::new(
+    "“No violation in … runs” is not a proof: those runs inject the faults at many points, but not at every one.",
+    "“运行若干次，未发现反例”不是证明：这些运行在许多时机注入了故障，但没有穷举。",
+);
+const LATER_WORKLOADS: Text =
+    Text::new("From workload 2 on, each run has only one fault.", "从工作负载 2 起，每次运行只注入一个故障。");
 
 pub struct Grader {
     exercise: Exercise,
@@ -132,7 +137,9 @@ impl Grader {
                     Err(grade) => return Err(grade),
                 }
             }
-            undecided.map_or(Ok(Grade::Passed { coverage, scope: programs[0].scope()?, cost }), Err)
+            let scope = programs[0].scope(&coverage)?;
+            let coverage = coverage.into_iter().map(|row| row.detail).collect();
+            undecided.map_or(Ok(Grade::Passed { coverage, scope, cost }), Err)
         });
         passed.unwrap_or_else(|grade| grade)
     }
@@ -230,17 +237,16 @@ impl<'a> Program<'a> {
         Grade::Undecided { workload: self.workload, why, link: format!("{PATH}?{CODE}={}", self.code) }
     }
 
-    /// For the first workload.
-    fn scope(&self) -> Result<Vec<Text>, Grade> {
-        let assumed = statement(&self.link("")?.scenario);
-        let later = match self.exercise.workloads.len() {
-            1 => Text::NONE,
-            _ => Text::new(
-                " The timed runs of the other workloads have one fault each.",
-                "其余工作负载的每次模拟运行只注入一个故障。",
-            ),
-        };
-        Ok(vec![say!("{assumed}{later}", "{assumed:#}{later:#}"), LEGEND])
+    /// The assumptions of the first workload, and the meaning of the words that `coverage` uses.
+    fn scope(&self, coverage: &[Row]) -> Result<Vec<Text>, Grade> {
+        let scenario = self.link("")?.scenario;
+        let has_pairs = in_force(&scenario, &scenario.protocol.topology(&scenario.values)).faults > 1;
+        let is_sampled = |row: &Row| row.verdict != Verdict::Verified;
+        let mut scope = vec![statement(&scenario)];
+        scope.extend((has_pairs && coverage.iter().skip(1).any(is_sampled)).then_some(LATER_WORKLOADS));
+        scope.extend(coverage.iter().any(|row| row.verified_faults.is_some()).then_some(VERIFIED));
+        scope.extend(coverage.iter().any(is_sampled).then_some(SAMPLED));
+        Ok(scope)
     }
 
     /// The cost of the first, which exists.
@@ -292,7 +298,7 @@ impl<'a> Program<'a> {
     }
 
     /// The first workload gets all the faults that the exercise assumes, and the others at most one.
-    fn search(&self, report: &mut dyn FnMut(usize, u8)) -> Result<Text, Grade> {
+    fn search(&self, report: &mut dyn FnMut(usize, u8)) -> Result<Row, Grade> {
         let (request, is_first) = (Request::of(&self.link("")?), self.workload == 1);
         let proof = self.exercise.proof.filter(|_| is_first);
         let mut options = Options { looks_beyond: false, ..Options::of(&request) };
@@ -329,8 +335,8 @@ impl<'a> Program<'a> {
         self.coverage(&verdicts, proof)
     }
 
-    /// What a search without a counterexample has shown, if that is enough for a pass.
-    fn coverage(&self, verdicts: &Verdicts, proof: Option<u8>) -> Result<Text, Grade> {
+    /// The weakest result of a search without a counterexample, if that is enough for a pass.
+    fn coverage(&self, verdicts: &Verdicts, proof: Option<u8>) -> Result<Row, Grade> {
         let is_open =
             |row: &&Row| !row.is_complete || !matches!(row.verdict, Verdict::Verified | Verdict::NoViolationFound);
         if let Some(row) = verdicts.rows.iter().find(is_open) {
@@ -346,7 +352,7 @@ impl<'a> Program<'a> {
         let checked =
             verdicts.rows.iter().filter(|row| row.verdict != Verdict::Verified || row.verified_faults.is_some());
         match checked.min_by_key(|row| row.verified_faults) {
-            Some(weakest) if weakest.verified_faults >= proof => Ok(weakest.detail.clone()),
+            Some(weakest) if weakest.verified_faults >= proof => Ok(weakest.clone()),
             _ => Err(self.undecided(say!(
                 "the model checker could not finish its proof; look for a value that grows with every retry, or for needless concurrency",
                 "模型检查未能完成证明；请检查是否有随每次重试增长的值，或者不必要的并发"

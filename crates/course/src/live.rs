@@ -182,6 +182,7 @@ fn grade(file: &str, answer: &str, language: Language, report: &mut dyn FnMut(Re
             graded.details = vec![faults, say!("Result: {why}.", "结果：{why:#}。")];
             let counterexample = Counterexample::of(failure, &run, &exercise, language);
             graded.details.extend(counterexample.cited_line(failure, &run));
+            graded.details.push(constants(&exercise, failure.workload));
             if run.scenario.faults.iter().filter(|fault| matches!(fault, Fault::Delay { .. })).count() > 1 {
                 graded.details.push(REORDERING);
             }
@@ -203,11 +204,23 @@ fn grade(file: &str, answer: &str, language: Language, report: &mut dyn FnMut(Re
     Ok(Outcome::Graded(graded))
 }
 
+/// A workload's code, which has the inputs and often the expected results.
+fn constants(exercise: &Exercise, workload: usize) -> Text {
+    let lines = exercise.workloads[workload - 1].lines().map(str::trim).filter(|line| !line.is_empty());
+    let code = lines.map(|line| format!("`{line}`")).collect::<Vec<_>>().join(" ");
+    say!("Workload {workload} is {code}", "工作负载 {workload} 是 {code}")
+}
+
 impl Counterexample {
     /// The line that the failure names, which says what was expected, and where to find it.
     fn cited_line(&self, failure: &Failure, run: &Run) -> Option<Text> {
         let line = marks::cited_line(&failure.why)?;
-        let code = run.scenario.protocol.source()?.text().lines().nth(line.checked_sub(1)?)?.trim();
+        let lines: Vec<&str> = run.scenario.protocol.source()?.text().lines().take(line).map(str::trim).collect();
+        let code = match lines[..] {
+            // The condition is on the line before.
+            [.., condition, last @ "return False"] => format!("{condition} {last}"),
+            _ => (*lines.get(line.checked_sub(1)?)?).to_owned(),
+        };
         Some(match line < self.given_line {
             true => say!("Line {line} is in your answer: `{code}`", "第 {line} 行在你的答案里：`{code}`"),
             false => say!("Line {line} is in the given code: `{code}`", "第 {line} 行在题目给定的代码里：`{code}`"),

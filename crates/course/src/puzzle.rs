@@ -69,8 +69,8 @@ fn restart_advice(run: &Run) -> Option<Text> {
     let nodes = run.scene(run.len().checked_sub(1)?).nodes;
     let node = run.topology.display_name(NodeId(nodes.iter().position(|node| node.status == Status::Down)? as u8));
     Some(say!(
-        "{node} stays down. To bring it back, undo the crash and choose “Crash and restart”.",
-        "{node:#}一直没有重启。要让它重启，请撤销这次宕机，改选“宕机后重启”。"
+        "{node} stays down. To bring it back, undo the crash and choose the one with a restart.",
+        "{node:#}一直没有重启。要让它重启，请撤销这次宕机，改选带重启的那一项。"
     ))
 }
 

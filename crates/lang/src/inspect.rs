@@ -64,7 +64,7 @@ impl Queries {
     pub fn inspect<'a, 's>(&'a self, snapshot: &'a dyn Fn(u8) -> Snapshot<'s>) -> Inspector<'a, 's> {
         Inspector {
             machine: self.system.machine(limits::STEPS),
-            observer: Observer::new(&self.system, snapshot, 0),
+            observer: Observer::new(&self.system, snapshot, 0..=0),
             first_function: self.first_function,
             arguments: Vec::new(),
         }

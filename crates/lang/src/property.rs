@@ -9,6 +9,7 @@ use crate::runtime::thread::Thread;
 use crate::runtime::value::Value;
 use crate::system::{Snapshot, System};
 use faultline_text::{Text, say};
+use std::ops::RangeInclusive;
 
 /// An explanation lists this many of the fields that were read last.
 const FIELDS_LISTED: usize = 4;
@@ -30,18 +31,21 @@ pub(crate) struct Observer<'a, 's> {
     /// Each field once, the latest last.
     pub read: Vec<(u8, Symbol, Value)>,
     pub first_read: Option<(u8, Symbol)>,
+    /// The last line that has run in the property itself. A helper's line is not the one that is false.
     line: u16,
+    own_lines: RangeInclusive<u16>,
     /// The time of a view. Only views can read one, and their lines do not count as reached.
     now: Option<i64>,
 }
 
 impl<'a, 's> Observer<'a, 's> {
-    pub fn new(system: &'a System, snapshot: &'a dyn Fn(u8) -> Snapshot<'s>, line: u16) -> Self {
-        Observer { system, snapshot, nodes: Vec::new(), read: Vec::new(), first_read: None, line, now: None }
+    pub fn new(system: &'a System, snapshot: &'a dyn Fn(u8) -> Snapshot<'s>, own_lines: RangeInclusive<u16>) -> Self {
+        let line = *own_lines.start();
+        Observer { system, snapshot, nodes: Vec::new(), read: Vec::new(), first_read: None, line, own_lines, now: None }
     }
 
     pub fn of_view(system: &'a System, snapshot: &'a dyn Fn(u8) -> Snapshot<'s>, now: i64) -> Self {
-        Observer { now: Some(now), ..Observer::new(system, snapshot, 0) }
+        Observer { now: Some(now), ..Observer::new(system, snapshot, 0..=0) }
     }
 }
 
@@ -87,7 +91,9 @@ impl System {
         run_steps: &mut u32,
     ) -> Result<(), Failure> {
         let property = &self.module.properties[index];
-        let mut observer = Observer::new(self, snapshot, property.at.line);
+        let mut code = self.module.functions[usize::from(property.function)].code.iter().rev();
+        let last_line = code.find_map(|it| if let Op::Line(line) = it.op { Some(line) } else { None });
+        let mut observer = Observer::new(self, snapshot, property.at.line..=last_line.unwrap_or(0));
         let (mut machine, mut thread) = (self.machine(*run_steps), Thread::default());
         let entered = machine.enter(&mut thread, property.function, None, &[]);
         let stop = machine.run(&mut thread, &mut observer, entered.err().map(Err));
@@ -103,9 +109,10 @@ impl System {
                 return Err(Failure { line: observer.line, why: Text::NONE, is_limit: false });
             }
             Stop::Returned(_) | Stop::Suspended => String::new(),
-            Stop::Uncaught(Exception::Raised(raised), _)
+            Stop::Uncaught(Exception::Raised(raised), at)
                 if matches!(heap.raised(raised), Some((ExceptionKind::AssertionError, _))) =>
             {
+                observer.line = at.line;
                 heap.shown(raised)
             }
             Stop::Uncaught(exception, at) => {
@@ -156,7 +163,9 @@ impl Host for Observer<'_, '_> {
     }
 
     fn line(&mut self, line: u16) {
-        self.line = line;
+        if self.own_lines.contains(&line) {
+            self.line = line;
+        }
         if self.now.is_none() {
             self.system.reach(line);
         }

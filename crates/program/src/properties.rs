@@ -37,7 +37,7 @@ pub fn properties(module: &Module) -> Vec<Property> {
         let title = title(&declared.name, declared.docstring.as_ref());
         let (kind, so_far, broken) = match declared.kind {
             faultline_lang::PropertyKind::Always => {
-                (PropertyKind::Always, title.clone(), say!("Violated: {title}", "不成立：{title:#}"))
+                (PropertyKind::Always, title.clone(), say!("Violated: {title}", "违反性质：{title:#}"))
             }
             faultline_lang::PropertyKind::Eventually => (
                 PropertyKind::Eventually,

@@ -110,7 +110,12 @@ pub fn stated(assumptions: &Assumptions, scenario: &Scenario, topology: &Topolog
             "假设除本次运行的故障外，最多再发生 {faults} 个故障"
         ),
     };
-    let has_actions = scenario.protocol.source().is_some() && !scenario.protocol.interventions().is_empty();
+    let has_actions = scenario.protocol.source().is_some()
+        && scenario
+            .protocol
+            .interventions()
+            .iter()
+            .any(|action| (0..topology.nodes.len() as u8).any(|node| (action.applies)(NodeId(node), topology)));
     let count = if has_actions { say!("{count}, counting actions", "{count:#}（动作也计入）") } else { count };
     let all = conditions(assumptions, topology).fold(count, |all, next| say!("{all}; {next}", "{all:#}；{next:#}"));
     let all = if source.is_empty() {

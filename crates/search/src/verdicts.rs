@@ -221,7 +221,7 @@ impl Verdicts {
                 (Verdict::Verified, Text::new("Verified under the assumptions", "在假设范围内已验证"))
             }
             (0, 0) => {
-                (Verdict::NoViolationFound, Text::new("No violation found; not exhaustive", "未发现违反（未穷尽）"))
+                (Verdict::NoViolationFound, Text::new("No violation found; not exhaustive", "未发现反例（未穷尽）"))
             }
             (0, count) => {
                 let properties = properties(count);

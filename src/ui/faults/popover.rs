@@ -101,7 +101,15 @@ fn for_targets(app: &AppContext, menu_state: &UseStateHandle<MenuState>, targets
     let target = targets[chosen.min(targets.len() - 1)];
     let words = Words::new(player.run.scenario.protocol, &player.run.topology);
     let name_of = |target: &Target| match target {
-        Target::Message(message) => words.message(&player.run.trace.message(*message).name),
+        Target::Message(message) => {
+            let name = words.message(&player.run.trace.message(*message).name);
+            // An arrow's label may differ from its message's name, such as UPDATE for `add`.
+            let label = player.run.story().arrows.get(*message as usize).map(|arrow| &arrow.label.short);
+            match label.filter(|label| !name.en.contains(&*label.en)) {
+                Some(label) => say!("{name} ({label})", "{name:#}（{label:#}）"),
+                None => name,
+            }
+        }
         Target::Node { node, .. } => player.run.topology.display_name(*node),
     };
     let points = match target {

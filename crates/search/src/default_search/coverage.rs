@@ -108,7 +108,7 @@ impl Search {
 impl PropertyResult {
     fn words(self) -> Text {
         match self {
-            PropertyResult::NoViolationFound => Text::new("no violation found", "未发现违反"),
+            PropertyResult::NoViolationFound => Text::new("no violation found", "未发现反例"),
             PropertyResult::Stopped => {
                 Text::new("inconclusive: the search stopped at a counterexample", "未判定：搜索在找到反例后停止")
             }

@@ -103,10 +103,13 @@ impl Search {
         match proof {
             Some((faults, states)) if faults == most => {
                 let (states, number) = (counted(states, "state"), grouped(states));
-                say!("no violation with the chosen faults: all {states}", "所选故障下未发现违反：共 {number} 个状态")
+                say!("no violation with the chosen faults: all {states}", "所选故障下未发现反例：共 {number} 个状态")
             }
             Some((0, _)) => {
-                say!("verified without faults; no violation in {runs}", "无故障时已验证；{number}，未发现违反")
+                say!(
+                    "verified without faults; no violation in {runs} with faults",
+                    "无故障时已验证；注入故障后{number}，未发现反例"
+                )
             }
             Some((faults, _)) => {
                 let verified = counted(faults.into(), "fault");
@@ -114,12 +117,12 @@ impl Search {
                 match tried > faults {
                     true => say!(
                         "verified with up to {verified}; no violation in {runs} with up to {tried}",
-                        "不超过 {faults} 个故障时已验证；不超过 {tried} 个故障时{number}，未发现违反"
+                        "不超过 {faults} 个故障时已验证；不超过 {tried} 个故障时{number}，未发现反例"
                     ),
                     false => say!("verified with up to {verified}", "不超过 {faults} 个故障时已验证"),
                 }
             }
-            None => say!("no violation in {runs}", "{number}，未发现违反"),
+            None => say!("no violation in {runs}", "{number}，未发现反例"),
         }
     }
 

@@ -23,7 +23,7 @@ impl Progress {
                 }
                 None => Row::no_violation(
                     property,
-                    say!("no violation in {runs}", "运行 {number} 次，未发现违反"),
+                    say!("no violation in {runs}", "运行 {number} 次，未发现反例"),
                     is_covered,
                 ),
             }

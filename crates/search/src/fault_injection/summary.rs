@@ -157,7 +157,7 @@ impl Report {
     pub fn stopped(&self) -> Text {
         let (runs, counted) = (grouped(self.runs), counted(self.runs, "run"));
         let (nothing, nothing_zh) = match self.breaks.is_empty() {
-            true => ("no violation", "未发现违反"),
+            true => ("no violation", "未发现反例"),
             false => ("no further violation", "未发现其他违反"),
         };
         match self.covered {

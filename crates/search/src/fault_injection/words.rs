@@ -99,7 +99,7 @@ impl Progress {
             (SearchStatus::Found, _) => say!("Found in {counted}", "运行 {runs} 次后找到"),
             (SearchStatus::Covered, _) => {
                 let (nothing, nothing_zh) = if broken == 0 {
-                    ("No violation", "未发现违反")
+                    ("No violation", "未发现反例")
                 } else {
                     ("No other violations", "未发现其他违反")
                 };

@@ -42,7 +42,7 @@ pub fn verdicts<S>(
             (Outcome::NotSeen, _) => Row::never_reached(property),
             (Outcome::Holds, _) => {
                 let detail =
-                    say!("no violation with these options: all {states}", "这些选项下未发现违反：共 {number} 个状态");
+                    say!("no violation with these options: all {states}", "这些选项下未发现反例：共 {number} 个状态");
                 Row::no_violation(property, detail, true)
             }
             (Outcome::NotJudged, Some(limit)) => Row::not_checked(property, &limit),
@@ -51,7 +51,7 @@ pub fn verdicts<S>(
             }
             (Outcome::NotJudged, None) if property.kind == PropertyKind::Always => Row::no_violation(
                 property,
-                say!("no violation in the first {states}", "前 {number} 个状态中未发现违反"),
+                say!("no violation in the first {states}", "前 {number} 个状态中未发现反例"),
                 false,
             ),
             (Outcome::NotJudged, None) => Row::not_checked(

@@ -48,7 +48,7 @@ impl crate::Search for Search {
         let row = |property: &&Property| match self.found.iter().find(|found| found.property.id == property.id) {
             Some(found) => Row::violated(property, Some(Counterexample::of(found))),
             None => {
-                Row::no_violation(property, say!("no violation in {walks}", "随机游走 {number} 次，未发现违反"), false)
+                Row::no_violation(property, say!("no violation in {walks}", "随机游走 {number} 次，未发现反例"), false)
             }
         };
         Verdicts::of(&self.parameters.scenario, self.parameters.properties.iter().map(row).collect())
@@ -65,7 +65,7 @@ pub(super) fn sentence(status: SearchStatus, walks: u64, found_none: bool) -> Te
         (SearchStatus::Found, _) => say!("Found in {counted}", "随机游走 {walks} 次后找到"),
         (_, found_none) => {
             let (result, result_zh) = if found_none {
-                ("No violation", "未发现违反")
+                ("No violation", "未发现反例")
             } else {
                 ("No further violation", "未发现其他反例")
             };

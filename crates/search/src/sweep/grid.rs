@@ -81,11 +81,11 @@ impl Outcome {
             Outcome::Violated(counterexample) => counterexample.run.why.clone(),
             Outcome::Complete { runs } => {
                 let (en, zh) = (counted(*runs, "run"), grouped(*runs));
-                say!("No violation in {en}", "运行 {zh} 次，未发现违反")
+                say!("No violation in {en}", "运行 {zh} 次，未发现反例")
             }
             Outcome::Incomplete { runs } => {
                 let (en, zh) = (counted(*runs, "run"), grouped(*runs));
-                say!("Incomplete: no violation in {en}", "搜索未完成：运行 {zh} 次，未发现违反")
+                say!("Incomplete: no violation in {en}", "搜索未完成：运行 {zh} 次，未发现反例")
             }
             Outcome::Untriggered(why) | Outcome::Refused(why) | Outcome::Verified(why) => why.clone(),
         }

@@ -40,11 +40,16 @@ pub(super) fn files(
                 p.small.held id="best" hidden {}
                 p.small.muted.scripted {
                     (edition.say(
-                        "Select an arrow to delay that message, or to drop it unless it is on a connection to Redis or a database. Select a node's line \
-                         to crash or pause the node at the nearest step. A crash and its restart count as one fault.",
-                        "点箭头，可以延迟这条消息；除了与 Redis、数据库之间的消息，也都可以丢弃。点节点的时间线，可以让它在最近的一步宕机或停顿。\
-                         宕机和随后的重启只算一个故障。",
+                        "Select an arrow to delay or drop that message. Select a node's line to crash or pause the node at that point. \
+                         A crash and its restart count as one fault.",
+                        "点箭头，可以延迟或丢弃这条消息。点节点的时间线，可以让它在那一刻宕机或停顿。宕机和随后的重启只算一个故障。",
                     ))
+                    @if run.trace.messages.iter().any(|message| message.connected) {
+                        (edition.say(
+                            " A message on a connection to Redis, a queue or a database cannot be dropped, but a crash loses it while it is in transit.",
+                            "与 Redis、队列或数据库之间的连接上的消息不能丢弃，但节点宕机时，还在途中的消息会丢失。",
+                        ))
+                    }
                 }
             }
             fault-line src={ (document.address(&start)) "&embed=puzzle" } theme="host" {
@@ -59,7 +64,7 @@ pub(super) fn files(
                 (legend(edition, true))
                 details { summary { (edition.say("Hint", "提示")) } p { (with_code(&edition.words(&puzzle.hint))) } }
                 details id="explanation" {
-                    summary { (edition.say("Why it breaks", "为什么会出错")) }
+                    summary { (edition.say("One way to break it, and the fix", "一种解法，以及如何修复")) }
                     p { (with_code(&edition.words(&puzzle.explanation))) }
                 }
             }

@@ -137,13 +137,19 @@ fn of_node(
         let crash = |name, lasting| Verb { name, change: down(Fault::Crash { node, place: point }, lasting) };
         verbs.push(crash(Text::new("Crash", "宕机"), lasting));
         if lasting.is_none() {
-            verbs.push(crash(Text::new("Crash and restart", "宕机后重启"), Some(durations(player)[DURATIONS - 2])));
+            let outage = durations(player)[DURATIONS - 2];
+            let duration = span(outage);
+            verbs.push(crash(say!("Crash, restart after {duration}", "宕机，{duration} 后重启"), Some(outage)));
         }
         let power_loss = Fault::PowerLoss { node, place: point, kept: 0 };
         verbs.push(Verb { name: Text::new("Power loss", "断电"), change: down(power_loss, lasting) });
         // An endless pause would be a crash, so use the longest duration instead.
         let paused = lasting.unwrap_or(durations(player)[DURATIONS - 1]);
-        verbs.push(verb(Text::new("Pause", "停顿（如 GC）"), Fault::Pause { node, place: point, lasting: paused }));
+        let duration = span(paused);
+        verbs.push(verb(
+            say!("Pause for {duration}", "停顿 {duration}（如 GC）"),
+            Fault::Pause { node, place: point, lasting: paused },
+        ));
     }
     let groups = vec![vec![node], others.clone()];
     verbs.push(verb(

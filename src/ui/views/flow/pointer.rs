@@ -2,7 +2,7 @@
 
 use super::super::ViewContext;
 use super::renderer::Renderer;
-use faultline::picture::flow::hit::Here;
+use faultline::picture::flow::hit::{Here, REACH_PX};
 use faultline::picture::flow::{Area, FlowLayout, Point, Target as Marked};
 use faultline::sim::time::Instant;
 use faultline::sim::trace::NodeId;
@@ -180,7 +180,10 @@ fn pointed(renderer: &Renderer, flow: &FlowLayout, at: Point, reach: f64, ctx: &
 
 /// The fault targets within reach, nearest first: messages, and the node whose lifeline is near.
 fn targets(renderer: &Renderer, flow: &FlowLayout, at: Point, reach: f64) -> Vec<Target> {
-    let Here { along, node, away, event, .. } = flow.here(at);
+    let Here { along, at: instant, node, away, event } = flow.here(at);
+    // Between two of the node's events, the nearer one may be the later, when the fault would come too late.
+    let is_between = (flow.axis.px(flow.run.trace.event(event).at) - along) * flow.geometry.zoom > REACH_PX;
+    let event = if is_between { flow.run.trace.event_at(instant) } else { event };
     let on_canvas = (-reach..=flow.flow.length() + reach).contains(&along);
     let mut targets: Vec<Target> = Vec::new();
     let mut add = |target: Target| {
@@ -189,11 +192,15 @@ fn targets(renderer: &Renderer, flow: &FlowLayout, at: Point, reach: f64) -> Vec
         }
     };
     let node_here = Target::Node { node, event };
-    // On the lifeline itself the node wins, even where arrows end on it.
+    let label = labelled(renderer, flow, at);
+    if let Some(Marked::Message(message)) = label {
+        add(Target::Message(message));
+    }
+    // Elsewhere on the lifeline the node wins, even where arrows end on it.
     if on_canvas && away <= reach / 3.0 {
         add(node_here);
     }
-    for marked in labelled(renderer, flow, at).into_iter().chain(flow.targets(at, reach)) {
+    for marked in label.into_iter().chain(flow.targets(at, reach)) {
         match marked {
             Marked::Message(message) => add(Target::Message(message)),
             Marked::Event { node, event } => add(Target::Node { node, event }),
