@@ -58,8 +58,6 @@ test("the fault menu describes a fault without giving its verdict away, and a cr
   await studying("course/charge-twice/", async (page) => {
     const run = await tapLabel(page, /^charge$/);
     await run.locator(".said", { hasText: "Crash api" }).waitFor();
-    await run.locator(".when select").selectOption({ label: "just before it receives “charge response” from bank" });
-    await run.locator(".said", { hasText: "Crash api just before it receives" }).waitFor();
     await run.getByLabel("Duration").selectOption("1 s");
     await run.locator(".said", { hasText: "Restart api" }).waitFor();
     assert.equal(await run.locator(".said p").count(), 1, "this fault solves the puzzle, which the menu must not say");
@@ -74,6 +72,8 @@ test("on the narrowest phone, the menu's common faults and then every card are i
     const run = await tapLabel(page, /^put$/);
     const items = ["Crash", "Crash, restart after 1 s", "Pause for 10 s", "Isolate (partition)", "More faults…"];
     assert.deepEqual(await run.getByRole("menuitem").allInnerTexts(), items);
+    await run.locator(".when select").selectOption({ label: "just before it receives “add response” from db" });
+    await run.locator(".said", { hasText: "Crash consumer just before it receives" }).waitFor();
     await run.getByRole("menuitem", { name: "Crash, restart" }).tap();
     await run.locator("#restore").waitFor();
     const overflow = (parts) => parts.filter((part) => part.getBoundingClientRect().right > innerWidth).length;

@@ -268,11 +268,9 @@ mod tests {
         let line: usize = failed.split(' ').next().unwrap().parse().unwrap();
         let given = exercise.given_with(&exercise.workloads[0], language);
         let statement = given.lines().nth(line - run["given_line"].as_u64().unwrap() as usize).unwrap().trim();
-        assert!(
-            statement.starts_with("return all(some.count(") && given.contains("\"\"\"订单不会被重复扣款"),
-            "{given}"
-        );
+        assert!(statement.starts_with("return is_within(") && given.contains("\"\"\"订单不会被重复扣款"), "{given}");
         assert_eq!(report["outcome"]["details"][2]["en"], format!("Line {line} is in the given code: `{statement}`"));
+        assert_eq!(report["outcome"]["details"][3]["en"], r#"Workload 1 is `ORDERS = {"a": 30}`"#);
     }
 
     #[test]
