@@ -38,7 +38,7 @@ export async function press(page, ...keys) {
 /** The names of the verbs in the open popover. */
 export const verbs = (page) => page.locator("[role=menuitem]").allInnerTexts();
 
-/** Opens the popover on what is selected and applies the first verb whose name matches, if need be under "More faults". */
+/** Opens the popover on what is selected and applies the first verb whose name matches. It opens "More faults" if none does. */
 export async function apply(page, name) {
   await page.locator("#flow").focus();
   await page.keyboard.press("Enter");
