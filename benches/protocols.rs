@@ -43,11 +43,13 @@ fn search(workload: usize, states: u32) {
     let ids = link.scenario.properties().map(|property| property.id);
     let properties = ids.filter(|id| property.is_none_or(|only| only == *id)).map(str::to_owned).collect();
     let mut request = CheckRequest { properties, faults: faults.to_owned(), timers, ..CheckRequest::of(&link) };
-    (request.bounds.states_max, request.bounds.memory_bytes_max) = (states, u64::MAX);
+    request.bounds.states_max = states;
+    request.bounds.memory_bytes_max = u64::MAX;
     let request = request.validate(Catalogue(CATALOGUE)).expect("a valid request");
     let start = Instant::now();
     let report = Search::new(&request.state_space, request.options).run();
-    let (microseconds, tables) = (start.elapsed().as_micros(), request.state_space.shared_bytes());
+    let microseconds = start.elapsed().as_micros();
+    let tables = request.state_space.shared_bytes();
     assert_eq!(report.distinct, u64::from(states));
     println!("{} {microseconds} {} {tables}", report.generated, report.memory_bytes.saturating_sub(tables));
 }
@@ -77,7 +79,9 @@ fn compare(programs: &[(&str, PathBuf)], workload: usize) {
         let fastest = turns.iter().map(|turn| turn[index]).min_by_key(|measured| measured.microseconds);
         let Measured { transitions, microseconds, search_bytes, table_bytes } = fastest.expect("there is a turn");
         let states = u64::from(STATES);
-        let (speed, search, tables) = (states * 1_000_000 / microseconds, search_bytes / states, table_bytes / states);
+        let speed = states * 1_000_000 / microseconds;
+        let search = search_bytes / states;
+        let tables = table_bytes / states;
         print!("  {name:<8} {transitions} transitions, {speed} states/s, {search} + {tables} bytes per state");
         match instructions(program, workload) {
             Some(count) => println!(", {} instructions per state", count / u64::from(COUNTED_STATES)),

@@ -67,18 +67,21 @@ fn compare(name: &str) {
     assert_eq!((ours.distinct, ours.generated), (theirs.distinct, theirs.generated), "both must count the same");
     println!("{name}: {} states, {} generated", ours.distinct, ours.generated);
     for (checker, measured) in [("faultline", &ours), ("stateright", &theirs)] {
-        let (seconds, megabytes) = (measured.seconds, measured.peak_bytes / 1e6);
+        let seconds = measured.seconds;
+        let megabytes = measured.peak_bytes / 1e6;
         let per_second = measured.generated as f64 / seconds;
         println!("  {checker:<10}  {seconds:9.3} s  {per_second:12.0} states a second  {megabytes:9.1} MB at the peak");
     }
-    let (faster, smaller) = (theirs.seconds / ours.seconds, theirs.peak_bytes / ours.peak_bytes);
+    let faster = theirs.seconds / ours.seconds;
+    let smaller = theirs.peak_bytes / ours.peak_bytes;
     println!("  {faster:.1} times as fast, in one {smaller:.1}th of the memory");
 }
 
 /// One thread, two, one, two: the fastest of each is the least disturbed, and the median of the ratios of neighbours says
 /// the same where nothing is quiet.
 fn compare_threads() {
-    let (mut fastest, mut ratios) = ([f64::INFINITY; 2], Vec::new());
+    let mut fastest = [f64::INFINITY; 2];
+    let mut ratios = Vec::new();
     for _ in 0..TURNS {
         let turn = CHECKERS.map(|(checker, _)| in_a_process(checker, THREADED));
         assert_eq!((turn[0].distinct, turn[0].generated), (turn[1].distinct, turn[1].generated));

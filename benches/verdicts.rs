@@ -37,7 +37,8 @@ fn measure(name: &str, link: &str) {
     let request = Request::of(&Link::read(link, KNOWN).expect("a link"));
     let began = Instant::now();
     let verdicts = Search::new(&request, KNOWN).expect("a search").run();
-    let (seconds, headline) = (began.elapsed().as_secs_f64(), &verdicts.rows[0]);
+    let seconds = began.elapsed().as_secs_f64();
+    let headline = &verdicts.rows[0];
     let extent = match (verdicts.has_violation(), verdicts.is_complete()) {
         (true, _) => "violated",
         (_, true) => "complete",

@@ -25,7 +25,8 @@ fn rows(name: &str) -> Vec<Vec<String>> {
 
 /// Splits a CSV line. Quoted fields may contain commas and escaped quotes.
 fn fields(line: &str) -> Vec<String> {
-    let (mut fields, mut quoted) = (vec![String::new()], false);
+    let mut fields = vec![String::new()];
+    let mut quoted = false;
     let mut characters = line.chars().peekable();
     while let Some(character) = characters.next() {
         let last = fields.last_mut().unwrap();
@@ -53,7 +54,8 @@ fn request(key: &[u8]) -> Request<'_> {
 
 fn cli(arguments: &[&str]) -> (i32, String, String) {
     let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
-    let (mut out, mut err) = (Vec::new(), Vec::new());
+    let mut out = Vec::new();
+    let mut err = Vec::new();
     let code = command::main(Catalogue(CATALOGUE), &arguments, &mut out, &mut err);
     (code, String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap())
 }
@@ -236,7 +238,8 @@ fn a_request_is_tried_once_at_each_provider() {
     ] {
         let run = Run::of(link(&format!("1/{id}")).scenario);
         let calls = run.trace.messages.iter().map(|message| message.name).filter(|name| name.kind == "call");
-        let (mut tried, mut requests) = (BTreeSet::new(), BTreeSet::new());
+        let mut tried = BTreeSet::new();
+        let mut requests = BTreeSet::new();
         for call in calls {
             assert!(tried.insert((call.subject, call.to)), "{id}: {call:?} is a second attempt at the same provider");
             requests.insert(call.subject);

@@ -26,7 +26,8 @@ fn catalogue() -> Catalogue {
 fn png_and_gif_exports_embed_their_link() {
     for (format, signature) in [("png", &b"\x89PNG"[..]), ("gif", b"GIF8")] {
         let arguments = ["export", "1/2pc-all-yes?play=-1ms", "--as", format].map(str::to_owned);
-        let (mut file, mut err) = (Vec::new(), Vec::new());
+        let mut file = Vec::new();
+        let mut err = Vec::new();
         assert_eq!(
             command::main(catalogue(), &arguments, &mut file, &mut err),
             FINE,
@@ -42,7 +43,8 @@ fn png_and_gif_exports_embed_their_link() {
 /// Exit code, standard output, standard error.
 fn cli(arguments: &[&str]) -> (i32, String, String) {
     let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
-    let (mut out, mut err) = (Vec::new(), Vec::new());
+    let mut out = Vec::new();
+    let mut err = Vec::new();
     let code = command::main(catalogue(), &arguments, &mut out, &mut err);
     (code, String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap())
 }

@@ -10,7 +10,8 @@ use std::path::PathBuf;
 
 fn cli(arguments: &[&str]) -> (i32, String, String) {
     let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
-    let (mut out, mut err) = (Vec::new(), Vec::new());
+    let mut out = Vec::new();
+    let mut err = Vec::new();
     let code = command::main(Catalogue(CATALOGUE), &arguments, &mut out, &mut err);
     (code, String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap())
 }
@@ -123,7 +124,8 @@ fn the_output_has_what_was_detected_and_the_pages_sentence() {
 
 #[test]
 fn the_picture_is_written_with_its_faults() {
-    let (svg, png) = (TempFile::of("lock.svg", b""), TempFile::of("lock.png", b""));
+    let svg = TempFile::of("lock.svg", b"");
+    let png = TempFile::of("lock.png", b"");
     assert_eq!(cli(&["linearizable", &history("lock.jsonl"), "--picture", svg.path()]).0, UNEXPECTED);
     let picture = fs::read_to_string(svg.path()).unwrap();
     assert!(

@@ -52,11 +52,14 @@ fn queue(workers: u32, every_micros: u64, service_micros: u64, seed: u64) -> Que
         assert!(LoadBalancer.parameters().iter().any(|parameter| parameter.key == key), "{key}");
         scenario.values.set(key, value);
     }
-    (scenario.seed, scenario.until) = (seed, Span::seconds(3_000));
+    scenario.seed = seed;
+    scenario.until = Span::seconds(3_000);
     let run = Run::of(scenario);
     let mut arrived = BTreeMap::new();
-    let (mut answered, mut total) = (0u64, 0u64);
-    let (mut in_system, mut waited) = (0, 0u64);
+    let mut answered = 0u64;
+    let mut total = 0u64;
+    let mut in_system = 0;
+    let mut waited = 0u64;
     for step in &run.trace.steps {
         match step.kind {
             StepKind::Fire(timer) if run.trace.local(timer).name.kind == "arrival" => {
@@ -83,7 +86,8 @@ fn queue(workers: u32, every_micros: u64, service_micros: u64, seed: u64) -> Que
 #[test]
 fn a_provider_behaves_as_an_mmc_queue() {
     for (workers, every, service) in [(1, 10_000, 6_000), (4, 2_500, 7_000)] {
-        let (rate, done) = (1.0 / every as f64, 1.0 / service as f64);
+        let rate = 1.0 / every as f64;
+        let done = 1.0 / service as f64;
         let waiting = erlang_c(workers, rate / done);
         let expected = 1.0 / done + waiting / (f64::from(workers) * done - rate);
         let Queue { mean_response: measured, waiting: waited } = queue(workers, every, service, 7);
@@ -116,11 +120,14 @@ fn supermarket(algorithm: Algorithm, queues: u16, requests: u64) -> Supermarket 
     let mut waiting: Vec<VecDeque<u64>> = vec![VecDeque::new(); usize::from(queues)];
     // Departures by time, each with its queue.
     let mut departures = BinaryHeap::new();
-    let (mut now, mut total, mut counted) = (0, 0.0, 0u64);
+    let mut now = 0;
+    let mut total = 0.0;
+    let mut counted = 0u64;
     let warm = requests / 5;
     let mut served = 0;
     let mut arrivals = BTreeMap::new();
-    let (mut longer, mut samples) = ([0u64; LENGTHS], 0u64);
+    let mut longer = [0u64; LENGTHS];
+    let mut samples = 0u64;
     for number in 0..requests {
         now += exponential(gap, "arrival", number);
         while let Some(Reverse((at, queue))) = departures.peek().copied().filter(|Reverse((at, _))| *at <= now) {

@@ -10,7 +10,8 @@ const ONE: &str = r#"{"rows":[[1,10,5]],"steps":[{"s":"A","op":"update","where":
 
 /// The exit code, and the output or the error.
 fn schedule(file: &Path) -> (i32, String) {
-    let (mut out, mut err) = (Vec::new(), Vec::new());
+    let mut out = Vec::new();
+    let mut err = Vec::new();
     let code = command::main(Catalogue(&[]), &["schedule".into(), file.display().to_string()], &mut out, &mut err);
     (code, String::from_utf8([out, err].concat()).unwrap())
 }
@@ -34,13 +35,15 @@ fn every_recorded_result_is_reproduced() {
         let file = PathBuf::from(format!("{}/tests/vectors/isolation/{name}.jsonl", env!("CARGO_MANIFEST_DIR")));
         let (code, out) = schedule(&file);
         assert_eq!(code, FINE, "{out}");
-        let (recorded, printed) = (lines(&fs::read_to_string(file).unwrap()), lines(&out));
+        let recorded = lines(&fs::read_to_string(file).unwrap());
+        let printed = lines(&out);
         assert_eq!([recorded.len(), printed.len()], [count; 2]);
         for (real, model) in recorded.iter().zip(&printed) {
             assert!(["name", "about", "rows", "steps"].iter().all(|key| real[key] == model[key]), "{model}");
             assert_eq!(real["results"].as_object().unwrap().len(), 7);
             for (pair, real) in real["results"].as_object().unwrap() {
-                let (name, model) = (&model["name"], &model["results"][pair]);
+                let name = &model["name"];
+                let model = &model["results"][pair];
                 let agrees = |real: &Value| ["steps", "final", "order"].iter().all(|key| real[key] == model[key]);
                 let is_alternative = real["also"].as_array().is_some_and(|also| also.iter().any(agrees));
                 let is_usual = agrees(real) && real["anomaly"] == model["anomaly"];

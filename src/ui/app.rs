@@ -58,7 +58,8 @@ pub fn App() -> Html {
     let dispatcher = Dispatcher::new(reducer.dispatcher(), now, (*playhead).clone());
 
     {
-        let (dispatcher, breakpoint) = (dispatcher.clone(), breakpoint.clone());
+        let dispatcher = dispatcher.clone();
+        let breakpoint = breakpoint.clone();
         use_effect_with((), move |()| {
             let listeners = [
                 EventListener::new(&environment::window(), "hashchange", {

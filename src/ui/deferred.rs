@@ -108,7 +108,8 @@ impl Component for Deferred {
     }
 
     fn changed(&mut self, context: &Context<Deferred>, before: &DeferredProps) -> bool {
-        let (now, before) = (&context.props().content, &before.content);
+        let now = &context.props().content;
+        let before = &before.content;
         let only_playhead_moved = now.is_same_region(before) && now.only_playhead_moved(before);
         if only_playhead_moved && now.is_unchanged(before) {
             return false;

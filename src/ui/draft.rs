@@ -51,11 +51,13 @@ pub fn field(draft_state: &DraftHandle, name: &str, value: String, apply: Callba
         |event: &Event| event.target_dyn_into::<web_sys::HtmlInputElement>().map_or_else(String::new, |i| i.value());
     let draft = |error: Option<Text>, text: String, name: &str| Draft { field: name.to_owned(), text, error };
     let oninput = {
-        let (draft_state, name) = (draft_state.clone(), name.to_owned());
+        let draft_state = draft_state.clone();
+        let name = name.to_owned();
         Callback::from(move |event: InputEvent| draft_state.set(draft(None, typed(&event), &name)))
     };
     let onchange = {
-        let (draft_state, name) = (draft_state.clone(), name.to_owned());
+        let draft_state = draft_state.clone();
+        let name = name.to_owned();
         Callback::from(move |event: Event| {
             let text = typed(&event);
             match apply.emit(text.trim().to_owned()) {

@@ -162,7 +162,8 @@ pub fn show(language: Language, theme: Theme, title: &str) {
     let document = gloo::utils::document();
     document.set_title(title);
     let Some(root) = document.document_element() else { return };
-    let (tag, theme) = (tag(language), theme_name(theme));
+    let tag = tag(language);
+    let theme = theme_name(theme);
     drop(root.set_attribute("lang", tag));
     drop(match theme {
         Some(word) => root.set_attribute("data-theme", word),

@@ -87,7 +87,8 @@ impl Queue {
     fn begin_frame(&mut self, timestamp: f64) {
         self.has_yielded = self.claimed_at == timestamp && !self.has_yielded;
         if !self.has_yielded {
-            (self.frame, self.ran_at) = (self.frame.following(now_ms()), timestamp);
+            self.frame = self.frame.following(now_ms());
+            self.ran_at = timestamp;
         }
     }
 

@@ -27,7 +27,8 @@ impl Worker {
             web_sys::Worker::new_with_options(&environment::file(&meta.get_attribute("content")?), &options).ok()?;
         let queue = Rc::new(RefCell::new(Some(Vec::new())));
         let on_message = Closure::<dyn FnMut(MessageEvent)>::new({
-            let (worker, queue) = (worker.clone(), queue.clone());
+            let worker = worker.clone();
+            let queue = queue.clone();
             move |event: MessageEvent| {
                 let message: Array = event.data().unchecked_into();
                 let [header, attachment] = [0, 1].map(|index| Uint8Array::new(&message.get(index)));

@@ -18,7 +18,8 @@ const SEEDS: &str = "40";
 fn assert_matches_snapshot(comparison: &Comparison) {
     let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(format!("tests/measured/{}.txt", comparison.id));
     let arguments = ["compare", comparison.id, "--seeds", SEEDS].map(String::from);
-    let (mut out, mut err) = (Vec::new(), Vec::new());
+    let mut out = Vec::new();
+    let mut err = Vec::new();
     assert_eq!(command::main(KNOWN, &arguments, &mut out, &mut err), command::FINE);
     let actual = String::from_utf8(out).expect("text");
     if faultline_testkit::is_blessing() {

@@ -76,7 +76,8 @@ impl Picture {
 fn in_the_resting_frame_no_label_overlaps_or_is_cut_and_a_failure_has_its_note() {
     let mut labels_seen = 0;
     for (listed, picture) in &*PICTURES {
-        let (id, story) = (listed.entry.id, picture.run.story());
+        let id = listed.entry.id;
+        let story = picture.run.story();
         for (screen, language) in VIEWPORTS.into_iter().flat_map(|screen| LANGUAGES.map(|language| (screen, language)))
         {
             let (flow, camera) = picture.flow_layout(screen, language);
@@ -108,7 +109,8 @@ fn in_the_resting_frame_no_label_overlaps_or_is_cut_and_a_failure_has_its_note()
 #[test]
 fn every_node_has_a_name_and_a_status_and_shows_its_data() {
     for (listed, picture) in &*PICTURES {
-        let (id, run) = (listed.entry.id, &picture.run);
+        let id = listed.entry.id;
+        let run = &picture.run;
         let scene = run.scene(run.story().decisive);
         assert_eq!(scene.cards.len(), run.topology.nodes.len(), "{id}");
         let nodes = || (0..run.topology.nodes.len() as u8).map(NodeId);
@@ -145,9 +147,11 @@ fn every_fault_before_the_decisive_event_is_in_the_resting_frame_or_in_its_recap
     for screen in VIEWPORTS {
         let mut recaps = 0;
         for (listed, picture) in &*PICTURES {
-            let (id, story, layout) = (listed.entry.id, picture.run.story(), picture.layout(screen));
-            let (flow, start) =
-                (picture.flow_layout(screen, Language::English).0, layout.camera.start(picture.px(story.decisive)));
+            let id = listed.entry.id;
+            let story = picture.run.story();
+            let layout = picture.layout(screen);
+            let flow = picture.flow_layout(screen, Language::English).0;
+            let start = layout.camera.start(picture.px(story.decisive));
             let recap = Recap::of(&layout, &flow, start, story.decisive);
             for (event, fault) in story.faults.iter().filter(|(event, _)| *event <= story.decisive) {
                 assert!(picture.px(*event) >= recap.labels_from || recap.faults.contains(fault), "{id}, {screen:?}");
@@ -159,7 +163,8 @@ fn every_fault_before_the_decisive_event_is_in_the_resting_frame_or_in_its_recap
         println!("{screen:?}: {recaps} resting frames have a recap");
     }
     let picture = Picture::of("redis-lock-pause");
-    let (layout, last) = (picture.layout(PHONE), picture.run.len() - 1);
+    let layout = picture.layout(PHONE);
+    let last = picture.run.len() - 1;
     let recap = Recap::of(&layout, &picture.flow_layout(PHONE, Language::English).0, picture.px(last), last);
     assert!(recap.svg.contains("Earlier: Paused for 40 s (Client 1) · TTL expires"), "{}", recap.svg);
 }
@@ -297,7 +302,8 @@ fn a_fault_moves_nothing_before_it() {
 
 #[test]
 fn several_runs_share_one_axis() {
-    let (one, other) = (Picture::of("2pc-all-yes").run, Picture::of("2pc-vote-lost").run);
+    let one = Picture::of("2pc-all-yes").run;
+    let other = Picture::of("2pc-vote-lost").run;
     let axis = Axis::shared(&[one, other], Scale::Folded);
     let stations: BTreeSet<Instant> = axis.stations(0.0, axis.length()).map(|(at, _)| at).collect();
     for run in [&one, &other] {
@@ -337,7 +343,8 @@ fn drawing_a_long_run_costs_only_what_is_visible() {
         let (first, last) = camera.in_view(playhead);
         assert!((last - first) as f64 <= (camera.view / TILE_PX).ceil(), "{} tiles", last - first + 1);
         for tile in first..=last {
-            let (from, to) = (tile_start(tile), tile_start(tile + 1));
+            let from = tile_start(tile);
+            let to = tile_start(tile + 1);
             let flow = flow.from_origin(from);
             let arrows = flow.draw_arrows(from, to);
             let leaving = trace

@@ -168,7 +168,8 @@ struct Released {
 impl Released {
     fn parse(line: &str) -> Released {
         let mut fields = line.split(' ').map(str::to_owned);
-        let (link, digest) = (fields.next().unwrap_or_default(), fields.next().unwrap_or_default());
+        let link = fields.next().unwrap_or_default();
+        let digest = fields.next().unwrap_or_default();
         Released { link, digest, current_digest: fields.next() }
     }
 

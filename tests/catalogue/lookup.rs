@@ -311,10 +311,14 @@ fn nothing_is_recommended_for_a_subject_that_no_scenario_comes_close_to() {
 
 #[test]
 fn an_index_built_in_steps_finds_the_same() {
-    let (mut indexer, mut steps) = (Indexer::new(Catalogue(CATALOGUE)), 0);
+    let mut indexer = Indexer::new(Catalogue(CATALOGUE));
+    let mut steps = 0;
     let lookup = loop {
         match indexer.step() {
-            ControlFlow::Continue(next) => (indexer, steps) = (next, steps + 1),
+            ControlFlow::Continue(next) => {
+                indexer = next;
+                steps += 1;
+            }
             ControlFlow::Break(lookup) => break lookup,
         }
     };

@@ -73,7 +73,8 @@ fn defects(run: &Run) -> Vec<String> {
                 }
                 continue;
             };
-            let (room, svg) = (dock.area, panels[0].groups.concat());
+            let room = dock.area;
+            let svg = panels[0].groups.concat();
             if room.width > picture.1.0 || room.height > picture.1.1 || room.meets(&layout.lanes()) {
                 defect(format!("the panel is at {room:?}"));
             }
@@ -118,7 +119,8 @@ fn a_small_picture_keeps_only_a_real_queue() {
 fn the_ring_shows_the_keys_that_moved_and_the_latest_lookup() {
     let id = "load-balancer-ring-gains-a-provider";
     let run = run(id);
-    let (hashing, values) = (run.scenario.protocol.hashing().unwrap(), &run.scenario.values);
+    let hashing = run.scenario.protocol.hashing().unwrap();
+    let values = &run.scenario.values;
     let scene = run.scene(run.len() - 1);
     let Some(Panel::Ring(ring)) = scene.panels.last() else { panic!("no ring") };
     let keys = (hashing.keys)(values);

@@ -74,9 +74,11 @@ mod full {
 
     #[test]
     fn a_setting_that_does_not_apply_changes_nothing() {
-        let (mut checked, mut wrong) = (0, Vec::new());
+        let mut checked = 0;
+        let mut wrong = Vec::new();
         for (listed, run) in crate::runs() {
-            let (protocol, scenario) = (listed.protocol, listed.scenario());
+            let protocol = listed.protocol;
+            let scenario = listed.scenario();
             let mut changed = scenario.clone();
             for parameter in protocol.parameters().iter().filter(|known| !protocol.applies(&scenario.values, known.key))
             {

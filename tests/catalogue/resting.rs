@@ -6,7 +6,8 @@ use faultline::sim::trace::StepKind;
 #[track_caller]
 fn assert_rests_on(link: &str, words: &str) {
     let run = run(link);
-    let (story, event) = (run.story(), run.story().decisive);
+    let story = run.story();
+    let event = run.story().decisive;
     let narration = run.scene(event).narration.en;
     assert!(narration.contains(words), "{link}: {narration}");
     assert!(story.is_step(event), "{link}");
@@ -48,7 +49,8 @@ fn a_declared_event_applies_while_the_run_is_the_scenarios() {
 #[test]
 fn a_violation_keeps_its_place_when_the_run_rests_after_it() {
     let run = run("1/quorum-store-zombie");
-    let (story, note) = (run.story(), run.story().note.as_ref().expect("a violation"));
+    let story = run.story();
+    let note = run.story().note.as_ref().expect("a violation");
     assert!(run.scene(note.event).narration.en.contains("Replica 1 persists 1"));
     assert!(note.event < story.decisive && story.is_step(note.event));
 }

@@ -68,7 +68,8 @@ impl<'a> Frame<'a> {
     }
 
     fn flow(&self) -> FlowLayout<'_> {
-        let (run, geometry) = (self.run, self.layout.geometry);
+        let run = self.run;
+        let geometry = self.layout.geometry;
         FlowLayout { run, axis: &self.axis, flow: &self.flow, geometry, language: Language::English }
     }
 
@@ -121,8 +122,10 @@ fn a_counterexample_shows_and_names_its_faults() {
 fn what_is_left_out_is_marked_and_nothing_moves_from_the_violation_on() {
     let mut left_out = 0;
     for ((id, run), screen) in FAILURES.iter().flat_map(|failure| SCREENS.map(|screen| (failure, screen))) {
-        let (playing, resting) = (Frame::playing(run, screen), Frame::resting(run, screen));
-        let (trace, story) = (&run.trace, run.story());
+        let playing = Frame::playing(run, screen);
+        let resting = Frame::resting(run, screen);
+        let trace = &run.trace;
+        let story = run.story();
         let places: Vec<f64> = (0..run.len()).map(|event| resting.axis.px(trace.event(event).at)).collect();
         assert!(places.is_sorted(), "{id}, {screen:?}");
         for event in story.decisive..run.len() {

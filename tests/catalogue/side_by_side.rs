@@ -101,7 +101,8 @@ fn mapping_a_scenario_to_its_own_protocol_keeps_nodes_and_times() {
             continue;
         }
         let carried = carry(run, listed.protocol);
-        let (id, scenario) = (listed.entry.id, &carried.scenario);
+        let id = listed.entry.id;
+        let scenario = &carried.scenario;
         assert_eq!(scenario.seed, run.scenario.seed, "{id}");
         assert!(scenario.until >= run.scenario.until, "{id}: it runs at least as long");
         assert_eq!(scenario.values, run.scenario.values, "{id}: every parameter is shared");

@@ -97,7 +97,8 @@ fn failures(run: &Run) -> usize {
 fn broken_rules(listed: &Listed, change: &Change, before: &Run, after: &Run) -> Vec<String> {
     let mut broken = if before.len() <= EVENTS_MAX { changed_verdicts(after) } else { Vec::new() };
     let mut require = |holds: bool, rule: &str| broken.extend((!holds).then(|| rule.to_owned()));
-    let (old, new) = (named_faults(before), named_faults(after));
+    let old = named_faults(before);
+    let new = named_faults(after);
     let triggered = |from: usize| (from..new.len()).all(|index| after.trace.applied(index as FaultIndex));
     let keeps_faults = old.iter().all(|fault| new.contains(fault));
     match change {
@@ -148,7 +149,8 @@ mod full {
 
     #[test]
     fn every_suggestion_keeps_its_meaning_and_runs_long_enough() {
-        let (mut wrong, mut tried) = (Vec::new(), 0);
+        let mut wrong = Vec::new();
+        let mut tried = 0;
         let suggestions = crate::runs().iter().flat_map(|(listed, run)| {
             listed.entry.suggestions.iter().filter_map(move |it| Some((listed, run, it, suggested(run, &it.change)?)))
         });
@@ -163,7 +165,8 @@ mod full {
 
     #[test]
     fn a_scenario_whose_verdict_would_change_later_states_its_window() {
-        let (mut wrong, mut tried) = (Vec::new(), 0);
+        let mut wrong = Vec::new();
+        let mut tried = 0;
         for (listed, run) in short_runs().filter(|(_, run)| left_open(run).is_none()) {
             tried += 1;
             let asked = format!("{}:", listed.entry.about);
@@ -175,7 +178,8 @@ mod full {
 
     #[test]
     fn every_scenario_runs_long_enough_under_the_other_protocols_of_its_family() {
-        let (mut wrong, mut tried) = (Vec::new(), 0);
+        let mut wrong = Vec::new();
+        let mut tried = 0;
         let pairs = short_runs().flat_map(|(listed, run)| {
             let others = KNOWN.protocols().filter(|other| crate::are_paired(listed.protocol, *other));
             others.map(move |other| (listed, run, other))
@@ -192,7 +196,8 @@ mod full {
 
     #[test]
     fn every_comparison_cell_runs_until_its_verdicts_are_stable() {
-        let (mut wrong, mut tried) = (Vec::new(), 0);
+        let mut wrong = Vec::new();
+        let mut tried = 0;
         for comparison in COMPARISONS {
             let has_verdicts = |trial: &&Trial| trial.columns.iter().any(|column| !matches!(column, Column::Cost(_)));
             for (strategy, load) in comparison.trials.iter().filter(has_verdicts).flat_map(|trial| {

@@ -54,7 +54,8 @@ impl Future {
         let injects = |from: NodeId, to: NodeId| match fault {
             Fault::Partition { groups, one_way, .. } => {
                 let side = |node: NodeId| groups.iter().position(|group| group.contains(&node));
-                let (from, to) = (side(from), side(to));
+                let from = side(from);
+                let to = side(to);
                 from.is_some() && to.is_some() && from != to && (!one_way || from == Some(0))
             }
             Fault::SlowLink { from: slow_from, to: slow_to, .. } => (*slow_from, *slow_to) == (from, to),
@@ -170,7 +171,8 @@ proptest! {
         let future = Future::of([&without, &with], index);
         for (node, reached) in future.0.iter().enumerate() {
             let node = NodeId(node as u8);
-            let (before, after) = (life(&without, node, *reached), life(&with, node, *reached));
+            let before = life(&without, node, *reached);
+            let after = life(&with, node, *reached);
             let differs = before.iter().zip(&after).position(|(one, other)| one != other);
             prop_assert!(
                 before == after,
@@ -191,7 +193,8 @@ fn most_of_a_run_lies_outside_the_causal_future_of_a_fault_near_its_end() {
     use crate::runs::scenario;
     let without = Run::of(scenario(&Lease, &[], &[]));
     let last = without.trace.messages.iter().rev().find(|message| message.name.kind == "heartbeat").expect("some");
-    let (name, sent) = (last.name, without.trace.steps[last.sent as usize].at);
+    let name = last.name;
+    let sent = without.trace.steps[last.sent as usize].at;
     let mut faulty = without.scenario.clone();
     faulty.faults.push(Fault::Drop { message: name });
     let with = Run::of(faulty);

@@ -30,7 +30,8 @@ proptest! {
         let protocol = protocol(which);
         let scenario = with_faults(any_scenario(protocol, seed, &parameters), &faults as &[Picks]);
         let result = scenario.properties().count();
-        let (once, again) = (Run::within(scenario.clone(), LIMITS), Run::within(scenario, LIMITS));
+        let once = Run::within(scenario.clone(), LIMITS);
+        let again = Run::within(scenario, LIMITS);
         prop_assert_eq!(once.digest, again.digest);
         prop_assert_eq!(&once.trace.steps, &again.trace.steps);
         prop_assert_eq!(once.verdicts.len(), result);

@@ -52,7 +52,8 @@ fn every_lease_scenario_has_its_expected_verdicts() {
 fn a_run_is_a_pure_function_of_its_scenario() {
     let steps = |run: &Run| -> Vec<Step> { run.trace.steps.clone() };
     for listed in CATALOGUE.scenarios() {
-        let (once, again) = (Run::of(listed.scenario()), Run::of(listed.scenario()));
+        let once = Run::of(listed.scenario());
+        let again = Run::of(listed.scenario());
         assert_eq!(once.digest, again.digest);
         assert_eq!(steps(&once), steps(&again));
         let other = Run::of(Scenario { seed: listed.entry.seed + 1, ..listed.scenario() });

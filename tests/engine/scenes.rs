@@ -38,7 +38,8 @@ fn noted(scenario: &Scenario) -> Vec<Vec<Seen>> {
         steps = driver.steps();
         let world = driver.world();
         let now = (0..topology.nodes.len()).map(|index| {
-            let (node, clock) = (&world.nodes()[index], world.clock(NodeId(index as u8)));
+            let node = &world.nodes()[index];
+            let clock = world.clock(NodeId(index as u8));
             let conditions = node.conditions(clock.monotonic(world.now()));
             (node.face(), world.status(NodeId(index as u8)), conditions, clock.clone())
         });

@@ -185,8 +185,8 @@ fn each_ordering_mistake_violates_its_property() {
 #[test]
 fn committing_on_a_majority_commits_without_a_vote() {
     // No faults; timers fire when idle.
-    let (correct, buggy) =
-        ("1/2pc?participants=3&refuse=p3", "1/2pc?participants=3&refuse=p3&mistake=commit-on-majority");
+    let correct = "1/2pc?participants=3&refuse=p3";
+    let buggy = "1/2pc?participants=3&refuse=p3&mistake=commit-on-majority";
     counterexample(buggy, "commit-needs-every-yes", TimerRule::Patient, NO_FAULTS);
     holds(correct, "commit-needs-every-yes", TimerRule::Patient, NO_FAULTS);
 }
@@ -264,7 +264,8 @@ fn count_states(link: &str, rule: TimerRule, faults: &[(FaultKind, u8)], options
 /// The expected counts come from a search that stored unpacked states.
 #[test]
 fn packing_preserves_state_counts() {
-    let (when_idle, any) = (TimerRule::Patient, TimerRule::Any);
+    let when_idle = TimerRule::Patient;
+    let any = TimerRule::Any;
     let two = "1/2pc?participants=2";
     for exact in [false, true] {
         let count_states = |rule, faults: &[(FaultKind, u8)], states_max| {
@@ -278,7 +279,8 @@ fn packing_preserves_state_counts() {
 
 fn cli(arguments: &[&str]) -> (i32, String, String) {
     let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
-    let (mut out, mut err) = (Vec::new(), Vec::new());
+    let mut out = Vec::new();
+    let mut err = Vec::new();
     let code = command::main(Catalogue(CATALOGUE), &arguments, &mut out, &mut err);
     (code, String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap())
 }

@@ -4,7 +4,8 @@ use super::*;
 
 #[test]
 fn a_dead_end_violates_liveness_before_the_search_completes() {
-    let (answered, faults) = ("every-order-is-answered", &[(FaultKind::Crash, 1)]);
+    let answered = "every-order-is-answered";
+    let faults = &[(FaultKind::Crash, 1)];
     let early = search("1/2pc", &[answered], TimerRule::Patient, faults, 1);
     assert_eq!(early.end, End::Decided);
     assert!(matches!(early.findings[0].outcome, Outcome::Violated { trapped_among: Some(1), .. }));

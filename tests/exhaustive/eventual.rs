@@ -36,7 +36,8 @@ fn without_a_guard_a_duplicate_is_applied_twice() {
 /// Budget: no faults, since a premature timeout is enough to make a Try late; timers fire at any time.
 #[test]
 fn without_a_cancel_record_a_late_try_takes_effect() {
-    let (one, late) = ("1/tcc?participants=1", "no-effect-after-its-undoing");
+    let one = "1/tcc?participants=1";
+    let late = "no-effect-after-its-undoing";
     counterexample(&format!("{one}&guard=reservations"), late, TimerRule::Any, NO_FAULTS);
     for guard in ["seata", "dtm"] {
         no_violation_within(10_000, &format!("{one}&guard={guard}"), late, TimerRule::Any, NO_FAULTS);

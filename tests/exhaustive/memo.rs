@@ -84,7 +84,8 @@ mod full {
     fn sharing_changes_no_search_of_any_protocol() {
         let budgets = [[FaultKind::PowerLoss, FaultKind::Restart], [FaultKind::Partition, FaultKind::Pause]];
         for (protocol, kinds) in CATALOGUE.iter().flat_map(|protocol| budgets.map(|kinds| (protocol, kinds))) {
-            let (link, faults) = (format!("1/{}", protocol.id()), kinds.map(|kind| (kind, 1)));
+            let link = format!("1/{}", protocol.id());
+            let faults = kinds.map(|kind| (kind, 1));
             let [shared, whole] =
                 [(); 2].map(|()| state_space_of(&link, &non_liveness_properties(&link), TimerRule::Patient, &faults).1);
             let [one, other] = [shared, whole.without_sharing()].map(|space| {

@@ -28,10 +28,11 @@ fn successors(space: &StateSpace, state: &WorldState) -> Vec<WorldState> {
 /// successors that it merges too. Returns the numbers of states without and with reduction.
 fn assert_bisimilar(link: &str, rule: TimerRule, faults: &[(FaultKind, u8)], states: usize) -> (usize, usize) {
     let properties = non_liveness_properties(link);
-    let (whole, reduced) =
-        (state_space_of(link, &properties, rule, faults).1, reduced(link, &properties, rule, faults).unwrap());
+    let whole = state_space_of(link, &properties, rule, faults).1;
+    let reduced = reduced(link, &properties, rule, faults).unwrap();
     let mut frontier: VecDeque<_> = whole.initial_states().into_iter().zip(reduced.initial_states()).collect();
-    let (mut visited, mut orbits) = (BTreeSet::new(), BTreeMap::new());
+    let mut visited = BTreeSet::new();
+    let mut orbits = BTreeMap::new();
     while let Some((state, twin)) = frontier.pop_front().filter(|_| visited.len() < states) {
         if !visited.insert(whole.fingerprint(&state)) {
             continue;
@@ -59,7 +60,8 @@ fn permutations_of_the_acceptors_behave_alike() {
 
 #[test]
 fn a_complete_search_has_the_same_verdicts_in_fewer_states() {
-    let (link, faults) = ("1/paxos?proposers=1", &[(FaultKind::Drop, 1)]);
+    let link = "1/paxos?proposers=1";
+    let faults = &[(FaultKind::Drop, 1)];
     let properties = non_liveness_properties(link);
     let all = search(link, &properties, TimerRule::Patient, faults, 1);
     let space = reduced(link, &properties, TimerRule::Patient, faults).unwrap();

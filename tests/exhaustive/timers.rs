@@ -25,7 +25,8 @@ fn divergence(scenario: &Scenario, seed: u64) -> Option<String> {
     let [when_idle, any] = [TimerRule::Patient, TimerRule::Any]
         .map(|rule| model_check::state_space(scenario, scenario.properties().collect(), rule, budget.clone()));
     // Several actions can have one name, so the replay keeps all candidates.
-    let (mut state, mut replayed) = (when_idle.initial_states().remove(0), any.initial_states());
+    let mut state = when_idle.initial_states().remove(0);
+    let mut replayed = any.initial_states();
     for step in 0..STEPS_MAX {
         let mut next = successors(&when_idle, &state);
         // Faults are listed last and outnumber the rest; the smaller of two picks spreads them over the walk.
@@ -47,7 +48,8 @@ fn divergence(scenario: &Scenario, seed: u64) -> Option<String> {
 fn any_is_refused_where_a_lease_would_never_expire() {
     let check = |link: &str, timers: &str| {
         let arguments = ["check", link, "--timers", timers, "--faults", "crash=1", "--property", "charged-once"];
-        let (mut out, mut err) = (Vec::new(), Vec::new());
+        let mut out = Vec::new();
+        let mut err = Vec::new();
         let code = command::main(Catalogue(CATALOGUE), &arguments.map(str::to_owned), &mut out, &mut err);
         (code, String::from_utf8(err).unwrap())
     };
@@ -63,7 +65,8 @@ fn any_is_refused_where_a_lease_would_never_expire() {
 fn frozen_clocks_refute_cache_convergence_but_never_prove_it() {
     let check = |link: &str, property: &str| {
         let arguments = ["check", link, "--timers", "any", "--property", property, "--states", "20000"];
-        let (mut out, mut err) = (Vec::new(), Vec::new());
+        let mut out = Vec::new();
+        let mut err = Vec::new();
         let code = command::main(Catalogue(CATALOGUE), &arguments.map(str::to_owned), &mut out, &mut err);
         (code, String::from_utf8(err).unwrap())
     };

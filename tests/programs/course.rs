@@ -35,12 +35,14 @@ fn a_starter_fails_on_its_own_line_and_the_solution_passes() {
 
 #[test]
 fn a_folder_is_graded_with_a_private_workload() {
-    let (answers, private) = (Folder::new("answers"), Folder::new("private"));
+    let answers = Folder::new("answers");
+    let private = Folder::new("private");
     answers.write("ada.py", format!("\u{feff}{}", part("solution").replace('\n', "\r\n")));
     answers.write("bo.PY", part("solution").replace("order, amount)\n", "order, 30 if order == 'a' else 20)\n"));
     answers.write("kim.py", [0xff, 0x00, 0xfe]);
     answers.write("notes.txt", "");
-    let (exercise, folder) = (private.write("own.toml", part("file")), answers.0.display().to_string());
+    let exercise = private.write("own.toml", part("file"));
+    let folder = answers.0.display().to_string();
     let workload = private.write("workload.py", "ORDERS = {'z': 7}");
     let (code, out) = cli(&["grade", &exercise, &folder, "--workload", &workload, "--json"]);
     let report: Value = serde_json::from_str(&out).unwrap_or_else(|_| panic!("{out}"));

@@ -87,7 +87,8 @@ fn folders_are_searched_without_their_ordinary_python_and_finding_nothing_is_an_
     ] {
         folder.write(name, text);
     }
-    let (root, plain) = (folder.0.join("a").display().to_string(), folder.write("plain.md", "```python\npass\n```\n"));
+    let root = folder.0.join("a").display().to_string();
+    let plain = folder.write("plain.md", "```python\npass\n```\n");
     assert_eq!(
         outcomes(&[&root, "--keep-going", &plain, "absent.md"]).1,
         ["fails-as-expected", "no-violation", "violated", "invalid"]

@@ -33,7 +33,8 @@ fn chain(draws: &mut Draws) -> String {
     ]);
     let tell = draws.among(&["queue.publish('m')", "sink.consume('m')", "sink.consume('m', wait=False)"]);
     let (first, second) = if draws.among(&["write", "tell"]) == "write" { (write, tell) } else { (tell, write) };
-    let (timeout, count) = (draws.among(&["2", "7", "40"]), draws.among(&["durable(0)", "0"]));
+    let timeout = draws.among(&["2", "7", "40"]);
+    let count = draws.among(&["durable(0)", "0"]);
     let queue = if tell.starts_with("queue") { "queue = Queue(to=sink)" } else { "" };
     let program = format!(
         "
@@ -74,7 +75,8 @@ fn race(draws: &mut Draws) -> String {
         _ => ("sinks = many(Sink, 2)", "sinks[1].count"),
     };
     let [outcome, count] = [(); 2].map(|()| draws.among(&["durable(0)", "0"]));
-    let (start, work) = (draws.among(&["1", "3 * self.number"]), draws.among(&["pass", "sleep(seconds(2))"]));
+    let start = draws.among(&["1", "3 * self.number"]);
+    let work = draws.among(&["pass", "sleep(seconds(2))"]);
     let program = format!(
         "
 class Client(Node):
@@ -107,7 +109,8 @@ fn search(source: &str, pairs: bool, steps_max: u64, work_max: u64) -> Verdicts 
 
 fn assert_the_checker_reaches_every_outcome(generate: fn(&mut Draws) -> String, seeds: Range<u64>, pairs: bool) {
     for source in seeds.map(|seed| generate(&mut Draws(seed))) {
-        let (checked, timed) = (search(&source, pairs, 1, 20_000_000), search(&source, pairs, 100_000, 0));
+        let checked = search(&source, pairs, 1, 20_000_000);
+        let timed = search(&source, pairs, 100_000, 0);
         assert_counterexamples_replay(&checked);
         let is_proved = checked.row("no-errors").is_some_and(|row| row.verdict == Verdict::Verified);
         assert!(is_proved && checked.has_violation(), "{checked:#?}{source}");

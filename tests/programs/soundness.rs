@@ -11,10 +11,15 @@ use std::ops::Range;
 fn generated(seed: u64) -> String {
     let draw = |index: u64, count: u64| mix(mix(seed) ^ index) % count;
     let either = |index, safe: &str, other: &str| if draw(index, 4) > 0 { safe } else { other }.to_owned();
-    let (count, seen) = (either(0, "durable(0)", "0"), either(1, "durable(set())", "set()"));
-    let (key, call) = (either(2, "'key'", "unique()"), either(3, "self.apply(key)", "self.apply(key, wait=False)"));
+    let count = either(0, "durable(0)", "0");
+    let seen = either(1, "durable(set())", "set()");
+    let key = either(2, "'key'", "unique()");
+    let call = either(3, "self.apply(key)", "self.apply(key, wait=False)");
     let gap = either(4, "pass", &format!("sleep(seconds({}))", 1 + draw(5, 3)));
-    let (start, timeout, backoff, attempts) = (1 + draw(6, 9), 4 + draw(7, 3), 1 + draw(8, 3), 1 + draw(9, 3));
+    let start = 1 + draw(6, 9);
+    let timeout = 4 + draw(7, 3);
+    let backoff = 1 + draw(8, 3);
+    let attempts = 1 + draw(9, 3);
     let property = match draw(10, 3) {
         0 => "@always\ndef correct():\n    return server.count <= 1",
         1 => "@always\ndef correct():\n    return server.count >= client.acknowledged",
@@ -73,11 +78,13 @@ fn checker_alone(link: &Link) -> Verdict {
 
 fn opinions(link: &Link) -> Opinions {
     let property = link.scenario.properties().next().expect("a property").id;
-    let (mut fault_injection, mut untimed) = (Verdict::NoViolationFound, Verdict::NoViolationFound);
+    let mut fault_injection = Verdict::NoViolationFound;
+    let mut untimed = Verdict::NoViolationFound;
     let is_violated = |verdicts: Verdicts| verdicts.row(property).is_some_and(|row| row.verdict == Verdict::Violated);
     // A crash with its restart is one fault.
     for (faults, at_most) in [("crash=1,restart=1", 2), ("drop=1,duplicate=1", 1)] {
-        let (faults, at_most) = (faults.to_owned(), Some(at_most));
+        let faults = faults.to_owned();
+        let at_most = Some(at_most);
         let request = SearchRequest { faults: faults.clone(), at_most, ..SearchRequest::of(link) };
         if is_violated(fault_injection::Search::new(request.parameters(KNOWN).expect("a request")).run()) {
             fault_injection = Verdict::Violated;

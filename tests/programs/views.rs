@@ -65,8 +65,10 @@ fn each_view_shows_the_state_at_the_playhead_on_a_phone_and_on_a_desktop() {
 fn a_view_changes_no_run_no_verdict_and_no_warning() {
     let views = "show_states(server.state, ['closed', 'open', 'broken'])\nshow_window([now()], minutes(7))";
     let outcome = |source: &str| {
-        let (run, verdicts) = (run_of(source, ""), verdicts_of(source, "", 20_000));
-        let (protocol, values) = (run.scenario.protocol, &run.scenario.values);
+        let run = run_of(source, "");
+        let verdicts = verdicts_of(source, "", 20_000);
+        let protocol = run.scenario.protocol;
+        let values = &run.scenario.values;
         let program = protocol.source().unwrap();
         let rows: Vec<_> = verdicts.rows.iter().map(|row| (row.verdict, row.detail.clone())).collect();
         let warnings = program.warnings(&run.topology, run.scenario.until).len();

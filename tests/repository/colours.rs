@@ -78,7 +78,8 @@ fn luminance(rgb: Rgb) -> f64 {
 
 /// Contrast ratio as WCAG 2.2 defines it.
 fn contrast(one: Rgb, other: Rgb) -> f64 {
-    let (one, other) = (luminance(one), luminance(other));
+    let one = luminance(one);
+    let other = luminance(other);
     (one.max(other) + 0.05) / (one.min(other) + 0.05)
 }
 
@@ -120,7 +121,8 @@ fn difference(one: Lab, other: Lab) -> f64 {
         let hue = if a == 0.0 && b == 0.0 { 0.0 } else { b.atan2(a).to_degrees().rem_euclid(360.0) };
         (light, a.hypot(b), hue)
     };
-    let ((light1, chroma1, hue1), (light2, chroma2, hue2)) = (polar(one), polar(other));
+    let (light1, chroma1, hue1) = polar(one);
+    let (light2, chroma2, hue2) = polar(other);
     let colourless = chroma1 * chroma2 == 0.0;
     let turn = hue2 - hue1;
     let hue_step = match turn {
@@ -135,7 +137,8 @@ fn difference(one: Lab, other: Lab) -> f64 {
         sum if sum < 360.0 => (sum + 360.0) / 2.0,
         sum => (sum - 360.0) / 2.0,
     };
-    let (light_mean, chroma_mean) = ((light1 + light2) / 2.0, (chroma1 + chroma2) / 2.0);
+    let light_mean = (light1 + light2) / 2.0;
+    let chroma_mean = (chroma1 + chroma2) / 2.0;
     let cosine = |degrees: f64| degrees.to_radians().cos();
     let weight =
         1.0 - 0.17 * cosine(hue_mean - 30.0) + 0.24 * cosine(2.0 * hue_mean) + 0.32 * cosine(3.0 * hue_mean + 6.0)

@@ -23,7 +23,8 @@ fn pages() -> Vec<(PathBuf, String)> {
 
 /// Fails with every error that `check` reports for the items of any page.
 fn check_all(minimum: usize, items: fn(&str) -> Vec<String>, check: fn(&Path, &str) -> Result<(), String>) {
-    let (mut count, mut errors) = (0, Vec::new());
+    let mut count = 0;
+    let mut errors = Vec::new();
     for (path, text) in pages() {
         for item in items(&text) {
             count += 1;
@@ -175,7 +176,9 @@ fn protocol_index() -> String {
     for (family, _) in KNOWN.families() {
         page += &format!("\n## {}\n", family.title());
         for protocol in KNOWN.protocols().filter(|protocol| protocol.family() == family) {
-            let (id, name, summary) = (protocol.id(), protocol.name(), protocol.summary());
+            let id = protocol.id();
+            let name = protocol.name();
+            let summary = protocol.summary();
             let scenarios = KNOWN.scenarios().filter(|listed| listed.protocol.id() == id).count();
             page += &format!("\n### {name}\n\n`1/{id}`, {scenarios} scenarios. {summary}\n\nNot modelled:\n\n");
             page.extend(protocol.not_modelled().iter().map(|omission| format!("- {omission}\n")));

@@ -165,7 +165,8 @@ impl Server {
 
     fn renew(&mut self, node: NodeId, token: u32, turn: &mut Turn<Server>) {
         let lease = self.settings.lease;
-        let (until, until_wall) = (turn.now().after(lease), turn.wall().after(lease));
+        let until = turn.now().after(lease);
+        let until_wall = turn.wall().after(lease);
         self.leaseholder = Some(Leaseholder { node, token, until, until_wall });
         turn.set(Timer::Expiry(token), lease);
     }
@@ -623,7 +624,8 @@ impl Definition for Lease {
             node::<Store>("r", Text::new("Store", "存储"), Position::Store, fsync, settings),
         ];
         for (name, number) in ["c1", "c2", "c3", "c4", "c5", "c6"].into_iter().zip(1..=settings.clients as u8) {
-            let (title, position) = (Text::new("Client", "客户端"), Position::Service(number));
+            let title = Text::new("Client", "客户端");
+            let position = Position::Service(number);
             nodes.push(node::<Client>(name, title, position, fsync, settings));
         }
         Topology { connection_timeout: settings.timeout, ..Topology::of(nodes, latency, Span::millis(1)) }

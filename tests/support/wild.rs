@@ -21,7 +21,8 @@ pub type Picks = [u32; 6];
 pub fn any_scenario(protocol: &'static dyn Protocol, seed: u64, picks: &[u32]) -> Scenario {
     let mut scenario = Scenario { seed, ..Scenario::of(protocol) };
     for (parameter, pick) in protocol.parameters().iter().zip(picks) {
-        let (changed, pick) = (pick % 3 == 0, u64::from(pick / 3));
+        let changed = pick % 3 == 0;
+        let pick = u64::from(pick / 3);
         let value = match &parameter.kind {
             ParameterKind::Number { minimum, maximum, .. } => {
                 Value::Number(minimum + (pick % (u64::from(maximum - minimum).min(10) + 1)) as u32)
@@ -47,7 +48,8 @@ pub fn any_scenario(protocol: &'static dyn Protocol, seed: u64, picks: &[u32]) -
 /// A random fault that is likely to trigger in this run.
 pub fn any_fault(run: &Run, picks: Picks) -> Option<Fault> {
     let [kind, who, when, how, long, key] = picks;
-    let (trace, topology) = (&run.trace, &run.topology);
+    let trace = &run.trace;
+    let topology = &run.topology;
     let node = NodeId((who as usize % topology.nodes.len()) as u8);
     let end = trace.end().as_micros().max(1_000);
     let at = Instant::from_micros(u64::from(when) * 1_000 % end);

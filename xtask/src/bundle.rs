@@ -88,7 +88,8 @@ fn stage_one(directive: &Directive, mode: Mode, tools: Profile, folder: &Path) -
 }
 
 fn bind(module: &Module, is_worker: bool, mode: Mode, tools: Profile, folder: &Path) -> Outcome<String> {
-    let (binary, linked) = (module.binary, module.linked());
+    let binary = module.binary;
+    let linked = module.linked();
     let name = if is_worker { binary.to_owned() } else { format!("{binary}-{}", files::hash([&linked])?) };
     // Only the splitter needs readable names, and a development module has 40 MB of them.
     let names = (mode == Mode::Development).then_some("--no-demangle");

@@ -39,7 +39,8 @@ pub fn new_protocol(place: &str) -> Outcome {
     let (_, package, neighbour) = FAMILIES.iter().find(|(known, ..)| *known == family).ok_or_else(|| {
         format!("Unknown family `{family}`; expected one of {}.", FAMILIES.map(|(known, ..)| known).join(", "))
     })?;
-    let (names, variant) = (Names::of(name)?, Names::of(family)?.type_name);
+    let names = Names::of(name)?;
+    let variant = Names::of(family)?.type_name;
     let own = format!("crates/{package}/src/{}", names.folder);
     if root().join(&own).exists() {
         return Err(format!("{own} already exists."));

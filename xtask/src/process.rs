@@ -30,7 +30,8 @@ pub fn both<A: Send, B>(
     second: impl FnOnce() -> Outcome<B>,
 ) -> Outcome<(A, B)> {
     thread::scope(|scope| {
-        let (first, second) = (scope.spawn(first), second());
+        let first = scope.spawn(first);
+        let second = second();
         Ok((joined(first)?, second?))
     })
 }

@@ -37,7 +37,8 @@ fn instrument(site: &Path) -> Outcome {
     for name in files::names(&build::dist())?.iter().filter(|name| build::dist().join(name).is_file()) {
         files::copy(&build::dist().join(name), &site.join(name))?;
     }
-    let (unsplit, stem) = (page_stem(&unsplit_folder())?, page_stem(site)?);
+    let unsplit = page_stem(&unsplit_folder())?;
+    let stem = page_stem(site)?;
     for end in [".js", "_bg.wasm"] {
         files::copy(&unsplit_folder().join(format!("{unsplit}{end}")), &site.join(format!("{stem}{end}")))?;
     }

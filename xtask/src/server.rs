@@ -172,7 +172,8 @@ mod tests {
         let server = Server::start(0, Profile::Dev, PathBuf::new()).unwrap();
         let connect = || TcpStream::connect(server.url.trim_start_matches("http://").trim_end_matches('/')).unwrap();
         let _idle: Vec<TcpStream> = (0..16).map(|_| connect()).collect();
-        let (mut stream, mut response) = (connect(), String::new());
+        let mut stream = connect();
+        let mut response = String::new();
         stream.write_all(b"GET / HTTP/1.1\r\nHost: localhost\r\n\r\n").unwrap();
         stream.read_to_string(&mut response).unwrap();
         assert!(response.starts_with("HTTP/1.1 503") && response.contains("still running"), "{response}");

@@ -30,7 +30,8 @@ pub fn split_page(staging: &Path, tools: Profile) -> Outcome {
     files::empty_folder(&unsplit_folder())?;
     whole.iter().try_for_each(|name| files::copy(&staging.join(name), &unsplit_folder().join(name)))?;
 
-    let (folder, whole) = (staging.join("chunks"), whole.map(|name| staging.join(name)));
+    let folder = staging.join("chunks");
+    let whole = whole.map(|name| staging.join(name));
     let mut split = Program::WasmTool.command(tools);
     split.arg("split").args(&whole).arg(linked_module()).arg(root().join(LATER_MODULES)).arg(&folder);
     let chunks = run_splitter(&mut split)?;
@@ -49,7 +50,8 @@ pub fn split_page(staging: &Path, tools: Profile) -> Outcome {
 /// Splits the worker in its folder, and adds the script that loads the chunks to its loader.
 pub fn split_worker(worker: &Path, tools: Profile) -> Outcome {
     say("Splitting the worker into chunks");
-    let (folder, linked) = (worker.join("chunks"), target().join(WASM_TARGET).join("worker/worker.wasm"));
+    let folder = worker.join("chunks");
+    let linked = target().join(WASM_TARGET).join("worker/worker.wasm");
     let mut split = Program::WasmTool.command(tools);
     split.arg("split").args(["worker_bg.wasm", "worker.js"].map(|name| worker.join(name)));
     split.arg(linked).arg(root().join(WORKER_MODULES)).arg(&folder).arg("--speed");

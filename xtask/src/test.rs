@@ -69,7 +69,8 @@ pub fn native() -> Outcome {
 
 /// The default tier's tests of the protocol in the folder of this name.
 pub fn protocol(folder: &str) -> Outcome {
-    let (crates, folder) = (root().join("crates"), folder.replace('-', "_"));
+    let crates = root().join("crates");
+    let folder = folder.replace('-', "_");
     let is_family = |name: &String| crates.join(name).join("src").join(&folder).join("scenarios.toml").is_file();
     let family = files::names(&crates)?.into_iter().find(is_family);
     let family = family.ok_or_else(|| {

@@ -19,7 +19,8 @@ const FAMILIES: &[&[&dyn Protocol]] = &[
 /// Every protocol, crate by crate.
 pub static CATALOGUE: &[&dyn Protocol] = &{
     let mut all = [FAMILIES[0][0]; protocol_count()];
-    let (mut family, mut filled) = (0, 0);
+    let mut family = 0;
+    let mut filled = 0;
     while family < FAMILIES.len() {
         let (_, rest) = all.split_at_mut(filled);
         rest.split_at_mut(FAMILIES[family].len()).0.copy_from_slice(FAMILIES[family]);
@@ -30,7 +31,8 @@ pub static CATALOGUE: &[&dyn Protocol] = &{
 };
 
 const fn protocol_count() -> usize {
-    let (mut family, mut count) = (0, 0);
+    let mut family = 0;
+    let mut count = 0;
     while family < FAMILIES.len() {
         count += FAMILIES[family].len();
         family += 1;

@@ -168,7 +168,9 @@ impl Search<'_> {
         let beyond = |verdicts: &Verdicts| {
             verdicts.beyond.iter().find(|beyond| beyond.counterexample.property == self.property).cloned()
         };
-        let (mut pictures, mut next, mut looks) = (0, 0, 1);
+        let mut pictures = 0;
+        let mut next = 0;
+        let mut looks = 1;
         let mut reported = None;
         while !search.advance(1) {
             let percent = search.percent_spent();
@@ -182,7 +184,8 @@ impl Search<'_> {
                 }
             }
             if draws && pictures < PICTURES_MAX && search.runs() >= next {
-                (pictures, next) = (pictures + 1, search.runs() + search.runs() / 4 + 1);
+                pictures += 1;
+                next = search.runs() + search.runs() / 4 + 1;
                 post(Report::Tried(StartedRun::of(search.scenario(), search.latest(), search.report().summary)));
             }
         }
@@ -261,10 +264,13 @@ impl Outcome {
     fn of(search: &fault_injection::Search) -> Outcome {
         let fault_injection::Report { standing: status, runs, open, sentence, breaks, .. } =
             fault_injection::Report::of(search);
-        let (parameters, counted, grouped) = (search.parameters(), counted(runs, "run"), grouped(runs));
+        let parameters = search.parameters();
+        let counted = counted(runs, "run");
+        let grouped = grouped(runs);
         let says = &parameters.properties[0].says;
         let Some(found) = breaks.into_iter().next() else {
-            let (headline, held) = (say!("Inconclusive after {counted}", "已运行 {grouped} 次，尚无结论"), &says.held);
+            let headline = say!("Inconclusive after {counted}", "已运行 {grouped} 次，尚无结论");
+            let held = &says.held;
             let is_decided = status == SearchStatus::Covered && open.is_empty();
             let headline = if is_decided {
                 say!("{counted} checked. {held}", "已检查 {grouped} 次运行：{}", held.zh)
@@ -282,7 +288,8 @@ impl Outcome {
                 coverage: None,
             };
         };
-        let (broken, detail) = (&says.broken, explained(&found, &parameters.scenario));
+        let broken = &says.broken;
+        let detail = explained(&found, &parameters.scenario);
         let headline = say!("Found in run {grouped}. {broken}", "第 {grouped} 次运行找到反例：{}", broken.zh);
         Outcome {
             broken: true,
@@ -302,7 +309,8 @@ fn explained(found: &Counterexample, scenario: &Scenario) -> Text {
     let topology = scenario.protocol.topology(&scenario.values);
     let words = Words::new(scenario.protocol, &topology);
     let own = scenario.faults.iter().map(|fault| words.fault(fault));
-    let (faults, why) = (joined(own.chain(in_words(&found.added, scenario))), &found.why);
+    let faults = joined(own.chain(in_words(&found.added, scenario)));
+    let why = &found.why;
     say!("{faults}. Result: {why}.", "{}。结果：{}。", faults.zh, why.zh)
 }
 
@@ -354,7 +362,8 @@ pub fn check_task(task: Search, barred: &[&str], link: &str, catalogue: Catalogu
     let solved = failure.is_none();
     let headline =
         failure.map_or(Text::new("Solved", "挑战成功"), |why| say!("Not yet: {why}", "尚未成功：{why:#}"));
-    let (faults, says) = (joined(in_words(&added, &given).into_iter()), run.verdict_text(result, last));
+    let faults = joined(in_words(&added, &given).into_iter());
+    let says = run.verdict_text(result, last);
     let says = say!("{faults}. {says}", "{}。{}", faults.zh, says.zh);
     let detail = match told(&run).filter(|_| at == last) {
         Some(window) => say!("{says}. {window}", "{}。{}", says.zh, window.zh),

@@ -46,7 +46,8 @@ impl Expectations {
     }
 
     pub fn iter(&self) -> impl Iterator<Item = Expectation> + use<> {
-        let (defaults, overrides) = (self.defaults, self.overrides);
+        let defaults = self.defaults;
+        let overrides = self.overrides;
         let each = |all: &'static [Expectation]| all.iter().flat_map(Expectation::each);
         let of = move |all, one: &Expectation| each(all).find(|it| it.property == one.property);
         let more = each(overrides).filter(move |added| of(defaults, added).is_none());

@@ -223,7 +223,8 @@ impl Responses {
                     let tone = message.payload.tone();
                     let response = responses.entry(subject).or_default();
                     if initiates(step.node) && tone != Tone::Request && !response.is_decision {
-                        (response.responded, response.depth) = (Some(step.at), depth);
+                        response.responded = Some(step.at);
+                        response.depth = depth;
                         response.is_decision = matches!(tone, Tone::Decision(_));
                     }
                 }

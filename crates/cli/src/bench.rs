@@ -111,7 +111,8 @@ pub(super) fn bench(
         Some(bytes) => writeln!(out, "memory     {:.1} MB for the run and its snapshots", bytes as f64 / 1e6)?,
         None => writeln!(out, "memory     unknown on this system")?,
     }
-    let (median, worst) = (millis(measured.seek_median), millis(measured.seek_worst));
+    let median = millis(measured.seek_median);
+    let worst = millis(measured.seek_worst);
     writeln!(out, "seek       median {median} ms, max {worst} ms")?;
     if let Some(load) = load {
         writeln!(out, "load test  {}", load.link)?;
@@ -136,7 +137,8 @@ fn measure(scenario: Scenario) -> Measured {
         })
         .collect();
     seeks.sort();
-    let (events, digest) = (run.len(), run.digest.to_string());
+    let events = run.len();
+    let digest = run.digest.to_string();
     drop(run);
     let fastest = (0..RUNS)
         .map(|_| {
@@ -183,7 +185,8 @@ impl std::fmt::Display for Machine {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let Machine { processor, threads, optimised } = self;
         let build = if *optimised { "optimised build" } else { "unoptimised build" };
-        let (system, architecture) = (std::env::consts::OS, std::env::consts::ARCH);
+        let system = std::env::consts::OS;
+        let architecture = std::env::consts::ARCH;
         write!(formatter, "{processor}, {threads} threads, {system} {architecture}, {build}")
     }
 }

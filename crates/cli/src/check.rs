@@ -83,7 +83,8 @@ pub(super) fn check(
 ) -> Result<i32, Failure> {
     let Request { scenario, properties, rule, partial_order, symmetry, budget, chosen, bounds } =
         Request::read(scenario, arguments)?;
-    let (start, source) = (Instant::now(), scenario.protocol.source());
+    let start = Instant::now();
+    let source = scenario.protocol.source();
     let is_given = |name| arguments.value_source(name) == Some(ValueSource::CommandLine);
     let named = properties.iter().filter(|_| is_given("property")).map(|property| property.id.to_owned()).collect();
     let fault_free = Scenario { faults: Vec::new(), schedule: None, ..scenario.clone() };
@@ -227,7 +228,8 @@ fn symmetry_conflict(scenario: &Scenario, asymmetry: Asymmetry) -> Failure {
 impl Request {
     fn read(mut scenario: Scenario, arguments: &ArgMatches) -> Result<Request, Failure> {
         let symmetry = arguments.get_flag("symmetry");
-        let (ids, partial_order) = (arguments.texts("property"), arguments.get_flag("partial-order"));
+        let ids = arguments.texts("property");
+        let partial_order = arguments.get_flag("partial-order");
         for setting in arguments.texts("set") {
             set(&mut scenario, setting).map_err(Failure::Input)?;
         }
@@ -245,7 +247,8 @@ impl Request {
         };
         let chosen = budget;
         let budget = model_check::faults(&chosen).map_err(|sentence| Failure::Input(sentence.en.into_owned()))?;
-        let (rule, bounds) = (*arguments.value("timers"), Bounds::read(arguments));
+        let rule = *arguments.value("timers");
+        let bounds = Bounds::read(arguments);
         let is_expiry_free = |property: &&Property| scenario.protocol.expiry_free_properties().contains(&property.id);
         if let Some(conflict) = model_check::timer_conflict(&scenario, rule)
             && !properties.iter().all(is_expiry_free)

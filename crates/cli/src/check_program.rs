@@ -72,7 +72,8 @@ pub(super) fn check(
 }
 
 fn limits(bounds: &Bounds, default: Limits) -> Limits {
-    let (given, unbounded) = (&bounds.options, search::Options::default());
+    let given = &bounds.options;
+    let unbounded = search::Options::default();
     let has_memory_limit = given.memory_bytes_max != unbounded.memory_bytes_max;
     let is_limited = bounds.has_time_limit() || has_memory_limit || given.states_max != unbounded.states_max;
     Limits {
@@ -118,8 +119,8 @@ fn as_report(search: &Search, is_in_time: bool) -> Report<()> {
         Some(checker::End::Work | checker::End::States) => End::States,
         Some(checker::End::Limit(_) | checker::End::Stopped) | None => End::Cancelled,
     };
-    let (identity, findings) =
-        (Identity::of_fingerprints(states), report.verdicts.rows.iter().filter_map(finding).collect());
+    let identity = Identity::of_fingerprints(states);
+    let findings = report.verdicts.rows.iter().filter_map(finding).collect();
     Report { end, distinct: states, generated: transitions, depth, frontier, memory_bytes, identity, findings }
 }
 

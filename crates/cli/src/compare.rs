@@ -64,8 +64,10 @@ fn comparisons() -> String {
 }
 
 pub(super) fn compare(catalogue: Catalogue, arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
-    let (scenario, protocols) = (arguments.value::<String>("scenario"), arguments.texts("protocols"));
-    let (seeds, as_json) = (arguments.number("seeds").map(|seeds| seeds as u32), arguments.get_flag("json"));
+    let scenario = arguments.value::<String>("scenario");
+    let protocols = arguments.texts("protocols");
+    let seeds = arguments.number("seeds").map(|seeds| seeds as u32);
+    let as_json = arguments.get_flag("json");
     if protocols.is_empty()
         && let Some(comparison) = COMPARISONS.iter().find(|comparison| comparison.id == scenario)
     {

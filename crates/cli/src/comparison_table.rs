@@ -56,8 +56,9 @@ fn write_searched(
     for (strategy, situation) in searched_table::cells(comparison) {
         let cell = Cell::search(searched, strategy, situation, catalogue)?;
         if as_json {
-            let (table, strategy, situation) =
-                (json::text(&searched.title), json::text(&strategy.name), json::text(&situation.load.name));
+            let table = json::text(&searched.title);
+            let strategy = json::text(&strategy.name);
+            let situation = json::text(&situation.load.name);
             let Cell { breaks, states, link, lasting, .. } = cell;
             let lasting = lasting.and_then(|measure| measure.value);
             let object = json!({

@@ -48,10 +48,13 @@ pub(super) fn request(link: &Link, properties: &[&str], options: &Options) -> Re
 
 impl Searched {
     pub fn of(request: &Request, catalogue: Catalogue) -> Result<Searched, Failure> {
-        let (memory, start) = (Memory::watch(), Instant::now());
+        let memory = Memory::watch();
+        let start = Instant::now();
         let mut search = Search::new(request, catalogue)?;
         while !search.advance(u32::MAX) {}
-        let (report, elapsed, peak_memory_bytes) = (search.report(), start.elapsed(), memory.peak_bytes());
+        let report = search.report();
+        let elapsed = start.elapsed();
+        let peak_memory_bytes = memory.peak_bytes();
         Ok(Searched {
             report,
             request: request.clone(),

@@ -116,7 +116,8 @@ fn comment(text: &str) -> String {
 }
 
 fn list(language: Language, is_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
-    let (mut numbers, mut all) = (1.., Vec::new());
+    let mut numbers = 1..;
+    let mut all = Vec::new();
     for track in &TRACKS {
         let mut rows = Vec::new();
         for (listed, number) in track.exercises.iter().zip(&mut numbers) {

@@ -155,7 +155,8 @@ impl<'a> Options<'a> {
         if let Some(named) = named
             && named.scenario.protocol.id() != scenario.protocol.id()
         {
-            let (named, from) = (named.scenario.protocol.id(), scenario.protocol.id());
+            let named = named.scenario.protocol.id();
+            let from = scenario.protocol.id();
             return Err(input_error(format!("--from links to a run of {from}, but the scenario uses {named}")));
         }
         if scenario.schedule.is_some() {
@@ -252,7 +253,8 @@ fn exhaustively(options: &Options, catalogue: Catalogue, out: &mut dyn Write) ->
     };
     if options.json {
         let mut object = to_json(&parameters, &progress, &cost);
-        (object["properties"], object["sentence"]) = (verdicts::properties(&verdicts).into(), json::text(&sentence));
+        object["properties"] = verdicts::properties(&verdicts).into();
+        object["sentence"] = json::text(&sentence);
         verdicts::add_to_json(&verdicts, &mut object);
         writeln!(out, "{object}")?;
     } else {
@@ -272,11 +274,13 @@ fn exhaustively(options: &Options, catalogue: Catalogue, out: &mut dyn Write) ->
 
 /// Searches to the end or to the step limit, and returns whether it was the latter.
 fn run(search: &mut Search, options: &Options) -> (Progress, bool) {
-    let (mut violations, mut violated_at) = (0, None);
+    let mut violations = 0;
+    let mut violated_at = None;
     while search.run_slice(STEPS_PER_LIMIT_CHECK) == SearchStatus::Searching {
         let progress = search.progress();
         if search.found().len() > violations {
-            (violations, violated_at) = (search.found().len(), Some(progress.steps));
+            violations = search.found().len();
+            violated_at = Some(progress.steps);
         }
         if options.step_limit(violated_at).is_some_and(|limit| progress.steps >= limit) {
             return (Progress { standing: SearchStatus::OutOfRuns, ..progress }, true);

@@ -83,8 +83,8 @@ fn graded(grader: &Grader, file: String) -> Graded {
     match input::read(&file) {
         Ok(source) => Graded { grade: grader.grade(&source), file, source },
         Err(why) => {
-            let (at, message) =
-                (Location { line: 1, column: 0, length: 0 }, Text { en: why.clone().into(), zh: why.into() });
+            let at = Location { line: 1, column: 0, length: 0 };
+            let message = Text { en: why.clone().into(), zh: why.into() };
             Graded {
                 file,
                 source: String::new(),
@@ -113,7 +113,9 @@ fn as_json(Graded { file, grade, .. }: &Graded) -> Value {
             json!({ "errors": errors.iter().map(error).collect::<Vec<_>>() })
         }
     };
-    (value["file"], value["grade"], value["summary"]) = (json!(file), json!(grade.word()), json!(grade.summary()));
+    value["file"] = json!(file);
+    value["grade"] = json!(grade.word());
+    value["summary"] = json!(grade.summary());
     value
 }
 

@@ -179,7 +179,8 @@ impl Analysis<'_> {
     }
 
     fn to_json(&self) -> Value {
-        let (history, violation) = (self.history, self.report.violation());
+        let history = self.history;
+        let violation = self.report.violation();
         let first = violation.map(|(key, operation)| {
             let operation = &key.object.operations[operation];
             let [called, answered] = [operation.invocation, operation.response].map(|span| history.line(span));
@@ -230,7 +231,8 @@ impl Analysis<'_> {
         if !history.read_as.is_empty() {
             writeln!(out, "read as: {}", history.read_as.join(", "))?;
         }
-        let (operations, configurations) = (history.operations().len(), self.report.configurations);
+        let operations = history.operations().len();
+        let configurations = self.report.configurations;
         let indeterminate = self.indeterminate();
         writeln!(
             out,

@@ -50,7 +50,8 @@ pub(super) fn list(catalogue: Catalogue, as_json: bool, out: &mut dyn Write) -> 
 pub(super) fn find(catalogue: Catalogue, words: &str, as_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
     let lookup = Lookup::of(catalogue);
     let results = lookup.search(words);
-    let (matches, related) = (&results.matches, &results.related);
+    let matches = &results.matches;
+    let related = &results.related;
     let code = if matches.is_empty() { UNEXPECTED } else { FINE };
     let language = language_of(words);
     let say = |text: &Text| text.in_language(language).to_owned();
@@ -75,7 +76,8 @@ pub(super) fn find(catalogue: Catalogue, words: &str, as_json: bool, out: &mut d
     let colon = say(&Text::new(": ", "："));
     let chapters = results.chapters(language);
     for (index, Chapter { subject, answer, .. }) in chapters.iter().enumerate() {
-        let (label, id) = (say(&Field::Chapter(subject).label()), subject.chapter().unwrap_or_default());
+        let label = say(&Field::Chapter(subject).label());
+        let id = subject.chapter().unwrap_or_default();
         writeln!(out, "{label}{colon}learn/{id}/")?;
         if index == 0 {
             writeln!(out, "    {}", answer.text)?;
@@ -95,7 +97,8 @@ pub(super) fn find(catalogue: Catalogue, words: &str, as_json: bool, out: &mut d
         if index > 0 && index == matches.len() {
             writeln!(out, "\n{}", say(&Text::new("Related:", "相关场景：")))?;
         }
-        let (id, question) = (hit.listed.entry.id, say(&hit.listed.entry.question));
+        let id = hit.listed.entry.id;
+        let question = say(&hit.listed.entry.question);
         writeln!(out, "{id:<width$}  {question}")?;
         // The line above already shows a match in the question.
         for Reason { field, excerpt } in reasons(hit).into_iter().filter(|it| !matches!(it.field, Field::Question)) {

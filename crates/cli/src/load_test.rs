@@ -69,7 +69,8 @@ impl Measurement {
 
     pub fn throughput(&self) -> String {
         let LoadReport { settled, events, .. } = self.report;
-        let (requests, events) = (self.per_second(settled), self.per_second(events));
+        let requests = self.per_second(settled);
+        let events = self.per_second(events);
         format!("{settled} requests in {:.3} s: {requests} requests/s, {events} events/s", self.seconds)
     }
 
@@ -99,7 +100,8 @@ impl Measurement {
         let figures: Vec<Value> = figures
             .iter()
             .map(|figure| {
-                let (unit, name) = (figure.unit.id(), json::text(&figure.name));
+                let unit = figure.unit.id();
+                let name = json::text(&figure.name);
                 json!({ "measure": figure.id, "name": name, "unit": unit, "value": figure.value })
             })
             .collect();

@@ -89,7 +89,8 @@ fn set(model: &ReferenceModel, values: &mut [u32], setting: &str) -> Result<(), 
         return Err(format!("unknown constant “{key}” of {}; expected one of: {known}", model.id));
     };
     let constant = &model.constants[index];
-    let (minimum, maximum) = (constant.minimum, constant.maximum);
+    let minimum = constant.minimum;
+    let maximum = constant.maximum;
     match number(value, u64::from(minimum), u64::from(maximum)) {
         Some(number) => {
             values[index] = number as u32;

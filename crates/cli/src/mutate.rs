@@ -36,7 +36,8 @@ pub(super) fn mutate(
     let request = Request { steps_max: arguments.number("steps").unwrap_or(STEPS_DEFAULT), ..Request::of(link) };
     let mut mutation = Mutation::new(&request, catalogue)?;
     while !mutation.advance(u32::MAX) {}
-    let (report, none) = (mutation.report(), Verdicts::default());
+    let report = mutation.report();
+    let none = Verdicts::default();
     let original = report.original.as_ref().unwrap_or(&none);
     if arguments.get_flag("json") {
         let safeguards: Vec<Value> = report.safeguards.iter().map(to_json).collect();

@@ -60,13 +60,14 @@ pub(super) fn command() -> Command {
 }
 
 pub(super) fn pick(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
-    let (algorithm, fleet) =
-        (*arguments.value::<Algorithm>("algorithm"), arguments.value::<Fleet>("providers").clone());
+    let algorithm = *arguments.value::<Algorithm>("algorithm");
+    let fleet = arguments.value::<Fleet>("providers").clone();
     let mut settings = Settings::default();
     for setting in arguments.texts("set") {
         set(setting, &mut settings).map_err(Failure::Input)?;
     }
-    let (seed, json) = (arguments.number("seed").unwrap_or(0), arguments.get_flag("json"));
+    let seed = arguments.number("seed").unwrap_or(0);
+    let json = arguments.get_flag("json");
     let picks = vec![0; fleet.providers().len()];
     let mut router = Router { algorithm, picker: algorithm.picker(&settings), fleet, seed, json, picks };
     match arguments.text("keys") {

@@ -47,7 +47,9 @@ pub(super) fn explore(options: &Options, catalogue: Catalogue, out: &mut dyn Wri
     let mut search = Search::new(request(options, catalogue)?);
     let start = Instant::now();
     let verdicts = search.run();
-    let (seconds, report, scenario) = (start.elapsed().as_secs_f64(), search.report(), &search.parameters().scenario);
+    let seconds = start.elapsed().as_secs_f64();
+    let report = search.report();
+    let scenario = &search.parameters().scenario;
     let link = Link::of(scenario.clone()).to_string();
     if options.json {
         let mut object = json!({

@@ -49,7 +49,9 @@ pub(super) fn run(link: Link, as_json: bool, out: &mut dyn Write, err: &mut dyn 
     for result in &run.verdicts {
         let expected = original.and_then(|listed| listed.expected(result.property.id));
         if let Some(expected) = expected.filter(|expected| expected.word() != result.verdict.word()) {
-            let (id, actual, expected) = (result.property.id, result.verdict.word(), expected.word());
+            let id = result.property.id;
+            let actual = result.verdict.word();
+            let expected = expected.word();
             writeln!(err, "faultline: unexpected verdict for {id}: expected “{expected}”, got “{actual}”.")?;
             code = UNEXPECTED;
         } else if expected.is_none() && matches!(result.verdict, Verdict::Violated { .. }) {

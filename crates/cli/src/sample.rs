@@ -46,7 +46,8 @@ pub(super) fn sample(scenario: Scenario, arguments: &ArgMatches, out: &mut dyn W
     let start = Instant::now();
     let mut sampling = Sampling::new(scenario.clone(), seeds);
     while !sampling.advance(u32::MAX) {}
-    let (sweep, seconds) = (sampling.results(), start.elapsed().as_secs_f64());
+    let sweep = sampling.results();
+    let seconds = start.elapsed().as_secs_f64();
     if as_json {
         writeln!(out, "{}", to_json(&scenario, &sweep, seconds))?;
     } else {

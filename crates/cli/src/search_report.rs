@@ -104,7 +104,8 @@ impl SearchResult {
         let start = Instant::now();
         let mut watch = |_| (start.elapsed() >= bounds.time_max).then_some(End::Time);
         let report = search(bounds.options.clone(), &mut watch)?;
-        let (elapsed, peak_memory_bytes) = (start.elapsed(), memory.peak_bytes());
+        let elapsed = start.elapsed();
+        let peak_memory_bytes = memory.peak_bytes();
         Ok(SearchResult { report, elapsed, peak_memory_bytes, threads: bounds.options.threads, replays: Vec::new() })
     }
 
@@ -171,7 +172,8 @@ impl SearchResult {
                 )?;
             }
         }
-        let (seconds, threads) = (self.elapsed.as_secs_f64(), self.threads);
+        let seconds = self.elapsed.as_secs_f64();
+        let threads = self.threads;
         let threads = if threads == 1 { "1 thread".to_owned() } else { format!("{threads} threads") };
         writeln!(out, "time        {seconds:.3} s, {} states/s, {threads}", self.per_second())?;
         let search_mb = report.memory_bytes as f64 / 1e6;

@@ -45,7 +45,8 @@ pub(super) fn shop(argument: &str, as_json: bool, out: &mut dyn Write) -> Result
 }
 
 fn write(findings: &Findings, out: &mut dyn Write) -> Result<(), Failure> {
-    let (design, layout) = (&findings.design, Layout(&findings.design));
+    let design = &findings.design;
+    let layout = Layout(&findings.design);
     writeln!(out, "{design}\n{}\n", findings.sentence())?;
     writeln!(
         out,
@@ -53,7 +54,9 @@ fn write(findings: &Findings, out: &mut dyn Write) -> Result<(), Failure> {
         "tier", "machines", "offered", "admitted", "capacity", "unit", "utilisation"
     )?;
     for usage in findings.outcome.iter().flat_map(|outcome| &outcome.parts) {
-        let (name, unit, machines) = (usage.part.name().en, usage.part.unit().en, layout.machines(usage.part));
+        let name = usage.part.name().en;
+        let unit = usage.part.unit().en;
+        let machines = layout.machines(usage.part);
         let [offered, admitted, capacity, percent] =
             [usage.offered_total(), usage.total(), usage.capacity, usage.percent()].map(grouped);
         let warning = usage.saturation().warning();
@@ -64,7 +67,9 @@ fn write(findings: &Findings, out: &mut dyn Write) -> Result<(), Failure> {
     }
     writeln!(out, "\n{LOAD_LEGEND}")?;
     if let Some(limit) = findings.limit(design) {
-        let (machines, rate, name) = (layout.all_machines(), rounded_down(limit.rate), limit.part.name());
+        let machines = layout.all_machines();
+        let rate = rounded_down(limit.rate);
+        let name = limit.part.name();
         writeln!(out, "\n{machines} machines sustain up to {rate} requests/s; the bottleneck is the {name}.")?;
     }
     for technique in Technique::ALL.into_iter().filter(|technique| !design.has(*technique)) {
@@ -106,7 +111,8 @@ fn saturation_id(saturation: Saturation) -> &'static str {
 }
 
 fn to_json(findings: &Findings) -> Value {
-    let (design, outcome) = (&findings.design, findings.outcome.clone().unwrap_or_default());
+    let design = &findings.design;
+    let outcome = findings.outcome.clone().unwrap_or_default();
     let tier = |usage: &Usage| {
         json!({
             "part": tier_id(usage.part),

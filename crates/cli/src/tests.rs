@@ -10,7 +10,8 @@ const CATALOGUE: Catalogue = Catalogue(&[&errand::Errand]);
 /// Runs the CLI on the test protocol. Returns the exit code, standard output and standard error.
 pub(super) fn cli(arguments: &[&str]) -> (i32, String, String) {
     let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
-    let (mut out, mut err) = (Vec::new(), Vec::new());
+    let mut out = Vec::new();
+    let mut err = Vec::new();
     let code = main(CATALOGUE, &arguments, &mut out, &mut err);
     (code, String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap())
 }
@@ -87,7 +88,8 @@ fn links_set_and_vary_accept_aliases() {
     assert_eq!(cli(&["check", "errand", "--set", "timeout=50ms", "--states", "10"]).0, FINE);
     assert!(cli(&["describe", "errand"]).1.contains("patience (or timeout)"));
     let sweep = |vary| cli_with_catalogue(&["sweep", "idempotent-request", "--vary", vary, "--steps", "1000"]);
-    let (aliased, released) = (sweep("strategy=row-first"), sweep("way=row-first"));
+    let aliased = sweep("strategy=row-first");
+    let released = sweep("way=row-first");
     assert_eq!((aliased.2.as_str(), &aliased), ("", &released));
 }
 
@@ -183,7 +185,8 @@ fn compare_reports_the_costs_of_each_protocol() {
 /// Like [`cli`], with the real catalogue.
 pub(super) fn cli_with_catalogue(arguments: &[&str]) -> (i32, String, String) {
     let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
-    let (mut out, mut err) = (Vec::new(), Vec::new());
+    let mut out = Vec::new();
+    let mut err = Vec::new();
     let known = faultline_scenario::catalogue::Catalogue(faultline_catalogue::CATALOGUE);
     let code = main(known, &arguments, &mut out, &mut err);
     (code, String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap())

@@ -13,7 +13,8 @@ pub(super) fn message(catalogue: Catalogue, error: &ParseError) -> Option<String
     let protocol = catalogue.find(error.nearest?)?.protocol;
     let typed = letters(key);
     let is_similar = |parameter: &&Parameter| {
-        let (key, name) = (letters(parameter.key), letters(&parameter.name.en));
+        let key = letters(parameter.key);
+        let name = letters(&parameter.name.en);
         let is_part = [&key, &name, &letters(&parameter.source.en)].iter().any(|text| text.contains(&typed));
         typed.len() > 2 && (is_part || key.len() > 3 && typed.contains(&key))
     };
@@ -26,7 +27,8 @@ pub(super) fn message(catalogue: Catalogue, error: &ParseError) -> Option<String
     let names: Vec<String> =
         similar.iter().take(SUGGESTIONS_MAX).map(|it| format!("`{}` ({})", it.key, it.name)).collect();
     let suggestion = if names.is_empty() { String::new() } else { format!(" Did you mean {}?", names.join(" or ")) };
-    let (id, at) = (protocol.id(), error.range.start + 1);
+    let id = protocol.id();
+    let at = error.range.start + 1;
     Some(format!(
         "“{}” at character {at}: {id} has no parameter “{key}”.{suggestion} `faultline describe {id}` lists its parameters.",
         error.part

@@ -26,7 +26,8 @@ impl Leading {
         while let Some((at, node, weight)) = changes.next() {
             *weights.entry(node).or_insert(0) += weight;
             let duration = changes.peek().map_or(trace.end(), |(next, ..)| *next).since(at).as_micros();
-            let (leaders, is_last) = (weights.values().filter(|sum| **sum > 0).count(), changes.peek().is_none());
+            let leaders = weights.values().filter(|sum| **sum > 0).count();
+            let is_last = changes.peek().is_none();
             gap = if leaders > 0 { Some(0) } else { gap.map(|gap: u64| gap + duration) };
             leading.without.value = leading.without.value.max(gap);
             leading.without.goes_on = is_last && leaders == 0;

@@ -87,7 +87,8 @@ pub fn measures(requests: &[TimedRequest], timeline: Option<&Timeline>, ending: 
 /// The percentage of requests served during the partition, among those that `filter(is_minority, is_write)` selects. It
 /// is 0 only if none was served, and 100 only if all were.
 fn served(timeline: &Timeline, filter: fn(bool, bool) -> bool) -> Option<u64> {
-    let (mut all, mut served) = (0u64, 0u64);
+    let mut all = 0u64;
+    let mut served = 0u64;
     for request in &timeline.requests {
         let is_within = timeline.cut <= request.called && request.ended <= timeline.healed;
         let outlasts = request.ended >= timeline.healed

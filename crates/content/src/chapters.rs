@@ -33,12 +33,14 @@ fn chapter(tree: &Tree, id: &str, node: Node) -> Result<String> {
     check_terms(node.get("answer")?, node.get("terms")?)?;
     let texts = node.texts(&["name", "question", "begins", "answer"])?;
     let calm = story(tree, node.get("calm")?.with_keys(&["run", "step"])?)?;
-    let (guess, cure) = (guess(tree, node.get("guess")?)?, cure(tree, node.get("cure")?)?);
+    let guess = guess(tree, node.get("guess")?)?;
+    let cure = cure(tree, node.get("cure")?)?;
     let table = option(node.optional("table"), |node| table(tree, node))?;
     let further = option(node.optional("further"), |node| {
         Ok(format!("({}, {})", node.get("question")?.text()?, search(tree, node, &["question"])?))
     })?;
-    let (search, task) = (default_search(tree, node.get("search")?)?, task(tree, node.get("task")?)?);
+    let search = default_search(tree, node.get("search")?)?;
+    let task = task(tree, node.get("task")?)?;
     let follow_ups = list(node.items_of("follow-up")?, |node| follow_up(tree, node))?;
     Ok(format!(
         "Chapter {{ id: {id:?}, {texts}, calm: {calm}, guess: {guess}, cure: {cure}, table: {table}, search: {search}, \
@@ -67,7 +69,8 @@ fn three<'a>(node: Node<'a>, key: &str) -> Result<Vec<Node<'a>>> {
 fn story(tree: &Tree, node: Node) -> Result<String> {
     let steps = list(node.get("step")?.items()?, |step| {
         let event = step.with_keys(&["event", "words", "button"])?.get("event")?;
-        let (words, button) = (step.get("words")?.text()?, option(step.optional("button"), Node::text)?);
+        let words = step.get("words")?.text()?;
+        let button = option(step.optional("button"), Node::text)?;
         Ok(format!(
             "NamedStep {{ location: {:?}, event: {}, words: {words}, button: {button} }}",
             event.location(),
@@ -79,9 +82,12 @@ fn story(tree: &Tree, node: Node) -> Result<String> {
 
 fn guess(tree: &Tree, node: Node) -> Result<String> {
     node.with_keys(&["question", "option", "right", "because", "run", "step", "property", "verdict"])?;
-    let (texts, options) = (node.texts(&["question", "because"])?, list(three(node, "option")?, Node::text)?);
-    let (right, story) = (node.get("right")?.number_in(1..=3)? - 1, story(tree, node)?);
-    let (property, word) = (node.get("property")?.literal()?, node.get("verdict")?);
+    let texts = node.texts(&["question", "because"])?;
+    let options = list(three(node, "option")?, Node::text)?;
+    let right = node.get("right")?.number_in(1..=3)? - 1;
+    let story = story(tree, node)?;
+    let property = node.get("property")?.literal()?;
+    let word = node.get("verdict")?;
     let verdict = verdict(word.str()?, word)?;
     Ok(format!(
         "Guess {{ {texts}, options: [{options}], right: {right}, story: {story}, shown_by: ({property}, {verdict}) }}"
@@ -101,14 +107,16 @@ fn cure(tree: &Tree, node: Node) -> Result<String> {
 
 fn default_search(tree: &Tree, node: Node) -> Result<String> {
     node.with_keys(&["run", "property"])?;
-    let (run, property) = (tree.link(node.get("run")?)?, node.get("property")?.literal()?);
+    let run = tree.link(node.get("run")?)?;
+    let property = node.get("property")?.literal()?;
     Ok(format!("Search {{ run: {run}, property: {property}, faults: \"\", at_most: 0 }}"))
 }
 
 /// A search for chosen faults, in a table that may have `other_keys` too.
 fn search(tree: &Tree, node: Node, other_keys: &[&str]) -> Result<String> {
     node.with_keys(&[&["run", "property", "faults", "at-most"], other_keys].concat())?;
-    let (run, property) = (tree.link(node.get("run")?)?, node.get("property")?.literal()?);
+    let run = tree.link(node.get("run")?)?;
+    let property = node.get("property")?.literal()?;
     Ok(format!("Search {{ run: {run}, property: {property}, {} }}", budget(node)?))
 }
 
@@ -127,10 +135,12 @@ fn table(tree: &Tree, node: Node) -> Result<String> {
     })?;
     let rows = list(node.get("row")?.items()?, |row| {
         row.with_keys(&["name", "run", "breaks"])?;
-        let (run, breaks) = (tree.link(row.get("run")?)?, list(row.items_of("breaks")?, Node::literal)?);
+        let run = tree.link(row.get("run")?)?;
+        let breaks = list(row.items_of("breaks")?, Node::literal)?;
         Ok(format!("Row {{ {}, run: {run}, breaks: &[{breaks}], runs: &[] }}", row.texts(&["name"])?))
     })?;
-    let (texts, budget) = (node.texts(&["title", "words"])?, budget(node)?);
+    let texts = node.texts(&["title", "words"])?;
+    let budget = budget(node)?;
     Ok(format!("const {{ Table {{ {texts}, columns: &[{columns}], rows: &[{rows}], {budget} }} }}"))
 }
 
@@ -148,7 +158,8 @@ fn table_of_runs(tree: &Tree, node: Node, property: &str) -> Result<String> {
             );
             Ok(format!("Search {{ run: {link:?}, property: {property}, faults: Search::ONLY_THE_RUN, at_most: 0 }}"))
         })?;
-        let (run, breaks) = (tree.link(run)?, list(row.items_of("breaks")?, Node::literal)?);
+        let run = tree.link(run)?;
+        let breaks = list(row.items_of("breaks")?, Node::literal)?;
         Ok(format!("Row {{ {}, run: {run}, breaks: &[{breaks}], runs: &[{runs}] }}", row.texts(&["name"])?))
     })?;
     let columns = list(columns, |column| {
@@ -167,12 +178,14 @@ fn task(tree: &Tree, node: Node) -> Result<String> {
         attempt.with_keys(&["name", "faults"])?;
         Ok(format!("Attempt {{ {}, faults: &[{}] }}", attempt.texts(&["name"])?, faults(attempt.get("faults")?)?))
     })?;
-    let (texts, barred) = (node.texts(&["asks", "hint"])?, list(node.items_of("barred")?, Node::literal)?);
+    let texts = node.texts(&["asks", "hint"])?;
+    let barred = list(node.items_of("barred")?, Node::literal)?;
     Ok(format!("Task {{ {texts}, search: {search}, barred: &[{barred}], attempts: [{attempts}] }}"))
 }
 
 fn follow_up(tree: &Tree, node: Node) -> Result<String> {
     node.with_keys(&["question", "often-heard", "better", "scenario"])?;
-    let (often_heard, run) = (option(node.optional("often-heard"), Node::text)?, tree.scenario(node.get("scenario")?)?);
+    let often_heard = option(node.optional("often-heard"), Node::text)?;
+    let run = tree.scenario(node.get("scenario")?)?;
     Ok(format!("FollowUp {{ {}, often_heard: {often_heard}, run: {run} }}", node.texts(&["question", "better"])?))
 }

@@ -35,7 +35,8 @@ pub fn subjects(tree: &Tree) -> Result<String> {
 
 fn subject(tree: &Tree, id: &str, node: Node) -> Result<String> {
     node.with_keys(&["name", "question", "picture", "scenarios", "protocol", "comparison"])?;
-    let (name, question) = (node.get("name")?.text()?, node.get("question")?.text()?);
+    let name = node.get("name")?.text()?;
+    let question = node.get("question")?.text()?;
     // `Subject::chapter` derives the ID from the name in the same way.
     let derived = node.get("name")?.get("en")?.str()?.trim_end_matches('?').to_ascii_lowercase().replace(' ', "-");
     if id != derived {
@@ -70,7 +71,8 @@ pub fn topics(tree: &Tree) -> Result<String> {
 /// the results show it.
 pub fn paragraphs(tree: &Tree) -> Result<String> {
     let chapters = list(tree.chapters(), |(id, node)| {
-        let (guess, cure) = (node.get("guess")?, node.get("cure")?);
+        let guess = node.get("guess")?;
+        let cure = node.get("cure")?;
         let mut paragraphs = vec![
             (guess.get("run")?, vec![node.get("answer")?]),
             (guess.get("run")?, vec![node.get("question")?, node.get("begins")?]),
@@ -86,7 +88,8 @@ pub fn paragraphs(tree: &Tree) -> Result<String> {
                 let texts = texts.iter().map(|text| text.get(language)?.str());
                 Ok(texts.collect::<Result<Vec<_>>>()?.join(separator))
             };
-            let (en, zh) = (join("en", " ")?, join("zh", "")?);
+            let en = join("en", " ")?;
+            let zh = join("zh", "")?;
             Ok(format!(
                 "Paragraph {{ chapter: {id:?}, scenario: {scenario:?}, is_answer: {is_answer}, en: {en:?}, zh: {zh:?} }}"
             ))
@@ -105,10 +108,14 @@ pub fn references(tree: &Tree) -> Result<String> {
 /// A reference with its sort key: kind, then first name.
 fn reference(node: Node) -> Result<((usize, String), String)> {
     node.with_keys(&["kind", "names", "title", "url"])?;
-    let (kind, url, names) = (node.get("kind")?, node.get("url")?, node.get("names")?.items()?);
+    let kind = node.get("kind")?;
+    let url = node.get("url")?;
+    let names = node.get("names")?.items()?;
     let rank = REFERENCE_KINDS.iter().position(|known| kind.str().is_ok_and(|kind| kind == *known));
     let rank = rank.ok_or_else(|| kind.error(format!("expected one of {}", REFERENCE_KINDS.join(", "))))?;
     let first = names.first().ok_or_else(|| node.error("a reference needs a name"))?.str()?.to_lowercase();
-    let (names, title, url) = (list(names, Node::literal)?, node.get("title")?.literal()?, url.url()?);
+    let names = list(names, Node::literal)?;
+    let title = node.get("title")?.literal()?;
+    let url = url.url()?;
     Ok(((rank, first), format!("Reference {{ names: &[{names}], title: {title}, address: {url} }}")))
 }

@@ -72,15 +72,19 @@ impl Compiler {
             let breaks = option(choice.optional("breaks"), Node::literal)?;
             Ok(format!("Choice {{ key: {key:?}, name: {name}, breaks: {breaks} }}"))
         })?;
-        let (texts, applies) = (node.texts(&["name", "help", "source"])?, self.condition(node, "applies")?);
+        let texts = node.texts(&["name", "help", "source"])?;
+        let applies = self.condition(node, "applies")?;
         Ok(format!("ParameterText {{ {texts}, applies: {applies}, choices: {choices} }}"))
     }
 
     fn property(&mut self, node: Node) -> Result<String> {
         let title = node.with_keys(&["title", "broken", "so-far", "held", "why", "source", "service"])?.get("title")?;
         let or_title = |key| node.optional(key).unwrap_or(title).text();
-        let (so_far, broken, held) = (or_title("so-far")?, node.get("broken")?.text()?, or_title("held")?);
-        let (why, source) = (option(node.optional("why"), |why| self.template(why))?, node.get("source")?.literal()?);
+        let so_far = or_title("so-far")?;
+        let broken = node.get("broken")?.text()?;
+        let held = or_title("held")?;
+        let why = option(node.optional("why"), |why| self.template(why))?;
+        let source = node.get("source")?.literal()?;
         Ok(format!(
             "PropertyText {{ title: {}, says: VerdictTexts {{ so_far: {so_far}, broken: {broken}, held: {held} }}, \
              why: {why}, source: {source} }}",
@@ -91,7 +95,8 @@ impl Compiler {
     fn node(&mut self, node: Node) -> Result<String> {
         node.with_keys(&["title", "icon", "field", "status", "band", "alert", "voters"])?;
         self.scope = "Node".to_owned();
-        let (title, icon) = (node.get("title")?.text()?, variant("Icon", &ICONS, node.get("icon")?)?);
+        let title = node.get("title")?.text()?;
+        let icon = variant("Icon", &ICONS, node.get("icon")?)?;
         let fields = slice(node.items_of("field")?, |field| self.field(field))?;
         let [status, alert] = ["status", "alert"].map(|key| self.rules(node, key, &[], |_| Ok("()".to_owned())));
         let band =
@@ -128,7 +133,8 @@ impl Compiler {
     fn narration(&mut self, root: Node, source: &str) -> Result<String> {
         self.scope = "Node".to_owned();
         self.rules(root, "narration", &["line"], |rule| {
-            let (node, code) = (rule.get("line")?, rule.get("line")?.str()?);
+            let node = rule.get("line")?;
+            let code = rule.get("line")?.str()?;
             match &(1..).zip(source.lines()).filter(|(_, line)| line.contains(code)).collect::<Vec<_>>()[..] {
                 [(number, _)] => Ok(number.to_string()),
                 lines => Err(node.error(format!("{} lines of program.py contain `{code}`; expected one", lines.len()))),
@@ -145,7 +151,8 @@ impl Compiler {
     ) -> Result<String> {
         slice(parent.items_of(key)?, |rule| {
             rule.with_keys(&[&["when", "text"], more_keys].concat())?;
-            let (when, text) = (self.condition(rule, "when")?, self.template(rule.get("text")?)?);
+            let when = self.condition(rule, "when")?;
+            let text = self.template(rule.get("text")?)?;
             let short = option(rule.optional("short"), |short| self.template(short))?;
             Ok(format!("Rule {{ when: {when}, text: {text}, short: {short}, detail: {} }}", detail(rule)?))
         })
@@ -167,7 +174,9 @@ impl Compiler {
 
     /// Replaces each expression in braces with its index.
     fn indexed(&mut self, node: Node) -> Result<String> {
-        let (mut text, mut code, mut depth) = (String::new(), String::new(), 0);
+        let mut text = String::new();
+        let mut code = String::new();
+        let mut depth = 0;
         for letter in node.str()?.chars() {
             match (letter, depth) {
                 ('}', 0) => return Err(node.error("a `}` has no `{`")),
@@ -198,7 +207,9 @@ fn incident(program: Node, node: Node) -> Result<String> {
     if !has_parameter(program, fix.str()?, "on") {
         return Err(fix.error(format!("this program has no switch `{}`", fix.str()?)));
     }
-    let (story, source, url) = (node.get("story")?.text()?, node.get("source")?.literal()?, node.get("url")?.url()?);
+    let story = node.get("story")?.text()?;
+    let source = node.get("source")?.literal()?;
+    let url = node.get("url")?.url()?;
     Ok(format!(
         "faultline_protocol::Incident {{ story: {story}, source: {source}, url: {url}, fix: {} }}",
         fix.literal()?

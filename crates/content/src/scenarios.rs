@@ -52,7 +52,8 @@ struct Compiler<'a> {
 impl<'a> Compiler<'a> {
     fn scenario(&mut self, id: &str, node: Node<'a>) -> Result<String> {
         node.with_keys(&["question", "answer", "run", "about", "rests-on", "suggest", "baseline", "expect"])?;
-        let (question, answer) = (node.get("question")?.text()?, node.get("answer")?.text()?);
+        let question = node.get("question")?.text()?;
+        let answer = node.get("answer")?.text()?;
         let about = self.property(node.get("about")?.str()?, node.get("about")?);
         let run = self.run(node.optional("run").map_or(Ok(Vec::new()), Node::query)?)?;
         let rests_on = node.optional("rests-on").map(Node::str).transpose()?;
@@ -71,8 +72,11 @@ impl<'a> Compiler<'a> {
 
     /// The fields of an entry that its link sets.
     fn run(&mut self, query: Vec<(&str, &str, Node)>) -> Result<String> {
-        let (mut seed, mut until) = ("ScenarioSpec::EMPTY.seed".to_owned(), "ScenarioSpec::EMPTY.until".to_owned());
-        let (mut parameters, mut faults, mut seen) = (Vec::new(), Vec::new(), BTreeSet::new());
+        let mut seed = "ScenarioSpec::EMPTY.seed".to_owned();
+        let mut until = "ScenarioSpec::EMPTY.until".to_owned();
+        let mut parameters = Vec::new();
+        let mut faults = Vec::new();
+        let mut seen = BTreeSet::new();
         for (key, value, node) in query {
             match key {
                 _ if FAULT_KEYS.contains(&key) => faults.push(format!("{key}={value}")),
@@ -113,7 +117,9 @@ impl<'a> Compiler<'a> {
             let Ok(&[(word, reason)]) = node.entries().as_deref() else {
                 return Err(node.error(format!("write `{property}.<verdict> = \"<reason>\"`, with one verdict")));
             };
-            let (property, verdict, because) = (self.property(property, node), verdict(word, node)?, reason.literal()?);
+            let property = self.property(property, node);
+            let verdict = verdict(word, node)?;
+            let because = reason.literal()?;
             Ok(format!("Expectation {{ property: {property}, alike: &[], verdict: {verdict}, because: {because} }}"))
         })
     }

@@ -133,8 +133,8 @@ fn mistakes_in_a_program_description_are_reported_with_their_line() {
     ] {
         assert_error(described(&PROGRAM.replace(right, wrong)), &format!("program.toml:{error}"));
     }
-    let (scenarios, program) =
-        (document("scenarios.toml", SCENARIOS).unwrap(), document("program.toml", PROGRAM).unwrap());
+    let scenarios = document("scenarios.toml", SCENARIOS).unwrap();
+    let program = document("program.toml", PROGRAM).unwrap();
     let code = scenarios::compile(&scenarios, Some(&program)).unwrap();
     assert!(code.contains(r#"assert!(false, "{}", "scenarios.toml:12: this protocol has no property"#), "{code}");
 }

@@ -61,7 +61,8 @@ impl Exercise {
         }
         let located = |error: toml::de::Error| {
             let before = &file.as_bytes()[..error.span().map_or(0, |span| span.start.min(file.len()))];
-            let (line, message) = (1 + before.iter().filter(|byte| **byte == b'\n').count(), error.message());
+            let line = 1 + before.iter().filter(|byte| **byte == b'\n').count();
+            let message = error.message();
             say!("line {line}: {message}", "第 {line} 行：{message}")
         };
         let Versioned { version } = toml::from_str(file).map_err(located)?;

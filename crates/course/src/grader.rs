@@ -128,7 +128,8 @@ impl Grader {
             |why: &Text| say!("The given code cannot use your answer: {why}", "题目的代码无法使用你的答案：{why:#}");
         let passed = Program::all(&self.exercise, answer, self.language, misfit).and_then(|programs| {
             let cost = Program::serve_all(&programs)?;
-            let (mut coverage, mut undecided) = (Vec::new(), None);
+            let mut coverage = Vec::new();
+            let mut undecided = None;
             for program in &programs {
                 match program.search(report) {
                     Ok(covered) => coverage.push(covered),
@@ -149,7 +150,8 @@ impl Cost {
     /// This cost beside the reference solution's, in two sentences.
     pub fn beside(self, reference: Cost) -> Text {
         let [own, reference] = [self, reference].map(|Cost { messages, time }| {
-            let (counted, time) = (counted(messages as u64, "message"), span(time.since(Instant::START)));
+            let counted = counted(messages as u64, "message");
+            let time = span(time.since(Instant::START));
             say!("{counted} and {time}", "{messages} 条消息、{time}")
         });
         say!(
@@ -258,7 +260,8 @@ impl<'a> Program<'a> {
     fn serve(&self) -> Result<Cost, Grade> {
         let query = format!("until={}ms", self.exercise.deadline_ms);
         let run = Run::of(self.link(&query)?.scenario);
-        let (last, deadline) = (run.len().saturating_sub(1), span(Span::millis(self.exercise.deadline_ms.into())));
+        let last = run.len().saturating_sub(1);
+        let deadline = span(Span::millis(self.exercise.deadline_ms.into()));
         let late = say!(
             "the property is still false after {deadline}, the limit for a run without faults",
             "过了 {deadline} 这条性质仍未成立，而没有故障时必须在这个时限内成立"
@@ -279,7 +282,8 @@ impl<'a> Program<'a> {
                     "运行达到了模拟器的上限；请检查是否有不带 sleep 的循环"
                 )));
             }
-            let (workload, title) = (self.workload, self.exercise.chinese.title(property.id, &property.title));
+            let workload = self.workload;
+            let title = self.exercise.chinese.title(property.id, &property.title);
             let link = self.link(&format!("{query}&about={}", property.id))?.to_string();
             return Err(Grade::Failed(Box::new(Failure {
                 workload,
@@ -299,7 +303,8 @@ impl<'a> Program<'a> {
 
     /// The first workload gets all the faults that the exercise assumes, and the others at most one.
     fn search(&self, report: &mut dyn FnMut(usize, u8)) -> Result<Row, Grade> {
-        let (request, is_first) = (Request::of(&self.link("")?), self.workload == 1);
+        let request = Request::of(&self.link("")?);
+        let is_first = self.workload == 1;
         let proof = self.exercise.proof.filter(|_| is_first);
         let mut options = Options { looks_beyond: false, ..Options::of(&request) };
         if proof.is_none_or(|faults| faults == 0) {
@@ -319,8 +324,12 @@ impl<'a> Program<'a> {
         }
         let verdicts = search.verdicts();
         if let Some((row, found)) = verdicts.rows.iter().find_map(|row| Some((row, row.counterexample.clone()?))) {
-            let (workload, title) = (self.workload, self.exercise.chinese.title(&row.property, &row.title));
-            let (why, faults, link, at) = (found.why, found.added, found.link, found.at);
+            let workload = self.workload;
+            let title = self.exercise.chinese.title(&row.property, &row.title);
+            let why = found.why;
+            let faults = found.added;
+            let link = found.link;
+            let at = found.at;
             return Err(Grade::Failed(Box::new(Failure {
                 workload,
                 property: row.property.clone(),
@@ -340,7 +349,8 @@ impl<'a> Program<'a> {
         let is_open =
             |row: &&Row| !row.is_complete || !matches!(row.verdict, Verdict::Verified | Verdict::NoViolationFound);
         if let Some(row) = verdicts.rows.iter().find(is_open) {
-            let (title, detail) = (self.exercise.chinese.title(&row.property, &row.title), &row.detail);
+            let title = self.exercise.chinese.title(&row.property, &row.title);
+            let detail = &row.detail;
             let sentences = verdicts.warning_sentences().chain(verdicts.notes.iter().cloned());
             let why = sentences
                 .fold(say!("“{title}”: {detail}.", "“{title:#}”：{detail:#}。"), |all, next| {

@@ -152,7 +152,8 @@ fn open(link: &str, own_file: Option<String>, language: Language) -> Result<Outc
 
 fn grade(file: &str, answer: &str, language: Language, report: &mut dyn FnMut(Report)) -> Result<Outcome, Text> {
     let (exercise, grader) = read(file)?;
-    let (grader, count) = (grader.in_language(language), exercise.workloads.len());
+    let grader = grader.in_language(language);
+    let count = exercise.workloads.len();
     let grade = grader.grade_reporting(answer, &mut |workload, percent| {
         let sentence =
             say!("Searching workload {workload} of {count}…", "正在搜索第 {workload} 个工作负载（共 {count} 个）…");
@@ -176,7 +177,8 @@ fn grade(file: &str, answer: &str, language: Language, report: &mut dyn FnMut(Re
         }
         Grade::Failed(failure) => {
             let run = Run::of(Link::read(&failure.link, Catalogue(&[])).map_err(|bad| bad.sentence())?.scenario);
-            let (words, why) = (Words::new(run.scenario.protocol, &run.topology), &failure.why);
+            let words = Words::new(run.scenario.protocol, &run.topology);
+            let why = &failure.why;
             let faults = in_sentence(run.scenario.faults.iter().map(|fault| words.fault(fault)));
             graded.headline = say!("Failed: {summary}", "未通过：{summary:#}");
             graded.details = vec![faults, say!("Result: {why}.", "结果：{why:#}。")];
@@ -257,7 +259,8 @@ mod tests {
     #[test]
     fn a_failure_marks_the_lines_of_the_answer_and_of_the_given_code() {
         let listed = listed("charge-once").unwrap();
-        let (exercise, language) = (listed.exercise(), Language::SimplifiedChinese);
+        let exercise = listed.exercise();
+        let language = Language::SimplifiedChinese;
         let report =
             last_report(json!({ "grade": { "file": listed.file, "answer": exercise.starter, "language": language } }));
         let run = &report["outcome"]["run"];

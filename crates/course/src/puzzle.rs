@@ -78,7 +78,8 @@ impl Attempt {
     /// A fault counts only if the program's assumptions allow it.
     pub(crate) fn of(link: &str, fewest: usize) -> Read<Attempt> {
         let run = Run::of(Link::read(link, Catalogue(&[]))?.scenario);
-        let (scenario, words) = (&run.scenario, Words::new(run.scenario.protocol, &run.topology));
+        let scenario = &run.scenario;
+        let words = Words::new(run.scenario.protocol, &run.topology);
         let faults: Vec<_> = scenario.faults.iter().filter(|fault| !fault.is_recovery()).collect();
         let unsolved = |headline, detail| Ok(Attempt { solved: None, headline, detail });
         let assumptions = in_force(scenario, &run.topology);

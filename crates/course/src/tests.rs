@@ -73,7 +73,8 @@ fn no_lazy_answer_passes() {
         "while True: sleep(seconds(1))",
     ];
     for listed in TRACKS.iter().flat_map(|track| track.exercises) {
-        let (grader, starter) = (grader(listed.exercise()), listed.exercise().starter);
+        let grader = grader(listed.exercise());
+        let starter = listed.exercise().starter;
         for answer in bodies.map(|body| lazy(&starter, body)) {
             let grade = grader.grade(&answer);
             assert!(
@@ -88,7 +89,8 @@ fn no_lazy_answer_passes() {
 
 #[test]
 fn an_answer_reaches_only_what_the_exercise_allows() {
-    let (grader, solution) = (grader(exercise("ship-saved-orders")), exercise("ship-saved-orders").solution);
+    let grader = grader(exercise("ship-saved-orders"));
+    let solution = exercise("ship-saved-orders").solution;
     let in_method =
         |code: &str| solution.replace("    def main", &format!("    def cheat(self):\n        {code}\n\n    def main"));
     for (answer, message) in [
@@ -194,7 +196,8 @@ mod full {
     fn assert_grades(track: usize) {
         let mut wrong = Vec::new();
         for listed in TRACKS[track].exercises {
-            let (exercise, grader) = (listed.exercise(), grader(listed.exercise()));
+            let exercise = listed.exercise();
+            let grader = grader(listed.exercise());
             let path = format!("{}/answers/{}.py", env!("CARGO_MANIFEST_DIR"), listed.id);
             let file = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
             let others: Vec<(&str, &str)> = file.split(MARK).filter_map(|part| part.split_once('\n')).collect();

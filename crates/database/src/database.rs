@@ -184,7 +184,8 @@ impl Database {
 
     /// A cycle of waits that begins with this session.
     fn cycle(&self, session: Session) -> Option<Vec<Session>> {
-        let (mut paths, mut next) = (vec![vec![session]], 0);
+        let mut paths = vec![vec![session]];
+        let mut next = 0;
         while let Some(path) = paths.get(next).cloned() {
             for blocker in self.storage.blockers(*path.last()?) {
                 if blocker == session {
@@ -223,7 +224,8 @@ impl Database {
     }
 
     fn start(&mut self, session: Session, statement: &Statement, effects: &mut Effects) -> Progress<Output> {
-        let (storage, connection) = (&mut self.storage, &mut self.connections[session]);
+        let storage = &mut self.storage;
+        let connection = &mut self.connections[session];
         let savepoint = |name| connection.savepoints.iter().rposition(|own| own == name).ok_or(Error::NoSavepoint);
         match (statement, connection.state) {
             (Statement::Commit | Statement::Rollback, state) => {
@@ -248,8 +250,9 @@ impl Database {
             (_, State::Aborted) => return Err(Error::Aborted.into()),
             (Statement::Begin(isolation), State::Autocommit) => {
                 let isolation = isolation.unwrap_or(self.schema.isolation);
-                (connection.has_begun, connection.isolation, connection.state) =
-                    (true, Some(isolation), State::InTransaction);
+                connection.has_begun = true;
+                connection.isolation = Some(isolation);
+                connection.state = State::InTransaction;
                 storage.begin(session, isolation, false);
             }
             (Statement::Savepoint(name), State::InTransaction) => {

@@ -144,7 +144,8 @@ impl fmt::Display for Datum {
             Datum::Bool(flag) => out.write_str(if *flag { "TRUE" } else { "FALSE" }),
             Datum::Int(number) => write!(out, "{number}"),
             Datum::Duration(micros) | Datum::Time(micros) => {
-                let (sign, micros) = (if *micros < 0 { "-" } else { "" }, micros.unsigned_abs());
+                let sign = if *micros < 0 { "-" } else { "" };
+                let micros = micros.unsigned_abs();
                 let seconds = format!("{sign}{}.{:06}", micros / 1_000_000, micros % 1_000_000);
                 write!(out, "{}s", seconds.trim_end_matches('0').trim_end_matches('.'))
             }

@@ -38,7 +38,8 @@ impl<'q> Plan<'q> {
         use Operator::*;
         let mut plan = Plan { index, prefix: Vec::new(), lower: None, upper: None, is_unique: false, is_empty: false };
         for column in &table.indexes()[index].columns {
-            let (mut lower, mut upper) = (None::<&Condition>, None::<&Condition>);
+            let mut lower = None::<&Condition>;
+            let mut upper = None::<&Condition>;
             for it in query.conditions.iter().filter(|condition| condition.column == *column) {
                 let is_tighter = |bound: Option<&Condition>, side: Ordering| {
                     bound.is_none_or(|bound| {

@@ -99,8 +99,8 @@ impl<'q> Clauses<'q> {
     pub fn of(engine: Engine, query: &'q Query, spelling: &dyn Spelling) -> Clauses<'q> {
         let conditions: Vec<String> = query.conditions.iter().map(|it| condition(it, spelling)).collect();
         let filter = if conditions.is_empty() { String::new() } else { format!(" WHERE {}", conditions.join(" AND ")) };
-        let (table, [mut columns, mut values, mut limit, mut ending]) =
-            (spelling.table(), [const { String::new() }; 4]);
+        let table = spelling.table();
+        let [mut columns, mut values, mut limit, mut ending] = [const { String::new() }; 4];
         let verb = match &query.action {
             Action::Select { locking, limit: most } => {
                 limit.extend(most.map(|most| format!(" LIMIT {most}")));
@@ -118,7 +118,8 @@ impl<'q> Clauses<'q> {
                 ending = match (on_conflict, engine) {
                     (OnConflict::Ignore, Engine::Postgres) => " ON CONFLICT DO NOTHING".to_owned(),
                     (OnConflict::Update(_), Engine::Postgres) => {
-                        let (key, set) = (spelling.column(&Column::Key), assignments(engine, query, spelling));
+                        let key = spelling.column(&Column::Key);
+                        let set = assignments(engine, query, spelling);
                         format!(" ON CONFLICT ({key}) DO UPDATE SET {set}")
                     }
                     (OnConflict::Update(_), _) => {
@@ -154,7 +155,8 @@ impl<'q> Clauses<'q> {
 
     /// What locks and conflicts depend on is kept longest.
     fn wordings(&self) -> Vec<String> {
-        let (Clauses { verb, table, values, filter, limit, ending, .. }, preposition) = (self, self.preposition());
+        let Clauses { verb, table, values, filter, limit, ending, .. } = self;
+        let preposition = self.preposition();
         let words = |text: &str, count: usize| text.split(' ').take(count + 1).collect::<Vec<_>>().join(" ");
         let mut all = vec![self.text("")];
         match self.query.action {
@@ -202,7 +204,8 @@ fn assignments(engine: Engine, query: &Query, spelling: &dyn Spelling) -> String
                 all.extend(spelling.replacement(value).into_iter().map(set))
             }
             Assignment::Add(column, amount) => {
-                let (name, amount) = (spelling.column(column), spelling.literal(column, amount));
+                let name = spelling.column(column);
+                let amount = spelling.literal(column, amount);
                 // In PostgreSQL's upsert, a bare name could also mean the row that was not inserted.
                 let is_ambiguous = engine == Engine::Postgres && matches!(query.action, Action::Insert(..));
                 let old = if is_ambiguous { format!("{}.{name}", spelling.table()) } else { name.clone() };

@@ -194,7 +194,9 @@ impl Query {
         for Condition { column, operator, value } in
             self.conditions.iter().filter(|_| !self.conditions.iter().any(is_other_key))
         {
-            let (own, symbol, whole) = (column.of(row), operator.symbol(), &row.value);
+            let own = column.of(row);
+            let symbol = operator.symbol();
+            let whole = &row.value;
             if *column != Column::Key && !column.is_value() && !matches!(whole, Datum::Columns(_)) {
                 return Err(Error::Invalid(Box::new(say!(
                     "The row {whole} has no column “{column}”. Use dicts as rows, or call the whole row “value”.",

@@ -214,7 +214,9 @@ pub fn choices(input: TokenStream) -> TokenStream {
         let Data::Enum(data) = &input.data else {
             return Err(Error::new(name.span(), "`Choices` can only be derived for an enum"));
         };
-        let (mut all, mut keys, mut of) = (Code::new(), Code::new(), Code::new());
+        let mut all = Code::new();
+        let mut keys = Code::new();
+        let mut of = Code::new();
         for variant in &data.variants {
             let ident = &variant.ident;
             let mut declared = namings(ident, &variant.attrs, &["word", "mistake"])?;

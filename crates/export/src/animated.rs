@@ -36,11 +36,13 @@ pub(super) struct Timeline {
 
 pub(super) fn write(export: &Export) -> Result<String, Text> {
     let framing = Framing::for_export(export)?;
-    let (flow, play, title) =
-        (framing.flow(export.run, export.language), Timeline::of(export, &framing)?, export.title());
+    let flow = framing.flow(export.run, export.language);
+    let play = Timeline::of(export, &framing)?;
+    let title = export.title();
     let view = framing.view(export.inks, &title, &export.address);
     let layout = with_panel(&flow, &view);
-    let (lanes, column) = (layout.lanes(), layout.column());
+    let lanes = layout.lanes();
+    let column = layout.column();
     let [left, top, wide, high] = [lanes.x, column.y, lanes.width, column.height].map(written);
     let mut over = format!(
         "<svg x=\"{left}\" y=\"{top}\" width=\"{wide}\" height=\"{high}\"><g class=\"cover\" transform=\"translate({wide} 0)\">\
@@ -59,13 +61,15 @@ pub(super) fn write(export: &Export) -> Result<String, Text> {
 
 impl Timeline {
     pub fn of(export: &Export, framing: &Framing) -> Result<Timeline, Text> {
-        let (run, range) = (export.run, framing.range);
+        let run = export.run;
+        let range = framing.range;
         let flow = framing.flow(run, export.language);
         let zoom = flow.geometry.zoom;
         let px = |event| (flow.axis.px(run.trace.event(event).at) - framing.window.0) * zoom;
         let width = HEADS_RIGHT_PX + (framing.window.1 - framing.window.0) * zoom;
         let travel_ms = |px: f64| (px / zoom / PX_PER_SECOND * 1_000.0).min(TRAVEL_MS_MAX);
-        let (mut at_ms, mut event) = (0.0, range.first);
+        let mut at_ms = 0.0;
+        let mut event = range.first;
         let mut play =
             Timeline { playhead: vec![(0.0, px(event))], sentences: Vec::new(), events: vec![event], duration_ms: 0.0 };
         while event < range.last {
@@ -117,7 +121,8 @@ impl Timeline {
         for (number, ((from, _), to)) in self.sentences.iter().zip(ends).enumerate() {
             match to {
                 Some(to) => {
-                    let (lasting, from) = (seconds(to - from), seconds(*from));
+                    let lasting = seconds(to - from);
+                    let from = seconds(*from);
                     rule(format_args!(".said{number}{{animation:said {lasting} {from}}}\n"));
                 }
                 None => rule(format_args!(".said{number}{{animation:unsaid {}}}\n", seconds(*from))),

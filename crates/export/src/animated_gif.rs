@@ -68,7 +68,8 @@ impl Atlas {
         self.svg += &format!(
             "<svg x=\"{left}\" y=\"{top}\" width=\"{width}\" height=\"{height}\" viewBox=\"{x} {y} {width} {height}\">{svg}</svg>"
         );
-        (self.next, self.bottom) = ((left + width, top), self.bottom.max(top + height));
+        self.next = (left + width, top);
+        self.bottom = self.bottom.max(top + height);
         (left, top)
     }
 }
@@ -88,12 +89,15 @@ impl GifLayout {
     pub fn of(export: &Export) -> Result<GifLayout, Text> {
         let colour_scheme = if export.inks == ColourScheme::Dark { ColourScheme::Dark } else { ColourScheme::Light };
         let framing = Framing::for_export(export)?;
-        let (sheet, timeline, title) =
-            (framing.flow(export.run, export.language), Timeline::of(export, &framing)?, export.title());
+        let sheet = framing.flow(export.run, export.language);
+        let timeline = Timeline::of(export, &framing)?;
+        let title = export.title();
         let view = framing.view(colour_scheme, &title, &export.address);
         let layout = with_panel(&sheet, &view);
-        let (width, flow_px) = (layout.size().0.round(), layout.size().1);
-        let (title_px, sentences_px) = (view.title_px(width), timeline.sentences.len() as f64 * timeline.sentence_px());
+        let width = layout.size().0.round();
+        let flow_px = layout.size().1;
+        let title_px = view.title_px(width);
+        let sentences_px = timeline.sentences.len() as f64 * timeline.sentence_px();
         let mut atlas = Atlas { width, next: (0.0, sentences_px), bottom: sentences_px, svg: String::new() };
         let mut states: Vec<Vec<Patch>> = timeline.events.iter().map(|_| Vec::new()).collect();
         let mut areas = Vec::new();
@@ -107,7 +111,8 @@ impl GifLayout {
             let area = Area { width: area.width.min(width), ..area };
             let (x, y) = atlas.add(area, &svg);
             let pixel = |x: f64, y: f64| (x as usize, y as usize);
-            let (from, to) = (pixel(x, title_px + flow_px + y), pixel(area.x, title_px + area.y));
+            let from = pixel(x, title_px + flow_px + y);
+            let to = pixel(area.x, title_px + area.y);
             states[index].push(Patch { from, to, size: pixel(area.width, area.height) });
         }
         let height = title_px + flow_px + atlas.bottom;
@@ -261,7 +266,8 @@ fn frames(timeline: &Timeline, left: f64, right: f64) -> Vec<GifFrame> {
     let end = (timeline.duration_ms, along);
     let stops: Vec<(f64, f64)> = timeline.playhead.iter().copied().chain([end]).collect();
     for pair in stops.windows(2) {
-        let ((from_ms, from), (to_ms, to)) = (pair[0], pair[1]);
+        let (from_ms, from) = pair[0];
+        let (to_ms, to) = pair[1];
         let steps = if to > from { ((to_ms - from_ms) / STEP_MS).ceil().max(1.0) } else { 1.0 };
         for step in 0..steps as u32 {
             let share = f64::from(step) / steps;
@@ -282,19 +288,30 @@ fn frames(timeline: &Timeline, left: f64, right: f64) -> Vec<GifFrame> {
 /// The smallest rectangle that turns the previous frame into the current one.
 fn changed(previous: &[u8], current: &[u8], width: usize) -> Frame<'static> {
     let rows = current.len() / width;
-    let (mut left, mut right, mut top, mut bottom) = (0, width, 0, rows);
+    let mut left = 0;
+    let mut right = width;
+    let mut top = 0;
+    let mut bottom = rows;
     if previous.len() == current.len() {
-        (left, right, top, bottom) = (width, 0, rows, 0);
+        left = width;
+        right = 0;
+        top = rows;
+        bottom = 0;
         for (row, (before, now)) in previous.chunks_exact(width).zip(current.chunks_exact(width)).enumerate() {
             let differs = |(a, b): (&u8, &u8)| a != b;
             let Some(first) = before.iter().zip(now).position(differs) else { continue };
             let last = before.iter().zip(now).rposition(differs).unwrap_or(first);
-            (left, right) = (left.min(first), right.max(last + 1));
-            (top, bottom) = (top.min(row), row + 1);
+            left = left.min(first);
+            right = right.max(last + 1);
+            top = top.min(row);
+            bottom = row + 1;
         }
         if right == 0 {
             // A frame can't be empty, so repeat one pixel.
-            (left, right, top, bottom) = (0, 1, 0, 1);
+            left = 0;
+            right = 1;
+            top = 0;
+            bottom = 1;
         }
     }
     let rows = current.chunks_exact(width).take(bottom).skip(top);

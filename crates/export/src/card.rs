@@ -35,7 +35,8 @@ const LANE_PX_MIN: f64 = 56.0;
 /// A scenario's card as SVG. Colours are literal, because rasterizers don't support custom properties.
 pub fn write(listed: Listed, run: &Run, language: Language) -> String {
     let localized = |text: &faultline_text::Text| text.in_language(language).to_owned();
-    let (wide, high) = (f64::from(WIDTH_PX), f64::from(HEIGHT_PX));
+    let wide = f64::from(WIDTH_PX);
+    let high = f64::from(HEIGHT_PX);
     let room = wide - 2.0 * MARGIN_PX;
     let question = localized(&listed.entry.question);
     let (letter, leading, lines) = QUESTIONS_PX
@@ -74,7 +75,8 @@ fn flow(run: &Run, language: Language, wide: f64, high: f64) -> (String, f64) {
     let scale = SCALE_MAX.min(high / (above_px + run.topology.nodes.len() as f64 * LANE_PX_MIN + 4.0));
     let size = Dock::rest(dock(scale), (wide / scale, high / scale));
     let framing = Framing::resting(run, Orientation::Right, size).with_faults(run);
-    let (flow, view) = (framing.flow(run, language), framing.view(ColourScheme::Light, "", ""));
+    let flow = framing.flow(run, language);
+    let view = framing.view(ColourScheme::Light, "", "");
     (svg::write_in(&Layout { panel: dock(scale), ..view.layout(&flow) }, &flow, &view), scale)
 }
 

@@ -72,7 +72,8 @@ impl Diagram<'_> {
         put(&mut text, format_args!("accTitle: {}", escaped(&self.export.title())));
         for spec in &run.topology.nodes {
             let title = without_gloss(spec.title.in_language(*language));
-            let (id, name) = (id(spec.name), spec.name);
+            let id = id(spec.name);
+            let name = spec.name;
             let named = if title == name { name.to_owned() } else { format!("{name}<br/>{}", escaped(title)) };
             put(&mut text, format_args!("participant {id} as {named}"));
         }
@@ -116,7 +117,8 @@ impl Diagram<'_> {
     fn arrow(&self, text: &mut String, index: MessageIndex, line: &str, end: &str) {
         let trace = &self.export.run.trace;
         let message = trace.message(index);
-        let (from, to) = (self.id(message.name.from), self.id(message.name.to));
+        let from = self.id(message.name.from);
+        let to = self.id(message.name.to);
         let sent = exactly(trace.steps[message.sent as usize].at);
         let word = self.table.message_word(index);
         put(text, format_args!("{from}{line}{to}: {} ({} → {})", escaped(&word), sent, escaped(end)));
@@ -132,7 +134,8 @@ impl Diagram<'_> {
 
     /// The messages that are sent in the range and still in flight at its end.
     fn in_flight(&self) -> impl Iterator<Item = MessageIndex> {
-        let (trace, range) = (&self.export.run.trace, self.export.part);
+        let trace = &self.export.run.trace;
+        let range = self.export.part;
         let within = move |step: &u32| range.contains(trace.event_of(*step));
         let in_flight = move |index: &MessageIndex| {
             let message = trace.message(*index);

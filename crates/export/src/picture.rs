@@ -72,21 +72,24 @@ impl Framing {
         let run = export.run;
         let mut framing = Framing::resting(run, orientation, size);
         let px = |event| framing.axis.px(run.trace.event(event).at);
-        let (zoom, view) = (framing.geometry.zoom, framing.window.1 - framing.window.0);
+        let zoom = framing.geometry.zoom;
+        let view = framing.window.1 - framing.window.0;
         if export.link.play.is_none() {
             let earliest = framing.window.1 - (WIDTH_TO_CAUSE_PX_MAX - HEADS_RIGHT_PX) / zoom;
             let cause = (px(run.story().cause) - 2.0 * LEAD_PX).max(-LEAD_PX);
             let start = if cause >= earliest { cause.min(framing.window.0) } else { framing.window.0 };
             return Ok(framing.starting_at(run, start));
         }
-        let (from, to) = (px(export.part.first) - LEAD_PX, px(export.part.last));
+        let from = px(export.part.first) - LEAD_PX;
+        let to = px(export.part.last);
         let trail = framing.flow.trail(orientation);
         let zoom = ((view * zoom - trail) / (to - from)).clamp(1.0, 3.0);
         if (to - from) * zoom > WIDTH_PX_MAX {
             return Err(too_long("a picture", "图片", WIDTH_PX_MAX as usize, "pixels", "像素"));
         }
-        (framing.geometry, framing.window, framing.range) =
-            (framing.geometry.zoomed(zoom), (from, to + trail / zoom), export.part);
+        framing.geometry = framing.geometry.zoomed(zoom);
+        framing.window = (from, to + trail / zoom);
+        framing.range = export.part;
         Ok(framing)
     }
 
@@ -96,7 +99,8 @@ impl Framing {
 
     /// The window, with the playhead at its last event. Its length is whole pixels.
     pub fn view<'a>(&self, colour_scheme: ColourScheme, title: &'a str, address: &'a str) -> View<'a> {
-        let (from, zoom) = (self.window.0, self.geometry.zoom);
+        let from = self.window.0;
+        let zoom = self.geometry.zoom;
         let window = (from, from + ((self.window.1 - from) * zoom).round() / zoom);
         View { inks: colour_scheme, at: Some(self.range.last), window, title, address, extras: Extras::default() }
     }
@@ -112,7 +116,8 @@ pub(super) fn write_small(export: &Export) -> Result<String, Text> {
 
 fn drawn(export: &Export, framing: Framing) -> String {
     let framing = if export.link.play.is_none() { framing.with_faults(export.run) } else { framing };
-    let (flow, title) = (framing.flow(export.run, export.language), export.title());
+    let flow = framing.flow(export.run, export.language);
+    let title = export.title();
     let view = framing.view(export.inks, &title, &export.address);
     svg::write_in(&with_panel(&flow, &view), &flow, &view)
 }

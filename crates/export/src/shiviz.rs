@@ -39,7 +39,9 @@ pub(super) fn write(export: &Export) -> String {
         }
         let written: Vec<String> =
             clock.iter().map(|(host, acted)| format!("\"{}\":{acted}", run.topology.name(*host))).collect();
-        let (words, host, clock) = (words(&table, event), run.topology.name(node), written.join(","));
+        let words = words(&table, event);
+        let host = run.topology.name(node);
+        let clock = written.join(",");
         writeln!(text, "{} {words}\n{host} {{{clock}}}", exactly(at)).expect("writing to a String cannot fail");
     }
     text
@@ -57,6 +59,7 @@ fn is_host_event(export: &Export, kind: StepKind) -> bool {
 }
 
 fn words(table: &Table, event: EventIndex) -> String {
-    let (happens, effects) = (table.event(event), table.effects(event));
+    let happens = table.event(event);
+    let effects = table.effects(event);
     if effects.is_empty() { happens } else { format!("{happens} | {effects}") }
 }

@@ -12,7 +12,8 @@ fn only_delays(fault: &Fault) -> bool {
 }
 
 pub(super) fn write(export: &Export) -> Result<String, Text> {
-    let (run, scripts) = (export.run, scripts(export.run, export.part.last, export.language));
+    let run = export.run;
+    let scripts = scripts(export.run, export.part.last, export.language);
     if scripts.is_empty() {
         return Err(say!(
             "This run has no SQL to export: only a program with a Database has any",

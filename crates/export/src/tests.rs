@@ -159,9 +159,11 @@ fn every_mark_has_inline_colours() {
 fn a_picture_reaches_from_the_cause_to_the_decisive_event_unless_told_otherwise() {
     let width =
         |text: &str| -> f64 { text.split(" width=\"").nth(1).unwrap().split('"').next().unwrap().parse().unwrap() };
-    let (mut with_faults, mut without_cause) = (0, Vec::new());
+    let mut with_faults = 0;
+    let mut without_cause = Vec::new();
     for &(listed, ref run) in faultline_testkit::runs(CATALOGUE_OF_ALL) {
-        let (link, id) = (Link::of_scenario(listed), listed.entry.id);
+        let link = Link::of_scenario(listed);
+        let id = listed.entry.id;
         let range = picture::Framing::for_export(&Export::of(run, &link).unwrap()).unwrap().range;
         assert_eq!(range.last, run.story().decisive, "{id}");
         with_faults += usize::from(!run.scenario.faults.is_empty());

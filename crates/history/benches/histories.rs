@@ -56,9 +56,11 @@ fn workloads() -> Vec<(&'static str, Workload, &'static str)> {
 
 fn measure(file: &str) {
     let text = fs::read_to_string(file).expect("a readable file");
-    let (megabytes, start) = (text.len() as f64 / 1e6, Instant::now());
+    let megabytes = text.len() as f64 / 1e6;
+    let start = Instant::now();
     let history = History::read(text, &Options::default()).expect("a valid history");
-    let (read, start) = (start.elapsed(), Instant::now());
+    let read = start.elapsed();
+    let start = Instant::now();
     let threads = thread::available_parallelism().map_or(1, usize::from);
     let configurations = 5_000_000 + 50 * history.operations().len() as u64;
     let report = history.check(&Limits { configurations, bytes: 512 << 20, threads, decides_all: false }, &|_| {});
@@ -66,7 +68,9 @@ fn measure(file: &str) {
     let status = fs::read_to_string("/proc/self/status").unwrap_or_default();
     let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).unwrap_or("?").trim();
     let verdict = report.is_linearizable().map_or("undecided", |is| if is { "linearizable" } else { "violated" });
-    let (read, check, configurations) = (read.as_secs_f64(), check.as_secs_f64(), report.configurations);
+    let read = read.as_secs_f64();
+    let check = check.as_secs_f64();
+    let configurations = report.configurations;
     println!(
         "{verdict}, {megabytes:.1} MB, read {read:.6} s, check {check:.6} s, peak {peak}, {configurations} configurations"
     );

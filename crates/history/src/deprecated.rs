@@ -47,7 +47,8 @@ pub fn read(text: &str, specification: Specification, nil: Nil) -> Result<Record
     let mut operations: Vec<_> = history.operations.iter().collect();
     operations.sort_by_key(|operation| operation.called);
     let text = |value| history.text(value).map(str::to_owned);
-    let (mut calls, mut places) = (Vec::new(), Vec::new());
+    let mut calls = Vec::new();
+    let mut places = Vec::new();
     for (operation, index) in operations.iter().zip(0..) {
         let key = text(operation.key).unwrap_or_default();
         let (call, answer) = match operation.action {
@@ -98,7 +99,8 @@ pub fn written(history: &linearizable::History<Keys>, specification: Specificati
                     ("cas", key, format!("[{} {}]", quoted(expected.as_deref()), quoted(new.as_deref())))
                 }
             };
-            let (key, version) = (quoted(Some(key)), answer.and_then(|answer| answer.version));
+            let key = quoted(Some(key));
+            let version = answer.and_then(|answer| answer.version);
             let value = match specification {
                 Specification::KeyValue => format!("[{key} {value}]"),
                 Specification::Versioned => {

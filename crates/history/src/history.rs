@@ -204,7 +204,8 @@ impl<'a> Object<'a> {
 
     /// The failed updates of this object.
     pub(crate) fn failed(&self) -> &'a [Operation] {
-        let (history, object) = (self.history, self.history.object_of(&self.operations[0]));
+        let history = self.history;
+        let object = self.history.object_of(&self.operations[0]);
         let start = history.failed.partition_point(|operation| history.object_of(operation) < object);
         let end = history.failed.partition_point(|operation| history.object_of(operation) <= object);
         &history.failed[start..end]

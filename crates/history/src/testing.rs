@@ -50,7 +50,10 @@ impl Workload {
         let mut draws = (0..).map(|index| mix(mix(seed) ^ index));
         let mut draw = |bound: u64| draws.next().unwrap_or(0).checked_rem(bound).unwrap_or(1);
         let mut clients: Vec<(u64, Option<Pending>)> = (0..self.clients).map(|process| (process, None)).collect();
-        let (mut text, mut state, mut old, mut invoked) = (String::new(), State::default(), State::default(), 0);
+        let mut text = String::new();
+        let mut state = State::default();
+        let mut old = State::default();
+        let mut invoked = 0;
         while invoked < self.operations || clients.iter().any(|(_, pending)| pending.is_some()) {
             let (process, slot) = &mut clients[draw(self.clients) as usize];
             match slot.take() {
@@ -105,7 +108,8 @@ impl Workload {
         function: &str,
         argument: &str,
     ) -> Option<String> {
-        let (nil, client) = (|| "nil".to_owned(), (process % self.clients).to_string());
+        let nil = || "nil".to_owned();
+        let client = (process % self.clients).to_string();
         let mut result = argument.to_owned();
         match (function, self.kind) {
             ("read", Kind::Counter) => result = number.to_string(),

@@ -10,14 +10,15 @@ impl History {
         // Each line with its step; a fault follows the event of its step.
         let mut lines: Vec<((u32, bool), String)> = Vec::new();
         for (operation, kind) in operations.chain(failed.iter().map(|failed| (failed, "fail"))) {
-            let (called, end) =
-                (operation.called, if operation.is_completed() { operation.returned } else { operation.called });
+            let called = operation.called;
+            let end = if operation.is_completed() { operation.returned } else { operation.called };
             let process = self.text(operation.process).unwrap_or_default();
             let [(function, argument), (_, result)] =
                 [false, kind == "ok"].map(|is_ok| self.function_and_value(operation, is_ok));
             match self.format.layout {
                 Layout::Operations => {
-                    let (process, key) = (quoted(Some(process)), quoted(self.text(operation.key)));
+                    let process = quoted(Some(process));
+                    let key = quoted(self.text(operation.key));
                     let fields = format!(":type :{kind} :f :{function} :key {key} :value {argument} :result {result}");
                     lines.push((
                         (called, false),
@@ -43,7 +44,8 @@ impl History {
             }
         }
         for fault in &self.faults {
-            let (name, from) = (fault.name.replace(|letter: char| !letter.is_alphanumeric(), "-"), fault.from);
+            let name = fault.name.replace(|letter: char| !letter.is_alphanumeric(), "-");
+            let from = fault.from;
             match self.format.layout {
                 Layout::Operations => {
                     let end = fault.to.map(|to| format!(" :end {to}.5")).unwrap_or_default();

@@ -74,7 +74,8 @@ pub const SOUGHT: Text = Text::new("failover, split brain, virtual nodes", "主�
 
 /// Where a first-time visitor begins.
 pub fn start(subject: &Subject) -> Text {
-    let (count, name) = (numbered().count(), &subject.name);
+    let count = numbered().count();
+    let name = &subject.name;
     say!("{count} topics. Start with {name}.", "{count} 个专题，从{name:#}开始。")
 }
 

@@ -28,7 +28,8 @@ pub struct TextSpan<'a> {
 
 /// Splits a text at its citations. The longest match wins.
 pub fn spans(text: &str) -> Vec<TextSpan<'_>> {
-    let (mut spans, mut rest) = (Vec::new(), text);
+    let mut spans = Vec::new();
+    let mut rest = text;
     while let Some((start, name, reference)) = first(rest) {
         let (before, from) = rest.split_at(start);
         let (named, after) = from.split_at(name.len());
@@ -50,7 +51,8 @@ fn first(text: &str) -> Option<(usize, &'static str, &'static Reference)> {
 /// The offset of the first whole-word match.
 fn find_whole_word(text: &str, name: &str) -> Option<usize> {
     let is_word = |letter: Option<char>| letter.is_some_and(|letter| letter.is_ascii_alphanumeric());
-    let (begins, ends) = (is_word(name.chars().next()), is_word(name.chars().next_back()));
+    let begins = is_word(name.chars().next());
+    let ends = is_word(name.chars().next_back());
     let has_letter_after = |start: usize| is_word(text[start + name.len()..].chars().next());
     let has_letter_before = |start: usize| is_word(text[..start].chars().next_back());
     let found = text.match_indices(name).map(|(start, _)| start);

@@ -234,7 +234,9 @@ impl Class {
     pub fn find_method(&self, module: &Module, method: Symbol, at: Location) -> Result<u16> {
         self.method(method).ok_or_else(|| {
             let known: Vec<&str> = self.public_methods(module).collect();
-            let (class, name, list) = (module.name(self.name), module.name(method), known.join(", "));
+            let class = module.name(self.name);
+            let name = module.name(method);
+            let list = known.join(", ");
             let fix = match self.component {
                 Some(Component::Queue) => Text::new(
                     "Call publish(message); the queue then calls consume(message) on a node in “to”",
@@ -256,7 +258,8 @@ impl Class {
         at: Location,
     ) -> Box<Error> {
         let known: Vec<&str> = fields.map(|field| module.name(field)).filter(|own| !own.starts_with('_')).collect();
-        let (class, list) = (module.name(self.name), known.join(", "));
+        let class = module.name(self.name);
+        let list = known.join(", ");
         let fix = match self.component {
             _ if NODE_ATTRIBUTES.contains(&name) => {
                 let message = say!(

@@ -83,7 +83,8 @@ impl Inspector<'_, '_> {
     }
 
     pub fn evaluate(&mut self, query: u16) -> Result<Observed, Box<Error>> {
-        let (function, mut thread) = (self.first_function + query, Thread::default());
+        let function = self.first_function + query;
+        let mut thread = Thread::default();
         let entered = self.machine.enter(&mut thread, function, None, &self.arguments);
         match self.machine.run(&mut thread, &mut self.observer, entered.err().map(Err)) {
             Stop::Returned(value) => Ok(Observed::of(&self.machine.heap, value)),

@@ -57,7 +57,8 @@ impl Interface<'_> {
         let mut text = within_limit(answer).map_err(|error| vec![*error])?;
         let mut answer = Parsed::of(&text, &[]);
         if let Some(Cleaned { text: clean, margins }) = (!answer.errors.is_empty()).then(|| cleaned(&text)).flatten() {
-            (answer, text) = (Parsed::of(&clean, &margins), clean);
+            answer = Parsed::of(&clean, &margins);
+            text = clean;
         }
         if answer.errors.is_empty() {
             answer.errors = Checker::of(self, &Parsed::of(given, &[])).check(&answer.block);

@@ -164,7 +164,8 @@ impl System {
 
     /// Whether a method that has run has code that may change a field.
     fn could_change(&self, node: u8, field: Symbol) -> bool {
-        let (module, mut heap) = (&self.module, self.heap(limits::STEPS));
+        let module = &self.module;
+        let mut heap = self.heap(limits::STEPS);
         let initial =
             self.field_index(node, field).map(|index| self.unpack_fields(&mut heap, node, self.initial(node))[index]);
         let is_container = matches!(initial, Ok(Value::Object(_)));

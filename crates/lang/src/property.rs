@@ -53,7 +53,8 @@ impl Module {
     /// The names of all fields that a property can read, directly or in the functions that it calls.
     pub fn observed_fields(&self) -> Vec<Symbol> {
         let mut unvisited: Vec<u16> = self.properties.iter().map(|property| property.function).collect();
-        let (mut is_visited, mut fields) = (vec![false; self.functions.len()], Vec::new());
+        let mut is_visited = vec![false; self.functions.len()];
+        let mut fields = Vec::new();
         while let Some(function) = unvisited.pop().map(usize::from) {
             if std::mem::replace(&mut is_visited[function], true) {
                 continue;
@@ -94,7 +95,8 @@ impl System {
         let mut code = self.module.functions[usize::from(property.function)].code.iter().rev();
         let last_line = code.find_map(|it| if let Op::Line(line) = it.op { Some(line) } else { None });
         let mut observer = Observer::new(self, snapshot, property.at.line..=last_line.unwrap_or(0));
-        let (mut machine, mut thread) = (self.machine(*run_steps), Thread::default());
+        let mut machine = self.machine(*run_steps);
+        let mut thread = Thread::default();
         let entered = machine.enter(&mut thread, property.function, None, &[]);
         let stop = machine.run(&mut thread, &mut observer, entered.err().map(Err));
         let heap = &machine.heap;
@@ -116,7 +118,9 @@ impl System {
                 heap.shown(raised)
             }
             Stop::Uncaught(exception, at) => {
-                let (name, line, error) = (&property.name, at.line, heap.uncaught(exception, at).message);
+                let name = &property.name;
+                let line = at.line;
+                let error = heap.uncaught(exception, at).message;
                 let why =
                     say!("{name}() raises an error on line {line}: {error}", "{name}() 在第 {line} 行出错：{error:#}");
                 return Err(Failure { line, why, is_limit: heap.has_reached_limit() });
@@ -127,7 +131,8 @@ impl System {
         };
         let fields: Vec<String> =
             observer.read[observer.read.len().saturating_sub(FIELDS_LISTED)..].iter().map(field).collect();
-        let (line, details) = (observer.line, if message.is_empty() { fields.join(", ") } else { message });
+        let line = observer.line;
+        let details = if message.is_empty() { fields.join(", ") } else { message };
         let why = match details.is_empty() {
             true => say!("line {line} is false", "第 {line} 行不成立"),
             false => say!("line {line} is false: {details}", "第 {line} 行不成立：{details}"),
@@ -148,7 +153,8 @@ impl Host for Observer<'_, '_> {
         };
         let known = self.nodes.iter().position(|(own, _)| *own == node).unwrap_or(self.nodes.len());
         if known == self.nodes.len() {
-            let (objects, text) = (heap.own.objects.len(), heap.own.text.len());
+            let objects = heap.own.objects.len();
+            let text = heap.own.text.len();
             self.nodes.push((node, self.system.unpack_fields(heap, node, (self.snapshot)(node))));
             let unpacked = &mut heap.own.objects[objects..];
             unpacked.iter_mut().for_each(|object| object.is_frozen = true);

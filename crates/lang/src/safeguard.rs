@@ -104,7 +104,8 @@ impl Finder<'_> {
 
     fn call(&mut self, expression: &Expression) {
         let Some((name, arguments)) = expression.call() else { return };
-        let (start, without) = (self.token(expression.at), |what: &str| say!("without {what}", "去掉 {what}"));
+        let start = self.token(expression.at);
+        let without = |what: &str| say!("without {what}", "去掉 {what}");
         match (name, arguments) {
             ("durable", _) => self.replace(start, start + 1, "", without(name)),
             ("wait_until", _) => self.replace(start, self.find(start + 2, &[")"]) + 1, "True ", without(name)),

@@ -123,7 +123,8 @@ impl System {
 
     /// The errors of the views that show in the initial state.
     pub fn wrong_views(&self) -> Vec<Error> {
-        let (mut errors, most) = (Vec::new(), limits::VIEWS);
+        let mut errors = Vec::new();
+        let most = limits::VIEWS;
         for (index, declaration) in self.declared_views().take(most + 1).enumerate() {
             let View { error, is_transient, .. } = self.view(declaration, &|node| self.initial(node), 0);
             let too_many = || {
@@ -140,13 +141,16 @@ impl System {
     }
 
     fn view<'s>(&self, declaration: &Declaration, snapshot: &dyn Fn(u8) -> Snapshot<'s>, now: i64) -> View {
-        let (mut machine, mut thread) = (self.machine(limits::STEPS), Thread::default());
+        let mut machine = self.machine(limits::STEPS);
+        let mut thread = Thread::default();
         // What a search has observed must not depend on what was drawn.
         machine.probes = &[];
         let mut observer = Observer::of_view(self, snapshot, now);
         let entered = machine.enter(&mut thread, declaration.function, None, &[]);
         let stop = machine.run(&mut thread, &mut observer, entered.err().map(Err));
-        let (heap, signature, mut is_transient) = (&mut machine.heap, &SIGNATURES[declaration.signature], false);
+        let heap = &mut machine.heap;
+        let signature = &SIGNATURES[declaration.signature];
+        let mut is_transient = false;
         let outcome = match stop {
             Stop::Returned(values) => signature.convert(heap, values, declaration.at),
             Stop::Suspended => Ok(Vec::new()),
@@ -175,7 +179,8 @@ impl Signature {
         let mut arguments = Vec::new();
         for (value, (parameter, wanted)) in heap.contents(values).to_vec().into_iter().zip(self.parameters) {
             arguments.push(wanted.convert(heap, value).map_err(|exception| {
-                let (name, why): (_, Text) = (self.name, heap.uncaught(exception, at).message);
+                let name = self.name;
+                let why: Text = heap.uncaught(exception, at).message;
                 Error::new(at, say!("“{parameter}” of {name}(): {why}", "{name}() 的参数 {parameter}：{why:#}"))
             })?);
         }

@@ -217,7 +217,8 @@ impl Event {
 impl Replica {
     /// Handles a prepare, including its own.
     fn follow(&mut self, leader: Number, ballot: Number) {
-        (self.leader, self.known) = (leader, ballot);
+        self.leader = leader;
+        self.known = ballot;
         for slot in self.slots.iter_mut().filter(|slot| slot.status == Status::Accepting) {
             slot.status = Status::Preparing;
         }
@@ -232,7 +233,8 @@ impl Replica {
     /// Applies the next command, and returns it with the previous value and its slot.
     fn commit(&mut self, writes: Number) -> (Number, Number, usize) {
         let slot = usize::from(self.committed);
-        let (command, value) = (self.slots[slot].command, self.value);
+        let command = self.slots[slot].command;
+        let value = self.value;
         self.slots[slot].status = Status::Committed;
         self.committed += 1;
         if command <= writes {
@@ -287,9 +289,11 @@ impl Model for MultiPaxos {
             return;
         }
         for replica in 0..usize::from(self.replicas) {
-            let (own, me) = (&state.replicas[replica], replica as Number + 1);
+            let own = &state.replicas[replica];
+            let me = replica as Number + 1;
             let mut enable = |name| actions.push(Action { replica, name });
-            let (leads, is_prepared) = (own.leader == me, own.prepared == own.known);
+            let leads = own.leader == me;
+            let is_prepared = own.prepared == own.known;
             for ballot in own.known + 1..=self.ballots {
                 match state.leaders[usize::from(ballot) - 1] {
                     0 if !leads => enable(Name::BecomeLeader(ballot)),

@@ -102,7 +102,8 @@ impl Model for ReplicatedLog {
     }
 
     fn action_name(&self, _state: &State, action: &Action) -> String {
-        let (node, reduction) = (action.node + 1, if action.reduces { "AndReduction" } else { "" });
+        let node = action.node + 1;
+        let reduction = if action.reduces { "AndReduction" } else { "" };
         match action.writes {
             Some(transaction) => format!("WriteTx{reduction}(n{node}, tx{transaction})"),
             None => format!("ExecuteTx{reduction}(n{node})"),

@@ -84,7 +84,8 @@ impl State {
         if round >= SYNCHRONOUS_FROM && delivered & ALL_CORRECT != ALL_CORRECT {
             return 0;
         }
-        let (before, votes) = (round - 1, self.votes(round - 1));
+        let before = round - 1;
+        let votes = self.votes(round - 1);
         let has_leader = has(delivered, leader(before));
         // A leader links to the previous leader, or a quorum shows that the previous leader cannot be committed.
         let reasons = |has_edge: bool, against: Nodes| usize::from(has_edge) + usize::from(QUORUMS.contains(&against));
@@ -95,7 +96,8 @@ impl State {
 
     /// The causal history of that round's leader vertex, including itself.
     fn reached(&self, round: usize) -> Vertices {
-        let (mut nodes, mut reached): (Nodes, Vertices) = (1 << leader(round), 0);
+        let mut nodes: Nodes = 1 << leader(round);
+        let mut reached: Vertices = 0;
         for round in (1..=round).rev() {
             reached |= Vertices::from(nodes) << (round * NODES);
             nodes = (0..NODES).filter(|node| has(nodes, *node)).fold(0, |all, node| all | self.edges[round][node]);
@@ -105,7 +107,8 @@ impl State {
 
     /// The leader vertices that order a node's log. Each is preceded by the latest one in its causal history.
     fn anchors(&self, node: usize) -> Vertices {
-        let (mut round, mut anchors) = (usize::from(self.committed[node]), 0);
+        let mut round = usize::from(self.committed[node]);
+        let mut anchors = 0;
         while round > 0 {
             anchors |= vertex(round, leader(round));
             let reached = self.reached(round);
@@ -152,7 +155,8 @@ impl Model for Sailfish {
 
     fn actions(&self, state: &State, actions: &mut Vec<Action>) {
         for node in 0..NODES {
-            let (is_correct, current) = (node != BYZANTINE, usize::from(state.round[node]));
+            let is_correct = node != BYZANTINE;
+            let current = usize::from(state.round[node]);
             let last = if is_correct && current == 0 { 1 } else { self.rounds };
             for round in (current + 1..=last).filter(|round| state.edges[*round][node] == 0) {
                 // Only one set of edges leads to the genesis.

@@ -88,7 +88,8 @@ enum Action {
 
 impl SimplifiedPaxos {
     fn of(constants: &[u32]) -> SimplifiedPaxos {
-        let (replicas, majority) = (constants[0], constants[0] / 2 + 1);
+        let replicas = constants[0];
+        let majority = constants[0] / 2 + 1;
         let quorums = (0..1u32 << replicas).filter(|set| set.count_ones() == majority).collect();
         SimplifiedPaxos {
             replicas: replicas as usize,
@@ -101,7 +102,8 @@ impl SimplifiedPaxos {
     /// The members of each quorum.
     fn quorums(&self, state: &State) -> impl Iterator<Item = impl Iterator<Item = Replica> + Clone> {
         let members = |quorum: &u32| {
-            let (quorum, indexed) = (*quorum, (0..).zip(state.replicas));
+            let quorum = *quorum;
+            let indexed = (0..).zip(state.replicas);
             indexed.filter(move |(index, _)| quorum >> index & 1 == 1).map(|(_, replica)| replica)
         };
         self.quorums.iter().map(members)
@@ -125,7 +127,8 @@ impl Model for SimplifiedPaxos {
 
     fn actions(&self, state: &State, actions: &mut Vec<Action>) {
         for ballot in 1..self.ballots {
-            let (is_prepared, is_proposed) = (state.prepared >> ballot & 1 == 1, state.proposed[ballot] > 0);
+            let is_prepared = state.prepared >> ballot & 1 == 1;
+            let is_proposed = state.proposed[ballot] > 0;
             actions.push(Action::Prepare { ballot });
             for (replica, own) in state.replicas[..self.replicas].iter().enumerate() {
                 actions.extend((is_prepared && own.highest() < ballot).then_some(Action::Promise { replica, ballot }));
@@ -193,7 +196,8 @@ impl Symmetric for SimplifiedPaxos {
     fn representative(&self, state: &State) -> State {
         let mut next = *state;
         next.replicas[..self.replicas].sort_unstable();
-        let (mut numbers, mut count) = ([0; 4], 0);
+        let mut numbers = [0; 4];
+        let mut count = 0;
         for value in next.proposed.iter_mut().chain([&mut next.decision]).filter(|value| **value > 0) {
             if numbers[usize::from(*value)] == 0 {
                 count += 1;

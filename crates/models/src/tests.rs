@@ -184,8 +184,10 @@ fn a_watcher_can_end_a_search() {
 
 /// The number of states up to permutation of resource managers, by canonicalising every reachable state.
 fn orbits<M: Symmetric<State = u64>>(model: &M) -> u64 {
-    let (mut seen, mut representatives) = (BTreeSet::new(), BTreeSet::new());
-    let (mut stack, mut actions) = (model.initial_states(), Vec::new());
+    let mut seen = BTreeSet::new();
+    let mut representatives = BTreeSet::new();
+    let mut stack = model.initial_states();
+    let mut actions = Vec::new();
     while let Some(state) = stack.pop() {
         if seen.insert(state) {
             representatives.insert(model.representative(&state));

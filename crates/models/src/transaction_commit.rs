@@ -43,7 +43,8 @@ impl Model for TransactionCommit {
         let committed = count(*state, RmState::Committed);
         let can_commit = count(*state, RmState::Prepared) + committed == self.rms;
         for rm in 0..self.rms {
-            let (working, prepared) = (is(*state, rm, RmState::Working), is(*state, rm, RmState::Prepared));
+            let working = is(*state, rm, RmState::Working);
+            let prepared = is(*state, rm, RmState::Prepared);
             if working {
                 actions.push(Decide { rm, to: RmState::Prepared });
             }

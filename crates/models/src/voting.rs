@@ -55,7 +55,8 @@ enum Action {
 
 impl Voting {
     fn of(constants: &[u32]) -> Voting {
-        let (acceptors, majority) = (constants[0], constants[0] / 2 + 1);
+        let acceptors = constants[0];
+        let majority = constants[0] / 2 + 1;
         let quorums = (0..1u32 << acceptors).filter(|set| set.count_ones() == majority).collect();
         Voting { acceptors: acceptors as usize, values: constants[1], ballots: constants[2], quorums }
     }

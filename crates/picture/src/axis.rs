@@ -132,7 +132,8 @@ impl Axis {
     }
 
     fn push(&mut self, instant: Instant) {
-        let (last, px) = (self.end(), self.length());
+        let last = self.end();
+        let px = self.length();
         if instant > last {
             self.instants.push(instant);
             self.pixels.push(px + self.distance(instant.since(last)));
@@ -221,7 +222,8 @@ impl Axis {
     /// Whether a message has no arrow of its own: the story folds it, or it is sent in a stretch that is left out. One that
     /// spans the whole stretch is drawn.
     pub fn folds(&self, run: &Run, index: MessageIndex) -> bool {
-        let (message, at) = (run.trace.message(index), |step: &u32| run.trace.steps[*step as usize].at);
+        let message = run.trace.message(index);
+        let at = |step: &u32| run.trace.steps[*step as usize].at;
         let is_elided = |stretch: &Range<Instant>| {
             at(&message.sent) > stretch.start || message.ends.last().is_some_and(|end| at(end) < stretch.end)
         };
@@ -255,7 +257,8 @@ impl Axis {
 
 /// A run's stations in ascending order, with its horizon if it was still going on there.
 fn instants_of(run: &Run, scale: Scale) -> Vec<Instant> {
-    let (trace, story) = (&run.trace, run.story());
+    let trace = &run.trace;
+    let story = run.story();
     let at = |step: &u32| trace.steps[*step as usize].at;
     let mut instants: Vec<Instant> = Vec::new();
     if story.is_detailed && scale == Scale::Folded {

@@ -73,7 +73,8 @@ impl Frame<'_> {
 pub fn rows(all: &mut Vec<Instant>, at_most: usize) -> Vec<Instant> {
     faultline_sim::sorted::sort_by(all, Instant::cmp);
     all.dedup();
-    let (count, rows) = (all.len(), all.len().min(at_most));
+    let count = all.len();
+    let rows = all.len().min(at_most);
     (1..=rows).map(|row| all[row * count / rows - 1]).collect()
 }
 

@@ -62,7 +62,7 @@ mod tests {
                 .map(|(number, (start, length))| (instant(*start), instant(start + length), number as u32))
                 .collect();
             let index = Intervals::over(entries.clone());
-            let (from, to) = (instant(from), instant(from + length));
+            let to = instant(from + length); let from = instant(from);
             let mut found: Vec<u32> = index.meeting(from, to).collect();
             found.sort_unstable();
             let scanned: Vec<u32> =

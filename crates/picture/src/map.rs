@@ -324,7 +324,8 @@ mod tests {
             for (layout, width) in [(Layout::Wide, PLATE_WIDTH), (Layout::Narrow, PLATE_NARROW_WIDTH)] {
                 let map = Map::of(&topology(services), layout);
                 for (index, one) in map.nodes.iter().enumerate() {
-                    let (across, down) = (width / 2.0, PLATE_HEIGHT / 2.0);
+                    let across = width / 2.0;
+                    let down = PLATE_HEIGHT / 2.0;
                     assert!(
                         one.x - across >= 0.0 && one.x + across <= map.width,
                         "{services} {layout:?} {index}: {one:?}"

@@ -79,7 +79,8 @@ impl File<'_> {
             _ => resolved(colour_scheme == ColourScheme::Dark),
         };
         let wide = self.width.max(text_metrics::width(self.title) / text_metrics::LABEL_PX * TITLE);
-        let (class, top) = (self.class, 2.0 * MARGIN + TITLE);
+        let class = self.class;
+        let top = 2.0 * MARGIN + TITLE;
         let [width, height, margin, top, size] =
             [wide + 2.0 * MARGIN, top + self.height, MARGIN, top, TITLE].map(written);
         let title = escaped(self.title);

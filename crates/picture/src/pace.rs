@@ -54,7 +54,8 @@ mod tests {
         let axis = Axis::of(run, Scale::Folded);
         let px = |event: EventIndex| axis.px(run.trace.event(event).at);
         let decisive = run.story().decisive;
-        let (mut at, mut ms) = (0, 0.0);
+        let mut at = 0;
+        let mut ms = 0.0;
         while let Some(stop) = next_rest(run, at).filter(|stop| *stop <= decisive) {
             let distance = px(stop) - px(at);
             ms += distance / px_per_second(distance) * 1_000.0;

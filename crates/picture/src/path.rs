@@ -19,7 +19,8 @@ fn write(text: &mut String, tenths: i32) {
         text.push('-');
     }
     let size = tenths.unsigned_abs();
-    let (mut whole, rest) = (size / 10, (size % 10) as u8);
+    let mut whole = size / 10;
+    let rest = (size % 10) as u8;
     // A stack buffer, filled backwards: thousands of numbers are written per frame, so avoid allocating.
     let mut digits = [0u8; 10];
     let mut first = digits.len();
@@ -116,7 +117,8 @@ impl Path {
     /// A whole circle.
     pub fn circle(&mut self, x: f64, y: f64, radius: f64) -> &mut Path {
         self.to(x - radius, y);
-        let (radius, width) = (tenths(radius), tenths(2.0 * radius));
+        let width = tenths(2.0 * radius);
+        let radius = tenths(radius);
         for delta in [width, -width] {
             self.text.push('a');
             self.add(radius);
@@ -131,7 +133,8 @@ impl Path {
     /// Appends another path.
     pub fn join(&mut self, other: &Path) -> &mut Path {
         self.text.push_str(&other.text);
-        (self.at, self.start) = (other.at, other.start);
+        self.at = other.at;
+        self.start = other.start;
         self
     }
 

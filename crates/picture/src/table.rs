@@ -166,7 +166,8 @@ impl<'a> Table<'a> {
     fn row(&self, event: EventIndex, causes: &Causes) -> String {
         let step = self.run.trace.event(event);
         let cause = causes.of(self.run, event).map_or(String::new(), |cause| self.cause(cause));
-        let (number, node) = (number(event), self.run.topology.name(step.node));
+        let number = number(event);
+        let node = self.run.topology.name(step.node);
         let at = exactly(step.at);
         format!("{number}\t{at}\t{node}\t{}\t{}\t{cause}", self.event(event), self.effects(event))
     }
@@ -213,7 +214,8 @@ impl<'a> Table<'a> {
         match kind {
             StepKind::Start => self.put(row, format_args!("starts"), format_args!("启动")),
             StepKind::Deliver(index) => {
-                let (word, message) = (self.message(index), trace.message(index));
+                let word = self.message(index);
+                let message = trace.message(index);
                 let from = self.name(message.name.from);
                 self.put(row, format_args!("receives {word} from {from}"), format_args!("收到{from}的{word}"));
                 if message.ends.first().is_some_and(|first| trace.event_of(*first) != event) {
@@ -233,15 +235,16 @@ impl<'a> Table<'a> {
                 self.put(row, format_args!("loses its connection to {peer}"), format_args!("与{peer}的连接断开"));
             }
             StepKind::Lose(index, loss) => {
-                let (word, from) = (self.message(index), self.name(trace.message(index).name.from));
+                let word = self.message(index);
+                let from = self.name(trace.message(index).name.from);
                 let (en, zh) = match loss {
                     Loss::Dropped => ("dropped", "被网络丢弃"),
                     Loss::Partitioned => ("network partition", "网络分区"),
                     Loss::ReceiverDown => ("receiver down", "接收方已宕机"),
                     Loss::ConnectionBroken => ("connection broken", "连接已断开"),
                 };
-                let (en, zh) =
-                    (format_args!("{word} from {from} is lost: {en}"), format_args!("来自{from}的{word}丢失：{zh}"));
+                let en = format_args!("{word} from {from} is lost: {en}");
+                let zh = format_args!("来自{from}的{word}丢失：{zh}");
                 self.put(row, en, zh);
             }
             StepKind::Strike(index) => match self.run.scenario.faults.get(usize::from(index)) {
@@ -254,7 +257,8 @@ impl<'a> Table<'a> {
                     self.put(row, format_args!("the partition heals"), format_args!("网络分区恢复"));
                 }
                 Some(Fault::SlowLink { from, to, .. }) => {
-                    let (from, to) = (self.name(*from), self.name(*to));
+                    let from = self.name(*from);
+                    let to = self.name(*to);
                     self.put(
                         row,
                         format_args!("link from {from} to {to} recovers"),
@@ -288,7 +292,8 @@ impl<'a> Table<'a> {
                     |group: &Vec<NodeId>| group.iter().map(|node| self.name(*node)).collect::<Vec<_>>().join(comma);
                 let sides = groups.iter().map(side).collect::<Vec<_>>();
                 if *one_way {
-                    let (first, rest) = (&sides[0], sides[1..].join(comma));
+                    let first = &sides[0];
+                    let rest = sides[1..].join(comma);
                     self.put(
                         row,
                         format_args!("{first} cannot reach {rest}"),
@@ -300,7 +305,9 @@ impl<'a> Table<'a> {
                 }
             }
             Fault::SlowLink { from, to, by, .. } => {
-                let (from, to, by) = (self.name(*from), self.name(*to), span(*by));
+                let from = self.name(*from);
+                let to = self.name(*to);
+                let by = span(*by);
                 self.put(
                     row,
                     format_args!("link from {from} to {to} slows by {by}"),
@@ -351,7 +358,8 @@ impl<'a> Table<'a> {
                 StepKind::Send(index) => {
                     let name = self.run.trace.message(index).name;
                     before = Some((name.kind, name.subject));
-                    let (word, to) = (self.message(index), self.name(name.to));
+                    let word = self.message(index);
+                    let to = self.name(name.to);
                     self.put(row, format_args!("sends {word} to {to}"), format_args!("发送{word}给{to}"));
                 }
                 StepKind::Write(index) => {

@@ -65,7 +65,8 @@ impl Compiled {
         let has_database = module.components().any(|component| component == Component::Database);
         let common = [LATENCY.parameter(), FSYNC.parameter()];
         let mut parameters: Vec<_> = declared.iter().map(parameters::parameter).chain(common).collect();
-        let (mut properties, mut custom_faults) = (properties::properties(&module), properties::custom_faults(&module));
+        let mut properties = properties::properties(&module);
+        let mut custom_faults = properties::custom_faults(&module);
         if let Some(description) = description {
             parameters.iter_mut().for_each(|parameter| description.describe_parameter(parameter));
             properties.iter_mut().for_each(|property| description.describe_property(property));
@@ -220,7 +221,10 @@ fn instantiate(
     let actions =
         system.module.actions.iter().map(|(action, _)| (*action, names::key(system.module.name(*action)))).collect();
     let presentation = description.map(|description| Presentation::new(description, arguments));
-    let (kinds, observed) = (Kinds::of(&system.module), system.module.observed_fields());
-    let (arguments, first_limit, borrowed) = (arguments.to_vec(), OnceLock::new(), OnceLock::new());
+    let kinds = Kinds::of(&system.module);
+    let observed = system.module.observed_fields();
+    let arguments = arguments.to_vec();
+    let first_limit = OnceLock::new();
+    let borrowed = OnceLock::new();
     Ok(Instance { kinds, observed, actions, presentation, system, first_limit, arguments, borrowed })
 }

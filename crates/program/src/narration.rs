@@ -33,7 +33,8 @@ pub fn has_run(context: &EventContext) -> bool {
 /// None for a fault or a lost message, which every protocol narrates alike.
 pub fn narrate(context: &EventContext) -> Option<Text> {
     let (before, node) = nodes(context)?;
-    let (system, name) = (node.system(), context.name(context.step().node));
+    let system = node.system();
+    let name = context.name(context.step().node);
     if let Some(error) = node.process.error().filter(|_| before.process.error().is_none()) {
         return Some(stopped(name, error));
     }
@@ -44,8 +45,9 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
         StepKind::Deliver(index) => {
             let message = context.trace.message(index);
             let sent = Item::message(&*message.payload)?;
-            let (from, method, (what, _)) =
-                (context.name(message.name.from), system.module.name(sent.method), picture::message(system, message)?);
+            let from = context.name(message.name.from);
+            let method = system.module.name(sent.method);
+            let (what, _) = picture::message(system, message)?;
             match sent.body {
                 _ if before.process.error().is_some() => {
                     say!("has stopped and ignores {from}", "已出错停止，忽略 {from} 的消息")
@@ -88,7 +90,8 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
 }
 
 fn consequences(context: &EventContext, before: &ProgramNode, node: &ProgramNode) -> Vec<Text> {
-    let (system, mut all) = (node.system(), Vec::new());
+    let system = node.system();
+    let mut all = Vec::new();
     let report = node.report.as_ref().filter(|_| has_run(context));
     if let Some(Uncaught { method, exception, .. }) = report.and_then(|report| report.uncaught.as_ref()) {
         let method = system.module.name(*method);
@@ -108,8 +111,8 @@ fn consequences(context: &EventContext, before: &ProgramNode, node: &ProgramNode
             StepKind::Write(_) => all.push(say!("writes its changes to disk", "把修改写入磁盘")),
             StepKind::Send(index) if sends.len() <= LISTED_MAX => {
                 let message = context.trace.message(index);
-                let (what, to) =
-                    (picture::message(system, message).unwrap_or_default().0, context.name(message.name.to));
+                let what = picture::message(system, message).unwrap_or_default().0;
+                let to = context.name(message.name.to);
                 if picture::is_statement(system, message) {
                     all.push(say!("sends {what} to {to}", "向 {to} 发送 {what}"));
                     continue;

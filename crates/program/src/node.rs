@@ -65,8 +65,8 @@ pub struct ProgramNode {
 
 impl ProgramNode {
     pub fn new(instance: Arc<Instance>, me: u8) -> ProgramNode {
-        let (process, disk) =
-            (Process::new(&instance.system, me), instance.system.nodes[usize::from(me)].initial_disk.clone());
+        let process = Process::new(&instance.system, me);
+        let disk = instance.system.nodes[usize::from(me)].initial_disk.clone();
         let (unsynced, visible, syncing, report, shown, past) = Default::default();
         ProgramNode {
             instance,
@@ -238,7 +238,9 @@ impl Node for ProgramNode {
         if let Some(fields) = self.unsynced.drain(..).take(kept).next_back() {
             self.disk = fields;
         }
-        (self.written, self.report, self.limit) = (self.disk.clone(), None, None);
+        self.written = self.disk.clone();
+        self.report = None;
+        self.limit = None;
         self.process.crash();
         self.syncing.clear();
         self.reveal(None);

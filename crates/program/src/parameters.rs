@@ -19,7 +19,8 @@ pub const FSYNC: Setting<Span> = time("fsync", Span::micros(1)..=DURATION_MAX, S
     .help("How long it takes to sync durable fields to disk.", "持久化字段刷盘所需的时间。");
 
 pub fn parameter(declared: &faultline_lang::Parameter) -> Parameter {
-    let (key, line) = (names::key(&declared.name), declared.at.line);
+    let key = names::key(&declared.name);
+    let line = declared.at.line;
     let choice = |word: &String| Choice { key: names::intern(word), name: literal(word), breaks: None };
     let kind = match &declared.kind {
         Declared::Switch(is_on) => if *is_on { on(key) } else { off(key) }.parameter().kind,

@@ -86,7 +86,8 @@ pub fn card(node: &ProgramNode) -> Card {
 /// A message in full and in short: `charge(order-1, 30)` and `charge`.
 pub fn message(system: &System, message: &Message) -> Option<(String, String)> {
     let sent = Item::message(&*message.payload)?;
-    let (method, content) = (system.module.name(sent.method), system.content(sent, message.name.to.0));
+    let method = system.module.name(sent.method);
+    let content = system.content(sent, message.name.to.0);
     Some(match sent.body {
         Body::Request { .. } => {
             match is_statement(system, message).then(|| database::wordings(system, sent, message.name.to.0)).flatten() {
@@ -121,7 +122,8 @@ pub fn label(system: &System, sent: &Message) -> Option<MessageLabel> {
 }
 
 pub fn marks(context: &EventContext, nodes: &[&ProgramNode]) -> ProgramMarks {
-    let (step, acting) = (context.step(), nodes[context.step().node.index()]);
+    let step = context.step();
+    let acting = nodes[context.step().node.index()];
     // An fsync completes the handler before it.
     let has_run = matches!(step.kind, StepKind::Durable(_)) || crate::narration::has_run(context);
     let ran = acting.report.iter().filter(|_| has_run).flat_map(|report| report.lines.clone()).collect();
@@ -130,7 +132,8 @@ pub fn marks(context: &EventContext, nodes: &[&ProgramNode]) -> ProgramMarks {
     let waiting = nodes.iter().flat_map(|node| node.process.tasks().iter().map(|task| (NodeId(node.me), task.line)));
     let errors =
         nodes.iter().filter_map(|node| node.process.error()).map(|error| (error.at.line, error.message.clone()));
-    let (system, mut steps) = (acting.system(), limits::RUN_STEPS);
+    let system = acting.system();
+    let mut steps = limits::RUN_STEPS;
     let invariants =
         system.module.properties.iter().enumerate().filter(|(_, property)| property.kind == PropertyKind::Always);
     let violated = invariants.filter_map(|(index, property)| {

@@ -44,7 +44,8 @@ static PROGRAMS: Mutex<Vec<&'static Program>> = Mutex::new(Vec::new());
 
 /// Compiles a user's source and runs its top level. `is_reserved` tells the keys that links need for themselves.
 pub fn compile(source: &str, is_reserved: fn(&str) -> bool) -> Result<&'static dyn Protocol, Box<Error>> {
-    let (source, mut programs) = (normalize(source), PROGRAMS.lock().unwrap_or_else(PoisonError::into_inner));
+    let source = normalize(source);
+    let mut programs = PROGRAMS.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some(known) = programs.iter().find(|program| program.compiled().source == source) {
         return Ok(*known);
     }
@@ -59,7 +60,8 @@ pub fn errors(source: &str) -> Vec<Error> {
 
 /// A user's program with a catalogue program's cards and arrow labels.
 pub(crate) fn labelled(user: &dyn Protocol, labels: &'static Description) -> Option<&'static dyn Protocol> {
-    let (source, mut programs) = (user.source()?.text(), PROGRAMS.lock().unwrap_or_else(PoisonError::into_inner));
+    let source = user.source()?.text();
+    let mut programs = PROGRAMS.lock().unwrap_or_else(PoisonError::into_inner);
     let latest = *programs.iter().rfind(|program| program.compiled().source == source)?;
     Some(match latest.origin {
         Origin::User(compiled, None) => register(&mut programs, Origin::User(compiled, Some(labels))),
@@ -178,7 +180,8 @@ impl Protocol for Program {
     }
 
     fn topology(&self, values: &Values) -> Topology {
-        let (instance, latency) = (self.compiled().valid_instance(values), LATENCY.of(values));
+        let instance = self.compiled().valid_instance(values);
+        let latency = LATENCY.of(values);
         let view = |node| self.description()?.node(&instance.system, node);
         let node = |(me, name): (u8, &String)| NodeSpec {
             name: names::intern(name),
@@ -202,7 +205,8 @@ impl Protocol for Program {
     }
 
     fn assumptions(&self, values: &Values, topology: &Topology) -> Assumptions {
-        let (assumed, default) = (&self.compiled().valid_instance(values).system.assumed, Assumptions::default());
+        let assumed = &self.compiled().valid_instance(values).system.assumed;
+        let default = Assumptions::default();
         let clients = self.description().into_iter().flat_map(|description| description.clients);
         Assumptions {
             faults: assumed.faults.unwrap_or(default.faults),

@@ -156,8 +156,9 @@ pub fn at_limit(name: &str, error: &Error) -> Text {
 
 /// An error with its line, and without a full stop.
 pub fn on_line(error: &Error) -> Text {
-    let (line, en, zh) =
-        (error.at.line, error.message.en.trim_end_matches('.'), error.message.zh.trim_end_matches('。'));
+    let line = error.at.line;
+    let en = error.message.en.trim_end_matches('.');
+    let zh = error.message.zh.trim_end_matches('。');
     say!("line {line}: {en}", "第 {line} 行：{zh}")
 }
 

@@ -76,7 +76,8 @@ impl Model for Specification {
     }
 
     fn next_state(&self, state: &State, action: &usize) -> Option<State> {
-        let ((from, message), mut next) = (&self.actions[*action], state.clone());
+        let (from, message) = &self.actions[*action];
+        let mut next = state.clone();
         next.0.handle(&self.system, Event::Message { from: *from, message }, 0);
         let is_unchanged = next.0.memory().zip(state.0.memory()).is_some_and(|(new, old)| new.has_same_fields(old));
         (!is_unchanged || next.0.error().is_some()).then_some(next)

@@ -65,8 +65,12 @@ impl Arguments<'_> {
                 (Figure::Queue(Backlog { length, items, limit: number(1) }), true)
             }
             ViewKind::Window => {
-                let (length, limit, start) = (number(1).unwrap_or(0), number(2), number(3));
-                let (admitted, count, rejected) = (times(0), number(0), times(4));
+                let length = number(1).unwrap_or(0);
+                let limit = number(2);
+                let start = number(3);
+                let admitted = times(0);
+                let count = number(0);
+                let rejected = times(4);
                 (Figure::Window(TimeWindow { now: *now, length, start, limit, admitted, count, rejected }), length > 0)
             }
             ViewKind::States => (Figure::States(self.states()), true),
@@ -82,7 +86,9 @@ impl Arguments<'_> {
 
     /// A current state that the declaration has left out comes last.
     fn states(&self) -> Vec<MachineState> {
-        let (current, declared, notes) = (self.get(0), entries(self.get(1)), entries(self.get(2)));
+        let current = self.get(0);
+        let declared = entries(self.get(1));
+        let notes = entries(self.get(2));
         let index = |wanted: &Observed| declared.iter().position(|(name, _)| name == wanted).map(|index| index as u8);
         let state = |name: &Observed, next: &Observed| MachineState {
             name: self.text(name).unwrap_or(Text::same("None")),

@@ -27,7 +27,8 @@ pub fn of(module: &Module, Error { at: Location { line, column, length }, messag
 /// The tasks that end with an exception that nobody sees, in a few interleavings without faults.
 pub fn dying_tasks(topology: &Topology, until: Span) -> Vec<Warning> {
     let latency = Distribution::Uniform { from: TICK, to: topology.base_latency };
-    let (random, mut deaths) = (Topology { latency, ..topology.clone() }, Crashes(Vec::new()));
+    let random = Topology { latency, ..topology.clone() };
+    let mut deaths = Crashes(Vec::new());
     for seed in 0..RUNS {
         let (topology, events_max) = if seed == 0 { (topology, EVENTS_MAX) } else { (&random, RANDOM_EVENTS_MAX) };
         let limits = Limits { events_max, ..Limits::default() };
@@ -46,7 +47,8 @@ impl Recorder for Crashes {
         if let Some(Uncaught { method, exception, unnoticed_at: Some(line) }) = uncaught
             && self.0.iter().all(|known| known.line != *line)
         {
-            let (name, method) = (&node.system().names[usize::from(node.me)], node.system().module.name(*method));
+            let name = &node.system().names[usize::from(node.me)];
+            let method = node.system().module.name(*method);
             let message = say!(
                 "Even without a fault, {exception} here can end {name}.{method}(), so the rest of it is not checked. Fix the cause, or catch it.",
                 "即使没有故障，这里抛出的 {exception} 也可能让 {name}.{method}() 提前结束，其余代码得不到检查。请排除原因，或捕获该异常。"

@@ -265,7 +265,8 @@ macro_rules! terms {
 }
 
 pub const fn count(groups: &[&[Term]]) -> usize {
-    let (mut count, mut at) = (0, 0);
+    let mut count = 0;
+    let mut at = 0;
     while at < groups.len() {
         count += groups[at].len();
         at += 1;
@@ -275,10 +276,13 @@ pub const fn count(groups: &[&[Term]]) -> usize {
 
 pub const fn joined<const COUNT: usize>(groups: &[&[Term]]) -> [Term; COUNT] {
     let mut all = [const { Term { kind: "", label: Text::NONE, gloss: Text::NONE } }; COUNT];
-    let (mut group, mut at, mut to) = (0, 0, 0);
+    let mut group = 0;
+    let mut at = 0;
+    let mut to = 0;
     while to < COUNT {
         if at == groups[group].len() {
-            (group, at) = (group + 1, 0);
+            group += 1;
+            at = 0;
             continue;
         }
         let Term { kind, label, gloss } = &groups[group][at];
@@ -286,7 +290,8 @@ pub const fn joined<const COUNT: usize>(groups: &[&[Term]]) -> [Term; COUNT] {
             &mut all[to],
             Term { kind, label: clone_static(label), gloss: clone_static(gloss) },
         ));
-        (at, to) = (at + 1, to + 1);
+        at += 1;
+        to += 1;
     }
     all
 }
@@ -303,11 +308,13 @@ pub const fn chosen_terms<const COUNT: usize>(groups: &[&[Term]], kinds: [&str; 
 }
 
 const fn find(groups: &[&[Term]], wanted: &str) -> Term {
-    let (mut group, mut at) = (0, 0);
+    let mut group = 0;
+    let mut at = 0;
     loop {
         assert!(group < groups.len(), "no term of this kind");
         if at == groups[group].len() {
-            (group, at) = (group + 1, 0);
+            group += 1;
+            at = 0;
             continue;
         }
         let Term { kind, label, gloss } = &groups[group][at];

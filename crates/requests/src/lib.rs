@@ -14,7 +14,8 @@ use faultline_protocol::prelude::*;
 /// Prefixes the narration with a note if the delivered message is a duplicate.
 fn note_duplicate(context: &EventContext, sentence: Text) -> Text {
     let StepKind::Deliver(message) = context.step().kind else { return sentence };
-    let (trace, now) = (context.trace, context.trace.events[context.event as usize]);
+    let trace = context.trace;
+    let now = context.trace.events[context.event as usize];
     let mut earlier = trace.message(message).ends.iter().filter(|end| **end < now);
     match earlier.any(|end| matches!(trace.steps[*end as usize].kind, StepKind::Deliver(_))) {
         true => say!("A duplicate message arrives. {sentence}", "收到一条重复消息。{sentence:#}"),

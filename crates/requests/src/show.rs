@@ -10,7 +10,8 @@ pub fn joined(items: Vec<Text>) -> Option<Text> {
 
 /// The instant at which a node's wall clock reaches `time`, or `None` if it already has.
 pub fn instant_of(world: &World, node: NodeId, time: WallTime) -> Option<Instant> {
-    let (clock, now) = (world.clock(node), world.clock(node).wall(world.now()));
+    let clock = world.clock(node);
+    let now = world.clock(node).wall(world.now());
     (now < time).then(|| clock.instant_of(world.monotonic(node).after(time.since(now))))
 }
 

@@ -57,8 +57,14 @@ impl Assumed {
         match self {
             Assumed::Faults(faults) => assumptions.faults = *faults,
             // The protocol's source justifies only its own values of these two.
-            Assumed::Stops(stops) => (assumptions.stops, assumptions.source) = (*stops, ""),
-            Assumed::Clocks(clocks) => (assumptions.clocks, assumptions.source) = (*clocks, ""),
+            Assumed::Stops(stops) => {
+                assumptions.stops = *stops;
+                assumptions.source = "";
+            }
+            Assumed::Clocks(clocks) => {
+                assumptions.clocks = *clocks;
+                assumptions.source = "";
+            }
             Assumed::Reliable(names) => {
                 assumptions.reliable = names.iter().filter_map(|name| topology.named(name)).collect();
             }

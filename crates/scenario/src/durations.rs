@@ -33,8 +33,8 @@ impl Durations {
         }
         if let Some(source) = protocol.source() {
             source.durations(values).into_iter().for_each(|duration| durations.insert(duration));
-            let (until, limits) =
-                (Instant::START + scenario.until, Limits { events_max: EVENTS_MAX, ..Limits::default() });
+            let until = Instant::START + scenario.until;
+            let limits = Limits { events_max: EVENTS_MAX, ..Limits::default() };
             let topology = protocol.topology(values);
             let mut driver = Driver::new(&topology, scenario.seed, &scenario.faults, until, limits).without_digest();
             while driver.advance(&mut durations).is_none() {}

@@ -143,6 +143,7 @@ impl Watcher for RunMonitors {
 }
 
 fn unresolved_at(why: &Text, end: Instant) -> Text {
-    let (en, zh) = (&why.en, &why.zh);
+    let en = &why.en;
+    let zh = &why.zh;
     say!("{en} (unresolved when the run ends at {end})", "{zh}（运行到 {end} 结束时仍未解决）")
 }

@@ -38,7 +38,8 @@ pub fn narrate(run: &Run, context: &EventContext) -> Text {
 fn period(context: &EventContext) -> Option<Span> {
     /// How far to scan in each direction.
     const EVENTS_MAX: usize = 500;
-    let (trace, now) = (context.trace, context.step());
+    let trace = context.trace;
+    let now = context.step();
     let timer = |step: Step| match step.kind {
         StepKind::Fire(timer) => Some(trace.local(timer).name).map(|name| (name.node, name.kind, name.subject)),
         _ => None,
@@ -68,13 +69,15 @@ struct Narrator<'a> {
 
 impl Narrator<'_> {
     fn sentence(&self) -> Text {
-        let (Step { node, kind, .. }, trace) = (self.context.step(), self.context.trace);
+        let Step { node, kind, .. } = self.context.step();
+        let trace = self.context.trace;
         let name = self.name(node);
         match kind {
             StepKind::Start => self.with_effects(self.start(node), ", then"),
             StepKind::Deliver(message) => {
                 let message = trace.message(message).name;
-                let (what, from) = (self.words.label(message.kind), self.name(message.from));
+                let what = self.words.label(message.kind);
+                let from = self.name(message.from);
                 self.with_effects(
                     say!("{name} receives {what} from {from}", "{name:#}收到{from:#}的{what:#}"),
                     ", then",
@@ -184,7 +187,8 @@ impl Narrator<'_> {
 
     fn loss(&self, message: &Message, loss: Loss) -> Text {
         let what = self.words.label(message.name.kind);
-        let (from, to) = (self.name(message.name.from), self.name(message.name.to));
+        let from = self.name(message.name.from);
+        let to = self.name(message.name.to);
         let dropped =
             |cause: Text| say!("{cause} drops {what} from {from} to {to}", "{from:#}发给{to:#}的{what:#}{cause:#}丢失");
         let event = match loss {
@@ -246,7 +250,8 @@ impl Narrator<'_> {
                 self.node_event(*node, predicate)
             }
             Fault::Pause { node, lasting, .. } => {
-                let (name, duration) = (self.name(*node), span(*lasting));
+                let name = self.name(*node);
+                let duration = span(*lasting);
                 say!(
                     "{name} is paused for {duration} without realising it, while timeouts and leases keep running",
                     "{name:#}停顿 {duration}，且自身无法感知；其间超时和租约照常计时"
@@ -278,21 +283,25 @@ impl Narrator<'_> {
                 )
             }
             Fault::Delay { message, by } => {
-                let (message, by) = (self.words.message(message), span(*by));
+                let message = self.words.message(message);
+                let by = span(*by);
                 say!(
                     "The network delays {message} by {by}: a timeout may fire first",
                     "{message:#}延迟 {by}：等待方可能先超时"
                 )
             }
             Fault::SlowLink { from, to, by, .. } => {
-                let (from, to, by) = (self.name(*from), self.name(*to), span(*by));
+                let from = self.name(*from);
+                let to = self.name(*to);
+                let by = span(*by);
                 say!(
                     "Latency from {from} to {to} rises by {by}: a slow link can look like a crash",
                     "{from:#}到{to:#}的延迟增加 {by}：链路过慢时，难以与宕机区分"
                 )
             }
             Fault::ClockJump { node, by_micros, .. } => {
-                let (name, jump) = (self.name(*node), clock_jump(*by_micros));
+                let name = self.name(*node);
+                let jump = clock_jump(*by_micros);
                 say!(
                     "The wall clock of {name} jumps {jump}: its timestamps are skewed, but its timers are unaffected",
                     "{name:#}的系统时钟{jump:#}：时间戳出现偏差，定时器不受影响"
@@ -307,7 +316,8 @@ impl Narrator<'_> {
                 )
             }
             Fault::Intervention { node, key, arguments, .. } => {
-                let (node, name) = (self.name(*node), self.words.custom_fault(key, arguments));
+                let node = self.name(*node);
+                let name = self.words.custom_fault(key, arguments);
                 say!("{node}: {name}", "{node:#}：{name:#}")
             }
             Fault::First { .. } => self.words.fault(fault),
@@ -317,7 +327,8 @@ impl Narrator<'_> {
     fn fault_ends(&self, index: FaultIndex) -> Text {
         match self.faults.get(usize::from(index)) {
             Some(Fault::Pause { node, lasting, .. }) => {
-                let (name, duration) = (self.name(*node), span(*lasting));
+                let name = self.name(*node);
+                let duration = span(*lasting);
                 say!(
                     "{name} resumes, unaware that it was paused for {duration}: its state may be stale",
                     "{name:#}恢复运行，但不知道自己停顿了 {duration}，本地状态可能已过期"
@@ -331,7 +342,8 @@ impl Narrator<'_> {
                 )
             }
             Some(Fault::SlowLink { from, to, .. }) => {
-                let (from, to) = (self.name(*from), self.name(*to));
+                let from = self.name(*from);
+                let to = self.name(*to);
                 say!(
                     "Latency from {from} to {to} returns to normal: new messages may overtake those in flight",
                     "{from:#}到{to:#}的延迟恢复正常：后发的消息可能先到"
@@ -357,7 +369,8 @@ impl Narrator<'_> {
         let InjectionPoint::After(NodeAction::Sends(name)) = point else { return None };
         let trace = self.context.trace;
         let message = trace.messages.iter().find(|message| message.name == *name)?;
-        let (what, to) = (self.words.label(name.kind), self.name(name.to));
+        let what = self.words.label(name.kind);
+        let to = self.name(name.to);
         match message.ends.first().map(|end| trace.steps[*end as usize].kind) {
             Some(StepKind::Lose(_, Loss::ConnectionBroken)) => Some(say!(
                 ". Its connection to {to} breaks, so {what} is lost in flight",

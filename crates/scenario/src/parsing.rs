@@ -88,7 +88,8 @@ impl<'a> InputSlice<'a> {
     }
 
     fn split_at(self, at: usize, mark: char) -> (InputSlice<'a>, InputSlice<'a>) {
-        let (before, after) = (&self.text[..at], &self.text[at + mark.len_utf8()..]);
+        let before = &self.text[..at];
+        let after = &self.text[at + mark.len_utf8()..];
         (
             InputSlice { text: before, start: self.start },
             InputSlice { text: after, start: self.start + at + mark.len_utf8() },

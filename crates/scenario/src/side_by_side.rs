@@ -68,7 +68,8 @@ pub fn carry(run: &Run, protocol: &'static dyn Protocol) -> Carried {
         }
     }
     // The schedule is dropped, because its actions are specific to the original protocol.
-    let (seed, until) = (from.seed, from.until);
+    let seed = from.seed;
+    let until = from.until;
     let about = from.about.as_ref().map(|about| {
         let Some(assumed) = &about.faults else { return about.clone() };
         let is_assumed = |origin: &FaultIndex| assumed.contains(&from.faults[usize::from(*origin)]);
@@ -104,7 +105,8 @@ impl Carried {
 /// Labels for two runs of one protocol that list only their differences: "Redis lock, lease 60 s".
 pub fn told_apart(ours: &Run, theirs: &Run) -> [Text; 2] {
     [(ours, theirs), (theirs, ours)].map(|(run, other)| {
-        let (scenario, beside) = (&run.scenario, &other.scenario);
+        let scenario = &run.scenario;
+        let beside = &other.scenario;
         let words = Words::new(scenario.protocol, &run.topology);
         let mut all = vec![scenario.protocol.name()];
         for parameter in scenario.protocol.parameters() {
@@ -126,7 +128,8 @@ pub fn told_apart(ours: &Run, theirs: &Run) -> [Text; 2] {
         }
         let joined =
             |language, comma| all.iter().map(|text| text.in_language(language)).collect::<Vec<_>>().join(comma);
-        let (en, zh) = (joined(Language::English, ", "), joined(Language::SimplifiedChinese, "，"));
+        let en = joined(Language::English, ", ");
+        let zh = joined(Language::SimplifiedChinese, "，");
         say!("{en}", "{zh}")
     })
 }
@@ -209,7 +212,8 @@ impl Translator<'_> {
         };
         let rank = at(ours, position).iter().position(|other| *other == node).unwrap_or(0);
         at(self.topology, position).get(rank).copied().ok_or_else(|| {
-            let (node, title) = (ours.display_name(node), self.protocol.name());
+            let node = ours.display_name(node);
+            let title = self.protocol.name();
             say!("{title} has no counterpart of {node}.", "{title:#}中没有与{node:#}对应的节点。")
         })
     }
@@ -291,7 +295,8 @@ pub fn first_difference(ours: &Run, theirs: &Run) -> Option<Difference> {
     if ours.scenario.protocol.id() == theirs.scenario.protocol.id() {
         return first_different_step(ours, theirs);
     }
-    let (mine, yours) = (abstract_steps(ours), abstract_steps(theirs));
+    let mine = abstract_steps(ours);
+    let yours = abstract_steps(theirs);
     let counterparts: SortedSet<_> = mine.keys().chain(yours.keys()).copied().collect();
     let none = Vec::new();
     let earliest = |same: &dyn Fn(&AbstractStep, &AbstractStep) -> bool| {
@@ -323,20 +328,23 @@ fn difference(
 
 /// The first step at which two runs of one protocol differ, including in names and due times.
 pub fn first_different_step(ours: &Run, theirs: &Run) -> Option<Difference> {
-    let (mine, yours) = (&ours.trace.steps, &theirs.trace.steps);
+    let mine = &ours.trace.steps;
+    let yours = &theirs.trace.steps;
     let same = (0..mine.len().min(yours.len())).take_while(|step| same_step(ours, theirs, *step)).count();
     let step = |steps: &[_]| (same < steps.len()).then_some(same as StepIndex);
     difference(ours, theirs, step(mine), step(yours))
 }
 
 fn same_step(ours: &Run, theirs: &Run, step: usize) -> bool {
-    let (mine, yours) = (ours.trace.steps[step], theirs.trace.steps[step]);
+    let mine = ours.trace.steps[step];
+    let yours = theirs.trace.steps[step];
     if (mine.at, mine.node) != (yours.at, yours.node) {
         return false;
     }
     let message = |mine, yours| ours.trace.message(mine).name == theirs.trace.message(yours).name;
     let local = |mine, yours| {
-        let (mine, yours) = (ours.trace.local(mine), theirs.trace.local(yours));
+        let mine = ours.trace.local(mine);
+        let yours = theirs.trace.local(yours);
         (mine.name, mine.due) == (yours.name, yours.due)
     };
     let fault = |mine: FaultIndex, yours: FaultIndex| {

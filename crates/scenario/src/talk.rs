@@ -51,7 +51,9 @@ impl Scene {
         match link {
             Ok(link) => Scene::of(&link),
             Err(bad) => {
-                let (part, what, what_zh) = (&bad.part, &bad.what.en, &bad.what.zh);
+                let part = &bad.part;
+                let what = &bad.what.en;
+                let what_zh = &bad.what.zh;
                 Scene { text: text.to_owned(), link: Err(say!("“{part}”: {what}", "“{part}”：{what_zh}")) }
             }
         }

@@ -54,7 +54,8 @@ fn starts_or_crashes(run: &Run, kind: StepKind) -> bool {
 /// Writes the verdicts, the number of events and the digest.
 pub fn write_verdicts(run: &Run, out: &mut dyn Write) -> fmt::Result {
     for result in &run.verdicts {
-        let (word, id) = (result.verdict.word(), result.property.id);
+        let word = result.verdict.word();
+        let id = result.property.id;
         match &result.verdict {
             Verdict::Violated { at, why } => writeln!(out, "{word:<10}{id}, event {at}: {why}")?,
             Verdict::NotYet { why } => writeln!(out, "{word:<10}{id}: {why}")?,

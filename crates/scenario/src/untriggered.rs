@@ -15,7 +15,8 @@ pub fn untriggered(run: &Run) -> impl Iterator<Item = &Fault> {
 
 /// A warning that names an untriggered fault and the reason.
 pub fn warning(run: &Run, fault: &Fault) -> Text {
-    let (why, fault) = (reason(run, fault), Words::new(run.scenario.protocol, &run.topology).fault(fault));
+    let why = reason(run, fault);
+    let fault = Words::new(run.scenario.protocol, &run.topology).fault(fault);
     say!("A fault ({fault}) never triggered: {why}.", "故障未触发（{fault:#}）：{why:#}。")
 }
 

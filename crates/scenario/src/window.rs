@@ -111,7 +111,8 @@ fn look_ahead(scenario: &Scenario, detects_cycles: bool) -> Option<Lookahead> {
 /// The last of the first two messages and timeouts of each kind, or the deadline of a timer that was set by `horizon` and
 /// is still pending.
 fn last_novelty(trace: &Trace, horizon: Instant) -> Instant {
-    let (mut counts, mut waits) = (SortedMap::new(), SortedMap::new());
+    let mut counts = SortedMap::new();
+    let mut waits = SortedMap::new();
     let mut last = Instant::START;
     for step in &trace.steps {
         let class = match step.kind {
@@ -137,12 +138,14 @@ fn last_novelty(trace: &Trace, horizon: Instant) -> Instant {
 /// deliveries of each kind of message after it. Kinds that were routine before the fault do not count.
 fn last_reaction(trace: &Trace) -> Option<Instant> {
     let fault = trace.steps.iter().rposition(|step| matches!(step.kind, StepKind::Strike(_)))?;
-    let (mut counts, mut last) = (SortedMap::new(), None);
+    let mut counts = SortedMap::new();
+    let mut last = None;
     for (index, step) in trace.steps.iter().enumerate() {
         let StepKind::Deliver(message) = step.kind else { continue };
         let count: &mut u32 = counts.entry((step.node, trace.message(message).name.kind)).or_default();
         if index > fault && *count < ROUTINE_COUNT {
-            (*count, last) = (ROUTINE_COUNT, Some(step.at));
+            *count = ROUTINE_COUNT;
+            last = Some(step.at);
         }
         *count += 1;
     }
@@ -221,7 +224,8 @@ pub fn told(run: &Run) -> Option<Text> {
             ));
         }
         Ending::TooManyEvents | Ending::TooManyAtOneInstant => {
-            let (events, end) = (grouped(run.len().into()), exactly(run.trace.end()));
+            let events = grouped(run.len().into());
+            let end = exactly(run.trace.end());
             return Some(say!(
                 "Simulated for {events} events, until {end}: the event limit was reached.",
                 "已模拟 {events} 个事件，到 {end} 时达到事件数上限。"
@@ -242,7 +246,8 @@ pub fn left_open(run: &Run) -> Option<Text> {
 /// The next timer or fault after the horizon. A timer that has fired before counts only while a verdict is pending, and
 /// then ranks last. A program's timers have no names that its author would know.
 fn next(run: &Run) -> Option<Text> {
-    let (trace, topology) = (&run.trace, &run.topology);
+    let trace = &run.trace;
+    let topology = &run.topology;
     let horizon = Instant::START + run.scenario.until;
     let words = Words::new(run.scenario.protocol, topology);
     let mut set = SortedMap::new();

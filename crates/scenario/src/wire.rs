@@ -151,7 +151,8 @@ impl WireRun {
         let mut messages = Vec::with_capacity(self.messages.len());
         for wire in self.messages {
             let payload = payloads(wire.payload)?;
-            let (kind, subject) = (payload.kind(), payload.subject());
+            let kind = payload.kind();
+            let subject = payload.subject();
             let name = MessageName { to: wire.to, kind, subject, from: wire.from, ordinal: wire.ordinal };
             let WireMessage { connected, sent, due, ends, .. } = wire;
             messages.push(Message { name, payload, connected, sent, due, ends });
@@ -159,7 +160,8 @@ impl WireRun {
         let mut locals = Vec::with_capacity(self.locals.len());
         for wire in self.locals {
             let payload = payloads(wire.payload)?;
-            let (kind, subject) = (payload.kind(), payload.subject());
+            let kind = payload.kind();
+            let subject = payload.subject();
             let name = LocalName { node: wire.node, kind, subject, ordinal: wire.ordinal };
             locals.push(Local { name, payload, due: wire.due });
         }

@@ -65,15 +65,19 @@ impl<'a> Words<'a> {
                 say!("Drop {message}", "丢弃{message:#}")
             }
             Fault::Duplicate { message, after } => {
-                let (message, after) = (self.message(message), span(*after));
+                let message = self.message(message);
+                let after = span(*after);
                 say!("Duplicate {message}, {after} later", "{message:#}在 {after} 后重复投递")
             }
             Fault::Delay { message, by } => {
-                let (message, by) = (self.message(message), span(*by));
+                let message = self.message(message);
+                let by = span(*by);
                 say!("Delay {message} by {by}", "{message:#}延迟 {by}")
             }
             Fault::SlowLink { from, to, at, lasting, by } => {
-                let (from, to, by) = (self.name(*from), self.name(*to), span(*by));
+                let from = self.name(*from);
+                let to = self.name(*to);
+                let by = span(*by);
                 let fault = say!("Add {by} of latency from {from} to {to}", "{from:#}到{to:#}的延迟增加 {by}");
                 with_interval(fault, *at, *lasting)
             }
@@ -88,7 +92,9 @@ impl<'a> Words<'a> {
                 self.node_fault("Make the clocks of", *node, drift, place)
             }
             Fault::Intervention { node, place, key, arguments } => {
-                let (node, name, when) = (self.name(*node), self.custom_fault(key, arguments), self.when(place));
+                let node = self.name(*node);
+                let name = self.custom_fault(key, arguments);
+                let when = self.when(place);
                 say!("{node}: {name} {when}", "{node:#}：{when:#}{name:#}")
             }
             Fault::First { action, at, .. } => self.first(action, *at),
@@ -106,13 +112,17 @@ impl<'a> Words<'a> {
         let given = || declared.arguments.iter().zip(arguments);
         let en = given().map(|(argument, value)| format!("{} {value}", argument.name.en)).collect::<Vec<_>>();
         let zh = given().map(|(argument, value)| format!("{} {value}", argument.name.zh)).collect::<Vec<_>>();
-        let (name, en, zh) = (&declared.name, en.join(", "), zh.join("，"));
+        let name = &declared.name;
+        let en = en.join(", ");
+        let zh = zh.join("，");
         say!("{name} ({en})", "{name:#}（{zh}）")
     }
 
     /// A message with its sender and receiver: "“commit” from Coordinator to Stock".
     pub fn message(&self, name: &MessageName) -> Text {
-        let (what, from, to) = (self.nth(name.kind, name.ordinal), self.name(name.from), self.name(name.to));
+        let what = self.nth(name.kind, name.ordinal);
+        let from = self.name(name.from);
+        let to = self.name(name.to);
         say!("{what} from {from} to {to}", "{from:#}发给{to:#}的{what:#}")
     }
 
@@ -177,18 +187,21 @@ impl<'a> Words<'a> {
 
     /// `effect` follows the node's name in English, and is the predicate in Chinese.
     fn node_fault(&self, verb: &str, node: NodeId, effect: Text, point: &InjectionPoint) -> Text {
-        let (node, when) = (self.name(node), self.when(point));
+        let node = self.name(node);
+        let when = self.when(point);
         say!("{verb} {node}{effect} {when}", "{node:#}在{when:#}{effect:#}")
     }
 
     fn anchor(&self, anchor: &Anchor) -> Text {
         match anchor {
             Anchor::Sends(name) => {
-                let (what, to) = (self.nth(name.kind, name.ordinal), self.name(name.to));
+                let what = self.nth(name.kind, name.ordinal);
+                let to = self.name(name.to);
                 say!("it sends {what} to {to}", "向{to:#}发送{what:#}")
             }
             Anchor::Receives(name) => {
-                let (what, from) = (self.nth(name.kind, name.ordinal), self.name(name.from));
+                let what = self.nth(name.kind, name.ordinal);
+                let from = self.name(name.from);
                 say!("it receives {what} from {from}", "收到{from:#}的{what:#}")
             }
             Anchor::Writes(name) => {

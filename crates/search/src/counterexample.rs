@@ -130,8 +130,11 @@ impl Trial {
         let mut driver = Driver::new(&self.topology, self.scenario.seed, &faults, self.until(), Limits::default())
             .without_digest()
             .following(self.scenario.schedule.clone(), &self.topology);
-        let (mut record, mut watch, mut broken) = (Record::default(), Watch::new(&[property]), Vec::new());
-        let (may_cycle, mut cycles) = (property.kind == PropertyKind::Eventually, CycleDetector::default());
+        let mut record = Record::default();
+        let mut watch = Watch::new(&[property]);
+        let mut broken = Vec::new();
+        let may_cycle = property.kind == PropertyKind::Eventually;
+        let mut cycles = CycleDetector::default();
         let since = loop {
             let mut tape = Tape { record: &mut record, watch: &mut watch, broken: &mut broken };
             let ending = driver.advance(&mut tape);
@@ -178,7 +181,8 @@ impl Trial {
     /// The same for a run that is longer by this much.
     pub fn prolonged(&self, by: Span) -> Trial {
         let until = Span::micros((self.scenario.until + by).as_micros().min(TIME_MAX_MICROS));
-        let (scenario, topology) = (Scenario { until, ..self.scenario.clone() }, self.topology.clone());
+        let scenario = Scenario { until, ..self.scenario.clone() };
+        let topology = self.topology.clone();
         Trial { scenario, topology, is_allowed: Box::new(|_| true), ..*self }
     }
 

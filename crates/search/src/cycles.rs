@@ -54,7 +54,8 @@ pub(crate) fn is_between_instants(driver: &Driver) -> bool {
 
 /// Whether a run that can repeat is waiting for a timer, with no message in flight and no fsync in progress.
 pub(crate) fn is_at_rest(driver: &Driver) -> bool {
-    let (world, nodes) = (driver.world(), 0..driver.nodes().len() as u8);
+    let world = driver.world();
+    let nodes = 0..driver.nodes().len() as u8;
     world.in_flight().next().is_none()
         && !nodes.map(NodeId).any(|node| world.is_syncing(node))
         && driver.is_between_events()

@@ -29,15 +29,16 @@ pub fn search(
     if properties.is_empty() || breakable().any(is_refuted) {
         return None;
     }
-    let (faults, checks_reachability) = (Some(faults.clone()), request.properties.is_empty());
+    let faults = Some(faults.clone());
+    let checks_reachability = request.properties.is_empty();
     let options = Options { faults, looks_beyond: false, checks_reachability, ..Options::of(request) };
     Search::with(&Request { properties, ..request.clone() }, options, catalogue).ok()
 }
 
 /// Both searches' verdicts.
 pub fn merged(scenario: &Scenario, mut first: Verdicts, second: Verdicts) -> Verdicts {
-    let (was_skipped, is_stopped) =
-        (skipped(scenario, &first.rows), second.rows.iter().any(|row| row.counterexample.is_some()));
+    let was_skipped = skipped(scenario, &first.rows);
+    let is_stopped = second.rows.iter().any(|row| row.counterexample.is_some());
     let says_more = |old: &Row, new: &Row| match new.verdict {
         Verdict::Violated => old.verdict != Verdict::Verified,
         Verdict::Verified => true,

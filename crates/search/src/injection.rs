@@ -90,7 +90,8 @@ impl Injector {
                 vec![Fault::SlowLink { from, to, at, lasting: Some(length), by: length }]
             }
             (FaultKind::Partition | FaultKind::OneWayPartition, Point::Network(at)) => {
-                let (one_way, lasting) = (kind == FaultKind::OneWayPartition, magnitudes.partition());
+                let one_way = kind == FaultKind::OneWayPartition;
+                let lasting = magnitudes.partition();
                 let partition = |groups: &Sides| Fault::Partition { groups: groups.clone(), one_way, at, lasting };
                 if one_way { &self.one_way_partitions } else { &self.cuts }.iter().map(partition).collect()
             }
@@ -155,7 +156,8 @@ pub(crate) struct Subjects(pub BTreeSet<u32>);
 impl Subjects {
     /// Each of them that an argument can be, or else the ends of its range.
     pub fn values_of(&self, argument: &Argument) -> Vec<u32> {
-        let (minimum, maximum) = (argument.minimum, argument.maximum);
+        let minimum = argument.minimum;
+        let maximum = argument.maximum;
         match argument.kind {
             ArgumentKind::Subject => self.0.range(minimum..=maximum).copied().collect(),
             ArgumentKind::Number if minimum == maximum => vec![minimum],

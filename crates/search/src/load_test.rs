@@ -128,7 +128,8 @@ impl LoadTest {
 impl LoadReport {
     /// The result or progress, in one sentence.
     pub fn sentence(&self) -> Text {
-        let (settled, requests) = (grouped(self.settled.into()), grouped(self.requests.into()));
+        let settled = grouped(self.settled.into());
+        let requests = grouped(self.requests.into());
         match self.cut_off {
             None if self.settled >= self.requests => {
                 say!("{requests} requests, all answered or failed", "{requests} 个请求均已响应或失败")
@@ -152,7 +153,8 @@ impl LoadReport {
 
     /// The summary of a cancelled test.
     pub fn stopped(&self) -> Text {
-        let (settled, requests) = (grouped(self.settled.into()), grouped(self.requests.into()));
+        let settled = grouped(self.settled.into());
+        let requests = grouped(self.requests.into());
         say!(
             "Incomplete: stopped after {settled} of {requests} requests",
             "压测中途停止：共 {requests} 个请求，已完成 {settled} 个"

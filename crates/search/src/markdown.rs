@@ -27,7 +27,8 @@ impl Review<'_> {
             [header.in_language(self.language).to_owned()].into_iter().chain(rows.iter().map(|row| self.row(row)));
         let mut blocks = vec![format!("### {}", self.link(self.title, self.url)), table.collect::<Vec<_>>().join("\n")];
 
-        let (warnings, left_out) = (self.verdicts.warning_sentences(), self.verdicts.left_out_sentences());
+        let warnings = self.verdicts.warning_sentences();
+        let left_out = self.verdicts.left_out_sentences();
         let design = non_default(self.scenario).into_iter().chain(self.own_faults());
         let sentences = warnings.chain(left_out).chain(design).chain(assumptions.iter().chain(notes).cloned());
         blocks.extend(sentences.map(|sentence| self.text(&sentence)));

@@ -92,7 +92,8 @@ impl Mutation {
         let is_over = search.advance(steps.min(SHORT_STEPS as u32));
         match self.queue.front().copied() {
             None if is_over => {
-                let (verdicts, scenario) = (crate::Search::verdicts(search), search.scenario().clone());
+                let verdicts = crate::Search::verdicts(search);
+                let scenario = search.scenario().clone();
                 if !verdicts.has_violation() {
                     self.plan(&scenario);
                 }
@@ -151,7 +152,8 @@ fn switches(scenario: &Scenario, source: &str) -> Vec<(u16, Text, Scenario)> {
             && scenario.values.get(parameter.key) == Some(Value::Choice("on"))
     };
     let turned_off = |parameter: &faultline_protocol::Parameter| {
-        let (name, mut variant) = (&parameter.name, scenario.clone());
+        let name = &parameter.name;
+        let mut variant = scenario.clone();
         let line = source.lines().position(|line| line.contains(&*name.en) && line.contains("param("))?;
         variant.values.set(parameter.key, Value::Choice("off"));
         let change = say!("with {name} off", "关闭 {name:#}");
@@ -252,8 +254,11 @@ impl Report {
 
     /// The answer, or the progress, in one line.
     pub fn summary(&self) -> Text {
-        let (all, needed, idle) = (self.safeguards.len(), self.count("needed"), self.count("no-difference"));
-        let (variants, searched) = (counted(all as u64, "variant"), all - self.count("pending"));
+        let all = self.safeguards.len();
+        let needed = self.count("needed");
+        let idle = self.count("no-difference");
+        let variants = counted(all as u64, "variant");
+        let searched = all - self.count("pending");
         match &self.original {
             None => Text::new("The search of the unchanged program has not finished.", "对原程序的搜索尚未完成。"),
             Some(original) if original.has_violation() => Text::new(

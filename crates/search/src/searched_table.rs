@@ -84,7 +84,8 @@ impl Cell {
         match (self.breaks, self.lasting.as_ref().map(|measure| (measure.extent, measure.value))) {
             (None, _) => Text::new("undecided", "未判定"),
             (Some(false), _) => {
-                let (states, number) = (counted(self.states, "state"), grouped(self.states));
+                let states = counted(self.states, "state");
+                let number = grouped(self.states);
                 say!("no: {states}", "不会：已搜索 {number} 个状态")
             }
             (Some(true), Some((Extent::ForEver, _))) => Text::new("yes, forever", "会，一直持续"),

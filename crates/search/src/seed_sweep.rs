@@ -196,7 +196,9 @@ impl Sampling {
         self.events += u64::from(run.len());
         for (index, measure) in run.measures().into_iter().enumerate() {
             if index == self.costs.len() {
-                let (id, name, unit) = (measure.id, measure.name, measure.unit);
+                let id = measure.id;
+                let name = measure.name;
+                let unit = measure.unit;
                 self.costs.push(Cost { id, name, unit, values: Vec::new(), goes_on: 0, for_ever: 0 });
             }
             let cost = &mut self.costs[index];
@@ -238,7 +240,8 @@ impl Sampling {
 impl SweepResults {
     /// The result or progress, in one sentence.
     pub fn sentence(&self) -> Text {
-        let (done, seeds) = (grouped(self.done.into()), grouped(self.seeds.into()));
+        let done = grouped(self.done.into());
+        let seeds = grouped(self.seeds.into());
         let worst = self.properties.iter().filter(|tally| tally.violated > 0).max_by_key(|tally| tally.violated);
         let (so_far, so_far_zh) = match self.done < self.seeds {
             true => (format!("{done} of {seeds} seeds so far"), format!("目前运行了 {seeds} 个种子中的 {done} 个")),
@@ -257,7 +260,8 @@ impl SweepResults {
                     "{so_far_zh}{watched_zh}：未发现反例，但不代表其他种子也如此"
                 ),
                 Some(open) => {
-                    let (title, share) = (&open.title, share(open.not_yet, open.runs()));
+                    let title = &open.title;
+                    let share = share(open.not_yet, open.runs());
                     say!(
                         "{so_far}{watched}: “{title}” was still pending in {share} of the runs",
                         "{so_far_zh}{watched_zh}：{share} 的运行结束时“{}”仍未达成",
@@ -266,7 +270,8 @@ impl SweepResults {
                 }
             };
         };
-        let (title, share) = (&worst.title, worst.share_failed());
+        let title = &worst.title;
+        let share = worst.share_failed();
         say!(
             "{so_far}: “{title}” was violated in {share} of the runs",
             "{so_far_zh}：{share} 的运行违反了“{}”",
@@ -310,7 +315,8 @@ impl Tally {
 }
 
 fn share(some: u32, all: u32) -> String {
-    let (some, all) = (u64::from(some), u64::from(all).max(1));
+    let some = u64::from(some);
+    let all = u64::from(all).max(1);
     let thousandths = (some * 1_000 + all / 2) / all;
     match thousandths {
         0 if some > 0 => "< 0.1 %".to_owned(),
@@ -343,7 +349,8 @@ impl Cost {
 impl Quantiles {
     /// Of values in order.
     fn of(values: &[u64]) -> Option<Quantiles> {
-        let (least, greatest) = (*values.first()?, *values.last()?);
+        let least = *values.first()?;
+        let greatest = *values.last()?;
         let at = |hundredths| nearest_rank(values, hundredths).unwrap_or(greatest);
         let sum: u128 = values.iter().map(|value| u128::from(*value)).sum();
         let count = values.len() as u128;

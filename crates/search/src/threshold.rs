@@ -69,7 +69,8 @@ fn bisect(most: Span, violates: &dyn Fn(Span) -> bool) -> Option<(Span, Span)> {
     let rung = rungs.iter().position(|millis| violates(Span::millis(*millis)))?;
     let below = rung.checked_sub(1).map_or(0, |rung| rungs[rung]);
     let unit = [3_600_000, 60_000, 1_000, 100, 10].into_iter().find(|unit| unit * 10 <= below).unwrap_or(1);
-    let (mut low, mut high) = (below / unit, rungs[rung].div_ceil(unit));
+    let mut low = below / unit;
+    let mut high = rungs[rung].div_ceil(unit);
     while high - low > 1 {
         let middle = low.midpoint(high);
         if violates(Span::millis(middle * unit)) { high = middle } else { low = middle }
@@ -85,7 +86,9 @@ pub(crate) fn shortened(
     longest: Span,
     is_fixed: &dyn Fn(&Fault) -> bool,
 ) -> (Found, Option<Text>) {
-    let (property, mut faults, mut bounds) = (found.property, found.added.clone(), Vec::new());
+    let property = found.property;
+    let mut faults = found.added.clone();
+    let mut bounds = Vec::new();
     for index in (0..faults.len()).filter(|index| !is_fixed(&found.added[*index])) {
         let is_permanent = matches!(faults[index], Fault::Partition { lasting: None, .. });
         let start = if is_permanent { with_duration(&faults, index, longest) } else { faults.clone() };

@@ -18,7 +18,8 @@ impl Layout<'_> {
             scaled[request.kind() as usize] += self.scaled_rate(request) * halves;
         }
         // Rounds the running total, so that rounding errors don't add up.
-        let (unit, mut total) = (RATE_SCALE * HALVES, 0);
+        let unit = RATE_SCALE * HALVES;
+        let mut total = 0;
         let offered = scaled.map(|work| {
             let before = (total + unit / 2) / unit;
             total += work;
@@ -47,7 +48,8 @@ impl Layout<'_> {
     }
 
     fn scaled_rate(self, request: Request) -> u64 {
-        let (load, assumptions) = (self.0.load, &self.0.assumptions);
+        let load = self.0.load;
+        let assumptions = &self.0.assumptions;
         let pages = assumptions.pages().unwrap_or(0);
         let steady = |share: u32| u64::from(load.rate()) * u64::from(share);
         let sale = |buyers: u32| if load == Load::Sale { u64::from(buyers) * RATE_SCALE } else { 0 };

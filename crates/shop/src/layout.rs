@@ -165,7 +165,8 @@ impl Layout<'_> {
         let has = |technique| self.0.has(technique);
         let visit = |part, work| Visit { part, work, writes: false };
         let write = |data, work| Visit { part: self.database(data), work, writes: true };
-        let (goods, orders) = (visit(self.servers(Data::Goods), 1), visit(self.servers(Data::Orders), 1));
+        let goods = visit(self.servers(Data::Goods), 1);
+        let orders = visit(self.servers(Data::Orders), 1);
         let cache = has(Technique::Cache).then_some(visit(TierKind::Cache, 1));
         let queue = has(Technique::Queue).then_some(visit(TierKind::Queue, 1));
         let read = |data, work| Some(visit(self.reader(data), work));

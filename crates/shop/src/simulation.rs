@@ -83,7 +83,8 @@ impl Simulation {
 
     /// The results so far.
     pub fn outcome(&self) -> Outcome {
-        let (now, counted) = (self.driver.world().now(), &self.plan.counted);
+        let now = self.driver.world().now();
+        let counted = &self.plan.counted;
         let until = if self.is_over { counted.end } else { counted.end.min(now.as_micros()) };
         let halves_per_second = |halves: u64| (halves * 1_000_000).checked_div(until.saturating_sub(counted.start));
         let usage = |((_, work), demand): ((Machines, [u64; 4]), &Usage)| Usage {

@@ -37,7 +37,9 @@ fn scale_out(current: &Design, bottleneck: TierKind) -> Option<Remedy> {
         return None;
     }
     let change = |tier: &TierKind| {
-        let (name, from, to) = (tier.name(), Layout(current).machines(*tier), Layout(&design).machines(*tier));
+        let name = tier.name();
+        let from = Layout(current).machines(*tier);
+        let to = Layout(&design).machines(*tier);
         (from != to).then(|| say!("{name} {from} → {to}", "{name:#} {from} → {to}"))
     };
     let changes = tiers.iter().filter_map(change).reduce(|all, next| say!("{all}, {next}", "{all:#}，{next:#}"))?;
@@ -65,11 +67,14 @@ fn scale_up(current: &Design, bottleneck: &Usage) -> Option<Remedy> {
         TierKind::Queue => ("queue", Text::new("broker", "消息服务器")),
         TierKind::Database(_) | TierKind::Copies(_) => ("database", Text::new("database machine", "数据库")),
     };
-    let (field, machines) = (Field::with_key(key)?, u64::from(Layout(current).machines(tier)));
+    let field = Field::with_key(key)?;
+    let machines = u64::from(Layout(current).machines(tier));
     let needed = (100 * bottleneck.offered_total()).div_ceil(UTILISATION_TARGET_PERCENT * machines);
     let capacity = u32::try_from(needed).ok().filter(|capacity| *capacity <= field.most)?;
-    let (name, unit) = (tier.name(), tier.unit());
-    let (from, to) = (grouped(field.get(current.assumptions).into()), grouped(needed));
+    let name = tier.name();
+    let unit = tier.unit();
+    let from = grouped(field.get(current.assumptions).into());
+    let to = grouped(needed);
     Some(Remedy {
         design: current.with_value(field, capacity),
         name: Text::new("Scale up to faster machines", "垂直扩容，换更快的机器"),

@@ -130,7 +130,8 @@ fn requests_time_out_only_above_the_throughput_limit() {
         let design = design(query);
         let Limit { part, rate } = limit(&design);
         let under = |percent: u64| outcome(&design.under(Load::Steady((rate * percent / 100) as u32)));
-        let (below, above) = (under(80), under(160));
+        let below = under(80);
+        let above = under(160);
         assert_eq!((below.gave_up, below.fullest()), (0, None), "{query}");
         assert!(above.gave_up > 0 && above.usage(part).unwrap().is_full(), "{query}");
     }
@@ -150,11 +151,14 @@ fn timeouts_start_when_the_queueing_delay_reaches_the_timeout() {
 #[test]
 fn latency_matches_an_m_m_c_queue() {
     let outcome = outcome(&design("load=8000&searches=0&own-orders=0&orders=0&server=200000&database=10000"));
-    let (service, decay, waiting) = (0.8e-3, 8.0 * 0.2 / 0.8e-3, 0.4576);
+    let service = 0.8e-3;
+    let decay = 8.0 * 0.2 / 0.8e-3;
+    let waiting = 0.4576;
     let longer = |wait: Span| {
         // The server's 40 µs come on top.
         let time = wait.as_micros() as f64 / 1e6 - 40e-6;
-        let (served, queued) = ((-time / service).exp(), (-time * decay).exp());
+        let served = (-time / service).exp();
+        let queued = (-time * decay).exp();
         (1.0 - waiting) * served + waiting * (decay * served - queued / service) / (decay - 1.0 / service)
     };
     assert_near(longer(outcome.median), 0.5, 0.05);
@@ -180,7 +184,8 @@ fn the_headline_names_each_successive_bottleneck() {
         ),
     ] {
         let findings = Study::new(&design(query)).finish();
-        let (full, sentence) = (findings.bottleneck().unwrap(), findings.sentence().to_string());
+        let full = findings.bottleneck().unwrap();
+        let sentence = findings.sentence().to_string();
         assert_eq!((findings.holds(), full.part, full.busiest()), (Some(false), tier, kind), "{query}");
         assert_near(full.total() as f64, asked, 0.01);
         assert_near(full.asked[kind as usize] as f64, most, 0.01);
@@ -208,7 +213,8 @@ fn a_cold_cache_never_raises_the_limit() {
 #[test]
 fn a_queue_absorbs_the_sale_but_adds_no_throughput() {
     let five = design("load=sale&on=index,cache,split,copies,shard");
-    let (without, with) = (Study::new(&five).finish(), Study::new(&five.toggled(Technique::Queue)).finish());
+    let without = Study::new(&five).finish();
+    let with = Study::new(&five.toggled(Technique::Queue)).finish();
     assert!(without.sentence().en.contains("the same stock row"));
     // A buyer who arrives t into the sale's second waits 9·t, so a third of them get a response in time.
     assert_near(without.buyers_answered(&five).unwrap().into(), 3_333.0, 0.1);
@@ -224,7 +230,8 @@ fn a_queue_absorbs_the_sale_but_adds_no_throughput() {
 #[test]
 fn a_sliced_study_reports_progress_and_gives_the_same_findings() {
     let design = design("load=1000&on=cache");
-    let (mut study, mut seen) = (Study::new(&design), Vec::new());
+    let mut study = Study::new(&design);
+    let mut seen = Vec::new();
     while !study.advance(5_000) {
         seen.extend(study.findings().outcome.and_then(|outcome| outcome.under_way));
     }

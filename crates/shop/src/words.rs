@@ -58,8 +58,10 @@ fn third_digit(count: u64) -> u64 {
 
 /// A latency, rounded up to whole milliseconds or tenths of a second.
 fn latency_text(wait: Span) -> Text {
-    let (millis, tenths) = (wait.as_micros().div_ceil(1_000), wait.as_micros().div_ceil(100_000));
-    let (seconds, tenth) = (tenths / 10, tenths % 10);
+    let millis = wait.as_micros().div_ceil(1_000);
+    let tenths = wait.as_micros().div_ceil(100_000);
+    let seconds = tenths / 10;
+    let tenth = tenths % 10;
     if millis < 1_000 {
         say!("{millis} ms", "{millis} 毫秒")
     } else {
@@ -134,8 +136,9 @@ impl Findings {
         if self.design.load == Load::Sale {
             return self.of_sale(outcome);
         }
-        let (median, p99, timeouts) =
-            (latency_text(outcome.median), latency_text(outcome.p99), grouped(outcome.gave_up.into()));
+        let median = latency_text(outcome.median);
+        let p99 = latency_text(outcome.p99);
+        let timeouts = grouped(outcome.gave_up.into());
         let latency = match outcome.gave_up {
             0 => say!("Median latency is {median}, p99 {p99}.", "延迟中位数{median:#}，P99 {p99:#}。"),
             _ => say!("Timed-out requests: {timeouts}.", "{timeouts} 个请求超时。"),
@@ -143,7 +146,9 @@ impl Findings {
         match self.strained_tier() {
             Some(usage) if usage.is_full() => self.of_overload(usage, &load),
             Some(usage) => {
-                let (name, percent, warning) = (usage.part.name(), usage.percent(), usage.saturation().warning());
+                let name = usage.part.name();
+                let percent = usage.percent();
+                let warning = usage.saturation().warning();
                 say!(
                     "At {load} the shop is {warning}: {percent}% utilisation of the {name}, where \
                      {UTILISATION_TARGET_PERCENT}% would leave headroom for spikes. {latency}",
@@ -163,7 +168,8 @@ impl Findings {
     }
 
     fn of_sale(&self, outcome: &Outcome) -> Text {
-        let (buyers, timeouts) = (grouped(BUYERS.into()), grouped(outcome.gave_up.into()));
+        let buyers = grouped(BUYERS.into());
+        let timeouts = grouped(outcome.gave_up.into());
         let buyer_timeouts = grouped(outcome.buyers_gave_up.into());
         let result = match self.bottleneck() {
             _ if outcome.gave_up == 0 => {
@@ -186,7 +192,9 @@ impl Findings {
                 )
             }
             Some(usage) => {
-                let (name, capacity, unit) = (usage.part.name(), grouped(usage.capacity), usage.part.unit());
+                let name = usage.part.name();
+                let capacity = grouped(usage.capacity);
+                let unit = usage.part.unit();
                 say!(
                     "The bottleneck is the {name}, with a capacity of {capacity} {unit}. Timed-out requests: {timeouts}.",
                     "瓶颈是{name:#}：容量只有 {capacity} {unit:#}。{timeouts} 个请求超时。"
@@ -198,7 +206,8 @@ impl Findings {
             ),
         };
         let baseline = self.exceeded().map_or(Text::NONE, |limit| {
-            let (name, rate) = (limit.part.name(), grouped(Load::Sale.rate().into()));
+            let name = limit.part.name();
+            let rate = grouped(Load::Sale.rate().into());
             say!(
                 " Even the usual {rate} requests/s overload the {name}.",
                 "即使是平时的 {rate} QPS，也已让{name:#}过载。"
@@ -211,8 +220,10 @@ impl Findings {
     }
 
     fn of_overload(&self, usage: &Usage, load: &Text) -> Text {
-        let (name, unit) = (usage.part.name(), usage.part.unit());
-        let (offered, capacity) = (grouped(usage.offered_total()), grouped(usage.capacity));
+        let name = usage.part.name();
+        let unit = usage.part.unit();
+        let offered = grouped(usage.offered_total());
+        let capacity = grouped(usage.capacity);
         let cause = if usage.part.is_database() { self.main_cause(usage) } else { Text::NONE };
         say!(
             "At {load} the bottleneck is the {name}: offered load {offered} {unit}, capacity {capacity}.{cause}",
@@ -222,7 +233,8 @@ impl Findings {
 
     /// Which requests cause most of a database's load.
     fn main_cause(&self, usage: &Usage) -> Text {
-        let (kind, is_replica) = (usage.busiest(), matches!(usage.part, TierKind::Copies(_)));
+        let kind = usage.busiest();
+        let is_replica = matches!(usage.part, TierKind::Copies(_));
         let most = usage.offered[kind as usize];
         let some = match grouped(most) {
             _ if most == usage.offered_total() => Text::new("All", "全是"),
@@ -271,7 +283,8 @@ impl Findings {
 
     /// The result that enabling a technique would give; `None` until that is measured.
     pub fn promise(&self, technique: Technique) -> Option<Text> {
-        let (now, then) = (self.score(&self.design)?, self.score(&self.design.toggled(technique))?);
+        let now = self.score(&self.design)?;
+        let then = self.score(&self.design.toggled(technique))?;
         let score = rounded_down(then);
         Some(if is_gain(now, then) { say!("→ {score}", "→ {score}") } else { Text::new("no gain", "没有提升") })
     }
@@ -281,12 +294,16 @@ impl Findings {
         let design = &self.design;
         if design.techniques.get(index) == Some(&Technique::Queue) {
             let answered = |design: &Design| self.buyers_answered(design).map(u64::from);
-            let (without, with) = (answered(&design.toggled(Technique::Queue))?, answered(design)?);
-            let (from, to) = (rounded_down(without), rounded_down(with));
+            let without = answered(&design.toggled(Technique::Queue))?;
+            let with = answered(design)?;
+            let from = rounded_down(without);
+            let to = rounded_down(with);
             return is_gain(without, with).then(|| say!("buyers served {from} → {to}", "得到响应的买家 {from} → {to}"));
         }
-        let (before, after) = (self.limit(&design.beginning(index))?, self.limit(&design.beginning(index + 1))?);
-        let (from, to) = (rounded_down(before.rate), rounded_down(after.rate));
+        let before = self.limit(&design.beginning(index))?;
+        let after = self.limit(&design.beginning(index + 1))?;
+        let from = rounded_down(before.rate);
+        let to = rounded_down(after.rate);
         is_gain(before.rate, after.rate).then(|| say!("{from} → {to} requests/s", "{from} → {to} QPS"))
     }
 

@@ -123,7 +123,9 @@ impl Counts {
     }
 
     fn name(&self, key: Key) -> CounterKey {
-        let (subject, kind, ends) = (key as u32, key >> SUBJECT_BITS, key >> (SUBJECT_BITS + KIND_BITS));
+        let subject = key as u32;
+        let kind = key >> SUBJECT_BITS;
+        let ends = key >> (SUBJECT_BITS + KIND_BITS);
         let purposes = [Purpose::Message, Purpose::Record, Purpose::Timer, Purpose::Disconnect];
         CounterKey {
             purpose: purposes[(ends >> (2 * NODE_BITS)) as usize],
@@ -174,7 +176,8 @@ fn find(listed: &[Listed], wanted: u64) -> Result<usize, usize> {
 /// Merges two layers. The newer one wins on equal keys.
 fn merged(older: &[(Key, u32)], newer: &[(Key, u32)]) -> Vec<(Key, u32)> {
     let mut both = Vec::with_capacity(older.len() + newer.len());
-    let (mut older, mut newer) = (older.iter().peekable(), newer.iter().peekable());
+    let mut older = older.iter().peekable();
+    let mut newer = newer.iter().peekable();
     while let (Some(old), Some(new)) = (older.peek(), newer.peek()) {
         if old.0 == new.0 {
             older.next();
@@ -231,7 +234,8 @@ mod tests {
         /// Paged counters match layered ones, including for large subjects and counts.
         #[test]
         fn pages_change_no_count(steps in proptest::collection::vec((0u32..40, 0u32..4), 0..2_000)) {
-            let (mut paged, mut plain) = (Counts::paged(), Counts::default());
+            let mut paged = Counts::paged();
+            let mut plain = Counts::default();
             for (seed, far) in steps {
                 let name = CounterKey { subject: Subject([0, 4_095, 5_000_000, u32::MAX][far as usize]), ..name(seed % 4) };
                 prop_assert_eq!(paged.next(&name), plain.next(&name));
@@ -244,7 +248,8 @@ mod tests {
         /// Restored counters go on as the original ones do.
         #[test]
         fn restoring_changes_no_count(seeds in proptest::collection::vec(0u32..60, 0..200)) {
-            let (mut plain, mut restored) = (Counts::default(), Counts::default());
+            let mut plain = Counts::default();
+            let mut restored = Counts::default();
             for seed in seeds {
                 let nodes = [0, 1, 2].map(|node| restored.of(NodeId(node)).into_owned());
                 restored.restore(nodes.iter().map(Vec::as_slice));

@@ -28,7 +28,9 @@ impl World {
     pub(super) fn arrive(&mut self, due: Due, index: MessageIndex, recorder: &mut dyn Recorder) {
         let Some(delivery) = self.delivery(index) else { return };
         let Some(flight) = self.flights.get_mut(&index) else { return };
-        let (from, to, connected) = (flight.name.from, flight.name.to, flight.connected);
+        let from = flight.name.from;
+        let to = flight.name.to;
+        let connected = flight.connected;
         match delivery {
             Delivery::Held => self.hold(from, to),
             Delivery::Lost(loss) => {
@@ -56,8 +58,9 @@ impl World {
         let Some(flight) = self.flights.get_mut(&index) else { return };
         flight.copies -= 1;
         flight.arrived = flight.arrived.saturating_sub(1);
-        let (direction, connected, is_last) =
-            ((flight.name.from, flight.name.to), flight.connected, flight.copies == 0);
+        let direction = (flight.name.from, flight.name.to);
+        let connected = flight.connected;
+        let is_last = flight.copies == 0;
         // A queue is in sending order, which is the order of message indices.
         if connected
             && let Some(channel) = self.network.channels.get_mut(&direction)
@@ -116,7 +119,8 @@ impl World {
 
     /// Schedules the connection to break when either direction has been blocked for the connection timeout.
     fn schedule_breaks(&mut self, from: NodeId, to: NodeId) {
-        let (one, other) = (from.min(to), from.max(to));
+        let one = from.min(to);
+        let other = from.max(to);
         self.event_queue.retain(|_, action| *action != Action::Break { one, other });
         let held = |direction| self.network.channels.get(&direction).and_then(|channel| channel.held_since);
         if let Some(since) = [held((one, other)), held((other, one))].into_iter().flatten().min() {

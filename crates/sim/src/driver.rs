@@ -165,7 +165,8 @@ impl Driver {
             events: 0,
             has_node_at_limit: false,
         };
-        let (world, plan) = (&mut self.world, &mut self.plan);
+        let world = &mut self.world;
+        let plan = &mut self.plan;
         let events_now = self.events_now;
         if let Some(index) = plan.ready.pop_front() {
             inject(world, plan, &self.faults, index, &mut recorder);

@@ -25,7 +25,8 @@ pub(super) trait StateView {
     /// The outcome for a message that is due now, or `None` if it is no longer in flight.
     fn delivery(&self, index: MessageIndex) -> Option<Delivery> {
         let flight = self.flight(index)?;
-        let (from, to) = (flight.name.from, flight.name.to);
+        let from = flight.name.from;
+        let to = flight.name.to;
         // A partition does not affect a message that is already in a paused node's inbox.
         let cut = flight.arrived == 0 && self.network_faults().is_cut(from, to);
         Some(if let Some(loss) = flight.loss {

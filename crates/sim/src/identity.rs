@@ -108,7 +108,8 @@ pub(super) fn hash_node(
         for timer in runtime.timers.values() {
             hasher.text(timer.name.kind);
             if deadlines == Deadlines::Included {
-                let (due, left) = (timer.local_due.as_micros(), timer.local_due.since(monotonic).as_micros());
+                let due = timer.local_due.as_micros();
+                let left = timer.local_due.since(monotonic).as_micros();
                 hasher.number(Relative::Deadline(due).encoded_as(left));
             }
             timer.payload.hash_into(hasher);

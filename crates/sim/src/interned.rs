@@ -133,7 +133,8 @@ impl World {
     /// # Panics
     /// If the row does not come from [`World::take_apart`] on such a world.
     pub fn put_together<'a>(&self, row: &[u32], part: impl Fn(u32) -> &'a Part) -> (World, Trace) {
-        let (mut world, mut trace) = (self.clone(), Trace::default());
+        let mut world = self.clone();
+        let mut trace = Trace::default();
         world.restore(Scope::All, row, &part, &mut trace);
         (world, trace)
     }
@@ -141,7 +142,8 @@ impl World {
     /// Like [`World::put_together`], in place. The row may lack messages. Nodes outside the scope stay as they are.
     pub fn restore<'a>(&mut self, scope: Scope, row: &[u32], part: &dyn Fn(u32) -> &'a Part, trace: &mut Trace) {
         let (nodes, rest) = row[TIME_WORDS..].split_at(self.nodes.len());
-        let (NetworkPart { network, events }, messages) = (part(rest[0]).network(), &rest[1..]);
+        let NetworkPart { network, events } = part(rest[0]).network();
+        let messages = &rest[1..];
         trace.messages.clear();
         trace.locals.clear();
         // Unlike `clear`, this keeps the trees' root nodes, which are too large for an allocator's fast path.
@@ -160,12 +162,14 @@ impl World {
             for (to, channel) in &part.channels {
                 self.network.channels.insert((node, *to), channel.clone());
             }
-            (self.nodes[node.index()], self.runtimes[node.index()]) = (part.node.clone(), Hashed::new(runtime));
+            self.nodes[node.index()] = part.node.clone();
+            self.runtimes[node.index()] = Hashed::new(runtime);
         }
         for (index, id) in (0..).zip(messages) {
             self.restore_message(index, part(*id).message(), trace);
         }
-        (self.next_message, self.next_local) = (messages.len() as u32, trace.locals.len() as u32);
+        self.next_message = messages.len() as u32;
+        self.next_local = trace.locals.len() as u32;
     }
 
     fn restore_message(&mut self, index: MessageIndex, message: &MessagePart, trace: &mut Trace) {
@@ -175,7 +179,8 @@ impl World {
         if connected && flight.loss.is_none() {
             self.network.channels.entry((name.from, name.to)).or_default().queue.push_back(index);
         }
-        let (payload, ends) = (flight.payload.clone(), Vec::new());
+        let payload = flight.payload.clone();
+        let ends = Vec::new();
         trace.messages.push(Message { name, payload, connected, sent: 0, due: self.now, ends });
         self.flights.insert(index, flight.clone());
     }

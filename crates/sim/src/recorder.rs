@@ -77,7 +77,8 @@ impl<W: Watcher> Recording<W> {
 
     /// Closes the intervals that the watcher no longer reports, and opens the new ones.
     fn settle_witnessed(&mut self) {
-        let (now, stretches) = (self.watcher.witnessed(), &mut self.trace.stretches);
+        let now = self.watcher.witnessed();
+        let stretches = &mut self.trace.stretches;
         let event = self.trace.events.len().saturating_sub(1) as EventIndex;
         let is = |stretch: &Stretch, node: NodeId, condition: &Condition| {
             stretch.node == node && matches!(&stretch.what, StretchKind::Condition(lasts) if lasts == condition)

@@ -164,7 +164,8 @@ mod tests {
     proptest! {
         #[test]
         fn sort_matches_the_standard_library(items: Vec<(u8, u32)>) {
-            let (mut ours, mut theirs) = (items.clone(), items);
+            let mut ours = items.clone();
+            let mut theirs = items;
             sort_by_key(&mut ours, |item| item.0);
             theirs.sort_by_key(|item| item.0);
             prop_assert_eq!(ours, theirs);
@@ -172,7 +173,8 @@ mod tests {
 
         #[test]
         fn a_sorted_set_is_and_serializes_as_a_tree_set(steps: Vec<(bool, u8)>, others: BTreeSet<u8>) {
-            let (mut flat, mut tree) = (SortedSet::new(), BTreeSet::new());
+            let mut flat = SortedSet::new();
+            let mut tree = BTreeSet::new();
             for (inserts, item) in steps {
                 if inserts {
                     prop_assert_eq!(flat.insert(item), tree.insert(item));

@@ -65,7 +65,8 @@ impl Span {
             _ => 0,
         };
         let rounded = divided(size / 10u64.pow(decimals)) * (size / 10u64.pow(decimals));
-        let (whole, rest) = (rounded / size, rounded % size);
+        let whole = rounded / size;
+        let rest = rounded % size;
         let digits = format!(".{rest:0width$}", width = size.ilog10() as usize);
         format!("{whole}{} {unit}", digits.trim_end_matches(['0', '.']))
     }
@@ -104,7 +105,7 @@ impl Add for Span {
 
 impl AddAssign for Span {
     fn add_assign(&mut self, other: Span) {
-        *self = *self + other;
+        *self += other;
     }
 }
 

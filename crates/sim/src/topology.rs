@@ -88,7 +88,8 @@ impl Topology {
     /// What readers call a node: its title, numbered or lettered like its ID where several nodes share the title.
     pub fn display_name(&self, node: NodeId) -> Text {
         let Some(own) = self.nodes.get(node.index()) else { return Text::same("?") };
-        let (en, zh) = (&own.title.en, without_gloss(&own.title.zh));
+        let en = &own.title.en;
+        let zh = without_gloss(&own.title.zh);
         let namesakes = || self.nodes.iter().filter(|other| other.title == own.title);
         if namesakes().count() == 1 {
             return say!("{en}", "{zh}");

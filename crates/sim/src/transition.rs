@@ -169,7 +169,8 @@ impl World {
 
     fn unset(&mut self, node: NodeId, timer: &dyn Payload) -> Option<LocalIndex> {
         let runtime = &mut self.runtimes[node.index()];
-        let (kind, subject) = (timer.kind(), timer.subject());
+        let kind = timer.kind();
+        let subject = timer.subject();
         let set = runtime.timers.remove(&(kind, subject))?;
         self.event_queue.remove(&set.due);
         Some(set.index)

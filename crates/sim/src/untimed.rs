@@ -237,7 +237,8 @@ impl World {
 
     /// Describes an action: "p1 receives prepare.1 from c".
     pub fn described(&self, action: Action, names: &dyn Names) -> String {
-        let (name, what) = (|node| names.node(node), |kind, subject| names.item(kind, subject));
+        let name = |node| names.node(node);
+        let what = |kind, subject| names.item(kind, subject);
         match action {
             Action::Deliver(index) => {
                 let Some(message) = self.message_in_flight(index) else { return "nothing".to_owned() };

@@ -51,7 +51,8 @@ impl Document<'_> {
 
     /// `more` adds the page's own styles and scripts.
     pub fn head(&self, metadata: &Metadata, more: &Markup) -> Result<Markup, Failure> {
-        let (edition, up) = (self.edition, self.up());
+        let edition = self.edition;
+        let up = self.up();
         Ok(html! {
             head {
                 meta charset="utf-8";

@@ -68,7 +68,8 @@ pub(crate) fn way_back(chapter: &str, document: &Document) -> Markup {
 }
 
 fn question(number: usize, chapter: &Chapter, document: &Document) -> Markup {
-    let (edition, count) = (document.edition, chapter.follow_ups.len());
+    let edition = document.edition;
+    let count = chapter.follow_ups.len();
     html! {
         section id=(chapter.id) {
             p.small.muted { (number) " · " (edition.words(&chapter.name)) }

@@ -19,7 +19,9 @@ pub(crate) fn bullets(text: &str) -> Markup {
 }
 
 fn sentences(text: &str) -> Vec<&str> {
-    let (mut all, mut start, mut depth) = (Vec::new(), 0, 0_i32);
+    let mut all = Vec::new();
+    let mut start = 0;
+    let mut depth = 0_i32;
     for (at, letter) in text.char_indices() {
         let end = at + letter.len_utf8();
         depth += i32::from("(（“".contains(letter)) - i32::from(")）”".contains(letter));

@@ -120,7 +120,8 @@ impl<'a> Site<'a> {
     }
 
     fn chapter(&self, index: usize, thumbnails: &BTreeMap<&str, Thumbnail>) -> Result<usize, Failure> {
-        let (chapter, next) = (CHAPTERS.get(index).expect("a place in the list"), CHAPTERS.get(index + 1));
+        let chapter = CHAPTERS.get(index).expect("a place in the list");
+        let next = CHAPTERS.get(index + 1);
         self.save(&chapters::files(chapter, next, self.catalogue, thumbnails, &self.shell, self.base)?)
     }
 

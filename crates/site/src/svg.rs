@@ -132,7 +132,8 @@ impl Element {
         let mut element = Element { name, ..Element::default() };
         let is_mark = matches!(element.name.as_str(), "path" | "rect" | "text");
         for attribute in node.attributes() {
-            let (name, value) = (attribute.name(), attribute.value());
+            let name = attribute.name();
+            let value = attribute.value();
             // A span without a position would continue the text before it.
             let is_default = DEFAULTS.contains(&(name, value)) && !(element.name == "text" && name.len() == 1);
             let is_unused =

@@ -128,7 +128,8 @@ fn every_exercise_links_to_its_chapter_which_links_back() {
     let built = Built::new("course");
     write_page(ALL, &built.0, "course").unwrap();
     for (_, listed) in faultline_course::numbered() {
-        let (id, chapter) = (listed.id, listed.exercise().chapter.unwrap());
+        let id = listed.id;
+        let chapter = listed.exercise().chapter.unwrap();
         let page = built.read(&format!("course/{id}/zh/index.html"));
         assert!(page.contains(&format!("href=\"../../../learn/{chapter}/zh/\"")), "{id}");
         assert!(built.read("course/index.html").contains(&format!("href=\"../course/{id}/\"")), "{id}");

@@ -100,7 +100,8 @@ fn listed(words: &Words, faults: &[Fault]) -> Text {
         [] => Text::new("No faults", "无故障"),
         [one] => words.fault(one),
         [one, then] => {
-            let (one, then) = (words.fault(one), words.fault(then));
+            let one = words.fault(one);
+            let then = words.fault(then);
             say!("{one}; {then}", "{}；{}", one.zh, then.zh)
         }
         several => {

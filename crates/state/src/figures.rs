@@ -37,7 +37,8 @@ pub fn answering(run: &Run) -> Vec<Text> {
         return Vec::new();
     }
     let line = |measure: &Measure| {
-        let (name, value) = (&measure.name, value(measure));
+        let name = &measure.name;
+        let value = value(measure);
         say!("{name}: {value}", "{name:#}：{value:#}")
     };
     run.measures().iter().filter(|measure| wanted.contains(&&*measure.id)).map(line).collect()

@@ -127,11 +127,13 @@ mod tests {
         let waiting: Vec<_> = work.iter().map(|&(priority, cost)| Waiting { priority, cost, since_ms: 0.0 }).collect();
         let mut frame = Frame::default();
         let fill = |number: u32| {
-            let (mut now_ms, mut done) = (f64::from(number) * 16.0, Vec::new());
+            let mut now_ms = f64::from(number) * 16.0;
+            let mut done = Vec::new();
             frame = frame.following(now_ms);
             while let Some((index, after)) = frame.next(&waiting, now_ms) {
                 done.push(waiting[index].priority);
-                (frame, now_ms) = (after, now_ms + task_ms);
+                frame = after;
+                now_ms += task_ms;
             }
             done
         };

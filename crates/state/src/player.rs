@@ -182,7 +182,8 @@ impl PlayerState {
     /// The catalogue scenario, if its question still applies: the only edits are added faults and suggested settings.
     pub fn asks(&self) -> Option<ScenarioHandle> {
         let spec = self.entry.filter(|_| self.beside.is_none())?;
-        let (now, base) = (&self.run.scenario, CATALOGUE.scenario_of(spec.0)?);
+        let now = &self.run.scenario;
+        let base = CATALOGUE.scenario_of(spec.0)?;
         let suggests = |parameter: &Parameter, value: Value| {
             let given = spec.0.parameters.iter().any(|(key, _)| *key == parameter.key);
             let suggested = spec.0.suggestions.iter().any(|suggestion| match suggestion.change {
@@ -297,7 +298,9 @@ impl PlayerState {
 
     /// Closes the drawer beside the picture, which shows one panel at a time.
     pub(crate) fn close_drawer(&mut self) {
-        (self.sheet, self.legend, self.choosing) = (false, false, None);
+        self.sheet = false;
+        self.legend = false;
+        self.choosing = None;
         self.section = self.section.filter(|section| !section.is_settings());
     }
 

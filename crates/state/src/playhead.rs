@@ -68,7 +68,8 @@ pub fn telling(old: &Run, new: &Run) -> EventIndex {
 pub fn edit_notice(old: &Run, new: &Run) -> Option<&'static Text> {
     let verdict = |run: &Run| run.asked().map(|result| outcome(run, result).1);
     // Once nothing fails, the headline may move on to an unrelated property.
-    let (was, is) = (old.asked()?, new.asked()?);
+    let was = old.asked()?;
+    let is = new.asked()?;
     verdict(new).filter(|says| verdict(old) != Some(says) && (was.property.id == is.property.id || fails(is)))
 }
 

@@ -77,7 +77,8 @@ pub fn act(state: &mut State, command: &Command) {
 
 fn begin(state: &mut State, before: &Before) {
     let player = &mut state.bench;
-    let (from, stood) = (player.plays_from(), player.cursor);
+    let from = player.plays_from();
+    let stood = player.cursor;
     player.touch();
     player.playing = false;
     player.seek(from);

@@ -15,7 +15,9 @@ pub use faultline_scenario::program::marks::of_errors as error_marks;
 /// The work is done here rather than in the reducer, which is part of the initial load.
 pub fn rerun(old: &PlayerState, scenario: Scenario) -> Action {
     let mut player = PlayerState::open(scenario, None);
-    (player.speed, player.sheet, player.legend) = (old.speed, old.sheet, old.legend);
+    player.speed = old.speed;
+    player.sheet = old.sheet;
+    player.legend = old.legend;
     player.section = Section::of(&player.run).find(|it| old.section == Some(*it) && *it != Section::Compare);
     player.rescale(old.axis.scale());
     player.rest();
@@ -55,7 +57,8 @@ pub fn warning_marks(state: &State, known: &[Warning]) -> String {
 
 /// The editor's marks for the run's own text.
 pub fn marks(state: &State) -> String {
-    let (player, never_ran) = (&state.bench, Text::new("never ran", "从未执行"));
+    let player = &state.bench;
+    let never_ran = Text::new("never ran", "从未执行");
     let unreached = result(state).map_or(&[][..], TaskResult::unreached_lines).iter();
     let unreached = unreached.map(|(line, _)| marks::line("unreached", *line, never_ran.in_language(state.language)));
     unreached.chain([marks::of_scene(&player.scene, &player.run.topology, state.language)]).collect()
@@ -73,7 +76,8 @@ pub fn error_line(error: &Error, language: Language) -> String {
 
 /// The text with the error's replacement applied, if it has one.
 pub fn fixed(text: &str, error: &Error) -> Option<String> {
-    let (replacement, Location { line, column, length }) = (error.replacement.as_ref()?, error.at);
+    let replacement = error.replacement.as_ref()?;
+    let Location { line, column, length } = error.at;
     let lines_before = text.split_inclusive('\n').take(usize::from(line).checked_sub(1)?);
     let advance = |from: usize, characters: u16| {
         from + text[from..].chars().take(characters.into()).map(char::len_utf8).sum::<usize>()

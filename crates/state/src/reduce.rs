@@ -153,7 +153,8 @@ impl State {
             Action::Undo => self.undo_or_redo(false),
             Action::Redo => self.undo_or_redo(true),
             Action::Rerun(rerun) => {
-                (*player, self.strip) = ((*rerun).clone(), None);
+                *player = (*rerun).clone();
+                self.strip = None;
                 self.inquiry = self.default_search().cloned();
             }
             Action::Reopen(run) => {
@@ -316,7 +317,8 @@ impl State {
                     self.visits += 1;
                 }
                 let past = self.past(name.clone().unwrap_or_else(|| what.clone()));
-                let (cursor, at) = (self.bench.cursor, past.at);
+                let cursor = self.bench.cursor;
+                let at = past.at;
                 self.bench.history.edited(past);
                 let run = partial_run::begin(scenario);
                 self.bench.install(run, |new, old| match keeps_past {

@@ -208,7 +208,8 @@ fn the_fault_menu_stalls_and_resumes_a_disk() {
         });
         added.collect()
     };
-    let (stall, resume) = (("The disk stalls".to_owned(), 2), ("The disk resumes".to_owned(), 1));
+    let stall = ("The disk stalls".to_owned(), 2);
+    let resume = ("The disk resumes".to_owned(), 1);
     assert_eq!(offered("1/2pc", "cl"), []);
     assert_eq!(offered("1/2pc?do=p1@1ms:stall-disk", "p1"), [stall.clone(), resume]);
     assert_eq!(offered("1/2pc?do=p1@1ms:stall-disk", "p2"), [stall]);

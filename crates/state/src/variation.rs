@@ -29,7 +29,8 @@ pub fn variation(player: &PlayerState) -> Option<(&'static ScenarioSpec, Text)> 
 /// The settings and the seed in which a run differs from a catalogue scenario. None if there are none, or if the run lacks
 /// one of the scenario's faults.
 pub fn changed_settings(spec: &'static ScenarioSpec, run: &Run) -> Option<Text> {
-    let (now, base) = (&run.scenario, CATALOGUE.scenario_of(spec)?);
+    let now = &run.scenario;
+    let base = CATALOGUE.scenario_of(spec)?;
     let protocol = base.protocol;
     if now.protocol.id() != protocol.id() || now.schedule.is_some() {
         return None;

@@ -30,7 +30,9 @@ fn an_incident_needs_a_fault_and_its_switch_fixes_it() {
         let Some(incident) = protocol.source().and_then(|source| source.incident()) else { continue };
         let entries: Vec<_> = Catalogue(std::slice::from_ref(protocol)).scenarios().collect();
         let [outage, fixed] = entries[..] else { panic!("{} needs two scenarios", protocol.id()) };
-        let (id, about, mut scenario) = (outage.entry.id, outage.entry.about, outage.scenario());
+        let id = outage.entry.id;
+        let about = outage.entry.about;
+        let mut scenario = outage.scenario();
         assert_eq!(
             [outage, fixed].map(|it| it.expected(about)),
             [Expected::Violated, Expected::Holds].map(Some),

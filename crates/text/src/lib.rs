@@ -63,7 +63,9 @@ impl Text {
 
     /// "A, B and C".
     pub fn list(items: impl IntoIterator<Item = Text>) -> Text {
-        let (mut items, mut en, mut zh) = (items.into_iter().peekable(), String::new(), String::new());
+        let mut items = items.into_iter().peekable();
+        let mut en = String::new();
+        let mut zh = String::new();
         while let Some(item) = items.next() {
             if !en.is_empty() {
                 en += if items.peek().is_some() { ", " } else { " and " };
@@ -103,7 +105,8 @@ pub fn spaced(sentence: String) -> Cow<'static, str> {
     }
     let is_han = |letter: char| HAN.contains(&letter);
     let is_punctuation = |letter: char| matches!(letter, '\u{3000}'..='\u{303F}' | '\u{FF00}'..='\u{FFEF}' | '“' | '”');
-    let (mut text, mut had_space) = (String::with_capacity(sentence.len()), false);
+    let mut text = String::with_capacity(sentence.len());
+    let mut had_space = false;
     for piece in sentence.split(SEAM) {
         had_space |= piece.starts_with(' ');
         let words = piece.trim_matches(' ');
@@ -139,7 +142,8 @@ mod tests {
 
     #[test]
     fn chinese_arguments_are_spaced_by_their_neighbours() {
-        let (client, redis) = (Text::new("Client 1", "客户端 1"), Text::same("Redis"));
+        let client = Text::new("Client 1", "客户端 1");
+        let redis = Text::same("Redis");
         let coordinator = Text::new("Coordinator", "协调者");
         assert_eq!(say!("{client} asks {redis}", "{client:#}请求{redis:#}。").zh, "客户端 1 请求 Redis。");
         assert_eq!(say!("{coordinator} asks {client}", "{coordinator:#} 询问 {client:#}").zh, "协调者询问客户端 1");

@@ -27,7 +27,8 @@ const TURNS: usize = 7;
 
 /// Runs one share of a search, and prints its runs and its CPU time in milliseconds (wall time outside Linux).
 fn search(link: &str, faults: &str, share: Share) {
-    let (catalogue, start) = (Catalogue(PROTOCOLS), Instant::now());
+    let catalogue = Catalogue(PROTOCOLS);
+    let start = Instant::now();
     let link = Link::read(link, catalogue).expect("a valid link");
     let request = SearchRequest { faults: faults.to_owned(), aim: StopCondition::Each, ..SearchRequest::of(&link) };
     let (progress, _) = Search::new(request.parameters(catalogue).expect("a valid request").shared(share)).finish();

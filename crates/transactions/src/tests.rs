@@ -133,7 +133,8 @@ pub fn any_fault(
 
 /// Every alert that a scenario raises, with its node, in order of appearance.
 fn alerts(link: &str) -> Vec<String> {
-    let (run, mut alerts) = (run(link), Vec::new());
+    let run = run(link);
+    let mut alerts = Vec::new();
     for scene in run.scenes() {
         assert_eq!(scene.cards.len(), run.topology.nodes.len(), "{link}");
         for (card, node) in scene.cards.iter().zip(&run.topology.nodes) {

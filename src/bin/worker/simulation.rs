@@ -88,7 +88,8 @@ impl Simulator {
         task.took_millis += now_millis() - started;
         if done || task.took_millis - task.reported_millis >= REPORT_EVERY_MILLIS {
             task.reported_millis = task.took_millis;
-            let (number, took_micros) = (task.number, (task.took_millis * 1_000.0) as u64);
+            let number = task.number;
+            let took_micros = (task.took_millis * 1_000.0) as u64;
             report(Report::Worked { number, answer: Box::new(task.work.answer()), done, took_micros });
         }
         if !done {

@@ -37,7 +37,8 @@ pub fn cost(app: &AppContext, spread: &Spread, results: &SweepResults) -> String
 
 /// The number of runs that violated a property.
 pub fn share(app: &AppContext, tally: &Tally) -> String {
-    let (broken, runs) = (tally.broken(), tally.runs());
+    let broken = tally.broken();
+    let runs = tally.runs();
     app.text(&match broken {
         0 => say!("held in all {runs} runs", "{runs} 次运行均成立"),
         _ => say!("violated in {broken} of {runs} runs", "{runs} 次运行中有 {broken} 次违反"),

@@ -40,7 +40,8 @@ fn picture(timeline: &Timeline) -> Html {
     let percent = |micros: u64| format!("{:.2}%", 99.0 * micros as f64 / end as f64);
     let mark = |request: &TimedRequest| {
         let lane = lanes.iter().position(|(_, client)| *client == request.client).unwrap_or(0);
-        let (x, y) = (percent(request.called.as_micros()), (lane * LANE + (LANE - BAR) / 2).to_string());
+        let x = percent(request.called.as_micros());
+        let y = (lane * LANE + (LANE - BAR) / 2).to_string();
         // Keep the shortest request visible.
         let width = percent(request.ended.since(request.called).as_micros().max(end / 300));
         let class = match (request.service, request.writes) {

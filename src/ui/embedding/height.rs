@@ -17,8 +17,8 @@ const WITH_SECTION: f64 = 5.0 / 3.0;
 pub fn measured(run: &Run) -> Option<u32> {
     let flow = environment::element(FLOW_ID).filter(|flow| flow.client_width() > 0)?;
     let is_phone = environment::breakpoint(true) == Breakpoint::Phone;
-    let (orientation, scale) =
-        (if is_phone { Orientation::Down } else { Orientation::Right }, environment::text_scale());
+    let orientation = if is_phone { Orientation::Down } else { Orientation::Right };
+    let scale = environment::text_scale();
     let wanted = Layout::height(run, orientation, f64::from(flow.client_width()) / scale) * scale;
     let missing = wanted - f64::from(flow.client_height());
     let share = if environment::element("section").is_some() { WITH_SECTION } else { 1.0 };

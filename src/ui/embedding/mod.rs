@@ -82,8 +82,11 @@ const LOOP_PAUSE_MS: u32 = 1_500;
 
 impl Embedding {
     fn begin(app: &AppContext) -> Embedding {
-        let (host, poster) = (Rc::new(RefCell::new(None)), Rc::new(Poster::default()));
-        let (dispatcher, host_handle, poster_handle) = (app.dispatcher.clone(), host.clone(), poster.clone());
+        let host = Rc::new(RefCell::new(None));
+        let poster = Rc::new(Poster::default());
+        let dispatcher = app.dispatcher.clone();
+        let host_handle = host.clone();
+        let poster_handle = poster.clone();
         let listener = EventListener::new(&window(), "message", move |event| {
             let Some(event) = event.dyn_ref::<MessageEvent>().filter(|event| is_from_host(event)) else { return };
             match order::read(&event.data()) {
@@ -114,7 +117,8 @@ impl Embedding {
         if self.observed.as_ref().is_some_and(|(observed, observer)| observed == run && observer.is_some()) {
             return;
         }
-        let (host, own) = (self.host.clone(), run.clone());
+        let host = self.host.clone();
+        let own = run.clone();
         let observer = PictureObserver::new(move || {
             if let Some(host) = &mut *host.borrow_mut() {
                 host.report_height(&own);
@@ -170,7 +174,8 @@ impl Host {
         let rest = playhead::resting_event(&player.run);
         for result in &player.run.verdicts {
             if passed(verdict::decided_at(&player.run, result).min(rest)) {
-                let (id, word) = (result.property.id, result.verdict.word());
+                let id = result.property.id;
+                let word = result.verdict.word();
                 self.post(Report::new("verdict").text("property", id).text("verdict", word));
             }
         }

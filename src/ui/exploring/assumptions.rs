@@ -23,7 +23,8 @@ fn assume(assumed: Assumed) -> Action {
 pub fn AssumptionsForm(AppProps { app }: &AppProps) -> Html {
     let draft = use_state_eq(Draft::default);
     let (run, _) = own_run(&app.state.bench);
-    let (Scenario { protocol, values, faults, .. }, topology) = (&run.scenario, &run.topology);
+    let Scenario { protocol, values, faults, .. } = &run.scenario;
+    let topology = &run.topology;
     let now = in_force(&run.scenario, topology);
     let words = Words::new(*protocol, topology);
 
@@ -77,7 +78,8 @@ fn select(app: &AppContext, id: &'static str, label: Text, options: Vec<(Text, A
     let option = |(name, _, selected): &(Text, Assumed, bool)| {
         html! { <option key={format!("{name}{selected}")} selected={*selected}>{ app.text(name) }</option> }
     };
-    let (drawn, dispatcher) = (options.iter().map(option).collect::<Html>(), app.dispatcher.clone());
+    let drawn = options.iter().map(option).collect::<Html>();
+    let dispatcher = app.dispatcher.clone();
     let onchange = Callback::from(move |event: Event| {
         let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
         if let Some((_, assumed, _)) = usize::try_from(index).ok().and_then(|index| options.get(index)) {

@@ -30,7 +30,8 @@ pub fn Cause(AppProps { app }: &AppProps) -> Html {
         }
     });
     let Some(saved) = &app.state.bench.beside else { return Html::default() };
-    let (label, why) = (app.text(&Text::new("Counterexample", "反例")), &saved.why);
+    let label = app.text(&Text::new("Counterexample", "反例"));
+    let why = &saved.why;
     html! {
         <section class="trial" id={CAUSE_ID} tabindex="-1" aria-label={label.clone()}>
             <p class="why"><b>{ label }{ app.text(&Text::new(": ", "：")) }</b>{ app.text(&say!("{why}.", "{why:#}。")) }</p>

@@ -52,7 +52,9 @@ pub fn ResultPanel(AppProps { app }: &AppProps) -> Html {
         }
     });
     let Some(inquiry) = inquiry else { return Html::default() };
-    let ((verdict, status), reported, is_running) = (status(inquiry), reported(inquiry), inquiry.is_in_progress());
+    let (verdict, status) = status(inquiry);
+    let reported = reported(inquiry);
+    let is_running = inquiry.is_in_progress();
     let percent = reported.as_ref().map_or(0, |(report, _)| report.percent_spent);
     let close = app.dispatcher.on(|_: MouseEvent| {
         environment::focus_when_rendered("default-search");

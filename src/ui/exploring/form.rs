@@ -141,7 +141,8 @@ pub fn Form(AppProps { app }: &AppProps) -> Html {
     let form_state = use_state_eq(|| FormState::of(&app.state.bench));
     let obstacle = form_state.obstacle(&app.state.bench.run.scenario);
     let onsubmit = {
-        let (app, form_state) = (app.clone(), form_state.clone());
+        let app = app.clone();
+        let form_state = form_state.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             app.dispatcher.emit(Action::Explore(Command::Ask(Box::new(form_state.asked(&app.now().state.bench)))));

@@ -14,7 +14,8 @@ use yew::prelude::*;
 
 pub fn load(app: &AppContext, inquiry: &Inquiry, report: &LoadReport) -> Html {
     let translate = |en, zh| app.text(&Text::new(en, zh));
-    let (done, of) = (report.settled.to_string(), report.requests.to_string());
+    let done = report.settled.to_string();
+    let of = report.requests.to_string();
     html! {
         <div class="load-test">
             if inquiry.is_in_progress() {
@@ -76,7 +77,8 @@ fn line(app: &AppContext, figure: &Figure) -> Html {
 }
 
 fn charts(app: &AppContext, report: &LoadReport) -> Html {
-    let (end, micros) = (Instant::START + report.lasted, report.lasted.as_micros().max(1));
+    let end = Instant::START + report.lasted;
+    let micros = report.lasted.as_micros().max(1);
     let place = |at: Instant| at.as_micros() as f64 / micros as f64;
     let marks = html! {
         <>

@@ -59,7 +59,8 @@ fn row(app: &AppContext, parameter: &'static Parameter, mistake: &'static Choice
         inquiry.asked.mistake == Some(mistake_key) && inquiry.asked.scenario.protocol.id() == protocol.id()
     });
     // A choice's name alone may be as vague as “always”.
-    let (of, choice) = (&parameter.name, &mistake.name);
+    let of = &parameter.name;
+    let choice = &mistake.name;
     let name = app.text(&say!("{of}: {choice}", "{of:#}：{choice:#}"));
     let id = format!("explore-{}-{}", parameter.key, mistake.key);
     html! {

@@ -50,7 +50,8 @@ pub fn next_steps(app: &AppContext, inquiry: &Inquiry) -> Html {
 
 /// Applies the next fix, which is then searched. If it is not for the violation in the picture, it says what it is for.
 pub fn fix_button(app: &AppContext, id: &'static str) -> Html {
-    let (inquiry, shown) = (app.state.default_search(), shown_violation(app));
+    let inquiry = app.state.default_search();
+    let shown = shown_violation(app);
     let Some((inquiry, fix)) = inquiry.and_then(|inquiry| Some((inquiry, inquiry.fix(shown)?))) else {
         return Html::default();
     };
@@ -59,7 +60,8 @@ pub fn fix_button(app: &AppContext, id: &'static str) -> Html {
         let title = &property.title;
         app.text(&say!("For “{title}”", "针对“{title:#}”"))
     });
-    let (label, dispatcher) = (app.text(&name), app.dispatcher.clone());
+    let label = app.text(&name);
+    let dispatcher = app.dispatcher.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         dispatcher.emit(Action::Try(name.clone(), change.clone()));
         dispatcher.emit(Action::Explore(Command::ShowResult(true)));

@@ -55,7 +55,8 @@ fn actions(app: &AppContext) -> Html {
     let whole = start_search(app, |player| SubmittedTask::default_search(player, None));
     let from_playhead = start_search(app, |player| SubmittedTask::default_search(player, Some(player.at())));
     let stop = app.dispatcher.on(|_: MouseEvent| Action::Explore(Command::Stop));
-    let (at, is_untimed) = (instant(player.at()), player.run.scenario.schedule.is_some());
+    let at = instant(player.at());
+    let is_untimed = player.run.scenario.schedule.is_some();
     let translate = |en, zh| app.text(&Text::new(en, zh));
     html! {
         <p class="go">

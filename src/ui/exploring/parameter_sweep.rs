@@ -55,7 +55,8 @@ pub fn grid(app: &AppContext, inquiry: &Inquiry, request: &Request, grid: &Grid)
 }
 
 fn cell(app: &AppContext, Cell { link, outcome }: &Cell) -> Html {
-    let (label, title) = (app.text(&outcome.label()), app.text(&outcome.sentence()));
+    let label = app.text(&outcome.label());
+    let title = app.text(&outcome.sentence());
     let (class, sign) = match outcome {
         Outcome::Violated(_) => ("violated", "✕ "),
         Outcome::Complete { .. } => ("complete", "○ "),
@@ -82,11 +83,14 @@ struct AxesProps {
 
 #[component]
 fn Axes(AxesProps { app, axes }: &AxesProps) -> Html {
-    let (draft, error) = (use_state(|| axes.clone()), use_state(|| None));
+    let draft = use_state(|| axes.clone());
+    let error = use_state(|| None);
     let reset = draft.setter();
     use_effect_with(axes.clone(), move |axes| reset.set(axes.clone()));
     let onsubmit = {
-        let (app, draft, error) = (app.clone(), draft.clone(), error.clone());
+        let app = app.clone();
+        let draft = draft.clone();
+        let error = error.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let mut bad = None;
@@ -123,13 +127,15 @@ fn with_key(mut axes: Vec<Axis>, index: usize, key: String, scenario: &Scenario)
 }
 
 fn axis(app: &AppContext, draft: &UseStateHandle<Vec<Axis>>, index: usize, legend: Text) -> Html {
-    let (scenario, current) = (app.state.bench.run.scenario.clone(), draft.get(index));
+    let scenario = app.state.bench.run.scenario.clone();
+    let current = draft.get(index);
     let option = |dimension: Dimension| {
         let selected = current.is_some_and(|axis| axis.key == dimension.key());
         html! { <option value={dimension.key()} {selected}>{ app.text(&dimension.name()) }</option> }
     };
     let options: Html = Dimension::all(&scenario).map(option).collect();
-    let (chosen, typed) = (draft.clone(), draft.clone());
+    let chosen = draft.clone();
+    let typed = draft.clone();
     let onchange = Callback::from(move |event: Event| {
         let key = event.target_unchecked_into::<HtmlSelectElement>().value();
         chosen.set(with_key((*chosen).clone(), index, key, &scenario));

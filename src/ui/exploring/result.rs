@@ -89,7 +89,8 @@ fn question(app: &AppContext, inquiry: &Inquiry) -> Html {
             (&request.properties[..], Text::new("all interleavings (model checking)", "所有交错执行（模型检查）"))
         }
         Task::RunSeeds(_, seeds) | Task::FillTable(_, seeds) => {
-            let (first, seeds) = (asked.scenario.seed, grouped((*seeds).into()));
+            let first = asked.scenario.seed;
+            let seeds = grouped((*seeds).into());
             (&[][..], say!("{seeds} seeds, starting at {first}", "从 {first} 起的 {seeds} 个种子"))
         }
         Task::StudyShop(_) | Task::DefaultSearch(_) | Task::Sweep(_) | Task::Mutate(_) => return Html::default(),
@@ -210,7 +211,8 @@ fn draw_counterexample(app: &AppContext, inquiry: &Inquiry, found: &Counterexamp
 /// A link that shows a counterexample in place of the user's run.
 pub fn counterexample_link(app: &AppContext, found: &Counterexample, class: &'static str, label: Html) -> Html {
     let href = format!("#{}&about={}", found.link, found.property);
-    let (dispatcher, found) = (app.dispatcher.clone(), found.clone());
+    let dispatcher = app.dispatcher.clone();
+    let found = found.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
         // With a modifier key, let the browser open the link in a new tab or window.
         if !(event.ctrl_key() || event.meta_key() || event.shift_key())

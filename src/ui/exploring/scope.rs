@@ -27,7 +27,8 @@ use yew::prelude::*;
 
 /// The form keeps its place while a search runs, so that editing it does not move it or take its focus.
 pub fn scope(app: &AppContext, inquiry: &Inquiry) -> Html {
-    let (scenario, reported) = (&inquiry.asked.scenario, reported(inquiry));
+    let scenario = &inquiry.asked.scenario;
+    let reported = reported(inquiry);
     let verdicts = reported.as_ref().map(|(_, verdicts)| &**verdicts);
     let finished = reported.as_ref().filter(|_| inquiry.course == SearchPhase::Answered).map(|(report, _)| *report);
     let from = inquiry.asked.from.map(instant);
@@ -53,7 +54,8 @@ pub fn scope(app: &AppContext, inquiry: &Inquiry) -> Html {
 fn limits(app: &AppContext, scenario: &Scenario, verdicts: &Verdicts) -> Html {
     let row = shown_violation(app).and_then(|id| verdicts.row(id)).or(verdicts.rows.first());
     let Some(row) = row else { return Html::default() };
-    let (limits, title) = (limits_of(scenario, &row.property), &row.title);
+    let limits = limits_of(scenario, &row.property);
+    let title = &row.title;
     html! {
         if !limits.is_empty() {
             <h3>{ app.text(&say!("Not modelled, and relevant to “{title}”", "未建模，但与“{title:#}”有关")) }</h3>
@@ -92,7 +94,8 @@ fn timeouts_caveat(scenario: &Scenario) -> Option<Text> {
         let Dimension::Parameter(parameter @ Parameter { kind: ParameterKind::Time { .. }, .. }) = dimension else {
             return None;
         };
-        let (name, value) = (&parameter.name, scenario.values.get(parameter.key)?);
+        let name = &parameter.name;
+        let value = scenario.values.get(parameter.key)?;
         Some(say!("“{name}” = {value}", "“{name:#}” = {value}"))
     };
     let axes = default_axes(scenario);

@@ -45,7 +45,8 @@ pub fn results(app: &AppContext, inquiry: &Inquiry, results: &SweepResults) -> H
 /// A property's violation rate as a bar, with a button that opens the first failing seed.
 fn share(app: &AppContext, inquiry: &Inquiry, tally: &Tally) -> Html {
     let width = format!("{:.2}%", 100.0 * f64::from(tally.violated) / f64::from(tally.runs().max(1)));
-    let (failed, runs) = (grouped(tally.violated.into()), grouped(tally.runs().into()));
+    let failed = grouped(tally.violated.into());
+    let runs = grouped(tally.runs().into());
     let first = tally.violated_first.zip(inquiry.property(&tally.id));
     let open = first.map(|(seed, property)| {
         let scenario = long_enough(Scenario { seed, ..inquiry.asked.scenario.clone() });
@@ -91,7 +92,8 @@ fn chart(app: &AppContext, spread: &Spread) -> Html {
         }
     };
     // The last bucket may extend beyond the maximum.
-    let (least, beyond) = (quantiles.least, spread.bars.last().map_or(quantiles.greatest, |bar| bar.to));
+    let least = quantiles.least;
+    let beyond = spread.bars.last().map_or(quantiles.greatest, |bar| bar.to);
     let at = |value: u64| format!("{:.2}%", 100.0 * (value - least) as f64 / (beyond - least).max(1) as f64);
     let [low, median, high, most] =
         [least, quantiles.median, quantiles.percentile_95, quantiles.greatest].map(|value| amount(value, spread.unit));
@@ -120,8 +122,10 @@ fn chart(app: &AppContext, spread: &Spread) -> Html {
 
 /// A bar's tooltip: "12ms–13ms: 40 runs".
 fn bar_tooltip(app: &AppContext, spread: &Spread, bar: &Bar) -> String {
-    let (from, to) = (amount(bar.from, spread.unit), amount(bar.to, spread.unit));
-    let (count, runs) = (grouped(bar.count.into()), counted(bar.count.into(), "run"));
+    let from = amount(bar.from, spread.unit);
+    let to = amount(bar.to, spread.unit);
+    let count = grouped(bar.count.into());
+    let runs = counted(bar.count.into(), "run");
     let range = if from == to { from } else { format!("{from}–{to}") };
     app.text(&say!("{range}: {runs}", "{range}：{count} 次"))
 }
@@ -135,8 +139,10 @@ fn constant(app: &AppContext, spread: &Spread) -> String {
 
 /// The number of runs in which a measured duration had not ended.
 fn unfinished(spread: &Spread) -> Option<Text> {
-    let (ongoing, forever) = (grouped(spread.goes_on.into()), grouped(spread.for_ever.into()));
-    let (open, endless) = (counted(spread.goes_on.into(), "run"), counted(spread.for_ever.into(), "run"));
+    let ongoing = grouped(spread.goes_on.into());
+    let forever = grouped(spread.for_ever.into());
+    let open = counted(spread.goes_on.into(), "run");
+    let endless = counted(spread.for_ever.into(), "run");
     match (spread.goes_on, spread.for_ever) {
         (0, 0) => None,
         (_, 0) => Some(say!("still ongoing in {open}", "在 {ongoing} 次运行中仍在持续")),

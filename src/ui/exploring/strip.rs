@@ -96,7 +96,8 @@ pub fn strip(app: &AppContext) -> Html {
 fn draw(app: &AppContext, segment: &Segment) -> Html {
     let player = &app.state.bench;
     let percent = |at: Instant| 100.0 * player.axis.px(at) / player.axis.length().max(1.0);
-    let (left, right) = (percent(segment.from), segment.to.map_or(100.0, percent));
+    let left = percent(segment.from);
+    let right = segment.to.map_or(100.0, percent);
     let (sign, kind, result) = match segment.reached {
         Reached::NotYet => ("…".to_owned(), "waits", Text::new("not searched yet", "尚未搜索")),
         Reached::Breaks(0) => {
@@ -114,7 +115,8 @@ fn draw(app: &AppContext, segment: &Segment) -> Html {
             ("?".to_owned(), "waits", Text::new("inconclusive: search limit reached", "无结论：已达搜索上限"))
         }
     };
-    let (from, last) = (instant(segment.from), instant(segment.last));
+    let from = instant(segment.from);
+    let last = instant(segment.last);
     let label = match segment.from == segment.last {
         true => say!("From {from}: {result}", "从 {from} 起：{result:#}"),
         false => say!("From {from} to {last}: {result}", "从 {from} 到 {last}：{result:#}"),

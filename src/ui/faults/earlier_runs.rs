@@ -28,7 +28,8 @@ fn card(app: &AppContext, run: &Shared<Run>, picture: &Rc<Thumbnail>) -> Html {
         None => app.text(&words::WITHOUT_FAULTS),
         Some(fault) => app.text(&Words::new(run.scenario.protocol, &run.topology).fault(fault)),
     };
-    let (reopened, beside) = (run.clone(), run.clone());
+    let reopened = run.clone();
+    let beside = run.clone();
     let reopen = app.dispatcher.on(move |_: MouseEvent| Action::Reopen(reopened.clone()));
     let compare = app.dispatcher.on(move |_: MouseEvent| Action::CompareEarlier(beside.clone()));
     html! {

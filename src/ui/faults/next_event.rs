@@ -79,7 +79,8 @@ fn use_outcomes(app: &AppContext, next: &Rc<Option<Next>>) -> UseStateHandle<Out
     let outcomes = use_state(|| Outcomes { of: next.clone(), known: Vec::new() });
     let slot = *use_memo((), |()| scheduler::slot());
     let player = &app.state.bench;
-    let (of, outcomes_handle) = (next.clone(), outcomes.clone());
+    let of = next.clone();
+    let outcomes_handle = outcomes.clone();
     use_effect_with((player.run.clone(), player.cursor), move |(run, _)| {
         let possible_events = of.as_ref().as_ref().map_or(&[][..], |next| &next.prospects[..]);
         let mut endings = Endings::new(run, possible_events);
@@ -104,7 +105,8 @@ fn close(dispatcher: &Dispatcher) {
 
 /// A digit selects an event, Backspace undoes, Escape closes.
 fn keys(app: &AppContext, next: &Rc<Option<Next>>) -> Callback<KeyboardEvent> {
-    let (dispatcher, next) = (app.dispatcher.clone(), next.clone());
+    let dispatcher = app.dispatcher.clone();
+    let next = next.clone();
     Callback::from(move |event: KeyboardEvent| {
         if event.ctrl_key() || event.meta_key() || event.alt_key() {
             return;

@@ -60,7 +60,8 @@ pub fn Popover(AppProps { app }: &AppProps) -> Html {
     let has_more = fold(&mut offered, menu_state.shows_all);
     {
         // Unfolding changes the popover's height.
-        let (root, verb) = (root.clone(), if menu_state.shows_all { menu_state.verb } else { 0 });
+        let root = root.clone();
+        let verb = if menu_state.shows_all { menu_state.verb } else { 0 };
         use_effect_with((anchor, menu_state.shows_all), move |(anchor, _)| {
             let frame = Rc::new(RefCell::new(None));
             position_when_drawn(root, (*anchor, verb), frame.clone(), FRAMES_MAX);
@@ -69,8 +70,8 @@ pub fn Popover(AppProps { app }: &AppProps) -> Html {
     }
     {
         // Another target, step or duration changes what the selected item would inject.
-        let (dispatcher, MenuState { target, place, duration, verb, shows_all }) =
-            (app.dispatcher.clone(), *menu_state);
+        let dispatcher = app.dispatcher.clone();
+        let MenuState { target, place, duration, verb, shows_all } = *menu_state;
         let change = offered.get(verb).map(|verb| verb.change.clone());
         let change = change.filter(|_| shows_all || app.state.bench.preview.is_some());
         use_effect_with((target, place, duration, shows_all), move |_| {
@@ -162,7 +163,8 @@ fn for_targets(app: &AppContext, menu_state: &UseStateHandle<MenuState>, targets
 
 /// A node's name, its status and every field of its card, at the playhead.
 fn node_state(app: &AppContext, node: NodeId) -> Html {
-    let (run, scene) = (&app.state.bench.run, &app.state.bench.scene);
+    let run = &app.state.bench.run;
+    let scene = &app.state.bench.scene;
     let fields = scene.cards.get(node.index()).map_or(&[][..], |card| &card.fields[..]);
     html! {
         <>
@@ -251,7 +253,8 @@ fn menu(
     let count = verbs.len() + usize::from(has_more);
     let current = menu_state.verb.min(count.saturating_sub(1));
     let onkeydown = {
-        let (root, dispatcher) = (root.clone(), app.dispatcher.clone());
+        let root = root.clone();
+        let dispatcher = app.dispatcher.clone();
         Callback::from(move |event: KeyboardEvent| {
             let in_choice = environment::is_typing(event.target());
             let next = match event.key().as_str() {
@@ -279,7 +282,9 @@ fn menu(
         let verb = verbs.get(index);
         let change = verb.map(|verb| verb.change.clone());
         let onclick = {
-            let (dispatcher, change, menu_state) = (app.dispatcher.clone(), change.clone(), menu_state.clone());
+            let dispatcher = app.dispatcher.clone();
+            let change = change.clone();
+            let menu_state = menu_state.clone();
             move |_: MouseEvent| match change.clone() {
                 Some(change) => {
                     dispatcher.emit(Action::Inject(change));
@@ -288,7 +293,9 @@ fn menu(
                 None => menu_state.set(MenuState { verb: index, shows_all: true, ..*menu_state }),
             }
         };
-        let (dispatcher, menu_state, root) = (app.dispatcher.clone(), menu_state.clone(), root.clone());
+        let dispatcher = app.dispatcher.clone();
+        let menu_state = menu_state.clone();
+        let root = root.clone();
         let onfocus = move |_: FocusEvent| {
             menu_state.set(MenuState { verb: index, ..*menu_state });
             dispatcher.emit(Action::Preview(change.clone()));
@@ -325,7 +332,9 @@ fn preview_summary(app: &AppContext) -> Html {
     }
     let changes = verdict::changes(&player.run, &preview.run);
     let line = |(before, after): &(&PropertyVerdict, &PropertyVerdict)| {
-        let (title, was, is) = (&after.property.title, verdict::word(before), verdict::word(after));
+        let title = &after.property.title;
+        let was = verdict::word(before);
+        let is = verdict::word(after);
         let text = say!("{title}: {was} → {is}", "{title:#}：{was:#} → {is:#}");
         html! { <p class="foreseen">{ glyph(verdict::outcome(&preview.run, after).0) }<span>{ app.text(&text) }</span></p> }
     };
@@ -375,8 +384,10 @@ fn position_when_drawn(
 fn position_next_to(root: &HtmlElement, anchor: &Anchor) {
     let size = |value: Result<wasm_bindgen::JsValue, _>| value.ok().and_then(|value| value.as_f64()).unwrap_or(0.0);
     let window = environment::window();
-    let (width, height) = (size(window.inner_width()), size(window.inner_height()));
-    let (own_width, own_height) = (f64::from(root.offset_width()), f64::from(root.offset_height()));
+    let width = size(window.inner_width());
+    let height = size(window.inner_height());
+    let own_width = f64::from(root.offset_width());
+    let own_height = f64::from(root.offset_height());
     // Prefer the left: the preview is drawn to the right of the anchor.
     let before = anchor.left - own_width - MARGIN_PX;
     let after = (anchor.left + anchor.width + MARGIN_PX).min(width - own_width - MARGIN_PX).max(MARGIN_PX);

@@ -104,7 +104,9 @@ pub fn use_check(packed: &Rc<str>) -> Check {
         is_over: Cell::new(false),
     });
     use_effect_with((source.clone(), (*choice).clone()), {
-        let (attempt, reading, mapping) = (attempt.clone(), chosen.clone(), mapping.clone());
+        let attempt = attempt.clone();
+        let reading = chosen.clone();
+        let mapping = mapping.clone();
         move |(source, _)| {
             match source {
                 Some(source) => spawn_local(attempt.clone().run(source.clone(), reading, mapping)),
@@ -119,7 +121,8 @@ pub fn use_check(packed: &Rc<str>) -> Check {
         status: (*status).clone(),
         mapping: matches!(source, Some(Source::File(_))).then(|| mapping.clone()),
         remap: {
-            let (choice, source) = (choice.clone(), source.clone());
+            let choice = choice.clone();
+            let source = source.clone();
             Callback::from(move |mapping| choice.set(Shared::new((source.clone(), None, mapping))))
         },
         recheck: Callback::from(move |reading| choice.set(Shared::new((source.clone(), reading, mapping.clone())))),

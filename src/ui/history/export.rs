@@ -26,7 +26,8 @@ const TOO_LONG: Text = Text::new(
 pub fn buttons(app: &AppContext, opened: &Opened, picture: Picture, title: String) -> Html {
     let dispatcher = app.dispatcher.clone();
     let save = move |_: MouseEvent| {
-        let (dispatcher, svg) = (dispatcher.clone(), write(&picture, &title, ColourScheme::Light));
+        let dispatcher = dispatcher.clone();
+        let svg = write(&picture, &title, ColourScheme::Light);
         spawn_local(async move {
             if download(&svg).await.is_none() {
                 dispatcher.emit(Action::Say(RENDER_FAILED));
@@ -34,7 +35,8 @@ pub fn buttons(app: &AppContext, opened: &Opened, picture: Picture, title: Strin
         });
     };
     let link = opened.link.as_ref().map(|packed| {
-        let (dispatcher, fragment) = (app.dispatcher.clone(), format!("#{HISTORY}{packed}"));
+        let dispatcher = app.dispatcher.clone();
+        let fragment = format!("#{HISTORY}{packed}");
         let address = environment::file("") + &fragment;
         let then = Callback::from(move |is_copied: bool| {
             if !is_copied {

@@ -62,7 +62,8 @@ pub fn Input(InputProps { app, file_name }: &InputProps) -> Html {
         move || drop(listener)
     });
     let example = |(label, name, text): &(Text, &'static str, &'static str)| {
-        let (name, text) = (*name, *text);
+        let name = *name;
+        let text = *text;
         html! { <button class="button" onclick={open.reform(move |_| (name, text.to_owned()))}>{ app.text(label) }</button> }
     };
     let check = {

@@ -15,7 +15,9 @@ pub fn options(app: &AppContext, check: &Check) -> Html {
     let Some(reading) = &check.reading else { return Html::default() };
     let translate = |text: Text| app.text(&text);
     let on = |change: fn(&mut Reading, Event) -> Result<(), Text>| {
-        let (reading, recheck, dispatcher) = (reading.clone(), check.recheck.clone(), app.dispatcher.clone());
+        let reading = reading.clone();
+        let recheck = check.recheck.clone();
+        let dispatcher = app.dispatcher.clone();
         Callback::from(move |event| {
             let mut reading = reading.clone();
             match change(&mut reading, event) {

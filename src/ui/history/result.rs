@@ -50,17 +50,20 @@ pub fn CheckResult(CheckResultProps { app, opened }: &CheckResultProps) -> Html 
         Explained::Undecided => (PropertyStatus::Undecided, Vec::new()),
     };
     let sentence = key.sentence();
-    let (name, has_keys) = (&key.name, opened.keys.len() > 1);
+    let name = &key.name;
+    let has_keys = opened.keys.len() > 1;
     let sentence =
         translate(if has_keys { say!("Key {name}: {sentence}", "key {name}：{sentence:#}") } else { sentence });
     let choose = {
-        let (index, middle) = (index.setter(), middle.setter());
+        let index = index.setter();
+        let middle = middle.setter();
         Callback::from(move |event: Event| {
             index.set(event.target_unchecked_into::<HtmlSelectElement>().selected_index().max(0) as usize);
             middle.set(None);
         })
     };
-    let (drawn, all) = (picture.bars.len(), key.lines.len());
+    let drawn = picture.bars.len();
+    let all = key.lines.len();
     html! {
         <section class="judged-history">
             if has_keys { { keys(opened, *index, choose) } }
@@ -127,7 +130,8 @@ fn navigation(
 /// The source lines of some operations.
 fn lines(app: &AppContext, key: &Key, indices: &[u32]) -> Html {
     let line = |index: &u32| {
-        let (operation, line) = (&key.history.operations[*index as usize], &key.lines[*index as usize]);
+        let operation = &key.history.operations[*index as usize];
+        let line = &key.lines[*index as usize];
         let number = line.number;
         html! {
             <li>

@@ -30,7 +30,8 @@ pub fn use_jobs(app: &AppContext) {
                     dispatcher.emit(Action::Arrived { whole: Shared::new(*run), took_micros });
                 }
                 JobEvent::Scene(scene) => {
-                    let (dispatcher, scene) = (dispatcher.clone(), Shared::new(*scene));
+                    let dispatcher = dispatcher.clone();
+                    let scene = Shared::new(*scene);
                     scheduler::schedule(Priority::Detail, Cost::Renders, slot, move || {
                         dispatcher.show(scene.clone());
                         false
@@ -63,7 +64,8 @@ pub fn use_jobs(app: &AppContext) {
     }
     // The scene is needed wherever the playhead is, including during a drag.
     let request_scene = {
-        let (run, replay) = (player.run.clone(), player.replay.clone());
+        let run = player.run.clone();
+        let replay = player.replay.clone();
         let dispatcher = app.dispatcher.clone();
         move |event| request_scene(event, &run, &replay, &runner, &dispatcher, slot)
     };
@@ -103,7 +105,9 @@ fn request_scene(
             false
         });
     }
-    let (run, replay, dispatcher) = (run.clone(), replay.clone(), dispatcher.clone());
+    let run = run.clone();
+    let replay = replay.clone();
+    let dispatcher = dispatcher.clone();
     let mut scene = None;
     // After a long replay, render in a separate frame.
     scheduler::schedule(Priority::Detail, Cost::Renders, slot, move || match scene.take() {

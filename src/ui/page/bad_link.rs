@@ -28,7 +28,8 @@ pub fn BadLinkPage(AppProps { app }: &AppProps) -> Html {
     };
     let likely = problem.instead.as_ref().and_then(|instead| {
         let [before, after] = [text.get(..problem.range.start)?, text.get(problem.range.end..)?];
-        let (visit, fixed) = (visit.clone(), format!("{before}{instead}{after}"));
+        let visit = visit.clone();
+        let fixed = format!("{before}{instead}{after}");
         let name = match instead.as_str() {
             "" => Text::new("Open without it", "去掉无效部分并打开"),
             _ => say!("Open with “{instead}”", "改为“{instead}”并打开"),
@@ -74,7 +75,8 @@ fn around(text: &str, range: Range<usize>) -> [String; 3] {
         }
         at
     };
-    let (start, end) = (boundary(range.start), boundary(range.end.max(range.start)));
+    let start = boundary(range.start);
+    let end = boundary(range.end.max(range.start));
     let from = boundary(start.saturating_sub(SHOWN_BYTES));
     let to = boundary(end.saturating_add(SHOWN_BYTES));
     let shown_end = boundary(end.min(start.saturating_add(SHOWN_BYTES)));

@@ -15,7 +15,8 @@ pub fn bar(app: &AppContext) -> Html {
         Route::Front | Route::Shop(_) | Route::History(_) => String::new(),
         Route::Scenario => {
             let protocol = state.bench.run.scenario.protocol;
-            let (family, name) = (protocol.family().title(), protocol.name());
+            let family = protocol.family().title();
+            let name = protocol.name();
             format!("{} / {}", app.text(&family), app.text(&name))
         }
         Route::Comparison(comparison) => {

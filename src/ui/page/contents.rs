@@ -31,7 +31,8 @@ pub fn Contents(contents: &ContentsProps) -> Html {
     let visited = use_memo((), |()| Visited::stored());
     let field = use_node_ref();
     let update_query = {
-        let (query, field) = (query.clone(), field.clone());
+        let query = query.clone();
+        let field = field.clone();
         move || {
             if let Some(field) = field.cast::<HtmlInputElement>() {
                 query.set(field.value().trim().to_owned());

@@ -131,8 +131,12 @@ fn run_loop(state: Rc<RefCell<Loop>>, frame: Rc<RefCell<Option<AnimationFrame>>>
 pub fn use_player(app: &AppContext) {
     let player = &app.state.bench;
     let input = {
-        let (run, axis, scene) = (player.run.clone(), player.axis.clone(), player.scene.clone());
-        let (cursor, speed, language) = (player.cursor, f64::from(player.speed.0) / 100.0, app.language());
+        let run = player.run.clone();
+        let axis = player.axis.clone();
+        let scene = player.scene.clone();
+        let cursor = player.cursor;
+        let speed = f64::from(player.speed.0) / 100.0;
+        let language = app.language();
         let behind = player.behind;
         let fresh = PlayerInput { run, axis, scene, behind, cursor, last: player.stops_at(), speed, language };
         let slot = use_mut_ref(|| None::<Rc<RefCell<PlayerInput>>>);
@@ -147,7 +151,8 @@ pub fn use_player(app: &AppContext) {
     };
     {
         // Sync the playhead with the cursor, unless playback has it between this event and the next.
-        let (playhead, playing) = (app.playhead.clone(), player.playing);
+        let playhead = app.playhead.clone();
+        let playing = player.playing;
         let deps = (player.run.clone(), player.axis.clone(), player.cursor, player.playing, player.glides);
         use_effect_with(deps, move |(run, axis, cursor, _, glides)| {
             let px = axis.px(run.trace.event(*cursor).at);
@@ -159,7 +164,8 @@ pub fn use_player(app: &AppContext) {
         });
     }
     {
-        let (playhead, dispatcher) = (app.playhead.clone(), app.dispatcher.clone());
+        let playhead = app.playhead.clone();
+        let dispatcher = app.dispatcher.clone();
         use_effect_with(player.playing, move |playing| {
             let frame = Rc::new(RefCell::new(None));
             if *playing {

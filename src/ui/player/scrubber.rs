@@ -85,14 +85,21 @@ pub fn fault_mark(x: String) -> Html {
 #[hook]
 pub fn use_scrubber(app: &AppContext, event: EventIndex) -> Html {
     let player = &app.state.bench;
-    let (input, gone, playhead) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let input = use_node_ref();
+    let gone = use_node_ref();
+    let playhead = use_node_ref();
     let length = player.axis.length().max(1.0);
     let follow = use_force_update();
     {
         // Runs every frame. Transforms trigger no layout, and on a long run they rarely change.
-        let (moving, input, gone, mark) = (app.playhead.clone(), input.clone(), gone.clone(), playhead.clone());
+        let moving = app.playhead.clone();
+        let input = input.clone();
+        let gone = gone.clone();
+        let mark = playhead.clone();
         use_effect_with((player.run.clone(), player.axis.clone()), move |(_, axis)| {
-            let (axis, last_share, announced) = (axis.clone(), Cell::new(None), Cell::new(None));
+            let axis = axis.clone();
+            let last_share = Cell::new(None);
+            let announced = Cell::new(None);
             let playhead = moving.clone();
             let show = move |px: f64| {
                 if playhead.dragged_to().is_some() {
@@ -122,7 +129,9 @@ pub fn use_scrubber(app: &AppContext, event: EventIndex) -> Html {
     }
     let slot = *use_memo((), |()| scheduler::slot());
     let oninput = on_drag(&app.dispatcher, slot);
-    let (at, number, count) = (instant(player.run.trace.event(event).at), event + 1, player.run.len());
+    let at = instant(player.run.trace.event(event).at);
+    let number = event + 1;
+    let count = player.run.len();
     let announced = app.text(&say!("{at}, step {number} of {count}", "{at}，第 {number} 步，共 {count} 步"));
     let onkeydown = keys::on_scrubber(&app.dispatcher);
     html! {

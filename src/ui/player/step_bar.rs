@@ -14,7 +14,8 @@ const BUTTONS_MAX: usize = 20;
 pub fn step_bar(app: &AppContext) -> Html {
     let player = &app.state.bench;
     let steps = &player.run.story().steps;
-    let (reached, count) = (steps.partition_point(|step| *step <= player.cursor), steps.len());
+    let reached = steps.partition_point(|step| *step <= player.cursor);
+    let count = steps.len();
     let name = |number: usize| app.text(&say!("Step {number} of {count}", "第 {number} / {count} 步"));
     let button = |(index, &event): (usize, &EventIndex)| {
         let mut verdicts = player.run.verdicts.iter();

@@ -58,7 +58,8 @@ pub fn Timeline(AppProps { app }: &AppProps) -> Html {
     let run = &state.bench.run;
     let event = app.playhead.dragged_to().unwrap_or(state.bench.cursor);
     let scrubber = use_scrubber(app, event);
-    let (number, count) = (event + 1, run.len());
+    let number = event + 1;
+    let count = run.len();
     let mut position = app.text(&say!("Event {number} of {count}", "事件 {number} / {count}"));
     // An interleaving has an order but no times.
     if run.scenario.schedule.is_none() {
@@ -158,12 +159,14 @@ fn editing(app: &AppContext) -> Html {
     let player = &app.state.bench;
     let named = |word: &Text, edit: Option<&Text>| match edit {
         Some(edit) => {
-            let (en, zh) = (&word.en, &word.zh);
+            let en = &word.en;
+            let zh = &word.zh;
             say!("{en}: {edit}", "{zh}：{edit:#}")
         }
         None => word.clone(),
     };
-    let (undo, redo) = (player.history.next_undo(), player.history.next_redo());
+    let undo = player.history.next_undo();
+    let redo = player.history.next_redo();
     let breaking = player.breaking;
     let onclick = app.dispatcher.on(move |_: MouseEvent| Action::Break(!breaking));
     html! {

@@ -91,7 +91,9 @@ impl Draft {
         let title: String =
             lines.find(|line| !line.is_empty()).unwrap_or("").chars().take(TITLE_CHARACTERS_MAX).collect();
         let date = Date::new(&(self.created as f64).into());
-        let (year, month, day) = (date.get_full_year(), date.get_month() + 1, date.get_date());
+        let year = date.get_full_year();
+        let month = date.get_month() + 1;
+        let day = date.get_date();
         format!("{title} ({year}-{month:02}-{day:02} {:02}:{:02})", date.get_hours(), date.get_minutes())
     }
 }

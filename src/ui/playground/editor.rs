@@ -30,7 +30,8 @@ pub fn load() {
 /// Reports the text after each input, and whether an IME is still composing it.
 pub fn listen(area: &HtmlTextAreaElement, typed: &Callback<(String, bool)>) -> [EventListener; 2] {
     ["input", "compositionend"].map(|name| {
-        let (source, typed) = (area.clone(), typed.clone());
+        let source = area.clone();
+        let typed = typed.clone();
         EventListener::new(area, name, move |event| {
             typed.emit((source.value(), event.dyn_ref().is_some_and(InputEvent::is_composing)));
         })

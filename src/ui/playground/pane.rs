@@ -156,7 +156,8 @@ pub fn checkbox(app: &AppContext, key: &'static str) -> Html {
 }
 
 fn status(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> Html {
-    let (error, more) = (workspace.errors.first(), workspace.errors.len().saturating_sub(1));
+    let error = workspace.errors.first();
+    let more = workspace.errors.len().saturating_sub(1);
     let lines = Text::list(workspace.warnings.iter().map(|warning| faultline::protocols::card::literal(warning.line)));
     let source = app.state.bench.run.scenario.protocol.source().filter(|_| workspace.error.is_none());
     html! {

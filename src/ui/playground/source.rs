@@ -20,7 +20,9 @@ const SOURCE: Text = Text::new("Source", "源码");
 #[component]
 pub fn SourcePane(AppProps { app }: &AppProps) -> Html {
     let scenario = &app.state.bench.run.scenario;
-    let (text, area, label) = (text_of(scenario), use_node_ref(), app.text(&SOURCE));
+    let text = text_of(scenario);
+    let area = use_node_ref();
+    let label = app.text(&SOURCE);
     use_effect_with((text, area.clone()), |(text, area)| {
         if let Some(area) = area.cast() {
             editor::write(&area, text);

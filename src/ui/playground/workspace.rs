@@ -173,7 +173,8 @@ impl Workspace {
 
     /// Shows a document with a scenario: its own, or its last good one if the text has an error.
     fn show(&mut self, app: &AppContext, document: Document, scenario: Scenario) {
-        (self.document, self.timer) = (document, None);
+        self.document = document;
+        self.timer = None;
         self.base = scenario.clone();
         self.run(app, scenario);
         self.compile(app);
@@ -213,11 +214,13 @@ impl Workspace {
             return self.undo(&context.props().app);
         }
         if is_another_program(&self.document.text, &text) {
-            (self.document.draft, self.document.name) =
-                (self.drafts.iter().find(|draft| draft.text == text).cloned(), None);
+            self.document.draft = self.drafts.iter().find(|draft| draft.text == text).cloned();
+            self.document.name = None;
         }
         self.document.text = text;
-        (self.replaced, self.is_current, self.timer) = (None, false, None);
+        self.replaced = None;
+        self.is_current = false;
+        self.timer = None;
         (self.errors, self.warnings) = Default::default();
         self.store();
         if !is_composing {
@@ -330,7 +333,8 @@ impl Component for Workspace {
                 editor::focus();
             }
             Message::ShowProgram(shows) => {
-                (self.shows_program, self.help) = (shows, None);
+                self.shows_program = shows;
+                self.help = None;
                 app.dispatcher.emit(Action::Explore(Command::ShowResult(false)));
             }
             Message::ShowHelp(page) => {

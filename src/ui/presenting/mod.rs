@@ -41,7 +41,9 @@ pub fn Presenting(AppProps { app }: &AppProps) -> Html {
         use_effect(move || seek_animation.borrow_mut().follow(&app.state.bench, &app.playhead));
     }
     {
-        let (dispatcher, blank, container) = (app.dispatcher.clone(), blank.clone(), container.clone());
+        let dispatcher = app.dispatcher.clone();
+        let blank = blank.clone();
+        let container = container.clone();
         let before = state.stage.as_ref().map(|presented| presented.before.clone());
         use_effect_with(*blank, move |is_blank| {
             let subscription = keys(dispatcher, blank, *is_blank);

@@ -96,7 +96,8 @@ async fn render(request: &ExportRequest, language: Language, on_progress: Callba
         Format::Page => return Some(single_file(request, language).await),
         _ => {}
     }
-    let (link, address) = (request.drawn.to_string(), request.address());
+    let link = request.drawn.to_string();
+    let address = request.address();
     let work = match format.worker_format() {
         Some(word) => Work::Write { link: link.clone(), form: word.to_owned(), address: address.clone() },
         None => Work::Sheet { link: link.clone() },

@@ -50,7 +50,8 @@ pub fn use_format_list(app: &AppContext, handle: &SettingsHandle, enabled: bool)
     let asked = (enabled && at.is_some()).then(|| handle.request(&app.state));
     let job = use_export(asked, app.language());
     {
-        let (copied, saved) = (copied.clone(), saved.clone());
+        let copied = copied.clone();
+        let saved = saved.clone();
         let click = at.map(|at| (at.line, at.number));
         use_effect_with((Settings::clone(handle), click), move |_| {
             copied.set(None);
@@ -59,7 +60,9 @@ pub fn use_format_list(app: &AppContext, handle: &SettingsHandle, enabled: bool)
     }
     let now = job.now();
     {
-        let (at, copied, saved) = (at.clone(), copied.clone(), saved.clone());
+        let at = at.clone();
+        let copied = copied.clone();
+        let saved = saved.clone();
         use_effect_with((now, *at), move |(now, click)| {
             let Some(click) = click.filter(|click| click.intent == Intent::Deliver) else { return };
             let open = move || at.set(Some(Click { intent: Intent::Open, ..click }));
@@ -107,7 +110,9 @@ impl FormatList {
         let intent = self.at.filter(|at| at.line == index).map(|at| at.intent);
         let is_open = intent == Some(Intent::Open);
         let go = |intent: Option<Intent>| {
-            let (at, handle, state) = (self.at.clone(), self.handle.clone(), app.state.clone());
+            let at = self.at.clone();
+            let handle = self.handle.clone();
+            let state = app.state.clone();
             Callback::from(move |_: MouseEvent| {
                 let number = at.map_or(0, |at| at.number.wrapping_add(1));
                 let from_here = handle.from_here;
@@ -181,7 +186,8 @@ impl FormatList {
         let text = export.as_ref().and_then(|export| export.text.clone());
         let has_text = text.is_some();
         let copy = text.map(|text| copy_handler(text, &self.copied));
-        let (cancel, retry) = (self.job.clone(), self.job.clone());
+        let cancel = self.job.clone();
+        let retry = self.job.clone();
         let file = export.as_ref().and_then(|export| export.file.as_ref());
         html! {
             <>

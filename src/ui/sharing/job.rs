@@ -54,7 +54,9 @@ fn begin(
     let delay_ms = if request.format().worker_format().is_some() { DEBOUNCE_MS } else { 0 };
     Timeout::new(delay_ms, move || {
         let on_progress = {
-            let (request, latest, alive) = (request.clone(), latest.clone(), alive.clone());
+            let request = request.clone();
+            let latest = latest.clone();
+            let alive = alive.clone();
             Callback::from(move |progress| {
                 if alive.get() {
                     latest.set(Some((request.clone(), ExportStatus::Running(Some(progress)))));

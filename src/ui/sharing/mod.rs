@@ -46,7 +46,8 @@ pub fn Sharing(AppProps { app }: &AppProps) -> Html {
     let handle = use_state_eq(|| Settings::new(&app.state));
     let dialog = use_node_ref();
     {
-        let (dialog, dispatcher) = (dialog.clone(), app.dispatcher.clone());
+        let dialog = dialog.clone();
+        let dispatcher = app.dispatcher.clone();
         use_effect_with((), move |()| {
             if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
                 // Fails only if the dialog is open already or out of the document.
@@ -96,13 +97,15 @@ pub fn Sharing(AppProps { app }: &AppProps) -> Html {
 /// The preview image, and the buttons to copy, save and send.
 fn sent(app: &AppContext, link: &ExportRequest, picture: &ExportJob, copied: &Copied) -> Html {
     let translate = |en, zh| app.text(&Text::new(en, zh));
-    let (title, address) = (link.title_in(app.language()).to_owned(), link.share_url());
+    let title = link.title_in(app.language()).to_owned();
+    let address = link.share_url();
     let copy = copy_handler(address.clone(), copied);
     // On a phone, the native share sheet is the primary action.
     let sends_first = web_share::can_send() && environment::matches("(pointer: coarse)");
     let rank = |is_first: bool| classes!("button", is_first.then_some("first"));
     let send = {
-        let (title, address) = (title.clone(), address.clone());
+        let title = title.clone();
+        let address = address.clone();
         Callback::from(move |_: MouseEvent| web_share::send(&title, &address))
     };
     let send =

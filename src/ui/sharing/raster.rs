@@ -35,7 +35,8 @@ async fn paint(address: &str, width: u32, height: u32) -> Option<Bitmap> {
     canvas.set_width(width);
     canvas.set_height(height);
     let context = canvas.get_context("2d").ok()??.dyn_into::<CanvasRenderingContext2d>().ok()?;
-    let (wide, high) = (f64::from(width), f64::from(height));
+    let wide = f64::from(width);
+    let high = f64::from(height);
     context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, wide, high).ok()?;
     let data = context.get_image_data(0.0, 0.0, wide, high).ok()?;
     let pixels = Uint8Array::from(data.data().0.as_slice());

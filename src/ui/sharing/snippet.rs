@@ -51,7 +51,8 @@ pub fn element(request: &ExportRequest, language: Language, (width, height): (u3
         attribute("view", section.key());
     }
     let script = escaped(&environment::file("fault-line.js"));
-    let (text, picture) = (escaped(request.title_in(language)), escaped(&request.name));
+    let text = escaped(request.title_in(language));
+    let picture = escaped(&request.name);
     format!(
         "<script src=\"{script}\" defer></script>\n<fault-line src=\"{address}\"{attributes}><a href=\"{address}\"><img \
          src=\"{picture}.svg\" width=\"{width}\" height=\"{height}\" alt=\"{text}\"></a></fault-line>\n"
@@ -63,7 +64,8 @@ pub fn frame(request: &ExportRequest, language: Language) -> String {
 }
 
 pub fn plain_frame(address: &str, title: &str, height_px: u32) -> String {
-    let (address, title) = (escaped(address), escaped(title));
+    let address = escaped(address);
+    let title = escaped(title);
     format!(
         "<iframe title=\"{title}\" loading=\"lazy\" width=\"100%\" height=\"{height_px}\" src=\"{address}\"></iframe>\n"
     )

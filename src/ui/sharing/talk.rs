@@ -47,7 +47,9 @@ pub fn use_talk(app: &AppContext) -> Html {
             })
         };
         let pasted = {
-            let (app, error, field) = (app.clone(), error.clone(), field.clone());
+            let app = app.clone();
+            let error = error.clone();
+            let field = field.clone();
             Callback::from(move |event: SubmitEvent| {
                 event.prevent_default();
                 let Some(field) = field.cast::<HtmlInputElement>() else { return };

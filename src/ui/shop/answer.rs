@@ -79,9 +79,11 @@ fn CopyLink(CopyLinkProps { app, link, is_last }: &CopyLinkProps) -> Html {
     // The last link copied, and whether that succeeded.
     let last_copy = use_state_eq(|| None::<(String, bool)>);
     let onclick = {
-        let (setter, link) = (last_copy.setter(), link.clone());
+        let setter = last_copy.setter();
+        let link = link.clone();
         move |_: MouseEvent| {
-            let (setter, copied) = (setter.clone(), link.clone());
+            let setter = setter.clone();
+            let copied = link.clone();
             copy(link.clone(), Callback::from(move |worked| setter.set(Some((copied.clone(), worked)))));
         }
     };

@@ -10,7 +10,8 @@ use yew::prelude::*;
 pub fn loads(shop: Shop) -> Html {
     let next = shop.design.load.next().filter(|_| shop.needs_scaling() == Some(false));
     let button = |load: Load| {
-        let (is_current, is_next) = (load == shop.design.load, next == Some(load));
+        let is_current = load == shop.design.load;
+        let is_next = next == Some(load);
         let name = match load {
             Load::Steady(rate) => grouped(rate.into()),
             Load::Sale => shop.translate("Flash sale", "秒杀"),
@@ -77,7 +78,8 @@ pub fn techniques(shop: Shop) -> Html {
         ),
     };
     let button = |technique: Technique| {
-        let (about, is_on) = (technique.about(), shop.design.has(technique));
+        let about = technique.about();
+        let is_on = shop.design.has(technique);
         let detail = match shop.findings {
             _ if is_on => about.price.clone(),
             Some(findings) if needs_scaling => findings.promise(technique).unwrap_or(Text::same("…")),

@@ -28,7 +28,9 @@ pub fn NumberField(NumberFieldProps { app, design, link_key, name, value }: &Num
         let draft_state = draft_state.setter();
         use_effect_with(*value, move |_| draft_state.set(Draft::default()));
     }
-    let (key, dispatcher, design) = (*link_key, app.dispatcher.clone(), design.clone());
+    let key = *link_key;
+    let dispatcher = app.dispatcher.clone();
+    let design = design.clone();
     let apply = Callback::from(move |typed: String| match design.with_typed(key, &typed) {
         Ok(changed) => {
             dispatcher.emit(Action::Design(Shared::new(changed)));
@@ -38,7 +40,8 @@ pub fn NumberField(NumberFieldProps { app, design, link_key, name, value }: &Num
     });
     let draft::Field { text, error, oninput, onchange } =
         draft::field(&draft_state, key, grouped((*value).into()), apply);
-    let (id, error_id) = (format!("shop-{key}"), format!("shop-{key}-wrong"));
+    let id = format!("shop-{key}");
+    let error_id = format!("shop-{key}-wrong");
     html! {
         <div class="number-field">
             <label for={id.clone()}>{ app.text(name) }</label>

@@ -77,7 +77,8 @@ impl Shop<'_> {
     }
 
     fn number_field(self, key: &'static str, name: Text, value: u32) -> Html {
-        let (app, design) = (self.app.clone(), self.design.clone());
+        let app = self.app.clone();
+        let design = self.design.clone();
         html! { <fields::NumberField {app} {design} link_key={key} {name} {value} /> }
     }
 

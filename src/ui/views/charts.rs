@@ -28,7 +28,8 @@ pub fn needed(ctx: &ViewContext) -> bool {
 type StaticCharts = Vec<(Chart, Drawn)>;
 
 fn static_charts(ctx: &ViewContext) -> StaticCharts {
-    let (run, axis) = (&ctx.run, &ctx.axis);
+    let run = &ctx.run;
+    let axis = &ctx.axis;
     let length = axis.length().max(1.0);
     let place = |at: Instant| axis.px(at) / length;
     let faults = run.trace.struck.iter().filter_map(|steps| steps.first());
@@ -58,9 +59,11 @@ pub fn Charts(ChartsProps { ctx, is_brief }: &ChartsProps) -> Html {
     let static_charts = use_memo(deps, |_| static_charts(ctx));
     {
         // Runs every frame. One CSS property moves all playhead lines, and on a long run it rarely changes.
-        let (playhead, container) = (ctx.playhead.clone(), container.clone());
+        let playhead = ctx.playhead.clone();
+        let container = container.clone();
         use_effect_with((ctx.run.clone(), ctx.axis.clone()), move |(_, axis)| {
-            let (axis, last_share) = (axis.clone(), Cell::new(None));
+            let axis = axis.clone();
+            let last_share = Cell::new(None);
             let show = move |px: f64| {
                 let share = scrubber::hundredths(px, &axis);
                 if let Some(container) =

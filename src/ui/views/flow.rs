@@ -65,7 +65,8 @@ pub fn Flow(FlowProps { ctx, touch_draws }: &FlowProps) -> Html {
     let renderer: Rc<RefCell<Renderer>> = use_mut_ref(Renderer::default);
     let pointer: Rc<RefCell<Pointer>> = use_mut_ref(Pointer::default);
     {
-        let (renderer, container) = (renderer.clone(), container.clone());
+        let renderer = renderer.clone();
+        let container = container.clone();
         use_effect_with(ctx.clone(), move |ctx| {
             if let Some(container) = container.cast::<Element>() {
                 renderer.borrow_mut().show(&container, ctx);
@@ -84,7 +85,8 @@ pub fn Flow(FlowProps { ctx, touch_draws }: &FlowProps) -> Html {
         });
     }
     {
-        let (renderer, container) = (renderer.clone(), container.clone());
+        let renderer = renderer.clone();
+        let container = container.clone();
         use_effect_with((), move |()| {
             let resized = Closure::<dyn Fn()>::new(move || {
                 renderer.borrow_mut().resize();
@@ -104,7 +106,9 @@ pub fn Flow(FlowProps { ctx, touch_draws }: &FlowProps) -> Html {
     }
     pointer.borrow_mut().touch_draws = *touch_draws;
     {
-        let (renderer, pointer, container) = (renderer.clone(), pointer.clone(), container.clone());
+        let renderer = renderer.clone();
+        let pointer = pointer.clone();
+        let container = container.clone();
         use_effect_with((), move |()| {
             let container = container.cast::<Element>();
             let listeners = container.map(|container| {
@@ -135,9 +139,11 @@ fn listen_to_pointer(
         ("pointercancel", Pointer::drop),
     ];
     handlers.map(|(name, listen_to_pointer)| {
-        let (renderer, pointer) = (renderer.clone(), pointer.clone());
+        let renderer = renderer.clone();
+        let pointer = pointer.clone();
         EventListener::new(container, name, move |event| {
-            let (renderer, pointer) = (&mut renderer.borrow_mut(), &mut pointer.borrow_mut());
+            let renderer = &mut renderer.borrow_mut();
+            let pointer = &mut pointer.borrow_mut();
             let Some((event, ctx)) = event.dyn_ref::<PointerEvent>().zip(renderer.ctx.clone()) else { return };
             let is_touch = event.pointer_type() == "touch";
             let touch = PointerSample {
@@ -159,7 +165,8 @@ fn listen_to_click(
     renderer: &Rc<RefCell<Renderer>>,
     pointer: &Rc<RefCell<Pointer>>,
 ) -> EventListener {
-    let (renderer, pointer) = (renderer.clone(), pointer.clone());
+    let renderer = renderer.clone();
+    let pointer = pointer.clone();
     EventListener::new(container, "click", move |_| pointer.borrow_mut().click(&renderer.borrow()))
 }
 

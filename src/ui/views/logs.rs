@@ -57,7 +57,8 @@ fn Replicas(ReplicasProps { ctx, index }: &ReplicasProps) -> Html {
     let picture = space.map(|space| {
         let room = Room::new(space.width, space.height, logs.servers.len(), *entries);
         let picture = Picture::named(&shown, &room, &name);
-        let (width, height) = (written(picture.width), written(picture.height));
+        let width = written(picture.width);
+        let height = written(picture.height);
         // It scales with the browser's font size, and is hidden until its style sheet has loaded.
         html! {
             <svg class="replicas" visibility="hidden" role="img" aria-label={ctx.text(&describe(&shown, &name))}

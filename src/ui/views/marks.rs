@@ -69,7 +69,8 @@ impl Space {
 pub fn use_space(container: &NodeRef) -> Option<Space> {
     let space = use_state_eq(|| None);
     {
-        let (space, container) = (space.setter(), container.clone());
+        let space = space.setter();
+        let container = container.clone();
         use_effect_with((), move |()| {
             let container = container.cast::<Element>();
             let measure = {

@@ -45,7 +45,9 @@ impl Session {
             frame.int(0).long(0).int(timeout_millis).long(0).bytes(&[0; 16]).flag(false);
             match send(&mut stream, &frame).and_then(|()| receive(&mut stream)) {
                 Ok(mut response) => {
-                    let (_version, timeout_millis, id) = (response.int(), response.int(), response.long());
+                    let _version = response.int();
+                    let timeout_millis = response.int();
+                    let id = response.long();
                     stream.set_read_timeout(Some(TIMEOUT)).expect("a socket");
                     return Session { stream, xid: 0, id, timeout_millis };
                 }
@@ -79,7 +81,9 @@ impl Session {
         send(&mut self.stream, &frame).expect("the server reads");
         loop {
             let mut response = receive(&mut self.stream).expect("the server answers");
-            let (xid, _zxid, error) = (response.int(), response.long(), response.int());
+            let xid = response.int();
+            let _zxid = response.long();
+            let error = response.int();
             if xid == EVENT {
                 events.push(response.event());
                 continue;
@@ -98,7 +102,9 @@ impl Session {
         send(&mut self.stream, &frame).expect("the server reads");
         loop {
             let mut response = receive(&mut self.stream).expect("the server answers");
-            let (xid, _zxid, _error) = (response.int(), response.long(), response.int());
+            let xid = response.int();
+            let _zxid = response.long();
+            let _error = response.int();
             match xid {
                 EVENT => events.push(response.event()),
                 _ => return events,
@@ -198,7 +204,9 @@ impl Received {
     }
 
     fn event(&mut self) -> Event {
-        let (kind, _state, path) = (self.int(), self.int(), self.text());
+        let kind = self.int();
+        let _state = self.int();
+        let path = self.text();
         let kind = match kind {
             1 => EventKind::Created,
             2 => EventKind::Deleted,
@@ -216,11 +224,17 @@ impl Received {
 
     /// A znode's stat. The low 32 bits of the owner are enough to distinguish the sessions of one test.
     fn stat(&mut self) -> Stat {
-        let (created, modified) = (self.zxid(), self.zxid());
-        let (_created_at, _modified_at) = (self.long(), self.long());
-        let (version, child_version, _access_version) = (self.int() as u32, self.int() as u32, self.int());
+        let created = self.zxid();
+        let modified = self.zxid();
+        let _created_at = self.long();
+        let _modified_at = self.long();
+        let version = self.int() as u32;
+        let child_version = self.int() as u32;
+        let _access_version = self.int();
         let owner = self.long();
-        let (_length, children, children_changed) = (self.int(), self.int() as u32, self.zxid());
+        let _length = self.int();
+        let children = self.int() as u32;
+        let children_changed = self.zxid();
         let owner = (owner != 0).then_some(SessionId(owner as u32));
         Stat { created, modified, children_changed, version, child_version, owner, children }
     }

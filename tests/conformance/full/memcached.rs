@@ -168,9 +168,12 @@ fn command(choices: &mut Choices, prefix: &str, expiries: &[i64], seen_tokens: &
 
 /// Runs one sequence. Returns false if the machine stalled.
 fn sequence(server: &Server, seed: u64, length: u32, expiries: &[i64], wait_ms_max: u64) -> bool {
-    let (mut real, mut choices, clock) = (Connection::new(server), Choices::of(seed), Clock::start());
+    let mut real = Connection::new(server);
+    let mut choices = Choices::of(seed);
+    let clock = Clock::start();
     let mut model = Memcached::started(LocalTime::from_micros(0), WallTime::from_micros(0), 1_000);
-    let (mut expiry_of, mut seen_tokens) = (BTreeMap::new(), Vec::new());
+    let mut expiry_of = BTreeMap::new();
+    let mut seen_tokens = Vec::new();
     for step in 0..length {
         if wait_ms_max > 0 {
             sleep(Duration::from_millis(choices.below(wait_ms_max)));
@@ -251,7 +254,8 @@ fn replies_agree_over_random_sequences_in_which_items_expire() {
 #[test]
 fn the_real_server_matches_the_lease_vectors() {
     let Some(server) = start() else { return };
-    let (mut real, mut tokens) = (Connection::new(&server), BTreeMap::new());
+    let mut real = Connection::new(&server);
+    let mut tokens = BTreeMap::new();
     // Maps the table's CAS tokens to real ones. Versions differ in how many they skip.
     let mut numbers: BTreeMap<(String, String), u64> = BTreeMap::new();
     let table = csv::Reader::from_reader(include_str!("../../vectors/data/memcached_leases.csv").as_bytes());
@@ -299,7 +303,8 @@ fn meta_command(choices: &mut Choices, prefix: &str, seen_tokens: &[u64], may_em
 #[test]
 fn leases_agree_over_random_sequences_among_classic_commands() {
     let Some(server) = start() else { return };
-    let (mut real, now) = (Connection::new(&server), LocalTime::from_micros(0));
+    let mut real = Connection::new(&server);
+    let now = LocalTime::from_micros(0);
     let may_empty = real.send_raw("md absent I x").0 == "NF";
     if !may_empty {
         // The test still runs, so it is not skipped. Not `eprintln!`: the runner hides what a passing test prints.
@@ -307,11 +312,14 @@ fn leases_agree_over_random_sequences_among_classic_commands() {
     }
     let mut model = Memcached::started(now, WallTime::from_micros(0), 1_000);
     for seed in 200..206 {
-        let (mut choices, prefix, mut seen_tokens) = (Choices::of(seed), format!("{seed}:"), Vec::new());
+        let mut choices = Choices::of(seed);
+        let prefix = format!("{seed}:");
+        let mut seen_tokens = Vec::new();
         for step in 0..1_000 {
             if choices.below(8) == 0 {
                 let command = command(&mut choices, &prefix, &[0, 1_000], &seen_tokens);
-                let (response, reply) = (real.send_request(&command), model.execute(&command, now));
+                let response = real.send_request(&command);
+                let reply = model.execute(&command, now);
                 assert!(
                     real.matches_model(&reply, &response),
                     "{seed}, step {step}: {command:?}: {response:?}, not {reply:?}"
@@ -319,7 +327,8 @@ fn leases_agree_over_random_sequences_among_classic_commands() {
                 continue;
             }
             let command = meta_command(&mut choices, &prefix, &seen_tokens, may_empty);
-            let (response, reply) = (real.send_meta(&command), model.execute_meta(&command, now));
+            let response = real.send_meta(&command);
+            let reply = model.execute_meta(&command, now);
             assert!(
                 real.matches_model_meta(&reply, &response),
                 "{seed}, step {step}: {command:?}: {response:?}, not {reply:?}"

@@ -52,7 +52,8 @@ impl Model {
             match effect {
                 Effect::Write { record } => node.write(&*record),
                 Effect::Fsync => {
-                    let (count, mut more) = (node.unsynced(), Vec::new());
+                    let count = node.unsynced();
+                    let mut more = Vec::new();
                     node.synced(now, count, &mut more);
                     effects.extend(more);
                 }
@@ -184,7 +185,8 @@ fn request(choices: &mut Choices, root: &str) -> Request {
     };
     let data = Word::from(choices.one_of(&["", "one", "two"]));
     let version = choices.one_of(&[None, None, Some(0), Some(1)]);
-    let (ephemeral, watch) = (choices.below(2) == 0, choices.below(2) == 0);
+    let ephemeral = choices.below(2) == 0;
+    let watch = choices.below(2) == 0;
     match choices.below(12) {
         0..=2 => Request::Create { path: path(choices), data, mode: CreateMode { ephemeral, sequential: false } },
         3 | 4 => {
@@ -252,7 +254,8 @@ fn replies_agree_over_random_requests_from_three_sessions() {
             let (_, response) = model.send_request(CLIENTS[leaving], &Request::Close);
             assert_eq!(code(response), real[leaving].send_request(&Request::Close).reply, "seed {seed}: close");
             for other in leaving + 1..CLIENTS.len() {
-                let (model, real) = (model.events(CLIENTS[other]), real[other].events());
+                let model = model.events(CLIENTS[other]);
+                let real = real[other].events();
                 assert_eq!(sorted(model), sorted(real), "seed {seed}: session {other} sees {leaving} close");
             }
         }

@@ -29,7 +29,8 @@ pub fn text_until(events: &[Event], end: TagEnd) -> String {
 
 pub fn render(markdown: &str, links: &Links) -> Article {
     let events = parse(markdown);
-    let (mut output, mut headings) = (Vec::new(), Vec::new());
+    let mut output = Vec::new();
+    let mut headings = Vec::new();
     // Within a link: whether it is kept, or has become plain text.
     let mut link: Option<bool> = None;
     let raw = |html: &str| Event::Html(html.to_owned().into());
@@ -76,7 +77,8 @@ pub fn render(markdown: &str, links: &Links) -> Article {
 fn anchor(text: &str, earlier: &[Heading]) -> String {
     let mut plain = text.to_lowercase().replace(' ', "-");
     plain.retain(|letter| letter.is_alphanumeric() || matches!(letter, '-' | '_'));
-    let (mut anchor, mut repetition) = (plain.clone(), 0);
+    let mut anchor = plain.clone();
+    let mut repetition = 0;
     while earlier.iter().any(|heading| heading.anchor == anchor) {
         repetition += 1;
         anchor = format!("{plain}-{repetition}");

@@ -16,7 +16,8 @@ pub struct Group {
 impl Navigation {
     pub fn of(readme: &str) -> Navigation {
         let events = parse(readme);
-        let (mut groups, mut in_first_column) = (Vec::<Group>::new(), false);
+        let mut groups = Vec::<Group>::new();
+        let mut in_first_column = false;
         for (index, event) in events.iter().enumerate() {
             let text = |end| text_until(&events[index..], end);
             match (event, groups.last_mut()) {

@@ -18,7 +18,8 @@ pub fn reference(pages: &[String]) -> String {
 
 /// A page one level down, with the text of its links, and without its pictures and comments.
 fn as_section(page: &str) -> String {
-    let (mut text, mut copied) = (String::new(), 0);
+    let mut text = String::new();
+    let mut copied = 0;
     for (event, range) in Parser::new_ext(page, Options::ENABLE_TABLES).into_offset_iter() {
         let source = &page[range.clone()];
         let (replacement, end) = match event {

@@ -54,7 +54,8 @@ fn pack(site: &Path, bytes_max: usize) -> Outcome<Vec<u8>> {
 fn list(folder: &Path, prefix: &str, files: &mut BTreeMap<String, PathBuf>) -> Outcome {
     for entry in fs::read_dir(folder).map_err(|error| unreadable(folder, &error))? {
         let entry = entry.map_err(|error| unreadable(folder, &error))?;
-        let (name, path) = (entry.file_name().to_string_lossy().into_owned(), entry.path());
+        let name = entry.file_name().to_string_lossy().into_owned();
+        let path = entry.path();
         if path.is_dir() {
             list(&path, &format!("{prefix}/{name}"), files)?;
         } else if !LEFT_OUT.contains(&name.as_str()) {
@@ -136,7 +137,8 @@ mod tests {
 
     #[test]
     fn the_archive_is_reproducible() {
-        let (first, second) = (Site::new("first", KEPT), Site::new("second", KEPT.into_iter().rev()));
+        let first = Site::new("first", KEPT);
+        let second = Site::new("second", KEPT.into_iter().rev());
         let file = fs::File::options().write(true).open(second.0.join("index.html")).unwrap();
         file.set_modified(std::time::UNIX_EPOCH).unwrap();
         assert_eq!(pack(&first.0, BYTES_MAX).unwrap(), pack(&second.0, BYTES_MAX).unwrap());

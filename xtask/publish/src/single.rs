@@ -24,9 +24,11 @@ return __wbg_init({ module_or_path });
 /// Writes the file from the built page and the unsplit module and script, because it cannot load chunks.
 pub fn write(folder: &Path, unsplit: &Path) -> Outcome {
     let name = |prefix: &str, suffix: &str| only(folder, prefix, suffix);
-    let (boot, icon) = (name("boot-", ".js")?, name("icon-", ".svg")?);
+    let boot = name("boot-", ".js")?;
+    let icon = name("icon-", ".svg")?;
     let whole = |suffix: &str| only(unsplit, "page-", suffix).map(|name| unsplit.join(name));
-    let (glue, module) = (whole(".js")?, whole("_bg.wasm")?);
+    let glue = whole(".js")?;
+    let module = whole("_bg.wasm")?;
     let mut html = read(&folder.join("index.html"))?;
 
     let mut scripts = Vec::new();
@@ -138,7 +140,8 @@ mod tests {
 
     #[test]
     fn only_custom_sections_are_removed() {
-        let (header, types) = (&b"\0asm\x01\0\0\0"[..], &[1, 1, 0][..]);
+        let header = &b"\0asm\x01\0\0\0"[..];
+        let types = &[1, 1, 0][..];
         let custom = [&[0, 0x82, 0x01][..], &[0; 130]].concat();
         assert_eq!(without_custom_sections(&[header, &custom, types].concat()), Some([header, types].concat()));
         assert_eq!(without_custom_sections(&[header, &custom[..9]].concat()), None);

@@ -60,7 +60,8 @@ pub fn split(
         .map_err(|error| error.to_string())?
         .ok_or("the module has no function table.")?;
     let function_table = main_module.tables.get_mut(table);
-    let (first_slot, slot_count) = (function_table.initial, plan.stubbed.len() as u64);
+    let first_slot = function_table.initial;
+    let slot_count = plan.stubbed.len() as u64;
     function_table.initial += slot_count;
     function_table.maximum = function_table.maximum.map(|maximum| maximum.max(first_slot + slot_count));
     let stubbed: Vec<Vec<FunctionId>> = (0..plan.chunks.len())
@@ -164,7 +165,8 @@ impl Stubs {
     /// Replaces a function's body with a stub that loads its chunk and calls through the slot.
     fn replace(&mut self, module: &mut Module, id: FunctionId, slot: i32, chunk: Option<usize>) {
         let ty = module.funcs.get(id).ty();
-        let (params, results) = (module.types.get(ty).params().to_vec(), module.types.get(ty).results().to_vec());
+        let params = module.types.get(ty).params().to_vec();
+        let results = module.types.get(ty).results().to_vec();
         let arguments: Vec<_> = params.iter().map(|param| module.locals.add(*param)).collect();
         let mut builder = FunctionBuilder::new(&mut module.types, &params, &results);
         let mut body = builder.func_body();

@@ -44,7 +44,8 @@ fn take(module: &mut Module) -> Result<Vec<u8>, String> {
         let DataKind::Active { memory, offset: ConstExpr::Value(Value::I32(start)) } = segment.kind else {
             return Err("a data segment has no constant address.".to_owned());
         };
-        let (start, end) = (start as usize, start as usize + segment.value.len());
+        let end = start as usize + segment.value.len();
+        let start = start as usize;
         image.resize(image.len().max(end), 0);
         image[start..end].copy_from_slice(&segment.value);
         module.memories.get_mut(memory).data_segments.remove(&id);

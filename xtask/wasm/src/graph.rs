@@ -169,7 +169,8 @@ impl Graph {
 
     /// These objects and all that they transitively reference.
     pub fn reach_objects(&self, from: impl IntoIterator<Item = Symbol>) -> impl Iterator<Item = Object> {
-        let (mut reached, mut stack) = (BTreeSet::new(), from.into_iter().collect::<Vec<_>>());
+        let mut reached = BTreeSet::new();
+        let mut stack = from.into_iter().collect::<Vec<_>>();
         while let Some(symbol) = stack.pop() {
             if let Symbol::Object(object) = symbol
                 && reached.insert(object)

@@ -138,7 +138,8 @@ pub fn shared_folder(name: &str) -> Option<String> {
 fn folders(name: &str) -> impl Iterator<Item = (&str, &str)> {
     name.split(CRATE_PREFIX).skip(1).filter_map(|path| {
         let mut path = path.split("::");
-        let (family, folder) = (path.next()?, path.next()?);
+        let family = path.next()?;
+        let folder = path.next()?;
         let is_folder =
             |word: &str| word.bytes().all(|byte| byte.is_ascii_lowercase() || matches!(byte, b'_' | b'0'..=b'9'));
         // A module is followed by an item. Otherwise this is a function in the crate root, or its closure or

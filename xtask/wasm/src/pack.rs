@@ -43,9 +43,11 @@ fn rows(runs: &[Range<usize>]) -> Vec<Row> {
         *rest -= usize::from(taken);
         taken
     };
-    let (mut rows, mut end) = (Vec::new(), 0);
+    let mut rows = Vec::new();
+    let mut end = 0;
     for run in runs {
-        let (mut gap, mut length) = (run.start - end, run.len());
+        let mut gap = run.start - end;
+        let mut length = run.len();
         end = run.end;
         while length > 0 {
             rows.push([take(&mut gap), if gap == 0 { take(&mut length) } else { 0 }]);
@@ -67,7 +69,8 @@ fn add_unpacker(module: &mut Module, memory: MemoryId, packed: DataId, table_end
         column(body, offset);
         body.local_get(local).binop(BinaryOp::I32Add).local_set(local);
     };
-    let (skipped, filled) = (0, 2);
+    let skipped = 0;
+    let filled = 2;
     let mut builder = FunctionBuilder::new(&mut module.types, &[], &[]);
     let mut body = builder.func_body();
     body.i32_const(TABLE_ADDRESS as i32).local_set(row);

@@ -81,7 +81,8 @@ pub fn proposals(module: &Module, graph: &Graph, boundaries: &Boundaries, record
             continue;
         }
         proposals.push(format!("{section} {line} ({gain} bytes)"));
-        (boundary_names, size) = (with, size - gain);
+        boundary_names = with;
+        size -= gain;
         lines.remove(&line);
     }
     proposals

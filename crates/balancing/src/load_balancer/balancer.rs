@@ -140,7 +140,8 @@ impl Balancer {
     fn dispatch(&mut self, effort: Attempts, turn: &mut Turn) {
         self.warm_up(turn.now());
         let Attempts { number, key, attempt, tried } = effort;
-        let (me, address) = (u64::from(turn.me().0), address(key, self.settings.one_network));
+        let me = u64::from(turn.me().0);
+        let address = address(key, self.settings.one_network);
         let draw = |ordinal| turn.draw("pick", &[me, u64::from(number), u64::from(attempt), ordinal]);
         let request = Request { key: address.as_bytes(), draw: &draw };
         if tried != 0 {
@@ -291,7 +292,8 @@ impl Balancer {
         health.dead &= health.passed < self.settings.rise;
         if self.settings.passive == PassiveChecks::Outliers {
             // As in Envoy, passing a check ends an ejection.
-            (health.suspended, health.failures) = (false, 0);
+            health.suspended = false;
+            health.failures = 0;
         }
         health.started = now.as_micros().checked_sub(up_for.as_micros()).map(LocalTime::from_micros);
         self.refresh_availability();

@@ -76,7 +76,8 @@ fn balancer_card(balancer: Option<&Balancer>, context: &EventContext, settings: 
 
 fn marked_down(balancer: &Balancer, context: &EventContext, settings: &Settings) -> Option<Band> {
     let mut down = settings.provider_indices().filter(|index| balancer.has_marked_down(*index));
-    let (first, others) = (down.next()?, down.count());
+    let first = down.next()?;
+    let others = down.count();
     let count = others + 1;
     let name = match others {
         0 => context.display_name(settings.provider(first)),
@@ -91,7 +92,8 @@ fn marked_down(balancer: &Balancer, context: &EventContext, settings: &Settings)
 
 fn provider_card(provider: Option<&Provider>, index: Index, balancer: Option<&Balancer>, settings: &Settings) -> Card {
     let load = provider.map(Provider::load);
-    let (workers, slowness) = (settings.workers, settings.slowness(index));
+    let workers = settings.workers;
+    let slowness = settings.slowness(index);
     let seen = balancer.and_then(|balancer| balancer.fleet().get(index));
     let weight = seen.map_or(settings.weight(index), |seen| seen.weight);
     let band = |kind, label: Text, short| Some(Band::new(kind, label, short));

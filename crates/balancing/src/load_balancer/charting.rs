@@ -263,8 +263,10 @@ impl Load {
             u128::from(*calls) * 1_000_000 / u128::from(self.settings.weight(position).max(1))
         };
         let shares = || (0..).zip(calls).filter(|(position, _)| among & 1 << position != 0).map(share);
-        let (sum, squares) = (shares().sum::<u128>(), shares().map(|share| share * share).sum::<u128>());
-        let (numerator, denominator) = (1_000 * sum * sum, shares().count() as u128 * squares);
+        let sum = shares().sum::<u128>();
+        let squares = shares().map(|share| share * share).sum::<u128>();
+        let numerator = 1_000 * sum * sum;
+        let denominator = shares().count() as u128 * squares;
         (numerator + denominator / 2).checked_div(denominator).map(|index| index as u64)
     }
 

@@ -92,7 +92,8 @@ impl Role for Client {
 
     fn start(setup: &Setup, turn: &mut Turn) -> Self {
         let lost_its_memory = turn.now() > LocalTime::default();
-        let (awaited, failed) = (SortedMap::new(), SortedSet::new());
+        let awaited = SortedMap::new();
+        let failed = SortedSet::new();
         let client = Client { setup: setup.clone(), next: 1, awaited, failed, lost_its_memory };
         if !lost_its_memory {
             client.schedule_next(turn);

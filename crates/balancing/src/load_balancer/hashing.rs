@@ -270,7 +270,8 @@ mod tests {
                 let placement = place(&values, &ring, &Keys::default());
                 evenness.push(placement.evenness_of_ring(&ring).unwrap());
             }
-            let (few, many) = (evenness[0], evenness[evenness.len() - 1]);
+            let few = evenness[0];
+            let many = evenness[evenness.len() - 1];
             assert!(few.most > 1_500 && many.most < least_even, "{evenness:?}");
             assert!(evenness.iter().all(|one| one.least <= 1_000 && one.most >= 1_000), "{evenness:?}");
         }

@@ -58,7 +58,8 @@ impl Event<'_> {
 
     /// Whether this event's balancer considers the provider healthy, before and after the event.
     fn health(&self, index: Index) -> Option<(bool, bool)> {
-        let (before, after) = (balancer(self.context.before, self.node)?, balancer(self.context.after, self.node)?);
+        let before = balancer(self.context.before, self.node)?;
+        let after = balancer(self.context.after, self.node)?;
         Some((before.believes_well(index), after.believes_well(index)))
     }
 
@@ -91,7 +92,8 @@ impl Event<'_> {
     }
 
     fn delivered(&self, from: NodeId, message: &Message) -> Option<Text> {
-        let (here, sender) = (&self.here, self.context.display_name(from));
+        let here = &self.here;
+        let sender = self.context.display_name(from);
         Some(match message {
             Message::Request { number, key } => return self.picked(*number, *key),
             Message::Call { number, .. } => {
@@ -185,8 +187,11 @@ impl Event<'_> {
 
     /// The outcome of a failed call; `failure` describes the failure.
     fn failed(&self, number: u32, provider: NodeId, failure: Text) -> Option<Text> {
-        let (here, name, Text { en, zh }) = (&self.here, self.context.display_name(provider), failure);
-        let (before, after) = (balancer(self.context.before, self.node)?, balancer(self.context.after, self.node)?);
+        let here = &self.here;
+        let name = self.context.display_name(provider);
+        let Text { en, zh } = failure;
+        let before = balancer(self.context.before, self.node)?;
+        let after = balancer(self.context.after, self.node)?;
         let Some(awaited) = before.awaited().find(|(awaited, _)| *awaited == number) else {
             return Some(say!("{en}, which {here} has already abandoned", "{zh}，而 {here:#} 已放弃这次尝试"));
         };
@@ -215,8 +220,10 @@ impl Event<'_> {
         match timer {
             Timer::Unanswered(number) => {
                 let (_, awaited) = before.awaited().find(|(awaited, _)| *awaited == number)?;
-                let (settings, index) = (before.settings(), awaited.provider);
-                let (name, timeout) = (self.provider_name(settings, index), settings.timeout.short());
+                let settings = before.settings();
+                let index = awaited.provider;
+                let name = self.provider_name(settings, index);
+                let timeout = settings.timeout.short();
                 let failure = say!(
                     "Request {number} to {name} times out after {timeout}",
                     "发给 {name:#} 的请求 {number} 等待 {timeout} 后超时"
@@ -264,7 +271,8 @@ impl Event<'_> {
     }
 
     fn disconnected(&self, peer: NodeId) -> Option<Text> {
-        let (here, name) = (&self.here, self.context.display_name(peer));
+        let here = &self.here;
+        let name = self.context.display_name(peer);
         let before = balancer(self.context.before, self.node)?;
         let index = before.settings().provider_index(peer)?;
         let lost = before.awaited().filter(|(_, awaited)| awaited.provider == index).count();

@@ -173,7 +173,8 @@ pub(super) fn keys_stay() -> Box<dyn Monitor> {
         let Some(before) = routes.insert((balancer, key), route.clone()) else { return MonitorOutput::Unchanged };
         let moved = before.provider != route.provider;
         if moved && is(&route.available, before.provider) && is(&before.available, route.provider) {
-            let (from, to) = (number(before.provider), number(route.provider));
+            let from = number(before.provider);
+            let to = number(route.provider);
             return MonitorOutput::Broken(say!(
                 "Client {key} is remapped from Provider {from} to Provider {to}, although the former is still up and the latter is not new",
                 "客户端 {key} 从提供者 {from} 迁移到了提供者 {to}，但原节点仍然可用，目标节点也不是新加入的"
@@ -227,8 +228,10 @@ pub(super) fn least_busy() -> Box<dyn Monitor> {
             .min_by_key(|(_, provider)| provider.in_flight);
         match least_loaded {
             Some((idle, provider)) if chosen.available && provider.in_flight < chosen.in_flight => {
-                let (busy, idle) = (number(seen.picked), number(idle));
-                let (more, less) = (chosen.in_flight, provider.in_flight);
+                let busy = number(seen.picked);
+                let idle = number(idle);
+                let more = chosen.in_flight;
+                let less = provider.in_flight;
                 MonitorOutput::Broken(say!(
                     "The balancer picks Provider {busy}, with {more} in flight; Provider {idle} has {less}",
                     "负载均衡器选了提供者 {busy}（{more} 个在途请求），而提供者 {idle} 只有 {less} 个"

@@ -79,7 +79,8 @@ impl Role for Provider {
     fn start(setup: &Setup, turn: &mut Turn) -> Self {
         let (settings, index) = *setup;
         let member = settings.is_member_at_first(index);
-        let (serving, waiting) = (Vec::new(), Vec::new());
+        let serving = Vec::new();
+        let waiting = Vec::new();
         let started = (turn.now() > LocalTime::default()).then_some(turn.now());
         Provider { setup: *setup, started, jobs: 0, serving, waiting, member, waiting_max: 0 }
     }
@@ -88,7 +89,8 @@ impl Role for Provider {
         let settings = self.setup.0;
         match message {
             Message::Call { number, attempt, .. } => {
-                let (number, attempt) = (*number, *attempt);
+                let number = *number;
+                let attempt = *attempt;
                 self.jobs += 1;
                 let job = Job { job: self.jobs, balancer: from, number, attempt };
                 if (self.serving.len() as u32) < settings.workers {

@@ -83,7 +83,8 @@ impl Cache {
 
     /// `ms key T60`, with `C` and the lease token if there is one. Returns whether the value was stored.
     fn store(&mut self, key: Key, value: Word, token: Option<u64>, seconds: u64, now: LocalTime) -> bool {
-        let (key, expires) = (key.name().into(), seconds as i64);
+        let key = key.name().into();
+        let expires = seconds as i64;
         self.memory.execute_meta(&Command::Set { key, value, expires, unique: token, or_stale: false }, now)
             == Reply::Done
     }
@@ -140,12 +141,13 @@ impl Role for Cache {
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Cache>) {
-        let (now, ttl) = (turn.now(), self.settings.ttl_seconds());
+        let now = turn.now();
+        let ttl = self.settings.ttl_seconds();
         match *message {
             Message::Get { call } => turn.send(from, self.get(from, call, now)),
             Message::Fill { row, call, token } => {
-                let (key, ttl) =
-                    (self.settings.read_key(), if self.settings.mistake == Mistake::NoTtl { 0 } else { ttl });
+                let key = self.settings.read_key();
+                let ttl = if self.settings.mistake == Mistake::NoTtl { 0 } else { ttl };
                 let is_stored = self.try_store(key, row, token, ttl, now);
                 self.respond_to_store(from, call, key, is_stored, turn);
             }

@@ -115,7 +115,8 @@ fn reader_card(view: &View, reader: Option<&Reader>, settings: &Settings) -> Car
 }
 
 fn cache_card(view: &View, world: &World, node: NodeId, cache: Option<&Cache>, settings: &Settings) -> Card {
-    let (key, now) = (settings.read_key(), now(view, node));
+    let key = settings.read_key();
+    let now = now(view, node);
     let row = |key| cache.and_then(|cache| cache.row(key, now));
     let held = row(key).map(|row| row.price);
     let left = cache.and_then(|cache| cache.memory.left(key.name(), now));

@@ -61,7 +61,8 @@ impl Database {
     }
 
     fn append(&mut self, commit: Commit, turn: &mut Turn<Database>) {
-        (self.written, self.written_price) = (commit.position, commit.row.price);
+        self.written = commit.position;
+        self.written_price = commit.row.price;
         turn.write(commit);
         turn.fsync();
     }

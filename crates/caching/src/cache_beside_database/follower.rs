@@ -49,7 +49,8 @@ impl Role for Follower {
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Follower>) {
         match *message {
             Message::Logged { row, position } if self.pending.is_none_or(|last| last.position <= position) => {
-                (self.pending, self.attempt) = (Some(Commit { row, position }), 0);
+                self.pending = Some(Commit { row, position });
+                self.attempt = 0;
                 self.update_cache(turn);
             }
             Message::Deleted { call } | Message::Stored { call } | Message::Refused { call }

@@ -54,7 +54,8 @@ pub(super) fn label(message: &Message, context: &EventContext, settings: &Settin
         }
         Message::Delete { .. } => MessageLabel::new(Text::same("DEL price"), Text::same("DEL")),
         Message::Deleted { .. } => {
-            let (cache, now) = (context.ran::<Cache>()?.0, now(view, context.step().node));
+            let cache = context.ran::<Cache>()?.0;
+            let now = now(view, context.step().node);
             let is_leased = |cache: &Cache| cache.is_leased(Key::Product, now);
             match cache.row(Key::Product, now) {
                 Some(_) => word("deleted", "已删除"),

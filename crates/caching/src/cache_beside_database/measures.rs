@@ -17,8 +17,12 @@ pub const STALE_FOR: &str = "stale-for";
 pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
     let mut nodes: Vec<Arc<dyn Node>> = topology.nodes.iter().map(|spec| spec.node.cloned()).collect();
     let mut unsynced = vec![Vec::new(); nodes.len()];
-    let (mut times, mut stale_for, mut stale_answers) = (Times::new(), Total::of(0), 0);
-    let (first_writer, mut began, mut saved) = (topology.named("w1"), None, None);
+    let mut times = Times::new();
+    let mut stale_for = Total::of(0);
+    let mut stale_answers = 0;
+    let first_writer = topology.named("w1");
+    let mut began = None;
+    let mut saved = None;
     for (index, &step) in trace.steps.iter().enumerate() {
         if let Some(node) = Arc::get_mut(&mut nodes[step.node.index()]) {
             replay(step, node, &mut unsynced[step.node.index()], trace, faults);

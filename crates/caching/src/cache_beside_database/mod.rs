@@ -88,7 +88,8 @@ impl Definition for CacheBesideDatabase {
     }
 
     fn topology(settings: &Settings) -> Topology {
-        let (fsync, mut nodes) = (Distribution::Fixed(settings.commit), Vec::new());
+        let fsync = Distribution::Fixed(settings.commit);
+        let mut nodes = Vec::new();
         for (index, name) in (0..settings.readers).zip(["r1", "r2", "r3"]) {
             let position = if index == 0 { Position::Initiator } else { Position::Service(4 + index) };
             nodes.push(node::<Reader>(name, Text::new("Reader", "读服务"), position, fsync, settings));

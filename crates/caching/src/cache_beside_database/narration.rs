@@ -120,7 +120,8 @@ fn switched(context: &EventContext, here: &Text) -> Option<Text> {
 
 fn at_cache(context: &EventContext, here: &Text) -> Option<Text> {
     let (cache, _) = context.runs::<Cache>()?;
-    let (key, now) = (cache.settings.read_key(), now(&context.view(), context.step().node));
+    let key = cache.settings.read_key();
+    let now = now(&context.view(), context.step().node);
     let Some((before, _)) = context.ran::<Cache>() else {
         return Some(match cache.row(key, now) {
             Some(Row { price, .. }) => say!("{here} starts with price {price}", "{here:#}启动，已预热价格 {price}"),
@@ -149,7 +150,8 @@ fn at_cache(context: &EventContext, here: &Text) -> Option<Text> {
         }
         (write @ (Message::Fill { row, .. } | Message::Set { row, .. }), Some(Message::Refused { .. })) => {
             let key = if matches!(write, Message::Set { .. }) { Key::Product } else { key };
-            let (Row { price, version }, held) = (row, before.row(key, now)?.version);
+            let Row { price, version } = row;
+            let held = before.row(key, now)?.version;
             say!(
                 "{here} has version {held}, so it rejects {price} at version {version}",
                 "{here:#}中已是版本 {held}，拒绝写入 {price}（版本 {version}）"
@@ -218,7 +220,8 @@ fn at_database(context: &EventContext, here: &Text) -> Option<Text> {
 fn at_writer(context: &EventContext, here: &Text) -> Option<Text> {
     let (writer, _) = context.runs::<Writer>()?;
     let before = context.ran::<Writer>().map(|(writer, _)| writer);
-    let (price, has_advanced) = (writer.row.price, before.is_none_or(|before| before.steps != writer.steps));
+    let price = writer.row.price;
+    let has_advanced = before.is_none_or(|before| before.steps != writer.steps);
     let acknowledges = writer.is_saved && before.is_some_and(|before| !before.is_saved);
     Some(match (context.delivered(), context.fired(), writer.steps.first()) {
         (_, Some(Timer::Timeout), _) if !has_advanced => {

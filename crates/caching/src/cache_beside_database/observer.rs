@@ -51,7 +51,8 @@ pub fn stale_entries(view: &View) -> Vec<StaleEntry> {
     let local =
         readers().filter_map(|(node, reader)| Some(StaleEntry { node, price: reader.local?.price, expires: None }));
     let shared = view.all::<Cache>().filter_map(|(node, cache)| {
-        let (cache, now) = (cache?, now(view, node));
+        let cache = cache?;
+        let now = now(view, node);
         let is_used = match readers().next() {
             Some(_) => readers().any(|(_, reader)| reader.cache == node),
             None => node == cache.settings.cache(),
@@ -94,7 +95,8 @@ impl Times {
 
     /// Returns this step's responses.
     pub fn observe(&mut self, view: &View) -> Vec<Served> {
-        let (node, at) = (view.step.node, view.step.at);
+        let node = view.step.node;
+        let at = view.step.at;
         self.commits.resize(log(view).len(), at);
         if let Some(since) = self.in_flight_since(view) {
             self.slowest = self.slowest.max(at.since(since));

@@ -41,7 +41,8 @@ fn entry(view: &View, cache: &Cache, key: Key, now: LocalTime) -> Option<QueuedM
 }
 
 fn queued_message(view: &View, key: Key, row: Row) -> QueuedMessage {
-    let (held, current) = (row.price, price(view));
+    let held = row.price;
+    let current = price(view);
     let (state, outcome) = match held == current {
         true => (say!("price {held}", "价格 {held}"), Outcome::Commit),
         false => (say!("price {held}, should be {current}", "价格 {held}，应为 {current}"), Outcome::Abort),

@@ -107,7 +107,8 @@ impl Reader {
 
     fn load(&mut self, call: Call, fills: bool, token: Option<u64>, is_marked: bool, turn: &mut Turn<Reader>) {
         let shared = self.pending.iter().find(|read| matches!(read.stage, Stage::Loading { is_shared: true, .. }));
-        let (shared, settings) = (shared.map(|read| read.request.call), self.settings);
+        let shared = shared.map(|read| read.request.call);
+        let settings = self.settings;
         let Some(read) = self.awaiting_cache(call) else { return };
         if let Some(other) = shared {
             read.stage = Stage::Joined(other);
@@ -122,7 +123,8 @@ impl Reader {
         if read.waits == WAITS_MAX {
             return self.load(call, false, None, is_marked, turn);
         }
-        (read.stage, read.waits) = (Stage::Waiting, read.waits + 1);
+        read.stage = Stage::Waiting;
+        read.waits += 1;
         turn.set(Timer::AskAgain, WAIT);
     }
 

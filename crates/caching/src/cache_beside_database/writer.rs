@@ -30,7 +30,8 @@ impl Writer {
     }
 
     fn execute_step(&mut self, turn: &mut Turn<Writer>) {
-        let (Row { price, .. }, call) = (self.row, self.call());
+        let Row { price, .. } = self.row;
+        let call = self.call();
         match self.steps.first() {
             Some(Step::Commit) => {
                 let version = self.settings.stamp(turn.wall());

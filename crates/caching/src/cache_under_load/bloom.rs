@@ -53,11 +53,13 @@ impl Bloom {
 /// Computed bit by bit: squaring a number doubles its logarithm.
 fn log2(number: u32) -> u128 {
     let whole = number.max(1).ilog2();
-    let (mut log, mut rest) = (u128::from(whole), (u128::from(number) * ONE) >> whole);
+    let mut log = u128::from(whole);
+    let mut rest = (u128::from(number) * ONE) >> whole;
     for _ in 0..FRACTION {
         rest = rest * rest / ONE;
         let bit = u128::from(rest >= 2 * ONE);
-        (log, rest) = (log << 1 | bit, rest >> bit);
+        log = log << 1 | bit;
+        rest = rest >> bit;
     }
     log
 }

@@ -140,7 +140,8 @@ impl Cache {
 
     /// Redis's `SET … NX PX`.
     fn lock(&mut self, holder: NodeId, token: Read, turn: &mut Turn<Cache>) {
-        let (now, ttl) = (turn.now(), self.settings.lock_ttl);
+        let now = turn.now();
+        let ttl = self.settings.lock_ttl;
         if self.locks.get(&token.key).is_some_and(|lock| lock.is_held(now)) {
             return turn.send_connected(holder, Message::Busy(token));
         }

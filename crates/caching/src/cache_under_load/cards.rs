@@ -74,7 +74,8 @@ fn instance_card(view: &View, world: &World, node: NodeId, instance: Option<&Ins
     let loads = loads_at(node, instance);
     // If the cache has this instance's lock: whether the key is fresh there.
     let own_lock = view.all::<Cache>().find_map(|(server, cache)| {
-        let (cache, now) = (cache?, world.monotonic(server));
+        let cache = cache?;
+        let now = world.monotonic(server);
         cache.locks.get(&key).filter(|lock| lock.holder == node && lock.is_held(now))?;
         Some(cache.entries.get(&key).is_some_and(|cached| now < cached.expires))
     });
@@ -124,7 +125,8 @@ fn key_card(
     key: Key,
     settings: &Settings,
 ) -> Card {
-    let (clock, now) = (world.clock(node), world.monotonic(node));
+    let clock = world.clock(node);
+    let now = world.monotonic(node);
     let stored = cache.and_then(|cache| cache.entries.get(&key));
     let fresh = stored.filter(|cached| now < cached.expires);
     let lock = cache.and_then(|cache| cache.locks.get(&key)).filter(|lock| lock.is_held(now));
@@ -171,10 +173,12 @@ fn keys_card(world: &World, node: NodeId, cache: Option<&Cache>, settings: &Sett
     let keys = Text::new("keys", "键数");
     let Some(cache) = cache else { return Card::new(Icon::Cache).optional(keys, None) };
     let now = world.monotonic(node);
-    let (stored, expired) = (cache.entries.len() as u32, cache.expired(now));
+    let stored = cache.entries.len() as u32;
+    let expired = cache.expired(now);
     let band = |kind, en, zh, short| Band::new(kind, Text::new(en, zh), short);
     let expiring = band(BandKind::Waiting, "keys have expired", "键已过期", EXPIRED);
-    let (full, own) = (Text::new("full", "已满"), settings.keys / u32::from(settings.servers));
+    let full = Text::new("full", "已满");
+    let own = settings.keys / u32::from(settings.servers);
     let regime = match stored >= settings.size {
         _ if expired > 0 => expiring.clone(),
         true if settings.evicts => band(BandKind::Value, "full: evicts keys", "已满，淘汰旧键", full),

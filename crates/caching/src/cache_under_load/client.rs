@@ -86,7 +86,8 @@ impl Client {
     }
 
     fn send_read(&mut self, key: Key, number: u32, retries: u8, turn: &mut Turn<Client>) {
-        let (settings, now) = (&self.settings, turn.now());
+        let settings = &self.settings;
+        let now = turn.now();
         let read = Read { key, number, retries, exists: key <= self.known };
         let first = number - 1 + u32::from(settings.retries - retries);
         let mut rotation = (0..settings.instances).map(|further| settings.instance(first + u32::from(further)));

@@ -13,7 +13,8 @@ pub fn power(mut share: u128, mut exponent: u64) -> u128 {
         if exponent % 2 == 1 {
             product = product * share / ONE;
         }
-        (share, exponent) = (share * share / ONE, exponent / 2);
+        share = share * share / ONE;
+        exponent = exponent / 2;
     }
     product
 }
@@ -49,7 +50,8 @@ pub fn expected(settings: &Settings) -> Option<Formula> {
     let reads_in = |time: Span| u128::from(settings.rate) * u128::from(time.as_micros()) * ONE / 1_000_000;
     // From a miss at the cache to the fill there are four hops.
     let delta = settings.load_time + LATENCY.times(4);
-    let (per_load, per_ttl) = (reads_in(delta), reads_in(settings.ttl));
+    let per_load = reads_in(delta);
+    let per_ttl = reads_in(settings.ttl);
     if settings.has_one_key() && settings.way == Strategy::None && settings.is_random && per_load < ONE / 10 {
         let name = Text::new("Predicted: λT/(1 + λT) (%)", "理论值 λT/(1 + λT)（%）");
         return Some(percent(Quantity::Hits, name, ONE - ONE * ONE / (ONE + per_ttl)));

@@ -64,7 +64,8 @@ impl Role for Database {
     type Setup = Settings;
 
     fn start(settings: &Settings, turn: &mut Turn<Database>) -> Database {
-        let (queries, has_inserted) = (Pool::new(settings.connections), !turn.disk().0.is_empty());
+        let queries = Pool::new(settings.connections);
+        let has_inserted = !turn.disk().0.is_empty();
         Database {
             settings: *settings,
             queries,

@@ -221,7 +221,8 @@ impl Instance {
     }
 
     fn loaded(&mut self, id: Read, found: Found, turn: &mut Turn<Instance>) {
-        let (settings, now) = (self.settings, turn.now());
+        let settings = self.settings;
+        let now = turn.now();
         let found = if self.has_given_up(id, now) { Found::Failed } else { found };
         let Some(flight) = self.flights.get_mut(&id) else { return };
         let (reply, ttl) = match found {

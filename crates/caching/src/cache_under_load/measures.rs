@@ -46,7 +46,8 @@ impl Expiries {
     fn load(&mut self, key: Key, at: Instant) {
         self.is_of_several |= *self.key.get_or_insert(key) != key;
         if !self.is_unfilled && at >= self.next_from {
-            (self.count, self.is_unfilled) = (self.count + 1, true);
+            self.count += 1;
+            self.is_unfilled = true;
         }
     }
 
@@ -116,7 +117,8 @@ impl Tally {
     fn lines(&self) -> [(&'static str, Text, Unit, Option<u64>); 6] {
         let Tally { absent, filtered, .. } = *self;
         let tenths = |amount: u64, of: u64| (10 * amount + of / 2).checked_div(of);
-        let (loads, hits) = (self.loads.total(), self.hits.total());
+        let loads = self.loads.total();
+        let hits = self.hits.total();
         let is_of_one_row = !self.expiries.is_of_several && absent == 0;
         let per_expiry = tenths(loads, self.expiries.count).filter(|_| is_of_one_row);
         let hit_ratio = tenths(100 * hits, hits + self.misses.total());

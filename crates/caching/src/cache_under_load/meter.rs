@@ -10,7 +10,8 @@ const WINDOW: Span = Span::millis(100);
 /// Records an arrival. If the window is over capacity, returns its arrivals, its capacity and its length.
 pub fn excess(arrivals: &mut VecDeque<LocalTime>, now: LocalTime, capacity: Capacity) -> Option<(u64, u64, Span)> {
     let rounds = WINDOW.as_micros().div_ceil(capacity.time.as_micros());
-    let (window, possible) = (capacity.time.times(rounds), u64::from(capacity.requests) * rounds);
+    let window = capacity.time.times(rounds);
+    let possible = u64::from(capacity.requests) * rounds;
     while arrivals.front().is_some_and(|first| now.since(*first) >= window) {
         arrivals.pop_front();
     }

@@ -10,7 +10,8 @@ use faultline_protocol::prelude::*;
 
 pub(super) fn narrate(context: &EventContext) -> Option<Text> {
     let node = context.step().node;
-    let (here, now) = (&context.display_name(node), context.view().now(node));
+    let here = &context.display_name(node);
+    let now = context.view().now(node);
     if let (StepKind::Start, Some((cache, _))) = (context.step().kind, context.runs::<Cache>()) {
         return Some(match cache.entries.len() {
             0 => say!("{here} starts empty", "{here:#}启动，缓存为空"),
@@ -73,7 +74,8 @@ fn at_client(context: &EventContext, client: &Client) -> Option<Text> {
 }
 
 fn at_instance(context: &EventContext, instance: &Instance, here: &Text, now: LocalTime) -> Option<Text> {
-    let (sends, key_of) = (|kind| context.sends(kind), |read: Read| key_name(read.key, &instance.settings));
+    let sends = |kind| context.sends(kind);
+    let key_of = |read: Read| key_name(read.key, &instance.settings);
     if let Some(Timer::Sleep(_)) = context.fired() {
         return Some(match sends("get") {
             true => say!("{here} wakes up and checks the cache again", "{here:#}休眠结束，再查一次缓存"),

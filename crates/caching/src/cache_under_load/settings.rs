@@ -311,7 +311,8 @@ impl Settings {
 
     /// The fallback if that server fails. Rehashing spreads its keys evenly over the others.
     pub fn second_home(&self, read: Read) -> Option<NodeId> {
-        let (slot, servers) = (self.slot(read), u32::from(self.servers));
+        let slot = self.slot(read);
+        let servers = u32::from(self.servers);
         match self.on_failure {
             OnFailure::Database => None,
             OnFailure::Rehash => (slot / servers).checked_rem(servers - 1).map(|on| self.server(slot + 1 + on)),

@@ -121,7 +121,9 @@ fn protections_hold_when_an_instance_crashes() {
     for seed in 1..=30 {
         let (strategy, spec) =
             [("singleflight", ONE_PER_PROCESS), ("lock", ONE_LOAD), ("serve-stale", ONE_LOAD)][seed % 3];
-        let (crash, restart, insert) = (40 + 3 * seed, 60 + 5 * seed, 10 * seed);
+        let crash = 40 + 3 * seed;
+        let restart = 60 + 5 * seed;
+        let insert = 10 * seed;
         let run = Run::of(scenario(&format!(
             "1/cache-under-load?seed={seed}&way={strategy}&arrivals=random&requests=50&keys=3&absent=20&filter=10&limit=on\
              &load-time=20ms&connections=8&timeout=100ms&lock-ttl=150ms\

@@ -79,7 +79,9 @@ mod tests {
 
         #[test]
         fn subtract_undoes_add(kept in proptest::collection::vec(0u64..9_000, 0..50), gone in proptest::collection::vec(0u64..9_000, 0..50)) {
-            let (mut both, mut alone, mut other) = (Histogram::default(), Histogram::default(), Histogram::default());
+            let mut both = Histogram::default();
+            let mut alone = Histogram::default();
+            let mut other = Histogram::default();
             kept.iter().for_each(|value| { both.add(*value); alone.add(*value); });
             gone.iter().for_each(|value| { both.add(*value); other.add(*value); });
             both.subtract(&other);

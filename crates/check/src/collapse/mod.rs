@@ -142,7 +142,9 @@ impl<O: Observer> Nodes<O> {
             observations: Interner::default(),
             addressed: nodes.iter().map(|_| AtomicU32::new(0)).collect(),
         };
-        let (mut row, mut sends, mut observer) = (Ids::new(), Vec::new(), observer);
+        let mut row = Ids::new();
+        let mut sends = Vec::new();
+        let mut observer = observer;
         for (index, node) in nodes.into_iter().enumerate() {
             let me = NodeId(index as u8);
             let mut effects = Vec::new();

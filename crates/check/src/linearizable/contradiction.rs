@@ -49,8 +49,10 @@ pub trait Violation {
 
 /// Explains a violation.
 pub fn contradiction<H: Violation>(history: &H) -> Contradiction {
-    let (index, violating) = (history.violating(), history.access(history.violating()));
-    let (me, value) = (history.client(index), violating.found);
+    let index = history.violating();
+    let violating = history.access(history.violating());
+    let me = history.client(index);
+    let value = violating.found;
     let observed = value.map(|value| short(history.text(value))).unwrap_or_default();
     let saw =
         if violating.is_read { Text::new("read", "读到") } else { Text::new("replaced", "通过 CAS 替换了") };
@@ -61,7 +63,8 @@ pub fn contradiction<H: Violation>(history: &H) -> Contradiction {
         );
         (says, Vec::new())
     } else if let Some((source, newer)) = value.and_then(|value| overwritten(history, value)) {
-        let (other, who) = (history.access(newer), history.client(newer));
+        let other = history.access(newer);
+        let who = history.client(newer);
         let new = left(&other).map(|value| short(history.text(value))).unwrap_or_default();
         // For one client, English uses a pronoun and Chinese omits the second subject.
         let subject = if other.is_own { Text::new("it", "") } else { Text { en: who.en.clone(), zh: me.zh.clone() } };
@@ -117,7 +120,8 @@ fn overwritten<H: Violation>(history: &H, value: H::Value) -> Option<(Option<usi
     } else {
         writers(history, value).max_by_key(answered)
     };
-    let (since, until) = (source.as_ref().map_or(0, answered), history.access(history.violating()).called);
+    let since = source.as_ref().map_or(0, answered);
+    let until = history.access(history.violating()).called;
     let (newer, _) = others(history).rfind(|(_, other)| {
         since < other.called && other.returned < until && left(other).is_some_and(|left| left != value)
     })?;
@@ -135,7 +139,8 @@ fn changes_since<H: Violation>(history: &H, step: u64) -> impl Iterator<Item = (
 fn involved<H: Violation>(history: &H) -> Vec<usize> {
     let end = history.access(history.violating()).returned;
     let reads = others(history).filter(|(_, other)| other.is_read && other.returned < end);
-    let (mut needless, mut involved) = (Vec::new(), Vec::new());
+    let mut needless = Vec::new();
+    let mut involved = Vec::new();
     for (index, _) in reads.rev().take(READS_TRIED) {
         needless.push(index);
         match history.is_linearizable(None, &needless) {

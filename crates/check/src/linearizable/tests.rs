@@ -203,7 +203,8 @@ fn later_events_do_not_move_a_violation() {
 #[test]
 fn a_violation_names_clients_in_both_languages() {
     let sentences = |reader: u64| {
-        let (keys, mut history) = (Keys::default(), History::<Keys>::default());
+        let keys = Keys::default();
+        let mut history = History::<Keys>::default();
         for (process, call, answer) in [
             (1, KeyValueCall::Put(String::new(), Some("1".to_owned())), RegisterAnswer::Done),
             (reader, KeyValueCall::Get(String::new()), RegisterAnswer::Holds(None)),

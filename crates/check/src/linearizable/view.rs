@@ -58,7 +58,8 @@ pub fn history_view(
             Explained::InOrder(effects.collect())
         }
         Linearizability::Not { operation } => {
-            let (calls, effort) = (history.calls(), RefCell::new(effort));
+            let calls = history.calls();
+            let effort = RefCell::new(effort);
             let operations = &calls[..calls.partition_point(|other| other.called < calls[*operation].returned)];
             Explained::Not(contradiction(&Prefix {
                 keys,

@@ -66,8 +66,12 @@ impl<M: Model> Search<'_, M> {
 
     /// Expands a batch on this thread, inserting successors as it goes.
     pub(super) fn expand_sequential(&mut self, batch: Vec<Block<M::State>>) {
-        let (needs, evaluator, sharding) = (self.needs(), self.evaluator.clone(), self.sharding);
-        let (actions, found, decided) = (&mut self.actions, &mut self.candidates, &mut Vec::new());
+        let needs = self.needs();
+        let evaluator = self.evaluator.clone();
+        let sharding = self.sharding;
+        let actions = &mut self.actions;
+        let found = &mut self.candidates;
+        let decided = &mut Vec::new();
         let mut new_states = std::mem::take(&mut self.new_states);
         for block in &batch {
             for position in 0..block.states.len() {
@@ -122,11 +126,14 @@ pub(super) fn expand<M: Model>(
     decided: &mut Vec<Decided>,
     mut found: impl FnMut(Candidate<M>),
 ) -> u64 {
-    let (model, state) = (&*evaluator.model, &block.states[position]);
+    let model = &*evaluator.model;
+    let state = &block.states[position];
     let parent = block.first + position as u32;
     // Self-loops are counted but need no lookup.
-    let (own, skips_self_loops) = (model.fingerprint(state), !needs.states && !needs.edges);
-    let (mut generated, mut is_dead_end) = (0, needs.edges);
+    let own = model.fingerprint(state);
+    let skips_self_loops = !needs.states && !needs.edges;
+    let mut generated = 0;
+    let mut is_dead_end = needs.edges;
     actions.clear();
     model.actions(state, actions);
     for (number, action) in actions.drain(..).enumerate() {

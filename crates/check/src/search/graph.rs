@@ -90,7 +90,8 @@ impl Graph {
         let component = self.bottom_components(bit, latched, &order);
         let nearest =
             *order.iter().find(|state| component[**state as usize] != 0 && self.truths[**state as usize] & bit == 0)?;
-        let (mut states, mut actions) = (vec![nearest], Vec::new());
+        let mut states = vec![nearest];
+        let mut actions = Vec::new();
         while let Some((parent, action)) =
             parents[states[states.len() - 1] as usize].filter(|(one, _)| *one != NO_PARENT)
         {
@@ -209,7 +210,8 @@ impl Tarjan {
 
     /// Updates a state's low-link from a successor.
     fn back(&mut self, state: u32, target: u32) {
-        let (state, target) = (state as usize, target as usize);
+        let state = state as usize;
+        let target = target as usize;
         if self.on_stack[target] {
             self.low[state] = self.low[state].min(self.low[target]);
         } else {
@@ -249,7 +251,8 @@ mod tests {
         let mut edges = edges.to_vec();
         edges.sort();
         for (position, (source, target, fault)) in edges.iter().enumerate() {
-            let (target, action) = (StateId(*target), position as u16);
+            let target = StateId(*target);
+            let action = position as u16;
             graph.edge(Edge { parent: *source, target, action, fault: *fault });
         }
         graph.trap(1, 1, latched).map(|trap| (trap.states, trap.size))

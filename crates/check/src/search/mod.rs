@@ -200,7 +200,8 @@ impl<'m, M: Model> Search<'m, M> {
         let mut new_states = NewStates::default();
         for (position, state) in model.initial_states().into_iter().enumerate() {
             search.generated += 1;
-            let (fingerprint, action) = (model.fingerprint(&state), position as u16);
+            let fingerprint = model.fingerprint(&state);
+            let action = position as u16;
             let next = Next::Made(Box::new(state.clone()));
             let arrival = Arrival { fingerprint, parent: 0, action };
             if search.shards[sharding.of(fingerprint)].insert(&*model, arrival, || &next).0 {

@@ -148,7 +148,8 @@ impl<M: Model> BatchWork<'_, M> {
 impl<'m, M: Model> Search<'m, M> {
     /// Expands a batch on all threads of the pool.
     pub(super) fn expand_parallel(&mut self, batch: Vec<Block<M::State>>, pool: &mut Pool<'_, '_, BatchWork<'m, M>>) {
-        let (sharding, blocks) = (self.sharding, batch.len());
+        let sharding = self.sharding;
+        let blocks = batch.len();
         let mut spare = std::mem::take(&mut self.results);
         let mut job = |block| Job { block, results: spare.pop().unwrap_or_else(|| BlockResults::new(sharding)) };
         let work = pool.run(BatchWork {

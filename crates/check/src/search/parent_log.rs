@@ -78,7 +78,8 @@ impl Reader<'_> {
     }
 
     fn number(&mut self) -> u32 {
-        let (mut number, mut shift) = (0, 0);
+        let mut number = 0;
+        let mut shift = 0;
         loop {
             let byte = self.bytes[self.position];
             self.position += 1;

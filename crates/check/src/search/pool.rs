@@ -61,7 +61,8 @@ impl<'scope, 'env, W: Work> Pool<'scope, 'env, W> {
     /// Spawns any missing helpers, and returns whether there is at least one.
     pub fn has_helpers(&mut self) -> bool {
         while self.helpers.len() < self.wanted {
-            let (slot, worker) = (self.slot, WorkerId { number: self.helpers.len() + 1, of: self.wanted + 1 });
+            let slot = self.slot;
+            let worker = WorkerId { number: self.helpers.len() + 1, of: self.wanted + 1 };
             match Builder::new().spawn_scoped(self.scope, move || help(slot, worker)) {
                 Ok(helper) => self.helpers.push(helper.thread().clone()),
                 // If no more threads can be spawned, continue with fewer.

@@ -36,7 +36,8 @@ impl<S> Queue<S> {
 
     /// Appends up to [`BLOCK_STATES`] states. Takes over their allocation unless they fit in the last block.
     pub fn adopt(&mut self, mut states: Vec<S>) {
-        let (added, first) = (states.len(), self.end);
+        let added = states.len();
+        let first = self.end;
         self.end += added as u32;
         self.len += added;
         match self.blocks.back_mut().filter(|block| block.states.len() + added <= BLOCK_STATES) {
@@ -58,7 +59,8 @@ impl<S> Queue<S> {
 
     /// Dequeues up to this many states.
     pub fn take(&mut self, states: usize) -> Vec<Block<S>> {
-        let (mut left, mut taken) = (states.min(self.len), Vec::new());
+        let mut left = states.min(self.len);
+        let mut taken = Vec::new();
         self.len -= left;
         while left > 0
             && let Some(mut block) = self.blocks.pop_front()

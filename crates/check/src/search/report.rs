@@ -171,7 +171,8 @@ impl<M: Model> Search<'_, M> {
             let property = &self.evaluator.properties[position];
             (property.id, property.kind, property.title)
         };
-        let (witness, complete) = (self.witnesses[position], end == End::Complete);
+        let witness = self.witnesses[position];
+        let complete = end == End::Complete;
         let walk = self.walk(position).filter(|_| witness.is_none() && !complete);
         let by_random_walk = walk.is_some();
         let path = match (witness, walk) {

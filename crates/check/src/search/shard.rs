@@ -97,7 +97,8 @@ impl<S: Clone + Eq> Shard<S> {
         next: impl Fn() -> &'a Next<M>,
     ) -> (bool, u32) {
         let number = self.len;
-        let (compares, states) = (self.compares, &self.states);
+        let compares = self.compares;
+        let states = &self.states;
         let same = |known: u32| {
             let is_same = |state| model.is_same(&states[known as usize], state);
             !compares || matches!(next(), Next::Made(state) if is_same(state))

@@ -192,7 +192,8 @@ impl Model for Cube {
 fn reference_bfs<M: Model>(model: &M) -> Vec<Option<Vec<String>>> {
     let properties = model.properties();
     let mut found = vec![None; properties.len()];
-    let (mut seen, mut queue) = (HashSet::new(), VecDeque::new());
+    let mut seen = HashSet::new();
+    let mut queue = VecDeque::new();
     let mut arrive = |before: Option<&M::State>, state: M::State, labels: Vec<String>, queue: &mut VecDeque<_>| {
         for (property, found) in properties.iter().zip(&mut found).filter(|(_, found)| found.is_none()) {
             let is_decided = match (property.holds, property.kind, before) {

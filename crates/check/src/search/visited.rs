@@ -120,9 +120,11 @@ impl VisitedSet {
 
     /// Inserts a fingerprint unless it is present. If `same` rejects a match (a collision), probing continues.
     pub fn insert(&mut self, fingerprint: u64, number: u32, mut same: impl FnMut(u32) -> bool) -> Found {
-        let (step, width) = (self.step(), self.width);
+        let step = self.step();
+        let width = self.width;
         let first = self.home(fingerprint) * width;
-        let (mut position, mut entry) = (first, fingerprint & (step - 1));
+        let mut position = first;
+        let mut entry = fingerprint & (step - 1);
         loop {
             let there = self.read(position);
             if there == entry {

@@ -56,12 +56,15 @@ impl Walks {
         let mut state = initial_states.swap_remove(initial);
         let mut walk = Walk { initial: initial as u16, actions: Vec::new() };
         // Some bugs need many reorderings, and others one reordering or one fault late in an ordinary run.
-        let (reordering_odds, fault_odds) = (1 << self.below(4), 4 << self.below(5));
+        let reordering_odds = 1 << self.below(4);
+        let fault_odds = 4 << self.below(5);
         let mut actions = Vec::new();
         while walk.actions.len() < STEPS_MAX {
             model.actions(&state, &mut actions);
             self.credit -= 1 + actions.len() as i64;
-            let (mut steps, mut faults, own) = (Vec::new(), Vec::new(), model.fingerprint(&state));
+            let mut steps = Vec::new();
+            let mut faults = Vec::new();
+            let own = model.fingerprint(&state);
             for (index, action) in (0..).zip(actions.drain(..)) {
                 let next = model.next_state(&state, &action).filter(|next| model.fingerprint(next) != own);
                 if model.is_fault(&action) { &mut faults } else { &mut steps }.extend(next.map(|next| (index, next)));

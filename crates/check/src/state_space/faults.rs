@@ -18,7 +18,8 @@ impl Expansion<'_> {
         let space = self.state_space;
         let kinds = space.store.budget(self.row.budget).kinds(&space.budget);
         let has = |allowed: FaultKind| kinds >> allowed as u8 & 1 == 1;
-        let (crash, pause) = (has(FaultKind::Crash), has(FaultKind::Pause));
+        let crash = has(FaultKind::Crash);
+        let pause = has(FaultKind::Pause);
         if crash || pause {
             for action in choices.iter().copied() {
                 let effects = self.effects(action);
@@ -41,7 +42,8 @@ impl Expansion<'_> {
                 actions.extend((0..=world.unsynced(node) as u32).map(|kept| Act::PowerLoss { node, kept }));
             }
         }
-        let (drop, duplicate) = (has(FaultKind::Drop), has(FaultKind::Duplicate));
+        let drop = has(FaultKind::Drop);
+        let duplicate = has(FaultKind::Duplicate);
         if drop || duplicate {
             for (message, copies) in world.datagrams() {
                 actions.extend(drop.then_some(Act::Drop(message)));

@@ -84,7 +84,8 @@ pub(super) struct Successor {
 impl Memo {
     pub fn new(store: &StateStore) -> Memo {
         let (known, changes, observations, spare_traces, observer) = Default::default();
-        let (generation, world) = (store.generation(None), store.initial_world.clone());
+        let generation = store.generation(None);
+        let world = store.initial_world.clone();
         Memo { generation, known, changes, observations, last_reuse: 0, spare_traces, world, observer }
     }
 
@@ -140,7 +141,8 @@ impl<'a> Expansion<'a> {
 
     /// An index into the memo's changes.
     fn change(&mut self, act: Act) -> Option<usize> {
-        let (row, actor) = (&*self.row.world, self.state_space.actor(&self.outline, act));
+        let row = &*self.row.world;
+        let actor = self.state_space.actor(&self.outline, act);
         let Some(node) = actor.filter(|node| self.state_space.store.is_sharing() && self.is_local(act, *node)) else {
             return self.execute(Scope::All, row, act, actor);
         };
@@ -203,7 +205,8 @@ impl<'a> Expansion<'a> {
 
     /// The monitors' next ID, and the nodes that they read.
     fn observe(&mut self, index: usize) -> (u32, NodeSet) {
-        let (row, Memo { changes, observations, observer, .. }) = (self.row, &mut *self.memo);
+        let row = self.row;
+        let Memo { changes, observations, observer, .. } = &mut *self.memo;
         let Change { scope, reads, log, .. } = &mut changes[index];
         let mut observe = || observer.observe(&self.state_space.store, row.monitors, &self.outline, log);
         let Scope::Only(actor) = *scope else { return observe() };
@@ -237,7 +240,8 @@ impl Change {
         }
         sent.iter().for_each(|id| row.push(*id));
         row[..TIME_WORDS].copy_from_slice(&self.row[..TIME_WORDS]);
-        (row[TIME_WORDS + node.index()], row[network]) = (self.row[TIME_WORDS], self.row[TIME_WORDS + 1]);
+        row[TIME_WORDS + node.index()] = self.row[TIME_WORDS];
+        row[network] = self.row[TIME_WORDS + 1];
         row
     }
 }

@@ -35,9 +35,11 @@ impl StateSpace {
         let adopted = memo.prepare(&self.store, &state.row);
         let row = adopted.as_ref().unwrap_or(&state.row);
         let mut expansion = Expansion::new(self, row, memo);
-        let (choices, mut faults) = (expansion.outline.choices(self.rule), Vec::new());
+        let choices = expansion.outline.choices(self.rule);
+        let mut faults = Vec::new();
         expansion.faults(&choices, &mut faults);
-        let (mut tried, mut next) = (state.sleep_set.tried(), Outline::new(self.topology.nodes.len()));
+        let mut tried = state.sleep_set.tried();
+        let mut next = Outline::new(self.topology.nodes.len());
         for act in choices.into_iter().map(Act::Happens).chain(faults) {
             let alone = match act {
                 Act::Happens(action) if self.uses_sleep_sets => expansion.outline.alone_at(action, self.rule),
@@ -125,10 +127,12 @@ impl Model for StateSpace {
     }
 
     fn action_name(&self, state: &WorldState, transition: &Transition) -> String {
-        let (world, names) = (self.world(state), self.names());
+        let world = self.world(state);
+        let names = self.names();
         let message = |index: MessageIndex, verb: &str| match world.message_in_flight(index) {
             Some(name) => {
-                let (from, to) = (names.node(name.from), names.node(name.to));
+                let from = names.node(name.from);
+                let to = names.node(name.to);
                 format!("{} from {from} to {to} {verb}", names.item(name.kind, Subject(0)))
             }
             None => format!("nothing {verb}"),

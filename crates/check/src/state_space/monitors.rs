@@ -33,7 +33,9 @@ pub(super) struct Watched {
 impl Watched {
     /// The ID of a property's initial monitor.
     pub fn initial(store: &StateStore, index: usize, property: &Property) -> u32 {
-        let (monitor, status, mut encoding) = ((property.monitor)(), MonitorOutput::Unchanged, Vec::new());
+        let monitor = (property.monitor)();
+        let status = MonitorOutput::Unchanged;
+        let mut encoding = Vec::new();
         encode(index, &*monitor, &status, &mut encoding);
         Watched::intern(store, index, &*monitor, &status, &mut encoding)
     }
@@ -49,7 +51,8 @@ impl Watched {
         let length = key.len();
         append_encoding(key, |hasher| hash_into(&reason(status), hasher));
         store.monitor_id(key, || {
-            let (monitor, encoding) = (monitor.cloned(), &key[..length]);
+            let monitor = monitor.cloned();
+            let encoding = &key[..length];
             let hash = hashed(&encoding[..length - BOOKKEEPING_BYTES]);
             Watched { index, monitor, status: status.clone(), encoding: encoding.into(), hash }
         })
@@ -163,7 +166,8 @@ impl Observer {
         self.load(store, before, outline);
         let read = self.replay(log);
         for (index, copy) in self.copies.iter_mut().enumerate() {
-            let (watched, output) = (store.monitor(copy.id), &copy.output);
+            let watched = store.monitor(copy.id);
+            let output = &copy.output;
             let status = output.as_ref().unwrap_or(&watched.status);
             let has_same_status = store.is_sharing() && (output.is_none() || *status == watched.status);
             if !(has_same_status && copy.monitor.is_known_to_equal(&*watched.monitor)) {
@@ -183,7 +187,8 @@ impl Observer {
             if self.copies.get(index).is_none_or(|copy| copy.id != id || !copy.is_reusable) {
                 let Watched { monitor, status, .. } = store.monitor(id);
                 let is_violated = matches!(status, MonitorOutput::Broken(_));
-                let (monitor, is_reusable) = (monitor.cloned(), monitor.is_fully_hashed());
+                let is_reusable = monitor.is_fully_hashed();
+                let monitor = monitor.cloned();
                 put(&mut self.copies, index, WorkingCopy { id, monitor, is_reusable, is_violated, output: None });
             }
         }

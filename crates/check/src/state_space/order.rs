@@ -22,7 +22,8 @@ pub enum Ordered {
 
 /// Splits a run into its faults and its schedule.
 pub fn apart(run: &[Ordered]) -> (Vec<Fault>, Schedule) {
-    let (mut faults, mut actions) = (Vec::new(), Vec::new());
+    let mut faults = Vec::new();
+    let mut actions = Vec::new();
     for step in run {
         match step {
             Ordered::Action(action) => actions.push(*action),

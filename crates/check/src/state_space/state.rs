@@ -127,7 +127,8 @@ impl StateStore {
 
     pub fn initial(&self, budget: Remaining) -> WorldState {
         let monitors = self.properties.iter().enumerate().map(|(at, property)| Watched::initial(self, at, property));
-        let (budget, monitors) = (self.budget_id(budget), self.monitors_id(monitors));
+        let budget = self.budget_id(budget);
+        let monitors = self.monitors_id(monitors);
         let generation = self.generation(None);
         let world = generation.row(&self.initial_world, Scope::All, &Trace::default(), &[]);
         let fingerprint = self.fingerprint(&generation.outline(&world), budget, monitors);
@@ -137,7 +138,8 @@ impl StateStore {
 
     /// With symmetry reduction, the least fingerprint among the state's permutations.
     pub fn fingerprint(&self, world: &Outline, budget: u32, monitors: u32) -> u64 {
-        let (budget, monitors) = (self.budgets.get(budget).1, self.monitors(monitors));
+        let budget = self.budgets.get(budget).1;
+        let monitors = self.monitors(monitors);
         let whole = |world: u64, monitors: u64| mix(mix(world ^ budget) ^ monitors);
         let renamed = |(index, hash): (usize, &u64)| whole(world.renamed_fingerprint(&self.renamings, index), *hash);
         match monitors.renamed_hashes.iter().enumerate().map(renamed).min() {

@@ -103,13 +103,15 @@ impl Program {
 
     pub fn open(&self, catalogue: Catalogue) -> Result<Opened, Vec<Annotation>> {
         let located = |Error { at, message, .. }: Error| {
-            let (line, column) = (self.fence + usize::from(at.line), self.indentation + usize::from(at.column));
+            let line = self.fence + usize::from(at.line);
+            let column = self.indentation + usize::from(at.column);
             let message = format!("{}:{line}:{column}: {message}\n{}", self.file, underlined(&self.source, at));
             Annotation { is_error: true, line, message }
         };
         let code = |source: &str| code_of(source).map_err(|all| all.into_iter().map(located).collect::<Vec<_>>());
         let padding = if self.fence + self.source.len() <= SOURCE_BYTES { self.fence } else { 0 };
-        let (alone, padded) = (code(&self.source)?, code(&("\n".repeat(padding) + &self.source))?);
+        let alone = code(&self.source)?;
+        let padded = code(&("\n".repeat(padding) + &self.source))?;
         let link = Link::read(&format!("{PATH}?{}&{CODE}={padded}", self.query), catalogue).map_err(|error| {
             vec![self.error(self.fence, &format!("“{}”: {}. {}", error.part, error.what, error.mend))]
         })?;
@@ -186,7 +188,8 @@ impl Checked {
                 errors.iter().map(|it| json!({ "line": it.line, "message": it.message })).collect();
             checked.annotations = errors;
         }
-        (checked.json["file"], checked.json["line"]) = (json!(file), json!((fence > 0).then_some(fence)));
+        checked.json["file"] = json!(file);
+        checked.json["line"] = json!((fence > 0).then_some(fence));
         checked.json["outcome"] = checked.outcome.word().into();
         checked
     }
@@ -202,7 +205,8 @@ impl Checked {
         let expected = &program.expected;
         let properties = expected.property().map_or_else(|| options.properties.clone(), |id| vec![id]);
         let searched = Searched::of(&request(&opened.link, &properties, options)?, catalogue)?;
-        let (mut verdicts, mut text) = (searched.report.verdicts.clone(), Vec::new());
+        let mut verdicts = searched.report.verdicts.clone();
+        let mut text = Vec::new();
         searched.write(catalogue, &mut text)?;
         (self.outcome, self.summary) = match (expected.found(&verdicts), expected) {
             (Some(Row { title, .. }), _) => {
@@ -224,7 +228,8 @@ impl Checked {
         self.text = String::from_utf8_lossy(&text).into_owned();
         let rows = verdicts.rows.iter_mut().filter_map(|row| row.counterexample.as_mut());
         for found in rows.chain(verdicts.beyond.iter_mut().map(|beyond| &mut beyond.counterexample)) {
-            let (listed, public) = (format!(" {}\n", found.link), url(&found.link));
+            let listed = format!(" {}\n", found.link);
+            let public = url(&found.link);
             for text in self.annotations.iter_mut().map(|it| &mut it.message).chain([&mut self.text]) {
                 *text = text.replace(&listed, &format!(" {public}\n"));
             }
@@ -247,7 +252,8 @@ impl Checked {
             Outcome::Incomplete => add(requires_complete, first_line, self.summary.clone()),
             Outcome::Violated => {
                 for row in verdicts.rows.iter().filter(|row| row.verdict == Verdict::Violated) {
-                    let (title, detail) = (&row.title, &row.detail);
+                    let title = &row.title;
+                    let detail = &row.detail;
                     let run = row
                         .counterexample
                         .as_ref()

@@ -112,12 +112,14 @@ fn in_file(file: &str, query: &str) -> Vec<Design> {
 fn marked(info: &str) -> Option<Program> {
     let mut words = info.split(|letter: char| letter.is_whitespace() || "{}".contains(letter));
     let is_python = words.next().is_some_and(|language| ["python", "py"].contains(&&*language.to_ascii_lowercase()));
-    let (mut program, mut is_marked) = (Program::default(), false);
+    let mut program = Program::default();
+    let mut is_marked = false;
     for word in words {
         let (word, query) = word.split_once('?').unwrap_or((word, ""));
         match word.split_once('=').unwrap_or((word, "")) {
             (mark, "") if mark.eq_ignore_ascii_case("faultline") => {
-                (is_marked, program.query) = (true, query.to_owned())
+                is_marked = true;
+                program.query = query.to_owned();
             }
             ("fails", "") => program.expected = Expected::Violation(None),
             ("fails", id) => {
@@ -134,7 +136,9 @@ fn unparsed_blocks(text: &str) -> Vec<usize> {
     let is_marked = |line: &str| {
         line.trim_start().starts_with(['`', '~']) && marked(line.trim_start().trim_start_matches(['`', '~'])).is_some()
     };
-    let (mut lines, mut line, mut counted) = (Vec::new(), 1, 0);
+    let mut lines = Vec::new();
+    let mut line = 1;
+    let mut counted = 0;
     for (event, range) in Parser::new(text).into_offset_iter() {
         let is_opaque = matches!(event, Event::Start(Tag::HtmlBlock | Tag::CodeBlock(CodeBlockKind::Indented)));
         if is_opaque && !text[range.clone()].trim_start().starts_with("<!--") {
@@ -147,8 +151,10 @@ fn unparsed_blocks(text: &str) -> Vec<usize> {
 }
 
 fn blocks(file: &str, text: &str) -> Vec<Program> {
-    let (mut all, mut open) = (Vec::new(), None);
-    let (mut line, mut counted) = (1, 0);
+    let mut all = Vec::new();
+    let mut open = None;
+    let mut line = 1;
+    let mut counted = 0;
     for (event, range) in Parser::new(text).into_offset_iter() {
         match (event, &mut open) {
             (Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))), _) => {

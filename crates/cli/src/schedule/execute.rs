@@ -26,9 +26,12 @@ impl<'a> Checked<'a> {
         if let Some([id, ..]) = schedule.rows.iter().find(|[id, ..]| !ids.insert(id)) {
             return Err(format!("two rows have the id {id}; it is the primary key"));
         }
-        let (mut sessions, mut open, mut statements) = (BTreeMap::new(), BTreeSet::new(), Vec::new());
+        let mut sessions = BTreeMap::new();
+        let mut open = BTreeSet::new();
+        let mut statements = Vec::new();
         for (number, step) in schedule.steps.iter().enumerate() {
-            let (name, next) = (&step.session, Session(sessions.len() as u32));
+            let name = &step.session;
+            let next = Session(sessions.len() as u32);
             match step.op {
                 Op::Begin if !open.insert(name) => {
                     return Err(format!("step {number}: {name} has begun already; commit first"));
@@ -74,10 +77,13 @@ impl<'a> Checked<'a> {
         let mut committed: BTreeMap<_, _> = rows.iter().map(|row| (row.key.clone(), values(row))).collect();
         let mut database = Database::new(Arc::new(Schema { engine, isolation, tables: vec![table] }), &[rows]);
         let mut unsent: Vec<usize> = (0..self.statements.len()).collect();
-        let (mut steps, mut order) = (vec![Answer::default(); unsent.len()], Vec::new());
-        let (mut running, mut two_waiters) = (BTreeMap::new(), false);
+        let mut steps = vec![Answer::default(); unsent.len()];
+        let mut order = Vec::new();
+        let mut running = BTreeMap::new();
+        let mut two_waiters = false;
         while let Some(next) = unsent.iter().position(|step| !running.contains_key(&self.statements[*step].0)) {
-            let (step, mut effects) = (unsent.remove(next), Effects::default());
+            let step = unsent.remove(next);
+            let mut effects = Effects::default();
             let (session, statement) = self.statements[step].clone();
             order.push(step);
             running.insert(session, step);
@@ -109,7 +115,8 @@ impl<'a> Checked<'a> {
         if let Some(step) = running.values().next() {
             return Err(format!("step {step} waits forever in {} at {}", engine.name(), isolation.name()));
         }
-        let (rows, order) = (committed.into_values().collect(), (!order.is_sorted()).then_some(order));
+        let rows = committed.into_values().collect();
+        let order = (!order.is_sorted()).then_some(order);
         Ok(Outcome { steps, rows, order, two_waiters, anomaly: false, false_positive: false })
     }
 }

@@ -211,8 +211,8 @@ impl Step {
 
 impl Answer {
     pub fn of(result: Result<Output, Error>) -> Result<Answer, String> {
-        let (empty, failure) =
-            (Answer::default(), |error, cause| Answer { error: Some(error), cause, ..Answer::default() });
+        let empty = Answer::default();
+        let failure = |error, cause| Answer { error: Some(error), cause, ..Answer::default() };
         Ok(match result {
             Ok(Output::Done) => empty,
             Ok(Output::Rows(rows)) => Answer { rows: Some(rows.iter().map(values).collect()), ..empty },

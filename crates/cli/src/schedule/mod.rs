@@ -21,10 +21,13 @@ pub(super) fn command() -> Command {
 }
 
 pub(super) fn schedule(file: &str, out: &mut dyn Write) -> Result<i32, Failure> {
-    let (text, name) = (input::read(file).map_err(Failure::Input)?, input::display_name(file));
+    let text = input::read(file).map_err(Failure::Input)?;
+    let name = input::display_name(file);
     let mut schedules = Vec::new();
     // Values may also span lines, as a formatter leaves them.
-    let (mut values, mut line, mut counted) = (serde_json::Deserializer::from_str(&text).into_iter::<Schedule>(), 1, 0);
+    let mut values = serde_json::Deserializer::from_str(&text).into_iter::<Schedule>();
+    let mut line = 1;
+    let mut counted = 0;
     loop {
         let rest = text[values.byte_offset()..].trim_start();
         line += text[counted..text.len() - rest.len()].matches('\n').count();

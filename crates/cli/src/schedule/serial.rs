@@ -14,7 +14,8 @@ type Transaction<'a> = Vec<(&'a Query, &'a Answer)>;
 
 /// The transactions that took effect, in the order of their commits. A statement outside any is one of its own.
 pub fn committed<'a>(checked: &'a Checked, outcome: &'a Outcome) -> Vec<Transaction<'a>> {
-    let (mut done, mut open) = (Vec::new(), BTreeMap::new());
+    let mut done = Vec::new();
+    let mut open = BTreeMap::new();
     let order = outcome.order.clone().unwrap_or_else(|| (0..outcome.steps.len()).collect());
     for ((session, statement), answer) in
         order.into_iter().map(|step| (&checked.statements[step], &outcome.steps[step]))
@@ -38,7 +39,9 @@ pub fn committed<'a>(checked: &'a Checked, outcome: &'a Outcome) -> Vec<Transact
 pub fn is_serializable(checked: &Checked, outcome: &Outcome) -> Result<bool, String> {
     let transactions = committed(checked, outcome);
     let table: Table = checked.schedule.rows.iter().map(|row| (row[0], *row)).collect();
-    let (mut stack, mut seen, mut work) = (vec![(table, vec![false; transactions.len()], 0)], BTreeSet::new(), 0);
+    let mut stack = vec![(table, vec![false; transactions.len()], 0)];
+    let mut seen = BTreeSet::new();
+    let mut work = 0;
     // Depth first: the table after some transactions, which those are, and the next one to try.
     while let Some((table, is_done, next)) = stack.pop() {
         if !is_done.contains(&false) && table.values().eq(&outcome.rows) {
@@ -49,7 +52,8 @@ pub fn is_serializable(checked: &Checked, outcome: &Outcome) -> Result<bool, Str
         if work > WORK_MAX {
             return Err("it has too many transactions to look for a serial order; split it".to_owned());
         }
-        let (mut after, mut now_done) = (table.clone(), is_done.clone());
+        let mut after = table.clone();
+        let mut now_done = is_done.clone();
         now_done[own] = true;
         stack.push((table, is_done, own + 1));
         if transactions[own].iter().all(|(query, answer)| replay(&mut after, query, answer))

@@ -52,7 +52,8 @@ fn a_bare_explore_searches_the_whole_run_and_keeps_the_keys_of_the_exhaustive_se
         let (code, out, _) = cli_with_catalogue(&[&["explore", link, "--json"], more].concat());
         (code, serde_json::from_str::<Value>(&out).unwrap())
     };
-    let ((code, default), (_, exhaustive)) = (report(&[]), report(&["--faults", "partition=1"]));
+    let (code, default) = report(&[]);
+    let (_, exhaustive) = report(&["--faults", "partition=1"]);
     assert_eq!((code, &default["properties"][0]["verdict"]), (UNEXPECTED, &"violated".into()));
     assert!(exhaustive.as_object().unwrap().keys().all(|key| default.get(key).is_some()), "{default}");
 }

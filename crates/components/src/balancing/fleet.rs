@@ -24,7 +24,9 @@ pub struct Provider {
 impl Provider {
     /// An available, idle provider.
     pub fn new(name: impl Into<Word>, weight: u32) -> Provider {
-        let (in_flight, answered, elapsed) = (0, 0, Span::ZERO);
+        let in_flight = 0;
+        let answered = 0;
+        let elapsed = Span::ZERO;
         Provider { name: name.into(), weight: weight.max(1), available: true, in_flight, answered, elapsed }
     }
 
@@ -118,7 +120,8 @@ impl Fleet {
     /// Clears the response times for a new window.
     pub fn clear_averages(&mut self) {
         for provider in &mut self.providers {
-            (provider.answered, provider.elapsed) = (0, Span::ZERO);
+            provider.answered = 0;
+            provider.elapsed = Span::ZERO;
         }
     }
 
@@ -144,7 +147,8 @@ impl<T> Default for Table<T> {
 impl<T> Table<T> {
     pub fn of(&mut self, fleet: &Fleet, compute: impl FnOnce() -> T) -> &T {
         if self.generation != fleet.generation {
-            (self.generation, self.content) = (fleet.generation, None);
+            self.generation = fleet.generation;
+            self.content = None;
         }
         self.content.get_or_insert_with(|| Arc::new(compute()))
     }

@@ -26,7 +26,8 @@ impl<const BITS: u32> Rounded<BITS> {
     pub fn over(self, other: Rounded<BITS>) -> Rounded<BITS> {
         /// Large enough to leave guard bits in the quotient, small enough that the dividend fits in a `u128`.
         const SHIFT: i32 = 66;
-        let (dividend, divisor) = (u128::from(self.significand) << SHIFT, u128::from(other.significand));
+        let dividend = u128::from(self.significand) << SHIFT;
+        let divisor = u128::from(other.significand);
         let (Some(quotient), Some(rest)) = (dividend.checked_div(divisor), dividend.checked_rem(divisor)) else {
             return Rounded { significand: 0, exponent: 0 };
         };
@@ -52,10 +53,12 @@ impl<const BITS: u32> Rounded<BITS> {
             return Rounded { significand: (significand as u64) << up, exponent: exponent - up as i32 };
         }
         let down = length - BITS;
-        let (kept, dropped) = (significand >> down, significand & ((1 << down) - 1));
+        let kept = significand >> down;
+        let dropped = significand & ((1 << down) - 1);
         let half = 1 << (down - 1);
         let up = dropped > half || (dropped == half && (sticky || kept & 1 == 1));
-        let (kept, exponent) = (kept as u64 + u64::from(up), exponent + down as i32);
+        let kept = kept as u64 + u64::from(up);
+        let exponent = exponent + down as i32;
         match kept >> BITS {
             0 => Rounded { significand: kept, exponent },
             _ => Rounded { significand: kept >> 1, exponent: exponent + 1 },
@@ -71,7 +74,8 @@ mod tests {
     proptest! {
         #[test]
         fn float_matches_f32(a: u32, b in 1..=u32::MAX, c: u16, shift in 0..32u32) {
-            let (a, b) = (a >> shift, (b >> (31 - shift)).max(1));
+            let a = a >> shift;
+            let b = (b >> (31 - shift)).max(1);
             let emulated = Float::of(a.into()).over(Float::of(b.into())).times(Float::of(c.into()));
             let native = a as f32 / b as f32 * f32::from(c);
             prop_assert_eq!(emulated.floor(), native.floor() as u64);
@@ -81,7 +85,8 @@ mod tests {
 
         #[test]
         fn double_matches_f64(a: u64, b in 1..=u64::MAX, c: u32, shift in 0..64u32) {
-            let (a, b) = (a >> shift, (b >> (63 - shift)).max(1));
+            let a = a >> shift;
+            let b = (b >> (63 - shift)).max(1);
             let emulated = Double::of(a).over(Double::of(b)).times(Double::of(c.into()));
             let native = a as f64 / b as f64 * f64::from(c);
             prop_assert_eq!(emulated.floor(), native.floor() as u64);

@@ -105,7 +105,8 @@ fn dubbo_resets_when_a_weight_changes() {
 
 #[test]
 fn random_picks_follow_the_weights() {
-    let (weights, requests) = ([3, 2, 1], 60_000);
+    let weights = [3, 2, 1];
+    let requests = 60_000;
     for (algorithm, expected) in
         [(Algorithm::WeightedRandom, [30_000, 20_000, 10_000]), (Algorithm::Random, [20_000; 3])]
     {
@@ -156,7 +157,8 @@ fn shortest_response_prefers_a_provider_without_samples() {
 /// A removal moves only that provider's keys; modulo moves nearly all, Maglev and Envoy's ring a few others.
 #[test]
 fn only_the_lost_providers_keys_move() {
-    let (providers, keys) = (10, 10_000);
+    let providers = 10;
+    let keys = 10_000;
     for algorithm in [Algorithm::DubboRing, Algorithm::NginxRing, Algorithm::Ketama, Algorithm::Rendezvous] {
         for lost in [0, 4, 9] {
             let (all, needless) = moved(algorithm, providers, lost, keys);
@@ -181,7 +183,8 @@ fn only_the_lost_providers_keys_move() {
 /// A provider added to n others gets 1/(n + 1) of the keys, within the algorithm's imbalance.
 #[test]
 fn a_new_provider_gets_its_share() {
-    let (providers, keys) = (11, 20_000);
+    let providers = 11;
+    let keys = 20_000;
     for (algorithm, tolerance) in [
         (Algorithm::Jump, 0.05),
         (Algorithm::Rendezvous, 0.05),
@@ -190,7 +193,8 @@ fn a_new_provider_gets_its_share() {
     ] {
         // A provider that rejoins takes back the same keys.
         let (moved, _) = moved(algorithm, providers, 10, keys);
-        let (share, ideal) = (moved as f64 / keys as f64, 1.0 / 11.0);
+        let share = moved as f64 / keys as f64;
+        let ideal = 1.0 / 11.0;
         assert!((share / ideal - 1.0).abs() < tolerance, "{algorithm:?}: {share}");
     }
 }
@@ -236,7 +240,8 @@ fn virtual_nodes_even_out_a_ring() {
         let counted = counts(&picks(&mut picker, &fleet(&[1; 10]), 10_000), 10);
         counted.iter().max().unwrap() - counted.iter().min().unwrap()
     };
-    let (few, many) = (spread(4), spread(640));
+    let few = spread(4);
+    let many = spread(640);
     assert!(few > 3 * many, "{few} and {many}");
 }
 
@@ -270,7 +275,8 @@ fn no_provider_exceeds_its_load_bound() {
     }
     // Below the bounds, it behaves like the plain ring.
     let fleet = fleet(&[1; 5]);
-    let (mut ring, mut bounded) = (EnvoyRing::new(1_024), BoundedLoad::new(1_024, 125));
+    let mut ring = EnvoyRing::new(1_024);
+    let mut bounded = BoundedLoad::new(1_024, 125);
     for number in 0..100 {
         let key = format!("key-{number}");
         let request = Request { key: key.as_bytes(), draw: &|_| 0 };
@@ -305,7 +311,8 @@ fn ip_hash_is_sticky_per_network_and_fails_over() {
 #[test]
 fn an_algorithm_depends_only_on_its_declared_inputs() {
     for algorithm in Algorithm::ALL.into_iter().filter(|algorithm| algorithm.input() == AlgorithmInput::AtKey) {
-        let (mut one, mut other) = (picker(algorithm), picker(algorithm));
+        let mut one = picker(algorithm);
+        let mut other = picker(algorithm);
         let fleet = fleet(&[1; 7]);
         for number in 0..50u64 {
             let key = format!("10.{number}.1.1");

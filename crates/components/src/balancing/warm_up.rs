@@ -10,7 +10,8 @@ pub const WARM_UP: Span = Span::seconds(600);
 ///
 /// Source: Dubbo, `AbstractLoadBalance.calculateWarmupWeight`, which computes in `float` and in whole milliseconds.
 pub fn weight(uptime: Span, warm_up: Span, weight: u32) -> u32 {
-    let (uptime, warm_up) = (uptime.as_micros() / 1_000, warm_up.as_micros() / 1_000);
+    let uptime = uptime.as_micros() / 1_000;
+    let warm_up = warm_up.as_micros() / 1_000;
     if uptime >= warm_up {
         return weight;
     }

@@ -9,7 +9,8 @@ use faultline_protocol::prelude::*;
 impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
     /// Stores a half message, hidden from consumers.
     pub(super) fn store_half(&mut self, from: NodeId, topic: Topic, body: B, turn: &mut Turn<Self>) {
-        let (offset, subject) = (self.log.next(), body.subject());
+        let offset = self.log.next();
+        let subject = body.subject();
         let leaked = self.setup.checking.shows_halves.then(|| body.clone());
         let half = Half { topic, body, checks: 0, born: turn.wall() };
         self.append(Record::AppendHalf { offset, half, replaces: None }, turn);
@@ -28,7 +29,9 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
     pub(super) fn end_transaction(&mut self, offset: Offset, outcome: Option<Outcome>, turn: &mut Turn<Self>) {
         let (Some(half), Some(outcome)) = (self.log.half(offset), outcome) else { return };
         let Some(offset) = self.resolved_by_end(offset, half, turn) else { return };
-        let (topic, body, subject) = (half.topic, half.body.clone(), half.body.subject());
+        let topic = half.topic;
+        let body = half.body.clone();
+        let subject = half.body.subject();
         if outcome == Outcome::Commit {
             self.append(Record::Append { offset: self.log.next(), topic, body }, turn);
             self.flush(turn);
@@ -72,7 +75,8 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
             if checking.message_immunity.is_none() && age <= checking.immune_for {
                 break;
             }
-            let (reappended, body) = (self.log.next(), half.body.clone());
+            let reappended = self.log.next();
+            let body = half.body.clone();
             let half = Half { checks: half.checks + 1, ..half };
             self.append(Record::AppendHalf { offset: reappended, half, replaces: Some(offset) }, turn);
             self.flush(turn);

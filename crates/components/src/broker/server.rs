@@ -90,7 +90,8 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
             if !is_deliverable || self.postponed.contains(&offset) || !self.delivered.insert(offset) {
                 continue;
             }
-            let (body, failures) = (entry.body.clone(), entry.failures);
+            let body = entry.body.clone();
+            let failures = entry.failures;
             turn.send(subscription.consumer, M::carrying(Message::Deliver { offset, body, failures }));
             turn.set(Timer::Redeliver(offset), subscription.redeliver_after);
         }
@@ -107,7 +108,8 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
     /// Handles a consumer failure: retries at the next delay level, or dead-letters.
     fn on_consume_failed(&mut self, offset: Offset, turn: &mut Turn<Self>) {
         let Some(entry) = self.log.entry(offset).filter(|_| self.delivered.contains(&offset)) else { return };
-        let (subject, failures) = (entry.body.subject(), usize::from(entry.failures));
+        let subject = entry.body.subject();
+        let failures = usize::from(entry.failures);
         let Some(subscription) = self.setup.subscription(entry.topic) else { return };
         let delay = match subscription.retry {
             Retry::Levels(levels) => levels.get(failures).copied(),

@@ -58,7 +58,8 @@ fn schedules_match_rocketmq_documentation() {
 #[test]
 fn consumed_messages_are_dequeued_and_duplicates_are_stored() {
     let mut log = Log::default();
-    let (original, duplicate) = (append(&mut log, 1), append(&mut log, 1));
+    let original = append(&mut log, 1);
+    let duplicate = append(&mut log, 1);
     assert_eq!(log.waiting().map(|(offset, _)| offset).collect::<Vec<_>>(), [original, duplicate]);
     log.read(&Record::Progress { subject: Subject(1), offset: original });
     log.read(&Record::Progress { subject: Subject(1), offset: original });

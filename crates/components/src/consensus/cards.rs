@@ -58,7 +58,8 @@ impl Clients {
     /// The anomaly in a client's latest response, if any, and the expected value.
     fn anomaly(&self, node: NodeId, client: &ClientState, value: u32, world: &World) -> Option<(Text, u32)> {
         let called = world.clock(node).instant_of(client.recent.called);
-        let (mut least, mut most) = (0, Some(0));
+        let mut least = 0;
+        let mut most = Some(0);
         for (other, state) in &self.0 {
             let known = state.as_ref().filter(|state| !state.recent.has_restarted);
             most = most.zip(known).map(|(most, state)| most + if state.setup.reads { 0 } else { state.number });

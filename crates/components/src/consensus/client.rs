@@ -124,7 +124,8 @@ impl<M: ClientMessages> Role for Client<M> {
         match message.answer() {
             Some(Response::Value { number, value }) if number == self.number && self.is_waiting() => {
                 self.told = Some(value);
-                (self.recent.value, self.recent.answered) = (Some(value), turn.now());
+                self.recent.value = Some(value);
+                self.recent.answered = turn.now();
                 self.server = from;
                 turn.cancel(M::PATIENCE);
                 if self.number < self.setup.wanted {
@@ -147,7 +148,11 @@ impl<M: ClientMessages> Role for Client<M> {
 
     fn fire(&mut self, timer: &M::Timer, turn: &mut Turn<Self>) {
         match timer.kind() == M::NEXT.kind() {
-            true => (self.number, self.told, self.recent.called) = (self.number + 1, None, turn.now()),
+            true => {
+                self.number = self.number + 1;
+                self.told = None;
+                self.recent.called = turn.now();
+            }
             false => self.try_next_server(),
         }
         self.send_request(turn);
@@ -165,7 +170,8 @@ impl<M: ClientMessages> Role for Client<M> {
 /// Narrates an event at a client; `None` at other nodes. Sentences use display names, so `_name` is ignored.
 pub fn narrate<M: ClientMessages>(context: &EventContext, _name: fn(NodeId) -> &'static str) -> Option<Text> {
     let (client, _) = context.runs::<Client<M>>()?;
-    let (me, server) = (context.display_name(context.step().node), context.display_name(client.server));
+    let me = context.display_name(context.step().node);
+    let server = context.display_name(client.server);
     match context.step().kind {
         StepKind::Fire(_) if context.fired::<M::Timer>()?.kind() != M::NEXT.kind() => {
             Some(say!("{me} has not received a result and retries on {server}", "{me:#}未收到结果，向{server:#}重试"))
@@ -244,7 +250,8 @@ pub fn linearizable<M: ClientMessages>(seen: &mut Answers, view: &View) -> Monit
     let is_current = client.number == asked.number && !asked.is_answered;
     let Some(value) = client.told.filter(|_| is_current) else { return MonitorOutput::Unchanged };
     asked.is_answered = true;
-    let (least, most) = (asked.least, seen.called);
+    let least = asked.least;
+    let most = seen.called;
     seen.shown = seen.shown.max(value);
     let is_distinct = reads || seen.added.insert(value);
     MonitorOutput::Broken(match () {

@@ -72,7 +72,8 @@ pub fn explained<S: SequentialSpecification<Key = ()>>(
 /// Explains an impossible response: the counter never decreases, and never exceeds the number of increments.
 fn contradiction(calls: &[Call], index: usize, name: &dyn Fn(NodeId) -> Text) -> Contradiction {
     let wrong = &calls[index];
-    let (returned, is_increment) = (wrong.answer.unwrap_or(0), wrong.call == CounterCall::Add);
+    let returned = wrong.answer.unwrap_or(0);
+    let is_increment = wrong.call == CounterCall::Add;
     let before = calls.iter().enumerate().filter(|(_, call)| call.returned < wrong.called);
     let highest = before.filter_map(|(index, call)| Some((call.answer?, call.returned, index))).max();
     // Only operations that completed before the call give a lower bound.
@@ -104,7 +105,8 @@ fn contradiction(calls: &[Call], index: usize, name: &dyn Fn(NodeId) -> Text) ->
 
 /// Describes a response that contradicts an earlier one.
 fn regression(wrong: &Call, other: &Call, me: &Text, earlier: &Text) -> Text {
-    let (returned, value) = (wrong.answer.unwrap_or(0), other.answer.unwrap_or(0));
+    let returned = wrong.answer.unwrap_or(0);
+    let value = other.answer.unwrap_or(0);
     // Name the client only once if it made both calls.
     let (subject, later) = if earlier == me { ("it", &Text::NONE) } else { (&*earlier.en, me) };
     let had = match other.call {

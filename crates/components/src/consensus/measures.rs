@@ -47,7 +47,8 @@ pub fn costs<C, A: Copy>(requests: &[TrackedRequest<C, A>], trace: &Trace, endin
     let mut latencies: Vec<u64> =
         requests.iter().filter(|request| request.answer.is_some()).map(|request| latency(request, trace)).collect();
     latencies.sort_unstable();
-    let (messages, answered) = (trace.messages.len() as u64, latencies.len() as u64);
+    let messages = trace.messages.len() as u64;
+    let answered = latencies.len() as u64;
     let fsyncs = trace.steps.iter().filter(|step| step.kind == StepKind::Fsync).count() as u64;
     let measure = |id, en, zh, unit, total: Total| Measure::of(id, Text::new(en, zh), unit, total, ending);
     vec![
@@ -93,7 +94,8 @@ fn timed(requests: &[TrackedRequest<CounterCall, u32>], trace: &Trace) -> Vec<Ti
         *last = step.max(*last);
     }
     let timed = |request: &TrackedRequest<CounterCall, u32>| {
-        let (writes, (called, ended)) = (request.call == CounterCall::Add, request.times(trace));
+        let writes = request.call == CounterCall::Add;
+        let (called, ended) = request.times(trace);
         let service = match request.answer {
             None => Service::Failed,
             Some((step, value)) if writes && last_returned.get(&value) != Some(&step) => Service::Lost,

@@ -65,7 +65,8 @@ fn can_be_disjoint(one: NodeSet, other: NodeSet) -> bool {
 #[test]
 fn majorities_are_disjoint_only_if_several_voters_change() {
     for row in rows(include_str!("../../../../tests/vectors/consensus/raft_quorum_overlap.csv")) {
-        let (old, new) = (group(row[0]), group(row[1]));
+        let old = group(row[0]);
+        let new = group(row[1]);
         assert_eq!(can_be_disjoint(old, new), row[3] == "yes", "{row:?}");
         assert_eq!(voters::count(old ^ new) == 1, row[2] == "yes", "{row:?}");
         if let Some(example) = row.get(5).filter(|example| !example.is_empty()) {

@@ -23,7 +23,9 @@ pub struct Traffic {
 impl Traffic {
     /// See [`Rate::new`].
     pub fn new(period: Span) -> Traffic {
-        let (asked, answered, failed) = (Rate::new(period), Rate::new(period), Rate::new(period));
+        let asked = Rate::new(period);
+        let answered = Rate::new(period);
+        let failed = Rate::new(period);
         Traffic { asked, answered, failed, latencies: Periods::new(period), all_latencies: Histogram::default() }
     }
 

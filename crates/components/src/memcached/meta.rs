@@ -96,7 +96,9 @@ impl Memcached {
                 self.store(Some(at), key, value, *expires, now);
                 if is_stale {
                     let item = self.latest();
-                    (item.is_stale, item.gone_from, item.is_leased) = (true, gone_from, is_leased);
+                    item.is_stale = true;
+                    item.gone_from = gone_from;
+                    item.is_leased = is_leased;
                 }
                 Reply::Done
             }
@@ -109,10 +111,13 @@ impl Memcached {
                 self.last_unique += 1;
                 let item = &mut self.items[at];
                 if *empties {
-                    (item.value, item.gone_from) = (Word::from(""), None);
+                    item.value = Word::from("");
+                    item.gone_from = None;
                 }
                 item.gone_from = new_end.unwrap_or(item.gone_from);
-                (item.unique, item.is_stale, item.is_leased) = (self.last_unique, true, false);
+                item.unique = self.last_unique;
+                item.is_stale = true;
+                item.is_leased = false;
                 Reply::Done
             }
         }

@@ -206,7 +206,9 @@ impl Memcached {
         }
         self.last_unique += 1;
         let gone_from = self.gone_from(expires, now);
-        let (key, value, unique) = (key.clone(), value.clone(), self.last_unique);
+        let key = key.clone();
+        let value = value.clone();
+        let unique = self.last_unique;
         self.items.push(Item { key, value, gone_from, unique, is_stale: false, is_leased: false });
         Reply::Stored
     }

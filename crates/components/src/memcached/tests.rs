@@ -81,11 +81,13 @@ fn meta_command(line: &str, token: Option<u64>) -> meta::Command {
     let words: Vec<&str> = line.split(' ').collect();
     let flag = |letter| words[2..].iter().find_map(|word| word.strip_prefix::<char>(letter));
     let seconds = |letter| flag(letter).map(|seconds| seconds.parse().unwrap());
-    let (key, invalidates) = (word(words[1]), flag('I').is_some());
+    let key = word(words[1]);
+    let invalidates = flag('I').is_some();
     match words[0] {
         "mg" => meta::Command::Get { key, vivify: seconds('N'), recache: seconds('R') },
         "ms" => {
-            let (expires, unique) = (seconds('T').unwrap_or(0), flag('C').and(token));
+            let expires = seconds('T').unwrap_or(0);
+            let unique = flag('C').and(token);
             meta::Command::Set { key, value: word(value), expires, unique, or_stale: invalidates }
         }
         _ if invalidates => meta::Command::Invalidate { key, expires: seconds('T'), empties: flag('x').is_some() },
@@ -117,7 +119,9 @@ fn written(reply: &meta::Reply, first: u64) -> String {
 fn lease_responses_match_a_real_memcached() {
     let lines = table(include_str!("../../../../tests/vectors/data/memcached_leases.csv"));
     assert_eq!(lines.len(), 33);
-    let (mut memcached, mut tokens, mut firsts) = (fresh(), BTreeMap::new(), BTreeMap::new());
+    let mut memcached = fresh();
+    let mut tokens = BTreeMap::new();
+    let mut firsts = BTreeMap::new();
     for [case, who, command, expected, _] in lines {
         let reply = memcached.execute_meta(&meta_command(&command, tokens.get(&who).copied()), at(400));
         if let meta::Reply::Value { unique, .. } = reply {

@@ -45,7 +45,8 @@ impl Script {
                 keys.run(&Command::Pexpire { key: key.clone(), milliseconds: *milliseconds })
             }
             Script::SetWithFence { key, token, milliseconds, counter } => {
-                let (key, value) = (key.clone(), token.clone());
+                let key = key.clone();
+                let value = token.clone();
                 let taken = keys.run(&Command::Set { key, value, only_new: true, expires_ms: Some(*milliseconds) })?
                     == Reply::Ok;
                 if taken { keys.run(&Command::Incr { key: counter.clone() }) } else { Ok(Reply::Nil) }
@@ -192,7 +193,8 @@ fn leave(keys: &mut Execution, key: &Word, owner: &Word, milliseconds: i64) -> R
     if !has_owner(keys, key, owner)? {
         return Ok(None);
     }
-    let (key, field) = (key.clone(), owner.clone());
+    let key = key.clone();
+    let field = owner.clone();
     let left = keys.run(&Command::Hincrby { key: key.clone(), field, by: -1 })?;
     let freed = matches!(left, Reply::Integer(..=0));
     let end = if freed { Command::Del { key } } else { Command::Pexpire { key, milliseconds } };

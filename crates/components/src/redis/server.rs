@@ -90,7 +90,8 @@ impl<M: Carries<Message>> Server<M> {
         }
         for (channel, text) in executed.published {
             for subscriber in self.subscribers(&channel) {
-                let (channel, text) = (channel.clone(), text.clone());
+                let channel = channel.clone();
+                let text = text.clone();
                 turn.send(subscriber, M::carrying(Message::Published { channel, text }));
             }
         }

@@ -74,7 +74,9 @@ fn executed(reply: Reply) -> Executed {
 fn a_fencing_token_is_issued_only_on_acquisition() {
     let mut keys = Keys::default();
     let take = |token| {
-        let (key, token, counter) = (word("lock"), word(token), word("fence"));
+        let key = word("lock");
+        let token = word(token);
+        let counter = word("fence");
         Command::Eval(Script::SetWithFence { key, token, milliseconds: 1_000, counter })
     };
     let replies = [("a", 0), ("b", 500), ("b", 1_000)].map(|(token, now)| keys.execute(&take(token), at(now)).reply);
@@ -115,7 +117,8 @@ fn a_reentrant_lock_is_freed_when_its_hold_count_reaches_zero() {
 #[test]
 fn a_wrong_type_error_changes_nothing() {
     let mut keys = Keys::default();
-    let (key, field) = (word("lock"), word("a"));
+    let key = word("lock");
+    let field = word("a");
     keys.execute(&Command::Hincrby { key: key.clone(), field: field.clone(), by: 1 }, at(0));
     let wrong = executed(Reply::Failed(Failure::WrongType));
     assert_eq!(keys.execute(&Command::Get { key: key.clone() }, at(0)), wrong);

@@ -70,7 +70,8 @@ fn server(context: &EventContext) -> Option<Text> {
 /// Narrates the end of phase 1, and the slots that the new leader recovers.
 fn becomes_leader(me: &Text, before: &Server, after: &Server, number: String) -> Text {
     let recovered = after.written.accepted.iter().filter(|(slot, _)| **slot > before.applied);
-    let (mut reproposed, mut no_ops) = (0, 0);
+    let mut reproposed = 0;
+    let mut no_ops = 0;
     for (_, Proposal { command, .. }) in recovered {
         *(if *command == Command::Nothing { &mut no_ops } else { &mut reproposed }) += 1;
     }
@@ -103,7 +104,8 @@ fn becomes_leader(me: &Text, before: &Server, after: &Server, number: String) ->
 fn chosen(before: &Server, after: &Server) -> Option<Text> {
     let last = after.applied;
     if last == before.applied {
-        let (slot, gap) = (after.ahead.last()?, last + 1);
+        let slot = after.ahead.last()?;
+        let gap = last + 1;
         return Some(say!(
             "Slot {slot} is chosen but can't be applied before slot {gap}",
             "槽位 {slot} 已选定，但还不能执行：前面的槽位 {gap} 尚未选定"

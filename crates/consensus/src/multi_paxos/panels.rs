@@ -145,7 +145,8 @@ fn promised(replicas: &[Replica], leader: Option<&Replica>, members: &Members) -
     let has_promised =
         |replica: &&Replica| replica.disk.promised == Some(number) && members.voters & set(replica.node) != 0;
     let servers: Vec<NodeId> = replicas.iter().filter(has_promised).map(|replica| replica.node).collect();
-    let (count, all) = (servers.len(), count(members.voters));
+    let all = count(members.voters);
+    let count = servers.len();
     let says = say!("{number} promised by {count} of {all}", "{all} 台中 {count} 台已承诺 {number}");
     let decides = count >= majority(all);
     (count > 0).then_some(Quorum { on: QuorumOn::Epoch, servers, decides, says })
@@ -163,7 +164,8 @@ fn chosen(replicas: &[Replica], members: &Members, settings: &Settings) -> Optio
         let mut quorums = proposals.map(|proposal| (acceptors_of(slot, proposal), proposal));
         let all = count(members.groups.at(slot));
         let (by, Proposal { command, .. }) = quorums.find(|(by, _)| count(*by) >= majority(all))?;
-        let (count, command) = (count(by), settings.called(command));
+        let count = count(by);
+        let command = settings.called(command);
         let says =
             say!("{command} chosen: accepted by {count} of {all}", "{command} 已选定：{all} 台中 {count} 台已接受");
         Some(Quorum { on: QuorumOn::Entry(slot), servers: nodes(by).collect(), decides: true, says })

@@ -87,7 +87,8 @@ fn one_command(acceptances: &mut Acceptances, view: &View) -> MonitorOutput {
         let (known, servers) = acceptances.accepted.entry((slot, number)).or_insert((command, 0));
         // A mistake can give one number two commands: the later one is counted separately.
         if *known != command {
-            (*known, *servers) = (command, 0);
+            *known = command;
+            *servers = 0;
         }
         *servers |= set(view.step.node);
         if Voters::of(acceptances.groups.at(slot)).tally(*servers, 0) != Tally::Won {
@@ -98,7 +99,8 @@ fn one_command(acceptances: &mut Acceptances, view: &View) -> MonitorOutput {
         }
         let before = *acceptances.chosen.entry(slot).or_insert(Proposal { number, command });
         if before.command != command {
-            let (one, other) = (settings.called(before.command), settings.called(command));
+            let one = settings.called(before.command);
+            let other = settings.called(command);
             let first = before.number;
             return MonitorOutput::Broken(say!(
                 "In slot {slot}, command {one} was chosen under proposal {first}, and {other} under proposal {number}",
@@ -125,14 +127,16 @@ fn same_order(seen: &mut Applied, view: &View) -> MonitorOutput {
         let Some(Proposal { command, .. }) = server.written.accepted.get(&slot).copied() else { continue };
         let first = *seen.commands.entry(slot).or_insert(command);
         if first != command {
-            let (command, first) = (server.settings.called(command), server.settings.called(first));
+            let command = server.settings.called(command);
+            let first = server.settings.called(first);
             return MonitorOutput::Broken(say!(
                 "In slot {slot}, Server {me} applied {command}, but another server applied {first}",
                 "槽位 {slot}：服务器 {me} 执行了 {command}，另一台执行了 {first}"
             ));
         }
     }
-    let (slot, value) = (server.applied, server.counter.value);
+    let slot = server.applied;
+    let value = server.counter.value;
     let first = *seen.values.entry(slot).or_insert(value);
     if first != value {
         return MonitorOutput::Broken(say!(

@@ -33,7 +33,8 @@ fn a_new_leader_recovers_reported_commands() {
         let first = number(row[0]);
         let mut reports = Reports::default();
         for report in row[1].split([' ', '|']).filter_map(|report| report.split_once('=')) {
-            let (slot, (round, name)) = (number(report.0), report.1.split_once(':').expect("a number and a command"));
+            let slot = number(report.0);
+            let (round, name) = report.1.split_once(':').expect("a number and a command");
             let number = Number { round: number(round), proposer: 1 };
             reports.add(slot, Proposal { number, command: command(name) });
         }

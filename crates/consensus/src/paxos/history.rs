@@ -77,7 +77,8 @@ fn operation(call: &Call) -> Operation {
 /// Why a response is not linearizable: an earlier response differs, or the value was never proposed.
 fn contradiction(calls: &[Call], index: usize, context: &EventContext) -> Contradiction {
     let wrong = &calls[index];
-    let (me, returned) = (context.display_name(client(wrong)), wrong.answer.unwrap_or(wrong.call));
+    let me = context.display_name(client(wrong));
+    let returned = wrong.answer.unwrap_or(wrong.call);
     let before = (0..).zip(calls).filter(|(_, call)| call.returned < wrong.returned);
     let first = before.filter_map(|(index, call)| Some((call.returned, index, client(call), call.answer?))).min();
     let says = match first {

@@ -42,7 +42,8 @@ impl Event<'_> {
     fn start(&self) -> Option<Text> {
         let here = &self.here;
         if let Some((proposer, last)) = self.context.runs::<Proposer>() {
-            let (own, round) = (proposer.own(), last.0);
+            let own = proposer.own();
+            let round = last.0;
             return Some(match (round, proposer.settings().mistake) {
                 (0, _) if proposer.settings().proposers == 1 => {
                     say!("{here} receives a client request to propose {own}", "{here:#}收到客户端请求，准备提议 {own}")
@@ -119,7 +120,8 @@ impl Event<'_> {
     }
 
     fn accept(&self, from: &Text, proposal: Proposal) -> Option<Text> {
-        let (here, Proposal { number, value }) = (&self.here, proposal);
+        let here = &self.here;
+        let Proposal { number, value } = proposal;
         let kept = self.context.ran::<Acceptor>()?.0.state();
         let accepts = self.context.runs::<Acceptor>()?.0.state().accepted == Some(proposal);
         Some(match kept.promised {
@@ -159,7 +161,8 @@ impl Event<'_> {
             Record::Proposal { kept, .. } => kept.accepted?,
         };
         let (acceptor, _) = self.context.runs::<Acceptor>()?;
-        let (needed, all) = (acceptor.settings().acceptances(), acceptor.settings().acceptors);
+        let needed = acceptor.settings().acceptances();
+        let all = acceptor.settings().acceptors;
         let acceptances = acceptances(self.context);
         let have = acceptances.accepted().find(|(proposal, _)| *proposal == Proposal { number, value });
         let count = have.map_or(0, |(_, acceptors)| acceptors.len());
@@ -222,7 +225,8 @@ impl Event<'_> {
     // -- At a proposer -----------------------------------------------------------------------------------------------
 
     fn fire(&self, timer: Timer) -> Option<Text> {
-        let (here, (after, _)) = (&self.here, self.context.runs::<Proposer>()?);
+        let here = &self.here;
+        let (after, _) = self.context.runs::<Proposer>()?;
         let number = after.number()?;
         Some(match timer {
             Timer::NewRound if number.round == 1 => say!(
@@ -259,7 +263,8 @@ impl Event<'_> {
 
     fn promise(&self, from: &Text, number: Number, accepted: Option<Proposal>) -> Option<Text> {
         let here = &self.here;
-        let (before, after) = (self.context.ran::<Proposer>()?.0, self.context.runs::<Proposer>()?.0);
+        let before = self.context.ran::<Proposer>()?.0;
+        let after = self.context.runs::<Proposer>()?.0;
         let current = match before.stage() {
             Stage::Prepares { number, .. } => number,
             Stage::Proposes { proposal, .. } if proposal.number == number => {
@@ -295,9 +300,11 @@ impl Event<'_> {
 
     /// Explains the choice of value at the end of phase 1.
     fn proposes(&self, before: &Proposer, value: Value, last: Option<Proposal>) -> Text {
-        let (here, own) = (&self.here, before.own());
+        let here = &self.here;
+        let own = before.own();
         let Stage::Prepares { promises, .. } = before.stage() else { return self.chosen(value) };
-        let (count, all) = (promises.len() + 1, before.settings().acceptors);
+        let count = promises.len() + 1;
+        let all = before.settings().acceptors;
         let reported = promises.values().copied().chain([last]).flatten().max_by_key(|proposal| proposal.number);
         match reported {
             None => say!(
@@ -329,7 +336,8 @@ impl Event<'_> {
     }
 
     fn accepted(&self, from: &Text, acknowledged: Proposal) -> Option<Text> {
-        let (here, value) = (&self.here, acknowledged.value);
+        let here = &self.here;
+        let value = acknowledged.value;
         let after = self.context.runs::<Proposer>()?.0;
         let was = self.context.ran::<Proposer>()?.0.stage();
         Some(match (was, after.stage()) {
@@ -346,7 +354,8 @@ impl Event<'_> {
                 )
             }
             (Stage::Proposes { .. }, Stage::Proposes { accepted, .. }) => {
-                let (count, needed) = (accepted.len(), after.settings().acceptances());
+                let count = accepted.len();
+                let needed = after.settings().acceptances();
                 say!(
                     "{here} has received {count} of the {needed} required Accepted responses",
                     "{here:#}需要 {needed} 个 Accepted 响应，已收到 {count} 个"
@@ -365,7 +374,8 @@ impl Event<'_> {
 
     fn rejection(&self, from: &Text, number: Number, promised: Number) -> Option<Text> {
         let here = &self.here;
-        let (before, after) = (self.context.ran::<Proposer>()?.0, self.context.runs::<Proposer>()?.0);
+        let before = self.context.ran::<Proposer>()?.0;
+        let after = self.context.runs::<Proposer>()?.0;
         if before.number() != Some(number) {
             return Some(say!(
                 "{here} ignores a rejection of {number}: that round is over",

@@ -71,7 +71,8 @@ fn promised(context: &EventContext, settings: &Settings) -> Option<Quorum> {
     let has_promised = |disk: &AcceptorState| disk.promised == Some(number);
     let servers: Vec<NodeId> =
         acceptors(context.after).filter(|(.., disk)| has_promised(disk)).map(|(node, ..)| node).collect();
-    let (count, all) = (servers.len(), settings.acceptors);
+    let count = servers.len();
+    let all = settings.acceptors;
     Some(Quorum {
         on: QuorumOn::Epoch,
         decides: count >= settings.promises(),
@@ -93,7 +94,9 @@ fn accepted(acceptances: &AcceptanceLog, settings: &Settings) -> Vec<Quorum> {
         }
     }
     let quorum = |(Proposal { value, .. }, servers): (Proposal, Vec<NodeId>)| {
-        let (decides, count, all) = (is_quorum(&servers), servers.len(), settings.acceptors);
+        let decides = is_quorum(&servers);
+        let count = servers.len();
+        let all = settings.acceptors;
         let says = match decides {
             true => {
                 say!("{value} chosen: accepted by {count} of {all}", "{value} 已选定：{all} 台中有 {count} 台已接受")

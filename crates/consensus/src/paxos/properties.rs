@@ -305,7 +305,8 @@ fn highest_number_decides(rounds: &mut SortedMap<NodeId, Round>, view: &View) ->
     if std::mem::replace(&mut round.has_proposed, true) {
         return MonitorOutput::Unchanged;
     }
-    let (count, needed) = (round.promises.len(), proposer.settings().promises());
+    let count = round.promises.len();
+    let needed = proposer.settings().promises();
     if count < needed {
         return MonitorOutput::Broken(say!(
             "{value} is proposed with proposal number {number} after only {count} of the {needed} required promises",

@@ -158,7 +158,8 @@ impl Proposer {
             return;
         }
         accepted.insert(from);
-        let (Proposal { number, value }, responses) = (*proposal, accepted.len());
+        let Proposal { number, value } = *proposal;
+        let responses = accepted.len();
         if self.is_quorum(responses, self.settings.acceptances()) {
             self.stage = Stage::Knows { value };
             turn.cancel(Timer::AskAgain);

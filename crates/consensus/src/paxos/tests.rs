@@ -78,7 +78,8 @@ fn a_proposer_takes_the_published_value() {
 fn a_value_is_chosen_under_one_number() {
     let mut count = 0;
     for line in rows(include_str!("../../../../tests/vectors/consensus/paxos_chosen.csv")) {
-        let (accepted, expected) = (line[0], line[1]);
+        let accepted = line[0];
+        let expected = line[1];
         let mut acceptances = AcceptanceLog::default();
         for (acceptor, all) in (0..).zip(accepted.split(" | ")) {
             for proposal in all.split(' ').filter_map(proposal) {

@@ -64,7 +64,8 @@ fn is_leader(server: &Server) -> bool {
 }
 
 fn with_band(card: Card, node: NodeId, server: &Server, servers: &[&Server], lease: Option<Lease>) -> Card {
-    let (term, members) = (server.term(), server.members);
+    let term = server.term();
+    let members = server.members;
     // Show the configuration only once it has changed on some server.
     let has_changed = servers.iter().any(|other| other.has_changed_members());
     let numbers = voters(members);
@@ -97,7 +98,8 @@ fn alert(server: &Server, servers: &[&Server]) -> Option<Text> {
     let committed = |server: &Server| server.commit.min(server.written.log.last().index);
     servers.iter().filter(|other| !std::ptr::eq(**other, server)).find_map(|other| {
         let agreed = server.written.log.agrees_up_to(&other.written.log);
-        let (own, theirs) = (committed(server) > agreed, committed(other) > agreed);
+        let own = committed(server) > agreed;
+        let theirs = committed(other) > agreed;
         if is_leader(server) && is_leader(other) && server.term() == other.term() {
             Some(Text::new("Split brain", "脑裂"))
         } else if is_leader(server) && server.term() >= other.term() && theirs && !own {
@@ -146,7 +148,8 @@ pub(super) fn label(message: &Message, context: &EventContext) -> MessageLabel {
 }
 
 fn append_label(Append { previous, entries, .. }: &Append) -> MessageLabel {
-    let (first, last) = (previous.index + 1, previous.index + entries.len() as u32);
+    let first = previous.index + 1;
+    let last = previous.index + entries.len() as u32;
     let long = match entries.len() {
         0 => Text::same("AppendEntries"),
         1 => literal(format_args!("AppendEntries #{first}")),

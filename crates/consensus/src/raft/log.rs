@@ -171,7 +171,10 @@ impl Durable for Disk {
 
     fn apply(&mut self, record: &Record) {
         match record {
-            Record::Term { term, vote } => (self.term, self.vote) = (*term, *vote),
+            Record::Term { term, vote } => {
+                self.term = *term;
+                self.vote = *vote;
+            }
             Record::Entries { first, entries } => self.log.replace(*first, entries),
             Record::State(snapshot) => self.log.begin_with(snapshot),
         }

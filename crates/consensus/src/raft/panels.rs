@@ -40,8 +40,8 @@ pub fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec
     let is_leader = |replica: &&Replica| replica.server.is_some_and(|server| server.leadership().is_some());
     let leader = replicas.iter().filter(is_leader).max_by_key(|replica| replica.term());
     let before = context.before.get(context.step().node.index()).and_then(|node| look::<Server>(&**node));
-    let (previous_last, at) =
-        (before.and_then(|(server, _)| server).map(|server| server.written.log.last()), context.step().node);
+    let previous_last = before.and_then(|(server, _)| server).map(|server| server.written.log.last());
+    let at = context.step().node;
     let logs = Panel::Logs(Logs {
         title: Text::new("Server logs", "各服务器的日志"),
         epochs: Text::new("term", "任期"),
@@ -134,7 +134,8 @@ fn quorums(replicas: &[Replica], leader: Option<&Replica>, context: &EventContex
         if decides && leader.is_some_and(|leader| leader.node != replica.node) {
             continue;
         }
-        let (voters, name) = (members(replicas, votes), context.display_name(replica.node));
+        let voters = members(replicas, votes);
+        let name = context.display_name(replica.node);
         let count = voters.len();
         let says = match decides {
             // The cluster may have grown since the election.

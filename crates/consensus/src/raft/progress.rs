@@ -59,7 +59,8 @@ impl Progress {
 
     /// Sets nextIndex and starts probing again.
     pub fn go_back(&mut self, next: u32) {
-        (self.next, self.sending) = (next, Sending::Probe { is_asked: false });
+        self.next = next;
+        self.sending = Sending::Probe { is_asked: false };
     }
 }
 

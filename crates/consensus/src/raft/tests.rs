@@ -132,7 +132,8 @@ fn rejections(leader: &Log, follower: &Log, hints: bool) -> (u32, u32) {
 #[test]
 fn backtracking_finds_the_last_matching_entry() {
     for row in rows(include_str!("../../../../tests/vectors/consensus/raft_backtrack.csv")) {
-        let (leader, follower) = (log(row[0]), log(row[1]));
+        let leader = log(row[0]);
+        let follower = log(row[1]);
         let asked = EntryId { index: number(row[2]), term: number(row[3]) };
         let hint = follower.nearest(asked);
         assert_eq!((hint.index, hint.term), (number(row[4]), number(row[5])), "{row:?}");
@@ -142,7 +143,8 @@ fn backtracking_finds_the_last_matching_entry() {
         assert_eq!(rejections(&leader, &follower, true).0, number(row[9]), "{row:?}");
     }
     for row in rows(include_str!("../../../../tests/vectors/consensus/raft_figure7.csv")) {
-        let (leader, follower) = (log(row[1]), log(row[3]));
+        let leader = log(row[1]);
+        let follower = log(row[3]);
         let vote = is_up_to_date(leader.last(), follower.last(), Mistake::None);
         assert_eq!(vote, row[4] == "grant", "{row:?}");
         let (one_by_one, agreed) = rejections(&leader, &follower, false);
@@ -183,7 +185,9 @@ fn the_log_matching_monitor_rejects_impossible_pairs() {
         // Only the first column contains quoted commas.
         let mut cells = line.rsplit(',');
         let mut next = || cells.next().expect("four columns");
-        let (can_exist, other, one) = (next(), next(), next());
+        let can_exist = next();
+        let other = next();
+        let one = next();
         let mut before = SortedMap::new();
         let contradiction = [one, other].into_iter().find_map(|terms| {
             let log = log(terms);

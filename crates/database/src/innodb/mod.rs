@@ -184,7 +184,8 @@ impl Storage for InnoDb {
         if let Some(Some(length)) = savepoints.last() {
             return self.undo(session, *length, true);
         }
-        let (isolation, savepoints) = (*isolation, savepoints.clone());
+        let isolation = *isolation;
+        let savepoints = savepoints.clone();
         self.rollback(session);
         self.begin(session, isolation, false);
         self.transactions[session].savepoints = savepoints;

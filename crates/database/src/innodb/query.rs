@@ -62,7 +62,8 @@ impl InnoDb {
     }
 
     fn consistent_read(&mut self, session: Session, query: &Query) -> Vec<Row> {
-        let (table, transaction) = (&self.schema.tables[query.table], &mut self.transactions[session]);
+        let table = &self.schema.tables[query.table];
+        let transaction = &mut self.transactions[session];
         let plan = Plan::of(table, query);
         if transaction.isolation == Isolation::RepeatableRead && !plan.is_empty && query.limit() > 0 {
             transaction.snapshot.get_or_insert(self.commits);
@@ -114,14 +115,17 @@ impl InnoDb {
         let mode = if is_upsert { Mode::Exclusive } else { Mode::Shared };
         if !std::mem::replace(&mut cursor.has_started, true) {
             self.locks.lock_table(session, query.table, Mode::Exclusive);
-            (cursor.writes, cursor.count) = (self.writes(query.table, None, Some(row)), 1);
+            cursor.writes = self.writes(query.table, None, Some(row));
+            cursor.count = 1;
         }
         match self.flush(session, query.table, &mut cursor.writes, mode) {
             Err(Stop::Fail(Error::DuplicateKey(index, values)))
                 if *on_conflict != OnConflict::Fail && cursor.conflict.is_none() =>
             {
                 self.undo(session, cursor.undo_start, true);
-                (cursor.writes, cursor.count, cursor.conflict) = (Vec::new(), 0, is_upsert.then_some((index, values)));
+                cursor.writes = Vec::new();
+                cursor.count = 0;
+                cursor.conflict = is_upsert.then_some((index, values));
             }
             progress => progress?,
         }

@@ -48,7 +48,8 @@ impl InnoDb {
         locking: Locking,
         scan: &mut Scan,
     ) -> Progress<Option<Row>> {
-        let (plan, locks_gaps) = (Plan::of(&self.schema.tables[query.table], query), self.locks_gaps(session));
+        let plan = Plan::of(&self.schema.tables[query.table], query);
+        let locks_gaps = self.locks_gaps(session);
         if plan.is_empty {
             return Ok(None);
         }
@@ -143,9 +144,10 @@ impl Scanner<'_> {
     }
 
     fn visit(&mut self, position: &Position, entry: &Entry, offset: usize) -> Progress<Visit> {
-        let (table, is_primary) = (self.query.table, self.plan.index == PRIMARY);
-        let (is_beyond, is_deleted) =
-            (self.plan.locate(entry).is_gt(), self.engine.tables[table][self.plan.index][offset].is_deleted);
+        let table = self.query.table;
+        let is_primary = self.plan.index == PRIMARY;
+        let is_beyond = self.plan.locate(entry).is_gt();
+        let is_deleted = self.engine.tables[table][self.plan.index][offset].is_deleted;
         if is_beyond && (!self.plan.is_range() || (is_primary && self.locks_gaps)) {
             self.lock_gap(position);
             return Ok(Visit::End);

@@ -34,7 +34,9 @@ encode_fields!(Undo { table, index, entry, before });
 impl InnoDb {
     /// The writes that turn one version of a row into another, the first last. An update that changes nothing has none.
     pub(super) fn writes(&self, table: usize, old: Option<&Row>, new: Option<&Row>) -> Vec<Write> {
-        let (table, value, mut writes) = (&self.schema.tables[table], new.map(|row| row.value.clone()), Vec::new());
+        let table = &self.schema.tables[table];
+        let value = new.map(|row| row.value.clone());
+        let mut writes = Vec::new();
         for index in (0..table.indexes().len()).rev().filter(|_| old != new) {
             match [old, new].map(|row| row.map(|row| table.entry(index, row))) {
                 [Some(entry), _] if index == PRIMARY => {
@@ -105,8 +107,8 @@ impl InnoDb {
         let found = self.find(table, *index, entry);
         let (Ok(offset) | Err(offset)) = found;
         let kind = if found.is_ok() { LockKind::Record } else { LockKind::InsertIntention };
-        let (request, position) =
-            (Request { session, mode: Mode::Exclusive, kind }, self.position(table, *index, offset));
+        let request = Request { session, mode: Mode::Exclusive, kind };
+        let position = self.position(table, *index, offset);
         if *index == PRIMARY && found.is_ok() {
             self.make_explicit(&position);
         }
@@ -119,7 +121,8 @@ impl InnoDb {
         }
         let record = &mut self.tables[table][*index][offset];
         let before = found.is_ok().then_some((record.is_deleted, record.writer));
-        (record.is_deleted, record.writer) = (value.is_none(), Some(session));
+        record.is_deleted = value.is_none();
+        record.writer = Some(session);
         record.versions.extend((*index == PRIMARY).then(|| (Stamp::Open(session, 0), value.clone())));
         self.transactions[session].undo.push(Undo { table, index: *index, entry: entry.clone(), before });
         Ok(())

@@ -86,14 +86,17 @@ impl Heap {
     /// Adds a tuple that starts a chain, and has no index entries yet.
     pub fn insert(&mut self, table: usize, row: Row, xmin: Stamp) -> usize {
         // Chains are renumbered from 0, so there are fewer of them than tuples.
-        let (position, xmin) = (self.tuples.len(), Some(xmin));
-        let (chain, lockers) = (position as u32, Vec::new());
+        let position = self.tuples.len();
+        let xmin = Some(xmin);
+        let chain = position as u32;
+        let lockers = Vec::new();
         self.tuples.push(Tuple { table, row, xmin, xmax: None, next: None, chain, indexed: 0, lockers });
         position
     }
 
     pub fn commit(&mut self, session: Session, number: u32, changes: &mut Vec<Change>) {
-        let (first, is_own) = (changes.len(), |stamp: Option<Stamp>| stamp.is_some_and(|it| it.is_of(session)));
+        let first = changes.len();
+        let is_own = |stamp: Option<Stamp>| stamp.is_some_and(|it| it.is_of(session));
         for tuple in &mut self.tuples {
             if is_own(tuple.xmin) || is_own(tuple.xmax) {
                 let value = tuple.xmax.is_none().then(|| tuple.row.value.clone());
@@ -135,7 +138,8 @@ impl Heap {
         let mut is_kept: Vec<bool> = self.tuples.iter().map(is_live).collect();
         references.iter().for_each(|position| is_kept[**position] = true);
         // A later version has a later position. For a removed tuple, this is the next version that stays.
-        let (mut moved, mut count) = (vec![None; is_kept.len()], is_kept.iter().filter(|is_kept| **is_kept).count());
+        let mut moved = vec![None; is_kept.len()];
+        let mut count = is_kept.iter().filter(|is_kept| **is_kept).count();
         for (position, tuple) in self.tuples.iter_mut().enumerate().rev() {
             tuple.next = tuple.next.and_then(|next| moved[next]);
             count -= usize::from(is_kept[position]);

@@ -46,7 +46,8 @@ encode_fields!(Transaction { isolation, snapshot, xid, savepoints, cursor });
 
 impl Postgres {
     pub fn new(schema: Arc<Schema>, rows: &[Vec<Row>]) -> Postgres {
-        let (heap, transactions) = (Heap::new(&schema, rows), BySession::new());
+        let heap = Heap::new(&schema, rows);
+        let transactions = BySession::new();
         let (locks, dependencies) = Default::default();
         Postgres { schema, heap, transactions, locks, dependencies, commits: 0, next_xid: 0 }
     }
@@ -138,7 +139,8 @@ impl Storage for Postgres {
 
     fn rollback_to(&mut self, session: Session, kept: usize) {
         let transaction = &mut self.transactions[session];
-        (transaction.savepoints, transaction.cursor) = (kept, None);
+        transaction.savepoints = kept;
+        transaction.cursor = None;
         self.heap.undo(session, kept);
         self.locks.cancel(session);
         self.locks.wake(session);

@@ -67,7 +67,8 @@ impl Postgres {
         if matches!(query.action, Action::Insert(..)) {
             return Ok(Cursor { step: Step::Insert, ..cursor });
         }
-        let (plan, snapshot) = (Plan::of(&self.schema.tables[query.table], query), self.snapshot(session));
+        let plan = Plan::of(&self.schema.tables[query.table], query);
+        let snapshot = self.snapshot(session);
         let is_select = matches!(query.action, Action::Select { .. });
         // A read walks the primary key for its order; a write has no reason to.
         let is_sequential = plan.is_full_scan() && !is_select;
@@ -105,7 +106,8 @@ impl Postgres {
                 let entry = definition.entry(plan.index, &tuple.row);
                 plan.locate(&entry).is_eq().then(|| (entry[..width].to_vec(), tuple.chain, position))
             });
-        let (mut visits, mut found) = (Vec::new(), None);
+        let mut visits = Vec::new();
+        let mut found = None;
         for (_, chain, position) in sorted(entries) {
             if found != Some(chain) {
                 let is_visible = self.heap[position].is_visible(session, self.snapshot(session));
@@ -268,7 +270,8 @@ impl Postgres {
         let new = self.heap.insert(query.table, row, self.stamp(session));
         self.heap[old].next = Some(new);
         if is_hot {
-            (self.heap[new].chain, self.heap[new].indexed) = (self.heap[old].chain, indexes.len());
+            self.heap[new].chain = self.heap[old].chain;
+            self.heap[new].indexed = indexes.len();
         }
         Ok(Step::Index(new))
     }
@@ -311,7 +314,8 @@ impl Postgres {
     }
 
     fn add_entries(&mut self, session: Session, tuple: usize) -> Progress<()> {
-        let (table, row) = (self.heap[tuple].table, self.heap[tuple].row.clone());
+        let table = self.heap[tuple].table;
+        let row = self.heap[tuple].row.clone();
         for index in self.heap[tuple].indexed..self.schema.tables[table].indexes().len() {
             let duplicate = self.duplicate(session, table, index, &row)?;
             // This comes first, so an insert after a read that found nothing fails as a serialization failure.

@@ -77,7 +77,8 @@ impl Transaction {
 impl Dependencies {
     pub fn begin(&mut self, session: Session, snapshot: u32, xmin: u32) {
         let (locks, missed, has_missed_commit, has_written, is_doomed) = Default::default();
-        let (status, finished_before) = (Stamp::Open(session, 0), None);
+        let status = Stamp::Open(session, 0);
+        let finished_before = None;
         self.transactions.push(Transaction {
             status,
             snapshot,
@@ -149,7 +150,8 @@ impl Dependencies {
         let Some(writer) = self.healthy(session)? else { return Ok(()) };
         self.transactions[writer].has_written = true;
         for reader in (0..self.transactions.len()).filter(|reader| *reader != writer) {
-            let (other, xmin) = (&self.transactions[reader], self.transactions[writer].xmin);
+            let other = &self.transactions[reader];
+            let xmin = self.transactions[writer].xmin;
             if !other.is_doomed && other.overlaps(xmin) && targets.iter().any(|target| other.locks.contains(target)) {
                 self.add(reader, writer, writer)?;
             }
@@ -171,7 +173,8 @@ impl Dependencies {
     }
 
     fn is_dangerous(&self, reader: usize, writer: usize) -> bool {
-        let (from, to) = (&self.transactions[reader], &self.transactions[writer]);
+        let from = &self.transactions[reader];
+        let to = &self.transactions[writer];
         let mut later_commits = to.missed.iter().filter_map(|last| self.transactions[*last].commit());
         let writer_is_pivot = to.has_missed_commit
             || later_commits.any(|commit| from.can_precede(commit) && to.commit().is_none_or(|own| commit <= own));
@@ -195,7 +198,8 @@ impl Dependencies {
             committed.missed.retain(|writer| *writer != own);
         }
         let transaction = &mut self.transactions[own];
-        (transaction.status, transaction.finished_before) = (Stamp::Committed(number), Some(next_xid));
+        transaction.status = Stamp::Committed(number);
+        transaction.finished_before = Some(next_xid);
         transaction.has_missed_commit =
             transaction.has_written && transaction.missed.iter().any(|it| is_committed[*it]);
         transaction.missed.retain(|writer| !is_committed[*writer]);

@@ -91,8 +91,8 @@ impl<'a> Layout<'a> {
         let is_plain = name.starts_with(|first: char| first.is_ascii_lowercase())
             && name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'))
             && !RESERVED.split_whitespace().any(|word| word == name);
-        let (name, quote) =
-            (name.replace(char::is_control, " "), if self.engine == Engine::Postgres { "\"" } else { "`" });
+        let name = name.replace(char::is_control, " ");
+        let quote = if self.engine == Engine::Postgres { "\"" } else { "`" };
         if is_plain { name } else { format!("{quote}{}{quote}", name.replace(quote, &quote.repeat(2))) }
     }
 
@@ -119,8 +119,8 @@ impl<'a> Layout<'a> {
         let table = self.table();
         let mut statements = vec![format!("CREATE TABLE {table} ({})", joined(self.columns.iter().map(definition)))];
         for (number, index) in self.table.indexes().iter().enumerate().skip(1) {
-            let (unique, columns) =
-                (if index.is_unique { " UNIQUE" } else { "" }, joined(index.columns.iter().map(|it| self.column(it))));
+            let unique = if index.is_unique { " UNIQUE" } else { "" };
+            let columns = joined(index.columns.iter().map(|it| self.column(it)));
             statements.push(format!("CREATE{unique} INDEX {} ON {table} ({columns})", self.index_name(number)));
         }
         statements.extend((!rows.is_empty()).then(|| format!("INSERT INTO {table} VALUES {}", self.rows(rows))));
@@ -135,7 +135,8 @@ impl<'a> Layout<'a> {
 
     /// A query that uses the index and has the order that the model's has.
     pub fn query(&self, query: &Query) -> String {
-        let (mut clauses, index) = (Clauses::of(self.engine, query, self), Plan::of(self.table, query).index);
+        let mut clauses = Clauses::of(self.engine, query, self);
+        let index = Plan::of(self.table, query).index;
         if let Action::Select { limit, .. } = query.action {
             let mut order: Vec<String> = self.table.indexes()[index].columns.iter().map(|it| self.column(it)).collect();
             // With the bare key, a limit would make PostgreSQL prefer the primary key.

@@ -114,9 +114,10 @@ impl Writer<'_> {
     }
 
     fn preamble(&mut self) {
-        let (Schema { engine, isolation, .. }, names) =
-            (self.script.schema, joined(self.connections.iter().map(|it| &it.name)));
-        let (server, level) = (engine.name(), isolation.name());
+        let Schema { engine, isolation, .. } = self.script.schema;
+        let names = joined(self.connections.iter().map(|it| &it.name));
+        let server = engine.name();
+        let level = isolation.name();
         self.comment(&say!(
             "For {server}, in an empty database. Send each step on its own connection, in this order. If one waits, go on with the next.",
             "适用于 {server}，请使用空数据库。按顺序在各自的连接上发送每一步；某一步阻塞时，继续下一步。"
@@ -197,7 +198,8 @@ impl Writer<'_> {
     /// The session's connection, or else the first free one of its client: `api`, `api/2`.
     fn connect(&mut self, session: Session) -> usize {
         let client = (self.script.client)(session);
-        let (mut name, mut number) = (client.clone(), 1);
+        let mut name = client.clone();
+        let mut number = 1;
         while self.position(session).is_none() {
             match self.connections.iter_mut().find(|connection| connection.name == name) {
                 Some(free @ Connection { session: None, .. }) => free.session = Some(session),
@@ -212,7 +214,8 @@ impl Writer<'_> {
     }
 
     fn start(&mut self, session: Session, statement: &Statement, later: &[Entry]) {
-        let (own, schema) = (self.connect(session), self.script.schema);
+        let own = self.connect(session);
+        let schema = self.script.schema;
         self.step(&self.name(session));
         self.connections[own].running = Some(self.steps);
         self.choose_deadlock_timeout(session, later);
@@ -303,7 +306,8 @@ impl Writer<'_> {
         let Some(own) = self.position(session) else { return };
         self.step(&self.name(session));
         let connection = &mut self.connections[own];
-        (connection.session, connection.is_in_transaction) = (None, false);
+        connection.session = None;
+        connection.is_in_transaction = false;
         if let Some(step) = connection.running.take() {
             self.comment(&say!("Cancel step {step} (Ctrl+C).", "取消第 {step} 步（Ctrl+C）。"));
         }

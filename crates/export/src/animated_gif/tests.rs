@@ -56,8 +56,11 @@ fn a_gif_of_ten_key_steps_plays_in_under_twenty_five_seconds() {
 #[test]
 fn a_gif_has_every_frame_and_ends_on_the_rendered_picture() {
     let gif = gif_of("1/2pc-all-yes").unwrap();
-    let (width, lanes, sentence) = (gif.width as usize, gif.lanes, gif.sentence);
-    let (frames, last_caption) = (gif.frames(), gif.frames.last().unwrap().caption.unwrap());
+    let width = gif.width as usize;
+    let lanes = gif.lanes;
+    let sentence = gif.sentence;
+    let frames = gif.frames();
+    let last_caption = gif.frames.last().unwrap().caption.unwrap();
     let pixels = painted(&gif);
     let file = cut(gif, false);
     assert!(file.windows(30).any(|bytes| bytes == b"https://example.org/#1/2pc-all"), "it carries its link");
@@ -68,14 +71,16 @@ fn a_gif_has_every_frame_and_ends_on_the_rendered_picture() {
     assert_eq!((usize::from(reader.width()), usize::from(reader.height())), (width, lanes + sentence));
     assert_eq!(reader.repeat(), Repeat::Finite(0));
     let mut screen = vec![0; 4 * width * (lanes + sentence)];
-    let (mut read, mut hundredths) = (0, 0);
+    let mut read = 0;
+    let mut hundredths = 0;
     while let Some(frame) = reader.read_next_frame().unwrap() {
         let row_bytes = 4 * usize::from(frame.width);
         for (row, pixels) in frame.buffer.chunks_exact(row_bytes).enumerate() {
             let start = 4 * ((usize::from(frame.top) + row) * width + usize::from(frame.left));
             screen[start..start + row_bytes].copy_from_slice(pixels);
         }
-        (read, hundredths) = (read + 1, hundredths + u32::from(frame.delay));
+        read += 1;
+        hundredths = hundredths + u32::from(frame.delay);
     }
     assert_eq!(read, frames);
     assert!((1_000..5_000).contains(&hundredths), "{hundredths}");

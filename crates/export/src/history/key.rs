@@ -28,7 +28,8 @@ impl Key {
     /// A violated object needs its explanation. Of a long history, it has about `operations_max` operations: those around
     /// the violation, or else the first.
     pub fn of(report: &KeyReport, explanation: Option<&Explanation>, operations_max: usize) -> Result<Key, Text> {
-        let (object, history) = (&report.object, report.object.history);
+        let object = &report.object;
+        let history = report.object.history;
         let indices = selection(report, explanation, operations_max);
         let mut operations: Vec<&Operation> = indices.iter().map(|index| &object.operations[*index]).collect();
         let failed = explanation.and_then(|explanation| explanation.failed.as_ref());
@@ -79,7 +80,8 @@ impl Key {
             Line { number, text: text.chars().take(LINE_MAX).collect() }
         };
         // Only the faults that overlap the object's lifetime.
-        let (first, last) = (steps.first().copied().unwrap_or(0), steps.last().copied().unwrap_or(0));
+        let first = steps.first().copied().unwrap_or(0);
+        let last = steps.last().copied().unwrap_or(0);
         let faults = history.faults.iter().filter(|it| it.from < last && it.to.is_none_or(|to| to + 1 >= first));
         Ok(Key {
             name: object.name(),

@@ -30,9 +30,11 @@ impl Lanes {
         let end = |operation: &Operation| if operation.is_completed() { operation.returned } else { operation.called };
         let last_step: BTreeMap<Value, u32> = operations.iter().map(|it| (it.process, end(it))).collect();
         let are_shared = last_step.len() > OWN_LANES_MAX;
-        let (mut lanes, mut assigned) = (Vec::<Lane>::new(), Vec::new());
+        let mut lanes = Vec::<Lane>::new();
+        let mut assigned = Vec::new();
         for operation in operations {
-            let (process, called) = (operation.process, operation.called);
+            let process = operation.process;
+            let called = operation.called;
             let own = lanes.iter().position(|lane| lane.process == process && lane.busy_until < called);
             let free = || lanes.iter().position(|lane| are_shared && lane.busy_until.max(lane.reserved_until) < called);
             let lane = Lane { process, busy_until: end(operation), reserved_until: last_step[&process] };

@@ -17,7 +17,8 @@ const BEST_COMPRESSION: u8 = 9;
 
 /// None if the history is too long for a link. `failed` are the failed operations that its explanations name.
 pub fn write(history: &History, failed: &[Operation]) -> Option<String> {
-    let (specification, initial) = (history.reading.specification, quoted(history.reading.initial.as_deref()));
+    let specification = history.reading.specification;
+    let initial = quoted(history.reading.initial.as_deref());
     let text = format!("{} {initial}\n{}", specification.word(), history.written(failed));
     let packed = (text.len() < TEXT_MAX).then(|| compress_to_vec_zlib(text.as_bytes(), BEST_COMPRESSION))?;
     Some(BASE64.encode(packed)).filter(|encoded| encoded.len() <= ENCODED_MAX)
@@ -30,7 +31,8 @@ pub fn read(link: &str) -> Result<(String, Reading), Text> {
         let bytes = decompress_to_vec_zlib_with_limit(&BASE64.decode(encoded).ok()?, TEXT_MAX).ok()?;
         let (head, operations) = str::from_utf8(&bytes).ok()?.split_once('\n')?;
         let (specification, initial) = head.split_once(' ')?;
-        let (specification, initial) = (Specification::of(specification)?, value(initial).ok()?);
+        let specification = Specification::of(specification)?;
+        let initial = value(initial).ok()?;
         // Reads without a result were omitted when the link was written.
         Some((operations.to_owned(), Reading { specification, initial, nil: Nil::Nothing }))
     };

@@ -60,7 +60,8 @@ impl Opened {
     /// The verdict on all keys.
     pub fn verdict(&self) -> Text {
         let count = |is: fn(&Explained) -> bool| self.keys.iter().filter(|key| is(&key.history.explained)).count();
-        let (broken, keys) = (count(|explained| matches!(explained, Explained::Not(_))), self.keys.len());
+        let broken = count(|explained| matches!(explained, Explained::Not(_)));
+        let keys = self.keys.len();
         match (broken, count(|explained| *explained == Explained::Undecided)) {
             (0, 0) => Text::new("Linearizable.", "满足线性一致性。"),
             (0, _) => say!("Inconclusive. {COMMAND_LINE}", "尚无结论。{}", COMMAND_LINE.zh),
@@ -84,7 +85,8 @@ pub fn is_likely(bytes: &[u8]) -> bool {
 
 /// The format of a history, as a phrase.
 pub fn format(history: &History, is_gzip: bool) -> Text {
-    let (format, skipped) = (history.format.name(), history.skipped_lines);
+    let format = history.format.name();
+    let skipped = history.skipped_lines;
     let format = if is_gzip { say!("gzip, {format}", "gzip，{format:#}") } else { format };
     match skipped {
         0 => format,

@@ -114,7 +114,8 @@ fn a_link_opens_the_same_history_and_holds_nothing_else_of_the_file() {
 fn a_failed_write_that_was_read_is_drawn_and_kept_in_the_link() {
     let opened = file(&format!("{}0 :fail :write 7\n{}", text("0 write 1, 0 write 7 ?"), text("1 read 7"))).unwrap();
     for opened in [linked(opened.link.as_deref().unwrap()).unwrap(), opened] {
-        let (key, found) = (&opened.keys[0], contradiction(&opened).unwrap());
+        let key = &opened.keys[0];
+        let found = contradiction(&opened).unwrap();
         assert_eq!((found.operation, &*found.excluded_by, key.lines[1].number), (2, &[1][..], 4));
         assert_eq!(key.history.operations[1].says.en, "write 7 (:fail)");
     }

@@ -80,7 +80,8 @@ impl<'a> Blocks<'a> {
 
     /// A linearization of the history up to a step.
     pub fn linearize(&self, step: u32) -> Option<Vec<u32>> {
-        let (operations, initial) = (self.object.until(step), self.object.operations.len() as u32);
+        let operations = self.object.until(step);
+        let initial = self.object.operations.len() as u32;
         let mut forest = Forest::new(initial, self.appended.len(), operations.len());
         // Backwards, so that each version's list of reads is in invocation order.
         for (index, operation) in operations.iter().enumerate().rev().filter(|(_, it)| it.returned <= step) {

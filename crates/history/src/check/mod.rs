@@ -114,7 +114,8 @@ impl History {
         };
         let mut keys: Vec<KeyReport> = self.objects().map(unchecked).collect();
         let mut budgets: Vec<Option<u64>> = vec![None; keys.len()];
-        let (mut spent, mut growth) = (0, 1u64);
+        let mut spent = 0;
+        let mut growth = 1u64;
         while limits.decides_all || keys.iter().all(|key| key.violating().is_none()) {
             let open: Vec<usize> =
                 (0..keys.len()).filter(|key| keys[*key].verdict == Verdict::Undecided(Limit::Configurations)).collect();
@@ -177,9 +178,11 @@ impl<'a> Task<'a> {
 fn run<'a>(tasks: &[Task<'a>], limits: &Limits, progress: &dyn Fn(u64)) -> Vec<Done<'a>> {
     let is_large = tasks.iter().map(|task| task.budget).fold(0, u64::saturating_add) >= PARALLEL_CONFIGURATIONS_MIN;
     let threads = if is_large { limits.threads.clamp(1, tasks.len()) } else { 1 };
-    let (next, earliest) = (AtomicUsize::new(0), AtomicU32::new(NEVER));
+    let next = AtomicUsize::new(0);
+    let earliest = AtomicU32::new(NEVER);
     let work = |progress: &dyn Fn(u64)| {
-        let (mut all, mut spent) = (Vec::new(), 0);
+        let mut all = Vec::new();
+        let mut spent = 0;
         while let Some(task) = tasks.get(next.fetch_add(1, Ordering::Relaxed)) {
             let done =
                 task.run(earliest.load(Ordering::Relaxed), limits.bytes / threads, &|more| progress(spent + more));

@@ -71,8 +71,10 @@ pub(super) struct Model<O: search::Object> {
 impl<O: search::Object<Action: Clone + Eq + Hash>> Model<O> {
     /// `action` is none for an indeterminate operation that no linearization needs.
     pub fn new(object: &Object, semantics: O, action: impl Fn(&O, &Operation) -> Option<O::Action>) -> Model<O> {
-        let (mut actions, mut ids) = (Vec::new(), IdMap::default());
-        let (mut operations, mut origins) = (Vec::with_capacity(object.operations.len()), Vec::new());
+        let mut actions = Vec::new();
+        let mut ids = IdMap::default();
+        let mut operations = Vec::with_capacity(object.operations.len());
+        let mut origins = Vec::new();
         for (operation, origin) in object.operations.iter().zip(0..) {
             let is_needless = operation.action.is_read() && !operation.is_completed();
             let Some(action) = (!is_needless).then(|| action(&semantics, operation)).flatten() else { continue };
@@ -139,7 +141,8 @@ impl Searches<'_, '_> {
 
     /// Searches up to the known violation, with one of `shares` equal parts of the remaining budget.
     fn search<O: search::Object>(&mut self, model: &Model<O>, indeterminate: Indeterminate, shares: u64) -> Outcome {
-        let (limit, spent) = (self.effort.limit, self.effort.spent);
+        let limit = self.effort.limit;
+        let spent = self.effort.spent;
         // Once the verdict is known, looking for an earlier violation is worth only a little.
         let worth = self.violated.map_or(u64::MAX, |_| 4 * allowance(self.object));
         let until = self.violated.map_or(self.until, |operation| self.object.operations[operation].returned);

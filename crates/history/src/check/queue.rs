@@ -24,7 +24,8 @@ pub(super) fn linearize(object: &Object, step: u32) -> Option<Vec<u32>> {
     let operations = object.until(step);
     let is_completed = |index: u32| operations[index as usize].returned <= step;
     let mut sweep = Sweep { operations, ..Sweep::default() };
-    let (mut dequeues, mut events) = (IdMap::default(), Vec::new());
+    let mut dequeues = IdMap::default();
+    let mut events = Vec::new();
     for (operation, index) in operations.iter().zip(0..) {
         events.push((operation.called, index));
         if is_completed(index) {
@@ -40,7 +41,8 @@ pub(super) fn linearize(object: &Object, step: u32) -> Option<Vec<u32>> {
     events.sort_unstable();
     let mut is_linearized = vec![false; operations.len()];
     for (now, index) in events {
-        let (operation, linearized) = (&operations[index as usize], sweep.order.len());
+        let operation = &operations[index as usize];
+        let linearized = sweep.order.len();
         let entry = |value| {
             let dequeue = dequeues.get(&value).copied();
             (dequeue.map_or(NEVER, |dequeue: u32| operations[dequeue as usize].returned), index, dequeue)

@@ -48,7 +48,8 @@ pub(super) struct Register<'a> {
 }
 
 pub(super) fn model<'a>(object: &Object<'a>) -> Model<Register<'a>> {
-    let (history, mut expected) = (object.history, IdMap::<Value, bool>::default());
+    let history = object.history;
+    let mut expected = IdMap::<Value, bool>::default();
     for operation in object.operations.iter().filter(|it| it.is_completed() || !it.action.is_read()) {
         if let Some(value) = operation.action.expected().or(operation.action.unexpected()) {
             *expected.entry(value).or_default() |= !operation.is_completed();
@@ -98,7 +99,8 @@ impl Register<'_> {
     }
 
     fn appended(&self, content: Content, value: Value) -> Content {
-        let (observed, suffix) = (self.observed.as_deref().unwrap_or_default(), self.history.suffix(value));
+        let observed = self.observed.as_deref().unwrap_or_default();
+        let suffix = self.history.suffix(value);
         match content {
             Content::Unobserved => content,
             Content::Exactly(_) => prefix(observed, 0, "", &suffix),

@@ -17,7 +17,8 @@ pub(super) struct Growing<'a> {
 
 impl<'a> Growing<'a> {
     pub fn of(object: &'a Object<'a>) -> Option<Growing<'a>> {
-        let (mut adds, mut reads) = (IdMap::default(), Vec::new());
+        let mut adds = IdMap::default();
+        let mut reads = Vec::new();
         for (operation, index) in object.operations.iter().zip(0..) {
             match operation.action {
                 Action::Add(element) | Action::AddNew(element) if adds.insert(element, index).is_none() => {}
@@ -34,9 +35,12 @@ impl<'a> Growing<'a> {
     pub fn linearize(&self, step: u32) -> Option<Vec<u32>> {
         let operations = self.object.until(step);
         let is_completed = |index: u32| self.object.operations[index as usize].returned <= step;
-        let (mut order, mut is_added, mut previous) = (Vec::new(), vec![false; operations.len()], &[][..]);
+        let mut order = Vec::new();
+        let mut is_added = vec![false; operations.len()];
+        let mut previous = &[][..];
         for (read, members) in self.reads.iter().filter(|(read, _)| is_completed(*read)) {
-            let (first, mut old) = (order.len(), previous.iter().peekable());
+            let first = order.len();
+            let mut old = previous.iter().peekable();
             for element in members.iter().filter(|element| old.next_if_eq(element).is_none()) {
                 let add = *self.adds.get(element)?;
                 *is_added.get_mut(add as usize)? = true;

@@ -22,7 +22,8 @@ struct Reference {
 impl Reference {
     /// `is_known` says whether the response counts.
     fn after(&self, object: &Object, operation: &Operation, is_known: bool) -> Option<Reference> {
-        let (history, mut next) = (object.history, self.clone());
+        let history = object.history;
+        let mut next = self.clone();
         let text = |value| history.text(value).map(str::to_owned);
         let last = object.operations.iter().rfind(|other| other.process == operation.process)?;
         let owner = if last.is_completed() { text(operation.process) } else { Some("anyone".to_owned()) };
@@ -85,7 +86,8 @@ impl Reference {
 /// Tries every order of the operations up to a step. With `foresees`, later responses are known but optional.
 fn by_brute_force(object: &Object, step: u32, foresees: bool) -> bool {
     let operations = object.until(step);
-    let (mut open, mut seen) = (vec![(0u32, Reference::default())], HashSet::new());
+    let mut open = vec![(0u32, Reference::default())];
+    let mut seen = HashSet::new();
     while let Some((done, state)) = open.pop() {
         let left = || operations.iter().enumerate().filter(|(index, _)| done >> index & 1 == 0);
         let Some(due) = left().map(|(_, it)| it.returned).min().filter(|due| *due <= step) else { return true };
@@ -127,9 +129,11 @@ fn assert_agrees_with_brute_force(report: &Report, text: &str) {
 /// Compares verdicts, first violations and linearizations with brute force. Returns how many were searched for.
 fn compare(kind: Kind, functions: &'static [&'static str], values: Option<u64>) -> u64 {
     let seeds = std::env::var("FAULTLINE_SEEDS").map_or(400, |seeds| seeds.parse().unwrap());
-    let (mut violated, mut searched) = (0, 0);
+    let mut violated = 0;
+    let mut searched = 0;
     for seed in 0..seeds {
-        let (clients, timeouts) = (2 + seed % 3, [0, 3, 6][(seed / 3 % 3) as usize]);
+        let clients = 2 + seed % 3;
+        let timeouts = [0, 3, 6][(seed / 3 % 3) as usize];
         let text =
             Workload { kind, functions, operations: 6 + seed % 7, clients, values, timeouts, bugs: 4 }.history(seed);
         let specification = match kind {
@@ -281,7 +285,8 @@ fn results_of_true_and_false_agree_with_brute_force() {
         for seed in 0..1_000u64 {
             let row = |index: u64| {
                 let draw = |salt: u64, count: u64| (mix(seed << 16 | index << 4 | salt) % count) as usize;
-                let (start, status) = (3 * index as usize + draw(0, 3), ["ok", "ok", "timeout"][draw(1, 3)]);
+                let start = 3 * index as usize + draw(0, 3);
+                let status = ["ok", "ok", "timeout"][draw(1, 3)];
                 format!(
                     "{},{},{start},{},{status}\n",
                     index % 3,

@@ -14,7 +14,8 @@ fn appended(operation: &Operation) -> Option<Value> {
 }
 
 pub(super) fn explain(case: &Case) -> Option<Explanation> {
-    let (history, value) = (case.object.history, case.violating.found()?);
+    let history = case.object.history;
+    let value = case.violating.found()?;
     // A final space ends a list's last element like all others.
     let end = if history.appends_to_lists { " " } else { "" };
     let text = format!("{}{end}", history.content(value));
@@ -40,7 +41,8 @@ pub(super) fn explain(case: &Case) -> Option<Explanation> {
     let since = overwrites.map(|(_, other)| other.returned).max().unwrap_or(0);
     let kept = appends().filter(|(_, other, _)| other.called > since && other.returned < case.violating.called);
     if let Some((index, lost, suffix)) = kept.take(APPENDS_MAX).find(|(.., suffix)| !text.contains(&pattern(*suffix))) {
-        let (who, suffix) = (case.client(lost), history.short(suffix));
+        let who = case.client(lost);
+        let suffix = history.short(suffix);
         let says = say!(
             "{saw} after {who} had appended {suffix}, which is missing from it.",
             "{who:#}已经追加 {suffix}，此后{saw:#}，其中却没有 {suffix}。"
@@ -54,7 +56,8 @@ pub(super) fn explain(case: &Case) -> Option<Explanation> {
     let mut seen: Vec<_> = appends().take(APPENDS_MAX).filter_map(position).collect();
     seen.sort_unstable_by_key(|(first, ..)| *first);
     if let Some(&(.., index, append, suffix)) = seen.iter().find(|(first, last, ..)| first != last) {
-        let (who, shown) = (case.client(append), history.short(suffix));
+        let who = case.client(append);
+        let shown = history.short(suffix);
         let says = say!(
             "{saw}, which has {shown} more than once, but {who} appended it only once.",
             "{saw:#}，其中 {shown} 出现了不止一次，但{who:#}只追加过一次。"
@@ -65,7 +68,8 @@ pub(super) fn explain(case: &Case) -> Option<Explanation> {
         seen.iter().enumerate().flat_map(|(place, one)| seen[place + 1..].iter().map(move |other| (one, other)));
     let (&(.., index, _, first), &(.., other, _, second)) =
         pairs.find(|(one, other)| other.3.returned < one.3.called)?;
-    let (early, late) = (history.short(second), history.short(first));
+    let early = history.short(second);
+    let late = history.short(first);
     let says = say!(
         "{saw}, which has {late} before {early}, but {early} had been appended before the append of {late} began.",
         "{saw:#}，其中 {late} 排在 {early} 之前，但追加 {early} 完成之后才开始追加 {late}。"

@@ -6,7 +6,8 @@ use faultline_check::IdMap;
 use faultline_text::{Text, say};
 
 pub(super) fn explain_set(case: &Case) -> Option<Explanation> {
-    let (history, me) = (case.object.history, case.me());
+    let history = case.object.history;
+    let me = case.me();
     // Whether the violating response has an element; none if it does not say.
     let has = |element: Value| match case.violating.action {
         Action::Members(set) => Some(history.members(set).binary_search(&element).is_ok()),
@@ -44,8 +45,9 @@ pub(super) fn explain_set(case: &Case) -> Option<Explanation> {
         })
     };
     let (index, element, is_in, had) = by_update.or_else(by_read)?;
-    let (saw, who, element) =
-        (saw(element, !is_in), case.client(&case.object.operations[index]), history.short(element));
+    let saw = saw(element, !is_in);
+    let who = case.client(&case.object.operations[index]);
+    let element = history.short(element);
     Some(Explanation::new(
         say!("{saw} after {who} had {had} it.", "{who:#}已经{had:#} {element}，此后{saw:#}。"),
         [index],
@@ -82,7 +84,8 @@ fn from_nowhere(case: &Case, saw: Text, insertion: Action, inserted: Text) -> Ex
 }
 
 pub(super) fn explain_queue(case: &Case) -> Option<Explanation> {
-    let (history, me) = (case.object.history, case.me());
+    let history = case.object.history;
+    let me = case.me();
     let Action::Dequeue(value) = case.violating.action else { return None };
     let shown = history.short(value);
     let saw = match value {

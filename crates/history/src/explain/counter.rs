@@ -11,7 +11,8 @@ pub(super) fn explain(case: &Case) -> Option<Explanation> {
         Action::Increment { by, result } => (integer(by), (result != Value::NIL).then(|| integer(result))),
         _ => (0, operation.found().map(integer)),
     };
-    let (me, (own, observed)) = (case.me(), step(case.violating));
+    let me = case.me();
+    let (own, observed) = step(case.violating);
     let observed = observed?;
     let saw = match case.violating.action.is_read() {
         true => say!("{me} read {observed}", "{me:#}读到 {observed}"),

@@ -52,7 +52,8 @@ impl Object<'_> {
             Specification::Queue => collections::explain_queue(&case),
         };
         specific.unwrap_or_else(|| {
-            let (me, label) = (case.me(), self.label(violating).0);
+            let me = case.me();
+            let label = self.label(violating).0;
             let says = say!(
                 "No linearization is consistent with the response to {me}'s “{label}”.",
                 "{me:#}的“{label:#}”与所有可能的线性化顺序都矛盾。"
@@ -96,7 +97,8 @@ impl<'a> Case<'a> {
 
     /// Blames an operation that is recorded as failed. `observation` is a clause: "p1 read 7".
     fn blame(&self, observation: Text, failed: &Operation) -> Explanation {
-        let (who, label) = (self.client(failed), self.object.label(failed).0);
+        let who = self.client(failed);
+        let label = self.object.label(failed).0;
         let line = self.object.history.line_number(failed.response);
         let is_jepsen = matches!(self.object.history.format.syntax, Syntax::Edn | Syntax::Text | Syntax::Log);
         let (fail, info) = if is_jepsen { (":fail", ":info") } else { ("“fail”", "“timeout”") };

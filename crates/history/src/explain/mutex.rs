@@ -81,7 +81,9 @@ fn stale_token(case: &Case) -> Option<Explanation> {
     };
     let before = case.others().filter(|(_, other)| other.returned < case.violating.returned);
     let (highest, index) = before.filter_map(|(index, other)| Some((token(other)?, index))).max()?;
-    let (me, own, who) = (case.me(), token(case.violating)?, case.client(&case.object.operations[index]));
+    let me = case.me();
+    let own = token(case.violating)?;
+    let who = case.client(&case.object.operations[index]);
     let says = say!(
         "{me} got fencing token {own} after {who} had got {highest}, but tokens must increase.",
         "{who:#}已经拿到 fencing token {highest}，此后{me:#}却拿到 {own}，而 token 必须递增。"

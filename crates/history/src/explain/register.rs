@@ -25,7 +25,8 @@ pub(super) fn explain(case: &Case) -> Explanation {
 fn failed_comparison(case: &Case) -> Option<Explanation> {
     let expected = case.violating.action.unexpected()?;
     let shows = |other: &Operation| other.action.written().or(other.found()) == Some(expected);
-    let (me, value) = (case.me(), case.object.history.short(expected));
+    let me = case.me();
+    let value = case.object.history.short(expected);
     let says = say!(
         "{me}'s compare-and-set returned false, but the register held the expected value, {value}.",
         "{me:#}的 CAS 返回了 false，但寄存器的值正是预期的 {value}。"
@@ -47,7 +48,8 @@ fn failed_write(case: &Case) -> Option<Explanation> {
 
 /// "p1 read 7".
 pub(super) fn observation(case: &Case, value: Value) -> Text {
-    let (me, value) = (case.me(), case.object.history.short(value));
+    let me = case.me();
+    let value = case.object.history.short(value);
     match case.violating.action {
         Action::Read(_) => say!("{me} read {value}", "{me:#}读到 {value}"),
         _ => say!("{me} replaced {value}", "{me:#}通过 CAS 替换了 {value}"),

@@ -11,7 +11,8 @@ const LISTED_MAX: usize = 4;
 impl Object<'_> {
     /// An operation's label, and its bare value.
     pub fn label(&self, operation: &Operation) -> (Text, String) {
-        let (history, is_completed) = (self.history, operation.is_completed());
+        let history = self.history;
+        let is_completed = operation.is_completed();
         let value = match operation.action {
             Action::Read(_) | Action::Members(_) | Action::Dequeue(_) if !is_completed => String::new(),
             Action::Delete | Action::Release | Action::Acquire { token: Value::NIL } => String::new(),

@@ -48,8 +48,9 @@ impl Shape {
             Specification::Queue => (&[Enqueue, Dequeue], "enqueue, dequeue"),
         };
         functions.contains(&function).then_some(()).ok_or_else(|| {
-            let (data_type, name, chinese) =
-                (self.specification.name(), name.trim_start_matches(':'), names.replace(", ", "、"));
+            let data_type = self.specification.name();
+            let name = name.trim_start_matches(':');
+            let chinese = names.replace(", ", "、");
             say!("a {data_type} has no “{name}”, only {names}", "{data_type:#}不支持“{name}”，只支持 {chinese}")
         })
     }
@@ -201,7 +202,8 @@ impl Shape {
         let Some(asked) = values.text(operation.key).filter(|_| call.key.is_none()) else {
             // Some tests also put a read's result in its invocation.
             if self.specification == Specification::Register && call.value != Edn::Nil && call.value != answer.value {
-                let (line, key) = (line(), call.value.shown());
+                let line = line();
+                let key = call.value.shown();
                 return Err(say!(
                     "line {line} reads key “{key}”: use --spec key-value",
                     "第 {line} 行读的是 key“{key}”：请改用 --spec key-value"
@@ -212,7 +214,8 @@ impl Shape {
         match answer.value.two() {
             Some((key, value)) if key.shown() == asked => Ok(value),
             Some((key, _)) if call.value.two().is_some() => {
-                let (key, line) = (key.shown(), line());
+                let key = key.shown();
+                let line = line();
                 Err(say!(
                     "the response is for key “{key}”, but line {line} requested “{asked}”",
                     "第 {line} 行读的 key 是“{asked}”，响应中的 key 却是“{key}”"

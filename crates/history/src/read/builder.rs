@@ -164,7 +164,8 @@ impl<'a> Builder<'a> {
     /// The response with its result as its value, and how its operation ended.
     fn completion(&mut self, call: &Event, answer: Event<'a>) -> Result<(Event<'a>, Completion), Problem> {
         let Some((function, _)) = call.function else { return Ok((answer, Completion::Info)) };
-        let (answer, mapping) = (answer.responding_to(function), self.survey.mapping);
+        let answer = answer.responding_to(function);
+        let mapping = self.survey.mapping;
         let (completion, result) = outcome::completion(function, (call, &answer), mapping, self.is_false_a_result)
             .map_err(|why| Problem::at(answer.span, why))?;
         if let Some(result) = result.filter(|_| !matches!(completion, Completion::Ok | Completion::True)) {
@@ -212,7 +213,8 @@ impl<'a> Builder<'a> {
     }
 
     fn complete(&mut self, name: &str, event: Event<'a>) -> Result<(), Problem> {
-        let (process, problem) = (self.values.intern(Some(name)), of_value(event.span));
+        let process = self.values.intern(Some(name));
+        let problem = of_value(event.span);
         let (index, call) = match self.processes.insert(process, None) {
             Some(Some(pending)) => pending,
             Some(None) => return Err(problem(without_invocation(name))),
@@ -256,7 +258,8 @@ impl<'a> Builder<'a> {
         let (function, _) =
             event.function.as_ref().ok_or(Text::new("the operation's name is missing", "缺少操作名"))?;
         let (key, action) = self.shape.invocation(*function, event, &mut self.values)?;
-        let (invocation, response) = (event.span, event.span);
+        let invocation = event.span;
+        let response = event.span;
         self.operations.push(Operation {
             process,
             key,
@@ -289,8 +292,8 @@ impl<'a> Builder<'a> {
             }
             Completion::False | Completion::NotFound => {
                 let observation = operation.action.denied(completion == Completion::NotFound);
-                (operation.action, self.has_failed[index]) =
-                    (observation.unwrap_or(operation.action), observation.is_none());
+                operation.action = observation.unwrap_or(operation.action);
+                self.has_failed[index] = observation.is_none();
             }
             Completion::Fail => self.has_failed[index] = true,
             Completion::Info => {}
@@ -325,7 +328,8 @@ impl<'a> Builder<'a> {
                     self.survey.note(Field::Result, text, meaning.word());
                     match operation.action {
                         Action::Dequeue(_) if meaning == Completion::Info => {
-                            (operation.action, operation.returned) = (Action::Dequeue(Value::NIL), NEVER)
+                            operation.action = Action::Dequeue(Value::NIL);
+                            operation.returned = NEVER;
                         }
                         _ => *has_failed = true,
                     }

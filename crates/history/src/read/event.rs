@@ -158,7 +158,8 @@ pub(super) fn missing(field: Field, syntax: Syntax, survey: &Survey) -> Text {
         return say!("{what}{candidates}", "{what:#}{candidates:#}");
     }
     let words = Field::WORDS.map(|(word, _)| word);
-    let (en, zh) = (words.join(", "), words.join("、"));
+    let en = words.join(", ");
+    let zh = words.join("、");
     say!("{what}{candidates}. The accepted fields are {en}", "{what:#}{candidates:#}。可识别的字段有 {zh}")
 }
 
@@ -195,7 +196,8 @@ fn signals(record: &mut Record, survey: &mut Survey) -> Result<Signals, Text> {
             .ok_or_else(|| about(&flag.shown(), Text::new("is neither true nor false", "应为 true 或 false"))),
         None => Ok(None),
     };
-    (signals.applied, signals.found) = (flag(Field::Applied)?, flag(Field::Found)?);
+    signals.applied = flag(Field::Applied)?;
+    signals.found = flag(Field::Found)?;
     signals.has_no_end = flag(Field::Indeterminate)? == Some(true);
     Ok(signals)
 }
@@ -284,7 +286,8 @@ fn split_arguments(record: &mut Record, function: Function) -> Result<(), Text> 
 pub fn unknown(function: &str) -> Text {
     let known =
         "read, write, cas, append, delete, add, incr, decr, remove, contains, acquire, release, enqueue, dequeue";
-    let (chinese, word) = (known.replace(", ", "、"), super::shortened(function));
+    let chinese = known.replace(", ", "、");
+    let word = super::shortened(function);
     match function {
         "drain" => about(
             function,

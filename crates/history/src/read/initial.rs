@@ -53,6 +53,7 @@ impl History {
                 (self.object_of(operation), operation.called, operation.response.start)
             });
         }
-        (self.operations, self.failed) = (operations, failed);
+        self.operations = operations;
+        self.failed = failed;
     }
 }

@@ -38,7 +38,8 @@ impl Mapping {
 
     fn add(&mut self, from: &str, to: &str) -> Result<(), Text> {
         let one_of = |words: &[&str]| {
-            let (en, zh) = (words.join(", "), words.join("、"));
+            let en = words.join(", ");
+            let zh = words.join("、");
             about(to, say!("is not one of: {en}", "无效，可选值：{zh}"))
         };
         let (field, word) = match from.split_once(':') {

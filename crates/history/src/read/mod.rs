@@ -222,10 +222,12 @@ fn add_items<'a>(
     text: &str,
     header: Option<&Header>,
 ) -> Result<usize, Problem> {
-    let (mut skipped, mut has_records, mut after_records) = (0, false, None);
+    let mut skipped = 0;
+    let mut has_records = false;
+    let mut after_records = None;
     let has_column = |field| header.is_some_and(|header| header.has(field));
-    let (omits_nil, omits_expected) =
-        (has_column(Field::Value) || has_column(Field::Result), has_column(Field::Expected));
+    let omits_nil = has_column(Field::Value) || has_column(Field::Result);
+    let omits_expected = has_column(Field::Expected);
     for item in items {
         let (mut record, syntax) = match item? {
             Item::Record(record) => (record, Syntax::Text),
@@ -242,7 +244,9 @@ fn add_items<'a>(
                 scan::not_an_operation(&text[other.start as usize..other.end as usize], syntax),
             ));
         }
-        (has_records, record.omits_nil, record.omits_expected) = (true, record.omits_nil || omits_nil, omits_expected);
+        has_records = true;
+        record.omits_nil = record.omits_nil || omits_nil;
+        record.omits_expected = omits_expected;
         let problem = |cause| {
             let offset = record.span.start;
             move |why| Problem { offset, why, cause }

@@ -79,7 +79,8 @@ impl<'a> Scanner<'a> {
     fn member(&mut self, Enclosing { start, close, is_wrapped }: Enclosing) -> Result<Option<Item<'a>>, Text> {
         self.skip()?;
         if let Some(rest) = self.rest.strip_prefix(close) {
-            (self.enclosing, self.rest) = (None, if is_wrapped { &rest[rest.len()..] } else { rest });
+            self.enclosing = None;
+            self.rest = if is_wrapped { &rest[rest.len()..] } else { rest };
             return Ok(None);
         }
         if self.rest.is_empty() {
@@ -96,7 +97,8 @@ impl<'a> Scanner<'a> {
     fn line(&mut self) -> Result<Option<Item<'a>>, Text> {
         let start = self.rest.trim_start_matches(|letter: char| letter.is_whitespace() || letter == ',');
         if !self.in_log && starts_map(start) {
-            (self.rest, self.after_error) = (start, false);
+            self.rest = start;
+            self.after_error = false;
             return if self.syntax.is_none() && self.enter_wrapper() { Ok(None) } else { self.form().map(Some) };
         }
         if !self.in_log && (start.starts_with("#_") || self.opens_collection(start)) {

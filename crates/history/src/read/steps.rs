@@ -24,12 +24,14 @@ pub fn number(operations: &mut [Operation], periods: &[Period], faults: Vec<(Str
     let mut ranks = vec![[Rank::Invocation, Rank::Response]; operations.len()];
     let mut by_start: Vec<u32> = (0..operations.len() as u32).collect();
     by_start.sort_by_key(|index| periods[*index as usize]);
-    let (mut previous, mut last_tie) = (IdMap::default(), None);
+    let mut previous = IdMap::default();
+    let mut last_tie = None;
     for index in by_start.into_iter().map(|index| index as usize) {
         let (start, _) = periods[index];
         let Some(previous) = previous.insert(operations[index].process, index) else { continue };
         if periods[previous].1 == Some(start) && last_tie.replace(start) != Some(start) {
-            (ranks[previous][1], ranks[index][0]) = (Rank::ResponseBeforeNext, Rank::InvocationAfterPrevious);
+            ranks[previous][1] = Rank::ResponseBeforeNext;
+            ranks[index][0] = Rank::InvocationAfterPrevious;
         }
     }
     // Event `2 * index` is an invocation, and the next number its response.

@@ -206,8 +206,11 @@ impl<'m> Survey<'m> {
             .iter()
             .filter_map(|index| self.columns.get_index(*index))
             .map(|(name, _)| super::shortened(name));
-        let (names, word) = (names.take(LISTED_MAX).collect::<Vec<_>>(), lacked.word());
-        let (first, en, zh) = (names.first()?, names.join(", "), names.join("、"));
+        let names = names.take(LISTED_MAX).collect::<Vec<_>>();
+        let word = lacked.word();
+        let first = names.first()?;
+        let en = names.join(", ");
+        let zh = names.join("、");
         Some(say!(
             "; if it is one of its unknown fields ({en}), name that with --map {first}={word}",
             "；如果它是某个未知字段（{zh}），请用 --map {first}={word} 指明"
@@ -221,7 +224,8 @@ impl<'m> Survey<'m> {
             let may_be_key =
                 !has_keys && doubt.count * 2 >= self.records && doubt.values.len() < doubt.count.min(VALUES_MAX);
             let (span, field) = doubt.suspicion.or(may_be_key.then_some((doubt.first, Field::Key)))?;
-            let (word, path) = (field.word(), super::shortened(name));
+            let word = field.word();
+            let path = super::shortened(name);
             let why = say!(
                 "is an unknown field that could change the verdict. Say what it is, as in --map {path}={word}, or write \
                  --map {path}={IGNORE}",

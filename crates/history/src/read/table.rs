@@ -51,7 +51,8 @@ impl Header {
         let line = |line: &str| Item::Other(Span { start: 0, end: line.len() as u32 });
         let title = text[..self.start].lines().filter(|line| line.contains(char::is_alphanumeric)).map(line).map(Ok);
         let mut rows = reader(&text[self.start..], self.delimiter);
-        let (mut row, mut names) = (StringRecord::new(), StringRecord::new());
+        let mut row = StringRecord::new();
+        let mut names = StringRecord::new();
         // `find` has parsed this row already.
         let _ = rows.read_record(&mut names);
         title.chain(std::iter::from_fn(move || {
@@ -75,7 +76,8 @@ impl Header {
             return Ok(Item::Other(span));
         }
         if row.iter().skip(self.columns.len()).any(|cell| !cell.is_empty()) {
-            let (cells, columns) = (row.len(), self.columns.len());
+            let cells = row.len();
+            let columns = self.columns.len();
             return Err(say!(
                 "this row has {cells} cells, but the header has {columns}: quote a value that contains the delimiter",
                 "这一行有 {cells} 个单元格，表头却只有 {columns} 列：含分隔符的值要加引号"

@@ -250,7 +250,8 @@ fn the_format_is_detected() {
         {"ClientId": 1, "Call": 30, "Return": 40, "Output": {"Range": {"KVs": [{"Key": "x", "Value": {"Value": "2"}}]}},
             "Input": {"Type": "range", "Range": {"Start": "x", "End": "", "Revision": 0}, "Txn": null}}"#;
     let text = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read 2\n";
-    let (by_event, by_operation) = (Layout::Events, Layout::Operations);
+    let by_event = Layout::Events;
+    let by_operation = Layout::Operations;
     for (text, syntax, layout, line) in [
         (&*events.join("\n"), Syntax::JsonLines, by_event, 4),
         (&format!("[{}]", events.join(",")), Syntax::Json, by_event, 1),

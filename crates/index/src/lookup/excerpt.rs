@@ -32,12 +32,14 @@ fn count(tokens: &[Terms], wanted: Terms) -> u32 {
 
 impl Excerpt {
     pub(super) fn of(text: &str, extent: Extent, query: &Query, index: &Index) -> Excerpt {
-        let (mut ranges, mut sequence) = (Vec::new(), Vec::new());
+        let mut ranges = Vec::new();
+        let mut sequence = Vec::new();
         tokenize(text, |range, key| {
             ranges.push(range);
             sequence.push(index.token(key));
         });
-        let (terms, required) = (query.locate(&sequence), query.select(|term| term.is_required));
+        let terms = query.locate(&sequence);
+        let required = query.select(|term| term.is_required);
         // The parts of a compound are marked only where the compound itself is absent.
         let wanted = if count(&terms, required) > 0 { required } else { Terms::MAX };
 
@@ -69,7 +71,8 @@ impl Excerpt {
 
     /// The text in pieces, each with whether it is marked.
     pub fn spans(&self) -> Vec<(&str, bool)> {
-        let (mut spans, mut from) = (Vec::new(), 0);
+        let mut spans = Vec::new();
+        let mut from = 0;
         for mark in &self.marks {
             spans.extend([(&self.text[from..mark.start], false), (&self.text[mark.clone()], true)]);
             from = mark.end;

@@ -73,7 +73,8 @@ impl Index {
     }
 
     pub fn add(&mut self, passage: Passage) {
-        let (position, mut sequence) = (self.passages.len(), Vec::new());
+        let position = self.passages.len();
+        let mut sequence = Vec::new();
         self.append(&passage.text.en, position, &mut sequence);
         if passage.text.zh != passage.text.en {
             sequence.push(UNKNOWN);

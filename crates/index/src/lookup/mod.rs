@@ -130,7 +130,8 @@ impl Lookup {
 impl Results<'_> {
     /// The sentence above the results.
     pub fn summary(&self) -> Text {
-        let (typed, count) = (&self.query.typed, self.matches.len());
+        let typed = &self.query.typed;
+        let count = self.matches.len();
         let sentence = match &self.coverage {
             Coverage::Exact if count == 1 => Text::new("1 scenario matches.", "找到 1 个场景。"),
             Coverage::Exact => say!("{count} scenarios match.", "找到 {count} 个场景。"),
@@ -146,7 +147,8 @@ impl Results<'_> {
                 say!("No scenario matches all the words in “{typed}”.", "没有场景包含“{typed}”中的所有词。")
             }
             Coverage::Missing(words) => {
-                let (en, zh) = (words.join("” or “"), words.join("”或“"));
+                let en = words.join("” or “");
+                let zh = words.join("”或“");
                 say!("No scenario mentions “{en}”.", "没有场景提到“{zh}”。")
             }
             Coverage::Uncovered(name) => say!("No scenario covers “{name}”.", "没有专门讲“{name}”的场景。"),

@@ -201,7 +201,8 @@ impl Passages<'_> {
         for parameter in protocol.parameters() {
             let Parameter { key, name, help, source, kind } = parameter;
             let value = |it: &Listed| it.entry.parameters.iter().find(|(set, _)| set == key).map(|(_, value)| *value);
-            let (en, zh) = (sentences(&help.en, &source.en, ". "), sentences(&help.zh, &source.zh, "。"));
+            let en = sentences(&help.en, &source.en, ". ");
+            let zh = sentences(&help.zh, &source.zh, "。");
             let text = say!("{name} ({key}): {en}", "{}（{key}）：{zh}", name.zh);
             let scenarios = [weighted(3, &|it| value(it).is_some()), weighted(INHERITED, &|it| value(it).is_none())];
             self.add(Field::Setting, text, scenarios.concat());

@@ -47,7 +47,8 @@ impl Term {
 impl Query {
     pub fn parse(typed: &str, index: &Index) -> Query {
         let typed: String = typed.trim().chars().take(CHARACTERS_MAX).collect();
-        let (mut ranges, mut keys) = (Vec::new(), Vec::new());
+        let mut ranges = Vec::new();
+        let mut keys = Vec::new();
         tokenize(&typed, |range, key| {
             ranges.push(range);
             keys.push(key.to_owned());
@@ -146,7 +147,9 @@ impl Parser<'_> {
             let splits = starts.filter_map(|start| Some((best[start - run.start].0 + self.score(start..end)?, start)));
             best.push(splits.max().unwrap_or((0, end - 1)));
         }
-        let (mut words, mut end, mut follows_single) = (Vec::<Word>::new(), run.end, false);
+        let mut words = Vec::<Word>::new();
+        let mut end = run.end;
+        let mut follows_single = false;
         while end > run.start {
             let word = best[end - run.start].1..end;
             end = word.start;
@@ -184,7 +187,8 @@ impl Parser<'_> {
     }
 
     fn term(&self, word: &Word, is_required: bool) -> Term {
-        let (typed, letters) = (self.text(word).to_owned(), joined(self.text(word)));
+        let typed = self.text(word).to_owned();
+        let letters = joined(self.text(word));
         let mut forms = vec![self.index.tokens(&self.keys[word.clone()])];
         if letters.is_ascii() {
             forms.extend(self.spellings(&letters, PARTS_MAX));

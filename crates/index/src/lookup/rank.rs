@@ -69,7 +69,8 @@ pub fn rank(index: &Index, query: Query) -> Results<'_> {
 impl<'a> Ranker<'a> {
     fn new(index: &'a Index, query: &'a Query) -> Ranker<'a> {
         let required = query.select(|term| term.is_required);
-        let (mut evidence, mut rarities) = (vec![Evidence::default(); index.passages.len()], Vec::new());
+        let mut evidence = vec![Evidence::default(); index.passages.len()];
+        let mut rarities = Vec::new();
         for (position, term) in query.terms.iter().enumerate() {
             let mut frequency = 0;
             for (forms, literal) in [(&term.forms, 1 << position), (&term.synonyms, 0)] {
@@ -177,7 +178,8 @@ impl<'a> Ranker<'a> {
 
     /// The scenarios of the longest `related` word in the query; and that word as it was typed, unless a text has it.
     fn related_topic(&self) -> (Option<String>, Vec<Hit>) {
-        let (index, Query { typed, keys, .. }) = (self.index, self.query);
+        let index = self.index;
+        let Query { typed, keys, .. } = self.query;
         let is_typed = |word: &[String]| !word.is_empty() && keys.windows(word.len()).any(|window| window == word);
         let letters = joined(typed);
         let words = index.related.iter().filter(|(word, _)| is_typed(&word.keys) || joined(word.text) == letters);
@@ -267,13 +269,17 @@ impl<'a> Ranker<'a> {
     }
 
     fn score(&self, links: &[Link]) -> u32 {
-        let (mut score, mut phrase, mut named) = (0, 0, 0);
+        let mut score = 0;
+        let mut phrase = 0;
+        let mut named = 0;
         for (index, rarity) in self.rarities.iter().enumerate() {
-            let (mut best, mut sum) = (0, 0);
+            let mut best = 0;
+            let mut sum = 0;
             for Link { passage, weight, .. } in links {
                 let Evidence { terms, literal, .. } = self.evidence[*passage];
                 let value = weight * (3 * ((terms >> index) & 1) + ((literal >> index) & 1));
-                (best, sum) = (best.max(value), sum + value);
+                best = best.max(value);
+                sum += value;
             }
             // Further passages with the same term add only a little.
             score += rarity * (best + ((sum - best) / 4).min(12));
@@ -295,7 +301,8 @@ impl<'a> Ranker<'a> {
 
     /// The fewest passages that show all required terms, or else the parts of them. A text explains more than a keyword.
     fn reasons(&self, links: &[Link]) -> Vec<Link> {
-        let (mut reasons, mut unexplained) = (Vec::new(), Terms::MAX);
+        let mut reasons = Vec::new();
+        let mut unexplained = Terms::MAX;
         loop {
             let relevance = |link: &&Link| {
                 let Evidence { terms, is_phrase, .. } = self.evidence[link.passage];
@@ -312,7 +319,8 @@ impl<'a> Ranker<'a> {
 
 /// Whether a passage that has the `wanted` terms has them next to each other.
 fn has_phrase(index: &Index, query: &Query, passage: usize, wanted: Terms) -> bool {
-    let (sequence, mut adjacent) = (&index.sequences[passage], 0);
+    let sequence = &index.sequences[passage];
+    let mut adjacent = 0;
     wanted.count_ones() <= 1
         || query.locate(sequence).into_iter().zip(sequence).any(|(terms, token)| {
             adjacent = if terms != 0 || index.is_stop(*token) { adjacent | terms } else { 0 };

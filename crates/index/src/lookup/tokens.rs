@@ -7,10 +7,13 @@ use std::ops::Range;
 /// Calls `visit` with the byte range and the key of each token: a Chinese character, or a stemmed word. `camelCase` is
 /// two words.
 pub fn tokenize(text: &str, mut visit: impl FnMut(Range<usize>, &str)) {
-    let (mut word, mut start, mut previous) = (String::new(), 0, ' ');
+    let mut word = String::new();
+    let mut start = 0;
+    let mut previous = ' ';
     // The trailing space ends the last word.
     for (at, character) in text.char_indices().chain([(text.len(), ' ')]) {
-        let (end, character) = (at + character.len_utf8(), half_width(character));
+        let end = at + character.len_utf8();
+        let character = half_width(character);
         let is_han = HAN.contains(&character);
         let is_letter = !is_han && character.is_alphanumeric();
         if !word.is_empty() && (!is_letter || character.is_uppercase() && starts_word(previous, &text[end..])) {

@@ -133,7 +133,8 @@ impl Compiler<'_> {
     }
 
     fn method_call(&mut self, receiver: &Expression, name: &str, arguments: &[Argument], at: Location) -> Result<()> {
-        let (method, own_class) = (self.intern(name), self.own_class(receiver));
+        let method = self.intern(name);
+        let own_class = self.own_class(receiver);
         check_unit(keyword(arguments, "timeout"))?;
         if let Some(Expression { form: Form::Lambda(..), at, .. }) = keyword(arguments, "where") {
             fail!(
@@ -301,7 +302,9 @@ impl Compiler<'_> {
 
     /// `any` or `all`, which stop at the first element that decides.
     fn quantifier(&mut self, is_any: bool, source: &Expression) -> Result<()> {
-        let (decided, end, locals) = (self.label(), self.label(), self.body.locals.len());
+        let decided = self.label();
+        let end = self.label();
+        let locals = self.body.locals.len();
         if let Form::Comprehension(None, item, clauses) = &source.form
             && let Item::Value(value) = &**item
         {
@@ -364,8 +367,8 @@ impl Compiler<'_> {
 impl crate::Module {
     /// Checks a call's arguments against the function's parameters.
     pub(crate) fn check_call(&self, function: u16, site: Site, at: Location) -> Result<()> {
-        let (function, mut arguments) =
-            (&self.functions[usize::from(function)], Arguments::shaped(&self.sites[usize::from(site)]));
+        let function = &self.functions[usize::from(function)];
+        let mut arguments = Arguments::shaped(&self.sites[usize::from(site)]);
         if function.is_method {
             arguments.take_options(self);
         }

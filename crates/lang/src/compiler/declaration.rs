@@ -46,7 +46,8 @@ pub fn check_count(count: usize, most: usize, what: &str, at: Location) -> Resul
 }
 
 fn check_signature(function: &ast::Function, is_method: bool) -> Result<()> {
-    let (name, at) = (&*function.name.text, function.name.at);
+    let name = &*function.name.text;
+    let at = function.name.at;
     if name == "__init__" {
         fail!(
             at,
@@ -103,7 +104,8 @@ impl<'a> Compiler<'a> {
         }
         self.declare_variables(program)?;
         // Functions and classes are defined in the order in which they were declared.
-        let (mut functions, mut classes) = (0.., 0..);
+        let mut functions = 0..;
+        let mut classes = 0..;
         for (component, statement) in statements {
             self.is_library = component.is_some();
             match &statement.kind {
@@ -154,7 +156,8 @@ impl<'a> Compiler<'a> {
                 Some((_, Definition::Global(_))) => {}
                 Some(_) => self.report(*duplicate(name, at)),
                 None => {
-                    let (symbol, global) = (self.intern(name), self.hidden_global());
+                    let symbol = self.intern(name);
+                    let global = self.hidden_global();
                     self.module.globals[usize::from(global)] = Some((symbol, at));
                     self.definitions.push((name, Definition::Global(global)));
                 }
@@ -169,8 +172,10 @@ impl<'a> Compiler<'a> {
     }
 
     fn declare_function(&mut self, function: &ast::Function, is_method: bool) -> Result<u16> {
-        let (name, at) = (&*function.name.text, function.name.at);
-        let (index, symbol) = (self.module.functions.len() as u16, self.intern(name));
+        let name = &*function.name.text;
+        let at = function.name.at;
+        let index = self.module.functions.len() as u16;
+        let symbol = self.intern(name);
         if is_method && function.parameters.first().is_none_or(|(first, _)| first.text != "self") {
             fail!(at, "A method's first parameter must be “self”.", "方法的第一个参数必须是 self。");
         }
@@ -287,7 +292,9 @@ impl<'a> Compiler<'a> {
             }
         }
         let top_level = std::mem::take(&mut self.body);
-        (self.body.is_function, self.body.class, self.body.at) = (true, class, function.name.at);
+        self.body.is_function = true;
+        self.body.class = class;
+        self.body.at = function.name.at;
         let mut names: Vec<_> = function.parameters.iter().map(|(name, _)| (&*name.text, name.at)).collect();
         assigned(&function.body, &mut names);
         let failures = self.failures;
@@ -328,7 +335,8 @@ impl<'a> Compiler<'a> {
         else {
             return self.block(std::slice::from_ref(statement));
         };
-        let (index, symbol) = (self.module.parameters.len(), self.intern(name));
+        let index = self.module.parameters.len();
+        let symbol = self.intern(name);
         check_count(index, limits::PARAMETERS, "param", at)?;
         let comment = self.comments.iter().find(|(line, _)| *line == at.line).map(|(_, comment)| comment.clone());
         self.module.parameters.push((symbol, at, comment.unwrap_or_default()));

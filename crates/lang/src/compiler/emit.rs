@@ -146,6 +146,8 @@ impl Body<'_> {
                 *target = self.labels[usize::from(*target)];
             }
         }
-        (function.live, function.locals, function.code) = (live_after(&self.code), self.locals_max, self.code);
+        function.live = live_after(&self.code);
+        function.locals = self.locals_max;
+        function.code = self.code;
     }
 }

@@ -9,7 +9,8 @@ use crate::syntax::ast::{Clause, Expression, Form, Item};
 
 impl Compiler<'_> {
     pub(super) fn expression(&mut self, expression: &Expression) -> Result<()> {
-        let (form, at) = (&expression.form, expression.at);
+        let form = &expression.form;
+        let at = expression.at;
         self.check_size(at)?;
         self.body.at = at;
         match form {
@@ -78,7 +79,8 @@ impl Compiler<'_> {
             }
             Form::Compare(first, rest) => self.comparisons(first, rest, at)?,
             Form::Conditional(parts) => {
-                let (otherwise, end) = (self.branch(&parts[0], false)?, self.label());
+                let otherwise = self.branch(&parts[0], false)?;
+                let end = self.label();
                 self.operation(&parts[1..2], at, Op::Jump(end))?;
                 self.place(otherwise);
                 self.expression(&parts[2])?;
@@ -111,7 +113,8 @@ impl Compiler<'_> {
     }
 
     fn comparisons(&mut self, first: &Expression, rest: &[(Comparison, Expression)], at: Location) -> Result<()> {
-        let (failed, end) = (self.label(), self.label());
+        let failed = self.label();
+        let end = self.label();
         self.expression(first)?;
         for (index, (comparison, operand)) in rest.iter().enumerate() {
             self.expression(operand)?;
@@ -175,7 +178,8 @@ impl Compiler<'_> {
             }
             Clause::For { target, source } => {
                 self.iterable(source)?;
-                let ((next, end), mut names) = (self.begin_loop(source.at)?, Vec::new());
+                let (next, end) = self.begin_loop(source.at)?;
+                let mut names = Vec::new();
                 targets(target, &mut names);
                 names.into_iter().try_for_each(|(name, _)| self.local(name).map(drop))?;
                 self.assign(target)?;

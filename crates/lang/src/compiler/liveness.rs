@@ -6,11 +6,13 @@ use crate::bytecode::{Instruction, Op};
 pub fn live_after(code: &[Instruction]) -> Vec<u128> {
     /// A loop's three locals.
     const LOOP: u128 = 0b111;
-    let (mut before, mut after) = (vec![0u128; code.len() + 1], vec![0; code.len()]);
+    let mut before = vec![0u128; code.len() + 1];
+    let mut after = vec![0; code.len()];
     let mut is_changing = true;
     while std::mem::take(&mut is_changing) {
         for (index, instruction) in code.iter().enumerate().rev() {
-            let (next, at) = (before[index + 1], |target: u16| before[usize::from(target)]);
+            let next = before[index + 1];
+            let at = |target: u16| before[usize::from(target)];
             let onward = match instruction.op {
                 Op::Return | Op::Raise => 0,
                 Op::Jump(target) => at(target),

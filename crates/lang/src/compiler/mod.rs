@@ -91,9 +91,13 @@ impl Compilation {
 impl Compiler<'_> {
     /// Records the error of a piece of the program, if it has one, and restores the state of the function around it.
     fn attempt(&mut self, compile: &mut dyn FnMut(&mut Self) -> Result<()>) {
-        let (exits, handler, caught) = (self.body.exits.clone(), self.body.handler, self.body.caught);
+        let exits = self.body.exits.clone();
+        let handler = self.body.handler;
+        let caught = self.body.caught;
         if let Err(error) = compile(self) {
-            (self.body.exits, self.body.handler, self.body.caught) = (exits, handler, caught);
+            self.body.exits = exits;
+            self.body.handler = handler;
+            self.body.caught = caught;
             self.report(*error);
         }
     }

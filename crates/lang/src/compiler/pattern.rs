@@ -22,9 +22,11 @@ pub fn captures<'a>(pattern: &'a Expression, names: &mut Vec<(&'a str, Location)
 impl<'a> Compiler<'a> {
     pub(super) fn match_statement(&mut self, subject: &Expression, cases: &'a [Case]) -> Result<()> {
         self.expression(subject)?;
-        let (subject, end) = (self.temporary()?, self.label());
+        let subject = self.temporary()?;
+        let end = self.label();
         for (index, Case { pattern, name, guard, body }) in cases.iter().enumerate() {
-            let (next, locals) = (self.label(), self.body.locals.len());
+            let next = self.label();
+            let locals = self.body.locals.len();
             self.attempt(&mut |this| {
                 if let (Some(name), None, true) = (pattern.name(), guard, index + 1 < cases.len()) {
                     fail!(
@@ -67,7 +69,8 @@ impl<'a> Compiler<'a> {
                 self.emit(&[Op::Compare(comparison, UNPROBED), Op::JumpIf(false, failed)]);
             }
             Form::Binary(Binary::Or, alternatives) => {
-                let (second, matched) = (self.label(), self.label());
+                let second = self.label();
+                let matched = self.label();
                 self.pattern(subject, &alternatives[0], second)?;
                 self.emit(&[Op::Jump(matched)]);
                 self.place(second);
@@ -104,12 +107,13 @@ impl<'a> Compiler<'a> {
     }
 
     fn sequence_pattern(&mut self, subject: u8, items: &[Item], failed: Target) -> Result<()> {
-        let (unpack, is_sequence) = (self.unpacking(items)?, self.label());
+        let unpack = self.unpacking(items)?;
+        let is_sequence = self.label();
         self.is_instance(subject, "list", Op::JumpIf(true, is_sequence));
         self.is_instance(subject, "tuple", Op::JumpIf(false, failed));
         self.place(is_sequence);
-        let (has_star, length) =
-            (matches!(unpack, Op::UnpackAround(..)), Op::Builtin(self.intern("len"), self.site(1, &[])));
+        let has_star = matches!(unpack, Op::UnpackAround(..));
+        let length = Op::Builtin(self.intern("len"), self.site(1, &[]));
         self.emit(&[Op::Load(subject), length]);
         self.constant(Value::Int(items.len() as i64 - i64::from(has_star)));
         let comparison = if has_star { Comparison::GreaterOrEqual } else { Comparison::Equal };

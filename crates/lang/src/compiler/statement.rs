@@ -132,7 +132,8 @@ impl<'a> Compiler<'a> {
     /// Pops an iterable and pushes its next element. Returns the labels of that step and of the end.
     pub(super) fn begin_loop(&mut self, at: Location) -> Result<(Target, Target)> {
         let (local, ..) = (self.local("")?, self.local("")?, self.local("")?);
-        let (next, exhausted) = (self.label(), self.label());
+        let next = self.label();
+        let exhausted = self.label();
         self.emit_at(at, &[Op::Iterate(local)]);
         self.place(next);
         self.emit(&[Op::Next(local, exhausted)]);
@@ -247,14 +248,16 @@ impl<'a> Compiler<'a> {
 
     /// Runs the cleanups of all but the outermost `kept` exits, and then `jump`.
     fn leave(&mut self, kept: usize, jump: &[Op]) -> Result<()> {
-        let (exits, handler) = (self.body.exits.clone(), self.body.handler);
+        let exits = self.body.exits.clone();
+        let handler = self.body.handler;
         while self.body.exits.len() > kept
             && let Some(exit) = self.body.exits.pop()
         {
             self.clean_up(exit, None)?;
         }
         self.emit(jump);
-        (self.body.exits, self.body.handler) = (exits, handler);
+        self.body.exits = exits;
+        self.body.handler = handler;
         Ok(())
     }
 
@@ -269,7 +272,8 @@ impl<'a> Compiler<'a> {
                 self.body.caught = inner;
             }
             Exit::Commit { transaction, savepoint, at, handler } => {
-                (self.body.handler, self.body.at) = (handler, at);
+                self.body.handler = handler;
+                self.body.at = at;
                 self.end_transaction(transaction, savepoint, raised.is_none());
             }
         }
@@ -278,7 +282,8 @@ impl<'a> Compiler<'a> {
 
     /// Compiles code whose every way out runs a cleanup.
     pub(super) fn protected(&mut self, exit: Exit<'a>, inside: &mut dyn FnMut(&mut Self) -> Result<()>) -> Result<()> {
-        let (raised, end) = (self.label(), self.label());
+        let raised = self.label();
+        let end = self.label();
         self.body.handler = Some(raised);
         self.body.exits.push(exit);
         inside(self)?;
@@ -294,7 +299,8 @@ impl<'a> Compiler<'a> {
     }
 
     fn try_except(&mut self, body: &'a Block, handlers: &'a [Handler], otherwise: &'a Block) -> Result<()> {
-        let (raised, end) = (self.label(), self.label());
+        let raised = self.label();
+        let end = self.label();
         let outer = self.body.handler.replace(raised);
         self.block(body)?;
         self.body.handler = outer;
@@ -304,7 +310,8 @@ impl<'a> Compiler<'a> {
         let exception = self.temporary()?;
         let caught = self.body.caught.replace(exception);
         for Handler { classes, name, body } in handlers {
-            let (matched, next) = (self.label(), self.label());
+            let matched = self.label();
+            let next = self.label();
             for class in classes
                 .as_ref()
                 .map_or(Ok(vec![ExceptionKind::Exception]), |classes| self.exception_classes(classes))?

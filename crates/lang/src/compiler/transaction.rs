@@ -72,7 +72,8 @@ impl<'a> Compiler<'a> {
 
     /// Calls a method of the transaction that is on the stack, below the values of these keywords.
     fn control(&mut self, method: &str, keywords: &[&str], waits: bool) {
-        let (method, site) = (self.intern(method), self.site(0, &[keywords, &["wait"]].concat()));
+        let method = self.intern(method);
+        let site = self.site(0, &[keywords, &["wait"]].concat());
         self.constant(Value::Bool(waits));
         self.emit(&[Op::Method(method, site), Op::Pop]);
     }

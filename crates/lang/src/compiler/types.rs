@@ -69,7 +69,8 @@ impl Compiler<'_> {
     }
 
     fn base_class(&self, class: &Name, base: &Name) -> Result<ExceptionKind> {
-        let (class, name) = (&class.text, &base.text);
+        let class = &class.text;
+        let name = &base.text;
         match self.lookup(name) {
             Some(Definition::Exception(kind)) => Ok(kind),
             None if name.ends_with("Error") || name.ends_with("Exception") => Ok(ExceptionKind::Exception),
@@ -167,14 +168,16 @@ impl Compiler<'_> {
     /// `Order(1, paid=True)` or `State("open")`.
     pub(super) fn instantiate(&mut self, class: u8, arguments: &[Argument], at: Location) -> Result<()> {
         let declared = self.module.strings.types[usize::from(class)].clone();
-        let (name, fields) = (&declared.name, declared.names.join(", "));
+        let name = &declared.name;
+        let fields = declared.names.join(", ");
         let Shape::Dataclass { is_frozen, defaults } = &declared.shape else {
             let [Argument { keyword: None, value }] = arguments else {
                 fail!(at, "Give one value, as in {name}(1).", "请只传入一个值，如 {name}(1)。");
             };
             return self.operation(std::slice::from_ref(value), at, Op::Member(class));
         };
-        let (locals, mut given) = (self.body.locals.len(), vec![None; defaults.len()]);
+        let locals = self.body.locals.len();
+        let mut given = vec![None; defaults.len()];
         for (index, Argument { keyword, value }) in arguments.iter().enumerate() {
             let index = keyword.as_ref().map_or(Ok(index), |keyword| declared.position(&keyword.text, keyword.at))?;
             let Some(slot @ None) = given.get_mut(index) else {

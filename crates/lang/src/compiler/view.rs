@@ -56,7 +56,8 @@ impl Compiler<'_> {
 
     fn view(&mut self, signature: usize, arguments: &[Argument], at: Location) -> Result<()> {
         let arguments = bind(&SIGNATURES[signature], arguments, at)?;
-        let (top_level, reads_clock) = (std::mem::take(&mut self.body), self.module.reads_clock);
+        let top_level = std::mem::take(&mut self.body);
+        let reads_clock = self.module.reads_clock;
         self.body.is_function = true;
         self.emit_at(at, &[Op::New(Kind::Tuple)]);
         let compiled = arguments.into_iter().try_for_each(|argument| {
@@ -72,7 +73,8 @@ impl Compiler<'_> {
         // Otherwise a view with `now()` would add clock faults to a search.
         self.module.reads_clock = reads_clock;
         compiled.map(|()| {
-            let (function, is_reached) = (self.module.functions.len() as u16, self.hidden_global());
+            let function = self.module.functions.len() as u16;
+            let is_reached = self.hidden_global();
             let mut code = Function::new(self.intern(""), Vec::new(), false);
             body.finish(&mut code);
             self.module.functions.push(code);

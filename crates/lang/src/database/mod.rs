@@ -61,7 +61,8 @@ impl System {
 
     /// Whether a node's methods, or the functions that they may call, have a transaction.
     pub fn has_transactions(&self, node: u8) -> bool {
-        let (class, functions) = (self.class(node), &self.module.functions);
+        let class = self.class(node);
+        let functions = &self.module.functions;
         let own = class.methods.iter().map(|(_, function)| &functions[usize::from(*function)]);
         let mut code =
             own.chain(functions.iter().filter(|function| !function.is_method)).flat_map(|function| &function.code);

@@ -68,15 +68,18 @@ impl<'a> Request<'a> {
     }
 
     fn table(&self, heap: &Heap) -> Outcome<usize> {
-        let (spec, module) = (&self.system.nodes[usize::from(self.database)], &self.system.module);
-        let (value, unset) = (self.argument("table"), vec![Value::Unset; spec.fields.len()]);
+        let spec = &self.system.nodes[usize::from(self.database)];
+        let module = &self.system.module;
+        let value = self.argument("table");
+        let unset = vec![Value::Unset; spec.fields.len()];
         let name = heap.owned(value)?;
         let position = tables(&spec.fields, &unset).position(|(field, _)| module.name(field.name) == name);
         position.ok_or_else(|| spec.unknown_field(module, &heap.shown(value)))
     }
 
     fn query(&self, heap: &Heap, database: Option<&Database>) -> Outcome<Query> {
-        let (table, datum) = (self.table(heap)?, |name| heap.datum_of(self.argument(name)));
+        let table = self.table(heap)?;
+        let datum = |name| heap.datum_of(self.argument(name));
         let key = Some(self.argument("key")).filter(|key| *key != Value::Unset);
         key.map_or(Ok(()), |key| heap.check_hashable(key, 0))?;
         let insert = |on_conflict| {
@@ -97,7 +100,8 @@ impl<'a> Request<'a> {
             "update_where" => Action::Update(self.assignments(heap)?),
             "add" => {
                 let column = self.option("column").map(|name| heap.datum_of(name).map(Column::Named)).transpose()?;
-                let (column, amount) = (column.unwrap_or(Column::named(Column::VALUE)), datum("amount")?);
+                let column = column.unwrap_or(Column::named(Column::VALUE));
+                let amount = datum("amount")?;
                 if let Some(minimum) = self.option("minimum") {
                     let Some(value) = heap.datum_of(minimum)?.minus(&amount) else {
                         return Err(heap.expected("int", minimum));

@@ -151,7 +151,9 @@ impl Uses<'_> {
 
     /// A local that has the name of a field or a global, and is only ever assigned.
     fn check_locals(&self, method: &Function, fields: &[&str], warnings: &mut Vec<Error>) {
-        let (mut locals, mut globals, inside) = (Vec::new(), Vec::new(), expressions(&method.body));
+        let mut locals = Vec::new();
+        let mut globals = Vec::new();
+        let inside = expressions(&method.body);
         assigned(&method.body, &mut locals);
         assigned(self.program, &mut globals);
         for (name, at, _) in statements(&method.body).into_iter().filter_map(simple_assignment) {

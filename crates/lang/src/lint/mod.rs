@@ -21,7 +21,8 @@ pub struct Lints {
 impl Lints {
     /// The source must compile.
     pub fn of(source: &str) -> Lints {
-        let (Compilation { mut block, module, .. }, mut warnings) = (Compilation::of(source), Vec::new());
+        let Compilation { mut block, module, .. } = Compilation::of(source);
+        let mut warnings = Vec::new();
         // A helper that only a view calls is in use. Otherwise a view neither causes nor hides a warning.
         let mut unused = Vec::new();
         definitions::check(&block, &mut unused);

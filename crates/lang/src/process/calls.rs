@@ -41,7 +41,8 @@ impl Turn<'_> {
         method: Symbol,
         mut arguments: Arguments,
     ) -> Outcome<Option<Value>> {
-        let (module, me) = (&*self.system.module, self.process.me);
+        let module = &*self.system.module;
+        let me = self.process.me;
         let [wait, timeout, need] = arguments.take_options(module);
         let waits = heap.truth(wait.or(Value::Bool(true)));
         let (callees, is_group) = self.callees(heap, receiver, need)?;
@@ -49,7 +50,8 @@ impl Turn<'_> {
             arguments.keywords.push((parameter, Value::Int(number.into())));
         }
         if receiver == Value::Node(me) {
-            let (arguments, sender) = (self.bind(me, method, &arguments)?, self.process.tasks[self.current].sender);
+            let arguments = self.bind(me, method, &arguments)?;
+            let sender = self.process.tasks[self.current].sender;
             return self.spawn(heap, method, arguments.to_vec(), sender, None).map(|()| Some(Value::None));
         }
         let call = (waits && callees != 0).then(|| self.process.next_call());
@@ -119,7 +121,8 @@ impl Turn<'_> {
 
     /// Tells every node of the program to use this Redis instead of the old primary.
     pub(super) fn announce_failover(&mut self, heap: &Heap, old: u8) -> Outcome<()> {
-        let (system, method) = (self.system, self.process.tasks[self.current].method);
+        let system = self.system;
+        let method = self.process.tasks[self.current].method;
         let mut clients = (0..system.nodes.len() as u8).filter(|node| system.component(*node).is_none());
         clients.try_for_each(|client| self.send(heap, client, Message { method, body: Body::SwitchMaster { old } }))
     }
@@ -179,7 +182,8 @@ impl Turn<'_> {
             &mut self.process.tasks[index].wait
             && !matches!(message.body, Body::Misuse { .. })
         {
-            (is_group, *outstanding) = (true, *outstanding & !(1 << from));
+            is_group = true;
+            *outstanding = *outstanding & !(1 << from);
             if let Body::Response { value, .. } = &message.body {
                 responses.insert(responses.partition_point(|(node, _)| *node < from), (from, value.clone()));
             }

@@ -79,7 +79,8 @@ impl Turn<'_> {
         check_size(&machine.heap, &encoding).map_err(between_tasks(machine))?;
         // Nothing tells whether a condition or an index has compared a time with a duration, which counts from the start.
         self.process.has_used_epoch |= self.system.module.reads_clock && encoding.has_durations;
-        (self.process.server, self.report.statements) = (Some(Arc::new(Server { database, encoding })), effects);
+        self.process.server = Some(Arc::new(Server { database, encoding }));
+        self.report.statements = effects;
         Ok(())
     }
 
@@ -91,9 +92,11 @@ impl Turn<'_> {
         arguments: &[Value],
         effects: &mut Effects,
     ) -> Outcome<bool> {
-        let (task, me) = (&self.process.tasks[self.current], self.process.me);
+        let task = &self.process.tasks[self.current];
+        let me = self.process.me;
         let request = Request::new(self.system, me, task.method, arguments);
-        let (transaction, statement) = (request.transaction(heap)?, request.statement(heap, Some(database))?);
+        let transaction = request.transaction(heap)?;
+        let statement = request.statement(heap, Some(database))?;
         let session = database::session(task.sender.unwrap_or(me), transaction, task.slot);
         match statement {
             // It also cancels a statement that the client has stopped waiting for.
@@ -117,7 +120,8 @@ impl Turn<'_> {
 
     /// Puts a committed row into the table's field, which properties read and the disk keeps.
     fn store(&mut self, heap: &mut Heap, Change { table, key, value }: Change) -> Outcome<()> {
-        let (table, key) = (self.table(table), heap.value_of(&key)?);
+        let table = self.table(table);
+        let key = heap.value_of(&key)?;
         match value {
             Some(value) => heap.value_of(&value).and_then(|value| heap.set_index(table, key, value)),
             None if heap.find_key(table, key)?.is_some() => heap.remove_index(table, key).map(drop),

@@ -94,7 +94,8 @@ impl System {
     /// What a message carries: a request's arguments, a response's value, or a failure. Parameters that start with `_` are left
     /// out.
     pub fn content(&self, message: &Message, to: u8) -> String {
-        let (module, mut heap) = (&self.module, self.heap(0));
+        let module = &self.module;
+        let mut heap = self.heap(0);
         let mut only = |packed| heap.unpack(packed).first().map_or_else(String::new, |value| heap.shown(*value));
         match &message.body {
             Body::Response { value, .. } => only(value),

@@ -292,7 +292,8 @@ impl Process {
             server.encoding.times.iter().for_each(|time| identity.time(*time));
         }
         for task in &self.tasks {
-            let (timer, sender) = (task.timer.map_or(0, |kind| 1 + kind as u8), task.sender.unwrap_or(u8::MAX));
+            let timer = task.timer.map_or(0, |kind| 1 + kind as u8);
+            let sender = task.sender.unwrap_or(u8::MAX);
             let (wait, from) = match &task.wait {
                 Wait::Response { from, quorum, .. } => {
                     (3 + quorum.as_ref().map_or(0, |quorum| 1 + quorum.need as u8), *from)

@@ -75,7 +75,8 @@ pub(super) fn take(system: &System, process: &mut Process, event: Event, now: i6
             });
         }
         report = Report { lines: report.lines, printed: report.printed, ..Report::default() };
-        (process.error, process.tasks) = (Some(error.into()), Vec::new());
+        process.error = Some(error.into());
+        process.tasks = Vec::new();
         process.is_at_limit = machine.heap.has_reached_limit();
     }
     Report { durations: machine.heap.durations, ..report }
@@ -83,7 +84,9 @@ pub(super) fn take(system: &System, process: &mut Process, event: Event, now: i6
 
 impl Turn<'_> {
     fn handle(&mut self, machine: &mut Machine, event: Event) -> Result<()> {
-        let (module, me, system) = (machine.module, self.process.me, self.system);
+        let module = machine.module;
+        let me = self.process.me;
+        let system = self.system;
         let method = |name| module.symbol(name).filter(|name| system.class(me).method(*name).is_some());
         match event {
             Event::Start { disk } => {
@@ -153,7 +156,8 @@ impl Turn<'_> {
         sender: Option<u8>,
         call: Option<Call>,
     ) -> Outcome<()> {
-        let (tasks, most) = (&mut self.process.tasks, limits::TASKS);
+        let tasks = &mut self.process.tasks;
+        let most = limits::TASKS;
         let Some(slot) = (0..most as u8).find(|slot| tasks.iter().all(|task| task.slot != *slot)) else {
             let name = self.system.module.name(method);
             return Err(heap.limit(say!(
@@ -209,10 +213,13 @@ impl Turn<'_> {
 
     /// Runs a task until it waits or ends.
     pub fn run(&mut self, machine: &mut Machine, index: usize, mut input: Option<Outcome<Value>>) -> Result<()> {
-        let (me, task) = (self.process.me, &mut self.process.tasks[index]);
+        let me = self.process.me;
+        let task = &mut self.process.tasks[index];
         let is_parked = matches!(std::mem::replace(&mut task.wait, Wait::Ready), Wait::Condition);
-        let (method, line) = (task.method, task.line);
-        (self.current, self.condition) = (index, is_parked.then_some(Condition { timeout: None }));
+        let method = task.method;
+        let line = task.line;
+        self.current = index;
+        self.condition = is_parked.then_some(Condition { timeout: None });
         let (mut thread, arguments) = std::mem::take(&mut self.threads[index]);
         if let Some((arguments, function)) = arguments.zip(self.system.class(me).method(method)) {
             input = machine.enter(&mut thread, function, Some(me), &arguments).err().map(Err);
@@ -318,7 +325,8 @@ impl Turn<'_> {
     }
 
     fn builtin(&mut self, heap: &mut Heap, name: &str, argument: Value) -> Outcome<Option<Value>> {
-        let (system, me) = (self.system, usize::from(self.process.me));
+        let system = self.system;
+        let me = usize::from(self.process.me);
         Ok(Some(match (name, argument) {
             ("sleep", _) => return self.suspend(Wait::Sleep, Some((TimerKind::Sleep, heap.delay(argument)?))),
             ("now", _) => {
@@ -402,7 +410,8 @@ impl Host for Turn<'_> {
                 return self.suspend(Wait::Condition, timeout.map(|micros| (TimerKind::Timeout, micros)));
             }
             Trap::EndWait => {
-                (self.condition, self.has_left_condition) = (None, true);
+                self.condition = None;
+                self.has_left_condition = true;
                 self.cancel_timer();
             }
             Trap::Construct { .. } | Trap::Parameter(..) => fatal!(

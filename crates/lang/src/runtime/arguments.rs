@@ -63,7 +63,8 @@ impl Arguments {
         let mismatch = |what: Text| {
             let names = parameters.iter().map(|(name, _)| module.name(*name));
             let names: Vec<&str> = names.filter(|name| *name != "_tx").collect();
-            let (name, names) = (module.name(function.name), names.join(", "));
+            let name = module.name(function.name);
+            let names = names.join(", ");
             Exception::fatal(say!(
                 "{what}. The signature is {name}({names}).",
                 "{what:#}。函数签名是 {name}({names})。"

@@ -48,7 +48,8 @@ impl Heap<'_> {
                 self.binary(Binary::Multiply, Value::Int(self.int(first)?), Value::Duration(unit_micros(name)))?
             }
             "isinstance" => {
-                let (class, actual) = (self.owned(second)?, self.type_name(first));
+                let class = self.owned(second)?;
+                let actual = self.type_name(first);
                 let is_base = class == self.type_name(self.plain(first)) || (class == "int" && actual == "bool");
                 Value::Bool(class == actual || is_base)
             }
@@ -153,7 +154,8 @@ impl Heap<'_> {
     /// `min` or `max`: the first of the extreme items.
     fn extreme(&mut self, name: &str, iterable: Value, keys: Value, default: Value) -> Outcome<Value> {
         let items = self.collect(iterable)?;
-        let (keys, mut best) = (self.keys(&items, keys)?, 0);
+        let keys = self.keys(&items, keys)?;
+        let mut best = 0;
         for index in 1..items.len() {
             let order = self.order(keys[index], keys[best], 0)?;
             if if name == "min" { order.is_lt() } else { order.is_gt() } {

@@ -37,7 +37,8 @@ impl Heap<'_> {
 
     pub fn equal(&self, left: Value, right: Value, depth: usize) -> Outcome<bool> {
         self.spend(1)?;
-        let (left, right) = (self.plain(left), self.plain(right));
+        let left = self.plain(left);
+        let right = self.plain(right);
         if left == right {
             return Ok(true);
         }
@@ -103,7 +104,8 @@ impl Heap<'_> {
     /// The order of a set's elements, which is total over hashable values.
     fn key_order(&self, left: Value, right: Value) -> Outcome<Ordering> {
         self.spend(1)?;
-        let (left, right) = (self.plain(left), self.plain(right));
+        let left = self.plain(left);
+        let right = self.plain(right);
         if let (Value::Str(one), Value::Str(other)) = (left, right) {
             self.spend_on_text(one.length.min(other.length) as usize / 8)?;
             return Ok(self.text(one).cmp(self.text(other)));
@@ -218,7 +220,8 @@ fn rank(value: Value) -> (u8, i64) {
 
 /// A binary search whose predicate can fail.
 fn partition_point(length: usize, is_before: &dyn Fn(usize) -> Outcome<bool>) -> Outcome<usize> {
-    let (mut low, mut high) = (0, length);
+    let mut low = 0;
+    let mut high = length;
     while low < high {
         let middle = low.midpoint(high);
         if is_before(middle)? { low = middle + 1 } else { high = middle }

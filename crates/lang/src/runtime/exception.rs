@@ -138,7 +138,8 @@ impl Heap<'_> {
 
     /// An exception as the last line of a traceback shows it.
     pub fn described(&self, exception: Value) -> String {
-        let (name, message) = (self.type_name(exception), self.shown(exception));
+        let name = self.type_name(exception);
+        let message = self.shown(exception);
         if message.is_empty() { name.to_owned() } else { format!("{name}: {message}") }
     }
 }

@@ -83,7 +83,8 @@ impl Formatter<'_> {
                 ),
             },
             Value::Member { class, index } => {
-                let (class, member) = (&heap.class(class).name, &heap.class(class).names[usize::from(index)]);
+                let member = &heap.class(class).names[usize::from(index)];
+                let class = &heap.class(class).name;
                 match (style, heap.member(value)) {
                     (Style::Repr, Some((_, plain))) => {
                         self.text += &format!("<{class}.{member}: ");
@@ -159,7 +160,8 @@ impl Formatter<'_> {
 
 /// `250ms`, `1.5s`
 fn duration(micros: i64) -> String {
-    let (sign, micros) = (if micros < 0 { "-" } else { "" }, micros.unsigned_abs());
+    let sign = if micros < 0 { "-" } else { "" };
+    let micros = micros.unsigned_abs();
     let (unit, size, digits) = if micros < 1_000_000 { ("ms", 1_000, 3) } else { ("s", 1_000_000, 6) };
     let number = format!("{}.{:0digits$}", micros / size, micros % size);
     format!("{sign}{}{unit}", number.trim_end_matches('0').trim_end_matches('.'))

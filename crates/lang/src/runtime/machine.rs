@@ -65,7 +65,8 @@ pub struct Machine<'a> {
 impl Machine<'_> {
     /// Pushes a frame. `arguments` are bound, and do not include `receiver`.
     pub fn enter(&mut self, thread: &mut Thread, index: u16, receiver: Option<u8>, arguments: &[Value]) -> Outcome<()> {
-        let (function, base) = (&self.module.functions[usize::from(index)], thread.stack.len());
+        let function = &self.module.functions[usize::from(index)];
+        let base = thread.stack.len();
         check_depth(thread.frames.len())?;
         self.heap.spend(function.locals / 8)?;
         thread.stack.extend(receiver.map(Value::Node));
@@ -125,7 +126,8 @@ impl Machine<'_> {
         thread: &mut Thread,
         host: &mut dyn Host,
     ) -> Outcome<bool> {
-        let (module, heap) = (self.module, &mut self.heap);
+        let module = self.module;
+        let heap = &mut self.heap;
         heap.spend(1)?;
         let result = match instruction.op {
             Op::Constant(index) => module.constants[usize::from(index)],
@@ -151,7 +153,8 @@ impl Machine<'_> {
                 heap.slice(sequence, [start, stop, step])?
             }
             op @ (Op::Index | Op::Binary(_) | Op::Augmented(_) | Op::Compare(..) | Op::Format(_)) => {
-                let (right, left) = (thread.pop(), thread.pop());
+                let right = thread.pop();
+                let left = thread.pop();
                 match op {
                     Op::Binary(operator) => heap.binary(operator, left, right)?,
                     Op::Augmented(operator) => heap.augmented(operator, left, right)?,
@@ -184,7 +187,8 @@ impl<'a> Machine<'a> {
     /// The instructions that store, jump or call. Returns what is left for the host to do.
     #[inline]
     fn control(&mut self, op: Op, base: usize, thread: &mut Thread, host: &mut dyn Host) -> Outcome<Option<Trap<'a>>> {
-        let (module, heap) = (self.module, &mut self.heap);
+        let module = self.module;
+        let heap = &mut self.heap;
         let arguments =
             |thread: &mut Thread, site: u16| Arguments::pop(&module.sites[usize::from(site)], &mut thread.stack);
         match op {
@@ -208,7 +212,8 @@ impl<'a> Machine<'a> {
                 }
             }
             Op::Insert => {
-                let (value, key) = (thread.pop(), thread.pop());
+                let value = thread.pop();
+                let key = thread.pop();
                 heap.set_index(thread.top(), key, value)?;
             }
             Op::SetIndex => {
@@ -245,7 +250,8 @@ impl<'a> Machine<'a> {
                 self.enter(thread, function, None, &values)?;
             }
             Op::Builtin(name, site) => {
-                let (name, mut arguments) = (module.name(name), arguments(thread, site));
+                let name = module.name(name);
+                let mut arguments = arguments(thread, site);
                 match heap.builtin(module, name, &mut arguments)? {
                     Some(result) => thread.stack.push(result),
                     None => return Ok(Some(Trap::Builtin(name, arguments))),
@@ -293,7 +299,9 @@ impl<'a> Machine<'a> {
         method: Symbol,
         mut arguments: Arguments,
     ) -> Outcome<Option<Trap<'a>>> {
-        let (module, heap, receiver) = (self.module, &mut self.heap, thread.pop());
+        let module = self.module;
+        let heap = &mut self.heap;
+        let receiver = thread.pop();
         let name = module.name(method);
         if let Value::Node(node) = receiver
             && let Some(function) = host.local_class(node).and_then(|class| class.method(method))

@@ -54,7 +54,8 @@ impl Heap<'_> {
             arguments.positional.push(most);
         }
         if name == "sort" {
-            let (keys, reverse) = (arguments.take(module, "key"), arguments.take(module, "reverse"));
+            let keys = arguments.take(module, "key");
+            let reverse = arguments.take(module, "reverse");
             arguments.between(module, name, 0, 0)?;
             return self.sort(receiver, keys, reverse).map(|()| Value::None);
         }
@@ -86,7 +87,8 @@ impl Heap<'_> {
             }
             "reverse" => self.items_mut(list)?.reverse(),
             "insert" => {
-                let (index, length) = (self.int(first)?, items.len() as i64);
+                let index = self.int(first)?;
+                let length = items.len() as i64;
                 self.items_mut(list)?
                     .insert(if index < 0 { index + length } else { index }.clamp(0, length) as usize, second);
             }

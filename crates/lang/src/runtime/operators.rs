@@ -123,7 +123,8 @@ impl Heap<'_> {
                 return self.filtered(left, right, operator == Binary::And);
             }
             (Binary::Xor, Some(Kind::Set), Some(Kind::Set)) => {
-                let (ours, theirs) = (self.filtered(left, right, false)?, self.filtered(right, left, false)?);
+                let ours = self.filtered(left, right, false)?;
+                let theirs = self.filtered(right, left, false)?;
                 return self.combined(Binary::Or, ours, theirs);
             }
             _ => return Err(self.mismatch(Some(operator.word()), left, right)),

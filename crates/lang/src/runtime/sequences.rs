@@ -85,7 +85,8 @@ impl Heap<'_> {
     }
 
     pub fn collect(&mut self, value: Value) -> Outcome<Vec<Value>> {
-        let (iterable, mut items) = (self.iterable(value)?, Vec::new());
+        let iterable = self.iterable(value)?;
+        let mut items = Vec::new();
         while let Some(item) = self.element(iterable, items.len() as u64)? {
             items.push(item);
         }
@@ -153,7 +154,8 @@ impl Heap<'_> {
 
     /// Resolves a subscript, which counts from the end if it is negative.
     pub fn offset(&mut self, sequence: Value, index: Value) -> Outcome<u64> {
-        let (index, length) = (self.int(index)?, self.count(sequence).unwrap_or(0));
+        let index = self.int(index)?;
+        let length = self.count(sequence).unwrap_or(0);
         let offset = if index < 0 { length.checked_add_signed(index) } else { Some(index as u64) };
         offset
             .filter(|offset| *offset < length)

@@ -61,7 +61,8 @@ impl Heap<'_> {
         if separator.as_deref() == Some("") {
             return Err(self.raise_text(ExceptionKind::ValueError, "empty separator"));
         }
-        let (mut parts, mut rest) = (Vec::new(), text);
+        let mut parts = Vec::new();
+        let mut rest = text;
         loop {
             if separator.is_none() {
                 rest = if is_from_end { rest.trim_end() } else { rest.trim_start() };
@@ -85,7 +86,9 @@ impl Heap<'_> {
 
     /// `str.format` with the fields `{}`, `{0}` and `{name}`.
     pub(super) fn format(&mut self, module: &Module, template: Value, arguments: Arguments) -> Outcome<Value> {
-        let (template, mut parts, mut automatic) = (self.owned(template)?, Vec::new(), 0..);
+        let template = self.owned(template)?;
+        let mut parts = Vec::new();
+        let mut automatic = 0..;
         let mut rest = &*template;
         while let Some(start) = rest.find(['{', '}']) {
             let is_doubled = rest[start + 1..].starts_with(&rest[start..=start]);

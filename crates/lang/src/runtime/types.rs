@@ -47,10 +47,11 @@ pub enum FieldDefault {
 impl Type {
     pub fn position(&self, name: &str, at: Location) -> crate::error::Result<usize> {
         self.names.iter().position(|own| own == name).ok_or_else(|| {
-            let (class, list) = (&self.name, self.names.join(", "));
+            let class = &self.name;
+            let list = self.names.join(", ");
             let known: Vec<&str> = self.names.iter().map(String::as_str).collect();
-            let (what, fix) =
-                (say!("{class} has no “{name}”", "{class} 没有“{name}”"), say!("It has {list}", "它只有 {list}"));
+            let what = say!("{class} has no “{name}”", "{class} 没有“{name}”");
+            let fix = say!("It has {list}", "它只有 {list}");
             Error::unknown(at, name, &known, what, fix)
         })
     }

@@ -17,14 +17,16 @@ impl Parser<'_> {
 
     /// `dataclass` is its form, if it has that decorator.
     pub(super) fn class(&mut self, dataclass: Option<TypeForm>) -> Result<StatementKind> {
-        let (name, mut bases) = (self.name()?, Vec::new());
+        let name = self.name()?;
+        let mut bases = Vec::new();
         if self.accept("(") {
             while !self.accept(")") {
                 bases.push(self.qualified_name()?);
                 self.separator(")")?;
             }
         }
-        let (texts, class): (Vec<&str>, _) = (bases.iter().map(|base| &*base.text).collect(), &name.text);
+        let texts: Vec<&str> = bases.iter().map(|base| &*base.text).collect();
+        let class = &name.text;
         let form = match (dataclass, &texts[..]) {
             (None, ["Node"]) => return Ok(StatementKind::Class(Class { name, body: self.block()? })),
             (Some(form), []) => form,
@@ -84,7 +86,8 @@ impl Parser<'_> {
     }
 
     pub(super) fn function(&mut self, decorator: Option<Name>) -> Result<StatementKind> {
-        let (name, mut parameters) = (self.name()?, Vec::<(Name, Option<Expression>)>::new());
+        let name = self.name()?;
+        let mut parameters = Vec::<(Name, Option<Expression>)>::new();
         self.expect("(")?;
         while !self.accept(")") {
             let parameter = self.name()?;

@@ -93,7 +93,8 @@ impl Parser<'_> {
         self.nested(|parser| {
             let mut left = parser.prefixed(level)?;
             loop {
-                let (at, word) = (parser.peek().at, parser.word());
+                let at = parser.peek().at;
+                let word = parser.word();
                 let form = match (word, Binary::of(word)) {
                     ("or", _) if level <= OR => Form::Logical(true, parser.operands(left, AND)?),
                     ("and", _) if level <= AND => Form::Logical(false, parser.operands(left, NOT)?),
@@ -160,7 +161,8 @@ impl Parser<'_> {
     fn postfixed(&mut self) -> Result<Expression> {
         let mut value = self.atom()?;
         loop {
-            let (at, next) = (value.at, self.peek().at);
+            let at = value.at;
+            let next = self.peek().at;
             value = if self.accept(".") {
                 let name = self.name()?;
                 node(Form::Attribute(Box::new(value), name.text), name.at)?
@@ -239,7 +241,9 @@ impl Parser<'_> {
 
     /// Adjacent literals are one string.
     fn strings(&mut self) -> Result<Expression> {
-        let (at, mut parts, mut text) = (self.peek().at, Vec::new(), String::new());
+        let at = self.peek().at;
+        let mut parts = Vec::new();
+        let mut text = String::new();
         while let Token::Str(segments) = &self.peek().kind {
             for segment in segments {
                 match segment {
@@ -266,7 +270,8 @@ impl Parser<'_> {
 
     /// Braces start as a dict, and turn into a set at a first item without a key.
     fn collection(&mut self, mut kind: Kind, closing: &str) -> Result<Expression> {
-        let (at, mut items) = (self.advance().at, Vec::new());
+        let at = self.advance().at;
+        let mut items = Vec::new();
         while !self.accept(closing) {
             if kind == Kind::Dict && items.is_empty() && self.word() == "*" {
                 kind = Kind::Set;

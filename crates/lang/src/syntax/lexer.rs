@@ -129,7 +129,8 @@ impl<'a> Lexer<'a> {
         let letter = self.peek(0)?;
         self.next += 1;
         if letter == '\n' {
-            (self.line, self.line_start) = (self.line + u16::from(self.line > 0), self.next);
+            self.line = self.line + u16::from(self.line > 0);
+            self.line_start = self.next;
         }
         Some(letter)
     }
@@ -319,7 +320,8 @@ impl<'a> Lexer<'a> {
             '–' | '—' | '−' => Some('-'),
             _ => None,
         };
-        let (at, code) = (self.since(start), u32::from(letter));
+        let at = self.since(start);
+        let code = u32::from(letter);
         match plain {
             Some(bracket @ ('(' | '[' | '{')) => self.brackets.push((bracket, at)),
             Some(')' | ']' | '}') => drop(self.brackets.pop()),

@@ -26,7 +26,8 @@ pub struct Program {
 }
 
 pub fn parse(tokens: &[Token]) -> Program {
-    let (mut parser, mut block) = (Parser::new(tokens, 0), Vec::new());
+    let mut parser = Parser::new(tokens, 0);
+    let mut block = Vec::new();
     while parser.peek().kind != Kind::End {
         parser.recovering_statement(&mut block);
     }
@@ -224,7 +225,8 @@ impl<'a> Parser<'a> {
     }
 
     fn try_statement(&mut self) -> Result<StatementKind> {
-        let (body, mut handlers) = (self.block()?, Vec::new());
+        let body = self.block()?;
+        let mut handlers = Vec::new();
         while self.accept("except") {
             let classes = if self.word() == ":" { None } else { Some(self.expression()?) };
             let name = if self.accept("as") { Some(self.name()?) } else { None };
@@ -260,7 +262,8 @@ impl<'a> Parser<'a> {
     }
 
     fn match_statement(&mut self) -> Result<StatementKind> {
-        let (subject, mut cases) = (self.expressions()?, Vec::new());
+        let subject = self.expressions()?;
+        let mut cases = Vec::new();
         self.expect(":")?;
         self.end_of_line()?;
         if self.peek().kind != Kind::Indent {

@@ -74,7 +74,8 @@ fn keep_fenced(lines: &mut [&str]) {
         code(line).strip_prefix("```").or_else(|| code(line).strip_prefix("~~~"))
     }
     let fences = lines.iter().filter_map(|line| info(line)).count();
-    let (is_paired, mut block) = (fences > 0 && fences % 2 == 0, None);
+    let is_paired = fences > 0 && fences % 2 == 0;
+    let mut block = None;
     for line in lines {
         let is_kept = match info(line) {
             Some(info) => {

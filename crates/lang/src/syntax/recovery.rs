@@ -7,7 +7,8 @@ use crate::error::Error;
 
 impl Parser<'_> {
     pub(super) fn recovering_statement(&mut self, block: &mut Block) {
-        let (start, at) = (self.next, self.peek().at);
+        let start = self.next;
+        let at = self.peek().at;
         if let Err(error) = self.statement(block) {
             self.recover(start, *error);
             block.push(Statement { kind: StatementKind::Invalid, at });

@@ -30,7 +30,8 @@ impl Lexer<'_> {
                 "不支持前缀“{prefix}”。请使用普通字符串或 f-string。"
             );
         }
-        let (mut segments, mut text) = (Vec::new(), String::new());
+        let mut segments = Vec::new();
+        let mut text = String::new();
         while self.next < end
             && let Some(letter) = self.advance()
         {
@@ -52,7 +53,8 @@ impl Lexer<'_> {
     }
 
     fn closing_quote(&self, quotes: usize) -> Option<usize> {
-        let (delimiter, mut end) = (self.chars.get(self.next..self.next + quotes)?, self.next + quotes);
+        let delimiter = self.chars.get(self.next..self.next + quotes)?;
+        let mut end = self.next + quotes;
         while self.chars.get(end..end + quotes)? != delimiter {
             match self.chars[end] {
                 '\n' if quotes == 1 => return None,
@@ -94,14 +96,17 @@ impl Lexer<'_> {
 
     /// The code between an f-string's braces. The opening brace has been read.
     fn code(&mut self, string_end: usize) -> Result<Segment> {
-        let (at, mut depth, mut quote) = (self.since(self.next - 1), 0, None);
+        let at = self.since(self.next - 1);
+        let mut depth = 0;
+        let mut quote = None;
         for end in self.next..string_end {
             let rest = &self.chars[end..string_end];
             match (rest, quote) {
                 ([letter, ..], Some(open)) => quote = (*letter != open).then_some(open),
                 ([letter @ ('"' | '\''), ..], _) => quote = Some(*letter),
                 (['}', ..] | ['!', 'r', '}', ..], _) if depth == 0 => {
-                    let (tokens, is_repr) = (self.embedded(end)?, rest[0] == '!');
+                    let tokens = self.embedded(end)?;
+                    let is_repr = rest[0] == '!';
                     while self.next < end + if is_repr { 3 } else { 1 } {
                         self.advance();
                     }

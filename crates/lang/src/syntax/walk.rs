@@ -42,7 +42,8 @@ impl Form {
 impl Expression {
     /// Itself and every expression inside it.
     pub fn all(&self) -> Vec<&Expression> {
-        let (mut all, mut next) = (vec![self], 0);
+        let mut all = vec![self];
+        let mut next = 0;
         while let Some(parent) = all.get(next).copied() {
             all.extend(parent.form.children());
             next += 1;

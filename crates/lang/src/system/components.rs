@@ -61,7 +61,8 @@ fn redis(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &mut [Vec
     for (one, other) in [(node, primary), (primary, node)] {
         values[one][PEER] = Value::Node(other as u8);
         // Sentinel rewrites the configuration file, so a role outlasts a restart.
-        (nodes[one].fields[ROLE].is_durable, nodes[one].fields[ROLE].is_shown) = (true, true);
+        nodes[one].fields[ROLE].is_durable = true;
+        nodes[one].fields[ROLE].is_shown = true;
     }
     Ok(())
 }

@@ -98,7 +98,8 @@ impl System {
         let heap = Heap::new(&module.strings, &[], limits::STEPS);
         let mut machine =
             Machine { module: &module, heap, globals: vec![Value::Unset; module.globals.len()].into(), probes: &[] };
-        let (mut thread, mut top_level) = (Thread::default(), TopLevel::new(&module, arguments));
+        let mut thread = Thread::default();
+        let mut top_level = TopLevel::new(&module, arguments);
         let entered = machine.enter(&mut thread, module.functions.len() as u16 - 1, None, &[]);
         if let Stop::Uncaught(exception, at) = machine.run(&mut thread, &mut top_level, entered.err().map(Err)) {
             return Err(machine.heap.uncaught(exception, at));
@@ -136,7 +137,9 @@ impl System {
 
     /// Checks `variable.name`, if the variable holds a node or a group.
     fn check(&self, &Reference { global, name, site, class, at }: &Reference) -> Result<()> {
-        let (module, heap, value) = (&*self.module, self.heap(limits::STEPS), self.globals[usize::from(global)]);
+        let module = &*self.module;
+        let heap = self.heap(limits::STEPS);
+        let value = self.globals[usize::from(global)];
         let node = match (value, heap.items(value)) {
             (Value::Node(node), _) => node,
             (_, Some((Kind::Group, [Value::Node(node), ..])))
@@ -207,7 +210,8 @@ impl System {
     }
 
     pub(crate) fn foreign_field(&self, node: u8, name: Symbol) -> Exception {
-        let (owner, name) = (&self.names[usize::from(node)], self.module.name(name));
+        let owner = &self.names[usize::from(node)];
+        let name = self.module.name(name);
         Exception::fatal(faultline_text::say!(
             "{owner}.{name} is in another node's memory, which only properties can read. Call a method of {owner}.",
             "{owner}.{name} 在另一个节点的内存中，只有性质可以直接读取。请调用 {owner} 的方法。"

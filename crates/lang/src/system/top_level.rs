@@ -41,7 +41,9 @@ impl<'a> TopLevel<'a> {
         mut values: Vec<Value>,
         at: Location,
     ) -> Outcome<Vec<Value>> {
-        let (module, first, most) = (self.module, self.nodes.len(), limits::NODES);
+        let module = self.module;
+        let first = self.nodes.len();
+        let most = limits::NODES;
         let Class { name, component, fields, actions, .. } = &module.classes[class];
         if !(0..=(most - first) as i64).contains(&count) {
             fatal!(
@@ -94,8 +96,10 @@ impl<'a> TopLevel<'a> {
         let schema = is_database.then(|| database::schema(module, heap, (&fields, &values), &settings)).transpose()?;
         let group = first as u8..first as u8 + count as u8;
         for _ in group.clone() {
-            let (fields, actions, group, [initial, initial_disk]) =
-                (fields.clone(), actions.clone(), group.clone(), Default::default());
+            let fields = fields.clone();
+            let actions = actions.clone();
+            let group = group.clone();
+            let [initial, initial_disk] = Default::default();
             self.nodes.push(NodeSpec {
                 component: *component,
                 fields,

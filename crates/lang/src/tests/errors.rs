@@ -162,7 +162,8 @@ fn a_replacement_repairs_the_program() {
     for body in ["x = “a”", "x = max(1，2)", "x = None if true else 1", "sleep(4)", "await bank.charge(1)"] {
         let source = with_main(body, BANK);
         let Error { at, replacement, .. } = error(&source).unwrap();
-        let (mut letters, start) = (body.chars().collect::<Vec<_>>(), usize::from(at.column) - 9);
+        let mut letters = body.chars().collect::<Vec<_>>();
+        let start = usize::from(at.column) - 9;
         letters.splice(start..start + usize::from(at.length), replacement.unwrap().chars());
         assert_eq!(error(&with_main(&String::from_iter(letters), BANK)), None);
     }

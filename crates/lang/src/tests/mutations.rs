@@ -30,12 +30,14 @@ fn tokens(source: &str) -> Vec<&str> {
 }
 
 fn mutated(source: &str, edits: &[(u8, Index, Index)]) -> String {
-    let (mut tokens, extras) = (tokens(source), EXTRAS.split(' ').collect::<Vec<_>>());
+    let mut tokens = tokens(source);
+    let extras = EXTRAS.split(' ').collect::<Vec<_>>();
     for (kind, position, choice) in edits {
         // Most edits replace a token with a similar one, so that the result often compiles.
         let is_word = |token: &str| token.starts_with(|letter: char| letter.is_alphanumeric());
         let words: Vec<usize> = (0..tokens.len()).filter(|index| is_word(tokens[*index])).collect();
-        let (index, word) = (position.index(tokens.len()), *position.get(&words));
+        let index = position.index(tokens.len());
+        let word = *position.get(&words);
         match kind {
             0 => drop(tokens.remove(index)),
             1 => tokens.insert(index, *choice.get(&extras)),

@@ -117,7 +117,8 @@ impl Network {
     /// The `str` of `node.field`.
     pub fn field(&self, path: &str) -> String {
         let (name, field) = path.split_once('.').unwrap();
-        let (node, mut heap) = (self.node(name), self.system.heap(limits::STEPS));
+        let node = self.node(name);
+        let mut heap = self.system.heap(limits::STEPS);
         let index = self.system.field_index(node, self.system.module.symbol(field).unwrap()).unwrap();
         let value = self.system.unpack_fields(&mut heap, node, self.snapshot(node))[index];
         let text = heap.formatted(value, false).unwrap();

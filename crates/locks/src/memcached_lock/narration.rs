@@ -34,7 +34,8 @@ fn holder(nodes: &[Arc<dyn Node>], node: NodeId) -> Option<Hold> {
 // -- At a server -----------------------------------------------------------------------------------------------------
 
 fn on_request(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
-    let (client, here) = (event.moment.display_name(from), event.moment.display_name(event.node));
+    let client = event.moment.display_name(from);
+    let here = event.moment.display_name(event.node);
     let was = holder(event.moment.before, event.node);
     let other = was.filter(|hold| hold.client != from).map(|hold| event.moment.display_name(hold.client));
     let reply = event.says().find_map(|said| match said {
@@ -100,7 +101,8 @@ fn on_request(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
 
 fn on_response(event: &Event, reply: &Reply) -> Option<Text> {
     let here = event.moment.display_name(event.node);
-    let (before, after) = (event.before()?, event.after()?);
+    let before = event.before()?;
+    let after = event.after()?;
     Some(match (before.stage(), after.stage()) {
         (Stage::Releasing, Stage::Releasing) => say!(
             "{here} is still the owner, and deletes the key only if the CAS value is unchanged",
@@ -132,9 +134,11 @@ fn left_behind(event: &Event) -> bool {
 
 fn on_timeout(event: &Event) -> Option<Text> {
     let here = event.moment.display_name(event.node);
-    let (before, after) = (event.before()?, event.after()?);
+    let before = event.before()?;
+    let after = event.after()?;
     let server = |node: NodeId| event.moment.display_name(node);
-    let (was, is) = (server(before.recipe().server()), server(after.recipe().server()));
+    let was = server(before.recipe().server());
+    let is = server(after.recipe().server());
     Some(if was != is {
         say!(
             "{here} ejects {was} and fails over to {is}, which does not have the ejected server's keys",

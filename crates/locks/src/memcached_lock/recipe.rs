@@ -81,7 +81,8 @@ impl AddState {
 
     fn send_request(&mut self, request: Request, command: Command, attempts: u32, turn: &mut Turn<Self>) -> Progress {
         self.asked += 1;
-        let (number, server) = (self.asked, self.servers.choose(turn.now()));
+        let number = self.asked;
+        let server = self.servers.choose(turn.now());
         turn.send(server, Message::Service(Memcached::Ask { number, command: command.clone() }));
         turn.set(TimerOf::Own(Timer::Reply(number)), self.settings.request_timeout);
         self.awaited = Some(Awaited { number, request, command, server, attempts });

@@ -30,7 +30,8 @@ fn lease_rounds_up_to_seconds_and_keeps_a_one_second_margin() {
 #[test]
 fn unresponsive_server_is_ejected_and_later_retried() {
     let at = |seconds: u64| LocalTime::from_micros(seconds * 1_000_000);
-    let (first, second) = (NodeId(2), NodeId(3));
+    let first = NodeId(2);
+    let second = NodeId(3);
     let mut servers = Servers::new(&settings("servers=2"));
     servers.failed(first, at(1));
     servers.answered(first);

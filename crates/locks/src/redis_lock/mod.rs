@@ -173,7 +173,8 @@ impl Definition for RedisLock {
 /// The active primary: the replica once it is promoted, else the original one. `None` while it is down.
 fn active_primary<'a>(view: &View<'a>) -> Option<(NodeId, &'a Server<Message>)> {
     let mut servers = view.nodes().filter_map(|node| Some((node, view.node::<Server<Message>>(node)?.0)));
-    let (primary, replica) = (servers.next(), servers.next());
+    let primary = servers.next();
+    let replica = servers.next();
     let promoted = replica.filter(|(_, server)| server.is_some_and(Server::is_master));
     let (node, server) = promoted.or(primary)?;
     Some((node, server?))

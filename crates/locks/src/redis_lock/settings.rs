@@ -162,7 +162,9 @@ impl Settings {
 
     /// The acquire command.
     pub fn acquire(&self, hold: Hold) -> Command {
-        let (key, milliseconds, counter) = (Word::from(LOCK), milliseconds(self.lease), Word::from(COUNTER));
+        let key = Word::from(LOCK);
+        let milliseconds = milliseconds(self.lease);
+        let counter = Word::from(COUNTER);
         if self.redisson {
             let counter = self.fencing.then_some(counter);
             Command::Eval(Script::Enter { key, owner: hold.token(), milliseconds, counter })
@@ -183,7 +185,8 @@ impl Settings {
         if !self.redisson {
             return redis_key::renew(hold, self.lease);
         }
-        let (key, owner) = (Word::from(LOCK), hold.token());
+        let key = Word::from(LOCK);
+        let owner = hold.token();
         Command::Eval(Script::Renew { key, owner, milliseconds: milliseconds(self.lease) })
     }
 

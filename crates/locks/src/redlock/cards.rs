@@ -24,7 +24,8 @@ pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
         if node.0 >= settings.clients {
             return card;
         }
-        let (own, all) = (keys.iter().filter(|key| key.hold.client == node).count(), settings.masters);
+        let own = keys.iter().filter(|key| key.hold.client == node).count();
+        let all = settings.masters;
         card.field(Text::new("locked on", "已加锁节点"), say!("{own} of {all}", "{own} / {all}"))
     };
     cards.into_iter().zip(view.nodes()).map(with_keys).collect()

@@ -79,7 +79,8 @@ impl Definition for RedLock {
 
     fn topology(settings: &Settings) -> Topology {
         let clients: Vec<NodeId> = (0..settings.clients).map(NodeId).collect();
-        let (persistence, restart_delay) = (settings.persistence, settings.restart_delay());
+        let persistence = settings.persistence;
+        let restart_delay = settings.restart_delay();
         let setup = Setup { persistence, master: None, clients: clients.clone(), restart_delay };
         let master = |(index, name)| {
             let title = Text::same("Redis");

@@ -45,14 +45,16 @@ fn count_grants(nodes: &[Arc<dyn Node>], hold: Hold) -> (usize, usize) {
 // -- At an instance --------------------------------------------------------------------------------------------------
 
 fn on_command(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
-    let (client, node) = (event.moment.display_name(from), event.name());
+    let client = event.moment.display_name(from);
+    let node = event.name();
     if Event::server(event.moment.before, event.node).is_some_and(Server::stays_out) {
         return Some(say!(
             "{node} ignores the request during its restart delay",
             "{node:#}处于延迟重启期间，不处理请求"
         ));
     }
-    let (was, is) = (Event::holder(event.moment.before, event.node), Event::holder(event.moment.after, event.node));
+    let was = Event::holder(event.moment.before, event.node);
+    let is = Event::holder(event.moment.after, event.node);
     let other = was.filter(|hold| hold.client != from).map(|hold| event.client_name(hold));
     Some(match command {
         Command::Set { .. } => match (is.filter(|hold| hold.client == from && is != was), other) {
@@ -128,7 +130,8 @@ fn on_server_timer(event: &Event, timer: ServerTimer) -> Option<Text> {
 fn on_response(event: &Event, from: NodeId, reply: &Reply) -> Option<Text> {
     let node = event.name();
     let server = event.moment.display_name(from);
-    let (before, after) = (event.before()?, event.after()?);
+    let before = event.before()?;
+    let after = event.after()?;
     let quorum = after.recipe().quorum();
     let agreed = after.recipe().agreed();
     // The grant that completes the majority is narrated differently from later ones.
@@ -184,7 +187,8 @@ fn on_response(event: &Event, from: NodeId, reply: &Reply) -> Option<Text> {
 
 fn on_client_timer(event: &Event, timer: Timer) -> Option<Text> {
     let node = event.name();
-    let (before, after) = (event.before()?, event.after()?);
+    let before = event.before()?;
+    let after = event.after()?;
     Some(match (timer, before.stage(), after.stage()) {
         (Timer::Extend(_), ..) => say!(
             "A third of the TTL has passed, so {node} extends the lock on all instances",

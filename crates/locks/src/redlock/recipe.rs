@@ -105,7 +105,8 @@ impl Majority {
     /// Evaluates the responses so far.
     fn evaluate(&mut self, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         let Some((request, round)) = &self.asking else { return Progress::Nothing };
-        let (quorum, sent) = (self.settings.quorum(), round.sent);
+        let quorum = self.settings.quorum();
+        let sent = round.sent;
         match request {
             Request::Release if round.is_complete() => {
                 self.end_round(turn);

@@ -47,7 +47,8 @@ fn queue(tree: &Tree) -> Vec<(Hold, SessionId)> {
 fn server(context: &EventContext, node: NodeId, settings: &Settings) -> Card {
     let view = &context.view();
     let Some((server, disk)) = view.node::<Server<Message>>(node) else { return Card::default() };
-    let (queue, now) = (queue(server.map_or(disk.tree(), Server::tree)), view.step.at);
+    let queue = queue(server.map_or(disk.tree(), Server::tree));
+    let now = view.step.at;
     let ends = |session| Some(clock(view, node).instant_of(server?.session_ends(session)?));
     let head = queue.first().copied();
     let holder = head.map(|(hold, _)| context.display_name(hold.client));
@@ -65,8 +66,8 @@ fn server(context: &EventContext, node: NodeId, settings: &Settings) -> Card {
     let is_leader = current_leader(view).is_some_and(|(leader, _)| leader == node);
     let owner = ZooKeeperLock::client(view, hold.client)
         .filter(|client| is_leader && client.hold() != hold && client.recipe().library().session() == Some(session));
-    let (is_orphaned, blocks_owner) =
-        (owner.is_some(), owner.is_some_and(|client| client.displayed_stage() == Stage::Waiting));
+    let is_orphaned = owner.is_some();
+    let blocks_owner = owner.is_some_and(|client| client.displayed_stage() == Stage::Waiting);
     let remark = match queue.len() - 1 {
         _ if is_orphaned => Some(Text::new("orphaned", "无人释放")),
         0 => None,

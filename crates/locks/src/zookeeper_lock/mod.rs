@@ -103,7 +103,8 @@ impl Definition for ZooKeeperLock {
         let server = |(number, name)| {
             // With equal zxids, the highest server ID wins the election.
             let position = position(if number == settings.servers() { 0 } else { number });
-            let (title, fsync) = (Text::same("ZooKeeper"), Distribution::Fixed(settings.fsync));
+            let title = Text::same("ZooKeeper");
+            let fsync = Distribution::Fixed(settings.fsync);
             node::<Server<Message>>(name, title, position, fsync, &setup)
         };
         let servers = (1..=settings.servers()).zip(SERVER_NAMES).map(server).collect();

@@ -136,7 +136,8 @@ impl Queueing {
         match (request, response) {
             (request, Err(Error::ConnectionLoss)) => self.on_connection_loss(request),
             (Request::Create, Ok(Response::Created(path, stat))) => {
-                (self.node, self.created) = (Some(path), Some(stat.created));
+                self.node = Some(path);
+                self.created = Some(stat.created);
                 self.send_request(Request::Children, hold, turn)
             }
             (Request::Find, Ok(Response::Children(names))) => {
@@ -201,7 +202,9 @@ impl Queueing {
     }
 
     fn released(&mut self) -> Progress {
-        (self.node, self.created, self.watched) = (None, None, None);
+        self.node = None;
+        self.created = None;
+        self.watched = None;
         Progress::Released
     }
 
@@ -233,7 +236,8 @@ impl Queueing {
             // The znode is gone; the lock may have changed hands long ago.
             ClientEvent::Expired => {
                 self.released();
-                (self.awaited, self.postponed) = (None, None);
+                self.awaited = None;
+                self.postponed = None;
                 Progress::Lost
             }
             ClientEvent::Event(event) => self.on_watch_event(&event),

@@ -29,7 +29,8 @@ fn hand_over(clients: usize, watch: &str) -> usize {
 #[test]
 fn handover_cost_is_quadratic_for_a_herd_and_linear_for_a_chain() {
     for clients in 2..=6 {
-        let (releases, wakes) = (clients - 1, clients * (clients - 1) / 2);
+        let releases = clients - 1;
+        let wakes = clients * (clients - 1) / 2;
         assert_eq!(hand_over(clients, "predecessor"), 3 * releases, "a chain of {clients}");
         assert_eq!(hand_over(clients, "first"), 3 * wakes + 2 * (wakes - releases), "a herd of {clients}");
     }
@@ -43,7 +44,8 @@ fn crashed_holders_lock_is_freed_within_a_tick_of_the_session_timeout() {
         let run = run(&format!("session={asked}&think=0ms&until=60s&crash=c1@500ms"));
         let told = run.trace.messages.iter().find(|message| message.name.kind == "event").expect("the waiter is told");
         let told = run.trace.steps[told.sent as usize].at.since(Instant::START);
-        let (least, most) = (Span::seconds(granted), Span::seconds(granted + 2) + Span::millis(20));
+        let least = Span::seconds(granted);
+        let most = Span::seconds(granted + 2) + Span::millis(20);
         assert!(least <= told && told <= most, "asked for {asked}: free after {told}");
     }
 }

@@ -83,7 +83,8 @@ impl Replica {
 
     fn store_if_newer(&mut self, stamp: Timestamp, value: char) {
         if stamp > self.stamp {
-            (self.stamp, self.value) = (stamp, value);
+            self.stamp = stamp;
+            self.value = value;
         }
     }
 
@@ -99,7 +100,9 @@ impl Replica {
         }
         let (latest, held) = responses.values().copied().max_by_key(|(stamp, _)| *stamp).unwrap_or((stamp, value));
         let me = turn.me().0;
-        let (request, client, write) = (*request, *client, *write);
+        let request = *request;
+        let client = *client;
+        let write = *write;
         let (stamp, value) = write.map_or((latest, held), |value| ((latest.0 + 1, me), value));
         self.broadcast(Internal::Record(request, stamp, value), turn);
         self.store_if_newer(stamp, value);

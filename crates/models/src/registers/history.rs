@@ -63,7 +63,8 @@ impl Clients {
     fn history(&self) -> History<Register<char>> {
         let mut history = History::default();
         let clients = self.operations.len();
-        let (mut called, mut answered) = (vec![0; clients], vec![0u8; clients]);
+        let mut called = vec![0; clients];
+        let mut answered = vec![0u8; clients];
         let total: usize = self.operations.iter().map(Vec::len).sum();
         let responses: usize = self.answered.iter().map(|count| usize::from(*count)).sum();
         for _ in 0..total + responses {

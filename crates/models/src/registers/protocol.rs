@@ -49,14 +49,17 @@ fn linearizable(history: &mut Clients, view: &View) -> MonitorOutput {
 
 /// Three servers and up to three clients. Each node's start adds one state to those of `stateright-paxos`.
 pub fn paxos_as_protocol(clients: usize) -> StateSpace {
-    let (servers, latency) = (SERVERS.len() as u32, Span::millis(1));
-    let (delay, count) = (Distribution::Fixed(latency), servers as u8);
+    let servers = SERVERS.len() as u32;
+    let latency = Span::millis(1);
+    let delay = Distribution::Fixed(latency);
+    let count = servers as u8;
     let server = |name| node::<Server>(name, Text::same(name), Position::Decider, delay, &Servers { count });
     let client = |(id, name)| {
         node::<Client<Internal>>(name, Text::same(name), Position::Initiator, delay, &client::Setup { id, servers })
     };
     let nodes = SERVERS.into_iter().map(server).chain((servers..).zip(CLIENTS).take(clients).map(client)).collect();
-    let (topology, properties) = (Topology::of(nodes, delay, latency), vec![&LINEARIZABLE, &VALUE_CHOSEN]);
+    let topology = Topology::of(nodes, delay, latency);
+    let properties = vec![&LINEARIZABLE, &VALUE_CHOSEN];
     StateSpace::new(topology, 0, properties, TimerRule::Patient, Budget::default()).keeping_ignored_messages()
 }
 

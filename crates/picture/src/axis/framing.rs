@@ -141,8 +141,10 @@ impl Selection {
 
     /// The axis on which the selection is `room` pixels long.
     fn axis(&self, whole: &Axis, room: f64) -> Axis {
-        let (first, last) = (self.first, self.first + self.stations.len() - 1);
-        let (scale, mut px) = (room / self.length(), whole.pixels[last] - room);
+        let first = self.first;
+        let last = self.first + self.stations.len() - 1;
+        let scale = room / self.length();
+        let mut px = whole.pixels[last] - room;
         let mut axis = Axis { instants: Vec::new(), pixels: Vec::new(), ..whole.clone() };
         let mut place = |station: usize, px: f64| {
             axis.instants.push(whole.instants[station]);

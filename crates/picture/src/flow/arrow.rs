@@ -13,7 +13,8 @@ impl FlowLayout<'_> {
     /// Where one leg of an arrow starts and ends: at the edges of the bands that it leaves and reaches.
     pub(super) fn segment(&self, arrow: &Arrow, leg: &Leg) -> (Point, Point) {
         let geometry = self.geometry;
-        let (from, to) = (geometry.lane(arrow.sender), geometry.at_lane(leg.lane));
+        let from = geometry.lane(arrow.sender);
+        let to = geometry.at_lane(leg.lane);
         let side = if to > from { 1.0 } else { -1.0 };
         let rim = if leg.end == End::Delivered { self.rim(arrow.receiver, leg.at) + 1.0 } else { 0.0 };
         let rim = if arrow.sender == arrow.receiver { -rim } else { rim };

@@ -98,13 +98,17 @@ impl FlowLayout<'_> {
         let points = self.flow.points(self.run, self.axis, from, to);
         // The latest first: where room is short, they matter most.
         for (span, start, end) in self.flow.spans(self.run, self.axis, from, to).into_iter().rev() {
-            let (start, end) = (start.max(from), end.min(to).min(self.end()));
-            let (class, lane) = (label_class(span.band.kind), geometry.lane(span.node));
-            let (room, corner) = (geometry.along_px(end - start), geometry.point(start, lane));
+            let start = start.max(from);
+            let end = end.min(to).min(self.end());
+            let class = label_class(span.band.kind);
+            let lane = geometry.lane(span.node);
+            let room = geometry.along_px(end - start);
+            let corner = geometry.point(start, lane);
             let inset = if points.iter().any(|point| (point.from - start).abs() < 3.0) { 7.0 } else { 1.5 };
             let texts = [&span.band.label, &span.band.short].map(|text| text.in_language(self.language));
             let place = |text: &&str| {
-                let (width, height) = (label_width(text, class), LABEL_HEIGHT_PX);
+                let width = label_width(text, class);
+                let height = LABEL_HEIGHT_PX;
                 let offsets = (0..24).map(|step| inset + 12.0 * f64::from(step));
                 let areas = offsets.filter_map(|by| match geometry.orientation {
                     Orientation::Right => (by + width + 2.0 <= room).then_some(Area {
@@ -126,7 +130,8 @@ impl FlowLayout<'_> {
             let shortest = usize::from(geometry.orientation == Orientation::Down);
             if let Some((area, text)) = texts[shortest..].iter().filter(|_| span.event <= at).find_map(place) {
                 taken.push(area);
-                let (event, anchor) = (span.event, Anchor::Middle);
+                let event = span.event;
+                let anchor = Anchor::Middle;
                 labels.push(Label { event, target: None, text, class, area, anchor, points_at: None });
             }
         }

@@ -54,7 +54,8 @@ pub fn tone_class(tone: Tone) -> &'static str {
 /// Draws a mark on a layer.
 pub fn draw(flow: &FlowLayout, mark: &Mark, layer: u32, drawn: &mut Vec<Drawn>) {
     let painter = Painter { flow };
-    let (from, to) = (mark.from, mark.to.min(flow.end()));
+    let from = mark.from;
+    let to = mark.to.min(flow.end());
     let glyph = |class, node, shape: &dyn Fn(&mut Path, f64, f64)| {
         let (x, y) = painter.at(from, flow.geometry.lane(node));
         vec![mark_path(class, &|path| shape(path, x, y))]
@@ -161,7 +162,8 @@ pub(super) fn cross(path: &mut Path, x: f64, y: f64) {
 pub(super) fn hatch(path: &mut Path, area: Area, phase: f64) {
     let mut diagonal = HATCH_PX - phase.rem_euclid(HATCH_PX);
     while diagonal < area.width + area.height {
-        let (x, y) = (diagonal.min(area.width), diagonal.min(area.height));
+        let x = diagonal.min(area.width);
+        let y = diagonal.min(area.height);
         path.stroke((area.x + diagonal - y, area.y + y), (area.x + x, area.y + diagonal - x));
         diagonal += HATCH_PX;
     }
@@ -184,12 +186,15 @@ impl Painter<'_> {
         let corner = CORNER_PX.min(reach - 1.0).min((to - from) * zoom / 2.0);
         // Goes from one side of the lane around an end to the other side.
         let around = |path: &mut Path, end: f64, inward: f64, side: f64| {
-            let (inner, edge, flat) = (end + inward * corner / zoom, side * reach, side * (reach - corner));
+            let inner = end + inward * corner / zoom;
+            let edge = side * reach;
+            let flat = side * (reach - corner);
             let points = [(inner, edge), (end, edge), (end, flat), (end, -flat), (end, -edge), (inner, -edge)];
             let [a, b, c, d, e, f] = points.map(|(along, across)| self.at(along, lane + across));
             path.line(a.0, a.1).bow(b.0, b.1, c.0, c.1).line(d.0, d.1).bow(e.0, e.1, f.0, f.1);
         };
-        let (near, far) = (lane - reach, lane + reach);
+        let near = lane - reach;
+        let far = lane + reach;
         let go = |path: &mut Path, (x, y): (f64, f64), is_start: bool| {
             if is_start {
                 path.to(x, y)
@@ -237,7 +242,8 @@ impl Painter<'_> {
 
     fn outage(&self, node: NodeId, (from, to): (f64, f64), ends: [bool; 2]) -> Vec<MarkPath> {
         let geometry = self.flow.geometry;
-        let (lane, reach) = (geometry.lane(node), geometry.outage_reach());
+        let lane = geometry.lane(node);
+        let reach = geometry.outage_reach();
         let area = geometry.area(from, to, lane - reach, lane + reach);
         vec![
             mark_path("hatch", &|path| hatch(path, area, geometry.along_px(from))),

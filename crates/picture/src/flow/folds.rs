@@ -60,12 +60,14 @@ pub(super) fn folds(run: &Run, axis: &Axis) -> Vec<Fold> {
             is_lost: group.is_lost,
             labels,
         };
-        let (from, to) = (from + 8.0, to - 8.0);
+        let from = from + 8.0;
+        let to = to - 8.0;
         // What a resting frame leaves out is always counted.
         let is_counted = is_elided(start) && !inside.is_empty();
         if is_counted || groups.iter().filter(|group| !group.is_routine).count() > MARKS_MAX {
             let lanes = groups.iter().fold(groups[0].lanes, |lanes, group| widened(lanes, group.lanes));
-            let (count, first) = (inside.len(), inside[0]);
+            let count = inside.len();
+            let first = inside[0];
             let all = Group { first, lanes, is_lost: false, responses: Vec::new(), ..groups[0] };
             let label = if count == 1 {
                 say!("1 message", "1 条消息")
@@ -91,11 +93,14 @@ fn widened(one: (NodeId, NodeId), other: (NodeId, NodeId)) -> (NodeId, NodeId) {
 }
 
 fn groups<'a>(run: &'a Run, messages: &[MessageIndex]) -> Vec<Group<'a>> {
-    let (trace, arrows) = (&run.trace, &run.story().arrows);
+    let trace = &run.trace;
+    let arrows = &run.story().arrows;
     let mut groups: Vec<Group> = Vec::new();
     for &index in messages {
-        let (message, arrow) = (trace.message(index), &arrows[index as usize]);
-        let (from, to) = (message.name.from, message.name.to);
+        let message = trace.message(index);
+        let arrow = &arrows[index as usize];
+        let from = message.name.from;
+        let to = message.name.to;
         let end = message.ends.first().map(|end| trace.steps[*end as usize].kind);
         let is_lost = matches!(end, Some(StepKind::Lose(..)));
         let request = arrow.parent.filter(|parent| !is_lost && trace.message(*parent).name.from == to);
@@ -106,11 +111,13 @@ fn groups<'a>(run: &'a Run, messages: &[MessageIndex]) -> Vec<Group<'a>> {
                 continue;
             }
         }
-        let (label, lanes) = (&arrow.label.short, (from.min(to), from.max(to)));
+        let label = &arrow.label.short;
+        let lanes = (from.min(to), from.max(to));
         match groups.iter().position(|group| group.label == label && group.is_lost == is_lost) {
             Some(known) => {
                 let group = &mut groups[known];
-                (group.count, group.lanes) = (group.count + 1, widened(group.lanes, lanes));
+                group.count += 1;
+                group.lanes = widened(group.lanes, lanes);
             }
             None => {
                 let is_routine = arrow.label.is_routine;

@@ -96,7 +96,8 @@ impl FlowLayout<'_> {
     }
 
     fn area_of_mark(&self, mark: &Mark) -> Option<Area> {
-        let (from, to) = (mark.from, mark.to.min(self.end()));
+        let from = mark.from;
+        let to = mark.to.min(self.end());
         let beside = |node: NodeId, near: f64, far: f64, wide: f64| {
             let lane = self.geometry.lane(node);
             self.geometry.area(
@@ -177,7 +178,8 @@ impl FlowLayout<'_> {
         if let Some(Mark { shape: Shape::Arrow(arrow), .. }) = &arrow {
             for (start, end) in self.segments(arrow) {
                 let length = (end.x - start.x).hypot(end.y - start.y).max(1.0);
-                let (x, y) = ((end.x - start.x) / length * AROUND_PX, (end.y - start.y) / length * AROUND_PX);
+                let x = (end.x - start.x) / length * AROUND_PX;
+                let y = (end.y - start.y) / length * AROUND_PX;
                 path.outline(&[
                     (start.x - x - y, start.y - y + x),
                     (end.x + x - y, end.y + y + x),
@@ -208,12 +210,14 @@ impl FlowLayout<'_> {
 }
 
 fn enclosing(points: impl Iterator<Item = Point>) -> Option<Area> {
-    let (mut low, mut high): (Option<Point>, Option<Point>) = (None, None);
+    let mut low: Option<Point> = None;
+    let mut high: Option<Point> = None;
     for point in points {
         low = Some(low.map_or(point, |low| Point { x: low.x.min(point.x), y: low.y.min(point.y) }));
         high = Some(high.map_or(point, |high| Point { x: high.x.max(point.x), y: high.y.max(point.y) }));
     }
-    let (low, high) = (low?, high?);
+    let low = low?;
+    let high = high?;
     Some(Area { x: low.x, y: low.y, width: high.x - low.x, height: high.y - low.y })
 }
 

@@ -42,13 +42,16 @@ impl Collector<'_> {
     }
 
     fn add(&mut self, event: EventIndex, at: (f64, f64), spot: Spot, text: &Text, kind: (&'static str, Priority)) {
-        let ((along, across), (class, priority), texts) = (at, kind, vec![self.text(text)]);
+        let (along, across) = at;
+        let (class, priority) = kind;
+        let texts = vec![self.text(text)];
         self.candidates.push(LabelCandidate { event, target: None, along, across, spot, texts, class, priority });
     }
 
     /// The labels of the arrows that leave on the page.
     pub fn messages(&mut self, marks: &[Mark]) {
-        let (run, story) = (self.flow.run, self.flow.run.story());
+        let run = self.flow.run;
+        let story = self.flow.run.story();
         let first = self.candidates.len();
         let mut counted = Vec::new();
         for (index, mark) in marks.iter().enumerate() {
@@ -96,7 +99,8 @@ impl Collector<'_> {
                 }
             };
             let (start, end) = self.flow.segment(arrow, leg);
-            let (along, across) = (mark.from, self.flow.geometry.lane(arrow.sender));
+            let along = mark.from;
+            let across = self.flow.geometry.lane(arrow.sender);
             let spot = Spot::Line { start, end };
             self.candidates.push(LabelCandidate {
                 event,
@@ -129,11 +133,13 @@ impl Collector<'_> {
 
     /// What a fault did to a message: dropped, duplicated or delayed.
     pub fn fate(&mut self, arrow: &Arrow) {
-        let (run, geometry) = (self.flow.run, self.flow.geometry);
+        let run = self.flow.run;
+        let geometry = self.flow.geometry;
         let message = run.trace.message(arrow.message);
         let kind = ("label fault", Priority::Fault);
         for (nth, (leg, step)) in arrow.legs.iter().zip(&message.ends).enumerate() {
-            let (event, at) = (run.trace.event_of(*step), (leg.at, geometry.at_lane(leg.lane)));
+            let event = run.trace.event_of(*step);
+            let at = (leg.at, geometry.at_lane(leg.lane));
             let mut faults = run.scenario.faults.iter();
             let delay =
                 faults.find(|fault| matches!(fault, Fault::Delay { message: name, .. } if *name == message.name));
@@ -146,7 +152,8 @@ impl Collector<'_> {
                 _ => {}
             }
             if let Some(delay) = delay.filter(|_| nth == 0) {
-                let ((start, mut end), mut event) = (self.flow.segment(arrow, leg), event);
+                let (start, mut end) = self.flow.segment(arrow, leg);
+                let mut event = event;
                 // If it is still in flight in the resting frame, the label is on the part that is drawn there.
                 let resting = self.flow.axis.px(run.trace.event(run.story().decisive).at);
                 if (arrow.sent..leg.at).contains(&resting) {
@@ -161,8 +168,10 @@ impl Collector<'_> {
 
     /// The label of a mark that is not an arrow, if it has one.
     pub fn mark(&mut self, mark: &Mark) {
-        let (run, geometry) = (self.flow.run, self.flow.geometry);
-        let (trace, story) = (&run.trace, run.story());
+        let run = self.flow.run;
+        let geometry = self.flow.geometry;
+        let trace = &run.trace;
+        let story = run.story();
         let here = |node| (mark.from, geometry.lane(node));
         match (&mark.shape, mark.target) {
             (Shape::Timer { node }, Some(Target::Event { event, .. })) => {
@@ -209,8 +218,11 @@ impl Collector<'_> {
                 let middle = (mark.from + mark.to) / 2.0;
                 let [start, end] = [lanes.0, lanes.1].map(|node| geometry.point(middle, geometry.lane(node)));
                 let texts = fold.labels.iter().map(|label| self.text(label)).collect();
-                let (event, target, spot) = (fold.event, mark.target, Spot::Line { start, end });
-                let (class, priority) = ("label reply", Priority::Fold);
+                let event = fold.event;
+                let target = mark.target;
+                let spot = Spot::Line { start, end };
+                let class = "label reply";
+                let priority = Priority::Fold;
                 self.candidates.push(LabelCandidate {
                     event,
                     target,
@@ -226,7 +238,8 @@ impl Collector<'_> {
             (Shape::Gap { lasting }, _)
                 if geometry.orientation == Orientation::Down && *lasting >= Span::millis(900) =>
             {
-                let (lasting, middle) = (lasting.short(), (mark.from + mark.to) / 2.0);
+                let lasting = lasting.short();
+                let middle = (mark.from + mark.to) / 2.0;
                 let event = trace.event_at(self.flow.axis.instant(middle)) + 1;
                 let kind = ("label elapsed", Priority::Timer);
                 self.add(event, (middle, 0.0), Spot::Point, &say!("+{lasting}", "+{lasting}"), kind);
@@ -239,8 +252,11 @@ impl Collector<'_> {
             (Shape::Break { event }, target) => {
                 let Some(note) = &story.note else { return };
                 let class = if note.is_violation { "note violation" } else { "note unmet" };
-                let ((along, across), texts) = (here(note.node), note::texts(self.flow, note));
-                let (event, spot, priority) = (*event, Spot::Note, Priority::Note);
+                let (along, across) = here(note.node);
+                let texts = note::texts(self.flow, note);
+                let event = *event;
+                let spot = Spot::Note;
+                let priority = Priority::Note;
                 self.candidates.push(LabelCandidate { event, target, along, across, spot, texts, class, priority });
             }
             _ => {}

@@ -75,7 +75,9 @@ impl Page {
 /// Collects a page's labels for placement.
 pub(super) fn placing(flow_layout: &FlowLayout, page: usize) -> Placing {
     let (from, to) = flow_layout.page_ends(page);
-    let (run, axis, flow) = (flow_layout.run, flow_layout.axis, flow_layout.flow);
+    let run = flow_layout.run;
+    let axis = flow_layout.axis;
+    let flow = flow_layout.flow;
     let arrows = flow.arrows_starting(run, axis, from, to);
     let entering = flow.arrows_entering(run, axis, from);
     let points = flow.points(run, axis, from, to);

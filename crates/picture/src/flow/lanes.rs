@@ -42,7 +42,8 @@ impl Area {
 
     /// This area, grown around its centre to at least `least` pixels each way.
     pub fn at_least(&self, least: f64) -> Area {
-        let (width, height) = (self.width.max(least), self.height.max(least));
+        let width = self.width.max(least);
+        let height = self.height.max(least);
         Area { x: self.x - (width - self.width) / 2.0, y: self.y - (height - self.height) / 2.0, width, height }
     }
 }
@@ -143,7 +144,8 @@ impl Geometry {
 
     /// The rectangle between two (along, across) positions.
     pub fn area(&self, from_along: f64, to_along: f64, from_across: f64, to_across: f64) -> Area {
-        let (a, b) = (self.point(from_along, from_across), self.point(to_along, to_across));
+        let a = self.point(from_along, from_across);
+        let b = self.point(to_along, to_across);
         Area { x: a.x.min(b.x), y: a.y.min(b.y), width: (b.x - a.x).abs(), height: (b.y - a.y).abs() }
     }
 }

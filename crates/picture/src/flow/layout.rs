@@ -136,7 +136,8 @@ impl Layout {
 
     /// The playhead's `transform`, so many pixels from the start of the view.
     pub fn playhead_at(&self, px: f64) -> String {
-        let (lanes, Point { x, y }) = (self.lanes(), self.along(px));
+        let lanes = self.lanes();
+        let Point { x, y } = self.along(px);
         translate(lanes.x + x, lanes.y + y)
     }
 
@@ -149,13 +150,15 @@ impl Layout {
         let lanes = self.lanes();
         let viewport = |class: &str, area: Area, moved: Point, inside: &str| {
             let [x, y, width, height] = [area.x, area.y, area.width, area.height].map(written);
-            let (moved, faint) = (translate(moved.x, moved.y), if class == "ahead" { " opacity=\".4\"" } else { "" });
+            let moved = translate(moved.x, moved.y);
+            let faint = if class == "ahead" { " opacity=\".4\"" } else { "" };
             format!(
                 "<svg class=\"{class}\" x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\"{faint}>\
                  <g class=\"moving\" transform=\"{moved}\">{inside}</g></svg>"
             )
         };
-        let (split, unmoved) = (self.along(layers.past_px), self.along(0.0));
+        let split = self.along(layers.past_px);
+        let unmoved = self.along(0.0);
         let future = Area {
             x: lanes.x + split.x,
             y: lanes.y + split.y,
@@ -203,7 +206,8 @@ impl Layout {
     /// The layers of a still frame: the view that begins at `start` along the axis, with the playhead at a scene.
     pub fn still(&self, flow: &FlowLayout, start: f64, scene: &Scene) -> Layers {
         let flow = &FlowLayout { geometry: self.geometry.from_origin(start), ..*flow };
-        let (zoom, end) = (self.geometry.zoom, (start + self.camera.view).min(flow.end()));
+        let zoom = self.geometry.zoom;
+        let end = (start + self.camera.view).min(flow.end());
         let playhead = flow.axis.px(scene.at);
         let split = (playhead + NIB_PX / zoom).min(end).max(start);
         let marks = |layers: &[Vec<Drawn>]| {
@@ -211,7 +215,8 @@ impl Layout {
             layers.iter().for_each(|layer| svg::marks(&mut text, layer));
             text
         };
-        let (lasting, points) = (flow.draw_lasting(start, split), flow.draw_points(start, split));
+        let lasting = flow.draw_lasting(start, split);
+        let points = flow.draw_points(start, split);
         // Of the future, a still frame shows only lifelines, bands, walls and messages in flight.
         let mut ahead = if split < end { flow.draw_lasting(split, end) } else { Vec::new() };
         ahead.retain(|mark| matches!(mark.class, "lifeline" | "band" | "wall"));

@@ -12,14 +12,16 @@ impl Flow {
     /// The arrows that start in `from..to`.
     pub fn arrows_starting(&self, run: &Run, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
         // The instants at the edges are rounded; pixels decide.
-        let (first, last) = (axis.instant(from - 1.0), axis.instant(to + 1.0) + Span::micros(1));
+        let first = axis.instant(from - 1.0);
+        let last = axis.instant(to + 1.0) + Span::micros(1);
         let started = self.messages.starting(first, last).filter_map(|index| self.unfolded(run, axis, index));
         started.filter(|mark| mark.from >= from && mark.from < to).collect()
     }
 
     /// The arrows that start before a position and are in flight there.
     pub fn arrows_entering(&self, run: &Run, axis: &Axis, at: f64) -> Vec<Mark> {
-        let (before, after) = (axis.instant(at - 1.0), axis.instant(at));
+        let before = axis.instant(at - 1.0);
+        let after = axis.instant(at);
         let meeting = self.messages.meeting(before, after).filter_map(|index| self.unfolded(run, axis, index));
         meeting.filter(|mark| mark.from < at && mark.to >= at).collect()
     }
@@ -37,7 +39,9 @@ impl Flow {
             return None;
         }
         let name = message.name;
-        let (sent, sender, receiver) = (axis.px(sent_at), f64::from(name.from.0), f64::from(name.to.0));
+        let sent = axis.px(sent_at);
+        let sender = f64::from(name.from.0);
+        let receiver = f64::from(name.to.0);
         let mut legs: Vec<Leg> = message
             .ends
             .iter()
@@ -81,7 +85,8 @@ impl Flow {
     /// The lane position of a lost message's cross: at the partition, at a receiver that is down, or else in the gap
     /// before the receiver. It is never on an unrelated node's lane.
     fn lost_at(&self, from: NodeId, to: NodeId, at: f64, loss: Loss) -> f64 {
-        let (sender, receiver) = (f64::from(from.0), f64::from(to.0));
+        let sender = f64::from(from.0);
+        let receiver = f64::from(to.0);
         let last_gap = receiver + 0.5 * (sender - receiver).signum();
         let in_the_way = |wall: &&Wall| {
             !wall.slow && wall.after >= from.min(to) && wall.after < from.max(to) && wall.from <= at && at <= wall.to

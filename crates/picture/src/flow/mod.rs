@@ -175,8 +175,8 @@ impl Flow {
             marks.push(Mark { from: px, to: end, target: None, shape });
         }
         for fold in self.folds.iter().filter(|fold| inside(fold.from, fold.to)) {
-            let (target, shape) =
-                (Target::Message(fold.message), Shape::Fold { lanes: fold.lanes, is_lost: fold.is_lost });
+            let target = Target::Message(fold.message);
+            let shape = Shape::Fold { lanes: fold.lanes, is_lost: fold.is_lost };
             marks.push(Mark { from: fold.from, to: fold.to, target: Some(target), shape });
         }
         marks.extend(self.stretch_marks(run, axis, from, to));
@@ -190,7 +190,8 @@ impl Flow {
         let mut marks = Vec::new();
         for index in self.stretches.meeting(axis.instant(from), axis.instant(to)) {
             let stretch = &run.trace.stretches[index as usize];
-            let (node, (start, end)) = (stretch.node, self.ends_of(run, axis, index));
+            let node = stretch.node;
+            let (start, end) = self.ends_of(run, axis, index);
             let (target, shape) = match (&stretch.what, run.trace.event(stretch.from).kind) {
                 _ if start >= to || end <= from => continue,
                 (StretchKind::Condition(_), _) if run.story().is_detailed => continue,
@@ -241,7 +242,8 @@ impl Flow {
             };
             let mut drawn = from;
             for (_, start, end, paused) in interrupted.iter().filter(|path| path.0 == node) {
-                let (start, end) = (start.clamp(drawn, to), end.clamp(drawn, to));
+                let start = start.clamp(drawn, to);
+                let end = end.clamp(drawn, to);
                 line(drawn, start, false);
                 if *paused {
                     line(start, end, true);
@@ -271,7 +273,8 @@ impl Flow {
                 marks.push(Mark { from: at, to: at, target, shape });
             }
         };
-        let (first, last) = (axis.instant(from - 1.0), axis.instant(to + 1.0));
+        let first = axis.instant(from - 1.0);
+        let last = axis.instant(to + 1.0);
         let start = trace.events.partition_point(|step| trace.steps[*step as usize].at < first);
         for event in start..trace.events.len() {
             let step = trace.event(event as EventIndex);
@@ -282,7 +285,8 @@ impl Flow {
                 continue;
             }
             let node = step.node;
-            let (at, here) = (axis.px(step.at), Target::Event { node, event: event as EventIndex });
+            let at = axis.px(step.at);
+            let here = Target::Event { node, event: event as EventIndex };
             match step.kind {
                 StepKind::Durable(record) if !self.is_summary => {
                     let tone = trace.local(record).payload.tone();
@@ -319,7 +323,8 @@ impl Flow {
 
 /// Whether a timer that fires at an event sends a message that is drawn, or changes a card at a station of the axis.
 fn has_visible_effect(run: &Run, axis: &Axis, event: EventIndex) -> bool {
-    let (story, steps) = (run.story(), run.trace.steps_of(event));
+    let story = run.story();
+    let steps = run.trace.steps_of(event);
     let at = steps[0].at;
     let sends = steps.iter().any(|step| matches!(step.kind, StepKind::Send(message) if !axis.folds(run, message)));
     let changes = || !story.changes_between(event.checked_sub(1), event).is_empty() && axis.nearest(axis.px(at)) == at;

@@ -36,7 +36,8 @@ pub(super) fn texts(flow: &FlowLayout, note: &Note) -> Vec<String> {
         |text: &Text, width: f64, size: f64| wrapped(text.in_language(flow.language), width - 2.0 * PADDING_PX.0, size);
     let heading = |width: f64| wrap(note.heading, width, text_metrics::LABEL_PX * BOLD);
     let whole = forms.iter().filter_map(|&(width, lines_max)| {
-        let (heading, body) = (heading(width), wrap(&note.text, width, BODY_PX));
+        let heading = heading(width);
+        let body = wrap(&note.text, width, BODY_PX);
         (heading.len() + body.len() <= lines_max).then(|| format!("{}\n\n{}", heading.join("\n"), body.join("\n")))
     });
     whole.chain([heading(forms[0].0).join("\n")]).collect()

@@ -12,7 +12,8 @@ const RADIUS_PX: f64 = 9.0;
 
 /// The numbered messages as SVG, with the playhead at an event.
 pub fn pending(flow: &FlowLayout, event: EventIndex, numbered: &[(usize, MessageIndex)]) -> String {
-    let (trace, geometry) = (&flow.run.trace, flow.geometry);
+    let trace = &flow.run.trace;
+    let geometry = flow.geometry;
     let playhead = flow.axis.px(trace.event(event).at);
     let mut text = String::new();
     for ((number, index), position) in numbered.iter().zip(0u32..) {

@@ -194,7 +194,8 @@ impl Occupancy {
                 }
             }
             Shape::Band { node, .. } | Shape::Bar { node, .. } => {
-                let (lane, reach) = (geometry.lane(*node), geometry.band_reach());
+                let lane = geometry.lane(*node);
+                let reach = geometry.band_reach();
                 let cost = match geometry.orientation {
                     Orientation::Right if mark.from > resting => OVER_ARROW,
                     Orientation::Right if geometry.lane_gap >= 42.0 => OVER_BAND_RIGHT,
@@ -241,7 +242,8 @@ impl Occupancy {
     fn best(&self, flow: &FlowLayout, candidate: &LabelCandidate, among_labels: bool) -> Option<Label> {
         let is_note = candidate.spot == Spot::Note;
         let is_vital = candidate.priority <= Priority::Fault;
-        let (mut limit, mut best) = (if is_vital { f64::INFINITY } else { COST_MAX }, None);
+        let mut limit = if is_vital { f64::INFINITY } else { COST_MAX };
+        let mut best = None;
         for (rank, text) in candidate.texts.iter().enumerate() {
             // A note loses its explanation only if that does not fit at all.
             if is_note && !note::is_whole(text) && best.is_some() {
@@ -254,12 +256,14 @@ impl Occupancy {
                 if least < limit && self.is_free(flow, &area, among_labels) {
                     let cost = least + self.cost(flow, &area, limit - least);
                     if cost < limit {
-                        (limit, best) = (cost, Some((text, area)));
+                        limit = cost;
+                        best = Some((text, area));
                     }
                 }
             }
         }
-        let ((text, area), &LabelCandidate { event, target, class, .. }) = (best?, candidate);
+        let (text, area) = best?;
+        let &LabelCandidate { event, target, class, .. } = candidate;
         let points_at = is_note.then(|| flow.geometry.point(candidate.along, candidate.across));
         Some(Label { event, target, text: text.clone(), class, area, anchor: Anchor::Middle, points_at })
     }
@@ -312,7 +316,8 @@ impl Occupancy {
 /// Whether a segment passes through an area.
 fn crosses((start, end): (Point, Point), area: &Area) -> bool {
     // Fast rejection with comparisons only: `f64::min` is a function call in WebAssembly.
-    let (right, bottom) = (area.x + area.width, area.y + area.height);
+    let right = area.x + area.width;
+    let bottom = area.y + area.height;
     if (start.y <= area.y && end.y <= area.y)
         || (start.y >= bottom && end.y >= bottom)
         || (start.x <= area.x && end.x <= area.x)
@@ -321,7 +326,8 @@ fn crosses((start, end): (Point, Point), area: &Area) -> bool {
         return false;
     }
     // Liang–Barsky clipping, one axis at a time.
-    let (mut first, mut last) = (0.0_f64, 1.0_f64);
+    let mut first = 0.0_f64;
+    let mut last = 1.0_f64;
     for (from, delta, low, high) in
         [(start.x, end.x - start.x, area.x, right), (start.y, end.y - start.y, area.y, bottom)]
     {
@@ -331,7 +337,8 @@ fn crosses((start, end): (Point, Point), area: &Area) -> bool {
             }
             continue;
         }
-        let (a, b) = ((low - from) / delta, (high - from) / delta);
+        let a = (low - from) / delta;
+        let b = (high - from) / delta;
         first = first.max(a.min(b));
         last = last.min(a.max(b));
     }

@@ -12,7 +12,8 @@ pub(super) fn places(flow: &FlowLayout, candidate: &LabelCandidate, width: f64, 
     let geometry = flow.geometry;
     let is_down = geometry.orientation == Orientation::Down;
     let origin = geometry.point(candidate.along, candidate.across);
-    let (half, mut places) = (width / 2.0, Vec::new());
+    let half = width / 2.0;
+    let mut places = Vec::new();
     let mut add = |x: f64, y: f64, cost: f64| {
         // A phone's outer lanes lie close to its edges.
         let left = if is_down { (x - half).min(geometry.across - width - 1.0).max(1.0) } else { x - half };
@@ -23,7 +24,8 @@ pub(super) fn places(flow: &FlowLayout, candidate: &LabelCandidate, width: f64, 
         Spot::Line { start, end } => {
             let is_too_wide = is_down && width > (end.x - start.x).abs() + 28.0;
             for (rank, fraction) in FRACTIONS.into_iter().enumerate() {
-                let (x, y) = (start.x + (end.x - start.x) * fraction, start.y + (end.y - start.y) * fraction);
+                let x = start.x + (end.x - start.x) * fraction;
+                let y = start.y + (end.y - start.y) * fraction;
                 let cost = 0.3 * rank as f64 + if is_too_wide { 5.0 } else { 0.0 };
                 add(x, y, cost);
                 for side in [1.0, -1.0] {
@@ -73,8 +75,10 @@ pub(super) fn places(flow: &FlowLayout, candidate: &LabelCandidate, width: f64, 
             let rows = ((geometry.across - height - 4.0) / 8.0).max(0.0) as u32;
             for column in 0..8 {
                 for row in 0..=rows {
-                    let (left, top) = (right - width - 36.0 * f64::from(column), 2.0 + 8.0 * f64::from(row));
-                    let (dx, dy) = (x - x.clamp(left, left + width), y - y.clamp(top, top + height));
+                    let left = right - width - 36.0 * f64::from(column);
+                    let top = 2.0 + 8.0 * f64::from(row);
+                    let dx = x - x.clamp(left, left + width);
+                    let dy = y - y.clamp(top, top + height);
                     let distance = dx.hypot(dy);
                     if distance >= 15.0 && (column == 0 || x - left <= geometry.past) {
                         add(left + half, top + height / 2.0, distance * 0.05 + f64::from(column) * 0.3);

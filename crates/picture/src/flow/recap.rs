@@ -33,7 +33,8 @@ impl Recap {
     /// The recap of the view that begins at `start` along the axis, with the playhead at an event. It lies on the ruler, or
     /// below the cards where time runs down.
     pub fn of(layout: &Layout, flow: &FlowLayout, start: f64, at: EventIndex) -> Recap {
-        let (run, zoom) = (flow.run, layout.geometry.zoom);
+        let run = flow.run;
+        let zoom = layout.geometry.zoom;
         let edge = if start > -LEAD_PX { start + EDGE_PX / zoom } else { start };
         let is_gone = |event: EventIndex| event <= at && flow.axis.px(run.trace.event(event).at) < edge;
         let gone = run.story().faults.iter().take_while(|(event, _)| is_gone(*event));
@@ -42,7 +43,8 @@ impl Recap {
         if recap.faults.is_empty() {
             return recap;
         }
-        let (lanes, column) = (layout.lanes(), layout.column());
+        let lanes = layout.lanes();
+        let column = layout.column();
         let (y, room) = match layout.geometry.orientation {
             Orientation::Right => (column.y, column.width + lanes.width / 2.0),
             Orientation::Down => (lanes.y, lanes.width),
@@ -78,7 +80,8 @@ fn summary(flow: &FlowLayout, faults: &[FaultIndex], room: f64) -> String {
     for (index, fault) in faults.iter().enumerate() {
         let name = describe(flow.run, &flow.run.scenario.faults[usize::from(*fault)]);
         names.push(name.in_language(flow.language).to_owned());
-        let (named, others) = (names.join(" · "), faults.len() - index - 1);
+        let named = names.join(" · ");
+        let others = faults.len() - index - 1;
         let longer = match others {
             0 => say!("Earlier: {named}", "此前：{named}"),
             _ => say!("Earlier: {named} · {others} more", "此前：{named} · 另有 {others} 个"),
@@ -97,11 +100,13 @@ fn describe(run: &Run, fault: &Fault) -> Text {
     let name = |node| run.topology.display_name(node);
     let target = match (fault, fault.node()) {
         (Fault::Drop { message } | Fault::Delay { message, .. } | Fault::Duplicate { message, .. }, _) => {
-            let (word, to) = (message_word(run, message), name(message.to));
+            let word = message_word(run, message);
+            let to = name(message.to);
             say!("{word} → {to}", "{word:#} → {to:#}")
         }
         (Fault::SlowLink { from, to, .. }, _) => {
-            let (from, to) = (name(*from), name(*to));
+            let from = name(*from);
+            let to = name(*to);
             say!("{from} → {to}", "{from:#} → {to:#}")
         }
         (_, Some(node)) => name(node),

@@ -93,7 +93,8 @@ pub(super) fn page(flow: &FlowLayout, page: usize) -> Vec<Tick> {
 
 /// The playhead at the origin: a line across the lanes, with its time on the ruler.
 pub fn playhead(geometry: &Geometry, at: Instant) -> String {
-    let (mut text, mut line) = (String::new(), Path::default());
+    let mut text = String::new();
+    let mut line = Path::default();
     let end = geometry.from_origin(0.0).point(0.0, geometry.across);
     let is_ruled = geometry.orientation == Orientation::Right;
     line.stroke((0.0, if is_ruled { -4.0 } else { 0.0 }), (end.x, end.y));

@@ -104,7 +104,8 @@ pub(super) fn fault_label(run: &Run, fault: &Fault) -> Text {
             say!("Paused for {lasting}", "停顿 {lasting}")
         }
         Fault::ClockJump { by_micros, .. } => {
-            let (sign, by) = (if *by_micros < 0 { '−' } else { '+' }, Span::micros(by_micros.unsigned_abs()).short());
+            let sign = if *by_micros < 0 { '−' } else { '+' };
+            let by = Span::micros(by_micros.unsigned_abs()).short();
             say!("Clock {sign}{by}", "时钟 {sign}{by}")
         }
         Fault::Delay { by, .. } => {

@@ -29,7 +29,8 @@ impl Effects {
             let called = history.operations.get(effect.operation as usize).map_or(0, |operation| operation.called);
             gaps.push(called.max(gaps.last().copied().unwrap_or(0)));
         }
-        let (mut at, mut values) = (Vec::new(), vec![(frame.lanes, history.initially.as_str())]);
+        let mut at = Vec::new();
+        let mut values = vec![(frame.lanes, history.initially.as_str())];
         for (index, (effect, gap)) in order.iter().zip(&gaps).take_while(|(_, gap)| **gap <= frame.last).enumerate() {
             let share = gaps.partition_point(|other| other <= gap) - gaps.partition_point(|other| other < gap);
             let before = index - gaps.partition_point(|other| other < gap);

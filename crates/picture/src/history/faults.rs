@@ -34,7 +34,8 @@ impl Picture {
         for fault in faults.iter().filter(|it| it.from <= frame.last && it.to.is_none_or(|to| to + 1 >= frame.first)) {
             let from = after(fault.from);
             let to = fault.to.filter(|to| *to <= frame.last).map_or(frame.width, after).max(from + PADDING);
-            let (x, width) = ((from + PADDING).max(free), bold(&fault.name, NAME_PX));
+            let x = (from + PADDING).max(free);
+            let width = bold(&fault.name, NAME_PX);
             let label = (x <= to && x + width <= frame.width).then(|| {
                 free = x + width + PADDING;
                 Label { x, y: NAME_PX, width, words: fault.name.clone(), weight: Weight::Plain }

@@ -94,7 +94,9 @@ pub fn broken_at_once() -> History {
 pub fn long(count: u32) -> History {
     let lines: Vec<String> = (0..count)
         .map(|index| {
-            let (client, what, value) = (index % 4, if index % 4 == 0 { "w" } else { "r" }, index / 4);
+            let client = index % 4;
+            let what = if index % 4 == 0 { "w" } else { "r" };
+            let value = index / 4;
             format!("{client} {what} {value} {} {}", index * 2 + 1, index * 2 + 2)
         })
         .collect();

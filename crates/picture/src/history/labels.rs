@@ -29,7 +29,8 @@ pub(super) fn labels(shown: &Shown, bars: &[Bar], frame: &Frame) -> Vec<Label> {
     let mut labels: Vec<(usize, Label)> = Vec::new();
     for weight in [Weight::Wrong, Weight::Excludes, Weight::Plain, Weight::Aside] {
         for bar in bars.iter().filter(|bar| bar.weight == weight) {
-            let (kind, value) = ((bar.lane, operation(bar).changes), operation(bar).value.as_str());
+            let kind = (bar.lane, operation(bar).changes);
+            let value = operation(bar).value.as_str();
             let taken = || labels.iter().filter(|(lane, _)| *lane == bar.lane).map(|(_, label)| label);
             let is_full = all_fit || value.is_empty() || bar.weight > Weight::Plain || !explained.contains(&kind);
             let label = is_full.then(|| place(bar, says(bar), frame, taken())).flatten();

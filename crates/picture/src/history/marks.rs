@@ -19,7 +19,8 @@ impl Picture {
     }
 
     fn faults(&self) -> Group {
-        let (mut marks, foot) = (Marks::default(), self.frame.values(self.clients.len()) - 20.0);
+        let mut marks = Marks::default();
+        let foot = self.frame.values(self.clients.len()) - 20.0;
         for band in &self.bands {
             marks.path("band", |path| _ = path.outline(&corners(band.from, 0.0, band.to - band.from, foot)));
         }

@@ -240,7 +240,8 @@ impl Picture {
 }
 
 fn violation_marker(shown: &Shown, bars: &[Bar], frame: &Frame) -> Option<ViolationMarker> {
-    let (not, x) = (shown.contradiction()?, frame.violation?);
+    let not = shown.contradiction()?;
+    let x = frame.violation?;
     let bar = |index: u32| bars.iter().find(|bar| bar.operation == index);
     let few: Vec<&Bar> = not.excluded_by.iter().chain([&not.operation]).copied().filter_map(bar).collect();
     let pairs =

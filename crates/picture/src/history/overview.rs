@@ -16,7 +16,8 @@ pub fn overview_faults(history: &History, faults: &[Fault], width: f64) -> Group
     let mut marks = Marks::default();
     marks.path("band", |path| {
         for fault in faults {
-            let (from, to) = (x(fault.from), fault.to.map_or(width, x));
+            let from = x(fault.from);
+            let to = fault.to.map_or(width, x);
             path.outline(&corners(from, 0.0, (to - from).max(1.0), OVERVIEW_HEIGHT));
         }
     });
@@ -28,7 +29,8 @@ pub fn overview(history: &History, window: Window, width: f64) -> Group {
     let steps = f64::from(history.steps() + 1);
     let x = |step: u32| f64::from(step) / steps * width;
     let columns = (width / COLUMN) as usize + 1;
-    let (mut slowest, mut unanswered) = (vec![0; columns], vec![0; columns]);
+    let mut slowest = vec![0; columns];
+    let mut unanswered = vec![0; columns];
     for operation in &history.operations {
         let column = (x(operation.called) / COLUMN) as usize;
         match operation.answered {
@@ -38,15 +40,16 @@ pub fn overview(history: &History, window: Window, width: f64) -> Group {
     }
     let mut marks = Marks::default();
     marks.path("window", |path| {
-        let (from, to) = (x(window.steps().start() - 1), x(window.steps().end() + 1));
+        let from = x(window.steps().start() - 1);
+        let to = x(window.steps().end() + 1);
         path.outline(&corners(from - COLUMN, 1.0, to - from + 2.0 * COLUMN, OVERVIEW_HEIGHT - 2.0));
     });
     for (class, heights, amplitude) in [("slowest", slowest, AMPLITUDE * 0.75), ("open", unanswered, AMPLITUDE)] {
         let highest = heights.iter().copied().max().unwrap_or(0);
         marks.path(class, |path| {
             for (column, height) in heights.into_iter().enumerate().filter(|(_, height)| *height > 0) {
-                let (x, half) =
-                    ((column as f64 + 0.5) * COLUMN, (amplitude * f64::from(height) / f64::from(highest)).max(1.0));
+                let x = (column as f64 + 0.5) * COLUMN;
+                let half = (amplitude * f64::from(height) / f64::from(highest)).max(1.0);
                 path.stroke((x, OVERVIEW_HEIGHT / 2.0 - half), (x, OVERVIEW_HEIGHT / 2.0 + half));
             }
         });

@@ -24,7 +24,8 @@ pub struct Window {
 impl Window {
     /// The initial window for a width: around the violation, or else at the start.
     pub fn opening(history: &History, width: f64) -> Window {
-        let (total, fitting) = (history.steps().max(1), (width / STEP) as u32);
+        let total = history.steps().max(1);
+        let fitting = (width / STEP) as u32;
         let window = |length: u32| Window { last: 0, length: length.clamp(1, total.min(STEPS_MAX)), total };
         let Explained::Not(not) = &history.explained else { return window(fitting).around(0) };
         let few =

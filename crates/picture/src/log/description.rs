@@ -32,7 +32,9 @@ fn leader(shown: &Shown, name: &dyn Fn(NodeId) -> Text) -> Text {
     let Some(leader) = shown.logs.servers.iter().find(|server| server.place == ServerRole::Leads) else {
         return Text::new("There is no leader.", "当前没有 Leader。");
     };
-    let (name, number, epochs) = (name(leader.node), &leader.epoch.name, &shown.logs.epochs);
+    let name = name(leader.node);
+    let number = &leader.epoch.name;
+    let epochs = &shown.logs.epochs;
     say!("{name} is the leader in {epochs} {number}.", "{name:#}是{epochs:#} {number} 的 Leader。")
 }
 
@@ -50,7 +52,8 @@ fn quorum_summary(quorum: &Quorum, name: &dyn Fn(NodeId) -> Text) -> Text {
 fn server_summary(shown: &Shown, server: &ServerLog, name: &Text) -> Text {
     let count = grouped(last(server).into());
     let newest = server.entries.iter().flatten().next_back().map(|entry| {
-        let (epochs, epoch) = (&shown.logs.epochs, &entry.epoch.name);
+        let epochs = &shown.logs.epochs;
+        let epoch = &entry.epoch.name;
         say!("last entry in {epochs} {epoch}", "最后一条属于{} {epoch}", epochs.zh)
     });
     let number = |index: usize| grouped(u64::from(server.snapshot) + index as u64 + 1);

@@ -48,7 +48,8 @@ impl Picture {
 
     fn row(&self, key: u32, row: &Row, size: (&'static str, f64)) -> Group {
         let Frame { height, plate, log, epoch, .. } = self.frame;
-        let (top, middle) = (row.top, row.top + height / 2.0);
+        let top = row.top;
+        let middle = row.top + height / 2.0;
         let mut marks = Marks::default();
         if matches!(row.place, ServerRole::Leads | ServerRole::Asks) {
             marks.path("plate", |path| {
@@ -173,8 +174,8 @@ impl Picture {
 
 fn quorum_line(quorum_line: &QuorumLine) -> Group {
     let mut marks = Marks::default();
-    let (first, last) =
-        (quorum_line.teeth.first().copied().unwrap_or(0.0), quorum_line.teeth.last().copied().unwrap_or(0.0));
+    let first = quorum_line.teeth.first().copied().unwrap_or(0.0);
+    let last = quorum_line.teeth.last().copied().unwrap_or(0.0);
     marks.path("casing", |path| {
         path.stroke((quorum_line.x, first), (quorum_line.x, last));
     });

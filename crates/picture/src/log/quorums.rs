@@ -129,7 +129,9 @@ fn handles(lines: &[(f64, String)], room: f64, first: f64) -> Vec<Handle> {
             (before, after)
         };
         let fits = |index: usize| {
-            let ((from, to), x, width) = (beside(index), lines[rest[index]].0, width(rest[index]));
+            let (from, to) = beside(index);
+            let x = lines[rest[index]].0;
+            let width = width(rest[index]);
             match () {
                 () if x + TO_WORDS + width <= to => Some((index, Turn::Right, x + TO_WORDS)),
                 () if x - TO_WORDS - width >= from => Some((index, Turn::Left, x - TO_WORDS - width)),

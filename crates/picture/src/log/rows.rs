@@ -119,7 +119,8 @@ fn bars(server: &ServerLog, logs: &Logs, before: Option<&ServerLog>, columns: &C
         let Some((look, share)) = look(server, column) else { continue };
         let changes = change(server, before, column);
         let is_torn = logs.broken.is_some_and(|broken| column.first >= broken);
-        let (x, width) = (from + column.x, column.width * share);
+        let x = from + column.x;
+        let width = column.width * share;
         let joins = |bar: &&mut Bar| {
             let is_alike = bar.look == look && bar.news == changes && bar.is_torn == is_torn;
             is_alike && (bar.x + bar.width - x).abs() < 0.1

@@ -6,7 +6,8 @@ use crate::svg::ColourScheme;
 
 /// Writes a picture, with its description as the title.
 pub fn write(picture: &Picture, shown: &Shown, colour_scheme: ColourScheme) -> String {
-    let (title, style) = (told(shown), include_str!("../../styles/logs.css"));
+    let title = told(shown);
+    let style = include_str!("../../styles/logs.css");
     let title = title.in_language(shown.language);
     let file = File { class: "replicas", width: picture.width, height: picture.height, title, style };
     file.write(&picture.marks(), colour_scheme)

@@ -156,9 +156,11 @@ fn a_lost_entry_displaces_what_comes_after_it() {
 
 #[test]
 fn newly_committed_entries_are_animated() {
-    let (before, mut logs) = (fixture::eight(), fixture::eight());
+    let before = fixture::eight();
+    let mut logs = fixture::eight();
     for entry in logs.servers[0].entries.iter_mut().flatten() {
-        (entry.state, entry.is_new) = (EntryState::Decided, false);
+        entry.state = EntryState::Decided;
+        entry.is_new = false;
     }
     let shown = Shown { before: Some(&before), ..shown(&logs, Language::English) };
     let picture = Picture::of(&shown, &Room::new(440.0, None, 5, 0));

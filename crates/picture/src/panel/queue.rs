@@ -62,7 +62,8 @@ impl Tile {
     }
 
     fn waiter(canvas: &Canvas, waiter: &Waiter, is_down: bool) -> Tile {
-        let (waiting, watching) = (Text::new("waiting", "等待中"), Text::new("watching", "监听中"));
+        let waiting = Text::new("waiting", "等待中");
+        let watching = Text::new("watching", "监听中");
         let (class, state) = match &waiter.waits_on {
             _ if is_down => ("lost", both(CRASHED)),
             WaitsOn::Nothing => ("lost", [Text::new("no longer waiting", "已不再等待"), Text::new("gone", "已离开")]),
@@ -81,10 +82,13 @@ impl Tile {
     fn draw(&self, canvas: &mut Canvas, area: Area, now: Instant) {
         svg::rect(&mut canvas.svg, &format!("place {}", self.class), area, 8.0);
         let margin = if area.width < 110.0 { 4.0 } else { 10.0 };
-        let (left, room, middle) = (area.x + margin, area.width - 2.0 * margin, area.y + area.height / 2.0);
+        let left = area.x + margin;
+        let room = area.width - 2.0 * margin;
+        let middle = area.y + area.height / 2.0;
         let classes = ["name small", "tiny", "tiny end"].map(|class| format!("{class} {}", self.class));
         let [name, state, aside] = &classes;
-        let (name, state) = (Style { class: name, ..STRONG }, Style { class: state, ..MUTED });
+        let name = Style { class: name, ..STRONG };
+        let state = Style { class: state, ..MUTED };
         let time_left = self.lease.map(|lease| value_text(&FieldValue::Lease(lease), now));
         let lines = [
             (name, middle - 4.0, &self.name, self.tag.as_ref().map(|tag| say!("{tag}", "{tag}"))),
@@ -161,7 +165,8 @@ pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (queue, kin
         let area = Area { x: row.x + f64::from(index) * pitch, width: pitch - gap, ..row };
         tile.draw(canvas, area, scene.at);
         if tile.watches.is_some() && tile.watches == previous {
-            let (tip, y) = (area.x - gap + 1.0, area.y + area.height / 2.0);
+            let tip = area.x - gap + 1.0;
+            let y = area.y + area.height / 2.0;
             let mut arrow = Path::default();
             arrow.stroke((area.x, y), (tip, y)).to(tip + 4.0, y - 4.0).line(tip, y).line(tip + 4.0, y + 4.0);
             svg::path(&mut canvas.svg, "edge", arrow);

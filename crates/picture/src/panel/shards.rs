@@ -56,7 +56,8 @@ pub(super) fn draw(canvas: &mut Canvas, area: Area, Shards { shards, .. }: &Shar
     let pitch = MUTED.width(&greatest.to_string()).max(12.0) + 8.0;
     let is_counted = shards.iter().any(|shard| shard.rows.len() as f64 * pitch > room);
     for (index, shard) in shards.iter().enumerate() {
-        let (x, y) = (MARGIN_PX + (index % columns) as f64 * width, LEGEND_PX + (index / columns) as f64 * LINE_PX);
+        let x = MARGIN_PX + (index % columns) as f64 * width;
+        let y = LEGEND_PX + (index / columns) as f64 * LINE_PX;
         canvas.say(STRONG, (x, y + 13.0), &canvas.name(shard.node), name_px);
         let mut area = Area { x: x + name_px, y, width: pitch - 2.0, height: 18.0 };
         let states = counts(shard).count() as f64;
@@ -90,7 +91,8 @@ fn legend(canvas: &mut Canvas, width: f64, shards: &[ShardRows]) {
     let title = Text::new("Rows by shard", "各分片的数据行");
     let title_px = canvas.width(MUTED, &title) + 16.0;
     let needed: f64 = looks.iter().map(|(_, name)| canvas.width(MUTED, name) + 22.0).sum();
-    let (mut x, room) = (MARGIN_PX, width - MARGIN_PX);
+    let mut x = MARGIN_PX;
+    let room = width - MARGIN_PX;
     if title_px + needed <= room {
         canvas.say(MUTED, (x, 16.0), &title, title_px);
         x += title_px;

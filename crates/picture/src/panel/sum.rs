@@ -19,7 +19,8 @@ pub(super) fn draw(canvas: &mut Canvas, area: Area, sum: &ConservedSum) {
         let terms: Vec<String> = parts.iter().map(|part| format!("{} {}", name(&part.name), part.amount)).collect();
         if terms.is_empty() { String::new() } else { terms.join(" + ") + " = " }
     };
-    let (terms, terms_zh) = (terms(|name| &name.en), terms(|name| &name.zh));
+    let terms_zh = terms(|name| &name.zh);
+    let terms = terms(|name| &name.en);
     let wordings = [say!("{en}: {terms}{now}", "{zh}：{terms_zh}{now}"), say!("{en}: {now}", "{zh}：{now}")];
     let pill_px = canvas.width(Style::PILL, &verdict) + 14.0;
     let room = area.width - pill_px - 32.0;

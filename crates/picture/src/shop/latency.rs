@@ -37,7 +37,9 @@ impl Strip {
     }
 
     fn bars(&mut self, outcome: &Outcome, timeout: Span, marker_x: f64) {
-        let (width, base, tallest) = (self.room.width, self.base, tallest(self.room));
+        let width = self.room.width;
+        let base = self.base;
+        let tallest = tallest(self.room);
         for (class, timed_out) in [("waited", false), ("left", true)] {
             self.marks.path(class, |path| {
                 for (slot, wait) in outcome.sample.iter().enumerate() {
@@ -57,7 +59,8 @@ impl Strip {
     }
 
     fn vertical_line(&mut self, class: &'static str, x: f64) {
-        let (top, foot) = (self.base - tallest(self.room), self.base + 2.0 * DROP);
+        let top = self.base - tallest(self.room);
+        let foot = self.base + 2.0 * DROP;
         self.marks.path(class, |path| {
             path.stroke((x, top), (x, foot));
         });
@@ -65,7 +68,8 @@ impl Strip {
 
     /// Labels the marker on the side that has room.
     fn label_marker(&mut self, x: f64, micros: u64) {
-        let (seconds, tenth) = (micros / 1_000_000, micros / 100_000 % 10);
+        let seconds = micros / 1_000_000;
+        let tenth = micros / 100_000 % 10;
         let text = say!("first request timeout: {seconds}.{tenth} s", "首次请求超时：第 {seconds}.{tenth} 秒");
         let wide = text_metrics::width(text.in_language(self.room.language)) * 1.1;
         let from =
@@ -75,7 +79,8 @@ impl Strip {
 }
 
 pub fn draw(findings: &Findings, room: Room, top: f64) -> Group {
-    let (width, base) = (room.width, top + CAPTION + tallest(room));
+    let width = room.width;
+    let base = top + CAPTION + tallest(room);
     let mut strip = Strip { room, base, marks: Marks::default() };
     let seconds = findings.design.assumptions.patience;
     let caption = match room.is_wide() {
@@ -100,7 +105,8 @@ pub fn draw(findings: &Findings, room: Room, top: f64) -> Group {
         }
     }
     if findings.design.load == Load::Sale {
-        let (from, to) = (strip.x(SALE_BEGINS.as_micros()), strip.x((SALE_BEGINS + SALE_LASTS).as_micros()));
+        let from = strip.x(SALE_BEGINS.as_micros());
+        let to = strip.x((SALE_BEGINS + SALE_LASTS).as_micros());
         strip.marks.path("sale", |path| {
             path.stroke((from, base + DROP + 3.5), (to, base + DROP + 3.5));
         });

@@ -38,7 +38,8 @@ pub fn draw(findings: &Findings, room: Room) -> Group {
             path.stroke((0.0, LINE_Y), (x, LINE_Y)).stroke((x, 1.0), (x, 11.0));
         });
     }
-    let (least, most) = (text_metrics::width(&limit), room.width - text_metrics::width(&machines));
+    let least = text_metrics::width(&limit);
+    let most = room.width - text_metrics::width(&machines);
     marks.words("end", x.min(most - 12.0).max(least), WORDS_Y, &limit);
     marks.words("muted end", room.width, WORDS_Y, &machines);
     marks.group(0, "limit".to_owned())

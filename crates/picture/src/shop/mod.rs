@@ -43,7 +43,8 @@ impl Picture {
 pub fn told(findings: &Findings, language: Language) -> String {
     let tiers = findings.outcome.iter().flat_map(|outcome| &outcome.parts);
     let tiers = tiers.map(|usage| {
-        let (name, warning) = (usage.part.name(), usage.saturation().warning());
+        let name = usage.part.name();
+        let warning = usage.saturation().warning();
         let text = format!("{} {}% {}", name.in_language(language), usage.percent(), warning.in_language(language));
         text.trim_end().to_owned()
     });

@@ -97,7 +97,8 @@ pub fn draw(findings: &Findings, room: Room, top: f64) -> Vec<Group> {
 impl Drawing<'_> {
     /// Where the columns of product pages, of searches and of orders begin and end.
     fn columns(&self) -> [(f64, f64); 3] {
-        let (width, gap) = (self.room.width, self.sizes.gap);
+        let width = self.room.width;
+        let gap = self.sizes.gap;
         [(0.0, width * 0.33), (width * 0.33 + gap, width * 0.62), (width * 0.62 + gap, width)]
     }
 
@@ -111,7 +112,8 @@ impl Drawing<'_> {
     }
 
     fn place(&self, tier: TierKind) -> Placed<'_> {
-        let ([pages, searches, orders], lane) = (self.columns(), self.sizes.lane);
+        let [pages, searches, orders] = self.columns();
+        let lane = self.sizes.lane;
         let side = |data| match data {
             Data::All => (pages.0, orders.1),
             Data::Goods => (pages.0, searches.1),
@@ -136,13 +138,16 @@ impl Drawing<'_> {
     }
 
     fn streams(&self) -> Group {
-        let ([pages, searches, orders], lane) = (self.columns(), self.sizes.lane);
-        let (page_x, search_x) = ((pages.0 + pages.1) / 2.0, (searches.0 + searches.1 - self.stock_lane()) / 2.0);
+        let [pages, searches, orders] = self.columns();
+        let lane = self.sizes.lane;
+        let page_x = (pages.0 + pages.1) / 2.0;
+        let search_x = (searches.0 + searches.1 - self.stock_lane()) / 2.0;
         let route = |request| self.layout.route(request).into_iter().map(|visit| self.place(visit.part));
         let below = |request, x: f64| {
             route(request).filter(|placed| (placed.left..placed.right).contains(&x)).collect::<Vec<_>>()
         };
-        let (mut marks, mut words) = (Marks::default(), Marks::default());
+        let mut marks = Marks::default();
+        let mut words = Marks::default();
         for (request, x, name) in [
             (Request::RarePage, page_x, Text::new("Pages", "商品页")),
             (Request::Search, search_x, Text::new("Search", "搜索")),
@@ -153,7 +158,8 @@ impl Drawing<'_> {
             self.label_stream(request.kind(), x, &name, &mut words);
         }
         if self.layout.has_two_databases() {
-            let (stock, from) = ([self.place(TierKind::Database(Data::Goods))], self.y(0) + self.sizes.box_height);
+            let stock = [self.place(TierKind::Database(Data::Goods))];
+            let from = self.y(0) + self.sizes.box_height;
             self.stream(Kind::Order, searches.1 - lane / 2.0, from, &stock, (&mut marks, &mut words));
         }
         marks.0.append(&mut words.0);
@@ -162,7 +168,8 @@ impl Drawing<'_> {
 
     /// A stream's name, above its share of the requests.
     fn label_stream(&self, kind: Kind, x: f64, name: &Text, words: &mut Marks) {
-        let (name, percent) = (name.in_language(self.room.language), 100.0 * self.share(kind, |_| true));
+        let name = name.in_language(self.room.language);
+        let percent = 100.0 * self.share(kind, |_| true);
         let share =
             if percent > 0.0 && percent < 0.5 { "<1%".to_owned() } else { format!("{}%", percent.round() as u32) };
         let x = x.min(self.room.width - text_metrics::width(name).max(text_metrics::width(&share)) / 2.0);
@@ -174,7 +181,8 @@ impl Drawing<'_> {
     /// front of an overloaded database it widens to its share of that load.
     fn stream(&self, kind: Kind, x: f64, mut from: f64, stops: &[Placed], (marks, words): (&mut Marks, &mut Marks)) {
         for stop in stops {
-            let (to, share) = (self.y(stop.row), self.share(kind, |route| route.contains(&stop.tier)));
+            let to = self.y(stop.row);
+            let share = self.share(kind, |route| route.contains(&stop.tier));
             let widest = if matches!(kind, Kind::Page | Kind::Search) { self.sizes.stream } else { self.sizes.lane };
             let half = (share * self.sizes.stream).clamp(2.0, widest) / 2.0;
             let load_span = stop.load_span(kind);
@@ -208,7 +216,8 @@ impl Drawing<'_> {
 
     fn boxed(&self, placed: &Placed) -> Group {
         let Placed { tier, left, right, row, usage } = *placed;
-        let (y, Sizes { box_height, inset, .. }) = (self.y(row), self.sizes);
+        let y = self.y(row);
+        let Sizes { box_height, inset, .. } = self.sizes;
         let mut marks = Marks::default();
         let mut rectangle = |class, share: f64| {
             marks.path(class, |path| {
@@ -228,7 +237,8 @@ impl Drawing<'_> {
             Some(usage) => format!("{}%", grouped(usage.percent())),
             None => String::new(),
         };
-        let (name, machines) = (label(tier, self.layout), self.layout.machines(tier));
+        let name = label(tier, self.layout);
+        let machines = self.layout.machines(tier);
         let counted = say!("{name} ×{machines}", "{} ×{machines}", name.zh);
         let spare = |text: &Text| {
             right
@@ -239,7 +249,8 @@ impl Drawing<'_> {
         };
         let name = if machines > 1 && spare(&counted) > inset { counted } else { name };
         // In a narrow box the percentage goes below the name.
-        let (baseline, offset) = (y + box_height / 2.0 + 5.0, if spare(&name) > 0.0 { 0.0 } else { LINE / 2.0 });
+        let baseline = y + box_height / 2.0 + 5.0;
+        let offset = if spare(&name) > 0.0 { 0.0 } else { LINE / 2.0 };
         marks.words("name", left + inset, baseline - offset, name.in_language(self.room.language));
         marks.words(figure, right - inset, baseline + offset, &percent);
         marks.group(key(tier), "part".to_owned())

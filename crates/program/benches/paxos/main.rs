@@ -31,7 +31,8 @@ fn state_space(variant: &str) -> StateSpace {
 
 /// Returns the number of transitions.
 fn search(variant: &str) -> u64 {
-    let (space, start) = (state_space(variant), Instant::now());
+    let space = state_space(variant);
+    let start = Instant::now();
     let report = Search::new(&space, Options { states_max: STATES, ..Options::default() }).run();
     println!("{variant:<8} {} states, {} transitions, {:.2?}", report.distinct, report.generated, start.elapsed());
     report.generated

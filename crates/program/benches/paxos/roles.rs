@@ -121,7 +121,8 @@ struct Proposer {
 
 impl Proposer {
     fn next_round(&mut self, turn: &mut Turn<Self>) {
-        (self.awaited, self.replies) = (None, Vec::new());
+        self.awaited = None;
+        self.replies = Vec::new();
         if self.fields.ballot == ROUNDS {
             return turn.cancel(Timeout);
         }
@@ -160,7 +161,8 @@ impl Role for Proposer {
         match granted.and_then(|proposals| proposals.into_iter().max()) {
             None => self.next_round(turn),
             Some(proposal) if is_second => {
-                (self.fields.proposal, self.awaited) = ((0, proposal.1), None);
+                self.fields.proposal = (0, proposal.1);
+                self.awaited = None;
                 turn.cancel(Timeout);
                 turn.write(self.fields.clone());
                 turn.fsync();
@@ -196,7 +198,8 @@ pub static ONE_VALUE: Property = always("one-value", "At most one value is chose
 });
 
 pub fn topology() -> Topology {
-    let (millisecond, position) = (Span::millis(1), Position::Decider);
+    let millisecond = Span::millis(1);
+    let position = Position::Decider;
     let delay = Distribution::Fixed(millisecond);
     let proposers = ["p1", "p2"].map(|name| node::<Proposer>(name, Text::same(name), position, delay, &()));
     let acceptors = ["a1", "a2", "a3"].map(|name| node::<Acceptor>(name, Text::same(name), position, delay, &()));

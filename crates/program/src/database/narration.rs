@@ -20,7 +20,8 @@ pub(crate) fn locking(node: &ProgramNode, name: &dyn Fn(u8) -> Text) -> Vec<Text
     let deadlock = victim.map(|victim| say!("finds a deadlock and rolls back {victim}", "发现死锁并回滚{victim:#}"));
     let waits = lasting(&effects.events).filter_map(|event| {
         let Event::Waits(waiter, blockers) = event else { return None };
-        let (waiter, blockers) = (name(client(*waiter)), Text::list(blockers.iter().map(|it| name(client(*it)))));
+        let waiter = name(client(*waiter));
+        let blockers = Text::list(blockers.iter().map(|it| name(client(*it))));
         Some(say!("makes {waiter} wait for {blockers}", "让{waiter:#}等待{blockers:#}"))
     });
     deadlock.into_iter().chain(waits).collect()
@@ -36,7 +37,8 @@ fn lasting(events: &[Event]) -> impl Iterator<Item = &Event> {
 /// A sentence about the statements of the node's latest event.
 #[inline(never)]
 pub(crate) fn sentence(node: &ProgramNode, name: &dyn Fn(u8) -> Text) -> Option<Text> {
-    let (events, schema) = (&node.report.as_ref()?.statements.events, node.process.database()?.schema());
+    let events = &node.report.as_ref()?.statements.events;
+    let schema = node.process.database()?.schema();
     let sql = |statement: &Statement| fitting(&sql::wordings(schema, statement), SQL_MAX);
     let started = |session: &Session| {
         events.iter().find_map(|it| {
@@ -49,7 +51,8 @@ pub(crate) fn sentence(node: &ProgramNode, name: &dyn Fn(u8) -> Text) -> Option<
             Some(say!("{who} rolls back", "{who:#}回滚"))
         }
         Event::Waits(session, blockers) => {
-            let (who, blockers) = (name(client(*session)), Text::list(blockers.iter().map(|it| name(client(*it)))));
+            let who = name(client(*session));
+            let blockers = Text::list(blockers.iter().map(|it| name(client(*it))));
             Some(match started(session).map(sql) {
                 Some(sql) => {
                     say!("{who} runs {sql} and waits for {blockers}", "{who:#}执行 {sql}，等待{blockers:#}的锁")
@@ -58,7 +61,8 @@ pub(crate) fn sentence(node: &ProgramNode, name: &dyn Fn(u8) -> Text) -> Option<
             })
         }
         Event::Finished(session, statement, result) => {
-            let (who, outcome) = (name(client(*session)), outcome(result));
+            let who = name(client(*session));
+            let outcome = outcome(result);
             Some(match (statement, result, started(session)) {
                 (Statement::Begin(_), ..) => say!("{who} begins a transaction", "{who:#}开启事务"),
                 (Statement::Commit, Ok(Output::Done), _) => say!("{who} commits", "{who:#}提交"),

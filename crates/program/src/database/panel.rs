@@ -125,8 +125,8 @@ fn record(record: &RecordOverview, is_primary: bool, sessions: &[Option<Session>
             differs,
         }
     };
-    let (key, values) =
-        (entry.last().map(Datum::to_string).unwrap_or_default(), &entry[..entry.len().saturating_sub(1)]);
+    let key = entry.last().map(Datum::to_string).unwrap_or_default();
+    let values = &entry[..entry.len().saturating_sub(1)];
     let value = match committed {
         Some(row) => brief(row, &versions),
         None if *is_deleted => Text::new("deleted", "已删除"),

@@ -97,9 +97,10 @@ impl History {
     }
 
     fn script(&self, language: Language) -> Option<(&str, String)> {
-        let (system, me) = (self.node.system(), self.node.me);
-        let (schema, before) =
-            (system.nodes[usize::from(me)].schema.as_ref()?, system.committed_rows(me, system.initial(me)));
+        let system = self.node.system();
+        let me = self.node.me;
+        let schema = system.nodes[usize::from(me)].schema.as_ref()?;
+        let before = system.committed_rows(me, system.initial(me));
         let name = |session| system.names[usize::from(client(session))].clone();
         let script =
             Script { schema, before: &before, after: &rows(&self.node), entries: &self.entries, client: &name };

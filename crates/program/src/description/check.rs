@@ -20,7 +20,8 @@ impl Description {
     /// The tables that a run needs and the description lacks, or that describe nothing in the program.
     pub fn mismatches(&self, topology: &Topology, trace: &Trace) -> BTreeSet<String> {
         let system = ProgramNode::of(&*topology.nodes[0].node).expect("the run of a program").system();
-        let (module, mut all) = (&system.module, BTreeSet::new());
+        let module = &system.module;
+        let mut all = BTreeSet::new();
         all.extend(differences("parameter", self.parameters, system.parameters.iter().map(|it| &*it.name)));
         all.extend(differences("property", self.properties, module.properties.iter().map(|it| &*it.name)));
         let own_nodes = system.nodes.iter().filter(|node| node.component.is_none());

@@ -9,8 +9,9 @@ use faultline_protocol::{CustomFault, Parameter, ParameterKind};
 impl Description {
     pub(crate) fn describe_parameter(&self, parameter: &mut Parameter) {
         let Some(text) = find(self.parameters, parameter.key) else { return };
-        (parameter.name, parameter.help, parameter.source) =
-            (text.name.clone(), text.help.clone(), text.source.clone());
+        parameter.name = text.name.clone();
+        parameter.help = text.help.clone();
+        parameter.source = text.source.clone();
         if let ParameterKind::Choice(choices) = &mut parameter.kind {
             let describe = |declared: &Choice| {
                 let choice = text.choices.iter().find(|choice| choice.key == declared.key).unwrap_or(declared);
@@ -24,12 +25,14 @@ impl Description {
         let Some(text) = find(self.properties, property.id) else { return };
         let VerdictTexts { so_far, broken, held } = &text.says;
         property.says = VerdictTexts { so_far: so_far.clone(), broken: broken.clone(), held: held.clone() };
-        (property.title, property.source) = (text.title.clone(), text.source);
+        property.title = text.title.clone();
+        property.source = text.source;
     }
 
     pub(crate) fn describe_action(&self, action: &mut CustomFault) {
         if let Some(text) = find(self.actions, action.key) {
-            (action.name, action.help) = (text.name.clone(), text.help.clone());
+            action.name = text.name.clone();
+            action.help = text.help.clone();
         }
     }
 

@@ -57,7 +57,8 @@ impl Presentation {
             StepKind::Durable(_) => Some(Text::new("syncs its changes to disk", "完成刷盘")),
             StepKind::Deliver(index) => {
                 let message = context.trace.message(index);
-                let (from, what) = (context.display_name(message.name.from), self.label(nodes, message)?.long);
+                let from = context.display_name(message.name.from);
+                let what = self.label(nodes, message)?.long;
                 Some(match nodes[message.name.to.index()].report.as_ref().is_some_and(|report| report.is_ignored) {
                     true => say!("ignores a late response from {from}", "忽略{from:#}迟到的响应"),
                     false => say!("receives “{what}” from {from}", "收到{from:#}的“{what:#}”"),

@@ -57,7 +57,8 @@ impl Presentation {
     }
 
     pub fn label(&self, nodes: &[&ProgramNode], message: &Message) -> Option<MessageLabel> {
-        let (system, sent) = (nodes[0].system(), Item::message(&*message.payload)?);
+        let system = nodes[0].system();
+        let sent = Item::message(&*message.payload)?;
         let shown_or = |values, empty: Text| match system.observe(values).first() {
             Some(Observed::None) | None => empty,
             Some(value) => Some(self.show(value)).filter(|text| !text.en.is_empty()).unwrap_or(empty),

@@ -77,7 +77,8 @@ impl Presentation {
             (_, text) => text,
         };
         let entry = |(key, value): &(Observed, Observed)| {
-            let (key, value) = (nested(key), nested(value));
+            let key = nested(key);
+            let value = nested(value);
             say!("{key}: {value}", "{key:#}: {value:#}")
         };
         let join = |all: Text, next: Text| say!("{all}, {next}", "{all:#}, {next:#}");

@@ -38,7 +38,8 @@ impl Server {
 
     pub(super) fn subscribe(&mut self, leader: NodeId, turn: &mut Turn<Self>) {
         if let ServerState::Follows(replica) = &mut self.state {
-            (replica.is_streaming, replica.acked) = (false, 0);
+            replica.is_streaming = false;
+            replica.acked = 0;
         }
         turn.send_connected(leader, Message::Subscribe { term: self.term, term_ends: self.log.term_ends() });
     }
@@ -55,7 +56,8 @@ impl Server {
             return;
         }
         if let ServerState::Follows(replica) = &mut self.state {
-            (replica.leader, replica.is_streaming) = (Some(leader), true);
+            replica.leader = Some(leader);
+            replica.is_streaming = true;
         }
         turn.cancel(Timer::Reconnect);
         if has_diverged {
@@ -86,7 +88,8 @@ impl Server {
     pub(super) fn acknowledge(&mut self, turn: &mut Turn<Self>) {
         // MySQL waits for the fsync only with `sync_relay_log=1`; its default behaves like this mistake.
         let acks_early = self.settings.mistake == Mistake::ReceivedBeforeFsync;
-        let (term, received) = (self.term, if acks_early { self.log.end() } else { self.durable(turn) });
+        let term = self.term;
+        let received = if acks_early { self.log.end() } else { self.durable(turn) };
         let ServerState::Follows(ReplicaState { leader: Some(leader), is_streaming: true, acked }) = &mut self.state
         else {
             return;
@@ -115,7 +118,8 @@ impl Server {
             let begins =
                 if self.settings.mistake == Mistake::UnorderedApply { now } else { self.applying_until.max(now) };
             let ends = begins.after(self.settings.apply.times(if is_large { LARGE_FACTOR } else { 1 }));
-            (self.scheduled, self.applying_until) = (index, ends.max(self.enqueue_work(now)));
+            self.scheduled = index;
+            self.applying_until = ends.max(self.enqueue_work(now));
             turn.set(Timer::Apply { index }, self.applying_until.since(now));
         }
     }

@@ -109,7 +109,8 @@ impl Server {
         if self.settings.mistake == Mistake::DoneOnSend {
             primary.acked = end;
         }
-        let (writes, after) = (self.log.between(after, end).to_vec(), self.log.position(after));
+        let writes = self.log.between(after, end).to_vec();
+        let after = self.log.position(after);
         turn.send_connected(replica, Message::Log { end, term: self.term, after, writes });
     }
 
@@ -128,7 +129,8 @@ impl Server {
 
     /// Commits and acknowledges as many writes as the replication mode allows.
     pub(super) fn commit(&mut self, turn: &mut Turn<Self>) {
-        let (durable, is_fenced) = (self.durable(turn), self.is_fenced(turn.now()));
+        let durable = self.durable(turn);
+        let is_fenced = self.is_fenced(turn.now());
         let ServerState::Leads(primary) = &mut self.state else { return };
         if self.applied < primary.inherited {
             return;

@@ -13,7 +13,8 @@ use faultline_sim::trace::{Ending, Trace};
 pub(super) fn measures(trace: &Trace, faults: &[Fault], ending: Ending) -> Vec<Measure> {
     let measure =
         |id, en, zh, unit, value| Measure::of(id, Text::new(en, zh), unit, Total { value, goes_on: false }, ending);
-    let (lags, reads) = (lags(trace), reads_served(trace));
+    let lags = lags(trace);
+    let reads = reads_served(trace);
     let replicas: SortedSet<NodeId> = lags.keys().map(|(replica, _)| *replica).collect();
     let most_applied =
         replicas.iter().map(|replica| lags.keys().filter(|(node, _)| node == replica).count() as u64).max();
@@ -84,7 +85,9 @@ fn latest_primary(trace: &Trace) -> Option<(u32, &[LogPosition])> {
 
 /// The replication lag of each value on each replica, in microseconds from acceptance to apply.
 fn lags(trace: &Trace) -> SortedMap<(NodeId, u32), u64> {
-    let (mut accepted, mut logged, mut lags) = (SortedMap::new(), SortedMap::new(), SortedMap::new());
+    let mut accepted = SortedMap::new();
+    let mut logged = SortedMap::new();
+    let mut lags = SortedMap::new();
     for (step_index, step) in trace.steps.iter().enumerate() {
         let (StepKind::Write(local) | StepKind::Fire(local)) = step.kind else { continue };
         let payload = &trace.local(local).payload;

@@ -47,7 +47,8 @@ fn sender(context: &EventContext) -> Text {
 }
 
 fn at_monitor(context: &EventContext, monitor: &FailoverMonitor) -> Option<Text> {
-    let (from, term) = (sender(context), monitor.term);
+    let from = sender(context);
+    let term = monitor.term;
     if context.fired::<Timer>().is_some() {
         return Some(say!(
             "The monitor times out waiting for a heartbeat and starts a failover in term {term}",
@@ -121,7 +122,9 @@ impl AtServer<'_> {
     }
 
     fn started(&self) -> Text {
-        let (me, term, value) = (&self.me, self.after.term, value_text(self.after.value));
+        let me = &self.me;
+        let term = self.after.term;
+        let value = value_text(self.after.value);
         match (self.context.step().at == Instant::START, self.after.leads()) {
             (true, true) => say!("{me} starts and accepts writes", "{me:#}启动，开始接受写入"),
             (true, false) => say!("{me} starts and replicates from the primary", "{me:#}启动，开始从主库复制"),
@@ -139,7 +142,8 @@ impl AtServer<'_> {
     }
 
     fn received(&self, message: &Message, from: &Text) -> Option<Text> {
-        let (me, term) = (&self.me, self.after.term);
+        let me = &self.me;
+        let term = self.after.term;
         if self.before.leads() && !self.after.leads() {
             return Some(say!("{me} learns of term {term} and steps down", "{me:#}发现更大的任期 {term}，降为从库"));
         }
@@ -195,7 +199,8 @@ impl AtServer<'_> {
     }
 
     fn request(&self, verb: Verb) -> Option<Text> {
-        let (AtServer { me, before, after, .. }, forwarded) = (self, self.forwarded_to());
+        let AtServer { me, before, after, .. } = self;
+        let forwarded = self.forwarded_to();
         Some(match (verb, self.responses().next(), forwarded) {
             (_, Some(ClientMessage::Refused { .. }), _) => self.rejection(),
             (Verb::Write(value), ..) if after.log.end() > before.log.end() => {
@@ -213,7 +218,8 @@ impl AtServer<'_> {
             }
             (_, _, Some(primary)) => say!("{me} forwards the write to {primary}", "{me:#}把写请求转发给{primary:#}"),
             _ if after.waiting_reads.len() > before.waiting_reads.len() => {
-                let (wanted, applied) = (after.waiting_reads.last()?.1.session.position.index, after.applied);
+                let wanted = after.waiting_reads.last()?.1.session.position.index;
+                let applied = after.applied;
                 say!(
                     "The read requires log position {wanted}, but {me} has only applied up to {applied}, so the read waits",
                     "读请求需要位点 {wanted}，但{me:#}只回放到 {applied}，因此请求进入等待"
@@ -230,7 +236,9 @@ impl AtServer<'_> {
     }
 
     fn read(&self) -> Text {
-        let (me, value, last) = (&self.me, value_text(self.after.value), self.value(self.after.log.end()));
+        let me = &self.me;
+        let value = value_text(self.after.value);
+        let last = self.value(self.after.log.end());
         match (self.after.applied < self.after.log.end(), self.after.leads()) {
             (false, _) => say!("{me} returns x = {value}", "{me:#}返回 x = {value}"),
             (true, false) => say!(
@@ -291,7 +299,8 @@ impl AtServer<'_> {
     }
 
     fn ack(&self, index: u32, from: &Text) -> Text {
-        let (me, value) = (&self.me, self.value(index));
+        let me = &self.me;
+        let value = self.value(index);
         let is_degraded = |server: &Server| matches!(&server.state, ServerState::Leads(primary) if primary.is_degraded);
         if is_degraded(self.before) && !is_degraded(self.after) {
             say!("{from} has caught up, so {me} resumes waiting for ACKs", "{from:#}已追平日志，{me:#}恢复等待从库 ACK")
@@ -347,7 +356,8 @@ impl AtServer<'_> {
         let AtServer { me, before, after, .. } = self;
         Some(match timer {
             Timer::Apply { index } => {
-                let (value, old) = (self.value(index), value_text(before.value));
+                let value = self.value(index);
+                let old = value_text(before.value);
                 if after.value == before.value && index > after.applied {
                     say!(
                         "{me} can't apply x = {value}: a reporting query holds the lock",

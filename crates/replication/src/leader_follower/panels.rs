@@ -24,10 +24,12 @@ pub(super) fn logs(context: &EventContext, world: &World, settings: &Settings) -
 
 fn server_log(node: NodeId, primary: Option<&Server>, context: &EventContext, world: &World) -> Option<ServerLog> {
     let view = context.view();
-    let ((server, disk), log) = (view.node::<Server>(node)?, log_of(&view, node)?);
+    let (server, disk) = view.node::<Server>(node)?;
+    let log = log_of(&view, node)?;
     let before =
         log_of(&View::new(context.step(), context.trace, context.before), node).map_or(0, |before| log.shared(before));
-    let (durable, applied) = (log.shared(&disk.log), server.map_or(0, |server| server.applied));
+    let durable = log.shared(&disk.log);
+    let applied = server.map_or(0, |server| server.applied);
     let entries = (1..).zip(&log.0).map(|(index, write)| {
         let is_divergent =
             primary.is_some_and(|primary| write.term < primary.term && primary.log.get(index) != Some(*write));

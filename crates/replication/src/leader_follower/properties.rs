@@ -127,7 +127,9 @@ struct Accepted {
 
 fn one_leader(accepted: &mut Accepted, view: &View) -> MonitorOutput {
     let Some(primary) = acting_primary(view) else { return MonitorOutput::Unchanged };
-    let (term, end, newest) = (primary.term, primary.log.end(), accepted.newest_term);
+    let term = primary.term;
+    let end = primary.log.end();
+    let newest = accepted.newest_term;
     let before = accepted.ends.insert(view.step.node, (term, end));
     let has_grown =
         view.step.kind != StepKind::Start && before.is_some_and(|before| before.0 == term && before.1 < end);
@@ -147,7 +149,8 @@ fn copies_equal(outstanding: &mut Outstanding<(Option<u32>, Option<u32>)>, view:
     let mut values = view.all::<Server>().filter_map(|(_, server)| Some(server?.value));
     let differing = values.next().and_then(|one| Some((one, values.find(|other| *other != one)?)));
     outstanding.evaluate(differing, |(one, other)| {
-        let (one, other) = (value_text(one), value_text(other));
+        let one = value_text(one);
+        let other = value_text(other);
         say!("One server has {one}, but another has {other}", "一个库的值是 {one}，另一个却是 {other}")
     })
 }

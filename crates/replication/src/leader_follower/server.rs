@@ -59,7 +59,8 @@ impl Role for Server {
     /// Crash recovery commits the whole log, acknowledged or not.
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let (term, leader) = turn.disk().term.unwrap_or((FIRST_TERM, Some(settings.server(0))));
-        let (log, beginning) = (turn.disk().log.clone(), LocalTime::from_micros(0));
+        let log = turn.disk().log.clone();
+        let beginning = LocalTime::from_micros(0);
         let mut server = Server {
             settings: *settings,
             term,
@@ -207,7 +208,8 @@ impl Server {
 
     /// Contacts the other servers: any of them may be the primary by now.
     pub(super) fn connect(&mut self, turn: &mut Turn<Self>) {
-        let (me, first) = (turn.me(), self.settings.server(0));
+        let me = turn.me();
+        let first = self.settings.server(0);
         for peer in self.settings.servers().filter(|peer| *peer != me) {
             if self.leads() {
                 turn.send_connected(peer, Message::Follow { term: self.term });
@@ -227,7 +229,8 @@ impl Server {
     /// Becomes a replica in this term, and rejects logs from older terms.
     pub(super) fn enter_term(&mut self, term: u32, leader: Option<NodeId>, turn: &mut Turn<Self>) {
         self.step_down(turn);
-        (self.term, self.state) = (term, ServerState::Follows(ReplicaState::of(leader)));
+        self.term = term;
+        self.state = ServerState::Follows(ReplicaState::of(leader));
         self.save_term(leader, turn);
     }
 

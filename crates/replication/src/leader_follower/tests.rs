@@ -77,7 +77,9 @@ fn semi_sync_resumes_once_a_replica_catches_up() {
 
 /// A failover, the old primary's return and one more fault, at times derived from the seed.
 fn faults(seed: u64) -> String {
-    let (first, second, node) = (20 + seed * 7 % 60, 150 + seed * 13 % 130, 1 + seed % 3);
+    let first = 20 + seed * 7 % 60;
+    let second = 150 + seed * 13 % 130;
+    let node = 1 + seed % 3;
     let first = match seed % 4 {
         0 => format!("power=s1@{first}ms&restart=s1@{}ms", first + 70),
         1 => format!("pause=s1@{first}ms+90ms"),

@@ -37,7 +37,8 @@ struct Group {
 fn card(node: NodeId, replica: Option<&Replica>, disk: &Disk, group: Group, settings: &Settings) -> Card {
     let initial = Snapshot::initial(settings);
     let Snapshot { state, history } = disk.snapshot().unwrap_or(&initial);
-    let (value, object) = (state.value(), settings.object());
+    let value = state.value();
+    let object = settings.object();
     let expected = Some(history.counted(object)).filter(|_| matches!(object, Object::Likes | Object::Stock));
     let expected = expected.filter(|expected| *expected != value);
     let has_sold = history.updates().iter().any(|made| made.update == Update::Sell && made.dot.replica == node);
@@ -103,7 +104,8 @@ fn band(cause: Cause, value: &Value, has_converged: bool, is_wrong: bool) -> Ban
         Cause::Merge => Text::new("merged", "合并"),
         Cause::Blank => Text::new("data wiped", "数据清空"),
     };
-    let (kind, value) = (if is_wrong { BandKind::Wrong } else { BandKind::Value }, value.text());
+    let kind = if is_wrong { BandKind::Wrong } else { BandKind::Value };
+    let value = value.text();
     Band::new(kind, say!("{cause} → {value}", "{} → {}", cause.zh, value.zh), short)
 }
 

@@ -32,7 +32,8 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, ending: Ending) -> Ve
 fn convergence_time(trace: &Trace, topology: &Topology) -> Total {
     let mut states: Vec<Option<&State>> = vec![None; topology.nodes.len()];
     let mut newest = vec![0; topology.nodes.len()];
-    let (mut disturbed, mut elapsed) = (Instant::START, Span::ZERO);
+    let mut disturbed = Instant::START;
+    let mut elapsed = Span::ZERO;
     for step in &trace.steps {
         let is_own =
             |record| trace.local(record).payload.get().is_some_and(|it: &Record| !matches!(it.cause, Cause::Merge));

@@ -72,7 +72,8 @@ impl Definition for MergingReplicas {
     }
 
     fn topology(settings: &Settings) -> Topology {
-        let (title, fsync) = (settings.object().title(), Distribution::Fixed(settings.fsync));
+        let title = settings.object().title();
+        let fsync = Distribution::Fixed(settings.fsync);
         let replica = |(number, name)| node::<Replica>(name, title.clone(), Position::Service(number), fsync, settings);
         let nodes = (1..=settings.replicas).zip(NAMES).map(replica).collect();
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)

@@ -77,7 +77,8 @@ fn durable(here: &Text, cause: Cause) -> Text {
 
 fn round(context: &EventContext, here: &Text, saved: &Snapshot) -> Option<Text> {
     let peers: Vec<NodeId> = context.sent::<Message>().map(|(to, _)| to).collect();
-    let (to, Text { en, zh }) = (context.names(&peers), saved.state.value().text());
+    let to = context.names(&peers);
+    let Text { en, zh } = saved.state.value().text();
     (!peers.is_empty()).then(|| {
         say!(
             "{here} has no ACK from {to} and sends its full state: {en}",
@@ -156,7 +157,8 @@ fn reinstalled(here: &Text, author: NodeId, node: NodeId) -> Text {
 }
 
 fn applied(here: &Text, from: &Text, made: DottedUpdate, before: &Snapshot, after: &Snapshot) -> Text {
-    let (Text { en, zh }, Text { en: shown, zh: shown_zh }) = (made.update.text(), after.state.value().text());
+    let Text { en, zh } = made.update.text();
+    let Text { en: shown, zh: shown_zh } = after.state.value().text();
     if before.history.contains(made.dot) {
         say!("{here} applies {en} from {from} a second time: {shown}", "{here:#}重复执行{from:#}的{zh}：{shown_zh}")
     } else {
@@ -182,7 +184,9 @@ fn merged(here: &Text, from: &Text, before: &Snapshot, theirs: &Snapshot, after:
 
 /// A remark on a merge: an anomaly if there is one, otherwise the conflict that it resolved.
 fn remark(before: &Snapshot, theirs: &Snapshot, after: &Snapshot) -> Option<Text> {
-    let (was, value, history) = (before.state.value(), after.state.value(), &after.history);
+    let was = before.state.value();
+    let value = after.state.value();
+    let history = &after.history;
     let is_tie = match (&before.state, &theirs.state) {
         (State::LastWrite(one), State::LastWrite(other)) => one.time == other.time && one != other,
         _ => false,

@@ -55,7 +55,8 @@ impl Plan {
         use Item::{Bread, Eggs, Milk};
         use Update::{Add, Like, Remove, Rename, Sell};
         let week = |week: u8| {
-            let (at, replica) = (10 + 20 * u64::from(week), week % replicas);
+            let at = 10 + 20 * u64::from(week);
+            let replica = week % replicas;
             let item = Item::ALL[usize::from(week) % Item::ALL.len()];
             [(at, replica, Add(item)), (at + 10, replica, Remove(item))]
         };

@@ -119,7 +119,8 @@ fn check_replica(view: &View, check: fn(&Text, &Value, &History) -> Option<Text>
 
 fn nothing_lost(here: &Text, value: &Value, history: &History) -> Option<Text> {
     let DottedUpdate { dot, update, .. } = history.lost(value).next()?;
-    let (author, Text { en, zh }) = (display_name(value.object(), dot.replica), update.text());
+    let author = display_name(value.object(), dot.replica);
+    let Text { en, zh } = update.text();
     Some(say!(
         "{author} saved {en}, but {here} discarded it even though no user had undone the change",
         "{author:#}保存的{zh}被{here:#}丢弃，而用户从未撤销这次更新"
@@ -149,7 +150,8 @@ fn exact(here: &Text, value: &Value, history: &History) -> Option<Text> {
         Value::List(_) | Value::Names(_) => return None,
     };
     (expected != *value).then(|| {
-        let (Text { en, zh }, Text { en: expected, zh: expected_zh }) = (value.text(), expected.text());
+        let Text { en, zh } = value.text();
+        let Text { en: expected, zh: expected_zh } = expected.text();
         say!(
             "{here} shows {en}, but the updates it has received should yield {expected}",
             "{here:#}显示 {zh}，但根据已收到的更新，应为 {expected_zh}"
@@ -197,7 +199,8 @@ fn converges(outstanding: &mut Outstanding<(NodeId, bool)>, view: &View) -> Moni
     let differing = view.nodes().find(|node| state(*node) != first);
     let same_value = |node| state(node).zip(first).is_some_and(|(one, other)| one.value() == other.value());
     outstanding.evaluate(differing.map(|node| (node, same_value(node))), |(node, same_value)| {
-        let (one, other) = (name(view, NodeId(0)), name(view, node));
+        let one = name(view, NodeId(0));
+        let other = name(view, node);
         if same_value {
             say!(
                 "{one} and {other} show the same value, but their states differ",
@@ -222,7 +225,9 @@ fn arrives((all, outstanding): &mut (History, Outstanding<(NodeId, DottedUpdate)
         Some((node, *made))
     });
     outstanding.evaluate(missing, |(node, made)| {
-        let (here, author, Text { en, zh }) = (name(view, node), name(view, made.dot.replica), made.update.text());
+        let here = name(view, node);
+        let author = name(view, made.dot.replica);
+        let Text { en, zh } = made.update.text();
         say!("{here} is missing {en}, which {author} saved", "{here:#}缺少{author:#}保存的{zh}")
     })
 }

@@ -71,7 +71,9 @@ impl Role for Replica {
             has_refused: false,
         };
         if let Disk(Some(Record { number, identity, snapshot, .. })) = turn.disk().clone() {
-            (replica.written, replica.identity, replica.snapshot) = (number, identity, snapshot);
+            replica.written = number;
+            replica.identity = identity;
+            replica.snapshot = snapshot;
             replica.await_peers(settings.peers(turn.me()), turn);
         }
         replica.schedule_update(turn);
@@ -141,7 +143,8 @@ impl Replica {
 
     /// Applies a local update if it is allowed. The user sees "saved" once it is durable.
     fn update(&mut self, update: Update, turn: &mut Turn<Self>) -> bool {
-        let (author, peers) = (self.author(turn.me()), self.settings.peers(turn.me()));
+        let author = self.author(turn.me());
+        let peers = self.settings.peers(turn.me());
         let Snapshot { state, history } = &mut self.snapshot;
         let lacks_quota = self.settings.merge == Merge::Shares && update == Update::Sell && state.share(author) <= 0;
         self.has_refused |= lacks_quota;

@@ -147,6 +147,7 @@ pub fn identity_name(identity: NodeId) -> String {
 
 /// The name on the card of the replica that has, or had, this ID.
 pub(super) fn display_name(object: Object, identity: NodeId) -> Text {
-    let (title, number) = (object.title(), identity.index() % NAMES.len() + 1);
+    let title = object.title();
+    let number = identity.index() % NAMES.len() + 1;
     say!("{title} {number}", "{title:#} {number}")
 }

@@ -64,13 +64,15 @@ fn the_types_give_the_published_values() {
 
 fn set_case(steps: &[serde_json::Value], at: &str, value: &[serde_json::Value]) -> (Value, Value) {
     let initial = State::initial(&settings(""));
-    let (mut states, mut items) = (BTreeMap::new(), Vec::new());
+    let mut states = BTreeMap::new();
+    let mut items = Vec::new();
     for step in steps {
         let [replica, verb, argument] = step.as_str().unwrap().split(' ').collect::<Vec<_>>()[..] else {
             panic!("{step}")
         };
         let mut state = states.get(replica).unwrap_or(&initial).clone();
-        let (author, time) = (NodeId(replica.as_bytes()[0] - b'A'), WallTime::default());
+        let author = NodeId(replica.as_bytes()[0] - b'A');
+        let time = WallTime::default();
         match verb {
             "add" => state.update(author, Update::Add(Item::ALL[intern(&mut items, argument)]), time),
             "remove" => state.update(author, Update::Remove(Item::ALL[intern(&mut items, argument)]), time),
@@ -117,7 +119,8 @@ fn reachable(settings: &Settings, steps: &[Step]) -> Vec<(State, Snapshot)> {
     let mut replicas = [initial.clone(), initial.clone(), initial.clone()];
     let mut reached = vec![(initial.state.clone(), initial)];
     for &(replica, choice, time, earlier) in steps {
-        let (author, own) = (NodeId(replica), &mut replicas[usize::from(replica)]);
+        let author = NodeId(replica);
+        let own = &mut replicas[usize::from(replica)];
         let before = own.state.clone();
         let others = [Update::Like, Update::Sell, Update::Restock, Update::Rename(Name(author))];
         let updates = Item::ALL.into_iter().flat_map(|item| [Update::Add(item), Update::Remove(item)]).chain(others);

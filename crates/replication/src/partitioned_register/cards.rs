@@ -14,7 +14,8 @@ use faultline_protocol::prelude::*;
 
 pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
     let view = context.view();
-    let (clients, replicas) = (Clients::of::<Message>(&view, world), replicas(&view));
+    let clients = Clients::of::<Message>(&view, world);
+    let replicas = replicas(&view);
     let is_lost = |value| !clients.is_load && is_lost(value, &replicas, &clients);
     let card = |node| {
         if !settings.servers().any(|server| server == node) {
@@ -98,7 +99,8 @@ fn with_lease(card: Card, node: NodeId, shown: &[u32], view: &View, world: &Worl
 pub(super) fn label(message: &Message) -> MessageLabel {
     let value = |version: &Option<Version>| assignment(&values(*version));
     let epoch = |epoch: &u32| say!("(epoch {epoch})", "任期 {epoch}");
-    let (replicate, ack) = (Text::new("replicate", "复制"), MessageLabel::of(Text::same("ACK")));
+    let replicate = Text::new("replicate", "复制");
+    let ack = MessageLabel::of(Text::same("ACK"));
     match message {
         Message::Client(message) => cards::label(message),
         Message::Forward { request } => {

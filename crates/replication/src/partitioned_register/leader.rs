@@ -39,7 +39,8 @@ impl Role for Server {
     type Setup = Settings;
 
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
-        let (leads, has_followers) = (turn.me() == LEADER, settings.way == Strategy::Leader);
+        let leads = turn.me() == LEADER;
+        let has_followers = settings.way == Strategy::Leader;
         let peers = settings.peers(turn.me()).filter(|peer| has_followers && (leads || *peer == LEADER));
         let replicator = Replicator::start(peers, turn);
         Server { stores_data: leads || has_followers, replica: Replica::recovered(turn.disk()), replicator }

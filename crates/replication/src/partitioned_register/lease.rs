@@ -76,7 +76,8 @@ impl Server {
     }
 
     fn begin_round(&mut self, serves: Option<(Request, NodeId)>, turn: &mut Turn<Self>) {
-        let (epoch, version) = (self.epoch, self.replica.latest.version);
+        let epoch = self.epoch;
+        let version = self.replica.latest.version;
         // The leader counts toward the majority, so it persists first. A write has already done so.
         self.persist_epoch(turn);
         if serves.is_none_or(|(request, _)| request.writes.is_none()) {
@@ -98,7 +99,8 @@ impl Server {
         if round.accepted.len() + 1 < self.settings.majority() {
             return;
         }
-        let (duration, version) = (Span::micros(self.settings.lease.as_micros() / 10 * 9), round.version);
+        let duration = Span::micros(self.settings.lease.as_micros() / 10 * 9);
+        let version = round.version;
         leader.lease = Some((round.began.after(duration), version));
         // An acknowledged round also covers all earlier ones.
         let done = leader.rounds.iter().filter(|(earlier, _)| **earlier <= number);
@@ -125,7 +127,9 @@ impl Server {
     }
 
     fn follow(&mut self, epoch: u32, turn: &mut Turn<Self>) {
-        (self.epoch, self.state, self.deferred_vote) = (epoch, LeaseState::Follows, None);
+        self.epoch = epoch;
+        self.state = LeaseState::Follows;
+        self.deferred_vote = None;
         self.cancel_leader_timeout(turn);
     }
 
@@ -169,7 +173,8 @@ impl Server {
             return;
         }
         self.replica.latest.version = votes.values().copied().fold(self.replica.latest.version, newer);
-        (self.epoch, self.state) = (*epoch, LeaseState::Leads(Leader::default()));
+        self.epoch = *epoch;
+        self.state = LeaseState::Leads(Leader::default());
         self.cancel_leader_timeout(turn);
         match self.retryable.take() {
             Some(request) => self.serve(request, request.client, turn),
@@ -197,7 +202,8 @@ impl Role for Server {
     type Setup = Settings;
 
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
-        let (disk, is_first_start) = (turn.disk(), turn.now() == LocalTime::default());
+        let disk = turn.disk();
+        let is_first_start = turn.now() == LocalTime::default();
         Server {
             settings: *settings,
             replica: Replica::recovered(disk),

@@ -37,7 +37,8 @@ impl Writes {
             && let Some(write) = request.writes.and_then(|value| self.all.get_mut(&value))
         {
             let sibling = content.siblings.versions().iter().find(|(_, value)| Some(*value) == request.writes);
-            (write.version, write.dot) = (content.version, sibling.map(|(dot, _)| *dot));
+            write.version = content.version;
+            write.dot = sibling.map(|(dot, _)| *dot);
         }
         if let StepKind::Send(message) = step.kind
             && let Some(message) = trace.message(message).payload.get()

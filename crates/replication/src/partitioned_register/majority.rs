@@ -92,7 +92,8 @@ impl Server {
     }
 
     fn on_store(&mut self, from: NodeId, request: Request, version: Version, turn: &mut Turn<Self>) {
-        let (content, stored) = (Content::of(Some(version)), Message::Stored { request, tag: version.tag });
+        let content = Content::of(Some(version));
+        let stored = Message::Stored { request, tag: version.tag };
         if self.settings.mistake == Mistake::EarlyAnswer {
             let needs_fsync = self.replica.note(&content, turn);
             turn.send(from, stored);

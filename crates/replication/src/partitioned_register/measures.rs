@@ -9,7 +9,8 @@ use faultline_sim::trace::Trace;
 
 /// The values of the acknowledged writes that no replica accounts for at the end of the run.
 pub fn lost(trace: &Trace) -> Vec<u32> {
-    let (mut writes, mut disks) = (Writes::default(), SortedMap::<NodeId, Content>::new());
+    let mut writes = Writes::default();
+    let mut disks = SortedMap::<NodeId, Content>::new();
     for step in &trace.steps {
         writes.see(*step, trace);
         if let Some(content) = on_disk(step.kind, trace) {

@@ -90,7 +90,8 @@ fn synced(context: &EventContext, here: &Text) -> Option<Text> {
 }
 
 fn quorum_event(context: &EventContext, here: &Text) -> Option<Text> {
-    let ((before, _), (after, _)) = (context.ran::<majority::Server>()?, context.runs::<majority::Server>()?);
+    let (before, _) = context.ran::<majority::Server>()?;
+    let (after, _) = context.runs::<majority::Server>()?;
     if context.fired::<Timer>().is_some() {
         return match (after.settings.mistake, read_result(context)) {
             (Mistake::Reachable, _) => Some(say!(
@@ -109,7 +110,8 @@ fn quorum_event(context: &EventContext, here: &Text) -> Option<Text> {
     let sender = &context.display_name(from);
     Some(match (message, &before.open, &after.open) {
         (Message::Client(_), ..) if context.sends("ask") => {
-            let (needed, all) = (after.settings.read_quorum(), after.settings.replicas);
+            let needed = after.settings.read_quorum();
+            let all = after.settings.replicas;
             say!(
                 "{here} queries the other replicas. It needs {needed} of {all} to respond, including itself",
                 "{here:#}查询其他副本的版本：{all} 个副本中需有 {needed} 个响应（含自身）"
@@ -189,7 +191,8 @@ fn late_response(here: &Text, sender: &Text) -> Text {
 }
 
 fn lease_event(context: &EventContext, here: &Text) -> Option<Text> {
-    let ((before, _), (after, _)) = (context.ran::<lease::Server>()?, context.runs::<lease::Server>()?);
+    let (before, _) = context.ran::<lease::Server>()?;
+    let (after, _) = context.runs::<lease::Server>()?;
     let epoch = after.epoch;
     let votes = || {
         say!(
@@ -304,7 +307,9 @@ fn merge_event(context: &EventContext, here: &Text, sender: &Text, content: &Con
     let before = disk_before(context)?;
     let mut after = before.clone();
     after.merge(content);
-    let (had, received, has) = (listed(&before.values()), listed(&content.values()), listed(&after.values()));
+    let had = listed(&before.values());
+    let received = listed(&content.values());
+    let has = listed(&after.values());
     let by_timestamps = context.runs::<local::Server>().is_some_and(|(server, _)| !server.keeps_siblings);
     let is_conflict = by_timestamps && before.version.is_some() && content.version.is_some() && had != received;
     Some(match () {

@@ -9,7 +9,8 @@ pub(super) fn disks(view: &View, settings: &Settings) -> Panel {
     let mailbox = |StoredReplica { node, disk, .. }| {
         let version = disk.content.version.map(|version| (version.value, tag(version.tag, settings.way)));
         let siblings = disk.content.siblings.versions().iter().map(|(dot, value)| {
-            let (server, counter) = (display_name(dot.replica), dot.counter);
+            let server = display_name(dot.replica);
+            let counter = dot.counter;
             (*value, say!("{server}, write {counter}", "{server:#}的第 {counter} 次写入"))
         });
         let letter =

@@ -28,7 +28,8 @@ pub(super) fn plans(settings: &Settings) -> [Plan; 2] {
             &[at(1_000, Read, S2), then(Write(2), S2)],
         ),
         Clients::Load => [(0, S1), (1, S2)].map(|(place, server)| {
-            let (intervals, interval) = (settings.requests, Span::millis(15));
+            let intervals = settings.requests;
+            let interval = Span::millis(15);
             Plan::Load(Load { intervals, interval, writes: 50, server, place, clients: 2 })
         }),
     }

@@ -71,7 +71,10 @@ fn converged(outstanding: &mut Outstanding<(ServerValues, ServerValues)>, view: 
     let mut values = up.map(|replica| (replica.node, replica.disk.content.values()));
     let differing = values.next().and_then(|first| values.find(|other| other.1 != first.1).map(|other| (first, other)));
     outstanding.evaluate(differing, |((one, has), (other, other_has))| {
-        let (one, has, other, other_has) = (display_name(one), listed(&has), display_name(other), listed(&other_has));
+        let one = display_name(one);
+        let has = listed(&has);
+        let other = display_name(other);
+        let other_has = listed(&other_has);
         say!("{one} has {has}, but {other} has {other_has}", "{one:#}的值是 {has:#}，{other:#}却是 {other_has:#}")
     })
 }

@@ -148,7 +148,9 @@ fn a_duplicated_write_does_not_resurrect_an_old_value() {
 #[test]
 fn guarantees_hold_under_partitions_pauses_and_power_loss() {
     for seed in 1..=20_u64 {
-        let (one, other, at) = (seed % 3 + 1, (seed + 1) % 3 + 1, 20 + seed * 7);
+        let one = seed % 3 + 1;
+        let other = (seed + 1) % 3 + 1;
+        let at = 20 + seed * 7;
         let faults = format!(
             "cut=s{one}/s{other}@{at}ms+60ms&oneway=s1/s2,s3@{}ms+50ms&pause=s{other}@{}ms+40ms\
              &power=s{one}@{}ms&restart=s{one}@{}ms",

@@ -19,7 +19,8 @@ struct Scene<'a> {
 }
 
 pub(super) fn narrate(context: &EventContext) -> Option<Text> {
-    let ((before, _), (after, _)) = (context.ran::<Server>()?, context.runs::<Server>()?);
+    let (before, _) = context.ran::<Server>()?;
+    let (after, _) = context.runs::<Server>()?;
     let me = &context.display_name(context.step().node);
     let scene = Scene { context, me, before, after };
     let event = match context.step().kind {
@@ -48,7 +49,8 @@ impl Scene<'_> {
     }
 
     fn delivered(&self, sender: NodeId, message: &Message) -> Option<Text> {
-        let (me, from) = (self.me, &self.context.display_name(sender));
+        let me = self.me;
+        let from = &self.context.display_name(sender);
         Some(match message {
             Message::Client(ClientMessage::Request { verb, .. }) => self.coordinates(*verb),
             Message::Hint { versions } if self.has_mistake(Mistake::RestampedHint) && versions.stamp().is_some() => {
@@ -107,7 +109,8 @@ impl Scene<'_> {
     }
 
     fn coordinates(&self, verb: Verb) -> Text {
-        let (me, settings) = (self.me, self.after.settings());
+        let me = self.me;
+        let settings = self.after.settings();
         let Some(request_id) = self.after.opened_since(self.before) else {
             return say!("{me} ignores a duplicate or stale request", "{me:#}忽略重复或过期的请求");
         };
@@ -124,7 +127,8 @@ impl Scene<'_> {
                 "{me:#}查询所有副本，等待 R = {r} 个响应"
             );
         };
-        let (needed, to) = (write.needed, self.context.names(write.missing.iter().map(|(replica, _)| replica)));
+        let needed = write.needed;
+        let to = self.context.names(write.missing.iter().map(|(replica, _)| replica));
         let made = match (write.versions.stamp().map(clock_reading), verb) {
             (Some(stamp), Verb::Write(value)) => {
                 say!("{me} assigns {value} the timestamp {stamp}", "{me:#}给 {value} 打上时间戳 {stamp}")
@@ -144,8 +148,12 @@ impl Scene<'_> {
     }
 
     fn merges(&self, from: &Text, sent: &Versions) -> Text {
-        let (me, had, has) = (self.me, &self.before.state().versions, &self.after.state().versions);
-        let (new, old, now) = (sent.told(), had.told(), has.told());
+        let me = self.me;
+        let had = &self.before.state().versions;
+        let has = &self.after.state().versions;
+        let new = sent.told();
+        let old = had.told();
+        let now = has.told();
         if has == had && had.values() == sent.values() {
             say!(
                 "{me} receives {new} from {from}, but already has that version",
@@ -170,7 +178,8 @@ impl Scene<'_> {
     fn acknowledged(&self, from: &Text, request_id: RequestId) -> Text {
         match self.before.write(request_id).zip(self.after.write(request_id)) {
             Some((_, write)) if write.confirmed <= write.needed => {
-                let (confirmed, needed) = (write.confirmed, write.needed);
+                let confirmed = write.confirmed;
+                let needed = write.needed;
                 say!(
                     "{from} acknowledges the write: {confirmed} of {needed} required ACKs",
                     "收到{from:#}的确认（{confirmed}/{needed}）"
@@ -236,7 +245,8 @@ impl Scene<'_> {
     }
 
     fn persisted(&self, Record { change, disk }: &Record) -> Text {
-        let (me, contents) = (self.me, disk.versions.told());
+        let me = self.me;
+        let contents = disk.versions.told();
         match change {
             Change::Stored => say!("{me} persists {contents}", "{me:#}落盘完成，本地数据为{contents:#}"),
             Change::Hinted => say!("{me} persists the hint", "hint 已在{me:#}落盘"),

@@ -38,7 +38,8 @@ fn entries(disk: &Disk, context: &EventContext) -> Vec<QueuedMessage> {
         }
         Versions::Concurrent(siblings) => (siblings.versions().iter())
             .map(|(dot, value)| {
-                let (server, counter) = (context.name(dot.replica), dot.counter);
+                let server = context.name(dot.replica);
+                let counter = dot.counter;
                 version(*value, say!("version {server}:{counter}", "版本 {server}:{counter}"))
             })
             .collect(),

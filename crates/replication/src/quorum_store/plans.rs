@@ -51,10 +51,14 @@ impl Clients {
 /// A plan for each client. A single writer uses a non-replica coordinator, if there is one.
 pub(super) fn plans(settings: &Settings) -> Vec<Plan> {
     use Verb::{Delete, Read, Write};
-    let (at, after, wait) = (Planned::at, Planned::after, settings.wait);
+    let at = Planned::at;
+    let after = Planned::after;
+    let wait = settings.wait;
     let script = |requests: Vec<Planned>| Plan::Script(requests.into());
-    let (first, second) = (settings.server(0), settings.server(1 % settings.servers()));
-    let (last, other) = (settings.server(settings.n - 1), settings.server(settings.n % settings.servers()));
+    let first = settings.server(0);
+    let second = settings.server(1 % settings.servers());
+    let last = settings.server(settings.n - 1);
+    let other = settings.server(settings.n % settings.servers());
     let write = at(BEGIN, Write(1), other);
     let millis = Span::millis;
     match settings.clients {
@@ -85,7 +89,8 @@ pub(super) fn plans(settings: &Settings) -> Vec<Plan> {
             vec![script((1..=settings.requests).flat_map(|value| [next(value), after(wait, Read, other)]).collect())]
         }
         Clients::Load => {
-            let (intervals, interval) = (settings.requests, millis(15));
+            let intervals = settings.requests;
+            let interval = millis(15);
             let load = |place, server| Plan::Load(Load { intervals, interval, writes: 50, server, place, clients: 2 });
             vec![load(0, first), load(1, second)]
         }

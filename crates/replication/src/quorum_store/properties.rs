@@ -129,7 +129,8 @@ fn converged((known, outstanding): &mut (Known, Outstanding<[Vec<u32>; 2]>), vie
     let mut values = replicas.iter().filter_map(|replica| disk(view, *replica)).map(|disk| disk.versions.values());
     let differing = values.next().and_then(|first| values.find(|other| *other != first).map(|other| [first, other]));
     outstanding.evaluate(differing, |[one, other]| {
-        let (one, other) = (listed(&one), listed(&other));
+        let one = listed(&one);
+        let other = listed(&other);
         say!("One replica has {one}, another has {other}", "一个副本上的值是 {}，另一个副本上却是 {}", one.zh, other.zh)
     })
 }

@@ -50,11 +50,13 @@ fn consistency_levels_overlap_and_tolerate_failures_as_in_cassandra() {
     };
     for row in table(include_str!("../../../../tests/vectors/data/cassandra_one_datacenter.csv")) {
         let [write, read, overlaps, write_tolerates, read_tolerates] = row.each_ref().map(String::as_str);
-        let (write_tolerates, read_tolerates): (usize, usize) =
-            (write_tolerates[..1].parse().unwrap(), read_tolerates.parse().unwrap());
+        let write_tolerates: usize = write_tolerates[..1].parse().unwrap();
+        let read_tolerates: usize = read_tolerates.parse().unwrap();
         let replies = |is_any: bool, unwritten: usize, unread: usize| {
-            let (w, r, quorum, all) =
-                (count(write), count(read), if is_any { "sloppy" } else { "strict" }, ["s1", "s2", "s3"]);
+            let w = count(write);
+            let r = count(read);
+            let quorum = if is_any { "sloppy" } else { "strict" };
+            let all = ["s1", "s2", "s3"];
             let partitions = partition(&all[3 - unwritten..], "5ms") + &partition(&all[..unread], "200ms");
             let link = format!(
                 "1/quorum-store?clients=staleness&requests=1&wait=200ms&w={w}&r={r}&quorum={quorum}{partitions}"
@@ -101,10 +103,12 @@ fn the_published_figure_needs_matching_settings() {
 fn overlapping_quorums_satisfy_all_properties_under_faults() {
     for seed in 0..40 {
         let any = |purpose, choices| one_of(draw(seed, purpose, &[]), choices);
-        let (down, isolated, at) = (any("down", 3) + 1, any("alone", 3), any("at", 150));
+        let down = any("down", 3) + 1;
+        let isolated = any("alone", 3);
+        let at = any("at", 150);
         let partition = ["s1/s2,s3", "s2/s1,s3", "s3/s1,s2"][isolated as usize];
-        let (conflicts, stop) =
-            (["last-write", "siblings"][seed as usize % 2], ["crash", "power"][any("stop", 2) as usize]);
+        let conflicts = ["last-write", "siblings"][seed as usize % 2];
+        let stop = ["crash", "power"][any("stop", 2) as usize];
         let link = format!(
             "1/quorum-store?seed={seed}&clients=load&requests=14&latency-model=long-tailed&conflicts={conflicts}\
              &repair-every=3s&until=20s&{stop}=s{down}@{at}ms&restart=s{down}@{}ms&cut={partition}@{}ms+60ms",

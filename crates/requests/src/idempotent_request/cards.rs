@@ -56,7 +56,8 @@ fn client_card(view: &View, client: Option<&Client>) -> Card {
     let received = client.and_then(|client| client.response).map(response);
     let band =
         received.as_ref().filter(|_| client.is_some_and(|client| client.belief() != Belief::Waiting)).map(|received| {
-            let (kind, long) = (if alert.is_some() { BandKind::FalseBelief } else { BandKind::Value }, &received.long);
+            let kind = if alert.is_some() { BandKind::FalseBelief } else { BandKind::Value };
+            let long = &received.long;
             Band::new(kind, say!("got: {long}", "收到：{}", long.zh), received.short.clone())
         });
     Card::new(Icon::Client)
@@ -170,7 +171,8 @@ pub(super) fn redis_state(value: &str) -> Text {
 }
 
 fn redis_card(world: &World, node: NodeId, redis: Option<&Redis>, settings: &Settings) -> Card {
-    let (mut keys, mut last) = (Vec::new(), None);
+    let mut keys = Vec::new();
+    let mut last = None;
     for (key, entry) in redis.into_iter().flat_map(|redis| redis.keys().all()) {
         let ends = entry.expires.map(|expires| instant_of(world, node, expires));
         let (Value::Text(value), None | Some(Some(_))) = (&entry.value, ends) else { continue };

@@ -117,7 +117,8 @@ impl Instance {
 
     fn execute(&mut self, step: Step, mut handler: Handler, turn: &mut Turn<Instance>) {
         let call = Call { request: handler.request.number, handler: handler.number, step };
-        let (version, done) = (handler.row.version, State::Done(handler.reply));
+        let version = handler.row.version;
+        let done = State::Done(handler.reply);
         let claimed = State::Claimed { until: turn.wall().after(self.settings.lease) };
         let token = Key::Token { customer: handler.request.customer };
         let charge = Write::Insert(Row::Charge(receipt(handler.request)));

@@ -88,7 +88,8 @@ fn request_label(Request { verb, key, amount, .. }: Request) -> MessageLabel {
 
 fn statement(step: Step, query: &Query<Row>) -> MessageLabel {
     let writes = if let Query::Transact(writes) = query { &writes[..] } else { &[] };
-    let (mut key, mut amount) = (if let Query::Get(key) = query { Some(*key) } else { None }, 0);
+    let mut key = if let Query::Get(key) = query { Some(*key) } else { None };
+    let mut amount = 0;
     for row in writes.iter().filter_map(Write::row) {
         match row {
             Row::Payment(row) => key = Some(row.key),

@@ -71,7 +71,8 @@ fn at_node(context: &EventContext) -> Option<Text> {
 
 /// A charge has become durable.
 fn charged(context: &EventContext) -> Option<Text> {
-    let (step, after) = (context.step(), context.view());
+    let step = context.step();
+    let after = context.view();
     let StepKind::Durable(_) = step.kind else { return None };
     let before = charges_at(&View::new(step, context.trace, context.before), step.node).count();
     let Receipt { customer, amount, .. } = charges_at(&after, step.node).nth(before)?;

@@ -47,7 +47,9 @@ struct Handled {
 /// The requests of a run, in response order.
 fn handled(link: &str) -> Vec<Handled> {
     let trace = Run::of(scenario(link)).trace;
-    let (mut all, mut charges, mut row) = (Vec::new(), 0, None);
+    let mut all = Vec::new();
+    let mut charges = 0;
+    let mut row = None;
     for step in &trace.steps {
         match step.kind {
             StepKind::Write(record) => {
@@ -92,7 +94,8 @@ fn responses_to_retries_match_product_documentation() {
             _ => (FAILS_AFTER, 1),
         };
         let all = handled(&format!("1/idempotent-request?way=provider-key&errors={errors}&{history}"));
-        let (first, this) = (&all[0], &all[index]);
+        let first = &all[0];
+        let this = &all[index];
         let response_matches = match reply {
             "400" | "the error" => this.reply == Reply::Invalid,
             "422" | "error" => this.reply == Reply::Mismatch,

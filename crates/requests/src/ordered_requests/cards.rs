@@ -126,7 +126,8 @@ fn database_card(applied: &[Step], settings: &Settings) -> Card {
             *order = Some((step.action, order.map_or(step.action, |(_, furthest)| furthest.max(step.action))));
         }
     }
-    let (mut states, mut reverted) = (Vec::new(), None);
+    let mut states = Vec::new();
+    let mut reverted = None;
     for (number, order) in (1..).zip(&orders) {
         let name =
             if orders.len() == 1 { Text::new("order", "订单") } else { say!("order {number}", "订单 {number}") };
@@ -136,7 +137,9 @@ fn database_card(applied: &[Step], settings: &Settings) -> Card {
             if last == furthest {
                 return FieldValue::Text(state);
             }
-            let (last, later, expected) = (last.name(), furthest.name(), furthest.state());
+            let last = last.name();
+            let later = furthest.name();
+            let expected = furthest.state();
             reverted = Some(say!("{name}: {last} after {later}", "{}：先{}后{}", name.zh, later.zh, last.zh));
             FieldValue::Wrong(say!("{state} ≠ {expected}", "{} ≠ {}", state.zh, expected.zh))
         });

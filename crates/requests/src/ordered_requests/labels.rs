@@ -9,13 +9,15 @@ use faultline_protocol::prelude::*;
 
 /// "update", or "update #2" where there are several orders.
 pub(super) fn brief(step: Step, settings: &Settings) -> Text {
-    let (action, order) = (step.action.name(), step.order);
+    let action = step.action.name();
+    let order = step.order;
     if settings.orders == 1 { action } else { say!("{action} #{order}", "{} #{order}", action.zh) }
 }
 
 pub(super) fn label(message: &Message, settings: &Settings) -> Option<MessageLabel> {
     let named = |step: &Step| {
-        let (action, order) = (step.action.name(), step.order);
+        let action = step.action.name();
+        let order = step.order;
         let long = if settings.orders == 1 {
             action.clone()
         } else {
@@ -34,7 +36,8 @@ pub(super) fn label(message: &Message, settings: &Settings) -> Option<MessageLab
         Message::Register => word("register", "注册"),
         Message::Broker(message) => message.label(&named),
         Message::Store(store::Message::Ask { call, query }) => {
-            let (MessageLabel { long, short, .. }, number) = (named(&call.step), call.step.action.number());
+            let MessageLabel { long, short, .. } = named(&call.step);
+            let number = call.step.action.number();
             let first = if let Query::Transact(writes) = query { writes.first().and_then(Write::row) } else { None };
             let guard = match (first, settings.guard) {
                 (Some(Row::Fence { generation, .. }), _) => format!(", generation {generation}"),

@@ -61,7 +61,8 @@ impl Step {
 
     /// A noun phrase for use in sentences: “the update of order 2”.
     pub fn name(self) -> Text {
-        let (action, order) = (self.action.name(), self.order);
+        let action = self.action.name();
+        let order = self.order;
         say!("the {action} of order {order}", "订单 {order} 的{action:#}")
     }
 }

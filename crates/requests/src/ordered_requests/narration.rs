@@ -113,7 +113,8 @@ fn at_broker(context: &EventContext) -> Option<Text> {
         ));
     }
     let Message::Broker(message) = context.delivered()? else { return None };
-    let (from, has_response) = (sender(context)?, context.sent::<Message>().next().is_some());
+    let from = sender(context)?;
+    let has_response = context.sent::<Message>().next().is_some();
     Some(match message {
         BrokerMessage::Join if context.writes("generation") => {
             say!("{from} joins the consumer group, and all members have now joined", "{from:#}加入，消费组成员已到齐")
@@ -166,7 +167,8 @@ fn at_broker(context: &EventContext) -> Option<Text> {
 }
 
 fn at_instance(context: &EventContext, here: &Text) -> Option<Text> {
-    let (before, after) = (context.ran::<Instance>()?.0.jobs(), context.runs::<Instance>()?.0.jobs());
+    let before = context.ran::<Instance>()?.0.jobs();
+    let after = context.runs::<Instance>()?.0.jobs();
     let job = |jobs: &[Job], number: u32| jobs.iter().copied().find(|job| job.number == number);
     if let Some(Timer::Work { job: number, step }) = context.fired() {
         return Some(work_finished(step.name(), job(after, *number).map(|job| job.phase), here));
@@ -236,7 +238,8 @@ fn at_instance(context: &EventContext, here: &Text) -> Option<Text> {
 }
 
 fn assigned(partitions: &Range<u32>, here: &Text) -> Text {
-    let (first, last) = (partitions.start, partitions.end.saturating_sub(1));
+    let first = partitions.start;
+    let last = partitions.end.saturating_sub(1);
     match partitions.len() {
         0 => say!("{here} is assigned no partitions", "{here:#}没有分到分区"),
         1 => say!("Partition {first} is assigned to {here}", "{here:#}分到分区 {first}"),
@@ -256,7 +259,8 @@ fn work_finished(step: Text, phase: Option<Phase>, here: &Text) -> Text {
 }
 
 fn at_store(context: &EventContext) -> Option<Text> {
-    let (before, after) = (context.ran::<Store>()?.1, context.runs::<Store>()?.1);
+    let before = context.ran::<Store>()?.1;
+    let after = context.runs::<Store>()?.1;
     if let Some(Message::Store(store::Message::Ask { call, .. })) = context.delivered() {
         let step = call.step.name();
         return Some(match context.writes("transaction") {

@@ -62,7 +62,9 @@ fn newly_applied<'a>(view: &View<'a>, position: &mut u32) -> impl Iterator<Item 
 fn in_order((position, states): &mut (u32, SortedMap<u32, Action>), view: &View) -> MonitorOutput {
     for step in newly_applied(view, position) {
         if let Some(later) = states.insert(step.order, step.action).filter(|before| *before > step.action) {
-            let (order, step, later) = (step.order, step.action.name(), later.state());
+            let order = step.order;
+            let step = step.action.name();
+            let later = later.state();
             return MonitorOutput::Broken(say!(
                 "the {step} is applied after order {order} was already {later}",
                 "订单 {order} {later:#}，之后才执行{step:#}"

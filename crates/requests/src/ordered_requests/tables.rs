@@ -23,7 +23,8 @@ pub enum Key {
 
 /// The local transaction of a step.
 pub fn writes(guard: Guard, step: Step, generation: u32) -> Vec<Write<Row>> {
-    let (row, number) = (Row::Order(step), step.action.number());
+    let row = Row::Order(step);
+    let number = step.action.number();
     match guard {
         Guard::None => vec![Write::Put(row)],
         Guard::Generation => {

@@ -62,10 +62,12 @@ fn batch_admission_matches_kafka() {
 
 #[test]
 fn a_generation_fences_offset_commits_but_only_guarded_database_writes() {
-    let (member, other) = (NodeId(1), NodeId(2));
+    let member = NodeId(1);
+    let other = NodeId(2);
     for line in table(include_str!("../../../../tests/vectors/data/kafka_group_fencing.csv")) {
         let [state, known, own, generation, action, result, _] = &line;
-        let (own, generation) = (own.parse().ok(), generation.parse().unwrap());
+        let own = own.parse().ok();
+        let generation = generation.parse().unwrap();
         let word = if action.starts_with("commit offset") {
             let members = [(known == "yes").then_some(member), (state != "empty").then_some(other)];
             let phase = if state == "completing rebalance" { Phase::Completing } else { Phase::Stable };

@@ -177,7 +177,8 @@ impl Role for Broker {
     type Setup = Settings;
 
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
-        let (log, since) = (turn.disk(), turn.now());
+        let log = turn.disk();
+        let since = turn.now();
         let waiting = log.orders.iter().map(|(&offset, &ticket)| Queued { ticket, offset, since, deliveries: 0 });
         let handed_out = vec![None; settings.workers as usize];
         let mut broker = Broker {

@@ -85,9 +85,11 @@ fn stock_band(left: i64, kind: BandKind) -> Option<Band> {
 }
 
 fn redis_card(redis: Option<&Redis>, in_database: Option<i64>) -> Card {
-    let (card, reserved) = (Card::new(Icon::Cache), Text::new("reserved", "已预扣"));
+    let card = Card::new(Icon::Cache);
+    let reserved = Text::new("reserved", "已预扣");
     let Some(redis) = redis else { return card.optional(STOCK, None).optional(reserved, None) };
-    let (left, marks) = (redis.left, redis.marks.len() as i64);
+    let left = redis.left;
+    let marks = redis.marks.len() as i64;
     let differing = in_database.filter(|stock| *stock != left);
     let alert = match differing {
         _ if left + marks > redis.settings.stock.into() => Some(Text::new("Released twice", "重复回补")),
@@ -141,7 +143,8 @@ fn database_card(database: Option<&OrderDatabase>, disk: &Tables, settings: &Set
         stock_band(disk.left(), if alert.is_some() { BandKind::Wrong } else { BandKind::Value }).filter(|_| is_stocked)
     };
     let stock = is_stocked.then(|| listed(&mut disk.rows.iter().copied(), "+"));
-    let (sold, closed) = (disk.sold, disk.orders.len() as u32 - disk.sold);
+    let sold = disk.sold;
+    let closed = disk.orders.len() as u32 - disk.sold;
     let orders = if closed == 0 { literal(sold) } else { say!("{sold}, {closed} closed", "{sold}，关闭 {closed}") };
     let mut card = Card::new(Icon::Database)
         .with(STOCK, checked(stock, disk.anomaly == Some(Anomaly::Oversold)))
@@ -197,7 +200,8 @@ pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {
         Message::NewMaster => return MessageLabel::of(Text::new("new primary", "新主库")),
         Message::Subscribe => return MessageLabel::of(Text::new("subscribe", "重新订阅")),
     };
-    let (short, buyer) = (Text::new(en, zh), ticket.buyer);
+    let short = Text::new(en, zh);
+    let buyer = ticket.buyer;
     if settings.buyers == 1 {
         return MessageLabel::of(short);
     }

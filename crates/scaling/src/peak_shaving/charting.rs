@@ -104,7 +104,8 @@ impl Sale {
             }
             Timer::GiveUp(buyer) => {
                 let Some(state) = self.buyers.get_mut(&buyer) else { return };
-                (state.attempt, state.has_given_up) = (None, true);
+                state.attempt = None;
+                state.has_given_up = true;
                 self.longest_wait = self.longest_wait.max(at.since(state.first_sent));
                 self.gave_up += 1;
                 self.traffic.failed(at);

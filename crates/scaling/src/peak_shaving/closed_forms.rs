@@ -20,7 +20,8 @@ pub struct Burst {
 
 impl Burst {
     pub fn of(settings: &Settings) -> Burst {
-        let (buyers, workers) = (u64::from(settings.buyers), u64::from(settings.workers));
+        let buyers = u64::from(settings.buyers);
+        let workers = u64::from(settings.workers);
         let service = settings.service.as_micros();
         let served = buyers * workers * 1_000_000 / (u64::from(settings.rate) * service);
         let excess = buyers.saturating_sub(served);

@@ -93,7 +93,8 @@ impl Definition for PeakShaving {
     }
 
     fn topology(settings: &Settings) -> Topology {
-        let (fsync, title) = (Distribution::Fixed(FSYNC), Text::new);
+        let fsync = Distribution::Fixed(FSYNC);
+        let title = Text::new;
         let mut nodes = vec![
             node::<Buyers>("u", title("Buyers", "买家"), Position::Initiator, fsync, settings),
             node::<Gate>("g", title("Gateway", "网关"), Position::Decider, fsync, settings),

@@ -137,7 +137,8 @@ fn at_gateway(context: &EventContext) -> Option<Text> {
 
 fn at_redis(context: &EventContext) -> Option<Text> {
     let (redis, _) = context.runs::<Redis>()?;
-    let (here, left) = (context.display_name(context.step().node), redis.left);
+    let here = context.display_name(context.step().node);
+    let left = redis.left;
     if context.step().kind == StepKind::Start {
         return Some(say!("{here} starts with a stock of {left}", "{here:#}启动，库存是 {left}"));
     }
@@ -293,7 +294,8 @@ fn at_database(context: &EventContext) -> Option<Text> {
 
 fn order_arrives(context: &EventContext, database: &OrderDatabase) -> Option<Text> {
     let &Message::Order { ticket, .. } = context.delivered()? else { return None };
-    let (buyer, waiting) = (ticket.buyer, database.pool.waiting.len());
+    let buyer = ticket.buyer;
+    let waiting = database.pool.waiting.len();
     let row = database.jobs().find(|job| job.ticket == ticket)?.row;
     let left = database.tables.rows.get(row as usize)?;
     Some(if waiting > 0 {
@@ -326,7 +328,8 @@ fn fired_at_database(context: &EventContext, database: &OrderDatabase) -> Option
         _ => return Some(Text::new("The expiry job finds nothing to close", "关单任务没有可关闭的订单")),
     };
     let job = before.job(worker)?;
-    let (buyer, lock) = (job.ticket.buyer, database.locks.get(job.row as usize)?);
+    let buyer = job.ticket.buyer;
+    let lock = database.locks.get(job.row as usize)?;
     let left = database.tables.rows.get(job.row as usize)?;
     Some(if lock.waiting.contains(&worker) {
         say!("Buyer {buyer}'s transaction waits for the row lock", "买家 {buyer} 的事务等待行锁")

@@ -25,8 +25,8 @@ pub(super) fn panels(world: &World, settings: &Settings) -> Vec<Panel> {
     }
     databases.push(stock_table(settings.database(), Text::new("Database", "数据库"), stock(running, disk, settings)));
 
-    let (in_progress, waiting) =
-        (|request_id| queued_message(request_id, RUNNING), |request_id| queued_message(request_id, WAITING));
+    let in_progress = |request_id| queued_message(request_id, RUNNING);
+    let waiting = |request_id| queued_message(request_id, WAITING);
     let mut boxes = Vec::new();
     if let Some((Some(broker), _)) = look::<Broker>(at(settings.broker())) {
         let handed_out = broker.handed_out.iter().flatten().map(|order| in_progress(order.ticket));

@@ -240,7 +240,9 @@ fn counts_agree(outstanding: &mut Outstanding<(i64, i64)>, view: &View) -> Monit
 
 fn put_back_once(_: &mut (), view: &View) -> MonitorOutput {
     let Some((Some(redis), _)) = view.node::<Redis>(view.step.node) else { return MonitorOutput::Unchanged };
-    let (left, reserved, stock) = (redis.left, redis.marks.len() as i64, redis.settings.stock);
+    let left = redis.left;
+    let reserved = redis.marks.len() as i64;
+    let stock = redis.settings.stock;
     broken_by((left + reserved > stock.into()).then(|| {
         say!(
             "Redis shows {left} available and {reserved} reserved, but the total stock is {stock}",

@@ -212,7 +212,8 @@ impl Settings {
 
     /// An upper bound on the time until every request has arrived and been processed.
     pub fn lasting(&self) -> Span {
-        let (buyers, attempts) = (u64::from(self.buyers), u64::from(self.retries) + 1);
+        let buyers = u64::from(self.buyers);
+        let attempts = u64::from(self.retries) + 1;
         let per_buyer = 1_000_000 / u64::from(self.rate) + attempts * self.service.as_micros();
         let rest = self.timeout.times(attempts) + self.redelivery().times(100);
         Span::micros((2 * buyers * per_buyer + rest.as_micros()).min(TIME_MAX_MICROS))

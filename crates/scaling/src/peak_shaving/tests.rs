@@ -40,7 +40,8 @@ fn burst_backlog_matches_the_reference_table() {
         let link = |scale: f64| {
             let strategy =
                 if limit > 0.0 { format!("bounded-queue&limit={}", limit / scale) } else { "queue".to_owned() };
-            let (rate, service) = (rate / scale, 1e6 * 100.0 / capacity);
+            let rate = rate / scale;
+            let service = 1e6 * 100.0 / capacity;
             let workers = 100.0 / scale;
             format!(
                 "1/peak-shaving?way={strategy}&arrivals={rate}&workers={workers}&service={service}us&latency=10us&timeout=1h"
@@ -68,7 +69,8 @@ fn bounded_queue_rejections_match_the_reference_table() {
     let bounded: Vec<_> = lines.iter().filter(|line| line[0] == "M/M/1/K").collect();
     assert_eq!(bounded.len(), 12);
     for [_, _, capacity, load, share, ..] in bounded {
-        let (rate, share) = (load.parse::<f64>().unwrap() * 10.0, share.parse::<f64>().unwrap());
+        let rate = load.parse::<f64>().unwrap() * 10.0;
+        let share = share.parse::<f64>().unwrap();
         let link = format!(
             "1/peak-shaving?way=bounded-queue&limit={capacity}&arrivals={rate}&workers=1&service=100ms&random=both\
              &latency=10us&timeout=1h&retries=0"
@@ -126,7 +128,8 @@ fn the_default_strategy_is_safe_under_faults() {
     for seed in 0..48 {
         let node = ["g", "r", "mq", "db"][seed % 4];
         let policy = ["oldest-first", "drop-oldest", "drop-late", "newest-first"][seed / 4 % 4];
-        let (fault, at) = (["crash", "power"][seed / 16 % 2], 3_000 + 370 * seed);
+        let fault = ["crash", "power"][seed / 16 % 2];
+        let at = 3_000 + 370 * seed;
         let link = format!(
             "1/peak-shaving?seed={seed}&stock=4&buyers=8&arrivals=500&workers=2&limit=3&random=both&timeout=20ms\
              &hold=500us&policy={policy}&{fault}={node}@{at}us&restart={node}@{}us&drop=db:ack.1:mq\

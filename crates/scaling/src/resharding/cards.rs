@@ -13,7 +13,8 @@ use crate::cards::{band, checked, fraction, joined, listed, number};
 use faultline_protocol::prelude::*;
 
 pub(super) fn cards(view: &View, layout: &Layout) -> Vec<Card> {
-    let (map, settings) = (Map::of(view, layout), &layout.settings);
+    let map = Map::of(view, layout);
+    let settings = &layout.settings;
     let checkpoint = view.nodes().find_map(|node| view.node::<Mover>(node)?.1.checkpoint());
     let copied_up_to = checkpoint.map_or(0, Checkpoint::copied_up_to);
     // A steady workload edits random rows, so no single row is representative.
@@ -47,7 +48,8 @@ struct EditedRow {
 
 impl EditedRow {
     fn of(view: &View, map: &Map) -> EditedRow {
-        let (layout, settings) = (map.layout, &map.layout.settings);
+        let layout = map.layout;
+        let settings = &map.layout.settings;
         let key = layout.shares().iter().filter_map(|share| share.leaving.first()).min().copied().unwrap_or(1);
         let mut writes: Vec<(u8, &Accepted)> = Vec::new();
         for (index, store) in (0..).zip(&map.stores) {
@@ -72,7 +74,8 @@ impl EditedRow {
     }
 
     fn card(&self, index: u8, map: &Map) -> Card {
-        let (row, name) = (map.row(index, self.key), row_name(self.key));
+        let row = map.row(index, self.key);
+        let name = row_name(self.key);
         let is_home = index == self.home;
         let is_stale = is_home && row != self.latest && !self.is_being_written;
         let alert = match self.latest {
@@ -94,7 +97,9 @@ impl EditedRow {
 }
 
 fn shard_card(position: u8, map: &Map, edited: Option<&EditedRow>, copied_up_to: Key) -> Card {
-    let (layout, settings, index) = (map.layout, &map.layout.settings, usize::from(position));
+    let layout = map.layout;
+    let settings = &map.layout.settings;
+    let index = usize::from(position);
     let mut card = Card::new(Icon::Database);
     let (Some(store), Some(share)) = (map.stores.get(index), layout.shares().get(index)) else { return card };
     let owned = share.rows[store.epoch as usize % 2];
@@ -133,7 +138,8 @@ fn mover_card(checkpoint: Option<&Checkpoint>, copied_up_to: Key, layout: &Layou
     let copied_by = |last: Key| -> u32 {
         layout.shares().iter().map(|share| share.leaving.partition_point(|key| *key <= last) as u32).sum()
     };
-    let (moving, rows) = (copied_by(Key::MAX), layout.settings.rows);
+    let moving = copied_by(Key::MAX);
+    let rows = layout.settings.rows;
     let percent = (200 * moving + rows) / (2 * rows);
     let stage = checkpoint.and_then(|checkpoint| match (checkpoint.stage, checkpoint.epoch) {
         (Stage::Copy, _) => band(BandKind::Waiting, ["copying rows", "copying"], ["复制存量数据", "复制"]),

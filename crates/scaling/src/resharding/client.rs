@@ -46,7 +46,10 @@ impl Client {
             (_, Reply::Moved { .. } | Reply::Ask(_)) => self.redirects += 1,
             (_, Reply::Row(row)) => self.last_read = Some(RowChange { key, row: Some(row) }),
             (Verb::Read, _) => self.last_read = Some(RowChange { key, row: None }),
-            (_, Reply::Written(row)) => (self.last_write, self.last_read) = (Some(RowChange { key, row }), None),
+            (_, Reply::Written(row)) => {
+                self.last_write = Some(RowChange { key, row });
+                self.last_read = None;
+            }
             (_, Reply::ZeroRows) => {}
         }
     }
@@ -86,13 +89,15 @@ impl Client {
     }
 
     fn send(&mut self, index: u8, request: Request, turn: &mut Turn<Client>) {
-        let (shard, request) = (self.layout.settings.shard(index), Request { epoch: self.epoch, ..request });
+        let shard = self.layout.settings.shard(index);
+        let request = Request { epoch: self.epoch, ..request };
         self.pending = Some((shard, request));
         turn.send_connected(shard, Message::Request(request));
     }
 
     fn on_reply(&mut self, request: Request, reply: Reply, turn: &mut Turn<Client>) {
-        let (settings, key) = (self.layout.settings, request.key);
+        let settings = self.layout.settings;
+        let key = request.key;
         let needs_second_write = settings.way.writes_twice() && request.epoch == 0 && self.layout.moves(key);
         match reply {
             Reply::Moved { owner, epoch } => {

@@ -18,7 +18,10 @@ pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
 
     // A batch that is read again after a fault counts once.
     let mut batches = SortedMap::new();
-    let (mut redirections, mut queries, mut rows_sent, mut tables) = (0, 0, 0, SortedMap::new());
+    let mut redirections = 0;
+    let mut queries = 0;
+    let mut rows_sent = 0;
+    let mut tables = SortedMap::new();
     for (from, message) in sent() {
         match message {
             Message::Report { report: Report::Rows { rows, scanned, .. }, .. } => {
@@ -60,19 +63,23 @@ fn percent(part: u64, whole: u64) -> Total {
 /// From N shards to M, modulo placement keeps a row with probability N / lcm(N, M); otherwise only the new shards'
 /// share moves.
 pub(super) fn expected_share(settings: &Settings) -> Option<Measure> {
-    let (before, after) = (u64::from(settings.shards), u64::from(settings.all_shards()));
+    let before = u64::from(settings.shards);
+    let after = u64::from(settings.all_shards());
     let whole = match settings.placed_by() {
         Placement::Modulo => (1..=before).map(|times| times * after).find(|multiple| multiple % before == 0)?,
         Placement::Ring | Placement::Slots => after,
     };
-    let (name, share) = (Text::new("Theoretical value", "理论值"), percent(whole - before, whole));
+    let name = Text::new("Theoretical value", "理论值");
+    let share = percent(whole - before, whole);
     let applies = settings.added > 0 && settings.shard_key == ShardKey::Id;
     applies.then(|| Measure::of("share-expected", name, Unit::Percent, share, Ending::Quiescent))
 }
 
 /// Total time during which at least one shard was read-only.
 fn writes_stopped(trace: &Trace) -> Total {
-    let (mut stopped, mut since, mut total) = (SortedSet::new(), Instant::START, 0);
+    let mut stopped = SortedSet::new();
+    let mut since = Instant::START;
+    let mut total = 0;
     for step in &trace.steps {
         let StepKind::Write(record) = step.kind else { continue };
         if !stopped.is_empty() {
@@ -91,7 +98,9 @@ fn writes_stopped(trace: &Trace) -> Total {
 
 /// The longest time from sending a write to its response, including redirects.
 fn longest_wait(trace: &Trace) -> Total {
-    let (mut began, mut overdue, mut longest) = (SortedMap::new(), SortedSet::new(), None);
+    let mut began = SortedMap::new();
+    let mut overdue = SortedSet::new();
+    let mut longest = None;
     let is_limit = |timer| trace.local(timer).payload.get() == Some(&Timer::Limit);
     for step in &trace.steps {
         match step.kind {

@@ -93,7 +93,8 @@ impl Definition for Resharding {
     }
 
     fn topology(settings: &Settings) -> Topology {
-        let (layout, fsync) = (Arc::new(Layout::of(*settings)), Distribution::Fixed(settings.fsync));
+        let layout = Arc::new(Layout::of(*settings));
+        let fsync = Distribution::Fixed(settings.fsync);
         let application = || Text::new("App", "应用");
         let mut nodes = Vec::new();
         let clients = [("c1", Position::Initiator), ("c2", Position::Service(u8::MAX))];

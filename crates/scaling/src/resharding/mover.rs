@@ -171,7 +171,10 @@ impl Mover {
     }
 
     fn begin(&mut self, is_untimed: bool, turn: &mut Turn<Mover>) {
-        (self.changes, self.rows, self.compared, self.retries) = (Vec::new(), 0, SortedMap::new(), 0);
+        self.changes = Vec::new();
+        self.rows = 0;
+        self.compared = SortedMap::new();
+        self.retries = 0;
         if is_untimed && self.can_abort() {
             turn.set(Timer::Timeout, self.layout.settings.switch_timeout);
         }

@@ -99,12 +99,15 @@ fn at_shard(context: &EventContext, shard: &Shard, here: &Text) -> Option<Text> 
         }
         Message::Query(_) => Some(match context.sent().next()? {
             (_, Message::Found(Found::Rows(rows))) => {
-                let (count, rows) = (rows.len(), counted(rows.len(), "row"));
+                let count = rows.len();
+                let rows = counted(rows.len(), "row");
                 say!("{here} returns {rows}", "{here:#}返回 {count} 行")
             }
             (_, Message::Found(Found::Counts(counts))) => {
-                let (count, used) = (counts.iter().sum::<u32>(), counts.iter().filter(|rows| **rows > 0).count());
-                let (rows, tables) = (counted(count as usize, "row"), counted(used, "table"));
+                let count = counts.iter().sum::<u32>();
+                let used = counts.iter().filter(|rows| **rows > 0).count();
+                let rows = counted(count as usize, "row");
+                let tables = counted(used, "table");
                 say!("{here} has {rows} in {tables}", "{here:#}有 {count} 行，分布在 {used} 张表里")
             }
             _ => Text::new(
@@ -145,7 +148,8 @@ fn on_request(context: &EventContext, request: &Request, before: &Shard, shard: 
         }
         _ => {}
     }
-    let (was, is) = (before.row(key), shard.row(key));
+    let was = before.row(key);
+    let is = shard.row(key);
     Some(match (request.verb, was, is) {
         (Verb::Read, _, Some(Row { version, .. })) => {
             say!("{here} has version {version} of row {key}", "{here:#}上第 {key} 行的版本为 {version}")
@@ -173,7 +177,9 @@ fn on_order(context: &EventContext, order: &Order, before: &Shard, shard: &Shard
     });
     Some(match (order, report) {
         (Order::Copy { .. }, Some(Report::Rows { rows, scanned, .. })) => {
-            let (moving, count, all) = (rows.len(), scanned.rows, counted(scanned.rows as usize, "row"));
+            let moving = rows.len();
+            let count = scanned.rows;
+            let all = counted(scanned.rows as usize, "row");
             say!(
                 "{here} scans {all}, of which {moving} must be migrated",
                 "{here:#}扫描 {count} 行，其中 {moving} 行要迁走"
@@ -186,7 +192,8 @@ fn on_order(context: &EventContext, order: &Order, before: &Shard, shard: &Shard
             say!("{here} returns only its current binlog position", "{here:#}只返回当前的 binlog 位点")
         }
         (Order::Follow { .. }, Some(Report::Log(log))) => {
-            let (count, changes) = (log.changes.len(), counted(log.changes.len(), "change"));
+            let count = log.changes.len();
+            let changes = counted(log.changes.len(), "change");
             say!("{here} returns {changes} from its binlog", "{here:#}的 binlog 里有 {count} 条变更要同步")
         }
         (Order::Load { changes, .. }, _) => loaded(context, changes, before, shard, here),
@@ -194,7 +201,8 @@ fn on_order(context: &EventContext, order: &Order, before: &Shard, shard: &Shard
         (Order::Switch(1), _) => say!("{here} switches to the new routing table", "{here:#}改用新路由"),
         (Order::Switch(_), _) => say!("{here} reverts to the old routing table", "{here:#}改回旧路由"),
         (Order::Compare, Some(Report::Listed(rows))) => {
-            let (count, rows) = (rows.len(), counted(rows.len(), "row"));
+            let count = rows.len();
+            let rows = counted(rows.len(), "row");
             say!("{here} returns {rows} for verification", "{here:#}返回 {count} 行数据供校验")
         }
         (Order::Resume, _) => say!("{here} keeps its routing table and resumes writes", "{here:#}路由不变，恢复写入"),
@@ -218,10 +226,8 @@ fn loaded(context: &EventContext, changes: &[RowChange], before: &Shard, shard: 
     let view = context.view();
     for &RowChange { key, .. } in changes {
         let old_shard = shard.layout.owner(0, key);
-        let (name, old) = (
-            context.display_name(shard.layout.settings.shard(old_shard)),
-            view.node::<Shard>(shard.layout.settings.shard(old_shard)),
-        );
+        let name = context.display_name(shard.layout.settings.shard(old_shard));
+        let old = view.node::<Shard>(shard.layout.settings.shard(old_shard));
         let at_old = old.and_then(|(_, store)| store.row(&shard.layout, old_shard, key));
         match (before.row(key), shard.row(key), at_old) {
             (Some(Row { version: newer, .. }), Some(Row { version, .. }), _) if version < newer => {
@@ -263,7 +269,8 @@ fn at_mover(context: &EventContext, mover: &Mover) -> Option<Text> {
     let count = mover.changes.len();
     if !context.writes("checkpoint") {
         let is_new = context.ran::<Mover>().is_some_and(|(before, _)| before.changes.len() < count);
-        let (changes, rows) = (counted(count, "change"), counted(count, "row"));
+        let changes = counted(count, "change");
+        let rows = counted(count, "row");
         return match (mover.at.stage, context.sends("load")) {
             (Stage::Copy, true) => Some(Text::new(
                 "The migrator sends the batch, a snapshot of the rows at read time",
@@ -303,7 +310,8 @@ fn reported(context: &EventContext, mover: &Mover) -> Option<Text> {
     match (before.answers_awaited(), mover.answers_awaited(), context.delivered()?) {
         (was, is, _) if was <= is => None,
         (_, 0, Message::Report { report: Report::Rows { .. }, .. }) => {
-            let (count, rows) = (mover.rows, counted(mover.rows as usize, "row"));
+            let count = mover.rows;
+            let rows = counted(mover.rows as usize, "row");
             Some(say!(
                 "The migrator has read the batch and starts transferring {rows}",
                 "本批读取完毕，开始传输 {count} 行数据"
@@ -349,7 +357,8 @@ fn entered(stage: Stage, epoch: u32) -> Text {
 }
 
 fn at_analyst(context: &EventContext, analyst: &Analyst) -> Option<Text> {
-    let (work, asked) = (analyst.layout.settings.work, analyst.asked);
+    let work = analyst.layout.settings.work;
+    let asked = analyst.asked;
     let shards = counted(asked.into(), "shard");
     if context.step().kind == StepKind::Start {
         return Some(match work {
@@ -383,7 +392,9 @@ fn at_analyst(context: &EventContext, analyst: &Analyst) -> Option<Text> {
         (_, 0) => return Some(Text::new("The app gets an error", "应用收到错误响应")),
         (_, count) => return Some(awaiting(count)),
     }
-    let (count, rows, kept) = (analyst.rows.len(), counted(analyst.rows.len(), "row"), analyst.page().count());
+    let count = analyst.rows.len();
+    let rows = counted(analyst.rows.len(), "row");
+    let kept = analyst.page().count();
     Some(match work {
         Work::Page => {
             say!("The app sorts {rows} and keeps {kept}", "应用对 {count} 行排序，只保留 {kept} 行")

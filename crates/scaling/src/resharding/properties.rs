@@ -83,7 +83,8 @@ impl Commits {
     /// The rows newly written in this step; `None` if the step cannot have changed a shard's disk.
     fn ingest(&mut self, view: &View) -> Option<Vec<Key>> {
         let (StepKind::Start | StepKind::Durable(_) | StepKind::Strike(_)) = view.step.kind else { return None };
-        let (node, (_, store)) = (view.step.node, view.node::<Shard>(view.step.node)?);
+        let node = view.step.node;
+        let (_, store) = view.node::<Shard>(view.step.node)?;
         self.layout = self.layout.take().or_else(|| layout_in(view));
         let position = self.positions.insert(node, store.log.len() as u32).unwrap_or(0);
         let unread = store.log.iter().skip(position as usize);
@@ -181,7 +182,8 @@ fn no_step_back((commits, seen): &mut (Commits, SortedMap<(NodeId, Key), u32>), 
         (Verb::Update(_) | Verb::Delete, Reply::Written(row)) => row,
         _ => return MonitorOutput::Unchanged,
     };
-    let (key, age) = (request.key, commits.age(request.key, row));
+    let key = request.key;
+    let age = commits.age(request.key, row);
     if seen.insert((view.step.node, key), age).is_none_or(|before| before <= age) {
         return MonitorOutput::Unchanged;
     }

@@ -50,7 +50,8 @@ impl Shard {
     }
 
     fn route_by_slot(&self, &Request { key, is_asking, .. }: &Request) -> Route {
-        let (owner, target) = (self.layout.owner(self.store.epoch, key), self.layout.owner(1, key));
+        let owner = self.layout.owner(self.store.epoch, key);
+        let target = self.layout.owner(1, key);
         let is_moving = self.store.has_open_slots && owner != target;
         let slot = match (owner == self.place, is_moving) {
             (true, true) => Slot::MigratingTo(target),
@@ -64,7 +65,8 @@ impl Shard {
     }
 
     fn serve(&mut self, request: &Request, turn: &mut Turn<Shard>) -> Reply {
-        let (key, found) = (request.key, self.row(request.key));
+        let key = request.key;
+        let found = self.row(request.key);
         let row = match (request.verb, found) {
             (Verb::SecondWrite(row), _) => return self.write_second(RowChange { key, row }, turn),
             (_, None) => return Reply::ZeroRows,

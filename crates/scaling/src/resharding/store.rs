@@ -120,7 +120,11 @@ impl Durable for Store {
             }
             Record::Inserted(ids) => self.inserted.extend(ids),
             Record::ReadOnly => self.is_read_only = true,
-            Record::Routing(epoch) => (self.epoch, self.is_read_only, self.has_open_slots) = (*epoch, false, false),
+            Record::Routing(epoch) => {
+                self.epoch = *epoch;
+                self.is_read_only = false;
+                self.has_open_slots = false;
+            }
             Record::SlotsOpen => self.has_open_slots = true,
             Record::Locked(key) => self.locked_up_to = *key,
         }

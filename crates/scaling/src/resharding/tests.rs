@@ -30,7 +30,8 @@ fn search_finds_each_strategys_anomalies_under_concurrent_writes() {
 fn correct_strategies_are_safe_under_faults() {
     for strategy in ["log", "log&back=with-log", "stop", "slots"] {
         for seed in 0..12_u64 {
-            let (node, at) = (["m", "s1", "s3", "c1"][seed as usize % 4], 3 + 9 * seed);
+            let node = ["m", "s1", "s3", "c1"][seed as usize % 4];
+            let at = 3 + 9 * seed;
             let run = run(&format!(
                 "1/resharding?way={strategy}&shards=2&rows=8&batch=3&work=steady&requests=14&latency-model=uniform&\
                  seed={seed}&power={node}@{at}ms&restart={node}@{}ms&pause=s2@{}ms+15ms",
@@ -116,7 +117,8 @@ fn keys_have_the_slots_that_redis_gives_them() {
 
 #[test]
 fn migrating_slots_are_routed_as_redis_specifies() {
-    let (a, b) = (0, 1);
+    let a = 0;
+    let b = 1;
     for line in table(include_str!("../../../../tests/vectors/data/redis_slot_migration.csv")) {
         let [_, state, has_key, is_asking, reply, _, _] = line.each_ref().map(String::as_str);
         let slot = match state {
@@ -140,7 +142,8 @@ fn migrating_slots_are_routed_as_redis_specifies() {
 fn comparison_advice_matches_its_measures() {
     let [quiet, busy] = [0, 1].map(|trial| &COMPARISON.trials[trial].loads[0]);
     for strategy in COMPARISON.ways {
-        let (name, quiet) = (&strategy.name.en, run(&strategy.under(quiet)));
+        let name = &strategy.name.en;
+        let quiet = run(&strategy.under(quiet));
         let is_modulo = !name.contains("ring") && !name.contains("slots");
         assert!(measured(&quiet, "share-moved").abs_diff(if is_modulo { 80 } else { 20 }) <= 3, "{name}");
         let stopped = measured(&quiet, "writes-stopped");
@@ -161,7 +164,8 @@ fn the_map_shows_what_moves_and_what_is_stale() {
         let [Panel::Shards(map)] = &scene.panels[..] else { panic!("one map") };
         map.shards.iter().map(|shard| shard.rows.clone()).collect::<Vec<_>>()
     };
-    let (leaves, stays) = (RowState::WillMove(run.topology.named("s2").unwrap()), RowState::Stays);
+    let leaves = RowState::WillMove(run.topology.named("s2").unwrap());
+    let stays = RowState::Stays;
     let old = vec![(1, leaves), (2, stays), (3, leaves), (4, stays)];
     assert_eq!(rows_at(25_000), [old, vec![(1, RowState::Stale), (3, RowState::Copied)]]);
     assert_eq!(rows_at(100_000), [[(2, stays), (4, stays)], [(1, RowState::Stale), (3, RowState::Moved)]]);

@@ -60,7 +60,8 @@ pub struct Application {
 impl Application {
     /// The saved product, if the search result omits it or shows an older version.
     pub fn misses(&self) -> Option<Product> {
-        let (saved, list) = (self.saved?, self.list.as_ref()?);
+        let saved = self.saved?;
+        let list = self.list.as_ref()?;
         let is_shown = |shown: &Document| shown.product.id == saved.id && shown.product.version >= saved.version;
         (!list.iter().any(is_shown)).then_some(saved)
     }
@@ -155,7 +156,8 @@ impl Application {
     }
 
     fn confirm_saved(&mut self, edit: Edit, turn: &mut Turn<Application>) {
-        (self.saved, self.list) = (None, None);
+        self.saved = None;
+        self.list = None;
         let Edit::Save(product) = edit else { return };
         self.saved = Some(product);
         for awaited in [&mut self.reads, &mut self.statements] {

@@ -25,7 +25,8 @@ struct Source {
 }
 
 pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
-    let (view, id) = (context.view(), product_shown(settings));
+    let view = context.view();
+    let id = product_shown(settings);
     let application = view.node::<Application>(APPLICATION).and_then(|(application, _)| application);
     let commits = view.node::<Store>(DATABASE).map_or(0, |(_, log)| log.0.len() as u32);
     let has_caught_up = |follower: &Follower| follower.backlog() == 0 && follower.position() >= commits;
@@ -48,7 +49,8 @@ pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
         } else if let Some((index, disk)) = view.node::<Index>(node) {
             index_card(index, disk, node == routing.primary, &source, settings)
         } else {
-            let (label, primary) = (Text::new("primary", "主分片"), context.display_name(routing.primary));
+            let label = Text::new("primary", "主分片");
+            let primary = context.display_name(routing.primary);
             Card::new(Icon::Coordinator)
                 .band(Some(Band::new(BandKind::Value, joined(&label, " = ", &primary), primary.clone())))
                 .field(label, primary)

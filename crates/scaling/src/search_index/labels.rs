@@ -57,7 +57,8 @@ fn with(short: Text, content: &Text) -> MessageLabel {
 
 pub(super) fn label(message: &Message, context: &EventContext, settings: &Settings) -> MessageLabel {
     let primary = |routing: &Routing| {
-        let (short, name) = (Text::new("primary", "主分片"), context.display_name(routing.primary));
+        let short = Text::new("primary", "主分片");
+        let name = context.display_name(routing.primary);
         MessageLabel::new(joined(&short, " = ", &name), short)
     };
     match message {

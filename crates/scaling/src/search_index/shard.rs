@@ -95,7 +95,8 @@ impl Shard {
     pub fn recovered(settings: &Settings, translog: &[Operation]) -> Shard {
         let mut shard = Shard::default();
         for document in Products::initial(settings).documents().filter(|_| settings.plan != Plan::Rebuild) {
-            let (id, version) = (document.product.id, version(&document.product, settings));
+            let id = document.product.id;
+            let version = version(&document.product, settings);
             shard.apply(Operation { id, stamp: Stamp::default(), version, content: Content::Document(document) });
         }
         translog.iter().for_each(|operation| shard.apply(*operation));

@@ -131,7 +131,9 @@ fn cdc_with_a_replica_is_safe_under_faults() {
     for seed in 0..60 {
         let plan = ["two-changes", "delete", "burst"][seed % 3];
         let node = ["f", "es", "es2", "db", "m"][seed % 5];
-        let (crash_at, partition_at, promote_at) = (100 + seed * 7 % 120, 130 + seed * 11 % 90, 140 + seed * 97 % 900);
+        let crash_at = 100 + seed * 7 % 120;
+        let partition_at = 130 + seed * 11 % 90;
+        let promote_at = 140 + seed * 97 % 900;
         let link = format!(
             "?seed={seed}&until=300s&plan={plan}&products=3&workers=4&replicas=1&latency-model=uniform\
              &power={node}@{crash_at}ms&restart={node}@{}ms&cut=es/es2,m@{partition_at}ms+2s&do=m@{promote_at}ms:fail-over",

@@ -16,7 +16,8 @@ fn measure(Figure { id, name, unit, value }: Figure, extent: Extent) -> Measure 
 pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
     let mut tally = Tally::new(topology, faults, Span::seconds(1));
     chart::read(trace, &mut tally);
-    let (calls, wasted) = (Some(tally.database_calls()), Some(tally.wasted.total()));
+    let calls = Some(tally.database_calls());
+    let wasted = Some(tally.wasted.total());
     let costs = [
         figure("store-calls", "Database calls", "数据库调用次数", Unit::Count, calls),
         figure("wasted-calls", "Wasted calls", "无效调用", Unit::Count, wasted),

@@ -66,7 +66,8 @@ fn at_users(context: &EventContext, before: &Users) -> Option<Text> {
 
 fn at_service(context: &EventContext, before: &Service, after: &Service, here: &Text) -> Option<Text> {
     if let Some(Message::Call(Call { ticket, .. })) = context.delivered() {
-        let (request, waiting) = (ticket.click, after.waiting());
+        let request = ticket.click;
+        let waiting = after.waiting();
         if waiting > before.waiting() {
             return Some(say!(
                 "{here} has no free worker for request {request}; the queue length is {waiting}",
@@ -86,7 +87,8 @@ fn at_service(context: &EventContext, before: &Service, after: &Service, here: &
         return next_attempt(context, after, here);
     }
     let (ticket, response) = completed(context)?;
-    let (request, me) = (ticket.click, context.step().node);
+    let request = ticket.click;
+    let me = context.step().node;
     let Some(job) = before.awaiting(ticket) else {
         return Some(say!(
             "{here} discards a late response for request {request}",
@@ -112,7 +114,8 @@ fn at_service(context: &EventContext, before: &Service, after: &Service, here: &
         (false, true) => outcome = both(&outcome, &Text::new("The circuit breaker closes", "熔断器关闭，调用恢复")),
         _ => {}
     }
-    let (response, settings) = (response.unwrap_or(Response::Error), &before.settings);
+    let response = response.unwrap_or(Response::Error);
+    let settings = &before.settings;
     let reaction = match context.sent().next().map(|(_, message)| message) {
         _ if response == Response::Reply => return Some(outcome),
         _ if after.backs_off(ticket) => say!("{here} backs off", "{here:#}开始退避"),
@@ -141,7 +144,8 @@ fn at_service(context: &EventContext, before: &Service, after: &Service, here: &
 
 fn next_attempt(context: &EventContext, after: &Service, here: &Text) -> Option<Text> {
     let (to, message) = context.sent::<Message>().next()?;
-    let (to, Subject(request)) = (context.display_name(to), Named::subject(message));
+    let to = context.display_name(to);
+    let Subject(request) = Named::subject(message);
     Some(match *message {
         Message::Call(_) if matches!(after.breaker(request), Breaker::HalfOpen { .. }) => say!(
             "{here}'s circuit breaker goes half-open and probes {to}",
@@ -178,7 +182,8 @@ fn at_database(context: &EventContext, after: &Store, here: &Text) -> Option<Tex
     if let StepKind::Strike(_) = context.step().kind {
         return fault_begins(context, after, here);
     }
-    let (number, waiting) = (after.received, after.waiting());
+    let number = after.received;
+    let waiting = after.waiting();
     if let Some(Message::Call(Call { ticket, .. })) = context.delivered() {
         let request = ticket.click;
         return Some(match context.sent().next().map(|(_, message)| message) {
@@ -205,7 +210,8 @@ fn at_database(context: &EventContext, after: &Store, here: &Text) -> Option<Tex
     }
     let outcome = match *context.fired()? {
         Timer::Done(Origin { caller, ticket }) => {
-            let (request, name) = (ticket.click, context.display_name(caller));
+            let request = ticket.click;
+            let name = context.display_name(caller);
             let service = context.view().node::<Service>(caller).and_then(|(service, _)| service);
             match service.and_then(|service| service.awaiting(ticket)) {
                 Some(_) => {

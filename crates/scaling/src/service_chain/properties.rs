@@ -135,7 +135,8 @@ fn no_waste(timed_out: &mut BTreeMap<Origin, Instant>, view: &View) -> MonitorOu
     let Some((origin, at)) = started_for(view).and_then(|origin| timed_out.get_key_value(&origin)) else {
         return MonitorOutput::Unchanged;
     };
-    let (click, since) = (origin.ticket.click, view.step.at.since(*at));
+    let click = origin.ticket.click;
+    let since = view.step.at.since(*at);
     if since <= LATENCY {
         return MonitorOutput::Unchanged;
     }

@@ -143,7 +143,9 @@ impl Service {
 
     /// Makes the job's next attempt.
     fn call(&mut self, mut job: Job, turn: &mut Turn) {
-        let (settings, now, click) = (self.settings, turn.now(), job.origin.ticket.click);
+        let settings = self.settings;
+        let now = turn.now();
+        let click = job.origin.ticket.click;
         if job.is_late(now) {
             return self.finish(job, Response::Late, turn);
         }
@@ -169,7 +171,8 @@ impl Service {
     /// Handles an attempt's response or timeout. A late response is discarded.
     fn complete_attempt(&mut self, request_id: CallId, response: Response, turn: &mut Turn) {
         let Some(job) = self.calling.remove(request_id) else { return };
-        let (settings, now) = (self.settings, turn.now());
+        let settings = self.settings;
+        let now = turn.now();
         if settings.breakers != Breakers::Off {
             self.breakers[self.breaker_of(request_id.click)].record(request_id, response != Response::Reply, now);
         }

@@ -160,8 +160,10 @@ fn database_queueing_matches_the_reference_table() {
 #[test]
 fn budgets_deadlines_and_breakers_hold_under_faults() {
     for seed in 1..=30 {
-        let (retries, node) = (["first", "budget"][seed % 2], ["a", "b", "db", "x"][seed / 2 % 4]);
-        let (at, path) = (100 * seed, ["service", "shared-store"][seed / 8 % 2]);
+        let retries = ["first", "budget"][seed % 2];
+        let node = ["a", "b", "db", "x"][seed / 2 % 4];
+        let at = 100 * seed;
+        let path = ["service", "shared-store"][seed / 8 % 2];
         let run = run(&format!(
             "?seed={seed}&retries={retries}&deadlines=on&breaker=on&timing=random&clicks=20&second-path={path}\
              &back-off=100ms&jitter=on&errors=100&workers=2&do=db@1s:stall.2000&crash={node}@{at}ms&restart={node}@4s"

@@ -35,7 +35,8 @@ pub(super) fn queued_calls(trace: &Trace, topology: &Topology) -> u64 {
 
 /// How long the database takes for this many calls, at its mean speed in this run.
 pub(super) fn work_of(calls: u64, trace: &Trace) -> Option<Span> {
-    let (mut micros, mut begun) = (0_u64, 0);
+    let mut micros = 0_u64;
+    let mut begun = 0;
     for step in &trace.steps {
         if let StepKind::Set(timer) = step.kind
             && let Some(Timer::Done(_)) = trace.local(timer).payload.get()
@@ -49,7 +50,9 @@ pub(super) fn work_of(calls: u64, trace: &Trace) -> Option<Span> {
 
 /// Explains a recovery, if the run reached the limit.
 pub(super) fn explanation(context: &EventContext, settings: &Settings) -> Option<Text> {
-    let (workers, work, timeout) = (settings.workers, below_timeout(settings)?.short(), settings.timeout.short());
+    let workers = settings.workers;
+    let work = below_timeout(settings)?.short();
+    let timeout = settings.timeout.short();
     (queued_calls(context.trace, context.topology) > 0).then(|| {
         say!(
             "The pool of {workers} workers acted as a concurrency limit: the database needs only {work} to serve their concurrent calls, which is within the {timeout} timeout",

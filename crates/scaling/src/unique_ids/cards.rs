@@ -19,7 +19,8 @@ const RECENT_MESSAGES: usize = 64;
 const LAST_ID: Text = Text::new("last ID", "最新 ID");
 
 pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
-    let (view, recent) = (context.view(), recent_ids(context));
+    let view = context.view();
+    let recent = recent_ids(context);
     let card = |node: NodeId| {
         if let Some((client, _)) = view.node::<Client>(node) {
             client_card(client, settings)
@@ -52,7 +53,8 @@ pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) 
 /// The latest IDs with their generators, the newest first. They come from a bounded tail of the trace, because a
 /// generator that restarts has forgotten the ID that it repeats.
 fn recent_ids(context: &EventContext) -> Vec<(NodeId, Id)> {
-    let (trace, event) = (context.trace, context.event);
+    let trace = context.trace;
+    let event = context.event;
     let sent = trace.messages.partition_point(|message| trace.event_of(message.sent) <= event);
     let recent = trace.messages[..sent].iter().rev().take(RECENT_MESSAGES);
     recent
@@ -89,7 +91,8 @@ fn snowflake_card(card: Card, generator: Option<&Generator>, node: NodeId, view:
     let worker = generator.and_then(Generator::worker);
     let mut others = view.all::<Generator>().filter(|(other, _)| *other != node);
     let is_shared = worker.is_some() && others.any(|(_, other)| other.and_then(Generator::worker) == worker);
-    let (clock_label, worker_label) = (Text::new("clock", "时钟"), Text::new("worker", "机器号"));
+    let clock_label = Text::new("clock", "时钟");
+    let worker_label = Text::new("worker", "机器号");
     let labelled = |label: &Text, value: Text| Band::new(BandKind::FalseBelief, joined(label, " ", &value), value);
     let condition = match generator.and_then(|generator| generator.wait) {
         Some(Wait::Sleep(_)) => band(BandKind::Waiting, ["waits for the clock", "waits"], ["等时钟追上", "等待"]),

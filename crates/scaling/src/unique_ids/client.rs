@@ -42,7 +42,8 @@ impl Client {
 
     fn request_id(&mut self, turn: &mut Turn<Client>) {
         self.asked += 1;
-        let (request, generators) = (self.asked, u64::from(self.settings.generator_count()));
+        let request = self.asked;
+        let generators = u64::from(self.settings.generator_count());
         let index = match self.settings.is_poisson {
             true => one_of(turn.draw("generator", &[request.into()]), generators),
             false => u64::from(request - 1) % generators,

@@ -179,7 +179,8 @@ impl Role for Generator {
     type Setup = (Settings, u8);
 
     fn start(&(settings, index): &(Settings, u8), turn: &mut Turn<Self>) -> Generator {
-        let (stage, queue) = (Stage::Registering, VecDeque::new());
+        let stage = Stage::Registering;
+        let queue = VecDeque::new();
         let mut generator = Generator { settings, stage, queue, wait: None, latest: None, reported: None };
         match settings.way {
             Strategy::Leaf => {

@@ -58,7 +58,8 @@ fn printed_as_double(value: u64) -> u64 {
 fn nearest_double(value: u64) -> u64 {
     const BITS: u32 = 53;
     let unit = 1 << (u64::BITS - value.leading_zeros()).saturating_sub(BITS);
-    let (below, rest) = (value - value % unit, value % unit);
+    let below = value - value % unit;
+    let rest = value % unit;
     let rounds_up = 2 * rest > unit || (2 * rest == unit && below / unit % 2 == 1);
     if rounds_up { below.saturating_add(unit) } else { below }
 }

@@ -93,7 +93,8 @@ impl Definition for UniqueIds {
         };
         let mut nodes = vec![node::<Client>("c", Text::new("Client", "客户端"), Position::Initiator, FSYNC, settings)];
         for (index, name) in (0..settings.generator_count()).zip(["g1", "g2", "g3", "g4"]) {
-            let (title, position) = (Text::new("Generator", "发号器"), Position::Service(1 + index));
+            let title = Text::new("Generator", "发号器");
+            let position = Position::Service(1 + index);
             nodes.push(match settings.way {
                 Strategy::Snowflake | Strategy::Leaf => {
                     node::<Generator>(name, title, position, FSYNC, &(*settings, index))

@@ -158,10 +158,12 @@ fn refused(context: &EventContext, reason: Reason, here: &Text) -> Text {
 
 fn at_generator(context: &EventContext, here: &Text) -> Option<Text> {
     let (generator, disk) = context.runs::<Generator>()?;
-    let (step, settings) = (context.step(), &generator.settings);
+    let step = context.step();
+    let settings = &generator.settings;
     if step.kind == StepKind::Start {
         let index = step.node.0 - settings.generator(0).0;
-        let (worker, [a, b, c, d]) = (configured_worker(settings, index), ADDRESSES[usize::from(index)]);
+        let worker = configured_worker(settings, index);
+        let [a, b, c, d] = ADDRESSES[usize::from(index)];
         return Some(match (settings.way, settings.mistake, disk.limit) {
             (Strategy::Leaf, ..) => {
                 say!("{here} starts and requests its worker ID", "{here:#} 启动，向注册中心申请机器号")
@@ -263,7 +265,8 @@ fn at_store(context: &EventContext, here: &Text) -> Option<Text> {
         let to = context.display_name(to);
         return match message {
             Message::Segment { ids } => {
-                let (first, last) = (ids.start, ids.end - 1);
+                let first = ids.start;
+                let last = ids.end - 1;
                 Some(say!(
                     "{here} persists segment {first}–{last}, allocated to {to}",
                     "号段 {first} 到 {last} 已落盘，分配给 {to:#}"

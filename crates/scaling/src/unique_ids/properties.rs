@@ -97,7 +97,8 @@ fn unique(seen: &mut BTreeMap<Id, u32>, view: &View) -> MonitorOutput {
 fn growing(last: &mut SortedMap<NodeId, Id>, view: &View) -> MonitorOutput {
     let Some((request, id)) = issued(view) else { return MonitorOutput::Unchanged };
     last.insert(view.step.node, id).filter(|before| *before >= id).map_or(MonitorOutput::Unchanged, |before| {
-        let (id, before) = (id.short(), before.short());
+        let id = id.short();
+        let before = before.short();
         MonitorOutput::Broken(say!(
             "order {request} gets {id} from a generator that had already issued {before}",
             "发号器已经发过 {before}，却给订单 {request} 发了 {id}"
@@ -108,7 +109,8 @@ fn growing(last: &mut SortedMap<NodeId, Id>, view: &View) -> MonitorOutput {
 fn ordered(last: &mut Option<Id>, view: &View) -> MonitorOutput {
     let Some((request, id)) = issued(view) else { return MonitorOutput::Unchanged };
     last.replace(id).filter(|before| *before > id).map_or(MonitorOutput::Unchanged, |before| {
-        let (id, before) = (id.short(), before.short());
+        let id = id.short();
+        let before = before.short();
         MonitorOutput::Broken(say!(
             "order {request} gets {id} after a larger ID, {before}, was issued",
             "订单 {request} 拿到 {id}，而更大的 {before} 此前已经发出"
@@ -130,12 +132,14 @@ fn roughly_ordered((known, greatest): &mut OrderingState, view: &View) -> Monito
     let now = (parts.time, clock_skew(view));
     let before = greatest.unwrap_or(now);
     *greatest = Some(before.max(now));
-    let (behind, apart) = (before.0.since(now.0), before.1.max(now.1));
+    let behind = before.0.since(now.0);
+    let apart = before.1.max(now.1);
     // ID timestamps have millisecond resolution.
     if behind < apart + Span::millis(1) {
         return MonitorOutput::Unchanged;
     }
-    let (behind, apart) = (behind.short(), apart.short());
+    let behind = behind.short();
+    let apart = apart.short();
     MonitorOutput::Broken(say!(
         "an ID's timestamp is {behind} older than that of a previously issued ID; the clock skew between generators is {apart}",
         "新 ID 的时间戳比先前发出的 ID 早 {behind}，而发号器之间的时钟偏差为 {apart}"
@@ -176,7 +180,9 @@ fn even(spread: &mut Option<Spread>, view: &View) -> MonitorOutput {
     if !spread.is_skewed() {
         return MonitorOutput::Unchanged;
     }
-    let (most, total, shards) = (spread.most, spread.total, spread.counts.len());
+    let most = spread.most;
+    let total = spread.total;
+    let shards = spread.counts.len();
     MonitorOutput::Broken(say!(
         "{most} of {total} IDs map to the same shard (out of {shards})",
         "{total} 个 ID 中有 {most} 个落在同一个分片上（共 {shards} 个分片）"
@@ -194,7 +200,8 @@ fn exact(_: &mut (), view: &View) -> MonitorOutput {
 
 /// The difference between the competitor's two IDs and the true order count, once all orders have IDs.
 pub fn competitors_guess(client: &Client) -> Option<(u128, u32)> {
-    let (first, last) = (client.first?.value(), client.latest?.value());
+    let first = client.first?.value();
+    let last = client.latest?.value();
     let is_over = client.settings.has_competitor && client.received == client.settings.requests;
     (is_over && client.received > 1).then(|| (last.abs_diff(first), client.received - 1))
 }

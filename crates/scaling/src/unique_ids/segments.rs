@@ -114,7 +114,8 @@ impl Role for SegmentGenerator {
     type Setup = Settings;
 
     fn start(&settings: &Settings, _turn: &mut Turn<Self>) -> Self {
-        let (current, queue) = (0..0, VecDeque::new());
+        let current = 0..0;
+        let queue = VecDeque::new();
         SegmentGenerator { settings, current, current_length: 0, spare: None, is_fetching: false, fetched: None, queue }
     }
 

@@ -64,7 +64,8 @@ pub fn expected_fullest(settings: &Settings) -> Option<u64> {
         successors(Some(likeliest), |(count, weight)| Some((count + 1, weight * 1_000 / (gap * (count + 1)))));
     let downwards =
         successors(Some(likeliest), |(count, weight)| (*count > 1).then(|| (count - 1, weight * gap * count / 1_000)));
-    let (mut on_first, mut on_all) = (0, 0);
+    let mut on_first = 0;
+    let mut on_all = 0;
     for (count, weight) in upwards.take_while(|(_, weight)| *weight > 0).chain(downwards.skip(1)) {
         on_first += weight * count.div_ceil(shards.into());
         on_all += weight * count;

@@ -143,7 +143,8 @@ fn safe_strategies_survive_restarts_and_clock_jumps() {
         };
         for (round, node) in (0..).zip(["g1", store, "g1"]) {
             let [down, by] = ["down", "by"].map(|purpose| draw(seed, purpose, &[round]) % 1_500);
-            let (down, sign) = (round * 1_600 + down, if by % 4 == 0 { '+' } else { '-' });
+            let down = round * 1_600 + down;
+            let sign = if by % 4 == 0 { '+' } else { '-' };
             link +=
                 &format!("&power={node}@{down}ms&jump=g1@{down}ms{sign}{}ms&restart={node}@{}ms", by + 1, down + 50);
         }

@@ -161,7 +161,8 @@ impl Link {
     /// A warning if the link was made with another model version, or if part of its text was ignored.
     pub fn warning(&self) -> Option<Text> {
         let protocol = self.scenario.protocol;
-        let (then, now) = (self.scenario.version, protocol.version());
+        let then = self.scenario.version;
+        let now = protocol.version();
         let name = protocol.name();
         let version_warning = (then != now).then(|| {
             say!(

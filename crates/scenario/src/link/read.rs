@@ -120,7 +120,9 @@ fn read_query(link: &mut Link, query: InputSlice, catalogue: Catalogue) -> Read<
     let protocol = link.scenario.protocol;
     let mut seen: Vec<&str> = Vec::new();
     let mut faults: Vec<(InputSlice, InputSlice)> = Vec::new();
-    let (mut no_faults, mut order, mut assumptions) = (false, None, Vec::new());
+    let mut no_faults = false;
+    let mut order = None;
+    let mut assumptions = Vec::new();
     for part in query.split_all('&') {
         if part.text().is_empty() {
             continue;

@@ -112,7 +112,8 @@ impl Sanitized {
     /// A notice that lists the removed text, if any.
     pub fn note(&self) -> Option<Text> {
         let listed = |words: fn(&Text) -> &str, comma| self.removed.iter().map(words).collect::<Vec<_>>().join(comma);
-        let (en, zh) = (listed(|text| &text.en, ", "), listed(|text| &text.zh, "、"));
+        let en = listed(|text| &text.en, ", ");
+        let zh = listed(|text| &text.zh, "、");
         (!en.is_empty()).then(|| say!("Ignored extra text in the link: {en}", "已忽略链接中多出的内容：{zh}"))
     }
 

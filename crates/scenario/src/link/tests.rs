@@ -281,7 +281,8 @@ fn link() -> impl Strategy<Value = Link> {
 
 /// Only `Syncs` may name a node that the parameters remove.
 fn scheduled() -> impl Strategy<Value = Scheduled> {
-    let (a, w1) = (NodeId(0), NodeId(1));
+    let a = NodeId(0);
+    let w1 = NodeId(1);
     let kind = prop_oneof![Just("ask"), Just("all-done")];
     let name = (kind, 0u32..3, 1u32..3);
     prop_oneof![
@@ -331,7 +332,8 @@ proptest! {
     fn any_valid_link_runs_deterministically(link in link()) {
         let limits = Limits { events_max: 2_000, events_per_instant_max: 500 };
         let scenario = Link::read(&link.to_string(), CATALOGUE).unwrap().scenario;
-        let (once, twice) = (Run::within(scenario.clone(), limits), Run::within(scenario, limits));
+        let once = Run::within(scenario.clone(), limits);
+        let twice = Run::within(scenario, limits);
         prop_assert_eq!(once.digest, twice.digest);
         for scene in once.scenes() {
             prop_assert!(!scene.narration.en.is_empty());

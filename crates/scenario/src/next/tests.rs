@@ -17,7 +17,8 @@ fn chosen(run: &Run, fault: &Fault) -> Run {
     let mut scenario = run.scenario.clone();
     scenario.faults.push(fault.clone());
     let link = Link::of(scenario.clone()).to_string();
-    let (direct, opened) = (Run::of(scenario), Run::of(self::scenario(&link)));
+    let direct = Run::of(scenario);
+    let opened = Run::of(self::scenario(&link));
     assert_eq!(direct.digest, opened.digest, "{link}");
     opened
 }

@@ -207,7 +207,8 @@ impl Notation<'_> {
                 ),
             ));
         };
-        let (from, to) = (self.node(from)?, self.node(to)?);
+        let from = self.node(from)?;
+        let to = self.node(to)?;
         let (kind, subject) = self.kind_and_subject(what)?;
         Ok(MessageName { to, kind, subject, from, ordinal })
     }

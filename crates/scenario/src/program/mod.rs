@@ -63,8 +63,10 @@ pub(crate) fn read(path: InputSlice, query: Option<InputSlice>, catalogue: Catal
         })
     };
     compile_in(&code.map_or_else(|| Ok(EXAMPLES[0].source.to_owned()), decoded)?, catalogue).map_err(|error| {
-        let (Location { line, column, .. }, Text { en, zh }) = (error.at, error.message);
-        let (en, zh) = (en.trim_end_matches('.'), zh.trim_end_matches('。'));
+        let Location { line, column, .. } = error.at;
+        let Text { en, zh } = error.message;
+        let en = en.trim_end_matches('.');
+        let zh = zh.trim_end_matches('。');
         let what =
             say!("the program has an error on line {line}, column {column}", "程序第 {line} 行第 {column} 列有错误");
         code.unwrap_or(path).bad(what, say!("{en}", "{zh}"))
@@ -79,7 +81,8 @@ pub fn unreached_lines(scenario: &Scenario) -> Vec<(u16, String)> {
 
 /// The same run with a catalogue program as the user's own, for editing. `None` for a protocol in Rust.
 pub fn copy(scenario: &Scenario) -> Option<Scenario> {
-    let (source, id) = (scenario.protocol.source()?, scenario.protocol.id());
+    let source = scenario.protocol.source()?;
+    let id = scenario.protocol.id();
     let note =
         format!("\n# The picture uses the original's labels. Remove the next line to see all fields.\n{LABELS}{id}\n");
     let labelled = || source.lend_labels(compile(&[source.text(), &note].concat()).ok()?);
@@ -102,8 +105,10 @@ pub fn carried(from: &Scenario, to: &'static dyn Protocol) -> Scenario {
     if to.conflict(&scenario.values).is_some() {
         scenario.values = Scenario::of(to).values;
     }
-    let (before, after) = (from.protocol.topology(&from.values), to.topology(&scenario.values));
-    let (old, new) = (Notation::new(from.protocol, &before), Notation::new(to, &after));
+    let before = from.protocol.topology(&from.values);
+    let after = to.topology(&scenario.values);
+    let old = Notation::new(from.protocol, &before);
+    let new = Notation::new(to, &after);
     scenario.faults = from.faults.iter().filter_map(|fault| new.fault(&old.write(fault)).ok()).collect();
     long_enough(scenario)
 }

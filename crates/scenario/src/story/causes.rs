@@ -45,7 +45,8 @@ pub(super) fn causes(run: &Run, observation: &Observation, last: EventIndex) -> 
         changes().filter(|change| !change.is_routine && is_past[change.event as usize]).map(|change| change.event),
     );
 
-    let (mut is_kept, mut seen) = (vec![false; is_past.len()], SortedSet::new());
+    let mut is_kept = vec![false; is_past.len()];
+    let mut seen = SortedSet::new();
     for seed in seeds {
         let mut next = Some(seed);
         while let Some(event) = next.filter(|event| !std::mem::replace(&mut is_kept[*event as usize], true)) {
@@ -67,7 +68,8 @@ pub(super) fn causes(run: &Run, observation: &Observation, last: EventIndex) -> 
 
 /// For each event, whether it is a seed or happens before one: on the same node, or through messages.
 fn causal_past(run: &Run, seeds: &[EventIndex], last: EventIndex) -> Vec<bool> {
-    let (mut is_past, mut has_later) = (vec![false; last as usize + 1], vec![false; run.topology.nodes.len()]);
+    let mut is_past = vec![false; last as usize + 1];
+    let mut has_later = vec![false; run.topology.nodes.len()];
     seeds.iter().for_each(|seed| is_past[*seed as usize] = true);
     for event in (0..=last).rev() {
         let has_later = &mut has_later[run.trace.event(event).node.index()];

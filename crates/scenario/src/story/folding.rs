@@ -45,7 +45,8 @@ pub(super) fn folded(run: &Run, observation: &Observation, story: &Story) -> Vec
     }
     let mut drawn = 0;
     for index in optional {
-        let (taken, limit) = (&mut slots[side(index)], [SENDS_MAX, SENDS_AFTER_MAX][side(index)]);
+        let taken = &mut slots[side(index)];
+        let limit = [SENDS_MAX, SENDS_AFTER_MAX][side(index)];
         // Under load, a single slot holds more arrows than anyone can read.
         if (taken.len() < limit || taken.contains(&slot(index))) && drawn < 3 * (SENDS_MAX + SENDS_AFTER_MAX) {
             taken.insert(slot(index));
@@ -57,7 +58,8 @@ pub(super) fn folded(run: &Run, observation: &Observation, story: &Story) -> Vec
 }
 
 fn importance(run: &Run, observation: &Observation, story: &Story) -> Vec<Importance> {
-    let (trace, arrows) = (&run.trace, &observation.arrows);
+    let trace = &run.trace;
+    let arrows = &observation.arrows;
     let is_lost = |message: &Message| {
         message.ends.first().is_some_and(|end| matches!(trace.steps[*end as usize].kind, StepKind::Lose(..)))
     };

@@ -75,7 +75,8 @@ impl Observation {
     pub fn of(run: &Run) -> Option<Observation> {
         let mut driver = run.snapshots.first().filter(|_| run.len() <= EVENTS_MAX)?.clone();
         let Scenario { protocol, values, .. } = &run.scenario;
-        let (trace, topology) = (&run.trace, &run.topology);
+        let trace = &run.trace;
+        let topology = &run.topology;
         let mut observation = Observation::default();
         let mut nodes: Vec<Tracked> = topology.nodes.iter().map(|_| Tracked::default()).collect();
         for event in 0..run.len() {
@@ -146,7 +147,8 @@ impl Observation {
     }
 
     fn node(&mut self, context: &EventContext, node: NodeId, tracked: &mut Tracked, card: Card) {
-        let (event, at) = (context.event, context.step().at);
+        let event = context.event;
+        let at = context.step().at;
         if let Some(expiry) = tracked.card.expiry.take().filter(|expiry| expiry.at <= at && tracked.band.is_some()) {
             self.set_band(tracked, node, expiry.then, event, expiry.at);
             if let Some(label) = expiry.label {

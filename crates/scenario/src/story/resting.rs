@@ -41,7 +41,8 @@ fn declared(run: &Run) -> Option<EventIndex> {
 /// The scenario with each changed setting undone, and then with all of them. Changes are relative to its origin, or else to
 /// the defaults. Single settings come first, because an unrelated one would shift the events that are compared.
 fn unfixed_variants(run: &Run) -> Vec<Scenario> {
-    let (scenario, protocol) = (&run.scenario, run.scenario.protocol);
+    let scenario = &run.scenario;
+    let protocol = run.scenario.protocol;
     let origin = scenario.origin.filter(|origin| origin.protocol.id() == protocol.id());
     let original = origin.map_or_else(|| Values::defaults(protocol.parameters()), |origin| origin.scenario().values);
     let without = |key| {
@@ -128,7 +129,8 @@ impl<'a> Comparison<'a> {
 
     /// The event of the fixed run that has the same name as one of the unfixed run, at about the same time.
     fn counterpart(&self, event: EventIndex) -> Option<EventIndex> {
-        let ([name, full_name], at) = (self.unfixed.event_names(event), self.unfixed.trace.event(event).at);
+        let [name, full_name] = self.unfixed.event_names(event);
+        let at = self.unfixed.trace.event(event).at;
         let shift_max = SHIFT_LATENCIES_MAX.saturating_mul(self.fixed.topology.base_latency.as_micros());
         let rank = |other: EventIndex| {
             let shift = self.fixed.trace.event(other).at.as_micros().abs_diff(at.as_micros());

@@ -13,20 +13,25 @@ impl Words<'_> {
     pub fn action(&self, action: &Scheduled) -> Text {
         match *action {
             Scheduled::Arrives(name) => {
-                let (what, from, to) = (self.nth(name.kind, name.ordinal), self.name(name.from), self.name(name.to));
+                let what = self.nth(name.kind, name.ordinal);
+                let from = self.name(name.from);
+                let to = self.name(name.to);
                 say!("{to} receives {what} from {from}", "{to:#}收到{from:#}的{what:#}")
             }
             Scheduled::Fires { node, kind, .. } => {
-                let (what, node) = (self.label(kind), self.name(node));
+                let what = self.label(kind);
+                let node = self.name(node);
                 say!("The {what} timer fires on {node}", "{node:#}的定时器{what:#}触发")
             }
             Scheduled::Syncs(node) => self.node_event(node, Text::new("completes an fsync", "完成 fsync")),
             Scheduled::Disconnects { node, peer } => {
-                let (node, peer) = (self.name(node), self.name(peer));
+                let node = self.name(node);
+                let peer = self.name(peer);
                 say!("{node} detects that its connection to {peer} is broken", "{node:#}发现与{peer:#}的连接已断开")
             }
             Scheduled::Breaks { one, other } => {
-                let (one, other) = (self.name(one), self.name(other));
+                let one = self.name(one);
+                let other = self.name(other);
                 say!("The connection between {one} and {other} times out", "{one:#}与{other:#}的连接超时断开")
             }
         }
@@ -64,7 +69,8 @@ impl Words<'_> {
     }
 
     pub(super) fn first(&self, action: &Scheduled, at: Instant) -> Text {
-        let (what, at) = (self.action(action), exactly(at));
+        let what = self.action(action);
+        let at = exactly(at);
         say!("At {at}, schedule this event first: {what}", "{at} 时优先调度：{what:#}")
     }
 

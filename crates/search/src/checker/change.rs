@@ -72,7 +72,8 @@ impl<'a> Change<'a> {
         let doomed = self.state.network.in_flight().filter(|(_, it)| self.state.is_doomed(&self.model.space, it));
         let doomed: SmallVec<[InFlight; 4]> = doomed.map(|(message, _)| message).collect();
         doomed.into_iter().rev().for_each(|message| self.lose_doomed(message));
-        let (state, Model { space, seen, tables, zones, .. }) = (&mut *self.state, &mut *self.model);
+        let state = &mut *self.state;
+        let Model { space, seen, tables, zones, .. } = &mut *self.model;
         for (_, deadline) in state.timing.deadlines() {
             if let Deadline::Timer(node, _) = deadline {
                 seen.waiting |= 1 << node.0;
@@ -81,7 +82,7 @@ impl<'a> Change<'a> {
         seen.has_folded_retries |= state.network.fold_retries(RETRIES_MAX.into(), &state.locals, tables, state.now);
         state.timing.wait(span.map(|span| span.as_micros() as i64), zones);
         if let (Some(span), Time::Sampled(_)) = (span, &space.time) {
-            state.now = state.now + span;
+            state.now += span;
         }
     }
 
@@ -127,7 +128,8 @@ impl<'a> Change<'a> {
     }
 
     fn react(&mut self, node: NodeId, event: Event, extent: Extent) -> Option<()> {
-        let (state, Model { space, seen, tables, observer, .. }) = (&mut *self.state, &mut *self.model);
+        let state = &mut *self.state;
+        let Model { space, seen, tables, observer, .. } = &mut *self.model;
         let is_during_fault = tables.local(state.locals[node.index()]).stores_messages && !state.holds.is_empty();
         let stimulus = Stimulus { local: state.locals[node.index()], event, extent, is_during_fault };
         let id = tables.react(stimulus, state.now, space, seen)?;
@@ -137,8 +139,10 @@ impl<'a> Change<'a> {
             self.outcome.violated |= observer.observe(&mut state.monitors, scene, &reaction.visible);
             self.outcome.is_visible = true;
         }
-        let (abandoned, outputs) = (reaction.abandoned, reaction.outputs.len());
-        (state.locals[node.index()], self.outcome.reaction) = (reaction.next, Some(id));
+        let abandoned = reaction.abandoned;
+        let outputs = reaction.outputs.len();
+        state.locals[node.index()] = reaction.next;
+        self.outcome.reaction = Some(id);
         if abandoned != 0 {
             self.abandon(node, abandoned);
         }
@@ -160,7 +164,8 @@ impl<'a> Change<'a> {
 
     /// Follows a node that no longer waits for these calls. A datagram that responds to one can have no effect.
     fn abandon(&mut self, caller: NodeId, calls: u32) {
-        let (state, tables) = (&mut *self.state, &mut self.model.tables);
+        let state = &mut *self.state;
+        let tables = &mut self.model.tables;
         for local in &mut state.locals {
             *local = tables.local_after_abandonment(*local, caller, calls);
         }
@@ -172,7 +177,9 @@ impl<'a> Change<'a> {
 
     fn send(&mut self, message: MessageId) {
         let entry = self.model.tables.message(message);
-        let (from, to, is_connected) = (entry.from, entry.to, entry.is_connected);
+        let from = entry.from;
+        let to = entry.to;
+        let is_connected = entry.is_connected;
         let ordinal = self.model.ordinals.as_mut().map_or(0, |ordinals| {
             let count = ordinals.count(from, Some(to), &*entry.payload);
             *count = count.saturating_add(1);
@@ -261,7 +268,8 @@ impl<'a> Change<'a> {
             if self.state.is_down(peer) {
                 continue;
             }
-            let (network, timeout) = (&mut self.state.network, Deadline::Disconnect { node: peer, peer: node });
+            let network = &mut self.state.network;
+            let timeout = Deadline::Disconnect { node: peer, peer: node };
             network.mark(Connection::HalfOpen, peer, node);
             if kept.is_some() {
                 network.mark(Connection::Unpowered, peer, node);
@@ -297,7 +305,8 @@ impl<'a> Change<'a> {
             }
             Hold::Paused(node) => self.react(node, Event::Resume, Extent::UpToFsync)?,
             Hold::Partition(cut) => {
-                let (state, space) = (&*self.state, &self.model.space);
+                let state = &*self.state;
+                let space = &self.model.space;
                 let is_open = |(_, it): &(_, Deadline)| matches!(*it, Deadline::Break { from, to } if !state.is_cut(space, from, to));
                 for (_, deadline) in state.timing.deadlines().filter(is_open).collect::<SmallVec<[_; 4]>>() {
                     self.remove(Key::Deadline(deadline));
@@ -344,7 +353,8 @@ impl<'a> Change<'a> {
 
     /// Shows a step that changes no node to the monitors, unless they read only fields.
     fn show(&mut self, node: NodeId, kind: StepKind, flight: Option<Flight>) {
-        let (state, Model { tables, observer, .. }) = (&mut *self.state, &mut *self.model);
+        let state = &mut *self.state;
+        let Model { tables, observer, .. } = &mut *self.model;
         let entry = tables.local(state.locals[node.index()]);
         if entry.visibility != Visibility::Steps {
             return;
@@ -376,7 +386,8 @@ impl<'a> Change<'a> {
         if !is_partitioned {
             return;
         }
-        let (state, space) = (&*self.state, &self.model.space);
+        let state = &*self.state;
+        let space = &self.model.space;
         let blocked = state.network.in_flight().filter(|(message, flight)| {
             flight.is_connected
                 && state.is_cut(space, flight.from, flight.to)
@@ -391,7 +402,8 @@ impl<'a> Change<'a> {
     /// Only a crash makes it matter which connections are open. Only another fault, or one that affects its connection, makes
     /// it matter that a message has reached a paused node, or that a late response is on its way.
     fn forget_what_only_faults_reveal(&mut self, is_partitioned: bool) {
-        let (State { network, holds, .. }, tables) = (&mut *self.state, &self.model.tables);
+        let State { network, holds, .. } = &mut *self.state;
+        let tables = &self.model.tables;
         network.unmark(|state, _, _| state == Connection::Open);
         if !is_partitioned {
             network.flights.retain(|flight| {

@@ -85,7 +85,8 @@ impl Graph {
     /// The state's ID, and whether it is new. A state is not new if another one has its timings and as many faults left.
     pub fn visit(&mut self, visit: Visit, parent: (StateId, u32), zones: &Zones) -> (StateId, bool) {
         let Visit { fingerprint, zone, faults_left, pending, deadlines, .. } = visit;
-        let (id, latest) = (self.vertices.len() as StateId, self.latest.get(&halves(fingerprint)).copied());
+        let id = self.vertices.len() as StateId;
+        let latest = self.latest.get(&halves(fingerprint)).copied();
         if let Some(latest) = latest {
             let is_equal = |other: &Entry| other.zone == zone && other.faults_left >= faults_left;
             let earlier = || self.earlier.get(&halves(fingerprint ^ mix(zone.into()))).copied().filter(is_equal);
@@ -105,7 +106,8 @@ impl Graph {
     /// Returns a state that covers the visited one. If there is none, that will be the next state, and covers what it can.
     fn compare_zones(&mut self, visit: Visit, latest: StateId, zones: &Zones) -> Option<StateId> {
         let previous = |id: &StateId| Some(self.vertices[*id as usize].previous).filter(|previous| previous != id);
-        let (zone, mut covered) = (zones.get(visit.zone), SmallVec::<[StateId; 8]>::new());
+        let zone = zones.get(visit.zone);
+        let mut covered = SmallVec::<[StateId; 8]>::new();
         for id in std::iter::successors(visit.may_be_covered.then_some(latest), previous).take(ZONES_COMPARED_MAX) {
             let Vertex { faults_left, zone: other, .. } = self.vertices[id as usize];
             if faults_left >= visit.faults_left && zones.get(other).includes(zone) {
@@ -160,7 +162,8 @@ impl Graph {
             for (id, _) in
                 cyclic().filter(|(id, component)| self.vertices[*id as usize].deadlines & !changed[component] != 0)
             {
-                (is_excluded[id as usize], is_stable) = (true, false);
+                is_excluded[id as usize] = true;
+                is_stable = false;
             }
             if is_stable {
                 return self.pending.iter().copied().filter(|(id, _)| components[*id as usize].is_some()).collect();
@@ -183,8 +186,11 @@ impl Graph {
         const DONE: u32 = u32::MAX;
         let count = self.vertices.len();
         // A state's position on `stack`, from 1.
-        let (mut positions, mut components) = (vec![0; count], vec![None; count]);
-        let (mut stack, mut roots, mut calls) = (Vec::new(), Vec::new(), Vec::new());
+        let mut positions = vec![0; count];
+        let mut components = vec![None; count];
+        let mut stack = Vec::new();
+        let mut roots = Vec::new();
+        let mut calls = Vec::new();
         for first in firsts {
             calls.extend((positions[first as usize] == 0).then_some((first, 0)));
             while let Some((id, next)) = calls.pop() {
@@ -255,7 +261,8 @@ mod tests {
 
     #[test]
     fn a_poller_is_no_cycle_while_another_deadline_counts_down() {
-        let (poll, sleep) = (1, 2);
+        let poll = 1;
+        let sleep = 2;
         let ends = graph(&[(1, poll | sleep, &[(0, poll), (1, sleep)]), (0, poll, &[(1, poll)])]);
         assert_eq!(ends.pending_on_cycles(), []);
         let goes_on = graph(&[(1, poll | sleep, &[(0, poll), (1, sleep)]), (0, poll | sleep, &[(0, sleep)])]);

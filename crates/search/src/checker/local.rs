@@ -153,7 +153,9 @@ impl Turn {
 
     /// Runs the handler and queues its effects. Returns `None` if the event is impossible or has no effect.
     pub fn handle(&mut self, input: Input) -> Option<()> {
-        let (local, now, mut effects) = (&mut self.local, self.now, Vec::new());
+        let local = &mut self.local;
+        let now = self.now;
+        let mut effects = Vec::new();
         let (kind, item) = match input {
             Input::Start => {
                 local.node_mut().start(now, &mut effects);
@@ -218,12 +220,14 @@ impl Turn {
             }
             Effect::Write { record } => {
                 local.node_mut().write(&*record);
-                (local.uncovered, local.last_record) = (local.uncovered + 1, Some(record.clone()));
+                local.uncovered += 1;
+                local.last_record = Some(record.clone());
                 self.record(StepKind::Write(0), Item::local(record));
             }
             Effect::Fsync => {
                 let Some(last) = local.last_record.clone() else { return };
-                let (covered, rest) = (std::mem::take(&mut local.uncovered), local.pending.drain(..).collect());
+                let covered = std::mem::take(&mut local.uncovered);
+                let rest = local.pending.drain(..).collect();
                 local.syncs.push_back(Fsync { covered, last, rest });
                 self.record(StepKind::Fsync, None);
             }

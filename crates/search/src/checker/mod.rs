@@ -238,7 +238,8 @@ impl Checker {
     /// Does about this much [work](Statistics::work), but stops at a counterexample.
     pub fn advance(&mut self, work: u64) {
         let open = |checker: &Checker| checker.open.iter().filter(|is_open| **is_open).count();
-        let (pause, open_before) = (self.work() + work, open(self));
+        let pause = self.work() + work;
+        let open_before = open(self);
         while !self.is_done() && self.work() < pause && open(self) == open_before {
             self.step();
         }
@@ -270,7 +271,8 @@ impl Checker {
         if seen.links != space.links || (seen.reads_clock && matches!(space.time, Time::Symbolic)) {
             return self.begin(self.level.faults);
         }
-        let (mut targets, mut is_stale) = (SmallVec::<[Edge; 16]>::new(), false);
+        let mut targets = SmallVec::<[Edge; 16]>::new();
+        let mut is_stale = false;
         if !transitions.iter().any(Transition::is_ordinary) {
             for index in members(state.pending(&self.model.space)) {
                 is_stale |= self.confirm(index, self.level.graph.path(id), Ending::DeadEnd);
@@ -278,8 +280,8 @@ impl Checker {
         }
         for (number, transition) in (0..).zip(&transitions) {
             is_stale |= self.examine(transition, (id, number));
-            let (is_ordinary, takes_time) =
-                (transition.is_ordinary(), transition.takes_time(self.model.seen.has_zero_wait));
+            let is_ordinary = transition.is_ordinary();
+            let takes_time = transition.takes_time(self.model.seen.has_zero_wait);
             let target = self.visit(&transition.state, (id, number), depth + 1);
             targets.extend(is_ordinary.then_some(Edge { target, takes_time, changed: transition.outcome.changed }));
         }
@@ -298,11 +300,14 @@ impl Checker {
         let mut is_stale = false;
         if state.monitors.has_findings {
             for index in state.monitors.watch.reached() {
-                (self.results[index].is_reached, self.open[index], self.model.observer.open[index]) =
-                    (true, false, false);
+                self.results[index].is_reached = true;
+                self.open[index] = false;
+                self.model.observer.open[index] = false;
             }
             for (index, limit) in state.monitors.watch.limits() {
-                (self.results[index].doubt, self.open[index], is_stale) = (Some(limit.clone()), false, true);
+                self.results[index].doubt = Some(limit.clone());
+                self.open[index] = false;
+                is_stale = true;
             }
         }
         for index in members(outcome.violated) {
@@ -312,7 +317,8 @@ impl Checker {
     }
 
     fn visit(&mut self, state: &State, parent: (StateId, u32), depth: u32) -> StateId {
-        let (pending, zone) = (state.pending(&self.model.space), self.model.zones.get(state.timing.zone));
+        let pending = state.pending(&self.model.space);
+        let zone = self.model.zones.get(state.timing.zone);
         // If a fresh timeout were covered by one that may be due now, a retry would seem to time out forever.
         let due = state.timing.deadlines().filter(|(variable, _)| pending != 0 && zone.between(NOW, *variable).0 == 0);
         let due = due.fold(0u64, |set, (variable, _)| set | 1 << (variable % 64));
@@ -366,7 +372,8 @@ impl Checker {
     }
 
     fn finish_level(&mut self) {
-        let (faults, cycles) = (self.level.faults, self.level.graph.pending_on_cycles());
+        let faults = self.level.faults;
+        let cycles = self.level.graph.pending_on_cycles();
         if !cycles.is_empty() && std::mem::take(&mut self.covers_pending) {
             return self.begin(faults);
         }
@@ -405,7 +412,8 @@ impl Checker {
             let moves = self.moves(initial.clone(), &path);
             replay::counterexample(&mut self.model, initial, &moves, self.properties[index], ending, self.burst)
         });
-        let (found, result) = (found.flatten(), &mut self.results[index]);
+        let found = found.flatten();
+        let result = &mut self.results[index];
         result.failed_replays += u8::from(found.is_none());
         result.doubt = found.is_none().then_some(Text::new(
             "the model checker found a violation that no timed run reproduces",

@@ -111,7 +111,9 @@ impl Model {
 
     /// Frees the tables. No state is valid afterwards.
     pub fn free(&mut self) {
-        (self.tables, self.zones, self.observer) = (Tables::default(), Zones::new(), Observer::default());
+        self.tables = Tables::default();
+        self.zones = Zones::new();
+        self.observer = Observer::default();
     }
 
     /// An estimate.

@@ -115,7 +115,8 @@ impl Observer {
 
     fn evaluate(&mut self, monitors: &Monitors, scene: Scene, steps: &[(LocalStep, Visibility)]) -> Arc<Monitors> {
         self.evaluations += 1;
-        let (mut watch, mut violated) = (monitors.watch.branch(&self.open), Vec::new());
+        let mut watch = monitors.watch.branch(&self.open);
+        let mut violated = Vec::new();
         let node = |local: &LocalId| scene.tables.local(*local).local.node.clone();
         let mut nodes: SmallVec<[_; 8]> = scene.locals.iter().map(node).collect();
         for (LocalStep { kind, node, item }, _) in steps {
@@ -128,7 +129,9 @@ impl Observer {
 
     /// Makes the item the trace's only message, record or timer. No monitor reads its ordinal.
     fn record(&mut self, Item { payload, peer, after }: &Item, step: StepKind, Scene { node, now, .. }: Scene) {
-        let (kind, subject, payload) = (payload.kind(), payload.subject(), payload.clone());
+        let kind = payload.kind();
+        let subject = payload.subject();
+        let payload = payload.clone();
         self.trace.messages.clear();
         self.trace.locals.clear();
         let Some((peer, connected)) = *peer else {

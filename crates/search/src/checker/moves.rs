@@ -157,7 +157,8 @@ impl Injection {
             Injection::Pause(node) => Fault::Pause { node, place, lasting: Span::ZERO },
             Injection::Partition(index) => {
                 let cut = &space.cuts[usize::from(index)];
-                let (groups, one_way) = (cut.sides.clone(), cut.is_one_way);
+                let groups = cut.sides.clone();
+                let one_way = cut.is_one_way;
                 Fault::Partition { groups, one_way, at: Instant::START, lasting: Some(Span::ZERO) }
             }
             Injection::Drop(message) => Fault::Drop { message: name(message) },

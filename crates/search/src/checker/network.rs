@@ -52,7 +52,8 @@ impl Clone for Network {
 impl Flight {
     pub fn name(&self, tables: &Tables) -> MessageName {
         let payload = &tables.message(self.message).payload;
-        let (kind, subject) = (payload.kind(), payload.subject());
+        let kind = payload.kind();
+        let subject = payload.subject();
         MessageName { to: self.to, kind, subject, from: self.from, ordinal: self.ordinal.into() }
     }
 
@@ -114,8 +115,8 @@ impl Network {
                 continue;
             };
             let later = self.flights[index + 1..].iter().filter(|later| identity(later) == Some(own)).count();
-            let (receiver, payload) =
-                (&tables.local(locals[flight.to.index()]).local.node, &tables.message(flight.message).payload);
+            let receiver = &tables.local(locals[flight.to.index()]).local.node;
+            let payload = &tables.message(flight.message).payload;
             if later > 0 && later + receiver.requests_in_progress(flight.from, &**payload) >= most {
                 self.flights.remove(index);
             }

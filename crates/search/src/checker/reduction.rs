@@ -47,7 +47,8 @@ pub(super) fn isolated_nodes(model: &Model, state: &State, urgent: &[Action]) ->
         return SmallVec::new();
     }
     let busy = urgent.iter().filter_map(|action| action.node()).fold(0, |set: NodeSet, node| set | 1 << node.0);
-    let (disturbed, zone) = (disturbed(model, state), model.zones.get(state.timing.zone));
+    let disturbed = disturbed(model, state);
+    let zone = model.zones.get(state.timing.zone);
     let mut active = busy | disturbed;
     for (_, deadline) in state.timing.deadlines().filter(|(variable, _)| zone.between(NOW, *variable).0 == 0) {
         // A connection may break now, which affects two nodes.
@@ -79,10 +80,13 @@ fn isolated(model: &Model, state: &State, node: NodeId, active: NodeSet) -> Opti
     let Model { space, tables, .. } = model;
     let awaited =
         |caller: NodeId, callee| tables.local(state.locals[caller.index()]).local.node.responses_awaited(callee);
-    let (mut others, mut visited) = (active & !(1 << node.0), 0);
+    let mut others = active & !(1 << node.0);
+    let mut visited = 0;
     while let Some(from) = space.nodes().find(|other| contains(others & !visited, *other)) {
         visited |= 1 << from.0;
-        let (mut responses, mut has_queued_request, mut has_queued_response) = (0, false, false);
+        let mut responses = 0;
+        let mut has_queued_request = false;
+        let mut has_queued_response = false;
         for flight in state.network.flights.iter().filter(|flight| (flight.from, flight.to) == (from, node)) {
             let message = tables.message(flight.message);
             responses += usize::from(!message.is_request && !message.is_ignored);

@@ -75,11 +75,12 @@ impl Cue {
 
 /// The longest time for which messages and fsyncs follow each other in the scenario's run.
 pub(super) fn longest_burst(scenario: &Scenario) -> Span {
-    let (topology, limits) =
-        (scenario.protocol.topology(&scenario.values), Limits { events_max: MEASURED_EVENTS, ..Limits::default() });
+    let topology = scenario.protocol.topology(&scenario.values);
+    let limits = Limits { events_max: MEASURED_EVENTS, ..Limits::default() };
     let mut driver =
         Driver::new(&topology, scenario.seed, &[], Instant::START + scenario.until, limits).without_digest();
-    let (mut since, mut longest) = (None, Span::ZERO);
+    let mut since = None;
+    let mut longest = Span::ZERO;
     while driver.advance(&mut Silent).is_none() {
         longest = longest.max(driver.now().since(*since.get_or_insert(driver.now())));
         if driver.is_between_events() && !driver.world().is_busy() {
@@ -101,7 +102,9 @@ pub(super) fn counterexample(
     model.ordinals = Some(Ordinals::default());
     let script = ScriptWriter::new(model, initial).write(moves);
     model.ordinals = None;
-    let (script, space, scenario) = (script?, &model.space, &model.space.scenario);
+    let script = script?;
+    let space = &model.space;
+    let scenario = &model.space.scenario;
     let topology = scenario.protocol.topology(&scenario.values);
     let aftermath = scenario.until + Durations::of(scenario).outlasting();
     let attempt = |script: &Script, is_strict: bool| {
@@ -154,7 +157,8 @@ impl<'a> ScriptWriter<'a> {
 
     fn write(mut self, moves: &[Move]) -> Option<Script> {
         // Each cue with a time, and the markers of the latest instant and of its own.
-        let (mut timed, mut latest) = (Vec::new(), 0);
+        let mut timed = Vec::new();
+        let mut latest = 0;
         self.mark(latest);
         for (number, step) in (1..).zip(moves.iter().copied()) {
             let count = self.script.cues.len();
@@ -173,9 +177,11 @@ impl<'a> ScriptWriter<'a> {
             latest = number;
             self.mark(latest);
         }
-        let (timing, mut zone) = (&self.state.timing, self.model.zones.get(self.state.timing.zone).clone());
+        let timing = &self.state.timing;
+        let mut zone = self.model.zones.get(self.state.timing.zone).clone();
         for (cue, from, to) in timed {
-            let (from, to) = (timing.variable(Key::Marker(from))?, timing.variable(Key::Marker(to))?);
+            let from = timing.variable(Key::Marker(from))?;
+            let to = timing.variable(Key::Marker(to))?;
             let (least, most) = zone.between(from, to);
             let micros = least + SLACK_MICROS.min((most - least) / 2);
             zone.fix(from, to, micros);
@@ -200,7 +206,8 @@ impl<'a> ScriptWriter<'a> {
         self.holds.extend(outcome.hold.map(|hold| (hold, self.script.faults.len() - 1)));
         self.interrupted = None;
         if let (Move::Apply(action, _), Some(reaction)) = (step, outcome.reaction) {
-            let (node, reaction) = (action.node()?, self.model.tables.reaction(reaction));
+            let node = action.node()?;
+            let reaction = self.model.tables.reaction(reaction);
             self.script.cues.extend((0..reaction.syncs).map(|_| Cue::Event(Scheduled::Syncs(node))));
             let effect = reaction.interrupted.as_ref().zip(self.model.ordinals.as_mut());
             self.interrupted = effect.and_then(|(effect, ordinals)| anchor(node, effect, ordinals));
@@ -216,8 +223,9 @@ impl<'a> ScriptWriter<'a> {
 
     /// Adds the cues and the fault of a move that is about to be made.
     fn cue(&mut self, step: Move) -> Option<()> {
-        let (Model { space, tables, .. }, state, Script { cues, faults, .. }) =
-            (&*self.model, &self.state, &mut self.script);
+        let Model { space, tables, .. } = &*self.model;
+        let state = &self.state;
+        let Script { cues, faults, .. } = &mut self.script;
         let name = |message: InFlight| state.network.flight(message).name(tables);
         let arrives = |message| Cue::Event(Scheduled::Arrives(name(message)));
         match step {
@@ -237,7 +245,8 @@ impl<'a> ScriptWriter<'a> {
                 cues.push(Cue::Event(Scheduled::Disconnects { node, peer }))
             }
             Move::Apply(Action::Expire(Deadline::Timer(node, timer)), _) => {
-                let (kind, subject) = (tables.timer(timer).kind(), tables.timer(timer).subject());
+                let kind = tables.timer(timer).kind();
+                let subject = tables.timer(timer).subject();
                 cues.push(Cue::Event(Scheduled::Fires { node, kind, subject }));
             }
             Move::Apply(Action::Expire(Deadline::Break { from, to }), _) => {
@@ -270,8 +279,9 @@ fn anchor(node: NodeId, effect: &Effect, ordinals: &mut Ordinals) -> Option<Anch
         Effect::Write { record } => (None, record),
         _ => return None,
     };
-    let (kind, subject, ordinal) =
-        (payload.kind(), payload.subject(), u32::from(*ordinals.count(node, to, &**payload)) + 1);
+    let kind = payload.kind();
+    let subject = payload.subject();
+    let ordinal = u32::from(*ordinals.count(node, to, &**payload)) + 1;
     Some(match to {
         Some(to) => Anchor::Sends(MessageName { to, kind, subject, from: node, ordinal }),
         None => Anchor::Writes(LocalName { node, kind, subject, ordinal }),

@@ -99,7 +99,8 @@ impl Cut {
     }
 
     pub fn blocks(&self, from: NodeId, to: NodeId) -> bool {
-        let (is_from_first, is_to_first) = (contains(self.first, from), contains(self.first, to));
+        let is_from_first = contains(self.first, from);
+        let is_to_first = contains(self.first, to);
         is_from_first != is_to_first && (is_from_first || !self.is_one_way)
     }
 }

@@ -179,7 +179,8 @@ impl Attempt<'_> {
 
     /// Keeps an event from happening before the cue at `position`, if the script has it later or never.
     fn postpone(&mut self, next: &Choice, wanted: Option<&Choice>, position: usize) -> Result<(), Stop> {
-        let (cues, node) = (&self.script.cues, Cue::Event(next.action).node());
+        let cues = &self.script.cues;
+        let node = Cue::Event(next.action).node();
         // The checker pauses a node as late as possible, after everything that does not depend on it.
         let is_pause = |cue: &Cue| matches!(cue, Cue::Begin(index, _) if matches!(self.plan.faults[*index], Fault::Pause { node: paused, .. } if Some(paused) == node));
         let own = (position..cues.len()).find(|later| is_pause(&cues[*later]) || cues[*later].node() == node);
@@ -310,7 +311,7 @@ impl Attempt<'_> {
         let mut at = self.driver.now();
         for index in 0..self.plan.faults.len() {
             if is_open(&self.plan.faults[index]) {
-                at = at + GAP;
+                at += GAP;
                 self.end(index, at);
             }
         }

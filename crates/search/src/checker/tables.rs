@@ -132,7 +132,8 @@ fn is_among(call: CallId, caller: NodeId, calls: u32) -> bool {
 
 /// A hash in which times count from `now`.
 fn hash_at(now: Instant, feed: impl FnOnce(&mut Hasher)) -> u64 {
-    let (clock, mut hasher) = (Clock::default(), Hasher::fast());
+    let clock = Clock::default();
+    let mut hasher = Hasher::fast();
     relative_to(clock.monotonic(now), clock.wall(now), || feed(&mut hasher));
     hasher.finish()
 }
@@ -202,7 +203,8 @@ impl Tables {
                 served.extend((call.caller != me && call.number != ABANDONED).then_some(call));
                 call.number
             });
-            let (visibility, identity) = (local.node.visibility(), timeless_hash(|hasher| local.hash_into(hasher)));
+            let visibility = local.node.visibility();
+            let identity = timeless_hash(|hasher| local.hash_into(hasher));
             let stores_messages = local.node_mut().fold_retries(u8::MAX);
             self.locals.push(LocalEntry { local, me, visibility, stores_messages, identity, served });
             id
@@ -253,7 +255,8 @@ impl Tables {
         if let Some(next) = self.after_abandonment.get(&(id, caller, calls)) {
             return *next;
         }
-        let (me, mut local) = (self.local(id).me, self.local(id).local.clone());
+        let me = self.local(id).me;
+        let mut local = self.local(id).local.clone();
         local.renumber_calls(&mut |call| if is_among(call, caller, calls) { ABANDONED } else { call.number });
         let next = self.intern_local(me, local);
         self.after_abandonment.insert((id, caller, calls), next);
@@ -271,7 +274,8 @@ impl Tables {
         if let Some(known) = self.memo.get(&(stimulus, None)).or_else(|| self.memo.get(&(stimulus, Some(now)))) {
             return *known;
         }
-        let (mut reads_clock, id) = (!space.is_program(), self.reactions.len() as ReactionId);
+        let mut reads_clock = !space.is_program();
+        let id = self.reactions.len() as ReactionId;
         let reaction = self.run(stimulus, now, space).map(|(turn, interrupted)| {
             reads_clock |= seen.learn(self.local(stimulus.local).me, &turn.steps);
             self.reaction_of(stimulus.local, turn, interrupted)
@@ -279,7 +283,8 @@ impl Tables {
         self.reactions.extend(reaction);
         let id = (self.reactions.len() > id as usize).then_some(id);
         self.memo.insert((stimulus, reads_clock.then_some(now)), id);
-        (self.handlers, self.bytes) = (self.handlers + 1, self.bytes + ENTRY_BYTES as u64);
+        self.handlers += 1;
+        self.bytes = self.bytes + ENTRY_BYTES as u64;
         id
     }
 
@@ -297,7 +302,8 @@ impl Tables {
             Event::Resume => Input::Resume,
             Event::Crash(kept) => Input::Crash(kept),
         };
-        let (LocalEntry { local, me, .. }, clock) = (self.local(stimulus.local), Clock::default());
+        let LocalEntry { local, me, .. } = self.local(stimulus.local);
+        let clock = Clock::default();
         let now = Now { me: *me, monotonic: clock.monotonic(now), wall: clock.wall(now), seed: space.scenario.seed };
         let mut turn = Turn::new(local.clone(), now);
         turn.local.node_mut().fold_retries(if stimulus.is_during_fault { RETRIES_MAX } else { u8::MAX });
@@ -318,8 +324,11 @@ impl Tables {
         Turn { mut local, steps, .. }: Turn,
         interrupted: Option<Effect>,
     ) -> Reaction {
-        let (LocalEntry { me, visibility, .. }, node) = (self.local(before), local.node.clone());
-        let (me, mut visibility, mut awaited) = (*me, *visibility, Vec::new());
+        let LocalEntry { me, visibility, .. } = self.local(before);
+        let node = local.node.clone();
+        let me = *me;
+        let mut visibility = *visibility;
+        let mut awaited = Vec::new();
         self.local(before).local.node.awaited_calls(&mut awaited);
         let abandoned = awaited.iter().filter(|call| node.slot_of(**call).is_none());
         let abandoned = abandoned.fold(0, |calls, call| calls | 1 << call.number);
@@ -351,7 +360,8 @@ impl Tables {
             let is_visible = visibility == Visibility::Steps || visibility != before || step.kind == StepKind::Start;
             is_visible.then_some((step, visibility))
         });
-        let (visible, effects) = (visible.collect(), effects.min(u8::MAX.into()) as u8);
+        let visible = visible.collect();
+        let effects = effects.min(u8::MAX.into()) as u8;
         Reaction { next: self.intern_local(me, local), abandoned, outputs, visible, effects, syncs, interrupted }
     }
 }

@@ -221,7 +221,8 @@ impl Expansion<'_> {
     }
 
     fn expire(&mut self, before: &[Move], deadline: Deadline) {
-        let (state, action) = (self.state, Action::Expire(deadline));
+        let state = self.state;
+        let action = Action::Expire(deadline);
         let Some(node) = deadline.node() else { return self.apply(before, action) };
         if state.is_paused(node) {
             self.add(joined(before, &[Move::Miss(deadline)]));
@@ -278,7 +279,9 @@ impl Expansion<'_> {
     }
 
     fn withhold(&mut self) {
-        let (all, faults, withholding) = (self.mask(|_| true), self.state.faults_left, self.withholding());
+        let all = self.mask(|_| true);
+        let faults = self.state.faults_left;
+        let withholding = self.withholding();
         for (injection, mask) in &withholding {
             if can_withhold(all & !mask, faults - 1, &withholding) {
                 self.inject(&[], *injection, &[]);
@@ -292,7 +295,9 @@ impl Expansion<'_> {
 
     /// Each fault that withholds an urgent action, with all that it withholds.
     fn withholding(&self) -> Withholding {
-        let (state, space, mut faults) = (self.state, &self.model.space, Withholding::new());
+        let state = self.state;
+        let space = &self.model.space;
+        let mut faults = Withholding::new();
         let in_progress = |action: Action| match action {
             Action::Deliver(message) | Action::Arrive(message) if !state.network.flight(message).has_arrived => {
                 Some(message)

@@ -59,7 +59,8 @@ impl Zone {
             Some(Origin::After(least, most)) => (NOW, least, most),
         };
         let bound = |index: usize| {
-            let ((row, _, most), (column, least, _)) = (origin(index / size), origin(index % size));
+            let (row, _, most) = origin(index / size);
+            let (column, least, _) = origin(index % size);
             if index / size == index % size { 0 } else { self.bound(row, column) + most - least }
         };
         Zone { size, bounds: (0..size * size).map(bound).collect() }

@@ -65,7 +65,8 @@ impl Candidate {
         let ordered = first.into_iter().chain(spread(&instants)).enumerate();
         let extremes = usize::from(first.is_some()) + usize::from(is_permanent);
         let ended = |(index, at)| {
-            let (rank, is_intermediate) = (self.rank + 1 + rank_of(index), index >= extremes);
+            let rank = self.rank + 1 + rank_of(index);
+            let is_intermediate = index >= extremes;
             Some(Candidate { rank, is_intermediate, ..self.ended(at + TICK)? })
         };
         ordered.filter_map(ended).collect()
@@ -106,7 +107,8 @@ impl Candidate {
 /// The last item, then the middle of the rest, then the middles of the halves, and so on.
 fn spread<T: Copy>(items: &[T]) -> Vec<T> {
     let Some((last, rest)) = items.split_last() else { return Vec::new() };
-    let (mut spread, mut ranges) = (vec![*last], std::collections::VecDeque::from([rest]));
+    let mut spread = vec![*last];
+    let mut ranges = std::collections::VecDeque::from([rest]);
     while let Some(range) = ranges.pop_front() {
         let (before, after) = range.split_at(range.len() / 2);
         if let Some((middle, after)) = after.split_first() {

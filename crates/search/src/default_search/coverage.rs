@@ -126,7 +126,8 @@ impl PropertyResult {
 
 impl KindCoverage {
     fn words(&self) -> Text {
-        let (tried, all) = (grouped(self.tried), grouped(self.tried + self.left));
+        let tried = grouped(self.tried);
+        let all = grouped(self.tried + self.left);
         match self.left {
             0 => say!("all {all} planned runs", "计划的 {all} 次全部完成"),
             _ => say!("{tried} of {all} planned runs", "计划 {all} 次，完成 {tried} 次"),
@@ -150,10 +151,13 @@ impl Coverage {
     /// What the timed runs covered: sections with a heading, and rows of a label and a value.
     pub fn sections(&self) -> [(Text, Vec<(Text, Text)>); 2] {
         let kinds = self.kinds.iter().chain([&self.pairs]).map(|kind| (kind.name.clone(), kind.words()));
-        let (walks, walks_zh) = (counted(self.walks, "walk"), grouped(self.walks));
+        let walks = counted(self.walks, "walk");
+        let walks_zh = grouped(self.walks);
         let walks = (self.walks > 0)
             .then(|| (Text::new("random interleavings", "随机交错"), say!("{walks}", "随机游走 {walks_zh} 次")));
-        let (from, to, longest) = (instant(self.from.unwrap_or(Instant::START)), instant(self.to), span(self.longest));
+        let from = instant(self.from.unwrap_or(Instant::START));
+        let to = instant(self.to);
+        let longest = span(self.longest);
         let limits = vec![
             (
                 Text::new("Time range", "时间范围"),

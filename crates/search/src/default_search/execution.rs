@@ -71,7 +71,8 @@ impl Setup {
         let topology = scenario.protocol.topology(&scenario.values);
         let mut assumptions = in_force(&scenario, &topology);
         if let Some(only) = request.only {
-            (assumptions.pause_max, assumptions.delay_max) = (Some(only.longest), Some(only.longest));
+            assumptions.pause_max = Some(only.longest);
+            assumptions.delay_max = Some(only.longest);
         }
         let most = if request.pairs { assumptions.faults } else { assumptions.faults.min(1) };
         let budget = match (&options.faults, request.only.filter(|only| only.kind != OutageKind::Any)) {
@@ -128,11 +129,15 @@ impl Setup {
     pub fn execute(&self, added: &[Fault], until: Instant, unsettled: &[bool]) -> Execution {
         let faults = [&self.scenario.faults[..], added].concat();
         let mut driver = Driver::new(&self.topology, self.scenario.seed, &faults, until, self.limits).without_digest();
-        let (mut record, mut watch) = (Record::default(), Watch::new(&self.properties).branch(unsettled));
-        let (mut broken, mut violated, mut durations) = (Vec::new(), Vec::new(), Durations::default());
+        let mut record = Record::default();
+        let mut watch = Watch::new(&self.properties).branch(unsettled);
+        let mut broken = Vec::new();
+        let mut violated = Vec::new();
+        let mut durations = Durations::default();
         // A program's state is small, and it often polls until the horizon.
-        let (is_program, mut cycles, mut cycle) =
-            (self.scenario.protocol.source().is_some(), CycleDetector::default(), None);
+        let is_program = self.scenario.protocol.source().is_some();
+        let mut cycles = CycleDetector::default();
+        let mut cycle = None;
         let mut reads_clock = false;
         let ending = loop {
             let events = driver.events();

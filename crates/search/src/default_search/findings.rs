@@ -93,7 +93,8 @@ impl Findings {
             run.reached.iter().for_each(|index| self.0[*index].is_reached = true);
             run.limits.iter().for_each(|(index, limit)| self.0[*index].limit = Some(limit.clone()));
         }
-        let (excluded, mut steps) = (excluded.or(run.unended), 0);
+        let excluded = excluded.or(run.unended);
+        let mut steps = 0;
         for index in run.pending.iter().copied() {
             if run.ending.is_limit() || (excluded.is_some() && self.0[index].beyond.is_some()) {
                 continue;
@@ -103,9 +104,11 @@ impl Findings {
                 steps += run.steps() * CYCLE_CHECK_RUNS;
             }
             if excluded.is_none() {
-                let (finding, faults) = (&mut self.0[index], setup.count(added));
+                let finding = &mut self.0[index];
+                let faults = setup.count(added);
                 if finding.pending_with.is_none_or(|fewest| faults < fewest) {
-                    (finding.pending_with, finding.pending_example) = (Some(faults), added.to_vec());
+                    finding.pending_with = Some(faults);
+                    finding.pending_example = added.to_vec();
                 }
             }
         }
@@ -140,7 +143,8 @@ impl Findings {
             }
             false => (found, None),
         };
-        (self.0[index].counterexample, self.0[index].threshold) = (Some(found), threshold);
+        self.0[index].counterexample = Some(found);
+        self.0[index].threshold = threshold;
     }
 }
 

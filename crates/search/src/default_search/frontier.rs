@@ -35,7 +35,8 @@ impl Queue {
             if last.get().is_empty() {
                 last.remove();
             }
-            (self.waiting, self.dropped) = (self.waiting - 1, self.dropped + 1);
+            self.waiting -= 1;
+            self.dropped += 1;
         }
     }
 
@@ -45,7 +46,8 @@ impl Queue {
         if first.get().is_empty() {
             first.remove();
         }
-        (self.waiting, self.tried) = (self.waiting - 1, self.tried + 1);
+        self.waiting -= 1;
+        self.tried += 1;
         candidate
     }
 

@@ -90,7 +90,8 @@ impl Report {
 
     /// The line for a search that the user has cancelled.
     pub fn cancelled(&self) -> Text {
-        let (en, zh) = (counted(self.runs, "run"), grouped(self.runs));
+        let en = counted(self.runs, "run");
+        let zh = grouped(self.runs);
         let already = already_line(&self.already);
         say!("{already}Incomplete: cancelled after {en}.", "{}搜索未完成：运行 {zh} 次后取消。", already.zh)
     }
@@ -98,7 +99,8 @@ impl Report {
 
 impl Search {
     pub fn report(&self) -> Report {
-        let (mut already, mut found) = (Vec::new(), Vec::new());
+        let mut already = Vec::new();
+        let mut found = Vec::new();
         for (index, finding) in self.findings.0.iter().enumerate() {
             match &finding.counterexample {
                 Some(it) if finding.is_violated_already() => already.push(self.counterexample(it)),
@@ -111,7 +113,8 @@ impl Search {
         let is_answer = |(severity, _): &(Severity, _)| *severity <= Severity::Data || self.status == Status::Found;
         let answer = found.first().is_some_and(is_answer).then(|| found.remove(0).1);
         let others: Vec<_> = found.into_iter().map(|(_, counterexample)| counterexample).collect();
-        let (before, line) = (already_line(&already), self.line(&verdicts, answer.as_ref(), others.len()));
+        let before = already_line(&already);
+        let line = self.line(&verdicts, answer.as_ref(), others.len());
         let untriggered = self.untriggered.clone();
         // A counterexample is valid whatever the scenario's own faults did. A negative result is not.
         let caveat = untriggered.as_ref().filter(|_| answer.is_none());
@@ -122,7 +125,9 @@ impl Search {
         let can_prove = self.checker.as_ref().is_some_and(Checker::can_prove);
         let has_more = (lacks_states && can_prove) || self.wants(Section::Extra);
         let can_go_further = self.status == Status::Incomplete || (self.status == Status::Complete && has_more);
-        let (status, runs, steps) = (self.status, self.runs, self.steps());
+        let status = self.status;
+        let runs = self.runs;
+        let steps = self.steps();
         Report {
             status,
             runs,
@@ -180,8 +185,10 @@ impl Search {
     }
 
     fn line(&self, verdicts: &Verdicts, answer: Option<&ExplainedCounterexample>, others: usize) -> Text {
-        let (runs, runs_zh) = (counted(self.runs, "run"), grouped(self.runs));
-        let (headline, finding) = (&self.setup.properties[0].title, &self.findings.0[0]);
+        let runs = counted(self.runs, "run");
+        let runs_zh = grouped(self.runs);
+        let headline = &self.setup.properties[0].title;
+        let finding = &self.findings.0[0];
         let violation = answer.map(|answer| &answer.violation);
         if self.status == Status::Searching {
             return match self

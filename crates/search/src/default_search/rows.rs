@@ -20,10 +20,12 @@ impl crate::Search for Search {
     }
 
     fn verdicts(&self) -> Verdicts {
-        let (scenario, topology) = (&self.setup.scenario, &self.setup.topology);
+        let scenario = &self.setup.scenario;
+        let topology = &self.setup.topology;
         let all = || self.setup.properties.iter().zip(&self.findings.0);
         let beyond = all().filter(|(_, finding)| finding.counterexample.is_none()).filter_map(|(property, finding)| {
-            let ((found, breach), title) = (finding.beyond.as_ref()?, &property.title);
+            let (found, breach) = finding.beyond.as_ref()?;
+            let title = &property.title;
             let condition = breach.condition(scenario, topology);
             let sentence = say!("“{title}” is violated {condition}.", "{condition:#}，“{title:#}”就不成立。");
             Some(Beyond { sentence, counterexample: Counterexample::of(found) })
@@ -58,7 +60,8 @@ impl Search {
                 ..Row::violated(property, Some(Counterexample::of(found)))
             };
         }
-        let (proof, is_finished) = (self.proof(index), self.status != Status::Found && self.is_finished());
+        let proof = self.proof(index);
+        let is_finished = self.status != Status::Found && self.is_finished();
         let verified_faults = proof.map(|(faults, _)| faults);
         let obstacle = self.obstacle(index, finding, verified_faults);
         if property.kind == PropertyKind::Sometimes {
@@ -68,7 +71,8 @@ impl Search {
         let row = match (obstacle, proof) {
             (Some(why), _) => Row::not_checked(property, &why),
             (None, Some((faults, states))) if faults == self.setup.budget.in_all() && !self.setup.is_restricted => {
-                let (states, number) = (counted(states, "state"), grouped(states));
+                let number = grouped(states);
+                let states = counted(states, "state");
                 Row::verified(property, say!("verified: {states}", "已验证：{number} 个状态"))
             }
             (None, _) => Row::no_violation(property, self.extent(property, proof), is_finished),
@@ -92,7 +96,9 @@ impl Search {
     }
 
     fn extent(&self, property: &Property, proof: Option<(u8, u64)>) -> Text {
-        let (runs, number, most) = (counted(self.runs, "run"), grouped(self.runs), self.setup.budget.in_all());
+        let runs = counted(self.runs, "run");
+        let number = grouped(self.runs);
+        let most = self.setup.budget.in_all();
         let (runs, number) = match if self.walked.contains(&property.id) { self.walks } else { 0 } {
             0 => (runs, format!("运行 {number} 次")),
             walks => (
@@ -102,7 +108,8 @@ impl Search {
         };
         match proof {
             Some((faults, states)) if faults == most => {
-                let (states, number) = (counted(states, "state"), grouped(states));
+                let number = grouped(states);
+                let states = counted(states, "state");
                 say!("no violation with the chosen faults: all {states}", "所选故障下未发现反例：共 {number} 个状态")
             }
             Some((0, _)) => {
@@ -129,7 +136,9 @@ impl Search {
     /// The runs that a limit has cut short, unless the model checker covers them.
     fn truncation(&self) -> Option<Text> {
         let truncated = self.truncated.as_ref().filter(|runs| runs.faults > 0 && !self.is_verified())?;
-        let (runs, number, limit) = (counted(truncated.runs, "run"), grouped(truncated.runs), &truncated.limit);
+        let runs = counted(truncated.runs, "run");
+        let number = grouped(truncated.runs);
+        let limit = &truncated.limit;
         Some(say!("the rest of {runs}, in which {limit}", "{number} 次运行的后续部分，其中{limit:#}"))
     }
 
@@ -141,7 +150,8 @@ impl Search {
         let clause = |(key, mistake): (&str, &Choice)| {
             let parameter = scenario.protocol.parameters().iter().find(|parameter| parameter.key == key)?;
             let (_, listed) = SearchRequest::recorded(self.catalogue, scenario.protocol, parameter, mistake)?;
-            let (name, id) = (&mistake.name, listed.entry.id);
+            let name = &mistake.name;
+            let id = listed.entry.id;
             Some(say!(
                 "the settings and faults that expose “{name}” in the scenario {id}",
                 "场景 {id} 中让“{name:#}”暴露的配置和故障"
@@ -152,7 +162,8 @@ impl Search {
 
     /// The faults after which a liveness property of a user's program stayed pending. They are often its bug.
     fn suspect_run(&self, verdicts: &Verdicts) -> Option<Text> {
-        let (scenario, topology) = (&self.setup.scenario, &self.setup.topology);
+        let scenario = &self.setup.scenario;
+        let topology = &self.setup.topology;
         scenario.own_source()?;
         let mut all = verdicts.rows.iter().zip(&self.findings.0);
         let (Row { title, .. }, finding) =

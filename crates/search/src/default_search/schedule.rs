@@ -33,7 +33,8 @@ impl Search {
     /// and walks share the rest evenly. Faults beyond the assumptions get an eighth throughout. Walks for a deliberate mistake
     /// begin early, because it often takes several elections to show.
     pub(super) fn next_work(&self) -> Option<Work> {
-        let (Spent { singles, pairs, walks, beyond }, quarter) = (&self.spent, self.request.steps_max / 4);
+        let Spent { singles, pairs, walks, beyond } = &self.spent;
+        let quarter = self.request.steps_max / 4;
         let has_budget = self.steps() < self.steps_max();
         let is_planned = has_budget && (self.planner.has(Section::Singles) || self.wants(Section::Pairs));
         let has_walks = self.walker.is_some() && (has_budget || self.walks_for_mistake);

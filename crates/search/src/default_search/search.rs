@@ -100,7 +100,8 @@ impl Search {
 
         let mut findings = Findings(properties.iter().map(|_| Finding::default()).collect());
         let mut setup = Setup::new(scenario, properties, request, &options);
-        let (durations, to) = (Durations::of(&setup.scenario), Instant::START + setup.scenario.until);
+        let durations = Durations::of(&setup.scenario);
+        let to = Instant::START + setup.scenario.until;
         let base = setup.execute(&[], to, &findings.unsettled());
         let extra = if setup.scenario.own_source().is_some() { EVENTS_EXTRA_OWN } else { EVENTS_EXTRA };
         setup.limits.events_max =
@@ -199,7 +200,8 @@ impl Search {
     }
 
     fn try_candidate(&mut self, section: Section, candidate: Candidate) {
-        let (setup, scope) = (&self.setup, self.planner.scope);
+        let setup = &self.setup;
+        let scope = self.planner.scope;
         // A link could not hold the counterexample.
         if setup.scenario.faults.len() + candidate.faults.len() > FAULTS_MAX {
             self.status = Status::Incomplete;
@@ -215,7 +217,8 @@ impl Search {
         let until = scope.to.max(candidate.last_effect() + aftermath).min(Instant::from_micros(TIME_MAX_MICROS));
         let unsettled =
             if section == Section::Beyond { self.findings.unsettled_beyond(setup) } else { self.findings.unsettled() };
-        let (mut run, mut steps) = (setup.execute(&candidate.faults, until, &unsettled), RUN_OVERHEAD_STEPS);
+        let mut run = setup.execute(&candidate.faults, until, &unsettled);
+        let mut steps = RUN_OVERHEAD_STEPS;
         let is_undecided = !run.pending.is_empty() && run.ending == Ending::Horizon && !run.has_cycle;
         if is_undecided && run.unended.is_none() && setup.scenario.own_source().is_some() {
             let longer = Instant::from_micros((until.as_micros() * EXTENSION_FACTOR).min(TIME_MAX_MICROS));
@@ -247,7 +250,8 @@ impl Search {
     fn note_limit(&mut self, run: &Execution, faults: &[Fault]) {
         // A node that never restarts can be retried forever. The runs in which it does restart are tried as well.
         let Some(limit) = run.limit.clone().filter(|_| run.unended.is_none()) else { return };
-        let (runs, faults) = (self.truncated.as_ref().map_or(0, |it| it.runs) + 1, self.setup.count(faults));
+        let runs = self.truncated.as_ref().map_or(0, |it| it.runs) + 1;
+        let faults = self.setup.count(faults);
         let fewest = self.truncated.take().filter(|it| it.faults <= faults);
         self.truncated = Some(Truncated { runs, ..fewest.unwrap_or(Truncated { runs, faults, limit }) });
     }
@@ -267,7 +271,8 @@ impl Search {
     fn walk(&mut self) {
         let Some(walker) = &mut self.walker else { return };
         let status = walker.run_slice(1);
-        (self.walks, self.spent.walks) = (walker.walks(), walker.steps() * WALK_STEP_COST);
+        self.walks = walker.walks();
+        self.spent.walks = walker.steps() * WALK_STEP_COST;
         for found in walker.found() {
             let index = self.setup.properties.iter().position(|property| property.id == found.property.id);
             if let Some(index) = index {
@@ -280,8 +285,8 @@ impl Search {
     }
 
     fn check(&mut self) {
-        let (Setup { scenario, properties, assumptions, budget, .. }, is_spent) =
-            (&self.setup, self.is_checker_spent());
+        let Setup { scenario, properties, assumptions, budget, .. } = &self.setup;
+        let is_spent = self.is_checker_spent();
         let checker = self.checker.get_or_insert_with(|| {
             let faults = (assumptions.clone(), budget.clone());
             Checker::new(scenario, properties, self.findings.unsettled(), faults, self.options.checker)

@@ -68,7 +68,8 @@ pub(super) fn sites(trace: &Trace, first: usize, to: Instant) -> Vec<Site> {
     let mut sites = Vec::new();
     for step in trace.steps[first..].iter().copied().take_while(|step| step.at <= to) {
         if step.at > now {
-            (gap, now) = (now + TICK, step.at);
+            gap = now + TICK;
+            now = step.at;
         }
         let (Some(anchor), Some(class)) = (trace.anchor(step.kind), class_of(trace, step)) else { continue };
         let (subject, count) = counts.entry((class, subject_of(anchor))).or_insert_with(|| {

@@ -40,7 +40,9 @@ impl Target<'_> {
     pub fn faults(&self, source: Source) -> Vec<(Candidate, &Site)> {
         let own = source.custom_fault(self.setup.scenario.protocol).map(|own| own.key);
         let subjects = self.sites.iter().filter(|_| own.is_some()).map(|site| subject_of(site.anchor)).collect();
-        let (magnitudes, mut all, mut seen) = (Longest { target: self, own, subjects }, Vec::new(), BTreeSet::new());
+        let magnitudes = Longest { target: self, own, subjects };
+        let mut all = Vec::new();
+        let mut seen = BTreeSet::new();
         for site in self.sites {
             for (point, penalty) in self.points(source.kind, site) {
                 let faults = self.setup.injector.faults(source.kind, point, &magnitudes).into_iter().enumerate();
@@ -58,7 +60,8 @@ impl Target<'_> {
     /// The points at which a kind of fault aims at a site, each with its penalty in rank.
     fn points(&self, kind: FaultKind, site: &Site) -> Vec<(Point, u32)> {
         use FaultKind::*;
-        let (here, later) = (Point::Node(site.node(), injection_point(site)), InjectionPoint::At(site.step.at + TICK));
+        let here = Point::Node(site.node(), injection_point(site));
+        let later = InjectionPoint::At(site.step.at + TICK);
         let points = match (kind, site.anchor, site.step.kind) {
             (Drop | Duplicate | Delay, Anchor::Sends(name), StepKind::Send(index)) => {
                 vec![Point::Message { name, is_connected: self.trace.message(index).connected }]
@@ -79,7 +82,8 @@ impl Target<'_> {
             // A protocol's own fault can hit an idle node, such as a replica that is promoted, so every event is a site for it.
             (Intervention, ..) => {
                 let at_node = |node| {
-                    let (here, later) = ((node == site.node()).then_some(here), Point::Node(node, later));
+                    let here = (node == site.node()).then_some(here);
+                    let later = Point::Node(node, later);
                     here.into_iter().chain(site.is_event().then_some(later)).zip(0..)
                 };
                 return self.setup.injector.nodes().flat_map(at_node).collect();
@@ -104,7 +108,8 @@ impl Target<'_> {
             }
             _ => (kind == FaultKind::DiskStall, Span::ZERO),
         };
-        let (ends, rank) = (begins + duration, site.rank + penalty);
+        let ends = begins + duration;
+        let rank = site.rank + penalty;
         Candidate {
             faults: vec![fault],
             kind: source,
@@ -125,7 +130,8 @@ fn affects(fault: &Fault, site: &Site) -> bool {
     let (Fault::Partition { groups, one_way, .. }, Anchor::Receives(message)) = (fault, site.anchor) else {
         return true;
     };
-    let (from, to) = (groups[0].contains(&message.from), groups[0].contains(&message.to));
+    let from = groups[0].contains(&message.from);
+    let to = groups[0].contains(&message.to);
     from != to && (from || !one_way)
 }
 
@@ -173,7 +179,8 @@ impl Magnitudes for Longest<'_> {
     }
 
     fn values(&self, argument: &Argument) -> Vec<u32> {
-        let (range, middle) = (argument.minimum..=argument.maximum, argument.maximum.isqrt());
+        let range = argument.minimum..=argument.maximum;
+        let middle = argument.maximum.isqrt();
         let mut values: Vec<u32> = match argument.kind {
             ArgumentKind::Subject => self.subjects.range(range).copied().take(SUBJECTS_MAX).collect(),
             ArgumentKind::Number => {

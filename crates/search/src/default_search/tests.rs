@@ -217,7 +217,8 @@ mod full {
 
     #[test]
     fn the_default_search_finds_the_deliberate_mistakes_of_consensus() {
-        let (mut count, mut missed) = (0, Vec::new());
+        let mut count = 0;
+        let mut missed = Vec::new();
         for protocol in ["paxos", "multi-paxos", "raft"].map(|id| KNOWN.protocol(id).expect("a protocol")) {
             for parameter in protocol.parameters() {
                 for mistake in parameter.mistakes() {

@@ -8,9 +8,11 @@ use faultline_text::{counted, grouped, say};
 
 impl Progress {
     pub fn verdicts(&self, parameters: &SearchParameters, found: &[Counterexample]) -> Verdicts {
-        let (scenario, is_covered) = (&parameters.scenario, self.standing == SearchStatus::Covered);
+        let scenario = &parameters.scenario;
+        let is_covered = self.standing == SearchStatus::Covered;
         let limit = scenario.protocol.source().and_then(|source| source.limit(&scenario.values));
-        let (runs, number) = (counted(self.runs, "run"), grouped(self.runs));
+        let runs = counted(self.runs, "run");
+        let number = grouped(self.runs);
         let row = |(index, property): (usize, &&Property)| {
             if let Some(found) = found.iter().find(|found| found.property == property.id) {
                 return Row::violated(property, Some(found.clone()));

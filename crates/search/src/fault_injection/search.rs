@@ -190,12 +190,14 @@ impl Search {
     fn on_instant_boundary(&mut self) {
         let Some(branch) = self.branches.last_mut() else { return };
         if self.parameters.merging {
-            let (shape, now) = (branch.shape_without_deadlines(), branch.driver.now());
+            let shape = branch.shape_without_deadlines();
+            let now = branch.driver.now();
             // The time still matters if the run must close a cycle to violate a property, or wait for the window.
             let is_time_invariant = self.is_time_invariant
                 && !branch.watch.is_pending()
                 && self.parameters.from.is_none_or(|from| now > from);
-            let (state, deadlines) = (branch.state(shape, is_time_invariant), branch.driver.deadlines_hash());
+            let state = branch.state(shape, is_time_invariant);
+            let deadlines = branch.driver.deadlines_hash();
             let needs_deadlines =
                 !is_time_invariant || self.keeps_deadlines || self.points.reads_deadlines(&branch.left);
             let key = StateKey { exact: state ^ deadlines, without_deadlines: (!needs_deadlines).then_some(state) };

@@ -155,7 +155,8 @@ impl Report {
 
     /// The summary of a cancelled search.
     pub fn stopped(&self) -> Text {
-        let (runs, counted) = (grouped(self.runs), counted(self.runs, "run"));
+        let runs = grouped(self.runs);
+        let counted = counted(self.runs, "run");
         let (nothing, nothing_zh) = match self.breaks.is_empty() {
             true => ("no violation", "未发现反例"),
             false => ("no further violation", "未发现其他违反"),
@@ -248,7 +249,8 @@ mod tests {
 
         #[test]
         fn every_mistake_violates_its_property_within_its_scenarios_budget() {
-            let (mut longer, mut wrong) = (Vec::new(), Vec::new());
+            let mut longer = Vec::new();
+            let mut wrong = Vec::new();
             for protocol in CATALOGUE {
                 for parameter in protocol.parameters() {
                     for mistake in parameter.mistakes() {

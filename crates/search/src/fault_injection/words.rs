@@ -33,8 +33,8 @@ impl Budget {
             .filter(|kind| self.uses(*kind))
             .map(|kind| kind.name(number))
             .collect::<Vec<_>>();
-        let (kinds, kinds_zh) =
-            (listed(&kinds, |name| &name.en, ", ", " or "), listed(&kinds, |name| &name.zh, "、", "或"));
+        let kinds_zh = listed(&kinds, |name| &name.zh, "、", "或");
+        let kinds = listed(&kinds, |name| &name.en, ", ", " or ");
         say!("{number} {kinds}", "{number} 次{kinds_zh}")
     }
 
@@ -42,8 +42,8 @@ impl Budget {
     pub fn left_out(&self) -> Text {
         let unused = FaultKind::ALL.into_iter().filter(|kind| !self.uses(*kind)).map(|kind| kind.name(2));
         let kinds: Vec<Text> = unused.chain(FaultKind::NOT_SEARCHED.into_iter().map(|(_, name)| name)).collect();
-        let (kinds, kinds_zh) =
-            (listed(&kinds, |name| &name.en, ", ", " and "), listed(&kinds, |name| &name.zh, "、", "和"));
+        let kinds_zh = listed(&kinds, |name| &name.zh, "、", "和");
+        let kinds = listed(&kinds, |name| &name.en, ", ", " and ");
         say!("{kinds}", "{kinds_zh}")
     }
 }
@@ -85,12 +85,18 @@ impl Progress {
     /// Coverage or progress as a sentence, given the number of violated properties.
     pub fn sentence(&self, parameters: &SearchParameters, broken: usize) -> Text {
         let budget = &parameters.budget;
-        let (runs, counted) = (grouped(self.runs), counted(self.runs, "run"));
-        let (in_all, left_out) = (budget.at_most(budget.in_all()), budget.left_out());
-        let (in_all, in_all_zh, left_out, left_out_zh) = (in_all.en, in_all.zh, left_out.en, left_out.zh);
+        let runs = grouped(self.runs);
+        let counted = counted(self.runs, "run");
+        let in_all = budget.at_most(budget.in_all());
+        let left_out = budget.left_out();
+        let left_out_zh = left_out.zh;
+        let left_out = left_out.en;
+        let in_all_zh = in_all.zh;
+        let in_all = in_all.en;
         match (self.standing, self.covered) {
             (SearchStatus::Searching, _) => {
-                let (depth, most) = (self.depth, budget.in_all());
+                let depth = self.depth;
+                let most = budget.in_all();
                 say!(
                     "Searching with {depth} of at most {most} faults: {counted} so far",
                     "正在搜索 {depth} 个故障的组合（最多 {most} 个）：已运行 {runs} 次"
@@ -103,7 +109,8 @@ impl Progress {
                 } else {
                     ("No other violations", "未发现其他违反")
                 };
-                let (watched, watched_zh) = (self.watched(parameters).en, self.watched(parameters).zh);
+                let watched = self.watched(parameters).en;
+                let watched_zh = self.watched(parameters).zh;
                 say!(
                     "{nothing} in {counted} with at most {in_all}{watched}; not a proof beyond that; not searched: {left_out}",
                     "最多 {in_all_zh}{watched_zh}：共运行 {runs} 次，{nothing_zh}；结论仅在此范围内成立；未搜索：{left_out_zh}"

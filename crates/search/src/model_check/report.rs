@@ -130,7 +130,9 @@ impl Report {
     }
 
     fn progress_sentence(&self) -> Text {
-        let (depth, states, frontier) = (self.depth, grouped(self.states), grouped(self.frontier));
+        let depth = self.depth;
+        let states = grouped(self.states);
+        let frontier = grouped(self.frontier);
         say!(
             "Searching at depth {depth}: {states} states so far, {frontier} in the frontier",
             "正在搜索第 {depth} 层：已有 {states} 个状态，其中 {frontier} 个待展开"
@@ -138,7 +140,8 @@ impl Report {
     }
 
     fn covered(&self, end: End, nodes: usize, budget: &Budget) -> Text {
-        let (states, depth) = (grouped(self.states), self.depth);
+        let states = grouped(self.states);
+        let depth = self.depth;
         let (with, with_zh) = match budget.in_all() {
             0 => ("without faults".to_owned(), "无故障".to_owned()),
             most => {
@@ -161,7 +164,8 @@ impl Report {
                 "搜索 {states} 个状态后，随机游走 {steps} 步找到反例；可能存在更短的反例"
             ),
             (_, Some(Verdict { judged: VerdictSummary::Violated(steps), .. })) => {
-                let (found, shortest) = (counted(self.states, "state"), counted((*steps).into(), "step"));
+                let found = counted(self.states, "state");
+                let shortest = counted((*steps).into(), "step");
                 say!(
                     "Found after exploring {found}; the shortest counterexample has {shortest}",
                     "搜索 {states} 个状态后找到反例，最短为 {steps} 步"

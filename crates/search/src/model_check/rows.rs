@@ -20,7 +20,8 @@ pub fn discard_results_of_limits<S>(scenario: &Scenario, report: &mut Report<S>)
     let is_witness =
         |finding: &Finding<S>| finding.kind != PropertyKind::Eventually && finding.outcome.path().is_some();
     for finding in report.findings.iter_mut().filter(|finding| !is_witness(finding) && limit(scenario).is_some()) {
-        (finding.outcome, finding.why) = (Outcome::NotJudged, None);
+        finding.outcome = Outcome::NotJudged;
+        finding.why = None;
     }
 }
 
@@ -32,7 +33,8 @@ pub fn verdicts<S>(
     report: &Report<S>,
     found: &[Option<Found>],
 ) -> Verdicts {
-    let (states, number) = (counted(report.distinct, "state"), grouped(report.distinct));
+    let states = counted(report.distinct, "state");
+    let number = grouped(report.distinct);
     let has_violation = report.findings.iter().any(|finding| matches!(finding.outcome, Outcome::Violated { .. }));
     let row = |(finding, found): (&Finding<S>, &Option<Found>)| {
         let property = scenario.property(finding.id).ok()?;

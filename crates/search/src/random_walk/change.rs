@@ -45,7 +45,8 @@ pub(super) fn replay_mutated(walk: &mut Walk, steps: &[Step], context: &Context,
             }
             Swap => {
                 let end = steps.len().min(index + draws.among("swapped", &[1, 2, 3, steps.len(), steps.len()]));
-                let (one, other) = (steps[index].cause.node(), draws.among("swapped with", &context.nodes));
+                let one = steps[index].cause.node();
+                let other = draws.among("swapped with", &context.nodes);
                 steps[index..end].iter_mut().for_each(|step| step.cause.swap(one, other));
             }
             Extend => steps[index].extent = draws.among("extent", &[Extent::Begun, Extent::Durable, Extent::Answered]),

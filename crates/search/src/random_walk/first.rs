@@ -85,7 +85,8 @@ fn walks_for(
     let is_checked =
         |id| scenario.property(id).is_ok_and(|it| scenario.protocol.holds_without_timing(&scenario.values, it));
     let has_mistake = mistakes(scenario).any(|(_, mistake)| mistake.breaks.is_some_and(is_checked));
-    let (scenario, properties) = (scenario.clone(), properties.to_vec());
+    let scenario = scenario.clone();
+    let properties = properties.to_vec();
     let parameters = SearchParameters { scenario, properties, aim: stop_condition, steps_max: u64::MAX, share }
         .without_timing_properties();
     let applies = is_initial && !parameters.properties.is_empty();

@@ -88,7 +88,8 @@ impl Search {
     pub fn new(parameters: SearchParameters) -> Search {
         let context = Context::of(&parameters.scenario);
         let scenario = Scenario { faults: Vec::new(), schedule: None, ..parameters.scenario };
-        let (open, status) = (parameters.properties.clone(), SearchStatus::Searching);
+        let open = parameters.properties.clone();
+        let status = SearchStatus::Searching;
         let parameters = SearchParameters { scenario, ..parameters };
         Search {
             parameters,

@@ -44,7 +44,8 @@ impl crate::Search for Search {
 
     /// Walks have no plan to finish, so a property without a violation is never complete.
     fn verdicts(&self) -> Verdicts {
-        let (walks, number) = (counted(self.walks, "random walk"), grouped(self.walks));
+        let walks = counted(self.walks, "random walk");
+        let number = grouped(self.walks);
         let row = |property: &&Property| match self.found.iter().find(|found| found.property.id == property.id) {
             Some(found) => Row::violated(property, Some(Counterexample::of(found))),
             None => {
@@ -57,7 +58,8 @@ impl crate::Search for Search {
 
 /// The result in one sentence.
 pub(super) fn sentence(status: SearchStatus, walks: u64, found_none: bool) -> Text {
-    let (walks, counted) = (grouped(walks), counted(walks, "random walk"));
+    let counted = counted(walks, "random walk");
+    let walks = grouped(walks);
     match (status, found_none) {
         (SearchStatus::Searching, _) => {
             say!("Searching: {counted} so far", "正在搜索：已随机游走 {walks} 次")

@@ -37,7 +37,8 @@ fn weight(walk: &Walk) -> u32 {
 impl Shrinker {
     /// Deterministic, given the random values.
     pub fn new(walk: Walk, property: &'static Property, draws: Draws, context: &Context) -> Shrinker {
-        let (steps, weight) = (walk.steps.clone(), weight(&walk));
+        let steps = walk.steps.clone();
+        let weight = weight(&walk);
         let mut shrinker = Shrinker { property, draws, steps, weight, best: walk, events: 0, improved_at: 0 };
         shrinker.trim(context);
         shrinker
@@ -77,7 +78,8 @@ impl Shrinker {
         self.events += walk.events();
         if walk.has_violation() {
             let before = (std::mem::take(&mut self.steps), self.weight);
-            (self.weight, self.steps) = (weight(&walk), walk.steps);
+            self.weight = weight(&walk);
+            self.steps = walk.steps;
             self.trim(context);
             if self.weight > self.weight_max() {
                 (self.steps, self.weight) = before;
@@ -87,7 +89,8 @@ impl Shrinker {
 
     /// Removes unneeded responses from the shortest run, and minimises its arguments.
     fn finish(&mut self, context: &Context) {
-        (self.steps, self.weight) = (self.best.steps.clone(), weight(&self.best));
+        self.steps = self.best.steps.clone();
+        self.weight = weight(&self.best);
         self.trim(context);
         for index in 0..self.steps.len() {
             self.try_with(context, |steps| change::drop_response(steps, index));
@@ -133,7 +136,8 @@ impl Shrinker {
         if !walk.has_violation() || weight(&walk) > weight_max {
             return false;
         }
-        (self.steps, self.weight) = (walk.steps.clone(), weight(&walk));
+        self.steps = walk.steps.clone();
+        self.weight = weight(&walk);
         if walk.length < self.best.length {
             self.improved_at = self.events;
         }

@@ -98,7 +98,8 @@ impl Walk {
             Cause::Arrives { by, name } => {
                 let message = self.closest_match(*by, *name)?;
                 let origin = self.origins[message as usize];
-                (*by, *name) = (origin.by, self.record.message(message));
+                *by = origin.by;
+                *name = self.record.message(message);
                 requester = Some(name.from).filter(|_| !origin.is_response);
                 self.act(Action::Deliver(message))
             }
@@ -149,7 +150,8 @@ impl Walk {
     fn closest_match(&self, by: u32, name: MessageName) -> Option<MessageIndex> {
         let similarity = |message: MessageIndex| {
             let other = Some(self.record.message(message)).filter(|it| (it.from, it.to) == (name.from, name.to))?;
-            let (has_kind, has_step) = (other.kind == name.kind, self.origins[message as usize].by == by);
+            let has_kind = other.kind == name.kind;
+            let has_step = self.origins[message as usize].by == by;
             let is_similar = (has_kind || has_step) && self.world.message_in_flight(message).is_some();
             is_similar.then_some((has_kind, has_step, other.subject == name.subject, other == name, message))
         };
@@ -185,7 +187,8 @@ impl Walk {
         let has_happened = self.world.apply_now(action, &mut tape);
         if has_happened && let Some(named) = named {
             self.order.push(Ordered::Action(named));
-            (self.actions, self.in_gap) = (self.actions + 1, 0);
+            self.actions += 1;
+            self.in_gap = 0;
         }
         has_happened
     }

@@ -12,7 +12,8 @@ const VALUES: usize = 4;
 
 /// The protocol's key timeouts, or else its first ones. A single timeout is set against the duration of a fault.
 pub fn default_axes(scenario: &Scenario) -> Vec<Axis> {
-    let (parameters, declared) = (scenario.protocol.parameters(), scenario.protocol.key_timeouts());
+    let parameters = scenario.protocol.parameters();
+    let declared = scenario.protocol.key_timeouts();
     let own = outages(scenario).next();
     let is_set = |parameter: &&Parameter| time(scenario, parameter).is_some_and(|time| time > Span::ZERO);
     let timeouts: Vec<&Parameter> = match declared {
@@ -37,7 +38,8 @@ pub fn default_values(scenario: &Scenario, dimension: Dimension, other: Option<D
         }
     };
     let times = |minimum: Span, maximum: Span| {
-        let (own, other) = (current(dimension), other.and_then(current));
+        let own = current(dimension);
+        let other = other.and_then(current);
         let pivot = other.or(own).map_or(0, Span::as_micros).max(1_000);
         let around = [pivot / 2, pivot * 2, pivot / 10, pivot * 10, pivot * 5, pivot / 5];
         // The other axis's time may be outside this one's range.
@@ -67,9 +69,11 @@ pub fn default_values(scenario: &Scenario, dimension: Dimension, other: Option<D
 
 /// Lengths of faults on both sides of the design's timeouts, which need not be parameters.
 fn around_timeouts(scenario: &Scenario) -> String {
-    let (durations, latency) = (Durations::of(scenario), scenario.protocol.topology(&scenario.values).base_latency);
+    let durations = Durations::of(scenario);
+    let latency = scenario.protocol.topology(&scenario.values).base_latency;
     let timeouts = durations.iter().filter(|duration| *duration > latency.times(10));
-    let (shortest, longest) = (timeouts.clone().next().unwrap_or(Span::seconds(1)), durations.longest());
+    let shortest = timeouts.clone().next().unwrap_or(Span::seconds(1));
+    let longest = durations.longest();
     let half = |span: Span| Span::micros(span.as_micros() / 2);
     let around = [half(shortest), longest.times(2), shortest.times(2), half(longest)].into_iter();
     let all = around.chain(timeouts.map(|timeout| timeout.times(2))).chain([longest.times(10)]);

@@ -80,11 +80,13 @@ impl Outcome {
             Outcome::Pending => Text::new("Not searched yet", "尚未搜索"),
             Outcome::Violated(counterexample) => counterexample.run.why.clone(),
             Outcome::Complete { runs } => {
-                let (en, zh) = (counted(*runs, "run"), grouped(*runs));
+                let en = counted(*runs, "run");
+                let zh = grouped(*runs);
                 say!("No violation in {en}", "运行 {zh} 次，未发现反例")
             }
             Outcome::Incomplete { runs } => {
-                let (en, zh) = (counted(*runs, "run"), grouped(*runs));
+                let en = counted(*runs, "run");
+                let zh = grouped(*runs);
                 say!("Incomplete: no violation in {en}", "搜索未完成：运行 {zh} 次，未发现反例")
             }
             Outcome::Untriggered(why) | Outcome::Refused(why) | Outcome::Verified(why) => why.clone(),
@@ -136,7 +138,8 @@ impl Grid {
 
     /// The result so far, in one line.
     pub fn summary(&self) -> Text {
-        let (title, all) = (&self.title, self.count(|outcome| !matches!(outcome, Outcome::Refused(_))));
+        let title = &self.title;
+        let all = self.count(|outcome| !matches!(outcome, Outcome::Refused(_)));
         let line = match self.count(|outcome| matches!(outcome, Outcome::Violated(_))) {
             0 => say!(
                 "No violation of “{title}” was found in any of the {all} configurations.",

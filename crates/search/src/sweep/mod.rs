@@ -74,7 +74,8 @@ impl Sweep {
             }
         };
         if let Some((second, _)) = rows.as_ref().filter(|(second, _)| second.excludes(columns.0)) {
-            let (first, key) = (columns.0.key(), second.key());
+            let first = columns.0.key();
+            let key = second.key();
             let what = say!("this cannot be varied together with {first}", "该参数不能与 {first} 同时扫描");
             return Err(InputSlice::of(key).bad(what, Text::new("Choose another parameter", "请换一个参数")));
         }
@@ -88,7 +89,8 @@ impl Sweep {
         let rows: Vec<Option<Point>> = rows.map_or(vec![None], |(_, points)| points.into_iter().map(Some).collect());
         for points in rows.iter().flat_map(|row| columns.1.iter().map(move |column| [Some(*column), *row])) {
             let (scenario, only) = at_point(&link.scenario, property, points.into_iter().flatten());
-            let (index, conflict) = (grid.cells.len(), scenario.protocol.conflict(&scenario.values));
+            let index = grid.cells.len();
+            let conflict = scenario.protocol.conflict(&scenario.values);
             let link = Link::of(scenario).to_string();
             if conflict.is_none() && share.has(index as u64) {
                 let properties = vec![property.id.to_owned()];
@@ -110,7 +112,8 @@ impl Sweep {
     pub fn advance(&mut self, steps: u32) -> bool {
         if let Some((index, search)) = &mut self.current {
             if search.advance(steps) {
-                let (index, report) = (*index, search.report());
+                let index = *index;
+                let report = search.report();
                 self.current = None;
                 if report.has_violation() {
                     self.waiting.retain(|(other, _)| *other != index);

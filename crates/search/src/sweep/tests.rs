@@ -23,7 +23,8 @@ fn suffices_where_the_row_is_longer(kind: &str, grid: &Grid) {
     let time = |text: &String| text.parse::<Span>().expect("a time");
     for (row, cells) in grid.rows() {
         for (column, cell) in grid.axes[0].1.iter().zip(cells) {
-            let (row, cause) = (row.expect("two axes"), cell.outcome.cause());
+            let row = row.expect("two axes");
+            let cause = cell.outcome.cause();
             if time(row) == time(column) {
                 continue;
             }
@@ -117,7 +118,8 @@ mod full {
                 ("failover-after", "3s,1min"),
             ),
         ] {
-            let (property, steps_max) = (Some(property.to_owned()), default_search::STEPS_DEFAULT);
+            let property = Some(property.to_owned());
+            let steps_max = default_search::STEPS_DEFAULT;
             let request = Request { property, steps_max, ..request(link, &[axis]) };
             let grid = swept(&request, Share::WHOLE);
             assert_eq!(grid.count(|outcome| matches!(outcome, Outcome::Violated(_))), 2, "{link}: {grid:?}");

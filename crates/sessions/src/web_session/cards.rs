@@ -56,7 +56,8 @@ fn user(browser: Option<&Browser>, settings: &Settings) -> Card {
     let cookie = browser.and_then(Browser::cookie);
     let content = cookie.map(|cookie| match (&cookie.holds, cookie.route) {
         (Holds::Token(token), _) => {
-            let (bytes, key) = (token.bytes, token.key.unwrap_or(0));
+            let bytes = token.bytes;
+            let key = token.key.unwrap_or(0);
             say!("{bytes} B, key {key}", "{bytes} B，密钥 {key}")
         }
         (Holds::Identifier(_), Some(index)) => {
@@ -131,7 +132,8 @@ fn routing(balancer: Option<&Balancer>, settings: &Settings) -> Card {
 }
 
 fn signer(keys: Keys) -> Card {
-    let (signs, (oldest, newest)) = (keys.signs, keys.accepted().into_inner());
+    let signs = keys.signs;
+    let (oldest, newest) = keys.accepted().into_inner();
     let accepted = if oldest == newest { literal(newest) } else { literal(format_args!("{oldest}–{newest}")) };
     let label = say!("signs with key {signs}, accepts {accepted}", "用密钥 {signs} 签名，接受 {accepted}");
     Card::new(Icon::Server)
@@ -153,7 +155,8 @@ fn memory(view: &View, server: Option<&Server>, settings: &Settings) -> Card {
 
 fn store(view: &View, node: NodeId, settings: &Settings) -> Option<Card> {
     let (store, disk) = view.node::<Store>(node)?;
-    let (keys, now) = (store.map_or(disk.keys(), Store::keys), clock(view, node).wall(view.step.at));
+    let keys = store.map_or(disk.keys(), Store::keys);
+    let now = clock(view, node).wall(view.step.at);
     let live = || keys.all().filter(|(key, _)| keys.get(key, now).is_some());
     if settings.keeping == Storage::Token {
         let count = live().filter(|(key, _)| key.starts_with(DENIED)).count();
@@ -189,10 +192,12 @@ fn holder(view: &View, icon: Icon, sessions: &[(SessionId, Session)], settings: 
     let missing: u32 = sessions.iter().filter_map(lacks).sum();
     let count: u32 = sessions.iter().map(|(_, session)| session.contents.count()).sum();
     let owners = users(&mut sessions.iter().map(|(_, session)| session.user));
-    let (card, label) = (Card::new(icon).optional(SESSIONS, owners.clone()), Text::new("items", "商品数"));
+    let card = Card::new(icon).optional(SESSIONS, owners.clone());
+    let label = Text::new("items", "商品数");
     let Some(owners) = owners else { return card.optional(label, None) };
     if missing > 0 {
-        let (all, lacking) = (count + missing, items(missing));
+        let all = count + missing;
+        let lacking = items(missing);
         let share = say!("{count} of {all}", "{count} / {all}");
         let band = Band::new(BandKind::Wrong, say!("session lacks {lacking}", "会话缺少{lacking:#}"), share.clone());
         return card.with(label, FieldValue::Wrong(share)).band(Some(band)).alert(Some(ITEMS_MISSING));

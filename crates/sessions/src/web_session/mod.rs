@@ -181,11 +181,13 @@ impl Definition for WebSession {
         let title = Text::new("Balancer", "负载均衡");
         nodes.push(node::<Balancer>(BALANCER, title, Position::Decider, fsync, settings));
         for (index, name) in settings.server_indices().zip(SERVER_NAMES) {
-            let (title, position) = (Text::new("Server", "服务器"), Position::Service(1 + index));
+            let title = Text::new("Server", "服务器");
+            let position = Position::Service(1 + index);
             nodes.push(node::<Server>(name, title, position, fsync, &(*settings, index)));
         }
         if settings.has_store() {
-            let (persistence, clients) = (settings.persistence(), Vec::new());
+            let persistence = settings.persistence();
+            let clients = Vec::new();
             let setup = Setup { persistence, master: None, clients, restart_delay: Span::ZERO };
             nodes.push(node::<Store>(STORE, Text::same("Redis"), Position::Store, fsync, &setup));
         }

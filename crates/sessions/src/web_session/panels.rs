@@ -22,7 +22,8 @@ pub(super) fn panels(world: &World, settings: &Settings) -> Vec<Panel> {
 
 /// A session's row: its owner and item count, followed by `what`.
 fn queued_message(name: String, session: Session, what: &Text, kind: StatusKind) -> QueuedMessage {
-    let (user, items) = (session.user, items(session.contents.count()));
+    let user = session.user;
+    let items = items(session.contents.count());
     QueuedMessage { name, state: say!("User {user}, {items}{what}", "用户 {user}，{items:#}{what:#}"), mood: kind }
 }
 

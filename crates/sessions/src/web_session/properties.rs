@@ -121,7 +121,8 @@ pub(super) fn stays_logged_in() -> Box<dyn Monitor> {
         {
             return MonitorOutput::Unchanged;
         }
-        let (user, time_out) = (user_of(number), browser.settings().time_out.short());
+        let user = user_of(number);
+        let time_out = browser.settings().time_out.short();
         MonitorOutput::Broken(say!(
             "User {user} is asked to log in again, although they have not logged out or been idle for {time_out}",
             "用户 {user} 未退出登录，空闲时间也未达到 {time_out}，却被要求重新登录"
@@ -148,7 +149,8 @@ pub(super) fn sees_own_writes() -> Box<dyn Monitor> {
         match session.contents.lacks(&confirmed) {
             0 => MonitorOutput::Unchanged,
             missing => {
-                let (user, all) = (user_of(*number), confirmed.count());
+                let user = user_of(*number);
+                let all = confirmed.count();
                 MonitorOutput::Broken(say!(
                     "User {user}'s page is missing confirmed items: {missing} of {all}",
                     "用户 {user} 已成功加购 {all} 件商品，页面上却少了 {missing} 件"
@@ -264,7 +266,8 @@ pub(super) fn own_only() -> Box<dyn Monitor> {
         let Some((_, HttpResponse { number, page: Page::Shows { session, .. }, .. })) = response(view) else {
             return MonitorOutput::Unchanged;
         };
-        let (requester, owner) = (user_of(*number), session.user);
+        let requester = user_of(*number);
+        let owner = session.user;
         if requester == owner {
             return MonitorOutput::Unchanged;
         }

@@ -31,7 +31,8 @@ impl Driver {
 
     /// Hashes the time that is left on each timer.
     pub fn deadlines_hash(&self) -> u64 {
-        let (now, mut hash) = (self.world.now, 0);
+        let now = self.world.now;
+        let mut hash = 0;
         for runtime in &self.world.runtimes {
             for timer in runtime.timers.values() {
                 let local = timer.local_due.since(runtime.clock.monotonic(now));

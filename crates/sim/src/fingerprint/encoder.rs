@@ -40,7 +40,10 @@ impl Encoder<'_> {
     #[inline]
     fn varint(&mut self, number: u64) {
         match self.buffer.get_mut(self.count) {
-            Some(byte) if number < CONTINUES.into() => (*byte, self.count) = (number as u8, self.count + 1),
+            Some(byte) if number < CONTINUES.into() => {
+                *byte = number as u8;
+                self.count += 1;
+            }
             _ => self.long_varint(number),
         }
     }
@@ -52,10 +55,12 @@ impl Encoder<'_> {
         }
         for (length, byte) in (1..).zip(&mut self.buffer[self.count..][..VARINT_BYTES_MAX]) {
             if number < CONTINUES.into() {
-                (*byte, self.count) = (number as u8, self.count + length);
+                *byte = number as u8;
+                self.count += length;
                 return;
             }
-            (*byte, number) = (number as u8 | CONTINUES, number >> 7);
+            *byte = number as u8 | CONTINUES;
+            number = number >> 7;
         }
     }
 

@@ -102,7 +102,8 @@ impl World {
     }
 
     fn node_id(&self, node: NodeId, trace: &Trace, before: Option<(u32, &Part)>, number: &mut Number) -> u32 {
-        let (process, runtime) = (&self.nodes[node.index()], &*self.runtimes[node.index()]);
+        let process = &self.nodes[node.index()];
+        let runtime = &*self.runtimes[node.index()];
         let events = self
             .events(|due, action| due.node() == node && !matches!(action, Action::Deliver(_) | Action::Break { .. }));
         let outgoing = self.network.channels.iter().filter(|((from, _), _)| *from == node);
@@ -118,14 +119,16 @@ impl World {
             Action::Deliver(index) => (due, Action::Deliver(self.flights.range(..index).count() as MessageIndex)),
             _ => (due, action),
         };
-        let (inbox, counts) = (runtime.inbox.iter().map(renumbered).collect::<Vec<_>>(), self.counts.of(node));
+        let inbox = runtime.inbox.iter().map(renumbered).collect::<Vec<_>>();
+        let counts = self.counts.of(node);
         let bookkeeping = |hasher: &mut Hasher| {
             hasher.number(counts.iter().fold(0, |hash, (key, count)| mix(hash ^ key ^ u64::from(*count))));
             hash_into(&(&inbox, &events[..], &channels), hasher);
             hash_runtime_bookkeeping(runtime, trace, hasher);
         };
         let make = |term| {
-            let (mut runtime, mut locals) = (runtime.clone(), SmallVec::new());
+            let mut runtime = runtime.clone();
+            let mut locals = SmallVec::new();
             runtime.inbox.clone_from(&inbox);
             each_local(&mut runtime, |index| {
                 locals.push(trace.local(*index).clone());

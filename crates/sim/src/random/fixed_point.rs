@@ -146,7 +146,8 @@ const fn normal_surprises() -> [u64; NORMAL_STEPS + 1] {
     let mut ratio = FIRST_RATIO;
     let mut half_step = 0;
     while half_step < 2 * FAR_STEPS {
-        let (high, low) = (densities[half_step] >> 64, densities[half_step] as u64 as u128);
+        let high = densities[half_step] >> 64;
+        let low = densities[half_step] as u64 as u128;
         densities[half_step + 1] = high * ratio + ((low * ratio) >> 64);
         ratio = (((ratio * FIRST_RATIO) >> 64) * FIRST_RATIO) >> 64;
         half_step += 1;

@@ -131,7 +131,8 @@ mod tests {
         if z > 3.0 {
             return density / (1..200).rev().fold(z, |rest, level| z + f64::from(level) / rest);
         }
-        let (mut term, mut sum) = (z, 0.0);
+        let mut term = z;
+        let mut sum = 0.0;
         for level in 1..100 {
             sum += term;
             term *= z * z / f64::from(2 * level + 1);
@@ -148,7 +149,8 @@ mod tests {
     fn check(distribution: Distribution, split: impl Fn(f64) -> (f64, f64)) {
         let mut before = Span::ZERO;
         for draw in draws() {
-            let (span, wanted) = (distribution.sample(draw), probability(draw));
+            let span = distribution.sample(draw);
+            let wanted = probability(draw);
             assert!(span >= before, "{distribution:?} decreases at {draw}");
             assert!(span <= Span::micros(TIME_MAX_MICROS));
             before = span;
@@ -166,7 +168,8 @@ mod tests {
 
     #[test]
     fn fixed_and_uniform_are_exact() {
-        let (from, to) = (Span::micros(10), Span::micros(13));
+        let from = Span::micros(10);
+        let to = Span::micros(13);
         assert!(draws().iter().all(|draw| Distribution::Fixed(to).sample(*draw) == to));
         assert!(draws().iter().all(|draw| Distribution::Uniform { from: to, to: from }.sample(*draw) == to));
         let quarters = [0, (1 << 62) - 1, 1 << 62, 1 << 63, u64::MAX];

@@ -35,7 +35,8 @@ impl Zipf {
         let mut weights_before = vec![0];
         let mut weight = 0;
         for entry in (0..).take_while(|entry| first_rank(*entry) < ranks) {
-            let (first, last) = (first_rank(entry), first_rank(entry + 1).min(ranks) - 1);
+            let first = first_rank(entry);
+            let last = first_rank(entry + 1).min(ranks) - 1;
             weight += u64::from(last - first + 1) * middle_weight(first, last, exponent_thousandths);
             weights_before.push(weight);
         }
@@ -46,8 +47,10 @@ impl Zipf {
     pub fn rank(&self, draw: u64) -> u32 {
         let target = share(draw, self.weights_before[self.weights_before.len() - 1]);
         let entry = self.weights_before.partition_point(|weight| *weight <= target) - 1;
-        let (before, after) = (self.weights_before[entry], self.weights_before[entry + 1]);
-        let (first, end) = (first_rank(entry as u32), first_rank(entry as u32 + 1).min(self.ranks));
+        let before = self.weights_before[entry];
+        let after = self.weights_before[entry + 1];
+        let first = first_rank(entry as u32);
+        let end = first_rank(entry as u32 + 1).min(self.ranks);
         first + ((target - before) * u64::from(end - first) / (after - before)) as u32
     }
 }
@@ -89,7 +92,8 @@ mod tests {
                     let rank = zipf.rank(draw);
                     assert!(before <= rank && rank < ranks);
                     before = rank;
-                    let (from, to) = (below[rank as usize] / sum, below[rank as usize + 1] / sum);
+                    let from = below[rank as usize] / sum;
+                    let to = below[rank as usize + 1] / sum;
                     let wanted = probability(draw);
                     assert!(from - 1e-5 <= wanted && wanted <= to + 1e-5, "{ranks} ranks at {draw}: {rank}");
                 }

@@ -128,13 +128,15 @@ impl Page<'_> {
     }
 
     pub(super) fn task(&self) -> Markup {
-        let (task, staged) = (&self.chapter.task, &self.runs.task);
+        let task = &self.chapter.task;
+        let staged = &self.runs.task;
         let evaluate = Order::Judge { task: task.search, barred: task.barred.to_vec(), link: "" };
         let point = self.say(
             "Or select a lifeline or an arrow and inject your own fault.",
             "也可以点击图中的生命线或箭头，自己注入故障。",
         );
-        let (send, copied) = (self.say("Share your solution", "分享你的解法"), self.say("Link copied", "链接已复制"));
+        let send = self.say("Share your solution", "分享你的解法");
+        let copied = self.say("Link copied", "链接已复制");
         let telling = html! {
             p.narration { (self.words(&task.asks)) }
             ul.options {

@@ -10,7 +10,8 @@ use maud::{Markup, html};
 
 impl Page<'_> {
     pub(super) fn calm(&self) -> Markup {
-        let (staged, steps) = (&self.runs.calm, self.chapter.calm.steps);
+        let staged = &self.runs.calm;
+        let steps = self.chapter.calm.steps;
         let telling = html! {
             ol.steps { (self.captions(steps, &html! {})) }
             (self.step_bar(&self.say("What can go wrong?", "哪里会出错？")))
@@ -50,7 +51,8 @@ impl Page<'_> {
     }
 
     pub(super) fn guess(&self) -> Markup {
-        let (staged, guess) = (&self.runs.guess, &self.chapter.guess);
+        let staged = &self.runs.guess;
+        let guess = &self.chapter.guess;
         let verdict = |index: usize| match index == guess.right {
             true => self.say("Correct. ", "你猜对了。"),
             false => {
@@ -104,7 +106,8 @@ impl Page<'_> {
     }
 
     pub(super) fn fix(&self) -> Markup {
-        let (fix, fixed) = (&self.chapter.cure, &self.runs.fix);
+        let fix = &self.chapter.cure;
+        let fixed = &self.runs.fix;
         let variant = |staged: &Staged, words: &Text, is_fixed: bool| {
             let link = Link { only: fixed.bare().only, ..staged.bare() };
             html! {

@@ -20,7 +20,8 @@ pub(super) fn page(
     next: Option<&Lesson>,
     document: &Document,
 ) -> Result<(String, String), Failure> {
-    let (exercise, edition) = (listed.exercise(), document.edition);
+    let exercise = listed.exercise();
+    let edition = document.edition;
     let shown = serde_json::to_string(&Shown::of(listed.id, &exercise, listed.file, edition.language));
     let title = Lesson::of_exercise((number, listed)).title;
     let chapter = CHAPTERS.iter().find(|chapter| exercise.chapter.as_deref() == Some(chapter.id));

@@ -68,7 +68,8 @@ pub(crate) fn folders() -> impl Iterator<Item = String> {
 
 /// Each file's path in the site, and its text.
 pub(crate) fn files(shell: &Shell, base: Option<&str>) -> Result<Vec<(String, String)>, Failure> {
-    let (lessons, mut files) = (Lesson::all(), Vec::new());
+    let lessons = Lesson::all();
+    let mut files = Vec::new();
     let after = |id: &str| lessons.iter().skip_while(|lesson| lesson.folder != folder_of(id)).nth(1);
     for edition in EDITIONS {
         let document = |folder| Document { folder, edition, shell, base };

@@ -21,7 +21,8 @@ pub(super) fn files(
     next: Option<&Lesson>,
     document: &Document,
 ) -> Result<[(String, String); 2], Failure> {
-    let (puzzle, edition) = (track.puzzle(), document.edition);
+    let puzzle = track.puzzle();
+    let edition = document.edition;
     let failed = |reason: Text| Failure::Input(format!("puzzle {}: {reason}", track.puzzle_id()));
     let start = puzzle.link(edition.language);
     let link = Link::read(&start, Catalogue(&[])).map_err(|bad| failed(bad.sentence()))?;

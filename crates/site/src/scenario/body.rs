@@ -24,7 +24,8 @@ const SIZES_BESIDE_SOURCE: Sizes = Sizes { desktop: (888.0, SIZES.desktop.1), ..
 /// The first frame, laid out like `src/ui/page/scenario/mod.rs`. Readers without scripts see the exported picture and all verdicts
 /// in place of the stage.
 pub(super) fn frame(page: &Page, run: &Run) -> Markup {
-    let (edition, protocol) = (page.edition, page.listed.protocol);
+    let edition = page.edition;
+    let protocol = page.listed.protocol;
     let (_, other_path, other_name) = edition.other();
     let has_source = protocol.source().is_some();
     let sizes = if has_source { SIZES_BESIDE_SOURCE } else { SIZES };

@@ -12,7 +12,8 @@ const FRAME: (u32, u32) = (720, 480);
 
 pub(super) fn head(page: &Page) -> Markup {
     let Page { listed, edition, question, answer, base, card } = page;
-    let (id, up) = (listed.entry.id, edition.up());
+    let id = listed.entry.id;
+    let up = edition.up();
     let english = base.as_ref().map(|base| format!("{base}{SCENARIOS}/{id}/"));
     let own = english.as_ref().map(|english| format!("{english}{}", edition.under));
     let description = html! {

@@ -17,7 +17,8 @@ pub(super) struct Page {
 
 impl Page {
     pub fn new(listed: Listed, edition: Edition, base: Option<&str>, card: Option<String>) -> Page {
-        let (question, answer) = (edition.words(&listed.entry.question), edition.words(&listed.entry.answer));
+        let question = edition.words(&listed.entry.question);
+        let answer = edition.words(&listed.entry.answer);
         Page { listed, edition, question, answer, base: base.map(str::to_owned), card }
     }
 }

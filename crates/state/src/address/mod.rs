@@ -77,7 +77,9 @@ pub fn first(text: &str, Browser { language, theme, still, framed }: Browser) ->
 pub fn visit(state: &State, text: &str) -> State {
     let text = text.trim_start_matches('#');
     let mut next = state.clone();
-    (next.help, next.shares, next.stage) = (false, false, None);
+    next.help = false;
+    next.shares = false;
+    next.stage = None;
     // The live region must not keep an announcement from the previous page.
     next.say(Text::NONE);
     let (path, query) = text.split_once('?').unwrap_or((text, ""));

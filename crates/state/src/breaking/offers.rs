@@ -103,7 +103,8 @@ pub fn read(run: &Run, at: Instant, suggestion: &Suggestion) -> Option<Change> {
 
 /// Faults that apply to any run at any time.
 fn default_faults(player: &PlayerState) -> Vec<Verb> {
-    let (run, topology) = (&player.run, &player.run.topology);
+    let run = &player.run;
+    let topology = &player.run.topology;
     let mut verbs = Vec::new();
     let next = next_to_act(player);
     let at = player.at();

@@ -80,8 +80,11 @@ fn of_message(player: &PlayerState, message: MessageIndex) -> Vec<Verb> {
             Fault::Duplicate { message: sent.name, after: base.times(2) },
         ));
     }
-    let (from, to, at) = (sent.name.from, sent.name.to, player.run.trace.steps[sent.sent as usize].at);
-    let (from_name, to_name) = (player.run.topology.display_name(from), player.run.topology.display_name(to));
+    let from = sent.name.from;
+    let to = sent.name.to;
+    let at = player.run.trace.steps[sent.sent as usize].at;
+    let from_name = player.run.topology.display_name(from);
+    let to_name = player.run.topology.display_name(to);
     let by = base.times(4);
     verbs.push(verb(
         say!("Slow the link from {from_name} to {to_name}", "链路变慢：{from_name:#} → {to_name:#}"),
@@ -241,7 +244,9 @@ pub fn of_sweep(player: &PlayerState, sweep: &Sweep) -> Vec<Verb> {
     let name = |node: &NodeId| player.run.topology.display_name(*node);
     match sweep {
         Sweep::Along { node, from, to } => {
-            let (node, point, lasting) = (*node, InjectionPoint::At(*from), to.since(*from));
+            let node = *node;
+            let point = InjectionPoint::At(*from);
+            let lasting = to.since(*from);
             let duration = span(lasting);
             let down =
                 vec![Fault::Crash { node, place: point }, Fault::Restart { node, place: InjectionPoint::At(*to) }];
@@ -259,7 +264,8 @@ pub fn of_sweep(player: &PlayerState, sweep: &Sweep) -> Vec<Verb> {
                 lasting,
             };
             let list = |side: &Vec<NodeId>| Text::list(side.iter().map(name));
-            let (a, b) = (list(one), list(other));
+            let a = list(one);
+            let b = list(other);
             vec![
                 verb(say!("Partition: {a} | {b}", "网络分区：{a:#} | {b:#}"), partition([one, other], false)),
                 verb(say!("One-way partition: {a} → {b}", "单向分区：{a:#} → {b:#}"), partition([one, other], true)),

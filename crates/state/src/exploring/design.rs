@@ -49,7 +49,8 @@ fn drop_counterexample(state: &mut State) {
 /// Starts the default search again if the design is no longer the one that it searched.
 pub(crate) fn search_again(state: &mut State) {
     let Some(old) = state.default_search().cloned() else { return };
-    let (searched, design) = (&old.asked.scenario, &own_run(&state.bench).0.scenario);
+    let searched = &old.asked.scenario;
+    let design = &own_run(&state.bench).0.scenario;
     // A search places faults in time, which an interleaving does not have.
     if state.place != Route::Scenario || design.schedule.is_some() {
         state.inquiry = None;

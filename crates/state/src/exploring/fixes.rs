@@ -28,7 +28,8 @@ pub struct Fix {
 /// Prefers a fix that stops the counterexample. One that the user's scenario suggests may also be the first of two steps.
 /// A fix that `history` has tried already is not offered again, so that two alternatives do not take turns.
 pub(super) fn next_fix(counterexample: &Opening, history: &History) -> Option<Fix> {
-    let (run, property) = (counterexample.run(), counterexample.property.id);
+    let run = counterexample.run();
+    let property = counterexample.property.id;
     let protocol = run.scenario.protocol;
     let own = counterexample.entry.map_or(&[][..], |spec| spec.0.suggestions);
     let all = CATALOGUE.scenarios_in(protocol).flat_map(|listed| listed.entry.suggestions);

@@ -151,7 +151,8 @@ impl Inquiry {
             (SearchPhase::UnderWay, _) => return None,
             (SearchPhase::Answered, Some(answer)) => self.describe_result(answer),
             (SearchPhase::Stopped, Some(TaskResult::Explored(report))) => {
-                let (already, stopped) = (self.broken_already(report), report.stopped());
+                let already = self.broken_already(report);
+                let stopped = report.stopped();
                 say!("{already}{stopped}", "{}{}", already.zh, stopped.zh)
             }
             (SearchPhase::Stopped, Some(answer)) => stopped(answer),
@@ -172,7 +173,8 @@ impl Inquiry {
             return Text::same("");
         }
         let joined = |language| titles.iter().map(|title| title.in_language(language)).collect::<Vec<_>>();
-        let (en, zh) = (joined(Language::English).join("”, “"), joined(Language::SimplifiedChinese).join("”、“"));
+        let en = joined(Language::English).join("”, “");
+        let zh = joined(Language::SimplifiedChinese).join("”、“");
         say!("Your run already violates “{en}”. ", "本次运行已违反“{zh}”。")
     }
 
@@ -200,7 +202,8 @@ impl Inquiry {
                 )
             }
             (TaskResult::Explored(search_report), None) => {
-                let (already, covered) = (self.broken_already(search_report), &search_report.sentence);
+                let already = self.broken_already(search_report);
+                let covered = &search_report.sentence;
                 say!("{already}{covered}", "{}{}", already.zh, covered.zh)
             }
             (TaskResult::Checked(search_report), None) => search_report.sentence.clone(),
@@ -260,7 +263,8 @@ fn stopped(answer: &TaskResult) -> Text {
     match answer {
         TaskResult::Explored(search_report) => search_report.stopped(),
         TaskResult::Checked(search_report) => {
-            let (states, depth) = (grouped(search_report.states), search_report.depth);
+            let states = grouped(search_report.states);
+            let depth = search_report.depth;
             say!(
                 "Incomplete: stopped after {states} states at depth {depth}; no violation so far",
                 "搜索未完成：停止时已搜索 {states} 个状态，深度为 {depth}；暂未发现反例"
@@ -310,7 +314,9 @@ pub(super) fn start(state: &mut State, asked: SubmittedTask, trigger: Trigger, i
     // The count of actions keeps it apart from a search that has been closed.
     let numbers = [&state.inquiry, &state.strip].into_iter().flatten().map(|inquiry| inquiry.number.wrapping_add(1));
     let number = numbers.fold(state.acts, u32::max);
-    let (run, phase, fixes) = (state.bench.run.clone(), SearchPhase::UnderWay, Vec::new());
+    let run = state.bench.run.clone();
+    let phase = SearchPhase::UnderWay;
+    let fixes = Vec::new();
     put(
         state,
         Inquiry { number, asked, run, course: phase, answer: None, took_micros: 0, trigger, is_in_front, fixes },

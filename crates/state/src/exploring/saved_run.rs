@@ -117,7 +117,8 @@ pub fn open_answer(state: &mut State) {
 /// Shows a counterexample, paused at its decisive event.
 pub fn open(state: &mut State, opening: Opening) {
     let address = address::of(state).into();
-    let (player, run) = (&mut state.bench, opening.run());
+    let player = &mut state.bench;
+    let run = opening.run();
     let why = match run.asked().map(|result| &result.verdict) {
         Some(Verdict::Violated { why, .. } | Verdict::NotYet { why }) => why.clone(),
         _ => opening.property.title.clone(),
@@ -193,13 +194,15 @@ pub fn is_new(beside: Option<&SavedRun>, run: &Run, index: usize) -> bool {
 
 /// The settings, seed and faults that differ from the user's run, each fault with the event that it triggers at.
 pub fn differences(beside: &SavedRun, run: &Run) -> Vec<(Text, Option<EventIndex>)> {
-    let (original, scenario) = (&beside.run.scenario, &run.scenario);
+    let original = &beside.run.scenario;
+    let scenario = &run.scenario;
     let words = Words::new(scenario.protocol, &run.topology);
     let mut all = Vec::new();
     for parameter in scenario.protocol.parameters() {
         let value = scenario.values.get(parameter.key);
         if let Some(value) = value.filter(|_| original.values.get(parameter.key) != value) {
-            let (name, value) = (&parameter.name, parameter.named(value));
+            let name = &parameter.name;
+            let value = parameter.named(value);
             all.push((say!("{name}: {value}", "{}：{}", name.zh, value.zh), None));
         }
     }

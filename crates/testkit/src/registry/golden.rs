@@ -46,7 +46,8 @@ pub fn golden_traces_match(catalogue: Catalogue) {
     for (listed, run) in runs(catalogue) {
         let name = format!("{}.txt", listed.entry.id);
         let path = folder().join(&name);
-        let (recorded, now) = (fs::read_to_string(&path).unwrap_or_default(), golden_trace(run));
+        let recorded = fs::read_to_string(&path).unwrap_or_default();
+        let now = golden_trace(run);
         if recorded == now {
             continue;
         }

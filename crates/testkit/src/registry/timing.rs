@@ -19,9 +19,11 @@ const EARLY: Span = Span::millis(500);
 /// scenario's crash causes soon after the start, it also causes after every timeout has expired; and a run that is extended
 /// for that crash includes it.
 pub fn a_late_crash_gets_the_same_reaction_as_an_early_one(catalogue: Catalogue) {
-    let (mut checked, mut wrong) = (BTreeSet::new(), Vec::new());
+    let mut checked = BTreeSet::new();
+    let mut wrong = Vec::new();
     for (listed, run) in crate::runs(catalogue) {
-        let (scenario, timeout) = (&run.scenario, outlasting(&run.scenario));
+        let scenario = &run.scenario;
+        let timeout = outlasting(&run.scenario);
         let clients = scenario.protocol.assumptions(&scenario.values, &run.topology).clients;
         let crashed = scenario.faults.iter().find(|fault| matches!(fault, Fault::Crash { .. })).and_then(Fault::node);
         let Some(node) = crashed.filter(|node| !clients.is_empty() && !clients.contains(node)) else { continue };

@@ -12,7 +12,8 @@ use std::collections::BTreeSet;
 pub fn every_property_has_its_expected_verdict(catalogue: Catalogue) {
     let mut wrong = Vec::new();
     for (listed, run) in runs(catalogue) {
-        let (id, scenario) = (listed.entry.id, &run.scenario);
+        let id = listed.entry.id;
+        let scenario = &run.scenario;
         for expectation in listed.entry.expected.iter() {
             if let Err(why) = scenario.property(expectation.property) {
                 panic!("{id} expects something of {}, which {why}", expectation.property);
@@ -20,7 +21,8 @@ pub fn every_property_has_its_expected_verdict(catalogue: Catalogue) {
             assert!(!expectation.because.is_empty(), "{id}: why {}?", expectation.property);
         }
         for result in &run.verdicts {
-            let (property, verdict) = (result.property.id, result.verdict.word());
+            let property = result.property.id;
+            let verdict = result.verdict.word();
             match listed.expected(property) {
                 None => wrong.push(format!("{id} has no expectation for {property}; it is {verdict}")),
                 Some(expected) if expected.word() != verdict => {
@@ -38,7 +40,8 @@ pub fn every_property_has_its_expected_verdict(catalogue: Catalogue) {
 
 pub fn every_scenario_checks_its_main_property(catalogue: Catalogue) {
     for listed in catalogue.scenarios() {
-        let (id, about) = (listed.entry.id, listed.entry.about);
+        let id = listed.entry.id;
+        let about = listed.entry.about;
         if let Err(why) = listed.scenario().property(about) {
             panic!("{id} is about {about}, which {why}");
         }

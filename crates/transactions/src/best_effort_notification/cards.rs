@@ -40,9 +40,11 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
 }
 
 fn notifier_card(settings: &Settings, notifier: Option<&Notifier>, disk: &Notices, payments: &Tables<Inbox>) -> Card {
-    let (table, gaps) = (notifier.map_or(disk, Notifier::table), settings.schedule.gaps());
+    let table = notifier.map_or(disk, Notifier::table);
+    let gaps = settings.schedule.gaps();
     let row = table.first_open().and_then(|open| table.row(open)).or(table.last_row());
-    let (attempts, limit) = (row.map_or(0, |row| row.attempts), gaps.len() + 1);
+    let attempts = row.map_or(0, |row| row.attempts);
+    let limit = gaps.len() + 1;
     let is_due = row.is_some_and(|row| matches!(row.status, Status::Due(_)));
     let gap = notifier.filter(|_| is_due).and_then(|notifier| notifier.next_after(attempts));
     let card = Card::new(Icon::Server)

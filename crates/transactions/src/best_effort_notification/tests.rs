@@ -42,7 +42,8 @@ fn retries_match_the_published_schedules() {
     let mut compared = 0;
     for line in table.lines().skip(1) {
         let mut columns = line.split(',');
-        let (system, rest) = (columns.next().expect("a name"), columns.next().expect("delays"));
+        let system = columns.next().expect("a name");
+        let rest = columns.next().expect("delays");
         let published: Vec<u64> = match system {
             "WeChat Pay notify" => rest.split(' ').map(seconds).collect(),
             "WeChat Pay notify (old v2)" => {

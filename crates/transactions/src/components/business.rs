@@ -186,7 +186,8 @@ impl Business {
 
     /// A formatted value of the database: "19", "¥30".
     pub fn amount(number: u8, value: i64) -> String {
-        let (sign, currency) = (if value < 0 { "-" } else { "" }, if Self::is_money(number) { "¥" } else { "" });
+        let sign = if value < 0 { "-" } else { "" };
+        let currency = if Self::is_money(number) { "¥" } else { "" };
         format!("{sign}{currency}{}", value.unsigned_abs())
     }
 
@@ -287,13 +288,15 @@ impl Business {
             })
             .collect();
         let kind = Self::kind(number);
-        let (name, unit) = (kind.name.clone(), kind.unit.clone());
+        let name = kind.name.clone();
+        let unit = kind.unit.clone();
         show::Database { node: site.node, name, unit, rows, journals: Vec::new() }
     }
 
     /// A description of the order: "2 units for ¥60".
     pub fn describe(order: Order) -> Text {
-        let (units, price) = (order.units, order.price_yuan());
+        let units = order.units;
+        let price = order.price_yuan();
         let plural = if units == 1 { "unit" } else { "units" };
         say!("{units} {plural} for ¥{price}", "{units} 件，共 {price} 元")
     }

@@ -24,7 +24,8 @@ pub fn order_name(Transaction(number): Transaction) -> Text {
 pub fn listed(orders: &mut dyn Iterator<Item = Transaction>) -> Option<Text> {
     let first = orders.next()?;
     let count = 1 + orders.take(COUNTED_MAX).count();
-    let (count, more) = (count.min(COUNTED_MAX), if count > COUNTED_MAX { "+" } else { "" });
+    let more = if count > COUNTED_MAX { "+" } else { "" };
+    let count = count.min(COUNTED_MAX);
     Some(if count == 1 { order_name(first) } else { say!("{count}{more} orders", "{count}{more} 个订单") })
 }
 
@@ -95,7 +96,8 @@ impl Business {
 
     /// "stock 20 → 19", or "stock = 20" if nothing changed.
     pub fn transition(number: u8, before: i64, after: i64) -> Text {
-        let (column, to) = (Business::column(number), Business::amount(number, after));
+        let column = Business::column(number);
+        let to = Business::amount(number, after);
         let values = match before == after {
             true => format!("= {to}"),
             false => format!("{} → {to}", Business::amount(number, before)),
@@ -106,7 +108,8 @@ impl Business {
     /// An order's change to database `number`: "stock -1".
     pub fn request(number: u8, order: Order) -> Text {
         let [change] = Business::changes(number, order);
-        let (column, amount) = (Business::column(number), Business::amount(number, change.by));
+        let column = Business::column(number);
+        let amount = Business::amount(number, change.by);
         let sign = if change.by > 0 { "+" } else { "" };
         say!("{column} {sign}{amount}", "{} {sign}{amount}", column.zh)
     }
@@ -127,7 +130,8 @@ impl Business {
     }
 
     pub fn order_label(&self, transaction: Transaction, order: Order) -> MessageLabel {
-        let (units, price) = (order.units, order.price_yuan());
+        let units = order.units;
+        let price = order.price_yuan();
         let plural = if units == 1 { "" } else { "s" };
         let content = say!("{units} unit{plural}, ¥{price}", "{units} 件，¥{price}");
         let name = if self.orders > 1 { order_name(transaction) } else { Text::new("order", "下单") };

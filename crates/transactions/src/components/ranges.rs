@@ -62,7 +62,8 @@ mod tests {
 
     #[test]
     fn they_are_a_set_that_merges_neighbours() {
-        let (mut ranges, mut set) = (Ranges::default(), BTreeSet::new());
+        let mut ranges = Ranges::default();
+        let mut set = BTreeSet::new();
         for number in [5, 3, 4, 9, 1, 2, 2, 7, 8, u32::MAX] {
             ranges.insert(number);
             set.insert(number);
@@ -74,7 +75,8 @@ mod tests {
     proptest! {
         #[test]
         fn a_difference_is_what_sets_say(one: BTreeSet<u8>, other: BTreeSet<u8>) {
-            let (mut ours, mut theirs) = (Ranges::default(), Ranges::default());
+            let mut ours = Ranges::default();
+            let mut theirs = Ranges::default();
             for number in &one {
                 prop_assert!(ours.insert(u32::from(*number)) && !ours.insert(u32::from(*number)));
             }

@@ -48,7 +48,8 @@ impl Narrator<'_> {
     }
 
     fn start(&self) -> Option<Text> {
-        let (node, here) = (self.context.step().node, self.here);
+        let node = self.context.step().node;
+        let here = self.here;
         if self.context.step().at == Instant::START {
             if self.context.runs::<Relay>().is_some() {
                 return Some(say!(
@@ -117,7 +118,8 @@ impl Narrator<'_> {
         match message {
             client::Message::Order { transaction, order } => {
                 let description = Business::describe(order);
-                let (en, zh) = (description.en, description.zh);
+                let en = description.en;
+                let zh = description.zh;
                 let known = self.sender_before().is_some_and(|sender| {
                     sender.volatile_state().tables().has(transaction)
                         || sender.volatile_state().table().is_rejected(transaction)
@@ -322,7 +324,8 @@ impl Narrator<'_> {
     /// Narrates faults that have a protocol-specific effect.
     fn fault(&self) -> Option<Text> {
         let index = self.context.step().node.index();
-        let (before, after) = (&*self.context.before[index], &*self.context.after[index]);
+        let before = &*self.context.before[index];
+        let after = &*self.context.after[index];
         let here = self.here;
         if let (Some((Some(_), _)), Some((None, disk))) = (look::<Sender>(before), look::<Sender>(after)) {
             let rows = disk.table.rows().count();

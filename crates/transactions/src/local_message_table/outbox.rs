@@ -166,7 +166,9 @@ mod tests {
 
     #[test]
     fn a_sent_row_can_be_resent_until_it_is_done() {
-        let (mut outbox, row, transaction) = (Outbox::default(), RowId(0), Transaction(1));
+        let mut outbox = Outbox::default();
+        let row = RowId(0);
+        let transaction = Transaction(1);
         let status = |outbox: &Outbox| outbox.row_of(transaction).map(|(_, row)| row.status);
         outbox.apply(&Change::Insert { row, event: event(1) });
         assert_eq!(status(&outbox), Some(Status::New));
@@ -181,7 +183,9 @@ mod tests {
 
     #[test]
     fn without_callbacks_a_row_is_finished_once_sent() {
-        let (mut outbox, row, transaction) = (Outbox::default(), RowId(4), Transaction(9));
+        let mut outbox = Outbox::default();
+        let row = RowId(4);
+        let transaction = Transaction(9);
         outbox.apply(&Change::Insert { row, event: event(9) });
         outbox.apply(&Change::Sent { row, transaction, kept: false });
         assert_eq!((outbox.rows().count(), outbox.next(), outbox.position()), (0, RowId(5), RowId(4)));

@@ -34,7 +34,8 @@ pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) 
     cards.extend(orchestrator.map(|(orchestrator, log)| orchestrator_card(context, settings, orchestrator, log)));
     let orchestrator = orchestrator.and_then(|(orchestrator, _)| orchestrator);
     for ((service, store), number) in services.iter().zip(1..) {
-        let (card, step) = (service_card(settings, number, store), settings.step(number));
+        let card = service_card(settings, number, store);
+        let step = settings.step(number);
         let undone = last(Operation::Compensate).find(|(_, at)| *at == step).map(|(transaction, _)| transaction);
         let stuck =
             orchestrator.zip(*service).and_then(|(orchestrator, service)| stuck(settings, orchestrator, service));
@@ -122,7 +123,8 @@ fn service_card(settings: &Settings, number: u8, store: &Store) -> Card {
     let is_locked = store.flags().next().is_some();
     let band = match store.books.last() {
         _ if store.spent() > 0 => {
-            let (spent, left) = (Business::amount(number, store.spent()), service.available());
+            let spent = Business::amount(number, store.spent());
+            let left = service.available();
             let label = joined(&say!("{spent} spent", "已花掉 {spent}"), &Business::transition(number, left, left));
             Some(Band::new(BandKind::Value, label, Text::new("spent", "已花掉")))
         }
@@ -151,7 +153,8 @@ fn service_card(settings: &Settings, number: u8, store: &Store) -> Card {
 }
 
 pub(super) fn label(message: &Message, to: NodeId, context: &EventContext, settings: &Settings) -> MessageLabel {
-    let (business, transaction) = (settings.business(), Transaction::of(message));
+    let business = settings.business();
+    let transaction = Transaction::of(message);
     let (name, content) = match *message {
         Message::Order { order, .. } => return business.order_label(transaction, order),
         Message::Result { outcome, .. } => (applied(outcome), None),

@@ -115,11 +115,13 @@ impl Definition for Saga {
         let title = Text::new("Client", "客户端");
         let mut nodes = vec![node::<Client>(name(settings.client()), title, Position::Initiator, fsync, settings)];
         if settings.is_orchestrated() {
-            let (name, title) = (name(settings.first_recipient()), Text::new("Orchestrator", "编排器"));
+            let name = name(settings.first_recipient());
+            let title = Text::new("Orchestrator", "编排器");
             nodes.push(node::<Orchestrator>(name, title, Position::Decider, fsync, settings));
         }
         for number in 1..=settings.steps() {
-            let (name, title) = (name(settings.node(number)), Business::title(number, "服务"));
+            let name = name(settings.node(number));
+            let title = Business::title(number, "服务");
             nodes.push(node::<Service>(name, title, Position::Service(number), fsync, &(*settings, number)));
         }
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)
@@ -146,7 +148,8 @@ impl Definition for Saga {
     }
 
     fn panels(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
-        let (mut open, mut spent) = (false, 0);
+        let mut open = false;
+        let mut spent = 0;
         let mut sites = Vec::new();
         for (node, index) in world.nodes().iter().zip(0..) {
             if let Some((_, log)) = look::<Orchestrator>(&**node) {

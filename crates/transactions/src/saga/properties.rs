@@ -104,8 +104,8 @@ impl ReverseOrder {
                 _ => {
                     applied.remove(&step);
                     if let Some((_, later)) = applied.last().filter(|later| **later > step) {
-                        let (here, later) =
-                            (service_name::<SagaProbe>(view, node), service_name::<SagaProbe>(view, *later));
+                        let here = service_name::<SagaProbe>(view, node);
+                        let later = service_name::<SagaProbe>(view, *later);
                         return MonitorOutput::Broken(say!(
                             "{here} compensated order {transaction:#} out of sequence: the later step at {later} had not been compensated yet",
                             "{}服务已补偿订单 {transaction:#}，但排在其后的{}服务尚未补偿",

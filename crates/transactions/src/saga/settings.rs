@@ -192,7 +192,8 @@ impl Settings {
 
     /// The services by their numbers, in the order of their steps.
     fn in_order(&self) -> impl Iterator<Item = u8> + use<> {
-        let (steps, credits_last) = (self.steps(), self.credits_last);
+        let steps = self.steps();
+        let credits_last = self.credits_last;
         let comes_last = move |number: &u8| credits_last && Business::brings(*number);
         (1..=steps).filter(move |number| !comes_last(number)).chain((1..=steps).filter(comes_last))
     }
@@ -248,7 +249,8 @@ impl Settings {
                 "语义锁由编排器释放，因此需要 style=orchestrated"
             ));
         }
-        let (pivot, steps) = (self.pivot, self.steps());
+        let pivot = self.pivot;
+        let steps = self.steps();
         if pivot > steps {
             return Some(say!(
                 "pivot={pivot} needs at least {pivot} services, but there are only {steps}",

@@ -87,7 +87,8 @@ fn progress(coordinator: Option<&Coordinator>, disk: &Log) -> Progress {
 
 fn branch_card(settings: &Settings, number: u8, table: &Table) -> Card {
     let service = ServiceData { business: settings.business(), number, books: &table.books };
-    let (last, reserved) = (table.books.last(), service.reserved());
+    let last = table.books.last();
+    let reserved = service.reserved();
     let amount = Business::amount(number, reserved);
     let band = match last {
         _ if reserved > 0 => {

@@ -201,7 +201,8 @@ impl Coordinator {
     /// Starts the second phase: responds to the initiator and calls every branch.
     fn announce(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
         let Some(entry) = self.log.open(transaction) else { return };
-        let (order, left) = (entry.order, entry.branches.clone());
+        let order = entry.order;
+        let left = entry.branches.clone();
         self.last = Some(outcome);
         for branch in &left {
             turn.send(*branch, Message::second_phase(transaction, order, outcome));

@@ -126,7 +126,9 @@ mod tests {
     #[test]
     fn an_outcome_is_kept_until_the_initiator_has_it() {
         let mut log = Log::default();
-        let (t1, t2, order) = (Transaction(1), Transaction(2), Order { row: 0, units: 1 });
+        let t1 = Transaction(1);
+        let t2 = Transaction(2);
+        let order = Order { row: 0, units: 1 };
         log.apply(&Record::Opened { transaction: t1, order, answered_below: t1 });
         log.apply(&Record::Branch { transaction: t1, branch: NodeId(2) });
         log.apply(&Record::Decided { transaction: t1, outcome: Outcome::Commit });

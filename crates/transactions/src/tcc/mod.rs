@@ -121,7 +121,8 @@ impl Definition for TryConfirmCancel {
             node::<Coordinator>(NAMES[1], title, Position::Decider, fsync, &(*settings, Rank::First)),
         ];
         for number in 1..=settings.branches() {
-            let (name, title) = (name(participant(number)), Business::title(number, "服务"));
+            let name = name(participant(number));
+            let title = Business::title(number, "服务");
             nodes.push(node::<Branch>(name, title, Position::Service(number), fsync, &(*settings, number)));
         }
         if settings.stand_by().is_some() {
@@ -150,7 +151,8 @@ impl Definition for TryConfirmCancel {
         if let Some(held) = all.iter_mut().find(|measure| measure.id == "locks-held") {
             let name = Text::new("Total reservation time", "资源预留时间合计");
             let set_aside = Measure { id: "set-aside".into(), name, ..held.clone() };
-            (held.value, held.extent) = (Some(0), Extent::Over);
+            held.value = Some(0);
+            held.extent = Extent::Over;
             all.push(set_aside);
         }
         all

@@ -139,7 +139,9 @@ impl Lagging {
         }
         for transaction in committed {
             if let Some((other, state)) = Lagging::laggard(view, transaction) {
-                let (here, there, state) = (title(node), title(other), state.word());
+                let here = title(node);
+                let there = title(other);
+                let state = state.word();
                 return MonitorOutput::Broken(say!(
                     "{here} committed order {transaction:#} while {there} was still in {state}",
                     "{here:#}已提交订单 {transaction:#}，而{there:#}还停在 {state}"

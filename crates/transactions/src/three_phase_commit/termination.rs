@@ -144,7 +144,8 @@ impl Termination {
         let operational = |report: &Report| !report.restarted;
         let precommitted = |report: &Report| operational(report) && report.state == LocalState::PreCommitted;
         let behind_precommit = |report: &Report| operational(report) && report.state != LocalState::PreCommitted;
-        let (committable, short) = (self.sites(precommitted), self.sites(behind_precommit));
+        let committable = self.sites(precommitted);
+        let short = self.sites(behind_precommit);
         if committable.is_empty() && short.is_empty() {
             return NextStep::Wait;
         }
@@ -220,7 +221,9 @@ mod tests {
 
     #[test]
     fn skeens_rule_matches_its_decision_table() {
-        let (p, w, down) = (up(PreCommitted), UP, |state| Report { state, restarted: true, refuses: false });
+        let p = up(PreCommitted);
+        let w = UP;
+        let down = |state| Report { state, restarted: true, refuses: false };
         assert_eq!(next_step("on", &[w, up(Decided(Outcome::Commit))]), NextStep::Decide(Outcome::Commit), "any c");
         assert_eq!(next_step("on", &[p, up(Decided(Outcome::Abort))]), NextStep::Decide(Outcome::Abort), "any a");
         assert_eq!(next_step("on", &[w, w, w]), NextStep::Decide(Outcome::Abort), "none in p");
@@ -246,7 +249,9 @@ mod tests {
 
     #[test]
     fn the_quorum_rule_matches_its_decision_table() {
-        let (p, w, n) = (up(PreCommitted), UP, up(PreAborted));
+        let p = up(PreCommitted);
+        let w = UP;
+        let n = up(PreAborted);
         assert_eq!(next_step("quorum", &[p, p]), NextStep::Decide(Outcome::Commit), "two of three in p");
         assert_eq!(next_step("quorum", &[p, w]), NextStep::Move(PreCommitted, sites(&[2])), "a commit can be reached");
         assert_eq!(next_step("quorum", &[w, w]), NextStep::Move(PreAborted, sites(&[1, 2])), "no p among them");

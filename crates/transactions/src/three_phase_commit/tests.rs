@@ -88,7 +88,8 @@ fn instant() -> impl Strategy<Value = Instant> {
 
 fn crash_or_restart() -> impl Strategy<Value = Fault> {
     (1u8..=4, instant(), 0u8..5, 0u32..3).prop_map(|(node, at, what, kept)| {
-        let (node, place) = (NodeId(node), InjectionPoint::At(at));
+        let node = NodeId(node);
+        let place = InjectionPoint::At(at);
         match what {
             0 | 1 => Fault::Crash { node, place },
             2 => Fault::PowerLoss { node, place, kept },

@@ -48,7 +48,8 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
 
 fn database_card(business: Business, store: Option<&Store>, disk: &Tables<Verdicts>) -> Card {
     let card = sender_card(business, &disk.books, None, disk.table.has_rejections());
-    let (open, tombstone) = (store.and_then(|store| store.open().next()), disk.table.tombstones().next());
+    let open = store.and_then(|store| store.open().next());
+    let tombstone = disk.table.tombstones().next();
     let band = match (open, tombstone) {
         (Some(_), _) => {
             let label = Text::new("local transaction open", "本地事务未提交");

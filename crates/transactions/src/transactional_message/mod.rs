@@ -96,7 +96,8 @@ impl Definition for TransactionalMessage {
             let title = Text::new("Producer", "生产者");
             nodes.push(node::<Producer>("a2", title, Position::Service(3), fsync, settings));
         }
-        let (database, receiver) = (Text::new("Stock", "库存库"), Text::new("Payments", "支付服务"));
+        let database = Text::new("Stock", "库存库");
+        let receiver = Text::new("Payments", "支付服务");
         nodes.extend([
             node::<Store>("db", database, Position::Service(1), fsync, settings),
             node::<Broker>("mq", Text::new("Broker", "消息队列"), Position::Store, fsync, &settings.broker()),
@@ -122,7 +123,8 @@ impl Definition for TransactionalMessage {
     }
 
     fn panels(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
-        let (database, receiver_node) = (settings.database_node(), settings.receiver_node());
+        let database = settings.database_node();
+        let receiver_node = settings.receiver_node();
         let store = NodeAccess::node::<Store>(world, database);
         let receiver = NodeAccess::node::<Payments>(world, receiver_node);
         let broker = NodeAccess::node::<Broker>(world, settings.broker_node());

@@ -20,7 +20,8 @@ pub(super) fn sites<'a>(world: &'a World, business: &Business) -> Vec<Site<'a>> 
 }
 
 pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
-    let (business, (coordinator, log)) = (&settings.business(), world.node::<Coordinator>(COORDINATOR)?);
+    let business = &settings.business();
+    let (coordinator, log) = world.node::<Coordinator>(COORDINATOR)?;
     let sites = sites(world, business);
     let mut card = coordinator_card(business, coordinator, log);
     let is_unknown = |transaction| {

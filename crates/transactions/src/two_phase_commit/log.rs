@@ -97,7 +97,8 @@ mod tests {
     #[test]
     fn only_unacknowledged_decisions_are_resent() {
         let mut log = Log::default();
-        let (t1, t2) = (Transaction(1), Transaction(2));
+        let t1 = Transaction(1);
+        let t2 = Transaction(2);
         log.apply(&Record::decision(t1, Outcome::Commit));
         log.apply(&Record::decision(t2, Outcome::Abort));
         log.apply(&Record::End { transaction: t1 });

@@ -142,7 +142,9 @@ impl JobRunner {
 
     /// Runs a search until the result is dropped.
     pub fn search(&self, inquiry: &Inquiry) -> RunningSearch {
-        let (runner, number, task) = (self.clone(), inquiry.number, inquiry.asked.task.clone());
+        let runner = self.clone();
+        let number = inquiry.number;
+        let task = inquiry.asked.task.clone();
         let delay_millis = if inquiry.trigger == Trigger::User { 0 } else { EDIT_DELAY_MILLIS };
         RunningSearch { runner: self.clone(), _start: Timeout::new(delay_millis, move || runner.work(number, task)) }
     }
@@ -155,7 +157,8 @@ impl JobRunner {
             state.executor = self.start_executor();
         }
         let before = state.running.take();
-        let (mut slices, mut shares) = (None, Vec::new());
+        let mut slices = None;
+        let mut shares = Vec::new();
         match &mut state.executor {
             Executor::WorkerPool(pool) => {
                 if let Some(before) = before {
@@ -195,7 +198,8 @@ impl JobRunner {
     }
 
     fn start_executor(&self) -> Executor {
-        let (receiver, supervisor) = (self.clone(), self.clone());
+        let receiver = self.clone();
+        let supervisor = self.clone();
         let pool = WorkerPool::begin(
             move |index, report| receiver.on_report(index, report),
             move || supervisor.handle_worker_failure(),
@@ -210,7 +214,9 @@ impl JobRunner {
         // The caller is a closure owned by the pool, so drop the pool only after it returns.
         let pool = std::mem::replace(&mut state.executor, Executor::Slices(None));
         let was_ready = matches!(&pool, Executor::WorkerPool(pool) if pool.was_ready());
-        let (scenario, running, on_event) = (state.scenario.clone(), state.running.take(), state.on_event.clone());
+        let scenario = state.scenario.clone();
+        let running = state.running.take();
+        let on_event = state.on_event.clone();
         let lost = running.as_ref().map(|running| running.inquiry).filter(|_| was_ready);
         let retry = running.as_ref().filter(|_| !was_ready).map(|running| (running.inquiry, running.task.clone()));
         if was_ready {

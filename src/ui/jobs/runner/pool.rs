@@ -36,7 +36,9 @@ impl WorkerPool {
     /// Adds workers up to `size`, if possible, and returns their number.
     pub fn grow(&mut self, size: usize) -> usize {
         while self.workers.len() < size {
-            let (index, on_report, on_failure) = (self.workers.len(), self.on_report.clone(), self.on_failure.clone());
+            let index = self.workers.len();
+            let on_report = self.on_report.clone();
+            let on_failure = self.on_failure.clone();
             let receive = move |response, _| {
                 if let Response::Simulation(report) = response {
                     on_report(index, report);

@@ -53,14 +53,16 @@ impl Slices {
     /// Runs one slice and schedules the next.
     fn advance(mut self, next: Rc<RefCell<Option<Timeout>>>) {
         let started = now_ms();
-        let (mut elapsed, mut done) = (0.0, false);
+        let mut elapsed = 0.0;
+        let mut done = false;
         while elapsed < SLICE_MILLIS && !done {
             done = self.work.advance(STEPS_PER_CLOCK_CHECK);
             elapsed = now_ms() - started;
         }
         self.took_millis += elapsed;
         if !done {
-            let (later, on_event) = (next.clone(), self.on_event.clone());
+            let later = next.clone();
+            let on_event = self.on_event.clone();
             let report = self.due_report();
             *next.borrow_mut() = Some(Timeout::new(0, move || self.advance(later)));
             if let Some(report) = report {

@@ -120,7 +120,8 @@ pub fn Runs(RunsProps { language, protocol }: &RunsProps) -> Html {
 /// A scenario's item in a list; `notes` follow its question.
 pub(super) fn entry(language: Language, listed: &Listed, known: &Summaries, question: Html, notes: Html) -> Html {
     let translate = |text: &Text| text.in_language(language).to_owned();
-    let (summary, colon) = (summary_of(known, listed), translate(&words::COLON));
+    let summary = summary_of(known, listed);
+    let colon = translate(&words::COLON);
     html! {
         <li key={listed.entry.id}>
             <a class="entry" href={address::of_scenario(listed.entry.id)}>

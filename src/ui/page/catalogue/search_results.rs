@@ -110,7 +110,8 @@ impl Shown {
         let rows = |hits: &[Hit]| -> Vec<Row> {
             hits.iter().take(SHOWN_MAX).map(|hit| row(hit.listed, results.reasons(hit, language), language)).collect()
         };
-        let (is_shop, is_history) = (shop::matches_query(query), history::matches_query(query));
+        let is_shop = shop::matches_query(query);
+        let is_history = history::matches_query(query);
         let is_empty = results.matches.is_empty() && results.related.is_empty();
         let summary =
             if is_empty && results.coverage == Coverage::Partial { words::NO_MATCH } else { results.summary() };

@@ -29,7 +29,8 @@ pub fn SubjectScenarios(SubjectScenariosProps { contents, number }: &SubjectScen
     let listed = subject.scenarios.iter().filter_map(|id| CATALOGUE.find(id));
     let compared = COMPARISONS.iter().filter(|comparison| subject.comparison == Some(comparison.id));
     let all = subject.protocol.map(|protocol| {
-        let (dispatcher, unfolded) = (contents.dispatcher.clone(), Unfolded { protocol: Some(protocol), ..contents.unfolded });
+        let dispatcher = contents.dispatcher.clone();
+        let unfolded = Unfolded { protocol: Some(protocol), ..contents.unfolded };
         let onclick = Callback::from(move |_: MouseEvent| {
             dispatcher.emit(Action::Unfold(unfolded));
             // Wait until the list has rendered.

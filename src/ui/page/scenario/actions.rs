@@ -23,7 +23,8 @@ const CHIPS_MAX: usize = 2;
 const HINT: Text = Text::new("Click any node or arrow to add a fault", "点击节点或箭头即可注入故障");
 
 pub fn actions(app: &AppContext) -> Html {
-    let (may_edit, is_counterexample) = (!app.state.frame.read_only, app.state.bench.beside.is_some());
+    let may_edit = !app.state.frame.read_only;
+    let is_counterexample = app.state.bench.beside.is_some();
     html! {
         <div class="actions">
             if is_counterexample {
@@ -46,7 +47,8 @@ pub fn actions(app: &AppContext) -> Html {
 fn fault_chips(app: &AppContext) -> Html {
     let run = &app.state.bench.run;
     let may_edit = !app.state.frame.read_only;
-    let (faults, words) = (&run.scenario.faults, Words::new(run.scenario.protocol, &run.topology));
+    let faults = &run.scenario.faults;
+    let words = Words::new(run.scenario.protocol, &run.topology);
     let chip = |(index, fault): (usize, &Fault)| {
         let fault = words.fault(fault);
         let label = app.text(&say!("Remove: {fault}", "移除：{fault:#}"));

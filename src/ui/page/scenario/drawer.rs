@@ -58,7 +58,8 @@ impl Drawer {
 
     pub fn button(self, app: &AppContext) -> Html {
         let (id, sign, title) = self.label();
-        let (name, dispatcher) = (app.text(&title), app.dispatcher.clone());
+        let name = app.text(&title);
+        let dispatcher = app.dispatcher.clone();
         let is_open = Drawer::open(app) == Some(self);
         let onclick = Callback::from(move |_: MouseEvent| self.toggle(&dispatcher, !is_open));
         html! {
@@ -100,7 +101,8 @@ impl Drawer {
 
 /// The protocol's own settings come first, unless the list of faults was asked for.
 fn settings(app: &AppContext) -> Html {
-    let (faults, parameters) = (content(app, Section::Faults), content(app, Section::Parameters));
+    let faults = content(app, Section::Faults);
+    let parameters = content(app, Section::Parameters);
     let is_about_faults = app.state.bench.section == Some(Section::Faults);
     let sections = if is_about_faults { [faults, parameters] } else { [parameters, faults] };
     html! { <>{ for sections }{ pace(app) }</> }

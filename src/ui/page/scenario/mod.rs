@@ -62,7 +62,8 @@ fn with_source(app: &AppContext) -> Html {
 
 /// The part of the page above the fold. The playground adds its own classes and `panes` to the grid.
 pub fn screen(app: &AppContext, class: Classes, panes: Html) -> Html {
-    let (drawer, search) = (Drawer::open(app), app.state.default_search());
+    let drawer = Drawer::open(app);
+    let search = app.state.default_search();
     let result = search.map(|search| if search.is_in_front { "with-result result-in-front" } else { "with-result" });
     let panel = |app: &AppContext| html! { <ResultPanel app={app.clone()} /> };
     html! {

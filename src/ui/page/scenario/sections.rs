@@ -171,7 +171,8 @@ fn checked_summary(app: &AppContext) -> Text {
     let player = &app.state.bench;
     let verdicts = &player.run.verdicts;
     let is_violated = |result: &&_| verdict::at_end(result) == verdict::PropertyStatus::Violated;
-    let (count, violated) = (verdicts.len(), verdicts.iter().filter(is_violated).count());
+    let count = verdicts.len();
+    let violated = verdicts.iter().filter(is_violated).count();
     match violated {
         0 => say!("{count} properties · model limitations", "{count} 条性质 · 模型的局限"),
         _ => say!(

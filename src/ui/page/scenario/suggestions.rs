@@ -86,8 +86,11 @@ const REGROUP_DELAY_MS: u32 = 120;
 fn use_purposes(app: &AppContext) -> Option<Rc<[Purpose]>> {
     let player = &app.state.bench;
     let known = purpose::known(player);
-    let (slot, found) = (*use_memo((), |()| scheduler::slot()), use_force_update());
-    let (dispatcher, is_known, is_current) = (app.dispatcher.clone(), known.is_some(), purpose::is_current(player));
+    let slot = *use_memo((), |()| scheduler::slot());
+    let found = use_force_update();
+    let dispatcher = app.dispatcher.clone();
+    let is_known = known.is_some();
+    let is_current = purpose::is_current(player);
     use_effect_with((player.run.clone(), is_current), move |_| {
         let evaluate = move || {
             scheduler::schedule(Priority::Detail, Cost::Renders, slot, move || {
@@ -133,7 +136,8 @@ fn suggestion_row(app: &AppContext, offer: &Offer, last: Option<&Text>) -> Html 
 fn offer_button(app: &AppContext, offer: &Offer, class: &'static str, sign: Option<Html>) -> Option<Html> {
     let change = offer.change.clone()?;
     let name = app.text(&offer.name);
-    let (tried, title) = (change.clone(), offer.name.clone());
+    let tried = change.clone();
+    let title = offer.name.clone();
     let dispatcher = app.dispatcher.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         dispatcher.emit(Action::Try(title.clone(), tried.clone()));

@@ -86,7 +86,8 @@ fn Figures(RunProps { run, language }: &RunProps) -> Html {
 
 /// The verdicts that the last edit changed, if any.
 fn changed(before: &Run, run: &Run) -> Option<Text> {
-    let (mut holds, mut broken) = (Vec::new(), Vec::new());
+    let mut holds = Vec::new();
+    let mut broken = Vec::new();
     // A fault that never triggered may be the only reason why a property holds.
     let is_tested = untriggered(run).next().is_none();
     for (was, is) in changes(before, run) {
@@ -112,7 +113,8 @@ fn changed(before: &Run, run: &Run) -> Option<Text> {
         content.0 += &format!("{en}: {}. ", all(Language::English).join("; "));
         content.1 += &format!("{zh}：{}。", all(Language::SimplifiedChinese).join("；"));
     }
-    let (en, zh) = (content.0.trim_end(), content.1);
+    let en = content.0.trim_end();
+    let zh = content.1;
     (!en.is_empty()).then(|| say!("{en}", "{zh}"))
 }
 

@@ -71,10 +71,15 @@ pub fn Events(props: &ViewProps) -> Html {
     let rows = use_matching(&run, &filter, ctx.language);
     let causes = use_memo(run.clone(), |run| Causes::of_run(run));
     let viewport = use_state_eq(|| Viewport { first: 0, count: 16, row_height: ROW_HEIGHT_DEFAULT });
-    let (scroller, sizer, above, sample) = (use_node_ref(), use_node_ref(), use_node_ref(), use_node_ref());
+    let scroller = use_node_ref();
+    let sizer = use_node_ref();
+    let above = use_node_ref();
+    let sample = use_node_ref();
 
     let measure = {
-        let (scroller, viewport, sample) = (scroller.clone(), viewport.clone(), sample.clone());
+        let scroller = scroller.clone();
+        let viewport = viewport.clone();
+        let sample = sample.clone();
         Callback::from(move |()| {
             let Some(scroller) = scroller.cast::<HtmlElement>() else { return };
             let measured = sample.cast::<HtmlElement>().map_or(0.0, |row| row.get_bounding_client_rect().height());
@@ -92,7 +97,9 @@ pub fn Events(props: &ViewProps) -> Html {
     {
         // The total height is fixed, so changing the rendered rows never moves the view. Heights are set through the
         // CSSOM because the CSP forbids style attributes.
-        let (sizer, above, measure) = (sizer.clone(), above.clone(), measure.clone());
+        let sizer = sizer.clone();
+        let above = above.clone();
+        let measure = measure.clone();
         use_effect_with((from, total, viewport.row_height), move |(from, total, row_height)| {
             let height = |element: &NodeRef, rows: u32| {
                 if let Some(element) = element.cast::<HtmlElement>() {
@@ -118,7 +125,9 @@ pub fn Events(props: &ViewProps) -> Html {
     }
     let table = Table::of(&run, ctx.language);
     let on_key = {
-        let (ctx, rows, scroller) = (ctx.clone(), rows.clone(), scroller.clone());
+        let ctx = ctx.clone();
+        let rows = rows.clone();
+        let scroller = scroller.clone();
         Callback::from(move |event: KeyboardEvent| {
             let last = rows.len().saturating_sub(1);
             let row = match event.key().as_str() {
@@ -142,7 +151,9 @@ pub fn Events(props: &ViewProps) -> Html {
         })
     };
     let on_copy = {
-        let (ctx, rows, causes) = (ctx.clone(), rows.clone(), causes.clone());
+        let ctx = ctx.clone();
+        let rows = rows.clone();
+        let causes = causes.clone();
         Callback::from(move |_: MouseEvent| copy(&ctx, &rows, &causes))
     };
     let shown = total;
@@ -203,7 +214,8 @@ fn draw_row(ctx: &ViewContext, table: &Table, causes: &Causes, row: u32, event: 
         let ctx = ctx.clone();
         Callback::from(move |_: MouseEvent| seek(&ctx, event))
     };
-    let (what, effects) = (table.event(event), table.effects(event));
+    let what = table.event(event);
+    let effects = table.effects(event);
     let cause = causes.of(&ctx.run, event).map(|cause| {
         let label = table.cause(cause);
         match cause {
@@ -244,7 +256,8 @@ fn seek(ctx: &ViewContext, event: EventIndex) {
 /// Scrolls just enough to show a row below the sticky header.
 fn keep_in_view(scroller: &HtmlElement, top: f64, row_height: f64) {
     let header = row_height;
-    let (start, height) = (f64::from(scroller.scroll_top()), f64::from(scroller.client_height()));
+    let start = f64::from(scroller.scroll_top());
+    let height = f64::from(scroller.client_height());
     if top < start {
         scroller.set_scroll_top(top as i32);
     } else if top + header + row_height > start + height {

@@ -65,7 +65,8 @@ fn sums(ctx: &ViewContext, index: [usize; 2]) -> Html {
 }
 
 fn draw_database(ctx: &ViewContext, database: &Database) -> Html {
-    let (name, unit) = (ctx.text(&database.name), ctx.text(&database.unit));
+    let name = ctx.text(&database.name);
+    let unit = ctx.text(&database.unit);
     let node = ctx.node_name(database.node);
     let detail = if node.eq_ignore_ascii_case(&name) { unit } else { format!("{node} · {unit}") };
     let head = |en, zh| ctx.text(&Text::new(en, zh));
@@ -73,7 +74,8 @@ fn draw_database(ctx: &ViewContext, database: &Database) -> Html {
     let reserves = database.rows.iter().any(|row| row.reserved.is_some());
     let shown: Vec<&Row> = database.rows.iter().filter(|row| all || is_used(row)).take(ROWS_MAX).collect();
     let used = database.rows.iter().filter(|row| is_used(row)).count();
-    let (others_used, rest) = (used.saturating_sub(shown.len()), database.rows.len() - shown.len().max(used));
+    let others_used = used.saturating_sub(shown.len());
+    let rest = database.rows.len() - shown.len().max(used);
     let counted = match (others_used, rest) {
         (0, rest) => say!("{rest} rows not in use", "其余 {rest} 行未被使用"),
         (used, rest) => say!("{used} more rows in use, {rest} unused", "另有 {used} 行已使用，{rest} 行未使用"),
@@ -182,7 +184,8 @@ fn signed(number: i64) -> String {
 }
 
 fn draw_sum(ctx: &ViewContext, sum: &ConservedSum) -> Html {
-    let (now, expected) = (sum.now, sum.expected);
+    let now = sum.now;
+    let expected = sum.expected;
     let difference = signed(now - expected);
     let (class, content) = match (now == expected, sum.under_way) {
         (true, _) => ("sum", Text::new("conserved", "守恒")),

@@ -87,8 +87,10 @@ pub fn value_name(ctx: &ViewContext, parameter: &Parameter, value: Value) -> Str
 fn parameter_field(ctx: &ViewContext, draft_state: &DraftHandle, parameter: &'static Parameter) -> Html {
     let now = ctx.run.scenario.values.get(parameter.key).unwrap_or(parameter.default());
     let translate = |text: &Text| ctx.text(text);
-    let (dispatcher, default) = (ctx.dispatcher.clone(), parameter.default());
-    let (apply, protocol) = (dispatcher.clone(), ctx.run.scenario.protocol);
+    let dispatcher = ctx.dispatcher.clone();
+    let default = parameter.default();
+    let apply = dispatcher.clone();
+    let protocol = ctx.run.scenario.protocol;
     let input = field(
         draft_state,
         parameter.key,
@@ -109,7 +111,8 @@ fn parameter_field(ctx: &ViewContext, draft_state: &DraftHandle, parameter: &'st
     );
     let error = input.error;
     let id = format!("parameter-{}", parameter.key);
-    let (help_id, error_id) = (format!("{id}-help"), format!("{id}-wrong"));
+    let help_id = format!("{id}-help");
+    let error_id = format!("{id}-wrong");
     let described = if error.is_some() { format!("{error_id} {help_id}") } else { help_id.clone() };
     let why_disabled = why_disabled(&ctx.run.scenario, parameter);
     let disabled = why_disabled.is_some();
@@ -130,7 +133,8 @@ fn parameter_field(ctx: &ViewContext, draft_state: &DraftHandle, parameter: &'st
             Some(say!("{minimum} to {maximum}", "{minimum} 到 {maximum}"))
         }
         ParameterKind::Time { minimum, maximum, .. } => {
-            let (minimum, maximum) = (span(*minimum), span(*maximum));
+            let minimum = span(*minimum);
+            let maximum = span(*maximum);
             Some(say!("{minimum} to {maximum}", "{minimum} 到 {maximum}"))
         }
         ParameterKind::Choice(_) => None,
@@ -165,7 +169,8 @@ fn parameter_field(ctx: &ViewContext, draft_state: &DraftHandle, parameter: &'st
             </div>
             if now != default {
                 <button type="button" class="quiet back" onclick={back}
-                    aria-label={translate(&{ let (en, zh) = (&parameter.name.en, &parameter.name.zh); say!("{en}: reset to default", "{zh}：恢复默认值") })}>
+                    aria-label={translate(&{ let en = &parameter.name.en;
+                                             let zh = &parameter.name.zh; say!("{en}: reset to default", "{zh}：恢复默认值") })}>
                     { translate(&Text::new("Reset to default", "恢复默认值")) }
                 </button>
             }
@@ -203,7 +208,8 @@ fn expected(parameter: &Parameter) -> Text {
 }
 
 fn expected_duration(minimum: Span, maximum: Span) -> Text {
-    let (minimum, maximum) = (span(minimum), span(maximum));
+    let minimum = span(minimum);
+    let maximum = span(maximum);
     say!(
         "Enter a duration from {minimum} to {maximum}, such as 12 ms or 1.5 s.",
         "请填写 {minimum} 到 {maximum} 的时间，例如 12 ms 或 1.5 s。"
@@ -217,7 +223,8 @@ fn mistake_warning(ctx: &ViewContext, parameter: &Parameter, now: Value) -> Opti
     let breaks = chosen.breaks?;
     let scenario = &ctx.run.scenario;
     let property = scenario.protocol.properties().iter().find(|property| property.id == breaks)?;
-    let (en, zh) = (&property.title.en, &property.title.zh);
+    let en = &property.title.en;
+    let zh = &property.title.zh;
     Some(match scenario.property(breaks) {
         Ok(_) => say!("A deliberate mistake: it can violate “{en}”.", "这是故意引入的错误，可能违反“{zh}”。"),
         Err(_) => say!(

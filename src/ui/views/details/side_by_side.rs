@@ -198,13 +198,16 @@ struct SidesProps {
 /// The two runs stacked on a shared axis, with a playhead that follows the page's.
 #[component]
 fn Sides(props: &SidesProps) -> Html {
-    let (ctx, other) = (&props.ctx, &props.other);
+    let ctx = &props.ctx;
+    let other = &props.other;
     let axis = use_memo((ctx.run.clone(), other.clone(), ctx.axis.scale()), |(run, other, scale)| {
         Shared::new(Axis::shared(&[run, other], *scale))
     });
     let playhead = use_memo((), |()| Playhead::default());
     {
-        let (playhead, shared, page_axis) = (playhead.clone(), axis.clone(), ctx.axis.clone());
+        let playhead = playhead.clone();
+        let shared = axis.clone();
+        let page_axis = ctx.axis.clone();
         let now = page_axis.instant(ctx.playhead.position()).max(ctx.at());
         let page_playhead = ctx.playhead.clone();
         use_effect_with((ctx.axis.clone(), (*axis).clone(), ctx.cursor), move |_| {

@@ -35,7 +35,8 @@ pub fn Topology(props: &ViewProps) -> Html {
     {
         let moving = moving.clone();
         let axis = ctx.axis.clone();
-        let (flights, routes) = (flights.clone(), routes.clone());
+        let flights = flights.clone();
+        let routes = routes.clone();
         let playhead = ctx.playhead.clone();
         use_effect_with((flights.clone(), layout), move |_| {
             let subscription = playhead.subscribe(move |px| {
@@ -53,7 +54,8 @@ pub fn Topology(props: &ViewProps) -> Html {
         });
     }
     let now = ctx.axis.instant(ctx.playhead.position()).max(ctx.at());
-    let (width, height) = (written(map.width), written(map.height));
+    let width = written(map.width);
+    let height = written(map.height);
     let faults: Vec<&Fault> = map::lasting_faults(&ctx.run.trace, ctx.cursor)
         .into_iter()
         .filter_map(|index| ctx.run.scenario.faults.get(usize::from(index)))
@@ -89,7 +91,8 @@ struct Route {
 
 impl Route {
     fn of(map: &Map, plate: f64, flight: &Flight) -> Route {
-        let (from, to) = (map.nodes[flight.from.index()], map.nodes[flight.to.index()]);
+        let from = map.nodes[flight.from.index()];
+        let to = map.nodes[flight.to.index()];
         // An arrow is drawn behind its position, so it starts where all of it has cleared the box.
         Route { from: edge(from, to, plate, ROOM_PX + MARK_PX), to: edge(to, from, plate, ROOM_PX) }
     }
@@ -126,7 +129,8 @@ fn edge(middle: Point, to: Point, plate: f64, room: f64) -> Point {
 
 /// The link between two nodes, with any partition or slowdown on it.
 fn draw_link(ctx: &ViewContext, map: &Map, faults: &[&Fault], low: NodeId, high: NodeId) -> Html {
-    let (from, to) = (map.nodes[low.index()], map.nodes[high.index()]);
+    let from = map.nodes[low.index()];
+    let to = map.nodes[high.index()];
     let cut = faults.iter().find_map(|fault| map::cut(fault, low, high));
     let slow = faults.iter().any(
         |fault| matches!(fault, Fault::SlowLink { from, to, .. } if [(low, high), (high, low)].contains(&(*from, *to))),
@@ -193,7 +197,8 @@ fn draw_node(ctx: &ViewContext, map: &Map, plate: f64, node: NodeId) -> Html {
     let here: &NodeScene = &ctx.scene.nodes[node.index()];
     let spec = &ctx.run.topology.nodes[node.index()];
     let Point { x, y } = map.nodes[node.index()];
-    let (left, top) = (x - plate / 2.0, y - PLATE_HEIGHT / 2.0);
+    let left = x - plate / 2.0;
+    let top = y - PLATE_HEIGHT / 2.0;
     let has = |kind: ConditionKind| here.conditions.iter().any(|condition| condition.kind == kind);
     let waits = has(ConditionKind::InDoubt) || has(ConditionKind::WaitsForLock);
     let (status, word) = match (here.status, &here.face) {
@@ -256,7 +261,9 @@ fn draw_node(ctx: &ViewContext, map: &Map, plate: f64, node: NodeId) -> Html {
 
 /// Opens the fault menu for a node, or only selects it in read-only mode.
 fn point_at(ctx: &ViewContext, node: NodeId) -> Callback<Element> {
-    let (dispatcher, event, read_only) = (ctx.dispatcher.clone(), ctx.cursor, ctx.read_only);
+    let dispatcher = ctx.dispatcher.clone();
+    let event = ctx.cursor;
+    let read_only = ctx.read_only;
     Callback::from(move |element: Element| {
         if read_only {
             dispatcher.emit(Action::Select(Selection::Node { node, event }));

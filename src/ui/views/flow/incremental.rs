@@ -65,7 +65,8 @@ fn announce(root: &Element, name: &str, before: Option<EventIndex>, now: Option<
 
 impl Renderer {
     pub fn next_pending(&self) -> Option<PendingWork> {
-        let (window, skeleton) = (self.window?, self.skeleton.as_ref()?);
+        let window = self.window?;
+        let skeleton = self.skeleton.as_ref()?;
         if !self.complete {
             let place = self.seek_target.map_or(self.displayed, |seek_target| seek_target.place);
             Some(if self.has_undrawn(self.window_at(place)?, skeleton) {
@@ -82,7 +83,8 @@ impl Renderer {
 
     /// Whether visible tiles are undrawn. During a seek, that includes the arrows that enter at the new edges.
     fn has_undrawn(&self, window: Window, skeleton: &Skeleton) -> bool {
-        let (view, nearby) = (window.in_view(), window.nearby());
+        let view = window.in_view();
+        let nearby = window.nearby();
         let unprepared = |side: usize| skeleton.sides[side].unprepared(view[side], nearby[side]).is_some();
         undrawn(&skeleton.sides, view, window.at_playhead).is_some()
             || self.seek_target.is_some() && (unprepared(0) || unprepared(1))
@@ -112,7 +114,8 @@ impl Renderer {
         match undrawn(&skeleton.sides, window.in_view(), window.at_playhead) {
             Some((side, tile)) => skeleton.sides[side].draw(&flow, tile),
             None => {
-                let (view, nearby) = (window.in_view(), window.nearby());
+                let view = window.in_view();
+                let nearby = window.nearby();
                 for side in [0, 1] {
                     skeleton.sides[side].prepare(&flow, view[side], nearby[side]);
                 }
@@ -131,7 +134,8 @@ impl Renderer {
         }
         if self.seek_target.is_some() {
             // The target is complete. If the playhead has moved on, start on its new position.
-            (self.seek_target, self.displayed) = (None, place);
+            self.seek_target = None;
+            self.displayed = place;
             self.sync();
         } else {
             enter(&layout.flow(ctx), &mut skeleton.sides);
@@ -157,7 +161,9 @@ impl Renderer {
     }
 
     fn label_key(&self) -> Option<LabelKey> {
-        let (ctx, layout, window) = (self.ctx.as_ref()?, self.layout.as_ref()?, self.window?);
+        let ctx = self.ctx.as_ref()?;
+        let layout = self.layout.as_ref()?;
+        let window = self.window?;
         let start = layout.picture.camera.start(self.displayed);
         let nearest = || ctx.run.trace.event_at(ctx.axis.nearest(self.displayed));
         let at = event_at(ctx, self.displayed).unwrap_or_else(nearest);
@@ -180,7 +186,8 @@ impl Renderer {
         let (Some(ctx), Some(layout), Some(skeleton)) = (&self.ctx, &mut self.layout, &mut self.skeleton) else {
             return;
         };
-        let (start, end) = (now.start, now.start + layout.picture.camera.view);
+        let start = now.start;
+        let end = now.start + layout.picture.camera.view;
         if let Some(page) = layout.missing_page(ctx, (start, end)) {
             if layout.place(ctx, page, self.displayed) {
                 // Labels are keyed by memory address, so those of an evicted page must go before the address is reused.
@@ -188,7 +195,8 @@ impl Renderer {
             }
             return;
         }
-        let (camera, zoom) = (layout.picture.camera, layout.picture.geometry.zoom);
+        let camera = layout.picture.camera;
+        let zoom = layout.picture.geometry.zoom;
         // Labels keep clear of the edges only while the view moves.
         let margin = if ctx.playing { 2.0 * SLACK_PX } else { 0.0 };
         let recap = Recap::of(&layout.picture, &layout.flow(ctx), start, now.at);

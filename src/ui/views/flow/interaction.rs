@@ -20,9 +20,11 @@ impl Renderer {
 
     /// Converts a viewport point to canvas coordinates; `None` over the panel.
     pub fn locate(&self, x: f64, y: f64) -> Option<Point> {
-        let (layout, skeleton) = (self.layout.as_ref()?, self.skeleton.as_ref()?);
+        let layout = self.layout.as_ref()?;
+        let skeleton = self.skeleton.as_ref()?;
         let rect = skeleton.root.get_bounding_client_rect();
-        let (x, y) = ((x - rect.left()) / self.scale, (y - rect.top()) / self.scale);
+        let x = (x - rect.left()) / self.scale;
+        let y = (y - rect.top()) / self.scale;
         if layout.picture.panel.is_some_and(|panel| x < panel.area.width && y < panel.area.height) {
             return None;
         }
@@ -32,7 +34,8 @@ impl Renderer {
 
     /// The position of the axis's origin in the picture.
     fn offset(&self, layout: &Layout) -> Point {
-        let (lanes, start) = (layout.picture.lanes(), layout.picture.camera.start(self.displayed));
+        let lanes = layout.picture.lanes();
+        let start = layout.picture.camera.start(self.displayed);
         let start = layout.picture.geometry.point(start, 0.0);
         Point { x: lanes.x - start.x, y: lanes.y - start.y }
     }
@@ -49,12 +52,16 @@ impl Renderer {
 
     /// The visible part of a canvas area, in viewport coordinates.
     pub fn anchor(&self, area: Area) -> Option<Anchor> {
-        let (layout, skeleton) = (self.layout.as_ref()?, self.skeleton.as_ref()?);
+        let layout = self.layout.as_ref()?;
+        let skeleton = self.skeleton.as_ref()?;
         let rect = skeleton.root.get_bounding_client_rect();
         let offset = self.offset(layout);
-        let (left, top) = (area.x + offset.x, area.y + offset.y);
-        let (right, bottom) = ((left + area.width).min(self.size.0), (top + area.height).min(self.size.1));
-        let (left, top) = (left.max(0.0), top.max(0.0));
+        let left = area.x + offset.x;
+        let top = area.y + offset.y;
+        let right = (left + area.width).min(self.size.0);
+        let bottom = (top + area.height).min(self.size.1);
+        let left = left.max(0.0);
+        let top = top.max(0.0);
         Some(Anchor {
             left: rect.left() + left * self.scale,
             top: rect.top() + top * self.scale,

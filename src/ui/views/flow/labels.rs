@@ -154,7 +154,8 @@ pub fn show(
     for (page, (placed, ruler)) in pages.iter().filter(|(page, _)| in_view.contains(page)) {
         let start = flow.page_ends(*page).0;
         let own = flow.from_origin(start);
-        let (geometry, along) = (&own.geometry, start - view.origin);
+        let geometry = &own.geometry;
+        let along = start - view.origin;
         let displayed = placed.visible(&own, view.at, view.ends, view.labels_until);
         labels.show(
             *page,
@@ -176,7 +177,8 @@ pub fn show(
 
 /// The labels of the bands in view, clear of the other labels, as SVG.
 pub fn band_labels(flow: &FlowLayout, pages: &SortedMap<usize, (Page, Vec<Tick>)>, view: &View) -> String {
-    let (flow, mut taken) = (flow.from_origin(view.origin), Vec::new());
+    let flow = flow.from_origin(view.origin);
+    let mut taken = Vec::new();
     for (page, (placed, _)) in pages.iter().filter(|_| flow.run.story().is_detailed) {
         // Labels are placed relative to the start of their page.
         let start = flow.page_ends(*page).0;

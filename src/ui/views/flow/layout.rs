@@ -43,7 +43,8 @@ impl Layout {
         let may_frame = ctx.frames_faults && zoom_factor <= 1.0;
         let resting_axis = may_frame.then(|| picture.resting_axis(&ctx.run, &ctx.axis)).flatten();
         let flow = resting_axis.as_ref().filter(|_| is_resting).map_or(flow, |axis| Flow::of(&ctx.run, axis));
-        let (painter, pages) = (Painter::default(), SortedMap::new());
+        let painter = Painter::default();
+        let pages = SortedMap::new();
         Layout { flow, picture, resting_axis, is_resting, painter, ghost: None, pages, placing: None }
     }
 
@@ -78,7 +79,9 @@ impl Layout {
     }
 
     pub fn flow<'a>(&'a self, ctx: &'a ViewContext) -> FlowLayout<'a> {
-        let (run, axis, language) = (&*ctx.run, self.axis(ctx), ctx.language);
+        let run = &*ctx.run;
+        let axis = self.axis(ctx);
+        let language = ctx.language;
         FlowLayout { run, axis, flow: &self.flow, geometry: self.picture.geometry, language }
     }
 
@@ -116,7 +119,8 @@ impl Layout {
             self.placing = Some((page, placing));
             return false;
         }
-        let (placed, in_view) = ((placing.finish(), own.ruler(page)), flow.page_at(displayed));
+        let placed = (placing.finish(), own.ruler(page));
+        let in_view = flow.page_at(displayed);
         self.pages.retain(|other, _| other.abs_diff(page).min(other.abs_diff(in_view)) <= KEPT);
         self.pages.insert(page, placed);
         true

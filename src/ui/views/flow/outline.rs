@@ -30,7 +30,8 @@ pub fn sweep(flow: &FlowLayout, sweep: &Sweep) -> String {
             (geometry.at_lane(f64::from(last) + 0.5), from, to)
         }
     };
-    let (from, to) = (flow.axis.px(*from), flow.axis.px(*to));
+    let from = flow.axis.px(*from);
+    let to = flow.axis.px(*to);
     let Area { x, y, width, height } = geometry.area(from, to.max(from + 2.0), across - AROUND_PX, across + AROUND_PX);
     let mut path = Path::default();
     path.outline(&[(x, y), (x + width, y), (x + width, y + height), (x, y + height)]);

@@ -112,7 +112,8 @@ impl Pointer {
 
     pub fn release(&mut self, renderer: &mut Renderer, ctx: &ViewContext, touch: PointerSample) {
         self.fingers.retain(|finger| finger.pointer != touch.pointer);
-        let (press, sweep) = (self.press.take(), self.sweep.take());
+        let press = self.press.take();
+        let sweep = self.sweep.take();
         let Some(press) = press else { return };
         if let Some(sweep) = sweep {
             let between = Area {
@@ -147,7 +148,8 @@ impl Pointer {
 
     pub fn drop(&mut self, renderer: &mut Renderer, _stage: &ViewContext, touch: PointerSample) {
         self.fingers.retain(|finger| finger.pointer != touch.pointer);
-        (self.press, self.sweep) = (None, None);
+        self.press = None;
+        self.sweep = None;
         renderer.sweep(None);
     }
 }
@@ -229,8 +231,10 @@ fn labelled(renderer: &Renderer, flow: &FlowLayout, at: Point) -> Option<Marked>
 
 /// The interval that a drag marks: along a lifeline, or across a gap between lanes.
 fn swept(flow: &FlowLayout, from: Point, to: Point, ctx: &ViewContext) -> Option<Sweep> {
-    let (here, there) = (flow.here(from), flow.here(to));
-    let (start, end) = (here.along.min(there.along), here.along.max(there.along));
+    let here = flow.here(from);
+    let there = flow.here(to);
+    let start = here.along.min(there.along);
+    let end = here.along.max(there.along);
     let snap = |along: f64| {
         let near = flow.axis.nearest(along);
         if (flow.axis.px(near) - along).abs() <= SNAP_PX { near } else { rounded(flow.axis.instant(along)) }
@@ -239,7 +243,8 @@ fn swept(flow: &FlowLayout, from: Point, to: Point, ctx: &ViewContext) -> Option
     let (_, across_to) = flow.geometry.along_across(to);
     let along_more = end - start >= (across_to - across_from).abs();
     let on_lane = here.away <= f64::min(12.0, flow.geometry.lane_gap / 3.0);
-    let (from, to) = (snap(start), snap(end));
+    let from = snap(start);
+    let to = snap(end);
     if on_lane && along_more {
         return (from < to).then_some(Sweep::Along { node: here.node, from, to });
     }

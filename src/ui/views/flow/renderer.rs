@@ -52,7 +52,8 @@ pub(super) fn is_at_cursor(ctx: &ViewContext, playhead: f64) -> bool {
 fn measure(container: &Element, ctx: Option<&ViewContext>) -> ((f64, f64), f64) {
     /// The minimum width of a lane on a phone.
     const LANE_PX: f64 = 52.0;
-    let (width, height) = (f64::from(container.client_width()), f64::from(container.client_height()));
+    let width = f64::from(container.client_width());
+    let height = f64::from(container.client_height());
     let lanes = ctx.map_or(0.0, |ctx| ctx.run.topology.nodes.len() as f64);
     let scale = environment::text_scale().min(width / (lanes * LANE_PX)).max(1.0);
     ((width / scale, height / scale), scale)
@@ -205,14 +206,21 @@ impl Renderer {
         let (width, height) = self.size;
         if width < 1.0 || height < 1.0 {
             // It is hidden, and the old layout may belong to another run.
-            (self.layout, self.skeleton, self.window) = (None, None, None);
+            self.layout = None;
+            self.skeleton = None;
+            self.window = None;
             return;
         }
         let layout = Layout::of(ctx, self.size, self.zoom_factor, self.is_resting());
         self.skeleton = skeleton::set_up(container, ctx, &layout, self.scale);
         self.layout = Some(layout);
-        (self.moved, self.written, self.marked, self.announced) = (None, None, None, [None; 2]);
-        (self.window, self.complete, self.is_hovering) = (None, false, false);
+        self.moved = None;
+        self.written = None;
+        self.marked = None;
+        self.announced = [None; 2];
+        self.window = None;
+        self.complete = false;
+        self.is_hovering = false;
         self.pending = None;
         self.cards.clear();
         self.panel.clear();
@@ -231,13 +239,15 @@ impl Renderer {
         if let (Some(ctx), Some(layout)) = (&self.ctx, &mut self.layout) {
             layout.update_ghost(ctx);
         }
-        (self.seek_target, self.is_ghost_dirty) = (None, true);
+        self.seek_target = None;
+        self.is_ghost_dirty = true;
     }
 
     /// Updates the playhead's time, the cards and the panel.
     fn show_scene(&mut self) {
         let (Some(ctx), Some(layout), Some(skeleton)) = (&self.ctx, &mut self.layout, &self.skeleton) else { return };
-        let (flow, mut playhead) = (layout.flow(ctx), ruler::playhead(&layout.picture.geometry, ctx.scene.at));
+        let flow = layout.flow(ctx);
+        let mut playhead = ruler::playhead(&layout.picture.geometry, ctx.scene.at);
         // During playback, heartbeats would flicker.
         if let Some(message) = flow.folded_at(ctx.scene.event).filter(|_| !ctx.playing) {
             playhead += &faultline::picture::flow::unfolded::draw(&flow, message);
@@ -340,8 +350,11 @@ impl Renderer {
     /// Scrolls the canvas, and reveals the past in colour. Offsets are whole device pixels, to keep it sharp.
     fn scroll_canvas(&mut self, origin: f64) {
         let (Some(layout), Some(skeleton)) = (&self.layout, &self.skeleton) else { return };
-        let (geometry, camera) = (layout.picture.geometry, layout.picture.camera);
-        let (orientation, zoom, start) = (geometry.orientation, geometry.zoom, camera.start(self.displayed));
+        let geometry = layout.picture.geometry;
+        let camera = layout.picture.camera;
+        let orientation = geometry.orientation;
+        let zoom = geometry.zoom;
+        let start = camera.start(self.displayed);
         let shown_to = self.displayed + NIB_PX / zoom;
         let pixels = environment::window().device_pixel_ratio().max(1.0);
         let whole = |px: f64| (px * pixels).round() / pixels;

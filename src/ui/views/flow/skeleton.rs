@@ -41,15 +41,19 @@ pub fn set_up(container: &Element, ctx: &ViewContext, layout: &Layout, scale: f6
         Language::English => "en",
         Language::SimplifiedChinese => "zh-Hans",
     };
-    let (nodes, events) = (ctx.run.topology.nodes.len(), ctx.run.len());
+    let nodes = ctx.run.topology.nodes.len();
+    let events = ctx.run.len();
     let name = ctx.run.scenario.protocol.name();
-    let (en, zh) = (&name.en, &name.zh);
+    let en = &name.en;
+    let zh = &name.zh;
     let label = ctx.text(&Text {
         en: format!("{en}: {nodes} nodes, {events} events").into(),
         zh: format!("{zh}：{nodes} 个节点，{events} 个事件").into(),
     });
-    let (w, h) = (written(width), written(height));
-    let (wide, high) = (written(width * scale), written(height * scale));
+    let w = written(width);
+    let h = written(height);
+    let wide = written(width * scale);
+    let high = written(height * scale);
     let labels = "<g class=\"bands\"></g><path class=\"selected\"/><g class=\"words\"></g><g class=\"pending\"></g>";
     let text = format!(
         "<svg class=\"paper {direction}\" role=\"img\" lang=\"{lang}\" width=\"{wide}\" height=\"{high}\" viewBox=\"0 0 {w} {h}\">{}</svg>",
@@ -60,7 +64,8 @@ pub fn set_up(container: &Element, ctx: &ViewContext, layout: &Layout, scale: f6
     let find = |selector: &str| container.query_selector(selector).ok().flatten();
     let root = find("svg")?;
     set(&root, "aria-label", &label);
-    let (future_group, past_group) = (find(".ahead > g")?, find(".gone > g")?);
+    let future_group = find(".ahead > g")?;
+    let past_group = find(".gone > g")?;
     let sides = [TileSet::new(&past_group)?, TileSet::new(&future_group)?];
     Some(Skeleton {
         ghost_canvas: find(".ghost > g")?,

@@ -95,10 +95,12 @@ impl TileSet {
     pub fn draw(&mut self, flow: &FlowLayout, tile: i64) {
         let start_ms = now_ms();
         let from = tile_start(tile);
-        let (low, high) = (from.max(-LEAD_PX), (from + TILE_PX).min(flow.end()));
+        let low = from.max(-LEAD_PX);
+        let high = (from + TILE_PX).min(flow.end());
         let flow = flow.from_origin(from);
         let drawn = [flow.draw_lasting(low, high), flow.draw_arrows(low, high), flow.draw_points(low, high)];
-        let (mut text, mut indices) = (String::new(), Vec::new());
+        let mut text = String::new();
+        let mut indices = Vec::new();
         for (index, drawn) in drawn.iter().enumerate().filter(|(_, drawn)| !drawn.is_empty()) {
             self.write(&mut text, &flow, from, drawn);
             indices.push(index);
@@ -189,7 +191,8 @@ impl TileSet {
         let container = self.layers[0].clone_node().ok().and_then(|node| node.dyn_into::<Element>().ok());
         let Some(container) = container.filter(|_| !text.is_empty()) else { return Vec::new() };
         container.set_inner_html(text);
-        let (mut elements, mut next) = (Vec::new(), container.first_element_child());
+        let mut elements = Vec::new();
+        let mut next = container.first_element_child();
         while let Some(element) = next {
             next = element.next_element_sibling();
             elements.push(element);

@@ -22,7 +22,8 @@ pub struct Window {
 impl Window {
     /// The window for a playhead position, with marks revealed up to `shown_to`.
     pub fn of(camera: &Camera, (playhead, shown_to): (f64, f64), before: Option<Window>) -> Window {
-        let (view, near) = (camera.in_view(playhead), camera.nearby(playhead));
+        let view = camera.in_view(playhead);
+        let near = camera.nearby(playhead);
         let origin =
             before.map(|before| before.origin).filter(|origin| origin.abs_diff(view.0) as i64 <= ORIGIN_TILES_MAX);
         Window { view, near, at_playhead: tile_at(shown_to), origin: origin.unwrap_or(view.0) }

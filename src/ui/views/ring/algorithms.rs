@@ -72,7 +72,9 @@ fn use_columns(algorithms: Algorithms, values: &Values, ring: &HashRing, open: b
     let known_so_far: Vec<Column> = (*known).clone();
     use_effect_with((open, algorithms, values.clone(), ring.clone()), move |(open, algorithms, values, ring)| {
         if *open {
-            let (algorithms, values, ring) = (*algorithms, values.clone(), ring.clone());
+            let algorithms = *algorithms;
+            let values = values.clone();
+            let ring = ring.clone();
             let mut left = algorithm_keys(algorithms, values.choice(algorithms.0.algorithm)).into_iter();
             let mut found: Vec<Column> = Vec::new();
             scheduler::schedule(Priority::Idle, Cost::FillsFrame, slot, move || {

@@ -52,11 +52,14 @@ pub fn Balance(props: &BalanceProps) -> Html {
         }
     };
     let oninput = {
-        let (on_try, typed) = (on_try.clone(), typed.clone());
+        let on_try = on_try.clone();
+        let typed = typed.clone();
         Callback::from(move |event: InputEvent| on_try.emit(event.target_dyn_into().and_then(&typed)))
     };
     let onchange = {
-        let (dispatcher, key, on_try) = (ctx.dispatcher.clone(), points.parameter, on_try.clone());
+        let dispatcher = ctx.dispatcher.clone();
+        let key = points.parameter;
+        let on_try = on_try.clone();
         let set = ctx.run.scenario.values.number(key);
         Callback::from(move |event: Event| match event.target_dyn_into().and_then(&typed) {
             Some(number) if number != set => dispatcher.emit(Action::Change(Change::Set(key, Value::Number(number)))),
@@ -94,7 +97,9 @@ fn use_curve(algorithms: Algorithms, values: &Values, ring: &HashRing, points: P
     let slot = *use_memo((), |()| scheduler::slot());
     let known_so_far = (*known).clone();
     use_effect_with((algorithms, values.clone(), ring.clone()), move |(algorithms, values, ring)| {
-        let (algorithms, values, ring) = (*algorithms, values.clone(), ring.clone());
+        let algorithms = *algorithms;
+        let values = values.clone();
+        let ring = ring.clone();
         let mut found: Vec<(u32, Evenness)> = Vec::new();
         let mut left = points.worth_trying.iter();
         scheduler::schedule(Priority::Idle, Cost::FillsFrame, slot, move || {
@@ -118,14 +123,16 @@ pub fn multiple(thousandths: u32) -> String {
 
 fn describe_balance(ring: Option<Evenness>, keys: Option<Evenness>) -> Text {
     let Some(ring) = ring else { return Text::new("No node is available", "没有可用节点") };
-    let (most, least) = (multiple(ring.most), multiple(ring.least));
+    let most = multiple(ring.most);
+    let least = multiple(ring.least);
     let of_ring = say!(
         "By arc length, the busiest node has {most} times its fair share and the idlest {least}",
         "按弧长算，负载最高的节点是平均值的 {most} 倍，最低的是 {least} 倍"
     );
     match keys {
         Some(keys) => {
-            let (most, least) = (multiple(keys.most), multiple(keys.least));
+            let most = multiple(keys.most);
+            let least = multiple(keys.least);
             say!(
                 "{of_ring}; by key count, the ratios are {most} and {least}",
                 "{of_ring:#}；按 key 数计算，分别为 {most} 倍和 {least} 倍"

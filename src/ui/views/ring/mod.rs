@@ -158,7 +158,9 @@ fn use_membership_change(
     // The ring and the fault count before the change. The count reveals a rejected change.
     let awaited = use_mut_ref(|| None::<(HashRing, usize)>);
     {
-        let (awaited, dispatcher, cursor) = (awaited.clone(), ctx.dispatcher.clone(), ctx.cursor);
+        let awaited = awaited.clone();
+        let dispatcher = ctx.dispatcher.clone();
+        let cursor = ctx.cursor;
         use_effect_with(ctx.run.clone(), move |run| {
             let before = awaited.borrow_mut().take().filter(|(_, faults)| run.scenario.faults.len() == faults + 1);
             if let Some(event) = before.and_then(|(before, _)| where_it_differs(run, cursor, &before)) {
@@ -166,7 +168,9 @@ fn use_membership_change(
             }
         });
     }
-    let (dispatcher, ring, faults) = (ctx.dispatcher.clone(), ring.clone(), ctx.run.scenario.faults.len());
+    let dispatcher = ctx.dispatcher.clone();
+    let ring = ring.clone();
+    let faults = ctx.run.scenario.faults.len();
     Callback::from(move |change| {
         awaited.borrow_mut().replace((ring.clone(), faults));
         previewed.set(None);
@@ -216,16 +220,20 @@ fn Circular(CircularProps { ctx, ring, names, keys, placement }: &CircularProps)
     let description = walk.as_ref().map(|walk| ctx.text(&walk.describe(&ctx.run.topology, ring)));
     let index = along.iter().position(|other| *other as usize == key).unwrap_or(0);
     let find = {
-        let (keys, place_of) = (keys.clone(), drawn.clone());
+        let keys = keys.clone();
+        let place_of = drawn.clone();
         move |event: &PointerEvent| {
             let bounds = place_of.cast::<Element>()?.get_bounding_client_rect();
             let scale = side / bounds.width().max(1.0);
-            let (x, y) = (f64::from(event.client_x()) - bounds.x(), f64::from(event.client_y()) - bounds.y());
+            let x = f64::from(event.client_x()) - bounds.x();
+            let y = f64::from(event.client_y()) - bounds.y();
             circle.key_near(&keys, x * scale, y * scale)
         }
     };
     let onpointermove = {
-        let (pointed, chosen, find) = (pointed.clone(), chosen.clone(), find.clone());
+        let pointed = pointed.clone();
+        let chosen = chosen.clone();
+        let find = find.clone();
         Callback::from(move |event: PointerEvent| {
             let key = find(&event);
             // A touch has no hover, so a drag selects its last key.

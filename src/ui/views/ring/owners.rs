@@ -98,16 +98,19 @@ fn button(table: &Owners, index: u16, owner: &Owner) -> Html {
     let fault = Fault::Intervention { node, place: InjectionPoint::At(table.ctx.at()), key, arguments: Vec::new() };
     let change = Change::Add(vec![fault]);
     let previewed = |index: Option<u16>, change: Option<Change>| {
-        let (description, dispatcher) = (table.on_preview.clone(), table.ctx.dispatcher.clone());
+        let description = table.on_preview.clone();
+        let dispatcher = table.ctx.dispatcher.clone();
         move || {
             description.emit(index);
             dispatcher.emit(Action::Preview(change.clone()));
         }
     };
     let point = previewed(Some(index), Some(change.clone()));
-    let (onpointerenter, focus) = (point.clone(), point);
+    let onpointerenter = point.clone();
+    let focus = point;
     let leave = previewed(None, None);
-    let (onpointerleave, blur) = (leave.clone(), leave);
+    let onpointerleave = leave.clone();
+    let blur = leave;
     let press = table.on_press.clone();
     let title =
         down.then(|| table.text("The node is down: restart it in the message flow", "已宕机：请先在时序图中重启"));

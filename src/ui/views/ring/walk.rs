@@ -64,7 +64,8 @@ impl<'a> Walk<'a> {
         let name_of = |index: u16| {
             ring.owners.get(usize::from(index)).map_or(Text::same("?"), |owner| topology.display_name(owner.node))
         };
-        let (key, owner) = (self.name, name_of(self.ends().owner));
+        let key = self.name;
+        let owner = name_of(self.ends().owner);
         let skipped = self.skipped();
         let mut text = if skipped.is_empty() {
             say!("{key} maps to {owner}", "{key} 映射到{owner:#}")

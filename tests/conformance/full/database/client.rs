@@ -64,7 +64,8 @@ pub struct Session {
 
 impl Session {
     pub fn open(mut command: Command, dialect: &'static Dialect) -> Session {
-        let ((reader, writer), (sender, responses)) = (pipe().expect("a pipe"), channel());
+        let (reader, writer) = pipe().expect("a pipe");
+        let (sender, responses) = channel();
         command.stdin(Stdio::piped()).stderr(writer.try_clone().expect("a pipe")).stdout(writer);
         let client = command.spawn().expect("the client starts");
         drop(command);

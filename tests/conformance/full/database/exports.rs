@@ -56,8 +56,10 @@ fn script_of(source: &str, fault: Option<&str>) -> String {
 
 fn random_condition(choices: &mut Choices) -> String {
     let (column, unit) = choices.one_of(&[("id", 1), ("id", 1), ("k", 10), ("u", 100), ("v", 1)]);
-    let (low, width) = (1 + choices.below(7), 1 + choices.below(3));
-    let (above, below) = (choices.one_of(&[">", ">="]), choices.one_of(&["<", "<="]));
+    let low = 1 + choices.below(7);
+    let width = 1 + choices.below(3);
+    let above = choices.one_of(&[">", ">="]);
+    let below = choices.one_of(&["<", "<="]);
     match choices.below(5) {
         0 => format!("{{'{column} {above}': {}}}", low * unit),
         1 => format!("{{'{column} {above}': {}, '{column} {below}': {}}}", low * unit, (low + width) * unit),
@@ -68,7 +70,8 @@ fn random_condition(choices: &mut Choices) -> String {
 /// A call without its closing parenthesis.
 fn random_statement(choices: &mut Choices) -> String {
     let [key, k, u, v] = [1, 10, 100, 1].map(|unit| unit * (1 + choices.below(7)));
-    let (row, condition) = (format!("{{'k': {k}, 'u': {u}, 'v': {v}}}"), random_condition(choices));
+    let row = format!("{{'k': {k}, 'u': {u}, 'v': {v}}}");
+    let condition = random_condition(choices);
     let lock = choices.one_of(&["for_update=True", "for_share=True", "for_update=True, skip_locked=True, limit=1"]);
     match choices.below(12) {
         0 | 1 => format!("scan('t', {condition}"),
@@ -85,7 +88,8 @@ fn random_statement(choices: &mut Choices) -> String {
 
 /// Two transactions that go on after any error, on a table with a plain and a unique index.
 fn random_program(seed: u64, engine: &str, isolation: &str) -> String {
-    let (mut choices, mut source) = (Choices::of(seed), String::new());
+    let mut choices = Choices::of(seed);
+    let mut source = String::new();
     for client in ["A", "B"] {
         source += &format!("class {client}(Node):\n def main(self):\n  try:\n   with db.transaction() as tx:\n");
         for _ in 0..4 {

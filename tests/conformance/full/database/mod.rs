@@ -107,7 +107,8 @@ fn named_cases_match_postgresql() {
     let Some(mut postgres) = Postgres::start() else { return };
     for (name, steps, blocked, outcomes) in cases() {
         let begins = vec![(A, Begin), (B, Begin)];
-        let (first, count) = (begins.len(), steps.len());
+        let first = begins.len();
+        let count = steps.len();
         let history = postgres.run(&Schedule { table: vec![(1, 10), (2, 20)], steps: [begins, steps].concat() });
         let waited: Vec<usize> = (0..count).filter(|turn| history.has_waited(first + turn)).collect();
         assert_eq!(waited, blocked, "{name}");
@@ -123,7 +124,8 @@ fn named_cases_match_postgresql() {
 #[test]
 fn random_schedules_match_postgresql() {
     let Some(mut postgres) = Postgres::start() else { return };
-    let (mut waits, mut deadlocks) = (0, 0);
+    let mut waits = 0;
+    let mut deadlocks = 0;
     for seed in 0..SCHEDULES {
         let history = postgres.run(&Schedule::random(seed));
         assert_conforms(&format!("seed {seed}"), &history, program::Rows::ALL[seed as usize % 2]);

@@ -23,7 +23,8 @@ const RULE: &str = "--------------";
 
 fn normalize(Response { lines, .. }: Response) -> Response {
     let printed = lines.split(|line| line == RULE).step_by(2).flatten();
-    let (mut rows, mut code) = (Vec::new(), SUCCESS);
+    let mut rows = Vec::new();
+    let mut code = SUCCESS;
     for line in printed.filter(|line| !line.is_empty()) {
         match line.split(' ').collect::<Vec<_>>()[..] {
             ["ERROR", number, ..] => code = number,
@@ -45,7 +46,9 @@ pub struct MySql {
 impl MySql {
     /// Starts a server, or reports the test as skipped.
     pub fn start() -> Option<MySql> {
-        let (program, client, folder) = (installed("mysqld")?, installed("mysql")?, Folder::new());
+        let program = installed("mysqld")?;
+        let client = installed("mysql")?;
+        let folder = Folder::new();
         // The server trusts everyone who can reach its socket.
         fs::set_permissions(&folder.0, fs::Permissions::from_mode(0o700)).expect("the folder exists");
         let server = |more: &[&str]| {

@@ -62,7 +62,8 @@ pub fn replay(history: &History) -> Option<History> {
                 let decision = if step == Step::Commit { Decision::Commit } else { Decision::Abort };
                 for (_, writing) in model.end(open[session].take()?, decision) {
                     let resumed = &mut turns[waiting.take().expect("only a waiter resumes")];
-                    (resumed.finished, resumed.outcome) = (turn, Outcome::Changed(writing == Writing::Granted));
+                    resumed.finished = turn;
+                    resumed.outcome = Outcome::Changed(writing == Writing::Granted);
                 }
                 Outcome::Done
             }

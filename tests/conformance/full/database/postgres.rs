@@ -27,11 +27,13 @@ impl Postgres {
         for (key, value) in &schedule.table {
             self.observer.query(&sql(Step::Insert(*key, *value)));
         }
-        let (mut steps, mut turns) = (schedule.steps.clone(), Vec::new());
+        let mut steps = schedule.steps.clone();
+        let mut turns = Vec::new();
         // For each session, the turn of the statement that it is executing.
         let mut running = [None; 2];
         while let Some(next) = steps.iter().position(|(session, _)| running[*session].is_none()) {
-            let ((session, step), turn) = (steps.remove(next), turns.len());
+            let (session, step) = steps.remove(next);
+            let turn = turns.len();
             turns.push(Executed { session, step, finished: turn, outcome: Outcome::Done });
             if step == Step::Disconnect {
                 self.reconnect(session);
@@ -49,7 +51,8 @@ impl Postgres {
                         && let Some(response) = self.sessions[session].receive(POLL)
                     {
                         turns[started].outcome = outcome(turns[started].step, &response);
-                        (turns[started].finished, running[session]) = (turn, None);
+                        turns[started].finished = turn;
+                        running[session] = None;
                     }
                 }
                 match running {

@@ -114,25 +114,29 @@ fn script(history: &History, session: usize) -> String {
     let mut write = |depth: usize, lines: &str| {
         lines.lines().for_each(|line| script += &format!("{}{line}\n", "    ".repeat(depth)));
     };
-    let (mut depth, mut connection) = (2, "db");
+    let mut depth = 2;
+    let mut connection = "db";
     for (turn, executed) in history.turns.iter().enumerate().filter(|(_, executed)| executed.session == session) {
         match executed.step {
             Step::Begin => {
                 write(depth, &format!("self.wait_for({turn})\ntry:\n    with db.transaction() as tx:"));
-                (depth, connection) = (4, "tx");
+                depth = 4;
+                connection = "tx";
             }
             Step::Commit => {
                 write(depth, &format!("self.wait_for({turn})"));
                 write(3, &format!("self.record({turn}, None)"));
                 write(2, &format!("except Failed:\n    self.record({turn}, 'Failed')"));
-                (depth, connection) = (2, "db");
+                depth = 2;
+                connection = "db";
             }
             // A client that disconnects has crashed before its wait ends.
             Step::Rollback | Step::Disconnect => {
                 let turn = if executed.step == Step::Rollback { turn } else { history.turns.len() };
                 write(depth, &format!("self.wait_for({turn})\nraise ValueError()"));
                 write(2, &format!("except ValueError:\n    self.record({turn}, None)"));
-                (depth, connection) = (2, "db");
+                depth = 2;
+                connection = "db";
             }
             _ => write(depth, &format!("self.execute({connection}, {turn})")),
         }
@@ -141,7 +145,8 @@ fn script(history: &History, session: usize) -> String {
 }
 
 fn source(history: &History, rows: Rows) -> String {
-    let (mut statements, mut results) = (String::new(), [String::new(), String::new()]);
+    let mut statements = String::new();
+    let mut results = [String::new(), String::new()];
     for (turn, executed) in history.turns.iter().enumerate() {
         if let Some(call) = rows.call(executed.step) {
             statements += &format!("    if turn == {turn}:\n        return connection.{call}timeout=seconds(100))\n");

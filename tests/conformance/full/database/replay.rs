@@ -74,7 +74,8 @@ impl<'a> Replay<'a> {
         let unquoted = |text: &str| text.replace("E'", "").replace(['\'', '\\'], "");
         let expected =
             if expected.starts_with("error") { expected.split(" (").next().unwrap_or_default() } else { expected };
-        let (actual, expected) = (describe(sql, &response), expected.replace("FALSE", no).replace("TRUE", yes));
+        let actual = describe(sql, &response);
+        let expected = expected.replace("FALSE", no).replace("TRUE", yes);
         let is_ok = expected == "OK" && response.code == SUCCESS && (sql != "COMMIT" || actual != "ROLLBACK");
         if is_ok || unquoted(&actual) == unquoted(&expected) {
             Ok(())
@@ -84,7 +85,8 @@ impl<'a> Replay<'a> {
     }
 
     fn waits(&mut self, step: &str, name: &str) -> Result<(), String> {
-        let (session, mut response) = (&self.connections[name], None);
+        let session = &self.connections[name];
+        let mut response = None;
         wait_for("a statement to finish or block", || {
             response = session.receive(POLL);
             response.is_some() || !self.observer.query(&session.dialect.waits.replace('?', &session.id)).is_empty()

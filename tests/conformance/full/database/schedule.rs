@@ -99,7 +99,8 @@ impl Schedule {
     pub fn of_increments(seed: u64) -> Schedule {
         let choices = &mut Choices::of(seed);
         let mut transaction = || {
-            let (key, amount) = (choices.one_of(&[1, 1, 2]), choices.one_of(&[-1, 1, 5]));
+            let key = choices.one_of(&[1, 1, 2]);
+            let amount = choices.one_of(&[-1, 1, 5]);
             let end = choices.one_of(&[Step::Commit, Step::Commit, Step::Rollback]);
             [Step::Begin, Step::Get(1), Step::Add(key, amount, None), Step::Get(key), end]
         };
@@ -112,7 +113,9 @@ impl Schedule {
         let choices = &mut Choices::of(seed);
         let mut steps = Vec::new();
         for session in [A, B].repeat(4) {
-            let (key, value, old) = (choices.one_of(&[1, 2]), choices.one_of(&[1, 2, 3]), choices.one_of(&[1, 2]));
+            let key = choices.one_of(&[1, 2]);
+            let value = choices.one_of(&[1, 2, 3]);
+            let old = choices.one_of(&[1, 2]);
             let script = match choices.below(8) {
                 0 => vec![Step::Get(key)],
                 1 => vec![Step::Scan(None)],
@@ -139,7 +142,8 @@ fn interleave(mut scripts: [Vec<Step>; 2], choices: &mut Choices) -> Vec<(usize,
 
 /// The values are few, so that conditions often hold.
 fn statement(choices: &mut Choices) -> Step {
-    let (key, value) = (choices.one_of(&[1, 2]), choices.one_of(&[1, 2, 3]));
+    let key = choices.one_of(&[1, 2]);
+    let value = choices.one_of(&[1, 2, 3]);
     let condition = choices.one_of(&[None, None, Some(key), Some(3)]);
     match choices.below(16) {
         0 => Step::Get(key),

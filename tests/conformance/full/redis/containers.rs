@@ -73,7 +73,8 @@ fn hashes_lists_and_sorted_sets_agree_with_the_server() {
     let mut real = Connection::new(server.connect());
     for seed in 0..SEQUENCES {
         real.call_raw(&["FLUSHALL"]);
-        let (mut choices, mut recording) = (Choices::of(seed), Recording::default());
+        let mut choices = Choices::of(seed);
+        let mut recording = Recording::default();
         for _ in 0..LENGTH {
             let (call, command, returns) = random_call(&mut choices);
             let response = real.call_raw(&command.split(' ').collect::<Vec<_>>());

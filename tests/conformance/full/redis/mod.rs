@@ -59,7 +59,8 @@ struct Workload {
 fn sequence(server: &Server, seed: u64, Workload { length, expiries, wait_ms_max, is_shared }: Workload) -> bool {
     let mut recording = Recording::default();
     let key_space = KeySpace { prefix: format!("{seed}:") };
-    let (mut real, mut listener) = (Connection::new(server.connect()), Connection::new(server.connect()));
+    let mut real = Connection::new(server.connect());
+    let mut listener = Connection::new(server.connect());
     let mut choices = Choices::of(seed);
     let clock = Clock::start();
     let mut model = Model::new(NodeId(0), Persistence::None, None);
@@ -167,7 +168,8 @@ fn a_restart_restores_the_aof_without_extending_ttls() {
 fn restart(program: &Path, persistence: Persistence, more: &[&str]) -> Option<()> {
     let folder = Folder::new();
     let mut server = start(program, &folder, more);
-    let (mut model, mut comparison) = (Model::new(NodeId(0), persistence, None), Comparison::start());
+    let mut model = Model::new(NodeId(0), persistence, None);
+    let mut comparison = Comparison::start();
     let clock = comparison.clock;
     model.start(0);
     let hash = Command::Hincrby { key: "hash".into(), field: "c1:1".into(), by: 2 };
@@ -204,7 +206,8 @@ fn a_replica_is_read_only_and_misses_writes_after_failover() {
 }
 
 fn failover(program: &Path) -> Option<()> {
-    let (folders, mut comparison) = ([Folder::new(), Folder::new()], Comparison::start());
+    let folders = [Folder::new(), Folder::new()];
+    let mut comparison = Comparison::start();
     let clock = comparison.clock;
     let servers = [0, 1].map(|index| start(program, &folders[index], &["--appendonly", "no"]));
     let mut real = [0, 1].map(|index: usize| Connection::new(servers[index].connect()));

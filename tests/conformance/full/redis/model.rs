@@ -41,7 +41,8 @@ impl Model {
     pub fn turn(&mut self, micros: u64, act: impl FnOnce(&mut dyn Node, Now, &mut Vec<Effect>)) -> Vec<Sent> {
         let wall = WallTime::from_micros(micros as i64);
         let now = Now { me: self.me, monotonic: LocalTime::from_micros(micros), wall, seed: 0 };
-        let (mut sent, mut effects) = (Vec::new(), Vec::new());
+        let mut sent = Vec::new();
+        let mut effects = Vec::new();
         act(self.node(), now, &mut effects);
         for effect in effects {
             match effect {

@@ -89,7 +89,8 @@ impl Recording {
     /// Records a command that the server of this name received. One that the language lacks is left out.
     pub fn push(&mut self, micros: u64, server: &str, command: &Command, response: &Response) {
         if let Some(call) = call(command) {
-            let (call, result) = (format!("{server}.{call}"), result(command, response));
+            let call = format!("{server}.{call}");
+            let result = result(command, response);
             self.steps.push(Step { at_ms: micros / 1_000, call, result });
         }
     }
@@ -102,7 +103,9 @@ impl Recording {
     /// How the language's servers, declared by this code, differ from the recording, if they do.
     pub fn difference(&self, servers: &str, faults: &[String]) -> Option<String> {
         assert!(!self.steps.is_empty(), "nothing was recorded");
-        let (mut times, mut results, mut calls) = (String::new(), String::new(), String::new());
+        let mut times = String::new();
+        let mut results = String::new();
+        let mut calls = String::new();
         for (index, Step { at_ms, call, result }) in self.steps.iter().enumerate() {
             times += &format!("{at_ms}, ");
             results += &format!("{result}, ");
@@ -131,7 +134,8 @@ fn a_different_response_is_noticed() {
         recording.push(200_000, "redis", &command, &response);
         recording.difference("redis = Redis()", &[]).is_some()
     };
-    let (get, pttl) = (|| Command::Get { key: "a".into() }, || Command::Pttl { key: "a".into() });
+    let get = || Command::Get { key: "a".into() };
+    let pttl = || Command::Pttl { key: "a".into() };
     assert!(!differs(get(), Response::Text("7".into())) && !differs(pttl(), Response::Integer(300)));
     assert!(differs(get(), Response::Text("8".into())) && differs(get(), Response::Nil));
     assert!(differs(pttl(), Response::Integer(500)) && differs(pttl(), Response::Integer(-1)));

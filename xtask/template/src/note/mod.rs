@@ -201,7 +201,8 @@ impl Definition for Note {
     /// `{node:#}` inserts the Chinese name in the Chinese literal.
     fn narrate(context: &EventContext) -> Option<Text> {
         let Message::Put { .. } = context.delivered()? else { return None };
-        let (client, server) = (context.display_name(CLIENT), context.display_name(SERVER));
+        let client = context.display_name(CLIENT);
+        let server = context.display_name(SERVER);
         Some(say!(
             "{server} acknowledges the note to {client} only once it is on disk",
             "{server:#}在便签落盘后才向{client:#}返回确认"

@@ -99,7 +99,9 @@ fn a_duplicated_vtable_works_in_whichever_chunk_is_loaded_first() {
             .data("TEXT", Text("text"))
             .plan(LIST)
     };
-    let (start, raft, method) = ([MAIN, "load linked"], "load consensus/raft", ["util::method", "text"]);
+    let start = [MAIN, "load linked"];
+    let raft = "load consensus/raft";
+    let method = ["util::method", "text"];
     let planned = program(&["export::svg", RAFT]);
     assert_eq!(planned.chunks_with("VTABLE"), ["later", "consensus/raft"]);
     assert_runs(&planned, &[&start[..], &["load later", "export::svg", raft], &method, &[RAFT], &method].concat());
@@ -109,8 +111,9 @@ fn a_duplicated_vtable_works_in_whichever_chunk_is_loaded_first() {
 
 #[test]
 fn code_and_data_are_loaded_before_they_are_used() {
-    let (title, shared, expire) =
-        ("the page's title", "text of two families", ["util::expire", "the lock has expired"]);
+    let title = "the page's title";
+    let shared = "text of two families";
+    let expire = ["util::expire", "the lock has expired"];
     let expected: [&[&str]; 8] = [
         &[MAIN, title, "load linked", "load locks", "load locks/lease", LEASE],
         &expire,

@@ -84,7 +84,8 @@ fn constants_count_as_addresses_only_in_functions_added_after_linking() {
         let graph = Graph::of(&linked.module, references).expect("a graph");
         graph.main_module(|_| false).contains(&Symbol::Object(linked.object("TEXT")))
     };
-    let (mut added, mut without_addresses) = (linked.references(), linked.references());
+    let mut added = linked.references();
+    let mut without_addresses = linked.references();
     added.functions.remove(MAIN);
     without_addresses.functions.insert(MAIN.to_owned(), Default::default());
     assert_eq!([added, without_addresses].map(keeps_text), [true, false]);

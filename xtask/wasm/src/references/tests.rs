@@ -43,7 +43,8 @@ fn overlapping_symbols_are_one_object_and_adjacent_ones_are_not() {
         .data("LOCK", Suffix("UNLOCK", 2))
         .data("NEXT", Text("next"))
         .link();
-    let (references, start) = (linked.references(), linked.address("UNLOCK"));
+    let references = linked.references();
+    let start = linked.address("UNLOCK");
     assert_eq!(references.ranges[..2], [start..start + 6, start + 6..start + 10]);
     assert_eq!(listed(&references.functions[MAIN]), (vec![], vec![0]));
 }

@@ -114,7 +114,8 @@ impl Load {
             self.fairness(&calls, called),
         ));
         for (index, calls) in (0..).zip(calls) {
-            let (id, name) = (self.settings.name(index), self.names.display_name(self.settings.provider(index)));
+            let id = self.settings.name(index);
+            let name = self.names.display_name(self.settings.provider(index));
             figures.push(figure(
                 format!("requests-{id}"),
                 say!("Requests sent to {name}", "发往{name:#}的请求数"),

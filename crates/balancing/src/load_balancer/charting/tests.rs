@@ -28,7 +28,8 @@ fn in_flight_and_queue_charts_match_the_panel() {
         if run.scenario.values.choice("mistake") == "never-uncounts" || run.len() > 2_000 {
             continue;
         }
-        let (in_flight, queue) = (chart(&run, "in-flight"), chart(&run, "queue"));
+        let in_flight = chart(&run, "in-flight");
+        let queue = chart(&run, "queue");
         let mut scenes = run.scenes().peekable();
         while let Some(scene) = scenes.next() {
             if scenes.peek().is_some_and(|next| next.at == scene.at) {

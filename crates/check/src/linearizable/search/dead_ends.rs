@@ -84,7 +84,8 @@ impl<S: Clone + Eq + Hash> DeadEnds<S> {
         }
         table.extend(self.table.drain().filter(|(_, dead_end)| is_kept(dead_end)));
         self.heap_bytes = table.values().map(|dead_end: &DeadEnd| dead_end.heap_bytes as usize).sum();
-        (self.table, self.capacity) = (table, capacity);
+        self.table = table;
+        self.capacity = capacity;
         true
     }
 

@@ -37,7 +37,8 @@ impl EventList {
             None => operations[entry.0 as usize / 2 - 1].returned,
         });
         let unlinked = Links { before: Entry::SENTINEL, after: Entry::SENTINEL };
-        let (mut list, mut last) = (EventList(vec![unlinked; 2 * operations.len() + 1]), Entry::SENTINEL);
+        let mut list = EventList(vec![unlinked; 2 * operations.len() + 1]);
+        let mut last = Entry::SENTINEL;
         for entry in entries {
             list.links(last).after = entry;
             list.links(entry).before = std::mem::replace(&mut last, entry);

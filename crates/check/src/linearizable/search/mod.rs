@@ -167,7 +167,9 @@ struct Search<'a, O: Object> {
 
 impl<'a, O: Object> Search<'a, O> {
     fn run(mut self, effort: &mut Effort) -> Outcome {
-        let (mut cursor, mut furthest, mut progressed_at) = (Cursor::Start, None, effort.spent);
+        let mut cursor = Cursor::Start;
+        let mut furthest = None;
+        let mut progressed_at = effort.spent;
         loop {
             let due = self.events.first_response().filter(|due| self.interval(*due).returned < self.options.until);
             let Some(due) = due else {
@@ -261,7 +263,8 @@ impl<'a, O: Object> Search<'a, O> {
 
     /// The state after an operation, unless it reaches that state without the indeterminate step just before it.
     fn successor(&mut self, operation: u32) -> Option<O::State> {
-        let (object, action) = (&self.problem.object, self.action(operation));
+        let object = &self.problem.object;
+        let action = self.action(operation);
         self.candidates += 1 + object.heap_bytes(&self.state) / 16;
         let state = object.step(&self.state, action)?;
         let previous = self.indeterminate_run().next();
@@ -281,7 +284,8 @@ impl<'a, O: Object> Search<'a, O> {
 
     /// Whether no interchangeable operation that may be linearized now responds earlier.
     fn responds_first(&mut self, operation: u32) -> bool {
-        let (own, mut examined) = (self.interval(operation), 0);
+        let own = self.interval(operation);
+        let mut examined = 0;
         let mut others = self.events.enabled().map(|other| self.interval(other)).inspect(|_| examined += 1);
         let is_first = !others.any(|other| other.action == own.action && other.returned < own.returned);
         drop(others);

@@ -33,7 +33,8 @@ pub struct Pool {
 
 impl Pool {
     pub fn of(operations: &[Interval], is_reusable: bool) -> Pool {
-        let (mut classes, mut by_action) = (Vec::new(), IdMap::default());
+        let mut classes = Vec::new();
+        let mut by_action = IdMap::default();
         for (index, operation) in (0..).zip(operations).filter(|(_, operation)| operation.returned == NEVER) {
             let class = *by_action.entry(operation.action).or_insert_with(|| {
                 classes.push(Class { members: Vec::new(), used: 0 });

@@ -38,12 +38,14 @@ impl EnvoyRing {
 
 fn points(fleet: &Fleet, size_min: u128) -> Vec<Point> {
     let weights = || fleet.available().map(|(_, provider)| u128::from(provider.weight));
-    let (total, least) = (weights().sum::<u128>(), weights().min().unwrap_or(1));
+    let total = weights().sum::<u128>();
+    let least = weights().min().unwrap_or(1);
     // The ring has lightest · total / least points, so that the lightest provider has a whole number of them.
     let lightest = (least * size_min).div_ceil(total.max(1));
     let (size, per) =
         if lightest * total <= RING_SIZE_MAX * least { (lightest * total, least) } else { (RING_SIZE_MAX, 1) };
-    let (mut points, mut weight_so_far) = (Vec::new(), 0);
+    let mut points = Vec::new();
+    let mut weight_so_far = 0;
     for (owner, provider) in fleet.available() {
         weight_so_far += u128::from(provider.weight);
         let mut number = 0;

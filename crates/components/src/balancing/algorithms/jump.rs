@@ -16,7 +16,8 @@ const MULTIPLIER: u64 = 2_862_933_555_777_941_757;
 
 /// The key's bucket; 0 if there are no buckets.
 pub fn jump(mut key: u64, buckets: u32) -> u32 {
-    let (mut bucket, mut next) = (0, 0);
+    let mut bucket = 0;
+    let mut next = 0;
     while next < u64::from(buckets) {
         bucket = next;
         key = key.wrapping_mul(MULTIPLIER).wrapping_add(1);

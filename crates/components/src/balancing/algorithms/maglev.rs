@@ -60,7 +60,8 @@ fn fill(fleet: &Fleet, size: u64) -> Vec<Index> {
         .into_iter()
         .map(|(index, provider)| {
             let name = provider.name.as_bytes();
-            let (offset, skip) = (xxh64(name, 0) % size, xxh64(name, 1) % (size - 1) + 1);
+            let offset = xxh64(name, 0) % size;
+            let skip = xxh64(name, 1) % (size - 1) + 1;
             Filler { index, weight: provider.weight.into(), offset, skip, next: 0, target: 0 }
         })
         .collect();

@@ -213,7 +213,8 @@ impl<M: Carries<Message<B>>, B: Body + Named> Server<M, B> {
     }
 
     fn lock(&mut self, consumer: NodeId, acquire: &[Partition], renew: &[Partition], turn: &mut Turn<Self>) {
-        let (mut acquired, mut renewed) = (acquire.to_vec(), renew.to_vec());
+        let mut acquired = acquire.to_vec();
+        let mut renewed = renew.to_vec();
         acquired.retain(|queue| self.locks.acquire(*queue, consumer, turn.wall()));
         renewed.retain(|queue| self.locks.renew(*queue, consumer, turn.wall()));
         acquired.iter().for_each(|queue| self.assign_reader(*queue, consumer));

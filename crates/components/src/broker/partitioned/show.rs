@@ -15,7 +15,8 @@ const NAMED_MAX: usize = 2;
 pub fn card<B>(context: &EventContext, world: &World, node: NodeId, log: &Log<B>, owners: Option<Owners>) -> Card {
     let used: Vec<Partition> = log.used().map(|(partition, _)| partition).collect();
     let is_named = (1..=NAMED_MAX).contains(&used.len());
-    let (clock, now) = (world.clock(node), world.now());
+    let clock = world.clock(node);
+    let now = world.now();
     let owner = used.first().zip(owners).and_then(|(partition, owners)| owners.of(*partition, clock.wall(now)));
     let is_shared =
         |other: &Partition| owners.and_then(|it| it.of(*other, clock.wall(now))).map(|it| it.0) == owner.map(|it| it.0);

@@ -120,7 +120,8 @@ impl Server {
             // As a follower it may have learned slots beyond a gap.
             leadership.next = leadership.next.max(self.applied + 1);
         }
-        let (new_first, before) = (self.is(Mistake::NewCommandsFirst), self.next());
+        let new_first = self.is(Mistake::NewCommandsFirst);
+        let before = self.next();
         while self.may_propose() {
             let ServerState::Leader(leadership) = &mut self.standing else { break };
             let slot = leadership.next;
@@ -146,7 +147,9 @@ impl Server {
     /// Proposes in the next free slot, replicating in parallel with its own write.
     fn propose(&mut self, command: Command, turn: &mut Turn<Server>) {
         let ServerState::Leader(leadership) = &mut self.standing else { return };
-        let (number, slot, chosen) = (leadership.number, leadership.next, self.applied);
+        let number = leadership.number;
+        let slot = leadership.next;
+        let chosen = self.applied;
         leadership.next += 1;
         leadership.open.insert(slot, 0);
         self.write(Record::Proposal { slot, proposal: Proposal { number, command } }, turn);
@@ -156,7 +159,8 @@ impl Server {
 
     /// Its own acceptances count once they are durable.
     pub(super) fn count_own_acceptances(&mut self, turn: &mut Turn<Server>) {
-        let (me, disk) = (turn.me(), turn.disk());
+        let me = turn.me();
+        let disk = turn.disk();
         let ServerState::Leader(leadership) = &mut self.standing else { return };
         let is_durable = |slot: &u32| disk.accepted.get(slot).is_some_and(|own| own.number == leadership.number);
         let own: Vec<u32> = leadership.open.keys().copied().filter(is_durable).collect();
@@ -198,8 +202,9 @@ impl Server {
     pub(super) fn broadcast_heartbeat(&mut self, turn: &mut Turn<Server>) {
         let chosen = self.applied;
         let ServerState::Leader(leadership) = &mut self.standing else { return };
-        let (number, below, round) =
-            (leadership.number, leadership.below(), leadership.broadcast_round(turn.me(), turn.now()));
+        let number = leadership.number;
+        let below = leadership.below();
+        let round = leadership.broadcast_round(turn.me(), turn.now());
         let heartbeat = Message::Heartbeat { number, chosen, below, round };
         self.others(turn.me()).for_each(|server| turn.send(server, heartbeat.clone()));
     }

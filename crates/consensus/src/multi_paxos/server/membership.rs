@@ -40,7 +40,8 @@ impl Server {
     /// Sends Prepare to new members, which may have accepted another leader's proposals.
     pub(super) fn prepare_new_members(&mut self, turn: &mut Turn<Server>) {
         let Some(leadership) = self.leadership().filter(|_| !self.has_promises()) else { return };
-        let (number, first) = (leadership.number, leadership.next);
+        let number = leadership.number;
+        let first = leadership.next;
         let all = self.voters().groups.into_iter().fold(0, |all, group| all | group);
         nodes(all & !leadership.promised).for_each(|server| turn.send(server, Message::Prepare { number, first }));
     }

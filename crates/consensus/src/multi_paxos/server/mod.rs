@@ -143,9 +143,11 @@ impl Server {
 
     /// Compacts the log into a snapshot.
     fn take_snapshot(&mut self, turn: &mut Turn<Server>) {
-        let (every, slots) = (self.settings.snapshot_every, self.applied);
+        let every = self.settings.snapshot_every;
+        let slots = self.applied;
         if every > 0 && slots >= self.written.snapshot.slots + every {
-            let (mut counter, groups) = (self.counter.clone(), self.groups.clone());
+            let mut counter = self.counter.clone();
+            let groups = self.groups.clone();
             if self.is(Mistake::SessionsNotKept) {
                 counter.forget_sessions();
             }
@@ -158,7 +160,8 @@ impl Server {
     fn install(&mut self, snapshot: &Snapshot, turn: &mut Turn<Server>) {
         if snapshot.slots > self.applied {
             self.write(Record::State(snapshot.clone()), turn);
-            (self.applied, self.counter) = (snapshot.slots, snapshot.counter.clone());
+            self.applied = snapshot.slots;
+            self.counter = snapshot.counter.clone();
             self.groups = snapshot.groups.clone();
             self.ahead.retain(|slot| *slot > snapshot.slots);
             if let ServerState::Leader(leadership) = &mut self.standing {

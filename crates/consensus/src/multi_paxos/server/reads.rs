@@ -36,7 +36,8 @@ impl Server {
 
     /// Serves the reads confirmed by a majority since they arrived.
     pub(super) fn serve_reads(&mut self, turn: &mut Turn<Server>) {
-        let (voters, is_caught_up) = (self.voters(), self.is_caught_up());
+        let voters = self.voters();
+        let is_caught_up = self.is_caught_up();
         let ServerState::Leader(leadership) = &mut self.standing else { return };
         let confirmed = leadership.confirmed(&voters);
         leadership.forget_rounds(&voters);

@@ -28,7 +28,8 @@ pub fn request_vote(
     last: EntryId,
     states: (&Server, &Server),
 ) -> Option<Text> {
-    let (me, candidate) = (&context.display_name(context.step().node), &context.display_name(from));
+    let me = &context.display_name(context.step().node);
+    let candidate = &context.display_name(from);
     let (before, after) = states;
     let previous_vote = before.written.vote.filter(|_| before.term() == term);
     if after.term() < term {

@@ -28,7 +28,8 @@ fn server(context: &EventContext) -> Option<Text> {
         ));
     }
     if step.kind == StepKind::Start {
-        let (last, durable) = (after.written.log.last().index, disk.log.last().index);
+        let last = after.written.log.last().index;
+        let durable = disk.log.last().index;
         return (last > durable).then(|| {
             say!(
                 "{me} starts with {last} entries in its log, as in Figure 7 of the paper",
@@ -52,7 +53,8 @@ fn server(context: &EventContext) -> Option<Text> {
         ));
     }
     if after.leadership().is_some() && after.commit > before.commit {
-        let (index, first) = (after.commit, before.commit + 1);
+        let index = after.commit;
+        let first = before.commit + 1;
         if let Some(sentence) = unsafe_commit(context, before, after) {
             return Some(sentence);
         }
@@ -157,7 +159,8 @@ fn server(context: &EventContext) -> Option<Text> {
 
 /// Describes a commit that is unsafe given what is really on the disks, if this one is.
 fn unsafe_commit(context: &EventContext, before: &Server, after: &Server) -> Option<Text> {
-    let (me, index) = (context.display_name(context.step().node), after.commit);
+    let me = context.display_name(context.step().node);
+    let index = after.commit;
     let id = after.written.log.id_at(index)?;
     let disks = (0..).zip(context.after).filter_map(|(index, node)| Some((NodeId(index), look::<Server>(&**node)?.1)));
     let replicas = disks.filter(|(_, disk)| disk.log.has(id)).fold(0, |all, (node, _)| all | set(node));
@@ -176,7 +179,8 @@ fn unsafe_commit(context: &EventContext, before: &Server, after: &Server) -> Opt
 }
 
 fn timer(context: &EventContext, after: &Server) -> Option<Text> {
-    let (me, term) = (context.display_name(context.step().node), after.term());
+    let me = context.display_name(context.step().node);
+    let term = after.term();
     match (context.fired::<Timer>()?, &after.standing) {
         (Timer::Election, RaftState::PreCandidate { .. }) => {
             Some(say!("{me} times out waiting for a leader and sends PreVote", "{me:#}选举超时，发起 PreVote"))
@@ -250,7 +254,8 @@ fn durable(context: &EventContext, after: &Server) -> Option<Text> {
 
 /// The leader receives an AppendEntries rejection.
 fn rejection(context: &EventContext, follower: NodeId, term: u32, asked: u32, before: &Server) -> Text {
-    let (me, from) = (context.display_name(context.step().node), context.display_name(follower));
+    let me = context.display_name(context.step().node);
+    let from = context.display_name(follower);
     let leadership = before.leadership().filter(|_| term == before.term());
     let progress = leadership.and_then(|leadership| Some(leadership.followers.get(&follower)?.progress));
     let is_acknowledged = progress.is_some_and(|progress| asked <= progress.matched);
@@ -309,7 +314,8 @@ fn append_entries(
             ),
         });
     }
-    let (old_last, last) = (before.written.log.last(), after.written.log.last());
+    let old_last = before.written.log.last();
+    let last = after.written.log.last();
     if !after.written.log.has(old_last) {
         let first = before.written.log.agrees_up_to(&after.written.log) + 1;
         return Some(say!(

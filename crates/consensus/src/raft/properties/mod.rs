@@ -120,10 +120,12 @@ fn election_safety(leaders: &mut SortedMap<u32, NodeId>, view: &View) -> Monitor
     let Some((server, _)) = changed_server(view).filter(|(server, _)| server.leadership().is_some()) else {
         return MonitorOutput::Unchanged;
     };
-    let (me, term) = (view.step.node, server.term());
+    let me = view.step.node;
+    let term = server.term();
     match leaders.insert(term, me) {
         Some(other) if other != me => {
-            let (other, me) = (other.0, me.0);
+            let other = other.0;
+            let me = me.0;
             MonitorOutput::Broken(say!(
                 "Server {other} and Server {me} are both leaders in term {term}",
                 "服务器 {other} 和服务器 {me} 都是任期 {term} 的 Leader"
@@ -137,10 +139,13 @@ fn election_safety(leaders: &mut SortedMap<u32, NodeId>, view: &View) -> Monitor
 fn one_vote(votes: &mut SortedMap<NodeId, (u32, NodeId)>, view: &View) -> MonitorOutput {
     let Some(sent) = view.sent() else { return MonitorOutput::Unchanged };
     let Some(Message::Voted { term, granted: true }) = sent.payload.get() else { return MonitorOutput::Unchanged };
-    let (voter, candidate) = (sent.name.from, sent.name.to);
+    let voter = sent.name.from;
+    let candidate = sent.name.to;
     match votes.insert(voter, (*term, candidate)) {
         Some((before, other)) if before == *term && other != candidate => {
-            let (voter, one, other) = (voter.0, other.0, candidate.0);
+            let voter = voter.0;
+            let one = other.0;
+            let other = candidate.0;
             MonitorOutput::Broken(say!(
                 "Server {voter} voted for Server {one} and for Server {other} in term {term}",
                 "服务器 {voter} 在任期 {term} 既投票给服务器 {one}，又投票给服务器 {other}"
@@ -185,7 +190,9 @@ impl Committed {
 
 fn leader_completeness(seen: &mut Committed, view: &View) -> MonitorOutput {
     let Some((server, disk)) = changed_server(view) else { return MonitorOutput::Unchanged };
-    let (me, last, known) = (view.step.node, disk.log.last(), seen.entries.len());
+    let me = view.step.node;
+    let last = disk.log.last();
+    let known = seen.entries.len();
     let mut missing = seen.record(&server.written.log, server.commit, server.term());
     if last.term == disk.term && last.term > 0 {
         let copies = seen.copies.entry(last.term).or_default();
@@ -253,7 +260,8 @@ fn state_machine_safety(seen: &mut Applied, view: &View) -> MonitorOutput {
 /// predecessor in another log. Log Matching holds if there is none.
 pub fn find_log_mismatch(before: &mut SortedMap<u32, EntryId>, log: &Log, mut indexes: Range<u32>) -> Option<u32> {
     indexes.find_map(|index| {
-        let (id, previous) = (log.id_at(index)?, log.id_at(index - 1)?);
+        let id = log.id_at(index)?;
+        let previous = log.id_at(index - 1)?;
         let conflicts =
             id.term != previous.term && before.insert(id.term, previous).is_some_and(|other| other != previous);
         conflicts.then_some(id.term)
@@ -283,7 +291,8 @@ fn monotonic_terms((): &mut (), view: &View) -> MonitorOutput {
     let Some((server, _)) = current_server(view) else { return MonitorOutput::Unchanged };
     let log = &server.written.log;
     let decrease = (*first..first + entries.len() as u32).find_map(|index| {
-        let (previous, id) = (log.id_at(index - 1)?, log.id_at(index)?);
+        let previous = log.id_at(index - 1)?;
+        let id = log.id_at(index)?;
         (id.term < previous.term).then_some((previous.term, id))
     });
     decrease.map_or(MonitorOutput::Unchanged, |(previous, EntryId { term, index })| {
@@ -314,8 +323,10 @@ fn leader_stability(support: &mut SortedMap<NodeId, Support>, view: &View) -> Mo
         support.remove(&me);
         return MonitorOutput::Unchanged;
     };
-    let (now, term) = (view.now(me), server.term());
-    let (before, has_quorum) = (support.get(&me).copied(), server.is_followed(now));
+    let now = view.now(me);
+    let term = server.term();
+    let before = support.get(&me).copied();
+    let has_quorum = server.is_followed(now);
     let lost_at = before.and_then(|it| if it.has_quorum && !has_quorum { Some(now) } else { it.lost_at });
     let is_recent = |lost_at: &LocalTime| now.since(*lost_at) <= server.election_timeout();
     let is_same_term = before.is_some_and(|before| before.term == term);
@@ -345,7 +356,8 @@ fn lease_revocation(transfers: &mut SortedMap<NodeId, (u32, NodeId)>, view: &Vie
     if lease.is_none_or(|lease| lease <= view.now(me)) {
         return MonitorOutput::Unchanged;
     }
-    let (me, successor) = (me.0, successor.0);
+    let me = me.0;
+    let successor = successor.0;
     MonitorOutput::Broken(say!(
         "Server {me} still uses its lease after sending TimeoutNow to Server {successor}, which may be elected at any moment",
         "服务器 {me} 仍在使用租约，但它已向服务器 {successor} 发送 TimeoutNow，对方随时可能当选"

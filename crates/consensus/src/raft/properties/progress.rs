@@ -51,7 +51,8 @@ impl ElectionState {
         }
         let (from, request) = view.delivered().and_then(|message| Some((message.name.from, message.payload.get()?)))?;
         let (&Message::PreVote { term, last } | &Message::Vote { term, last, .. }) = request else { return None };
-        let (is_up_to_date, has_vote) = (last >= server.written.log.last(), server.written.vote == Some(from));
+        let is_up_to_date = last >= server.written.log.last();
+        let has_vote = server.written.vote == Some(from);
         // A server with a leader may ignore the request. Stepping down and granting a vote both reset the timer.
         let has_no_leader = server.leader.is_none();
         self.duty = match has_no_leader && term < server.term() {
@@ -128,9 +129,11 @@ fn check_lockstep(states: &mut SortedMap<NodeId, ElectionState>, me: NodeId) -> 
 pub fn replication_progress(acknowledged: &mut SortedMap<NodeId, (u32, u32)>, view: &View) -> MonitorOutput {
     let Some(message) = view.sent().or_else(|| view.delivered()) else { return MonitorOutput::Unchanged };
     let Some((server, _)) = current_server(view) else { return MonitorOutput::Unchanged };
-    let (node, sends) = (view.step.node, view.sent().is_some());
+    let node = view.step.node;
+    let sends = view.sent().is_some();
     let peer = if sends { message.name.to } else { message.name.from };
-    let (me, other) = (node.0, peer.0);
+    let me = node.0;
+    let other = peer.0;
     let violation = match (message.payload.get(), sends) {
         (Some(&Message::Appended { term, matched, .. }), true) => {
             let highest = acknowledged.entry(node).or_default();

@@ -53,14 +53,16 @@ impl Server {
         self.standing = RaftState::PreCandidate { votes: set(turn.me()) };
         self.reset_election_timer(turn);
         self.sync_if_dirty(turn);
-        let (term, last) = (self.term() + 1, self.written.log.last());
+        let term = self.term() + 1;
+        let last = self.written.log.last();
         self.peers(turn.me()).for_each(|server| turn.send(server, Message::PreVote { term, last }));
         self.count_pre_votes(turn);
     }
 
     /// Increments currentTerm, persists a vote for itself, and sends RequestVote.
     pub(super) fn start_election(&mut self, is_transfer: bool, turn: &mut Turn<Server>) {
-        let (me, term) = (turn.me(), self.term() + 1);
+        let me = turn.me();
+        let term = self.term() + 1;
         self.become_follower(None, turn);
         self.write(Record::Term { term, vote: Some(me) }, turn);
         self.standing = RaftState::Candidate { votes: set(me), refused: 0 };
@@ -147,7 +149,8 @@ impl Server {
         let me = turn.me();
         let mut leadership = Leadership::new(me, votes);
         leadership.add_followers(self.peers(me), self.written.log.last().index, turn.now());
-        (self.standing, self.leader) = (RaftState::Leader(leadership), Some(me));
+        self.standing = RaftState::Leader(leadership);
+        self.leader = Some(me);
         turn.cancel(Timer::Election);
         turn.set(Timer::Beat, self.settings.beat);
         match self.settings.no_op {
@@ -166,7 +169,8 @@ impl Server {
             return leadership.successor.take().is_some();
         }
         let Some(successor) = successor.filter(|_| successor != leadership.successor) else { return false };
-        (leadership.successor, leadership.has_handed_over) = (Some(successor), true);
+        leadership.successor = Some(successor);
+        leadership.has_handed_over = true;
         turn.set(Timer::HandOver, self.settings.election);
         if !self.send_timeout_now_if_ready(turn) {
             self.send_append(successor, turn);
@@ -176,7 +180,8 @@ impl Server {
 
     /// Sends TimeoutNow if the target's log is up to date, and returns whether it did.
     pub(super) fn send_timeout_now_if_ready(&self, turn: &mut Turn<Server>) -> bool {
-        let (term, last) = (self.term(), self.written.log.last().index);
+        let term = self.term();
+        let last = self.written.log.last().index;
         let successor = self.leadership().and_then(|leadership| {
             let successor = leadership.successor?;
             let follower = leadership.followers.get(&successor)?;

@@ -193,7 +193,8 @@ impl Server {
 
     /// Compacts the log once enough entries have been applied since the last snapshot.
     fn compact_log(&mut self, turn: &mut Turn<Server>) {
-        let (every, log) = (self.settings.snapshot_every, &self.written.log);
+        let every = self.settings.snapshot_every;
+        let log = &self.written.log;
         if every > 0
             && self.applied >= log.snapshot.last.index + every
             && let Some(last) = log.id_at(self.applied)
@@ -260,7 +261,8 @@ impl Role for Server {
         };
         let is_first_start = server.written.term == 0;
         if server.has_mistake(Mistake::TermLost) {
-            (server.written.term, server.written.vote) = (0, None);
+            server.written.term = 0;
+            server.written.vote = None;
         }
         if is_first_start && settings.logs == Logs::Figure7 {
             figures::figure_7(turn.me()).into_iter().for_each(|record| server.write(record, turn));

@@ -39,8 +39,10 @@ impl Server {
 
     /// Serves the reads whose heartbeat round a quorum has confirmed.
     pub(super) fn serve_leader_reads(&mut self, turn: &mut Turn<Server>) {
-        let (voters, commit, applied, has_read_index) =
-            (self.voters(), self.commit, self.applied, self.has_committed_in_term());
+        let voters = self.voters();
+        let commit = self.commit;
+        let applied = self.applied;
+        let has_read_index = self.has_committed_in_term();
         let RaftState::Leader(leadership) = &mut self.standing else { return };
         let confirmed = leadership.confirmed(&voters);
         leadership.forget_rounds(&voters);

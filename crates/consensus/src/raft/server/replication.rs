@@ -19,7 +19,8 @@ pub fn committed(match_index: impl Fn(NodeId) -> u32, voters: &Voters, log: &Log
 impl Server {
     /// Appends a command to the log, and replicates it in parallel with the local fsync.
     pub(super) fn propose(&mut self, command: Command, turn: &mut Turn<Server>) -> EntryId {
-        let (term, last) = (self.term(), self.written.log.last().index);
+        let term = self.term();
+        let last = self.written.log.last().index;
         self.write(Record::Entries { first: last + 1, entries: vec![Entry { term, command }] }, turn);
         let peers = self.peers(turn.me());
         if let RaftState::Leader(leadership) = &mut self.standing {
@@ -41,7 +42,9 @@ impl Server {
 
     /// Sends AppendEntries from nextIndex, or InstallSnapshot if that entry has been compacted.
     pub(super) fn send_append(&mut self, to: NodeId, turn: &mut Turn<Server>) {
-        let (term, commit, log) = (self.written.term, self.commit, &self.written.log);
+        let term = self.written.term;
+        let commit = self.commit;
+        let log = &self.written.log;
         let RaftState::Leader(leadership) = &mut self.standing else { return };
         let round = leadership.round();
         let Some(follower) = leadership.followers.get_mut(&to) else { return };
@@ -67,7 +70,9 @@ impl Server {
 
     /// Sends heartbeats, or steps down if CheckQuorum fails.
     pub(super) fn on_heartbeat_timer(&mut self, turn: &mut Turn<Server>) {
-        let (voters, election, now) = (self.voters(), self.settings.election, turn.now());
+        let voters = self.voters();
+        let election = self.settings.election;
+        let now = turn.now();
         let has_lost_quorum =
             self.leadership().is_some_and(|leadership| !leadership.is_followed(&voters, election, now));
         if self.settings.steps_down && has_lost_quorum {
@@ -80,7 +85,8 @@ impl Server {
     /// The AppendEntries receiver of Figure 2.
     pub(super) fn on_append_entries(&mut self, from: NodeId, append: &Append, turn: &mut Turn<Server>) {
         let Append { term, previous, entries, commit, round } = append;
-        let (round, asked) = (*round, previous.index);
+        let round = *round;
+        let asked = previous.index;
         if *term < self.term() && !self.has_mistake(Mistake::OldLeaderHeard) {
             self.sync_if_dirty(turn);
             let nearest = self.written.log.last();
@@ -97,7 +103,8 @@ impl Server {
             return turn.send(from, Message::Refused { term: *term, asked, nearest, round });
         }
         let has_changed = self.append_new_entries(asked, entries, turn);
-        let (own_last, matched) = (self.written.log.last().index, asked + entries.len() as u32);
+        let own_last = self.written.log.last().index;
+        let matched = asked + entries.len() as u32;
         let known = if self.has_mistake(Mistake::CommitsOwnLast) { own_last } else { matched };
         let response = Message::Appended {
             term: *term,
@@ -129,7 +136,8 @@ impl Server {
     /// delayed request may end before entries that are already acknowledged.
     fn append_new_entries(&mut self, previous: u32, entries: &[Entry], turn: &mut Turn<Server>) -> bool {
         let known = if self.has_mistake(Mistake::CutsAlways) { 0 } else { self.written.log.known(previous, entries) };
-        let (first, new) = (previous + known as u32 + 1, &entries[known..]);
+        let first = previous + known as u32 + 1;
+        let new = &entries[known..];
         let truncates = self.has_mistake(Mistake::CutsAlways) && first <= self.written.log.last().index;
         if new.is_empty() && !truncates {
             return false;
@@ -152,7 +160,8 @@ impl Server {
         let matched = if self.has_mistake(Mistake::ConfirmsAll) { last } else { matched };
         let RaftState::Leader(leadership) = &mut self.standing else { return };
         let Some(follower) = leadership.followers.get_mut(&from).filter(|_| is_current) else { return };
-        (follower.heard, follower.round) = (turn.now(), follower.round.max(round));
+        follower.heard = turn.now();
+        follower.round = follower.round.max(round);
         follower.progress.on_ack(matched);
         let is_behind = follower.progress.next <= last;
         self.advance_commit_index(turn);
@@ -179,7 +188,8 @@ impl Server {
         let is_current = term == self.term();
         let RaftState::Leader(leadership) = &mut self.standing else { return };
         let Some(follower) = leadership.followers.get_mut(&from).filter(|_| is_current) else { return };
-        (follower.heard, follower.round) = (turn.now(), follower.round.max(round));
+        follower.heard = turn.now();
+        follower.round = follower.round.max(round);
         if mistake == Mistake::RefusalConfirms {
             follower.progress.on_ack(asked);
         }
@@ -207,7 +217,8 @@ impl Server {
         turn: &mut Turn<Server>,
     ) {
         if term < self.term() {
-            let (nearest, asked) = (self.written.log.last(), snapshot.last.index);
+            let nearest = self.written.log.last();
+            let asked = snapshot.last.index;
             self.sync_if_dirty(turn);
             return turn.send(from, Message::Refused { term: self.term(), asked, nearest, round });
         }
@@ -217,7 +228,8 @@ impl Server {
         if last > self.commit && !(conflicts && self.has_mistake(Mistake::ConflictingLogKept)) {
             self.write(Record::State(snapshot.clone()), turn);
             self.counter = snapshot.counter.clone();
-            (self.commit, self.applied) = (last, last);
+            self.commit = last;
+            self.applied = last;
         }
         self.sync_if_dirty(turn);
         turn.send(from, Message::Appended { term, matched: self.commit.max(last), round });

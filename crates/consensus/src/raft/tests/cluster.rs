@@ -72,7 +72,8 @@ impl Cluster {
         let mut topology = Raft.topology(&scenario.values);
         topology.nodes[0] =
             node::<Driver>("c1", Text::same("Driver"), Position::Initiator, disk(Span::ZERO, false), &());
-        let (world, servers) = (World::new(&topology, 1), topology.nodes.len() as u8 - 1);
+        let world = World::new(&topology, 1);
+        let servers = topology.nodes.len() as u8 - 1;
         let mut cluster = Cluster { world, servers, cuts: Vec::new(), reads: Vec::new() };
         cluster.deliver_all();
         cluster

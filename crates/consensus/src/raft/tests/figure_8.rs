@@ -24,7 +24,8 @@ fn assert_steps(link: &str, steps: &str) {
     for name in steps.split(' ') {
         let step = published["steps"].as_array().and_then(|all| all.iter().find(|step| step["step"] == name));
         let step = step.expect("a step of the figure");
-        let (leader, term) = (server_of(&step["leader"]), step["term"].as_u64().expect("a term") as u32);
+        let leader = server_of(&step["leader"]);
+        let term = step["term"].as_u64().expect("a term") as u32;
         let written = |server: &ServerLog| {
             server.entries.iter().flatten().map(|entry| entry.epoch.name.as_str()).collect::<Vec<_>>().join(" ")
         };

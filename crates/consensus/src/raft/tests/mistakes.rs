@@ -100,7 +100,8 @@ fn a_search_finds_election_timeouts_without_jitter() {
 /// A random fault in a cluster of four, in link syntax.
 fn any_fault() -> impl Strategy<Value = String> {
     (0..8, 1..=4u8, 150..1_100u32, 1..300u32).prop_map(|(kind, one, at, long)| {
-        let (other, back) = (one % 4 + 1, at + long);
+        let other = one % 4 + 1;
+        let back = at + long;
         match kind {
             0 => format!("crash=s{one}@{at}ms&restart=s{one}@{back}ms"),
             1 => format!("power=s{one}@{at}ms&restart=s{one}@{back}ms"),
@@ -178,8 +179,10 @@ impl Replay {
             [server, "times", "out", ..] => _ = self.cluster.intervene(node(server), "stand", &[]),
             [voter, "votes", "for", candidate, ..] => {
                 // The voter's own RequestVote is a separate step.
-                let (voter, candidate) = (node(voter), node(candidate));
-                let (asks, responses) = ((candidate, "vote", voter), (voter, "voted", candidate));
+                let voter = node(voter);
+                let candidate = node(candidate);
+                let asks = (candidate, "vote", voter);
+                let responses = (voter, "voted", candidate);
                 self.cluster
                     .deliver_if(|message| [asks, responses].contains(&(message.from, message.kind, message.to)));
             }

@@ -37,7 +37,9 @@ fn leader_stability_under_partial_partitions_matches_the_vectors() {
     let mut count = 0;
     for row in table.lines().skip(1) {
         let mut cells = row.rsplitn(4, ',');
-        let (_changes, _share, verdict) = (cells.next(), cells.next(), cells.next().expect("a verdict"));
+        let _changes = cells.next();
+        let _share = cells.next();
+        let verdict = cells.next().expect("a verdict");
         let named = cells.next().expect("a network and options");
         let (network, set) =
             if let Some((network, set)) = named.strip_suffix('"').and_then(|rest| rest.rsplit_once(",\"")) {
@@ -53,7 +55,8 @@ fn leader_stability_under_partial_partitions_matches_the_vectors() {
         );
         let run = Run::of(scenario(&link));
         let of = |id: &str| &run.verdicts.iter().find(|result| result.property.id == id).expect("a verdict").verdict;
-        let (stays, answered) = (of(LEADER_STABILITY.id), of(ANSWERED.id));
+        let stays = of(LEADER_STABILITY.id);
+        let answered = of(ANSWERED.id);
         match verdict {
             "stable" => assert!(*stays == Verdict::Holds && *answered == Verdict::Holds, "{row}"),
             "never a working leader" => assert_ne!(*answered, Verdict::Holds, "{row}"),

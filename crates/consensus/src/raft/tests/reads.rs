@@ -15,7 +15,9 @@ fn read_index_matches_the_vectors() {
     for row in table::<6>(published) {
         let [role, has_own_entry, is_confirmed, applied, index, action] = &row;
         assert_eq!(applied, index, "servers apply committed entries immediately");
-        let (s1, s2, has_own_entry) = (NodeId(1), NodeId(2), has_own_entry == "yes");
+        let s1 = NodeId(1);
+        let s2 = NodeId(2);
+        let has_own_entry = has_own_entry == "yes";
         let mut cluster = Cluster::of("pre-vote=off&no-op=off");
         let older = vec![1; (number(index) - u32::from(has_own_entry)) as usize];
         cluster.servers().for_each(|server| cluster.seed(server, 1, &older));
@@ -57,7 +59,8 @@ fn a_late_timeout_now_is_safe_once_the_lease_is_revoked() {
 fn a_lagging_follower_serves_stale_reads_without_read_index() {
     assert!(!holds("1/raft-follower-read?reads=local", LINEARIZABLE));
     for seed in 1..=30 {
-        let (reads, at) = (["read-index", "lease"][seed % 2], 250 + 7 * seed);
+        let reads = ["read-index", "lease"][seed % 2];
+        let at = 250 + 7 * seed;
         let link = format!(
             "1/raft?seed={seed}&reads={reads}&reads-at=3&commands=8&queries=8&interval=20ms&client-timeout=100ms&until=3s\
              &cut=s1/s3@{at}ms+80ms&crash=s1@500ms&restart=s1@700ms&slow=s2:s3@700ms+200ms~30ms"

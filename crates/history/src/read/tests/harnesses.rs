@@ -112,7 +112,8 @@ fn an_explicit_false_is_an_observation() {
             None,
         );
     }
-    let (lock, refused) = ("'op': 'trylock', 'result': true", "'op': 'trylock', 'result': false");
+    let lock = "'op': 'trylock', 'result': true";
+    let refused = "'op': 'trylock', 'result': false";
     assert_violated_at(&sequence(&[lock, refused]), None);
     assert_violated_at(&sequence(&[refused, lock]), Some(1));
     let add = |result| format!("'op': 'add', 'value': 'x', 'result': {result}");
@@ -134,9 +135,10 @@ fn a_status_of_false_is_an_error_if_writes_have_it_too() {
 
 #[test]
 fn what_could_change_the_verdict_is_refused_until_it_is_mapped() {
-    let (ghost, lost) =
-        ("'op': 'get', 'key': 'k', 'value': null, 'saw': 'ghost'", &*format!("{PUT}, 'durable': false"));
-    let (first, second) = ("'op': 'put', 'cell': 'x', 'value': 1", "'op': 'get', 'cell': 'y', 'result': 1");
+    let ghost = "'op': 'get', 'key': 'k', 'value': null, 'saw': 'ghost'";
+    let lost = &*format!("{PUT}, 'durable': false");
+    let first = "'op': 'put', 'cell': 'x', 'value': 1";
+    let second = "'op': 'get', 'cell': 'y', 'result': 1";
     for (operations, line, mapping) in [
         (&[PUT, "'op': 'get', 'key': 'k', 'saw': 'ghost'"][..], 2, "saw=result"),
         (&[ghost, PUT], 1, "saw=result"),

@@ -75,12 +75,13 @@ fn contender(stage: Stage) -> Card {
     let (value, band) = match stage {
         Stage::Asking => (Text::new("requested", "已请求"), None),
         Stage::Waiting => {
-            let (label, short) = (Text::new("awaiting lock", "等待锁"), Text::new("waiting", "等待"));
+            let label = Text::new("awaiting lock", "等待锁");
+            let short = Text::new("waiting", "等待");
             (Text::new("waiting", "等待中"), Some(Band::new(BandKind::Waiting, label, short)))
         }
         Stage::Drawing(_) | Stage::LookingAgain(_) => {
-            let (label, short) =
-                (Text::new("granted, awaiting token", "已加锁，取 token"), Text::new("granted", "已加锁"));
+            let label = Text::new("granted, awaiting token", "已加锁，取 token");
+            let short = Text::new("granted", "已加锁");
             (short.clone(), Some(Band::new(BandKind::Waiting, label, short)))
         }
         Stage::Releasing => (Text::new("releasing", "释放中"), None),
@@ -121,7 +122,8 @@ fn holder(holding: Holding, grant: Option<Grant>, now: Instant, believes: &dyn F
 
 /// `fence` is the highest token seen, if writes carry tokens.
 fn storage(context: &EventContext, node: NodeId, history: &History, fence: Option<Option<u64>>) -> Card {
-    let (card, label) = (Card::new(Icon::Database), Text::new("written by", "写入者"));
+    let card = Card::new(Icon::Database);
+    let label = Text::new("written by", "写入者");
     let card = match history.writers[0].map(|hold| context.display_name(hold.client)) {
         None => card.optional(label, None),
         Some(name) if is_stale(context, node, history) => {
@@ -185,7 +187,9 @@ pub fn key_server<R: Recipe>(
 ) -> Card {
     let view = &context.view();
     let is_up = |node: NodeId| context.after.get(node.index()).is_some_and(|node| node.face().is_some());
-    let (card, key, ttl) = (Card::new(Icon::Cache), Text::same("lock"), Text::same("TTL"));
+    let card = Card::new(Icon::Cache);
+    let key = Text::same("lock");
+    let ttl = Text::same("TTL");
     let Some(Grant { hold, ends }) = grant else {
         return card.optional(key, is_up(node).then_some(Text::new("free", "空闲"))).lease(ttl, None);
     };

@@ -36,7 +36,8 @@ pub fn label<R: Recipe>(
 /// The last message in the opposite direction with the same number. It need not be the one delivered in this event: a
 /// response may wait for an fsync, a replica or the end of a pause.
 fn request<'a>(response: &Sent, context: &EventContext<'a>) -> Option<&'a Sent> {
-    let (messages, name) = (&context.trace.messages, &response.name);
+    let messages = &context.trace.messages;
+    let name = &response.name;
     let earlier = messages[..messages.partition_point(|message| message.sent < response.sent)].iter().rev();
     earlier.take(SEARCHED_MAX).find(|request| {
         (request.name.to, request.name.from, request.name.subject) == (name.from, name.to, name.subject)

@@ -45,7 +45,8 @@ impl Ends {
     /// several servers, the hold ends when it loses its majority.
     pub fn over(&self, trace: &Trace, hold: &Stretch) -> Instant {
         let Some(event) = hold.to else { return trace.end() };
-        let (at, granted) = (trace.event(event).at, trace.event(hold.from).at);
+        let at = trace.event(event).at;
+        let granted = trace.event(hold.from).at;
         let before = event.checked_sub(1).map_or(Instant::START, |before| trace.event(before).at);
         let from = self.0.partition_point(|lease| lease.end <= before);
         let to = self.0.partition_point(|lease| lease.end <= at);

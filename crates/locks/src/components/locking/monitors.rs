@@ -16,7 +16,8 @@ pub fn one_holder<P: Probe>() -> Box<dyn Monitor> {
             clients::<P>(view).into_iter().filter(|client| P::belief(view, *client).is_some()).collect();
         match stale_holders[..] {
             [one, other, ..] => {
-                let (one, other) = (number(one), number(other));
+                let one = number(one);
+                let other = number(other);
                 MonitorOutput::Broken(say!(
                     "Client {one} and Client {other} both think they hold the lock",
                     "客户端 {one} 和客户端 {other} 都认为自己持有锁"
@@ -83,7 +84,8 @@ pub fn no_stale_write<P: Probe>() -> Box<dyn Monitor> {
         let Some((written, later)) = written.and_then(|written| Some((written, grants.write(written.hold)?))) else {
             return MonitorOutput::Unchanged;
         };
-        let (earlier, later) = (number(written.hold.client), number(later.client));
+        let earlier = number(written.hold.client);
+        let later = number(later.client);
         let stored = view
             .node::<Resource<P::Recipe>>(view.step.node)
             .and_then(|(_, disk)| Resource::<P::Recipe>::state(None, disk).0);
@@ -121,7 +123,8 @@ pub fn owner_releases<P: Probe>() -> Box<dyn Monitor> {
         let expired = until.is_some_and(|until| until <= now);
         match P::released_by(view) {
             Some(by) if lost && !expired && by != hold.client && P::is_done(view, by).is_some() => {
-                let (by, owner) = (number(by), number(hold.client));
+                let by = number(by);
+                let owner = number(hold.client);
                 MonitorOutput::Broken(say!(
                     "Client {by} released Client {owner}'s lock",
                     "客户端 {by} 释放了客户端 {owner} 的锁"

@@ -117,7 +117,8 @@ fn command_label(command: &Command) -> Option<MessageLabel> {
 
 fn reply_label(command: &Command, reply: &Reply, context: &EventContext) -> Option<MessageLabel> {
     use Command::Eval;
-    let (acquired, not_yours) = (Text::new("acquired", "加锁成功"), Text::new("not owner", "非持有者"));
+    let acquired = Text::new("acquired", "加锁成功");
+    let not_yours = Text::new("not owner", "非持有者");
     let (word, meaning) = match (command, reply) {
         (Command::Set { .. }, Reply::Ok) => ("OK", acquired),
         (Eval(Script::Enter { .. }), Reply::Nil) => ("nil", acquired),

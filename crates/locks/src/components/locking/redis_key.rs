@@ -34,7 +34,8 @@ pub fn whose() -> Command {
 
 /// Resets the TTL if the hold still owns the lock.
 pub fn renew(hold: Hold, lease: Span) -> Command {
-    let (key, token) = (Word::from(LOCK), hold.token());
+    let key = Word::from(LOCK);
+    let token = hold.token();
     Command::Eval(Script::ExpireIfMine { key, token, milliseconds: milliseconds(lease) })
 }
 

@@ -255,7 +255,8 @@ impl Client {
         match said {
             ToClient::Connected { session, timeout } => {
                 self.link = Link::Connected;
-                (self.session, self.timeout) = (Some(*session), *timeout);
+                self.session = Some(*session);
+                self.timeout = *timeout;
                 turn.set(R::Timer::carrying(Timer::Silence), self.silence());
                 turn.set(R::Timer::carrying(Timer::Ping), self.ping_after());
                 if !self.watches.is_empty() {

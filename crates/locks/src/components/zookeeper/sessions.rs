@@ -20,7 +20,8 @@ pub struct Sessions(SortedMap<SessionId, Open>);
 impl Sessions {
     /// Resets a session's timeout.
     pub fn touch(&mut self, session: SessionId, timeout: Span, tick: Span, now: LocalTime) {
-        let (tick, due) = (tick.as_micros().max(1), now.after(timeout).as_micros());
+        let tick = tick.as_micros().max(1);
+        let due = now.after(timeout).as_micros();
         let due = LocalTime::from_micros((due / tick).saturating_add(1).saturating_mul(tick));
         let server = self.0.get(&session).and_then(|open| open.server);
         self.0.insert(session, Open { due, server });

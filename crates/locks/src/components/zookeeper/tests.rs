@@ -103,7 +103,8 @@ fn invalid_requests_return_the_matching_error() {
 #[test]
 fn closed_session_loses_its_ephemeral_znodes_and_rejects_requests() {
     let mut alone = Alone::default();
-    let (first, second) = (alone.open(), alone.open());
+    let first = alone.open();
+    let second = alone.open();
     alone.send_request(first, &create("/kept", NODE)).expect("a node");
     alone.send_request(first, &create("/mine", EPHEMERAL)).expect("a node");
     alone.send_request(second, &create("/theirs", EPHEMERAL)).expect("a node");
@@ -117,7 +118,8 @@ fn closed_session_loses_its_ephemeral_znodes_and_rejects_requests() {
 #[test]
 fn watches_fire_once_and_deletion_events_are_deduplicated() {
     let mut watches = Watches::default();
-    let (a, b) = (NodeId(1), NodeId(2));
+    let a = NodeId(1);
+    let b = NodeId(2);
     watches.add(Watched::Data, word("/p/q"), a);
     watches.add(Watched::Children, word("/p/q"), a);
     watches.add(Watched::Children, word("/p"), b);

@@ -67,7 +67,9 @@ struct Znode {
 
 impl Znode {
     fn new(zxid: Zxid, data: Word, owner: Option<SessionId>) -> Znode {
-        let (created, modified, children_changed) = (zxid, zxid, zxid);
+        let created = zxid;
+        let modified = zxid;
+        let children_changed = zxid;
         Znode { data, owner, created, modified, children_changed, version: 0, ever_created: 0, children: 0 }
     }
 

@@ -12,7 +12,8 @@ use faultline_protocol::prelude::*;
 impl Event<'_> {
     /// A message that is neither a command nor its reply.
     pub(super) fn notification(&self, from: NodeId, message: &Redis) -> Option<Text> {
-        let (node, sender) = (self.name(), self.moment.display_name(from));
+        let node = self.name();
+        let sender = self.moment.display_name(from);
         Some(match message {
             Redis::Published { .. } => match self.before()?.stage() {
                 Stage::Waiting => {
@@ -48,7 +49,8 @@ impl Event<'_> {
 
     pub(super) fn response(&self, number: u32, reply: &Reply) -> Option<Text> {
         let node = self.name();
-        let (before, after) = (self.before()?, self.after()?);
+        let before = self.before()?;
+        let after = self.after()?;
         if !before.recipe().awaits(number) {
             return Some(say!("{node} ignores a response that it no longer expects", "{node:#}忽略了已不再需要的响应"));
         }

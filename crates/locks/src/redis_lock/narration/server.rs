@@ -14,10 +14,12 @@ use faultline_protocol::prelude::*;
 impl Event<'_> {
     pub(super) fn command(&self, from: NodeId, command: &Command) -> Option<Text> {
         if let Some(Reply::Failed(failure)) = self.reply() {
-            let (node, failure) = (self.name(), failure.sentence());
+            let node = self.name();
+            let failure = failure.sentence();
             return Some(say!("{node} returns an error: {failure}", "{node:#}报错：{failure}"));
         }
-        let (client, node) = (self.moment.display_name(from), self.name());
+        let client = self.moment.display_name(from);
+        let node = self.name();
         let was = LockEvent::holder(self.moment.before, self.node);
         Some(match command {
             Command::Set { .. } | Command::Eval(Script::SetWithFence { .. } | Script::Enter { .. }) => {
@@ -57,9 +59,10 @@ impl Event<'_> {
     }
 
     fn acquire(&self, from: NodeId, command: &Command) -> Text {
-        let (client, node) = (self.moment.display_name(from), self.name());
-        let (was, is) =
-            (LockEvent::holder(self.moment.before, self.node), LockEvent::holder(self.moment.after, self.node));
+        let client = self.moment.display_name(from);
+        let node = self.name();
+        let was = LockEvent::holder(self.moment.before, self.node);
+        let is = LockEvent::holder(self.moment.after, self.node);
         let other = was.filter(|hold| hold.client != from);
         let granted = is.is_some_and(|hold| hold.client == from) && is != was;
         let has_no_ttl = matches!(command, Command::Set { expires_ms: None, .. });
@@ -106,8 +109,8 @@ impl Event<'_> {
     /// A release by a script that checks the owner.
     fn release(&self, from: NodeId) -> Text {
         let client = self.moment.display_name(from);
-        let (was, is) =
-            (LockEvent::holder(self.moment.before, self.node), LockEvent::holder(self.moment.after, self.node));
+        let was = LockEvent::holder(self.moment.before, self.node);
+        let is = LockEvent::holder(self.moment.after, self.node);
         let done = self.reply().is_none_or(|reply| *reply == Reply::Integer(1));
         match was.map(|hold| (hold.client == from, self.client_name(hold))) {
             Some((false, other)) => say!(
@@ -140,8 +143,8 @@ impl Event<'_> {
 
     fn renew(&self, from: NodeId) -> Text {
         let client = self.moment.display_name(from);
-        let (was, is) =
-            (LockEvent::holder(self.moment.before, self.node), LockEvent::holder(self.moment.after, self.node));
+        let was = LockEvent::holder(self.moment.before, self.node);
+        let is = LockEvent::holder(self.moment.after, self.node);
         match (was.filter(|hold| hold.client != from).map(|hold| self.client_name(hold)), was, is) {
             (Some(other), ..) => say!("The renewal fails: {other} now holds the lock", "续期失败：锁已归{other:#}"),
             (None, _, Some(_)) => {

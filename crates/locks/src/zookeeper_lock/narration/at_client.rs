@@ -9,7 +9,8 @@ use faultline_protocol::prelude::*;
 
 impl Event<'_> {
     pub(super) fn on_server_message(&self, from: NodeId, connection: u32, said: &ToClient) -> Option<Text> {
-        let (here, server) = (self.name(), self.moment.display_name(from));
+        let here = self.name();
+        let server = self.moment.display_name(from);
         let before = self.before()?;
         let library = before.recipe().library();
         if !library.listens_to(from, connection) {
@@ -65,7 +66,8 @@ impl Event<'_> {
 
     fn on_response(&self, response: &Result<Response, Error>) -> Option<Text> {
         let here = self.name();
-        let (before, after) = (self.before()?, self.after()?);
+        let before = self.before()?;
+        let after = self.after()?;
         Some(match (response, before.stage(), after.stage()) {
             (Ok(Response::Created(path, _)), ..) => {
                 let number = sequence(path).unwrap_or_default();
@@ -180,7 +182,8 @@ impl Event<'_> {
     }
 
     pub(super) fn disconnected(&self, peer: NodeId) -> Option<Text> {
-        let (here, peer) = (self.name(), self.moment.display_name(peer));
+        let here = self.name();
+        let peer = self.moment.display_name(peer);
         let before = self.before()?;
         let was_connected = before.recipe().library().is_connected();
         self.after().filter(|after| was_connected && !after.recipe().library().is_connected())?;

@@ -10,7 +10,8 @@ use faultline_protocol::prelude::*;
 
 impl Event<'_> {
     pub(super) fn on_client_message(&self, from: NodeId, said: &FromClient) -> Option<Text> {
-        let (here, client) = (self.name(), self.moment.display_name(from));
+        let here = self.name();
+        let client = self.moment.display_name(from);
         Some(match said {
             FromClient::Connect { .. } if self.moment.sends("closed") => say!(
                 "{here} closes the connection: it either has no leader or is behind the last zxid that {client} has seen",
@@ -73,7 +74,9 @@ impl Event<'_> {
                         "{client:#}查询子节点：队列为空"
                     ));
                 };
-                let (count, owner, number) = (entries.len(), self.owner(first), number(first));
+                let count = entries.len();
+                let owner = self.owner(first);
+                let number = number(first);
                 say!(
                     "{client} lists the child znodes ({count} in total); {owner}'s znode {number} has the lowest sequence number",
                     "{client:#}查询子节点：共 {count} 个，{owner:#}的 {number} 号节点序号最小"

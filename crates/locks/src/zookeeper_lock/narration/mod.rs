@@ -83,11 +83,13 @@ impl Event<'_> {
 
     /// Narrates a change to this server's queue.
     fn changed(&self) -> Option<Text> {
-        let (before, after) = (queue(self.moment.before, self.node), queue(self.moment.after, self.node));
+        let before = queue(self.moment.before, self.node);
+        let after = queue(self.moment.after, self.node);
         let knows = |queue: &[Entry], entry: &Entry| queue.iter().any(|known| known.name == entry.name);
         let here = self.name();
         if let Some(added) = after.iter().find(|entry| !knows(&before, entry)) {
-            let (number, owner) = (number(added), self.owner(added));
+            let number = number(added);
+            let owner = self.owner(added);
             let index = after.iter().position(|entry| entry.name == added.name).unwrap_or_default();
             return Some(match index.checked_sub(1).map(|ahead| self.owner(&after[ahead])) {
                 Some(ahead) if ahead == owner => say!(
@@ -106,7 +108,8 @@ impl Event<'_> {
         }
         let gone: Vec<&Entry> = before.iter().filter(|entry| !knows(&after, entry)).collect();
         let first_gone = *gone.first()?;
-        let (number, owner) = (number(first_gone), self.owner(first_gone));
+        let number = number(first_gone);
+        let owner = self.owner(first_gone);
         let was_first = before.first().is_some_and(|first| first.name == first_gone.name);
         Some(match (was_first, after.first().map(|entry| self.owner(entry))) {
             (true, Some(next)) => say!(

@@ -6,7 +6,8 @@ use faultline_protocol::prelude::*;
 
 impl Event<'_> {
     pub(super) fn on_peer_message(&self, from: NodeId, said: &PeerMessage) -> Option<Text> {
-        let (here, sender) = (self.name(), self.moment.display_name(from));
+        let here = self.name();
+        let sender = self.moment.display_name(from);
         Some(match said {
             PeerMessage::Vote { settled: true, vote, .. } => {
                 let leader = self.moment.display_name(vote.leader);

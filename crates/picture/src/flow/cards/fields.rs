@@ -88,7 +88,8 @@ impl Fields<'_> {
                 let share = left(lease.ends, self.scene.at).as_micros() as f64 / lease.length.as_micros().max(1) as f64;
                 svg::rect(text, "track", bar, 3.0);
                 svg::rect(text, "lease", Area { width: bar.width * share.min(1.0), ..bar }, 3.0);
-                (area.x, area.width) = (area.x + bar.width + 8.0, 54.0);
+                area.x = area.x + bar.width + 8.0;
+                area.width = 54.0;
             }
             _ => {}
         }
@@ -107,7 +108,8 @@ impl Fields<'_> {
 
     /// The cells of a log. All cards show the same indices, so that their logs line up.
     fn log(&self, text: &mut String, (first, cells): (u32, &[Option<LogCell>]), mut area: Area, is_changed: bool) {
-        let (mut end, mut widest) = (first, 0.0);
+        let mut end = first;
+        let mut widest = 0.0;
         for field in self.scene.cards.iter().flat_map(|card| &card.fields) {
             if let FieldValue::Log { first, cells } = &field.value {
                 end = end.max(first + cells.len() as u32);
@@ -141,7 +143,8 @@ impl Fields<'_> {
             };
             let class = format!("cell term{}{}", cell.term % 3, if cell.is_committed { " committed" } else { "" });
             svg::rect(text, &class, area, 3.0);
-            let (class, point) = (format!("{class} middle"), (area.x + area.width / 2.0, area.y + 12.5));
+            let class = format!("{class} middle");
+            let point = (area.x + area.width / 2.0, area.y + 12.5);
             Style { class: &class, ..Style::ID }.write(text, point, &cell.text, area.width - 2.0);
         }
     }

@@ -78,11 +78,15 @@ impl CardPainter<'_> {
 
     /// To the left of its lane.
     fn beside(&self, text: &mut String, extent: f64) {
-        let (geometry, topology) = (self.flow.geometry, &self.flow.run.topology);
-        let (name, word) = (topology.display_name(self.node), self.text(&self.badge.word));
-        let (name, id) = (self.text(&name), topology.name(self.node));
+        let geometry = self.flow.geometry;
+        let topology = &self.flow.run.topology;
+        let name = topology.display_name(self.node);
+        let word = self.text(&self.badge.word);
+        let name = self.text(&name);
+        let id = topology.name(self.node);
         let width = extent - 20.0;
-        let (name_px, pill_px) = (text_metrics::width(name) * BOLD, Style::PILL.width(word) + 12.0);
+        let name_px = text_metrics::width(name) * BOLD;
+        let pill_px = Style::PILL.width(word) + 12.0;
         // Among many lanes a card gives up its padding before its first field.
         let padding = if geometry.lane_gap < HEADER_PX + ROW_PX + 6.0 { 0.0 } else { 3.0 };
         let header = HEADER_PX - 6.0 + 2.0 * padding;
@@ -120,7 +124,8 @@ impl CardPainter<'_> {
     /// Above its lane.
     fn above(&self, text: &mut String, extent: f64) {
         let geometry = self.flow.geometry;
-        let (lane, width) = (geometry.lane(self.node), geometry.lane_gap.min(150.0) - 4.0);
+        let lane = geometry.lane(self.node);
+        let width = geometry.lane_gap.min(150.0) - 4.0;
         let area = Area { x: lane - width / 2.0, y: TOP_PX, width, height: extent - TOP_PX - 5.0 };
         self.frame(text, area, area.x);
         let name = self.flow.run.topology.display_name(self.node);

@@ -18,7 +18,8 @@ pub(super) struct Badge {
 impl Badge {
     pub fn of(run: &Run, scene: &Scene, node: NodeId) -> Badge {
         let badge = |en, zh, class| Badge { word: Text::new(en, zh), class };
-        let (state, card) = (scene.nodes.get(node.index()), scene.cards.get(node.index()));
+        let state = scene.nodes.get(node.index());
+        let card = scene.cards.get(node.index());
         let has_crashed = || {
             let mut begun = run.trace.stretches.iter().take_while(|stretch| stretch.from <= scene.event);
             scene.at > Instant::START || begun.any(|stretch| stretch.node == node && stretch.what == StretchKind::Down)

@@ -51,7 +51,8 @@ impl Circle {
     fn arc(&self, from: f64, to: f64, offset: f64) -> String {
         // An arc of a whole turn would not be drawn.
         let to = to.min(from + TAU - 0.005);
-        let ((x, y), (to_x, to_y)) = (self.point(from, offset), self.point(to, offset));
+        let (x, y) = self.point(from, offset);
+        let (to_x, to_y) = self.point(to, offset);
         let [x, y, radius, to_x, to_y] = [x, y, self.radius + offset, to_x, to_y].map(written);
         format!("M{x} {y}A{radius} {radius} 0 {} 1 {to_x} {to_y}", u8::from(to - from > TAU / 2.0))
     }
@@ -109,10 +110,12 @@ impl Circle {
             return self.ticks(text, "spoke", ticks, (4.0, 10.0));
         }
         let shown = spread(at.clone(), TAG_GAP_PX / (self.radius + TAG_OFFSET_PX));
-        let (mut leaders, mut tags) = (String::new(), String::new());
+        let mut leaders = String::new();
+        let mut tags = String::new();
         for ((arc, at), shown) in placement.arcs.iter().zip(at).zip(shown) {
             let Some(owner) = ring.owners.get(usize::from(arc.owner)) else { continue };
-            let (colour, (x, y)) = (colour(arc.owner.into()), self.point(shown, TAG_OFFSET_PX));
+            let colour = colour(arc.owner.into());
+            let (x, y) = self.point(shown, TAG_OFFSET_PX);
             let mut leader = Path::default();
             leader.stroke(self.point(at, -7.0), self.point(at, 11.0)).line(x, y);
             svg::path(&mut leaders, &format!("spoke {colour}"), leader);
@@ -172,12 +175,14 @@ impl Circle {
         if keys.positions.len() <= KEYS_MAX {
             let (dots, radius, offset) = self.dots(keys);
             for (.., shown) in dots.into_iter().filter(|(own, ..)| *own == key) {
-                let ((x, y), mut halo) = (self.point(shown, offset), Path::default());
+                let (x, y) = self.point(shown, offset);
+                let mut halo = Path::default();
                 halo.circle(x, y, radius + 2.5);
                 svg::path(&mut text, "edge", halo);
             }
         }
-        let ((x, y), mut start) = (self.point(from, 0.0), Path::default());
+        let (x, y) = self.point(from, 0.0);
+        let mut start = Path::default();
         start.circle(x, y, 4.0);
         svg::path(&mut text, "hollow", start);
         text

@@ -68,7 +68,8 @@ impl Cache {
                 description: background.description.clone(),
             }
         });
-        (background.svg, background.description) = (drawn.svg.clone(), drawn.description.clone());
+        background.svg = drawn.svg.clone();
+        background.description = drawn.description.clone();
         let placed = Placed { ring, keys, placement: &drawn.placement };
         Frame::of(area, placed).lookup(canvas, placed, scene);
         self.drawn = Some(drawn);
@@ -148,16 +149,20 @@ impl Frame {
 
     /// Lists the owners with their colours, and returns the height of the list.
     fn owners(&self, canvas: &mut Canvas, placed: Placed) -> f64 {
-        let (area, owners) = (self.legend, &placed.ring.owners);
+        let area = self.legend;
+        let owners = &placed.ring.owners;
         let lines_max = ((area.height / 12.0) as usize).max(1);
         let columns = ((area.width / LEGEND_PX) as usize).max(owners.len().div_ceil(lines_max)).max(1);
         let lines = owners.len().div_ceil(columns) as f64;
-        let (width, pitch) = (area.width / columns as f64, (area.height / lines).min(LINE_PX));
+        let width = area.width / columns as f64;
+        let pitch = (area.height / lines).min(LINE_PX);
         for (index, (owner, share)) in owners.iter().zip(&placed.placement.shares).enumerate() {
-            let (x, y) = (area.x + (index % columns) as f64 * width, area.y + (index / columns) as f64 * pitch);
+            let x = area.x + (index % columns) as f64 * width;
+            let y = area.y + (index / columns) as f64 * pitch;
             let chip = Area { x, y: y + 2.0, width: 9.0, height: 9.0 };
             svg::rect(&mut canvas.svg, &if owner.available { colour(index) } else { "track".to_owned() }, chip, 2.0);
-            let (name, Text { en: has, zh: has_zh }) = (canvas.name(owner.node), holding(owner, share.keys));
+            let name = canvas.name(owner.node);
+            let Text { en: has, zh: has_zh } = holding(owner, share.keys);
             let Text { en, zh } = &name;
             let wordings = [say!("{en}: {has}", "{zh}：{has_zh}"), name.clone()];
             canvas.say(MUTED, (x + 12.0, y + 11.0), canvas.fitting(MUTED, &wordings, width - 14.0), width - 14.0);
@@ -208,7 +213,8 @@ fn latest_lookup(run: &Run, placed: Placed, scene: &Scene) -> Option<(usize, u16
 /// A key as a dot in its owner's colour, filled if it has moved, and numbered if it is large enough.
 fn dot(text: &mut String, placement: &Placement, key: usize, (x, y): (f64, f64), radius: f64) {
     let Some(Some(owner)) = placement.now.get(key) else { return };
-    let (colour, has_moved) = (colour(usize::from(*owner)), placement.moved_from(key).is_some());
+    let colour = colour(usize::from(*owner));
+    let has_moved = placement.moved_from(key).is_some();
     let mut path = Path::default();
     path.circle(x, y, radius);
     svg::path(text, &format!("dot {colour}{}", if has_moved { " moved" } else { "" }), path);

@@ -12,7 +12,8 @@ pub(super) fn draw(canvas: &mut Canvas, area: Area, Placed { ring, placement, ..
     let pitch = ((area.height - 4.0) / ring.owners.len().max(1) as f64).min(44.0);
     let top = area.y + (area.height - pitch * ring.owners.len() as f64) / 2.0;
     let most = f64::from(placement.shares.iter().map(|share| share.keys).max().unwrap_or(0).max(1));
-    let (left, has_dots) = (area.x + 10.0 + NAME_PX, placement.now.len() <= KEYS_MAX);
+    let left = area.x + 10.0 + NAME_PX;
+    let has_dots = placement.now.len() <= KEYS_MAX;
     let room = area.x + area.width - left - if has_dots { 4.0 } else { COUNT_PX };
     let step = (room / most).min(pitch).min(2.0 * KEY_RADIUS_PX + 3.0);
     for ((owner, share), index) in ring.owners.iter().zip(&placement.shares).zip(0u16..) {
@@ -29,7 +30,8 @@ pub(super) fn draw(canvas: &mut Canvas, area: Area, Placed { ring, placement, ..
             continue;
         }
         let moved = keys.filter(|key| placement.moved_from(*key).is_some()).count() as f64;
-        let (width, height) = (room * f64::from(share.keys) / most, (pitch - 4.0).clamp(1.0, 16.0));
+        let width = room * f64::from(share.keys) / most;
+        let height = (pitch - 4.0).clamp(1.0, 16.0);
         let bar = Area { x: left, y: y - height / 2.0, width, height };
         svg::rect(&mut canvas.svg, "track", bar, 2.0);
         svg::rect(&mut canvas.svg, &colour(index.into()), Area { width: room * moved / most, ..bar }, 2.0);

@@ -42,7 +42,8 @@ impl<'a> Shown<'a> {
 
     /// Narrows the records, and then leaves out those that are furthest from the busiest.
     fn shrink(&mut self, room: f64) {
-        let (records, room) = (&self.index.records, room - self.gap_px);
+        let records = &self.index.records;
+        let room = room - self.gap_px;
         let count = ((room / (NARROWEST_PX + self.gap_px)) as usize).clamp(1, records.len().max(1));
         let at_end = self.index.end.iter().flatten().map(|lock| weight(*lock)).max().unwrap_or(0);
         let busiest = (0..records.len()).rev().max_by_key(|at| activity(&records[*at])).unwrap_or(0);
@@ -94,9 +95,10 @@ pub(super) fn indexes<'a>(canvas: &Canvas, tables: &'a Tables, area: Area) -> Ve
         let idlest = (0..all.len()).rev().min_by_key(|at| busyness(all[*at].index).unwrap_or(0));
         all.remove(idlest.unwrap_or(0));
     }
-    let (surplus, count) =
-        (total(&all, &|it| it.width()) - area.width, all.iter().map(|it| it.records.len()).sum::<usize>());
-    let (mut x, is_alone) = (area.x, all.len() == 1);
+    let surplus = total(&all, &|it| it.width()) - area.width;
+    let count = all.iter().map(|it| it.records.len()).sum::<usize>();
+    let mut x = area.x;
+    let is_alone = all.len() == 1;
     for shown in &mut all {
         if is_alone {
             shown.shrink(area.width);

@@ -33,7 +33,8 @@ pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (tables, ro
     canvas.say(MUTED, (MARGIN_PX, RECORDS_PX + 26.0), level, names - MARGIN_PX);
     let body = Area { x: names, y: 0.0, width: area.width - names - MARGIN_PX, height: area.height };
     if scene.nodes.get(tables.node.index()).is_some_and(|node| node.status == Status::Down) {
-        let (name, status) = (canvas.name(tables.node), status(canvas.run, scene, tables.node));
+        let name = canvas.name(tables.node);
+        let status = status(canvas.run, scene, tables.node);
         return canvas.say(
             MUTED,
             (body.x, RECORDS_PX + 19.0),
@@ -43,10 +44,12 @@ pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (tables, ro
     }
     let lanes = fit::lanes(tables, room);
     for (row, lane) in lanes.iter().enumerate() {
-        let (own, name) = (&tables.lanes[*lane], canvas.name(tables.lanes[*lane].client));
+        let own = &tables.lanes[*lane];
+        let name = canvas.name(tables.lanes[*lane].client);
         let long =
             own.note.as_ref().map_or_else(|| name.clone(), |note| say!("{name} ({note})", "{name:#}（{note:#}）"));
-        let (style, x) = (if own.is_open { STRONG } else { MUTED }, MARGIN_PX + ARROWS_PX);
+        let style = if own.is_open { STRONG } else { MUTED };
+        let x = MARGIN_PX + ARROWS_PX;
         let name = canvas.fitting(style, &[long, name], names - x - 2.0).clone();
         canvas.say(style, (x, lane_top(row) + 13.0), &name, names - x - 2.0);
         for blocker in own.waits_for.iter().filter_map(|it| lanes.iter().position(|lane| *lane == usize::from(*it))) {
@@ -57,7 +60,8 @@ pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (tables, ro
         records::draw(canvas, &shown, (tables, &lanes));
     }
     let (wordings, class) = summary(canvas, tables, lanes.len());
-    let (style, room) = (Style { class: &format!("tiny {class}"), ..MUTED }, area.width - 2.0 * MARGIN_PX);
+    let style = Style { class: &format!("tiny {class}"), ..MUTED };
+    let room = area.width - 2.0 * MARGIN_PX;
     canvas.say(style, (MARGIN_PX, area.height - 6.0), canvas.fitting(style, &wordings, room), room);
 }
 
@@ -69,7 +73,9 @@ fn lane_top(row: usize) -> f64 {
 fn arrow(canvas: &mut Canvas, from: usize, to: usize, is_deadlocked: bool) {
     let (offset, left) = if from < to { (4.0, MARGIN_PX - 3.0) } else { (-3.0, MARGIN_PX + 2.0) };
     let side = if from < to { -offset } else { offset };
-    let (start, end, right) = (lane_top(from) + 9.0 + side, lane_top(to) + 9.0 - side, MARGIN_PX + ARROWS_PX - 3.0);
+    let start = lane_top(from) + 9.0 + side;
+    let end = lane_top(to) + 9.0 - side;
+    let right = MARGIN_PX + ARROWS_PX - 3.0;
     let mut path = Path::default();
     path.to(right, start).line(left, start).line(left, end).line(right, end);
     path.stroke((right - 3.5, end - 2.5), (right, end)).stroke((right - 3.5, end + 2.5), (right, end));
@@ -87,7 +93,8 @@ fn summary(canvas: &Canvas, tables: &Tables, shown: usize) -> ([Text; 2], &'stat
         return ([long, say!("Deadlock: {victim} is rolled back", "死锁：{victim:#}被回滚")], "wrong");
     }
     let waits = tables.lanes.iter().filter(|lane| !lane.waits_for.is_empty()).map(|lane| {
-        let (waiter, blockers) = (canvas.name(lane.client), Text::list(lane.waits_for.iter().map(name)));
+        let waiter = canvas.name(lane.client);
+        let blockers = Text::list(lane.waits_for.iter().map(name));
         say!("{waiter} waits for {blockers}", "{waiter:#}等待{blockers:#}")
     });
     let hidden = tables.lanes.iter().filter(|lane| lane.is_open).count().saturating_sub(shown);

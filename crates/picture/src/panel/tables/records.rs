@@ -15,7 +15,9 @@ const CENTRED: Style = Style { class: "key tiny middle", ..MUTED };
 
 pub(super) fn draw(canvas: &mut Canvas, shown: &Shown, (tables, lanes): (&Tables, &[usize])) {
     let Shown { index, record_px, gap_px, .. } = *shown;
-    let (name, count, all) = (&index.name, shown.records.len(), index.records.len());
+    let name = &index.name;
+    let count = shown.records.len();
+    let all = index.records.len();
     let title = if count < all {
         say!("{name}: {count} of {all} records", "{name:#}：{all} 条记录中的 {count} 条")
     } else {
@@ -60,7 +62,8 @@ pub(super) fn draw(canvas: &mut Canvas, shown: &Shown, (tables, lanes): (&Tables
 
 fn draw_record(canvas: &mut Canvas, area: Area, IndexRecord { key, value, is_committed, .. }: &IndexRecord) {
     svg::rect(&mut canvas.svg, if *is_committed { "card idle" } else { "card fault" }, area, 4.0);
-    let (x, room) = (area.x + area.width / 2.0, area.width - 4.0);
+    let x = area.x + area.width / 2.0;
+    let room = area.width - 4.0;
     canvas.say(Style { class: "name small middle", ..STRONG }, (x, area.y + 13.0), key, room);
     canvas.say(CENTRED, (x, area.y + 26.0), value, room);
 }
@@ -78,7 +81,8 @@ fn draw_bar(canvas: &mut Canvas, area: Area, lock: LockMark, is_deadlocked: bool
 }
 
 fn write(canvas: &mut Canvas, area: Area, class: &str, wordings: &[Text; 2]) {
-    let (style, room) = (Style { class: &format!("tiny middle {class}"), ..MUTED }, area.width - 1.0);
+    let style = Style { class: &format!("tiny middle {class}"), ..MUTED };
+    let room = area.width - 1.0;
     canvas.say(style, (area.x + area.width / 2.0, area.y + 13.0), canvas.fitting(style, wordings, room), room);
 }
 

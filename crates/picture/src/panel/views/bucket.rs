@@ -13,8 +13,9 @@ const COINS_MAX: f64 = 12.0;
 /// A number of tokens, rounded towards zero to a tenth: 0.99 is not a token yet.
 fn tokens(amount: i64, unit: i64) -> String {
     let tenths = i128::from(amount) * 10 / i128::from(unit);
-    let (sign, whole, rest) =
-        (if tenths < 0 { "-" } else { "" }, (tenths / 10).unsigned_abs() as u64, (tenths % 10).unsigned_abs() as u8);
+    let sign = if tenths < 0 { "-" } else { "" };
+    let whole = (tenths / 10).unsigned_abs() as u64;
+    let rest = (tenths % 10).unsigned_abs() as u8;
     if rest == 0 { format!("{sign}{whole}") } else { format!("{sign}{whole}.{rest}") }
 }
 
@@ -28,12 +29,15 @@ pub(super) fn draw(canvas: &mut Canvas, area: Area, bucket: &Bucket) {
         let height = inside.height * (held / capacity).min(1.0);
         svg::rect(&mut canvas.svg, "held", Area { y: inside.y + inside.height - height, height, ..inside }, 2.0);
     }
-    let (mut outline, top, bottom) = (Path::default(), area.y + 2.0, area.y + area.height - 4.0);
+    let mut outline = Path::default();
+    let top = area.y + 2.0;
+    let bottom = area.y + area.height - 4.0;
     outline.to(area.x, top).line(area.x + 4.0, bottom);
     outline.line(area.x + WIDTH_PX - 4.0, bottom).line(area.x + WIDTH_PX, top);
     svg::path(&mut canvas.svg, "edge", outline);
 
-    let (x, room) = (area.x + WIDTH_PX + 6.0, area.width - WIDTH_PX - 6.0);
+    let x = area.x + WIDTH_PX + 6.0;
+    let room = area.width - WIDTH_PX - 6.0;
     let [count, capacity] = [bucket.tokens, bucket.capacity].map(|amount| tokens(amount, unit));
     let noun = if count == "1" { "token" } else { "tokens" };
     let style = if bucket.tokens < unit { Style { class: "name small waiting", ..STRONG } } else { STRONG };
@@ -53,7 +57,8 @@ fn coins(canvas: &mut Canvas, area: Area, held: f64, places: u32) {
     for index in 0..places {
         let x = left + pitch * (f64::from(index % columns) + 0.5);
         let y = area.y + area.height - pitch * (f64::from(index / columns) + 0.5);
-        let (radius, share) = (pitch / 2.0 - 1.0, (held - f64::from(index)).clamp(0.0, 1.0));
+        let radius = pitch / 2.0 - 1.0;
+        let share = (held - f64::from(index)).clamp(0.0, 1.0);
         let mut circle = |class, radius| {
             let mut path = Path::default();
             path.circle(x, y, radius);

@@ -59,7 +59,8 @@ fn draw_one(canvas: &mut Canvas, cell: Area, view: &View, scene: &Scene) {
     let figure = Area { y: cell.y + FIGURE_PX, height: cell.height - FIGURE_PX - 3.0, ..cell };
     let is_down = |node: &NodeId| scene.nodes.get(node.index()).is_some_and(|it| it.status == Status::Down);
     let outage = view.node.filter(is_down).map(|node| {
-        let (name, status) = (canvas.name(node), status(canvas.run, scene, node));
+        let name = canvas.name(node);
+        let status = status(canvas.run, scene, node);
         say!("{name}: {status}", "{name:#}：{status:#}")
     });
     let problem = outage.as_ref().or(view.problem.as_ref());
@@ -97,7 +98,8 @@ fn reading(count: i64, limit: Option<i64>) -> (Text, &'static str) {
 fn arrow(canvas: &mut Canvas, points: &[(f64, f64)]) {
     let [.., (from_x, from_y), (x, y)] = *points else { return };
     let length = (x - from_x).hypot(y - from_y).max(0.1);
-    let (along_x, along_y) = ((x - from_x) / length, (y - from_y) / length);
+    let along_x = (x - from_x) / length;
+    let along_y = (y - from_y) / length;
     let mut path = Path::default();
     for pair in points.windows(2) {
         path.stroke(pair[0], pair[1]);

@@ -19,7 +19,8 @@ pub(super) fn draw(canvas: &mut Canvas, area: Area, Backlog { length, items, lim
     let fitting = ((room * 1.15 / widest.min(WIDEST_PX)) as i64).max(2);
     let slots = limit.unwrap_or(3).max(*length).clamp(1, fitting);
     let pitch = (room / slots as f64).min(WIDEST_PX);
-    let (end, y) = (area.x + pitch * slots as f64, area.y + 2.0);
+    let end = area.x + pitch * slots as f64;
+    let y = area.y + 2.0;
     for slot in 0..slots {
         let place = Area { x: end - pitch * (slot + 1) as f64, y, width: pitch - 2.0, height: HEIGHT_PX };
         let class = match limit {
@@ -28,7 +29,8 @@ pub(super) fn draw(canvas: &mut Canvas, area: Area, Backlog { length, items, lim
             _ => "place waiting",
         };
         svg::rect(&mut canvas.svg, class, place, 4.0);
-        let (rest, point) = (length.saturating_sub(slot), (place.x + place.width / 2.0, y + 16.0));
+        let rest = length.saturating_sub(slot);
+        let point = (place.x + place.width / 2.0, y + 16.0);
         let more = (slot + 1 == slots && rest > 1).then(|| say!("+{rest}", "+{rest}"));
         let label = more.filter(|more| canvas.width(CENTRED, more) <= 1.4 * pitch);
         if let Some(label) = label.as_ref().or(items.get(slot as usize).filter(|_| rest == 1 || slot + 1 < slots)) {

@@ -29,10 +29,12 @@ pub(super) fn draw(canvas: &mut Canvas, area: Area, states: &[MachineState]) {
         ..area
     };
     for index in shown.clone() {
-        let (MachineState { name, note, is_current, next }, own) = (&states[index], place(index));
+        let MachineState { name, note, is_current, next } = &states[index];
+        let own = place(index);
         let class = if *is_current { "current" } else { "idle" };
         svg::rect(&mut canvas.svg, &format!("state {class}"), own, 8.0);
-        let (x, room) = (own.x + own.width / 2.0, own.width - 4.0);
+        let x = own.x + own.width / 2.0;
+        let room = own.width - 4.0;
         let classes = ["name small", "tiny"].map(|font| format!("{font} middle {class}"));
         let baseline = own.y + if note.is_some() { 15.0 } else { 22.0 };
         canvas.say(Style { class: &classes[0], ..STRONG }, (x, baseline), name, room);
@@ -58,10 +60,13 @@ fn transition(canvas: &mut Canvas, from: Area, to: Area, is_adjacent: bool) {
     let side = if from.x < to.x { 1.0 } else { -1.0 };
     let middle = |area: Area| area.x + area.width / 2.0;
     if is_adjacent {
-        let (reach, y) = (side * (from.width / 2.0 + 1.5), from.y + HEIGHT_PX / 2.0 - side * 5.0);
+        let reach = side * (from.width / 2.0 + 1.5);
+        let y = from.y + HEIGHT_PX / 2.0 - side * 5.0;
         return arrow(canvas, &[(middle(from) + reach, y), (middle(to) - reach, y)]);
     }
-    let (start, end, bottom) = (middle(from) + side * 5.0, middle(to) + side * 5.0, from.y + HEIGHT_PX + 1.0);
+    let start = middle(from) + side * 5.0;
+    let end = middle(to) + side * 5.0;
+    let bottom = from.y + HEIGHT_PX + 1.0;
     let low = bottom + 7.0 - side * 1.5;
     arrow(canvas, &[(start, bottom), (start, low), (end, low), (end, bottom)]);
 }

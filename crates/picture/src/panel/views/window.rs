@@ -22,7 +22,8 @@ fn clamped(micros: i64) -> i64 {
 }
 
 fn mark(canvas: &mut Canvas, (x, y): (f64, f64), is_admitted: bool) {
-    let (mut path, by) = (Path::default(), MARK_PX - 0.4);
+    let mut path = Path::default();
+    let by = MARK_PX - 0.4;
     match is_admitted {
         true => path.circle(x, y, MARK_PX),
         false => path.stroke((x - by, y - by), (x + by, y + by)).stroke((x - by, y + by), (x + by, y - by)),
@@ -36,7 +37,8 @@ pub(super) fn legend(canvas: &mut Canvas, cell: Area, window: &TimeWindow, title
         (Text::new("rejected", "拒绝"), false, !window.rejected.is_empty()),
         (Text::new("admitted", "放行"), true, window.count.is_none()),
     ];
-    let (end, mut taken) = (cell.x + cell.width, 0.0);
+    let end = cell.x + cell.width;
+    let mut taken = 0.0;
     for (word, is_admitted, _) in entries.iter().filter(|(.., is_used)| *is_used) {
         let width = canvas.width(MUTED, word);
         if taken + width + 16.0 + canvas.width(STRONG, title) * 0.85 <= cell.width {
@@ -49,7 +51,8 @@ pub(super) fn legend(canvas: &mut Canvas, cell: Area, window: &TimeWindow, title
 }
 
 pub(super) fn draw(canvas: &mut Canvas, area: Area, window: &TimeWindow) {
-    let (now, length) = (clamped(window.now), clamped(window.length).max(1));
+    let now = clamped(window.now);
+    let length = clamped(window.length).max(1);
     let origin = clamped(window.start.unwrap_or(0));
     let boundary = |time: i64| time - (time - origin).rem_euclid(length);
     // The current window as a half-open range, and the first instant in view.

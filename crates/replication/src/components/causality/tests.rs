@@ -41,7 +41,8 @@ fn versions_branch_and_merge_as_in_dynamo_figure_3() {
         after
     };
     let second = write(&write(&Siblings::default(), X, "D1"), X, "D2");
-    let (third, fourth) = (write(&second, Y, "D3"), write(&second, Z, "D4"));
+    let third = write(&second, Y, "D3");
+    let fourth = write(&second, Z, "D4");
     assert_eq!(third.context().compare(fourth.context()), Order::Concurrent);
     assert_eq!(values(&merged(&third, &fourth)), ["D3", "D4"]);
     let fifth = write(&merged(&third, &fourth), X, "D5");
@@ -74,7 +75,8 @@ fn reachable() -> impl Strategy<Value = Vec<Modelled>> {
         let mut replicas: [Modelled; 3] = Default::default();
         let mut states = vec![Modelled::default()];
         for (value, (replica, writes, earlier)) in steps.into_iter().enumerate() {
-            let (own, earlier) = (&mut replicas[usize::from(replica)], earlier.get(&states));
+            let own = &mut replicas[usize::from(replica)];
+            let earlier = earlier.get(&states);
             own.past.extend(&earlier.past);
             if writes {
                 own.siblings.write(NodeId(replica), earlier.siblings.context(), value);

@@ -96,7 +96,8 @@ impl<'a> Clients<'a> {
         self.open.extend(state.open.map(|verb| (client, verb)));
         let clock = world.clock(client);
         for Completed { verb, reply, called, ended } in &state.recent.0 {
-            let (called, ended) = (clock.instant_of(*called), clock.instant_of(*ended));
+            let called = clock.instant_of(*called);
+            let ended = clock.instant_of(*ended);
             self.requests.push(Request { client, verb: *verb, reply, called, ended });
         }
     }
@@ -135,7 +136,8 @@ impl<'a> Clients<'a> {
     /// A client's card. `is_lost` says whether the servers have lost an acknowledged write.
     pub fn card(&self, client: NodeId, is_lost: &dyn Fn(u32) -> bool) -> Card {
         let own = || self.requests.iter().rev().filter(move |request| request.client == client);
-        let (read, write) = (own().find(|it| it.verb == Verb::Read), own().find(|it| it.verb != Verb::Read));
+        let read = own().find(|it| it.verb == Verb::Read);
+        let write = own().find(|it| it.verb != Verb::Read);
         let mut acknowledged = own().filter(|it| it.verb != Verb::Read).filter_map(Request::witnessed);
         let lost = acknowledged.find(|value| is_lost(*value));
         let missed = read.and_then(|read| self.missed(read));
@@ -189,7 +191,8 @@ fn outcome(request: &Request) -> Text {
 }
 
 fn band(last: &Request, is_stale: bool) -> Band {
-    let (verb, reply) = (request_label(last.verb).long, reply_text(last.reply));
+    let verb = request_label(last.verb).long;
+    let reply = reply_text(last.reply);
     match last.reply {
         Reply::Found(_) if is_stale => {
             Band::new(BandKind::Wrong, say!("stale read: {reply}", "读到旧值 {}", reply.zh), reply)

@@ -56,7 +56,8 @@ impl<M: CarriesRegister> Client<M> {
     fn send_request(&mut self, turn: &mut Turn<Self>) {
         let request = self.setup.plan.request(self.number, &|purpose, name| turn.draw(purpose, name));
         let Some((verb, server)) = request else { return };
-        (self.open, self.called) = (Some(verb), turn.now());
+        self.open = Some(verb);
+        self.called = turn.now();
         turn.set(Timer::Timeout, self.setup.timeout);
         turn.send(server, M::carrying(Message::Request { number: self.number, verb, session: self.session.clone() }));
     }
@@ -65,7 +66,8 @@ impl<M: CarriesRegister> Client<M> {
         if let Some(verb) = self.open {
             Arc::make_mut(&mut self.recent).record(verb, reply.clone(), self.called, turn.now());
         }
-        (self.open, self.last) = (None, Some(reply));
+        self.open = None;
+        self.last = Some(reply);
         self.schedule_next(Some(self.number), turn);
     }
 }

@@ -35,7 +35,8 @@ fn checked(events: Vec<(Step, Event)>, clients: Vec<NodeId>, context: &EventCont
             Event::Ended(_, Reply::Error | Reply::TimedOut) | Event::Started => history.give_up(process),
         };
     }
-    let (keys, effort) = (Keys::default(), &mut Effort::up_to(CONFIGURATIONS_MAX));
+    let keys = Keys::default();
+    let effort = &mut Effort::up_to(CONFIGURATIONS_MAX);
     let verdict = linearizable::verdict(&keys, &history, effort);
     let clients = NamedClients {
         all: clients,

@@ -19,7 +19,8 @@ pub struct WriteOrder {
 impl WriteOrder {
     /// Processes the next step.
     pub fn see<M: CarriesRegister>(&mut self, step: Step, trace: &Trace) -> Option<Event> {
-        let (event, count) = (self.open.see::<M>(step, trace)?, self.acknowledged.len() as u32);
+        let event = self.open.see::<M>(step, trace)?;
+        let count = self.acknowledged.len() as u32;
         match event {
             Event::Called(Verb::Write(value)) => self.called.insert(value, count),
             Event::Ended(Verb::Write(value), Reply::Done) => self.acknowledged.insert(value, count),

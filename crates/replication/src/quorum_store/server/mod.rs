@@ -223,7 +223,8 @@ impl Server {
     }
 
     fn lose_disk(&mut self) {
-        (self.state, self.deferred.change) = (Disk::default(), Some(Change::Emptied));
+        self.state = Disk::default();
+        self.deferred.change = Some(Change::Emptied);
     }
 
     /// Returns only durable data: a power loss must not undo what a read has observed.
@@ -254,13 +255,15 @@ impl Server {
     /// Age alone decides: the server does not know whether every replica has seen the tombstone.
     fn purge(&mut self, turn: &mut Turn<Self>) {
         if self.grace_left(&self.state.versions, turn) == Some(Span::ZERO) {
-            (self.state.versions, self.deferred.change) = (Versions::Nothing, Some(Change::Purged));
+            self.state.versions = Versions::Nothing;
+            self.deferred.change = Some(Change::Purged);
         }
         self.schedule_purge(turn);
     }
 
     fn schedule_repair(&self, turn: &mut Turn<Self>) {
-        let (now, every) = (turn.now().as_micros(), self.settings.repair_every.as_micros());
+        let now = turn.now().as_micros();
+        let every = self.settings.repair_every.as_micros();
         if turn.me() == self.settings.server(0) && every > 0 {
             turn.set(Timer::AntiEntropy, Span::micros(every - now % every));
         }
@@ -275,7 +278,8 @@ impl Server {
 
     /// The fallback nodes of a sloppy quorum: itself first, as it is always reachable.
     fn fallbacks(&self, turn: &Turn<Self>) -> Vec<NodeId> {
-        let (replicas, pending) = (self.settings.replicas(turn.now()), self.settings.pending(turn.now()));
+        let replicas = self.settings.replicas(turn.now());
+        let pending = self.settings.pending(turn.now());
         let is_free =
             |server: &NodeId| self.settings.is_sloppy && !replicas.contains(server) && Some(*server) != pending;
         let others = self.settings.all_servers().filter(|server| *server != turn.me());

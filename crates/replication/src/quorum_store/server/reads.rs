@@ -44,7 +44,8 @@ impl Server {
     }
 
     pub(super) fn begin_read(&mut self, pending: Option<PendingRequest>, turn: &mut Turn<Self>) {
-        let (request_id, replicas) = (self.next_request_id(turn), self.settings.replicas(turn.now()));
+        let request_id = self.next_request_id(turn);
+        let replicas = self.settings.replicas(turn.now());
         for &replica in &replicas {
             self.send(replica, Message::Fetch { ticket: request_id, of_stand_in: false }, turn);
         }
@@ -129,7 +130,8 @@ impl Server {
 
     /// Sends the merged versions to each stale replica, and returns those replicas.
     fn repair(&mut self, request_id: RequestId, read: &mut Read, turn: &mut Turn<Self>) -> Vec<NodeId> {
-        let (merged, mut stale) = (read.merged(), Vec::new());
+        let merged = read.merged();
+        let mut stale = Vec::new();
         for (server, versions) in &mut read.copies {
             let differs = match self.settings.mistake {
                 Mistake::TimestampDigest => versions.stamp() != merged.stamp(),

@@ -34,8 +34,10 @@ impl Server {
         context: &VersionVector,
         turn: &mut Turn<Self>,
     ) {
-        let (request_id, settings) = (self.next_request_id(turn), self.settings);
-        let (mut replicas, pending) = (settings.replicas(turn.now()), settings.pending(turn.now()));
+        let request_id = self.next_request_id(turn);
+        let settings = self.settings;
+        let mut replicas = settings.replicas(turn.now());
+        let pending = settings.pending(turn.now());
         if settings.mistake == Mistake::OnlyW {
             replicas.truncate(settings.w.into());
         }

@@ -36,7 +36,8 @@ impl Instance {
     pub(super) fn claim_in_redis(&mut self, mut handler: Handler, turn: &mut Turn<Instance>) {
         let lease = self.settings.lease;
         handler.row.state = State::Claimed { until: turn.wall().after(lease) };
-        let (key, value) = (handler.redis_key(), handler.redis_claim(turn.me()));
+        let key = handler.redis_key();
+        let value = handler.redis_claim(turn.me());
         let set = Command::Set { key, value, only_new: true, expires_ms: Some(milliseconds(lease)) };
         self.call_redis(Step::ClaimInRedis, set, handler, turn);
     }

@@ -74,7 +74,8 @@ impl Consumer {
     }
 
     pub fn disconnected(&mut self) {
-        (self.membership, self.is_locking) = (Membership::Disconnected, false);
+        self.membership = Membership::Disconnected;
+        self.is_locking = false;
     }
 
     pub fn receive(&mut self, message: &BrokerMessage, workers: &mut Workers, turn: &mut Turn<Instance>) {
@@ -92,7 +93,9 @@ impl Consumer {
     }
 
     fn on_assigned(&mut self, generation: u32, partitions: Range<Partition>, turn: &mut Turn<Instance>) {
-        (self.membership, self.generation, self.assigned) = (Membership::Member, generation, partitions.clone());
+        self.membership = Membership::Member;
+        self.generation = generation;
+        self.assigned = partitions.clone();
         if self.has_locks() {
             return self.lock(turn);
         }

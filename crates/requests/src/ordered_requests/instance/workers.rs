@@ -95,7 +95,8 @@ impl Job {
 
     fn lock(&mut self, settings: &Settings, turn: &mut Turn<Instance>) {
         self.phase = Phase::Locking;
-        let (key, value) = (self.step.key_text().into(), self.token(turn));
+        let key = self.step.key_text().into();
+        let value = self.token(turn);
         let command = Command::Set { key, value, only_new: true, expires_ms: Some(LOCK_LEASE_MS) };
         turn.send(settings.redis(), Message::Redis(Redis::Ask { number: self.number, command }));
         self.retry_after(REDIS_TIMEOUT, turn);

@@ -37,7 +37,8 @@ fn listed(documents: &[Document]) -> Text {
             say!("product {id}, price {price}, stock {stock}", "商品 {id}，价格 {price}，库存 {stock}")
         }
         [one, other] => {
-            let (one, other) = (one.product.id, other.product.id);
+            let one = one.product.id;
+            let other = other.product.id;
             say!("products {one} and {other}", "商品 {one} 和商品 {other}")
         }
         _ => {

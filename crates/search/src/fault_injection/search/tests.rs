@@ -44,8 +44,9 @@ fn a_forked_run_equals_a_fresh_run_of_its_faults() {
             merging: false,
             ..SearchParameters::of(link.scenario)
         });
-        let (topology, seed, until) =
-            (search.trial.topology().clone(), search.parameters.scenario.seed, search.trial.until());
+        let topology = search.trial.topology().clone();
+        let seed = search.parameters.scenario.seed;
+        let until = search.trial.until();
         let mut runs = 0;
         while search.progress.standing == SearchStatus::Searching && search.progress.runs < 1_500 {
             let depth = search.branches.len();
@@ -63,7 +64,8 @@ fn a_forked_run_equals_a_fresh_run_of_its_faults() {
 
 /// The states that a search passes, apart from their timers' deadlines, and its steps. `None` if it takes too many.
 fn reached(parameters: SearchParameters, keeps_deadlines: bool) -> Option<(BTreeSet<u64>, u64)> {
-    let (mut search, mut states) = (Search { keeps_deadlines, ..Search::new(parameters) }, BTreeSet::new());
+    let mut search = Search { keeps_deadlines, ..Search::new(parameters) };
+    let mut states = BTreeSet::new();
     while search.run_slice(1) == SearchStatus::Searching {
         let branch = search.branches.last().filter(|branch| branch.untried.is_empty());
         let settled =

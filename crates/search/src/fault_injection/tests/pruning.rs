@@ -56,7 +56,8 @@ fn merging_held_messages_and_inboxes_changes_no_counterexample() {
 #[test]
 fn polling_across_an_open_partition_adds_no_runs() {
     let search = |until| assert_safe(&format!("1/2pc?participants=1&until={until}"), "agreement", "cut", 1);
-    let (short, long) = (search("200s"), search("400s"));
+    let short = search("200s");
+    let long = search("400s");
     assert_eq!(short.runs, long.runs);
     assert!(long.cut > 0, "a run that polls forever does not complete");
 }

@@ -180,7 +180,8 @@ impl Event<'_> {
     }
 
     fn redis_reply(&self, number: u32, reply: &Reply) -> Text {
-        let (here, uses_tokens) = (self.here, self.settings.keeping == Storage::Token);
+        let here = self.here;
+        let uses_tokens = self.settings.keeping == Storage::Token;
         match (reply, self.response().map(|response| response.page), self.command()) {
             (_, None, Some(Command::Del { .. })) => {
                 say!("{here} deletes the session to log the user out", "用户登出，{here:#}删除会话")

@@ -35,7 +35,8 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
             }
         }
         StepKind::Durable(record) => {
-            let (keys, here) = (context.trace.local(record).payload.get::<Keys>(), event.here);
+            let keys = context.trace.local(record).payload.get::<Keys>();
+            let here = event.here;
             keys.map(|_| say!("{here} has persisted its signing keys", "{here:#}的密钥已落盘"))
         }
         StepKind::Disconnected(peer) => event.disconnected(peer),
@@ -154,7 +155,8 @@ impl Event<'_> {
     }
 
     fn delivered(&self, from: NodeId, message: &Message) -> Option<Text> {
-        let (here, sender) = (self.here, &self.context.display_name(from));
+        let here = self.here;
+        let sender = &self.context.display_name(from);
         match message {
             Message::Ask(request) if self.server().is_some() => self.request_at_server(request),
             Message::Ask(request) => Some(self.routed(request)),
@@ -202,7 +204,8 @@ impl Event<'_> {
         let is_logging_out = matches!(before.login_state(), LoginState::LoggingOut | LoginState::LoggedOut);
         Some(match &response.page {
             Page::Shows { session, .. } => {
-                let (count, shown) = (session.contents.count(), items(session.contents.count()));
+                let count = session.contents.count();
+                let shown = items(session.contents.count());
                 let missing = before.confirmed().map_or(0, |(_, confirmed)| session.contents.lacks(&confirmed));
                 match &response.cookie {
                     SetCookie::Set(cookie) if cookie.bytes() > COOKIE_BYTES_MAX => {
@@ -262,11 +265,13 @@ impl Event<'_> {
     }
 
     fn routed(&self, http_request: &HttpRequest) -> Text {
-        let (here, request) = (self.here, request_name(http_request.number));
+        let here = self.here;
+        let request = request_name(http_request.number);
         let Some(to) = self.sent(|to, message| matches!(message, Message::Ask(_)).then_some(to)) else {
             return say!("{here} has no server available, so {request} fails", "没有可用的服务器，{request:#}失败");
         };
-        let (server, route) = (self.context.display_name(to), self.settings.route(http_request.cookie.as_ref()));
+        let server = self.context.display_name(to);
+        let route = self.settings.route(http_request.cookie.as_ref());
         match self.settings.routing {
             Routing::Cookie if route.is_some() && route == self.settings.server_index(to) => {
                 say!(
@@ -292,7 +297,8 @@ impl Event<'_> {
     }
 
     fn disconnected(&self, peer: NodeId) -> Option<Text> {
-        let (here, peer) = (self.here, self.context.display_name(peer));
+        let here = self.here;
+        let peer = self.context.display_name(peer);
         if role::<Browser>(self.context.after, self.node).is_some() {
             return Some(say!("{here} loses the connection to {peer}", "{here:#}与{peer:#}的连接断开"));
         }
@@ -336,7 +342,8 @@ impl Event<'_> {
                 _ => say!("{here} crashes and loses {sessions}", "{here:#}宕机，内存里的{sessions:#}丢失"),
             });
         };
-        let (old, new) = (before.signs_with(), after.signs_with());
+        let old = before.signs_with();
+        let new = after.signs_with();
         if new != old {
             return Some(say!(
                 "{here} now signs with key {new}, while tokens signed with key {old} are still in use",

@@ -23,7 +23,8 @@ impl Event<'_> {
         Some(match peer {
             Peer::Delta { id, .. } => {
                 let before = role::<Server>(self.context.before, self.node)?.local_session(*id);
-                let (after, session) = (self.server()?.local_session(*id)?, session_name(*id));
+                let after = self.server()?.local_session(*id)?;
+                let session = session_name(*id);
                 match before.map(|before| after.session.contents.lacks(&before.session.contents)) {
                     None => say!("{here} stores a replica of {session}", "{here:#}保存{session:#}副本"),
                     Some(0) => say!("{here} updates its replica of {session}", "{here:#}更新{session:#}副本"),
@@ -45,7 +46,8 @@ impl Event<'_> {
                 None => say!("{sender} has acknowledged", "{sender:#}已确认"),
             },
             Peer::Whereabouts { id, located } => {
-                let (primary, session) = (self.context.display_name(located.primary), session_name(*id));
+                let primary = self.context.display_name(located.primary);
+                let session = session_name(*id);
                 say!("{here} records that {session} is stored on {primary}", "{here:#}记录：{session:#}在{primary:#}上")
             }
             Peer::Gone { id, .. } => {

@@ -82,7 +82,8 @@ impl Server {
     /// Saves the session after a request. A read-only request only renews the TTL.
     pub(super) fn save(&mut self, number: u32, id: SessionId, session: Session, turn: &mut Turn) {
         let Some(job) = self.jobs.get(&number) else { return };
-        let (key, action) = (key_of(id), job.request.action);
+        let key = key_of(id);
+        let action = job.request.action;
         match (self.settings.keeping, action) {
             (Storage::Above, Action::LogIn { .. }) => {
                 let fields = session.fields().into_iter().chain([used()]).collect();
@@ -93,7 +94,8 @@ impl Server {
             }
             (_, Action::View | Action::LogOut) => self.renew(number, id, session, turn),
             (_, _) => {
-                let (value, expires_ms) = (session.serialised(), Some(self.ttl_ms()));
+                let value = session.serialised();
+                let expires_ms = Some(self.ttl_ms());
                 let command = Command::Set { key, value, only_new: false, expires_ms };
                 self.send_to_redis(number, Step::Saving(session), command, turn);
             }
@@ -112,7 +114,8 @@ impl Server {
 
     /// A revoked token stays on the denylist for a full token lifetime.
     pub(super) fn deny(&mut self, number: u32, id: SessionId, turn: &mut Turn) {
-        let (value, expires_ms) = (Word::from("1"), Some(self.ttl_ms()));
+        let value = Word::from("1");
+        let expires_ms = Some(self.ttl_ms());
         let command = Command::Set { key: denied(id), value, only_new: false, expires_ms };
         self.send_to_redis(number, Step::Deleting, command, turn);
     }
@@ -133,7 +136,8 @@ impl Server {
             return;
         };
         let Stage::Store(step) = job.stage else { return };
-        let (id, action) = (session_of(&job.request), job.request.action);
+        let id = session_of(&job.request);
+        let action = job.request.action;
         turn.cancel(ServerTimer::NoStore(number));
         match (step, reply) {
             (_, Reply::Failed(_)) => self.respond(number, Page::Error, turn),

@@ -9,9 +9,11 @@ use faultline_protocol::prelude::*;
 impl Narrator<'_> {
     /// Narrates a response to a notification.
     pub(super) fn response(&self, from: &Text, transaction: Transaction, confirms: bool) -> Option<Text> {
-        let (here, notifier) = (self.here, self.notifier()?);
+        let here = self.here;
+        let notifier = self.notifier()?;
         let confirmation = notifier.schedule().confirmation();
-        let (confirmation_en, confirmation_zh) = (confirmation.en, confirmation.zh);
+        let confirmation_en = confirmation.en;
+        let confirmation_zh = confirmation.zh;
         let Some(row) = notifier.table().row(transaction) else {
             return Some(say!(
                 "{here} ignores the response from {from}: it never sent a notification for order {transaction:#}",
@@ -44,8 +46,10 @@ impl Narrator<'_> {
     }
 
     pub(super) fn durable_at_notifier(&self, record: &notifier::Record) -> Option<Text> {
-        let (here, row) = (self.here, record.0);
-        let (transaction, attempts) = (row.event.transaction, row.attempts);
+        let here = self.here;
+        let row = record.0;
+        let transaction = row.event.transaction;
+        let attempts = row.attempts;
         Some(match row.status {
             Status::Due(_) if attempts == 0 => say!(
                 "{here} persists the notification for order {transaction:#} so that it isn't lost in a crash",

@@ -52,7 +52,8 @@ impl Narrator<'_> {
     }
 
     fn start(&self) -> Option<Text> {
-        let (node, here) = (self.context.step().node, self.here);
+        let node = self.context.step().node;
+        let here = self.here;
         if self.context.step().at == Instant::START {
             return (node == CLIENT).then(|| {
                 Text::new(
@@ -92,7 +93,8 @@ impl Narrator<'_> {
         match message {
             Message::Client(message) => self.client(*message),
             Message::Broker(Brokered::Deliver { body, .. }) => {
-                let (here, transaction) = (self.here, body.transaction);
+                let here = self.here;
+                let transaction = body.transaction;
                 Some(match (self.context.writes("notice"), self.context.sends("consumed")) {
                     (true, _) => say!(
                         "{here} writes order {transaction:#} to its notification table and acknowledges the message \
@@ -128,7 +130,8 @@ impl Narrator<'_> {
         match message {
             client::Message::Order { transaction, order } => {
                 let description = Business::describe(order);
-                let (en, zh) = (description.en, description.zh);
+                let en = description.en;
+                let zh = description.zh;
                 Some(match (self.context.writes("local-commit"), self.context.writes("order-rejected")) {
                     (true, _) => say!(
                         "{here} deducts stock for order {transaction:#} ({en}) without consulting Payments, which is notified afterwards",
@@ -177,7 +180,8 @@ impl Narrator<'_> {
     fn notified(&self, Event { transaction, order }: Event) -> Option<Text> {
         let here = self.here;
         let description = Business::describe(order);
-        let (en, zh) = (description.en, description.zh);
+        let en = description.en;
+        let zh = description.zh;
         let before = self.context.ran::<Receiver>().map(|(receiver, _)| receiver.volatile_state().tables());
         let was_done = before.is_some_and(|tables| tables.has(transaction));
         let is_known = was_done || before.is_some_and(|tables| tables.table.has_rejected(transaction));
@@ -253,7 +257,8 @@ impl Narrator<'_> {
     /// Narrates faults that have a protocol-specific effect.
     fn fault(&self) -> Option<Text> {
         let index = self.context.step().node.index();
-        let (before, after) = (&*self.context.before[index], &*self.context.after[index]);
+        let before = &*self.context.before[index];
+        let after = &*self.context.after[index];
         let here = self.here;
         if let Some((Some(notifier), _)) = look::<Notifier>(before) {
             let loses_queue =

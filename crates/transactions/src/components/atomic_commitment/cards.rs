@@ -58,7 +58,8 @@ pub fn database_card(
     let Some(site) = sites.get(usize::from(number).wrapping_sub(1)) else { return Card::new(Icon::Database) };
     // While the database is down, show the state that it will recover.
     let recovered = if site.database.is_none() { Database::recovered(site.stored) } else { Database::default() };
-    let (database, stored) = (site.database.unwrap_or(&recovered), site.stored);
+    let database = site.database.unwrap_or(&recovered);
+    let stored = site.stored;
     let initial = business.initial_total(number);
     let total = initial + stored.net_change();
     let holders = listed(&mut database.open().map(|(open, _)| open).filter(|open| database.holds(*open)));

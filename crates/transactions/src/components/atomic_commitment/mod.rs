@@ -55,7 +55,8 @@ where
     let client = node::<Client>(NAMES[0], title(CLIENT), Position::Initiator, fsync, setup);
     let coordinator = node::<Coordinator>(NAMES[1], title(COORDINATOR), Position::Decider, fsync, setup);
     let participants = (1..=databases).map(|number| {
-        let (name, title) = (name(participant(number)), title(participant(number)));
+        let name = name(participant(number));
+        let title = title(participant(number));
         node::<Participant>(name, title, Position::Service(number), fsync, &(setup.clone(), number))
     });
     [client, coordinator].into_iter().chain(participants).collect()

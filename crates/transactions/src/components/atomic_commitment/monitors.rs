@@ -89,8 +89,10 @@ impl<P: Probe> Watch<P> for Agreement {
 }
 
 fn disagreement(observation: &Observation, committed: NodeId, aborted: NodeId) -> Text {
-    let (transaction, here) = (observation.transaction, title(observation.node));
-    let (committed, aborted) = (title(committed), title(aborted));
+    let transaction = observation.transaction;
+    let here = title(observation.node);
+    let committed = title(committed);
+    let aborted = title(aborted);
     match observation.kind {
         Observed::LostPreparedRecord => say!(
             "{committed} committed order {transaction:#}, but {here} lost its prepared record and rolled back",
@@ -116,7 +118,8 @@ impl<P: Probe> Watch<P> for AllVotedYes {
                     let voted = self.0.get(transaction).copied().unwrap_or_default();
                     let unvoted = view.nodes().find(|other| P::site(view, *other).is_some() && !voted.has(*other));
                     if let Some(unvoted) = unvoted {
-                        let (here, unvoted) = (title(*node), title(unvoted));
+                        let here = title(*node);
+                        let unvoted = title(unvoted);
                         return MonitorOutput::Broken(say!(
                             "{here} committed order {transaction:#}, but {unvoted} never voted yes",
                             "{unvoted:#}从未投赞成票，{here:#}却提交了订单 {transaction:#}"
@@ -257,7 +260,8 @@ impl<P: Probe> Watch<P> for Forgetting {
         };
         match view.nodes().find(undecided) {
             Some(node) if committed => {
-                let (here, there) = (title(view.step.node), title(node));
+                let here = title(view.step.node);
+                let there = title(node);
                 MonitorOutput::Broken(say!(
                     "{here} forgot order {transaction:#} before {there} had committed it",
                     "{there:#}还没有提交订单 {transaction:#}，{here:#}就清除了该订单的记录"
@@ -291,7 +295,8 @@ impl<P: Probe> Watch<P> for NobodyInDoubt {
             return MonitorOutput::Unchanged;
         }
         let Some((node, transaction)) = self.doubts.first() else { return MonitorOutput::Met };
-        let (here, others) = (title(*node), self.doubts.len() - 1);
+        let here = title(*node);
+        let others = self.doubts.len() - 1;
         MonitorOutput::Pending(match others {
             0 => say!(
                 "{here} voted yes on order {transaction:#} and cannot decide unilaterally",

@@ -14,7 +14,8 @@ fn take(row: RowNumber, units: i64) -> Vec<Change> {
 
 #[test]
 fn a_lock_is_held_until_the_decision_is_durable_and_passes_to_the_first_waiter() {
-    let (mut database, mut stored) = (Database::default(), Stored::default());
+    let mut database = Database::default();
+    let mut stored = Stored::default();
     assert_eq!(database.write(&stored, &SCHEMA, T1, &take(0, 2)), Writing::Granted);
     assert_eq!(database.write(&stored, &SCHEMA, T2, &take(0, 1)), Writing::Waits { row: 0, holder: T1 });
     assert_eq!(database.write(&stored, &SCHEMA, T3, &take(0, 1)), Writing::Waits { row: 0, holder: T1 });
@@ -34,7 +35,8 @@ fn a_lock_is_held_until_the_decision_is_durable_and_passes_to_the_first_waiter()
 
 #[test]
 fn a_write_beyond_the_stock_is_rejected_and_undone() {
-    let (mut database, stored) = (Database::default(), Stored::default());
+    let mut database = Database::default();
+    let stored = Stored::default();
     assert_eq!(database.write(&stored, &SCHEMA, T1, &take(1, 6)), Writing::Refused { row: 1 });
     let (record, resumed) = database.abort_at_once(&stored, &SCHEMA, T1);
     assert_eq!((record, resumed), (Record::Aborted { transaction: T1 }, vec![]));
@@ -44,7 +46,8 @@ fn a_write_beyond_the_stock_is_rejected_and_undone() {
 
 #[test]
 fn a_check_takes_no_locks_and_a_withdrawn_write_leaves_no_trace() {
-    let (mut database, stored) = (Database::default(), Stored::default());
+    let mut database = Database::default();
+    let stored = Stored::default();
     assert!(stored.allows(&SCHEMA, &take(0, 5)) && !stored.allows(&SCHEMA, &take(0, 6)));
     assert!(!stored.allows(&SCHEMA, &[Change { row: 0, by: -3 }, Change { row: 0, by: -3 }]), "both together");
     database.write(&stored, &SCHEMA, T1, &take(0, 1));
@@ -56,7 +59,8 @@ fn a_check_takes_no_locks_and_a_withdrawn_write_leaves_no_trace() {
 
 #[test]
 fn an_aborted_waiter_leaves_the_queue() {
-    let (mut database, stored) = (Database::default(), Stored::default());
+    let mut database = Database::default();
+    let stored = Stored::default();
     database.write(&stored, &SCHEMA, T1, &take(0, 1));
     database.write(&stored, &SCHEMA, T2, &take(0, 1));
     database.write(&stored, &SCHEMA, T3, &take(0, 1));
@@ -66,7 +70,8 @@ fn an_aborted_waiter_leaves_the_queue() {
 
 #[test]
 fn a_waiter_with_a_pending_abort_is_not_granted_the_lock() {
-    let (mut database, mut stored) = (Database::default(), Stored::default());
+    let mut database = Database::default();
+    let mut stored = Stored::default();
     database.write(&stored, &SCHEMA, T1, &take(0, 1));
     database.write(&stored, &SCHEMA, T2, &take(0, 1));
     let aborted = database.decide(T2, Outcome::Abort);
@@ -78,7 +83,8 @@ fn a_waiter_with_a_pending_abort_is_not_granted_the_lock() {
 
 #[test]
 fn a_resumed_waiter_queues_for_its_next_row() {
-    let (mut database, stored) = (Database::default(), Stored::default());
+    let mut database = Database::default();
+    let stored = Stored::default();
     database.write(&stored, &SCHEMA, T1, &take(0, 1));
     database.write(&stored, &SCHEMA, T2, &take(1, 1));
     let both = [Change { row: 0, by: -1 }, Change { row: 1, by: -1 }];
@@ -90,7 +96,8 @@ fn a_resumed_waiter_queues_for_its_next_row() {
 
 #[test]
 fn after_a_crash_only_prepared_transactions_are_left_and_they_hold_their_locks() {
-    let (mut database, mut stored) = (Database::default(), Stored::default());
+    let mut database = Database::default();
+    let mut stored = Stored::default();
     database.write(&stored, &SCHEMA, T1, &take(0, 1));
     database.write(&stored, &SCHEMA, T2, &take(1, 1));
     stored.read(&database.prepare(T1, T1).expect("t1 is open"));
@@ -105,7 +112,8 @@ fn after_a_crash_only_prepared_transactions_are_left_and_they_hold_their_locks()
 
 #[test]
 fn ended_transactions_are_forgotten() {
-    let (mut database, mut stored) = (Database::default(), Stored::default());
+    let mut database = Database::default();
+    let mut stored = Stored::default();
     for number in 1..=1_000 {
         let transaction = Transaction(number);
         database.write(&stored, &SCHEMA, transaction, &[Change { row: 0, by: 0 }]);
@@ -120,7 +128,8 @@ fn ended_transactions_are_forgotten() {
 
 #[test]
 fn recent_changes_are_reported_until_the_buffer_overflows() {
-    let (mut database, stored) = (Database::default(), Stored::default());
+    let mut database = Database::default();
+    let stored = Stored::default();
     let seen = database.touches();
     database.write(&stored, &SCHEMA, T1, &take(0, 1));
     database.write(&stored, &SCHEMA, T2, &take(0, 1));
@@ -137,7 +146,8 @@ fn recent_changes_are_reported_until_the_buffer_overflows() {
 
 #[test]
 fn a_lost_prepared_record_takes_locks_and_redo_with_it() {
-    let (mut database, mut stored) = (Database::default(), Stored::default());
+    let mut database = Database::default();
+    let mut stored = Stored::default();
     database.write(&stored, &SCHEMA, T1, &take(0, 1));
     stored.read(&database.prepare(T1, T1).expect("t1 is open"));
     assert!(stored.intervene("lose", &[1]));

@@ -85,7 +85,8 @@ pub(super) fn imbalance_yuan(stock: &ServiceRows, payments: &ServiceRows) -> i64
 /// The barrier's rows for the ledger: each operation and, in brackets, the one that inserted it if different.
 pub fn barrier_journal(barrier: &Barrier) -> Journal {
     let line = |row: super::barrier::Row| {
-        let (operation, reason) = (row.operation.word(), row.reason.word());
+        let operation = row.operation.word();
+        let reason = row.reason.word();
         let by_another = row.operation != row.reason;
         let word = if by_another { format!("{operation} ({reason})") } else { operation.to_owned() };
         (row.transaction.to_string(), Text { en: word.clone().into(), zh: word.into() })

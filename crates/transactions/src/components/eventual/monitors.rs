@@ -95,7 +95,8 @@ impl Order {
                 )
             }
             (None, Some(done), Some(clean)) => {
-                let (done, clean) = (service_name::<P>(view, done), service_name::<P>(view, clean));
+                let done = service_name::<P>(view, done);
+                let clean = service_name::<P>(view, clean);
                 say!(
                     "{done} has applied order {transaction:#}, but {clean} has not",
                     "订单 {transaction:#} 在{}服务已生效，在{}服务却未生效",
@@ -154,7 +155,8 @@ impl<P: Probe> Watch<P> for NoEffectTwice {
         let node = view.step.node;
         for Posting { transaction, operation, .. } in postings.iter().filter(|posting| posting.written.is_some()) {
             if !self.0.insert((*transaction, node, *operation)) {
-                let (here, what) = (service_name::<P>(view, node), operation.word());
+                let here = service_name::<P>(view, node);
+                let what = operation.word();
                 return MonitorOutput::Broken(say!(
                     "{here} applied order {transaction:#} twice ({what})",
                     "{}服务重复执行了订单 {transaction:#}（{what}）",
@@ -177,7 +179,8 @@ impl<P: Probe> Watch<P> for NoLateEffect {
             if operation.undoes() {
                 self.0.insert((*transaction, node));
             } else if operation.begins() && written.is_some() && self.0.contains(&(*transaction, node)) {
-                let (here, what) = (service_name::<P>(view, node), operation.word());
+                let here = service_name::<P>(view, node);
+                let what = operation.word();
                 return MonitorOutput::Broken(say!(
                     "{here} applied a late {what} after order {transaction:#} was rolled back, and nothing will undo it",
                     "订单 {transaction:#} 在{}服务已回滚，但迟到的 {what} 仍然生效，且不会再被撤销",
@@ -200,7 +203,8 @@ impl<P: Probe> Watch<P> for UndoesWhatWasDone {
             if operation.begins() {
                 self.0.insert((*transaction, node));
             } else if operation.undoes() && !self.0.contains(&(*transaction, node)) {
-                let (here, what) = (service_name::<P>(view, node), operation.word());
+                let here = service_name::<P>(view, node);
+                let what = operation.word();
                 return MonitorOutput::Broken(say!(
                     "{here} rolled back order {transaction:#} ({what}), which it had never applied",
                     "{}服务从未执行过订单 {transaction:#}，却对它做了回滚（{what}）",
@@ -228,7 +232,8 @@ impl<P: Probe> Watch<P> for OneWay {
                 _ => continue,
             };
             if let (Some(one), Some(other)) = (self.confirmed.get(transaction), self.cancelled.get(transaction)) {
-                let (one, other) = (service_name::<P>(view, *one), service_name::<P>(view, *other));
+                let one = service_name::<P>(view, *one);
+                let other = service_name::<P>(view, *other);
                 return MonitorOutput::Broken(say!(
                     "{one} confirmed order {transaction:#}, but {other} cancelled it",
                     "订单 {transaction:#} 在{}服务已确认，在{}服务却已取消",
@@ -249,7 +254,9 @@ impl<P: Probe> Watch<P> for NeverBelowZero {
         for Posting { transaction, written, .. } in postings {
             let Some(Written { change, after, .. }) = written else { continue };
             if after.lowest() < 0 {
-                let (here, row, lowest) = (service_name::<P>(view, view.step.node), change.row + 1, after.lowest());
+                let here = service_name::<P>(view, view.step.node);
+                let row = change.row + 1;
+                let lowest = after.lowest();
                 let (what, what_zh) = match after {
                     Levels { available: ..0, .. } => ("available", "可用量"),
                     Levels { frozen: ..0, .. } => ("frozen", "冻结量"),
@@ -275,8 +282,9 @@ impl<P: Probe> Watch<P> for NoLostUpdate {
             let Some(Written { change, before, after }) = written else { continue };
             let due = before.after(*operation, change.by);
             if due != *after {
-                let (here, row, lost) =
-                    (service_name::<P>(view, view.step.node), change.row + 1, due.available - after.available);
+                let here = service_name::<P>(view, view.step.node);
+                let row = change.row + 1;
+                let lost = due.available - after.available;
                 return MonitorOutput::Broken(say!(
                     "order {transaction:#} wrote a stale value back to row {row} of {here}, overwriting a change of {lost}",
                     "订单 {transaction:#} 把旧值写回{}服务第 {row} 行，覆盖了其他订单的改动（{lost}）",
@@ -312,7 +320,8 @@ impl<P: Probe> Watch<P> for NothingReserved {
         match self.rows.first() {
             None => MonitorOutput::Met,
             Some(((node, row), Levels { frozen, pending, .. })) => {
-                let (here, row) = (service_name::<P>(view, *node), row + 1);
+                let here = service_name::<P>(view, *node);
+                let row = row + 1;
                 let held = if *frozen != 0 { frozen } else { pending };
                 MonitorOutput::Pending(say!(
                     "row {row} in {here} still has {held} reserved for an incomplete order",

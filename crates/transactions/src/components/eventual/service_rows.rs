@@ -83,7 +83,8 @@ impl Levels {
     /// The amounts after an operation, without checking limits.
     pub fn after(self, operation: Operation, by: i64) -> Levels {
         let Levels { available, frozen, pending } = self;
-        let (taken, brought) = (by.min(0).saturating_neg(), by.max(0));
+        let taken = by.min(0).saturating_neg();
+        let brought = by.max(0);
         match operation {
             Operation::Try => {
                 Levels { available: available - taken, frozen: frozen + taken, pending: pending + brought }
@@ -199,8 +200,11 @@ impl ServiceRows {
 
     /// What is wrong with the next local transaction, as far as the recent ones show.
     fn anomaly_of(&self, posting: &Posting) -> Option<Anomaly> {
-        let (Written { change, before, after }, operation) = (posting.written?, posting.operation);
-        let (mut is_repeated, mut is_undone, mut has_begun) = (false, false, false);
+        let Written { change, before, after } = posting.written?;
+        let operation = posting.operation;
+        let mut is_repeated = false;
+        let mut is_undone = false;
+        let mut has_begun = false;
         for earlier in self.recent.iter().filter(|earlier| earlier.transaction == posting.transaction) {
             is_repeated |= earlier.written.is_some() && earlier.operation == operation;
             is_undone |= earlier.operation.undoes();
@@ -301,7 +305,8 @@ mod tests {
     fn anomalies_are_recognised() {
         use Operation::{Cancel, Confirm, Try};
         let anomaly = |operations: &[Operation]| {
-            let (schema, mut rows) = (SHOP.schema(1), ServiceRows::default());
+            let schema = SHOP.schema(1);
+            let mut rows = ServiceRows::default();
             for operation in operations {
                 rows.read(&rows.posting(&schema, Transaction(1), *operation, Change { row: 0, by: -1 }));
             }

@@ -62,7 +62,8 @@ pub fn receiver_card(business: Business, disk: &Tables<Inbox>, sender: &Committe
         let detail = Text::new("message lost: never charged", "消息丢失，始终未收款");
         card = flagged(card, Text::new("Message lost", "消息丢失"), detail);
     }
-    let (balance, expected) = (service.available(), -sender.books.net_change() * PRICE_YUAN);
+    let balance = service.available();
+    let expected = -sender.books.net_change() * PRICE_YUAN;
     if let Some(field) = card.fields.first_mut().filter(|_| card.alert.is_some() && balance != expected) {
         field.value = FieldValue::Wrong(literal(format_args!("¥{balance} ≠ ¥{expected}")));
     }
@@ -72,7 +73,8 @@ pub fn receiver_card(business: Business, disk: &Tables<Inbox>, sender: &Committe
 /// A broker's card; `has_halves` adds the fields of transactional messages.
 pub fn broker_card(business: Business, log: &Log<Event>, has_halves: bool) -> Card {
     let mut card = Card::new(Icon::Queue);
-    let (half, head) = (log.halves().next().map(|(_, half)| half), log.waiting().next().map(|(_, entry)| entry));
+    let half = log.halves().next().map(|(_, half)| half);
+    let head = log.waiting().next().map(|(_, entry)| entry);
     if has_halves {
         let halves = listed(&mut log.halves().map(|(_, half)| half.body.transaction));
         card = card.optional(Text::new("half topic", "半消息"), halves);

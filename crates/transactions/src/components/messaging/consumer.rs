@@ -174,7 +174,8 @@ impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Receiver<M>
     /// Commits the effect and the dedup record in one local transaction, then responds.
     fn apply_order(&mut self, source: Source, event: Event, turn: &mut Turn<Self>) {
         let Event { transaction, order } = event;
-        let (seen, done) = (Row::Seen { transaction }, Message::Done { transaction });
+        let seen = Row::Seen { transaction };
+        let done = Message::Done { transaction };
         let effect = |receiver: &Self, row| receiver.volatile.local(transaction, Operation::Action, order, row);
         match self.setup.mistake {
             Mistake::None => {

@@ -76,7 +76,8 @@ pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(context: &EventCon
     let before = look::<Receiver<M>>(&*context.before[node.index()])?.0?;
     let Event { transaction, order } = event;
     let description = Business::describe(order);
-    let (en, zh) = (description.en, description.zh);
+    let en = description.en;
+    let zh = description.zh;
     let inbox = before.volatile_state().table();
     let was_done = before.volatile_state().tables().has(transaction);
     let first_write = context.written().next();
@@ -175,7 +176,8 @@ pub fn at_broker<M: Carries<Brokered<Event>>>(
 ) -> Option<Text> {
     let node = context.step().node;
     let here = context.display_name(node);
-    let (before, after) = (&*context.before[node.index()], &*context.after[node.index()]);
+    let before = &*context.before[node.index()];
+    let after = &*context.after[node.index()];
     let before = look::<Server<M, Event>>(before)?.0?;
     let after = look::<Server<M, Event>>(after)?.0?;
     Some(match message {

@@ -56,7 +56,8 @@ pub fn ledger<S, R>(
     receiver: &ServiceNode<R>,
     in_hands: impl Fn(Transaction) -> bool,
 ) -> Panel {
-    let (stock, payments) = (&sender.stored, &receiver.stored);
+    let stock = &sender.stored;
+    let payments = &receiver.stored;
     let unapplied = stock.done.difference(&payments.done).map(Transaction).next();
     let is_in_flight = unapplied.is_some_and(in_hands);
     let missing_yuan = -(stock.books.net_change() * PRICE_YUAN + payments.books.net_change());

@@ -10,7 +10,8 @@ use faultline_protocol::prelude::*;
 
 impl Event<'_> {
     pub(super) fn at_orchestrator(&self, from: &Text, message: &Message) -> Option<Text> {
-        let (here, transaction) = (&self.here, Transaction::of(message));
+        let here = &self.here;
+        let transaction = Transaction::of(message);
         let (after, _) = self.context.runs::<Orchestrator>()?;
         let wrote = self.writes();
         Some(match message {
@@ -78,7 +79,8 @@ impl Event<'_> {
     }
 
     pub(super) fn logged(&self, record: &Record) -> Option<Text> {
-        let (here, transaction) = (&self.here, Transaction::of(record));
+        let here = &self.here;
+        let transaction = Transaction::of(record);
         Some(match record {
             Record::Opened { .. } => match self.context.sent::<Message>().next() {
                 Some((first, _)) => {

@@ -11,7 +11,8 @@ use faultline_protocol::prelude::*;
 
 impl Event<'_> {
     pub(super) fn at_service(&self, from: &Text, message: &Message) -> Option<Text> {
-        let (here, transaction) = (&self.here, Transaction::of(message));
+        let here = &self.here;
+        let transaction = Transaction::of(message);
         let (before, _) = self.context.ran::<Service>()?;
         let why = Business::refusal(before.number());
         let wrote = self.writes();
@@ -95,7 +96,8 @@ impl Event<'_> {
             ),
             Record::Local { posting: Some(Posting { operation, written: Some(written), .. }), .. } => {
                 let Written { change, before, after } = written;
-                let (row, now) = (change.row + 1, after.available);
+                let row = change.row + 1;
+                let now = after.available;
                 let lost = before.after(*operation, change.by).available - now;
                 match (operation.undoes(), lost != 0) {
                     (true, true) => say!(
@@ -122,7 +124,8 @@ impl Event<'_> {
 
     fn spent(&self, record: &Record) -> Option<Text> {
         let Record::Spent { row, amount } = record else { return None };
-        let (here, row) = (&self.here, row + 1);
+        let here = &self.here;
+        let row = row + 1;
         Some(say!(
             "The {amount} credited to row {row} at {here} has already been spent, so the credit cannot be compensated",
             "{here:#}第 {row} 行入账的 {amount} 已被花掉，补偿时无法扣回"

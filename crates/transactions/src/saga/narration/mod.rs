@@ -19,7 +19,8 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
         StepKind::Start => event.start(),
         StepKind::Deliver(message) => {
             let message = context.trace.message(message);
-            let (from, payload) = (&context.display_name(message.name.from), message.payload.get()?);
+            let from = &context.display_name(message.name.from);
+            let payload = message.payload.get()?;
             if event.context.ran::<Service>().is_some() {
                 event.at_service(from, payload)
             } else if event.context.ran::<Orchestrator>().is_some() {
@@ -117,7 +118,8 @@ impl Event<'_> {
     }
 
     fn fire(&self, timer: Timer) -> Option<Text> {
-        let (here, transaction) = (&self.here, Transaction::of(&timer));
+        let here = &self.here;
+        let transaction = Transaction::of(&timer);
         Some(match timer {
             Timer::Answer(_) => say!(
                 "The client times out waiting for order {transaction:#} and retries with the same ID",
@@ -155,7 +157,8 @@ impl Event<'_> {
                 "另一个事务花掉了{here:#}已入账的钱"
             ));
         }
-        let ((before, _), (after, _)) = (self.context.ran::<Service>()?, self.context.runs::<Service>()?);
+        let (before, _) = self.context.ran::<Service>()?;
+        let (after, _) = self.context.runs::<Service>()?;
         if let Some(broken) = after.failing().difference(before.failing()).next() {
             return Some(say!(
                 "{here} now throws an exception on every attempt to compensate order {broken:#}",

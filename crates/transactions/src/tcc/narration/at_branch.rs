@@ -12,7 +12,8 @@ use faultline_protocol::prelude::*;
 
 impl Event<'_> {
     pub(super) fn at_branch(&self, message: &Message) -> Option<Text> {
-        let (here, transaction) = (&self.here, Transaction::of(message));
+        let here = &self.here;
+        let transaction = Transaction::of(message);
         let (before, _) = self.context.ran::<Branch>()?;
         let number = participant_number(self.node).unwrap_or(1);
         let had_reserved = before.table().has_reserved(transaction);
@@ -128,7 +129,8 @@ impl Event<'_> {
 
     /// A local transaction of a branch is durable.
     pub(super) fn committed(&self, record: &Record) -> Text {
-        let (here, transaction) = (&self.here, record.transaction());
+        let here = &self.here;
+        let transaction = record.transaction();
         match record {
             Record::Business { posting: Posting { written: None, .. }, .. } => say!(
                 "{here} commits the empty rollback of order {transaction:#}: no business data changes",

@@ -10,7 +10,8 @@ use faultline_protocol::prelude::*;
 
 impl Event<'_> {
     pub(super) fn at_coordinator(&self, from: &Text, message: &Message) -> Option<Text> {
-        let (here, transaction) = (&self.here, Transaction::of(message));
+        let here = &self.here;
+        let transaction = Transaction::of(message);
         let (after, _) = self.context.runs::<Coordinator>()?;
         let (before, _) = self.context.ran::<Coordinator>()?;
         Some(match message {
@@ -131,7 +132,8 @@ impl Event<'_> {
     }
 
     pub(super) fn logged(&self, record: &Record) -> Text {
-        let (here, transaction) = (&self.here, Transaction::of(record));
+        let here = &self.here;
+        let transaction = Transaction::of(record);
         match record {
             Record::Decided { outcome: Outcome::Commit, .. } if self.context.sends("confirm") => say!(
                 "The commit decision for order {transaction:#} is durable: {here} sends Confirm to every branch",

@@ -21,7 +21,8 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
         StepKind::Start => event.start(),
         StepKind::Deliver(message) => {
             let message = context.trace.message(message);
-            let (from, payload) = (message.name.from, message.payload.get()?);
+            let from = message.name.from;
+            let payload = message.payload.get()?;
             match step.node {
                 INITIATOR => event.at_initiator(&context.display_name(from), payload),
                 _ if event.context.ran::<Branch>().is_some() => event.at_branch(payload),
@@ -169,7 +170,8 @@ impl Event<'_> {
     }
 
     fn fire(&self, timer: Timer) -> Option<Text> {
-        let (here, transaction) = (&self.here, Transaction::of(&timer));
+        let here = &self.here;
+        let transaction = Transaction::of(&timer);
         Some(match timer {
             Timer::Call(_) if self.context.sends("give-up") => say!(
                 "A Try times out. The initiator cannot know whether it took effect, so it asks the coordinator to roll back order {transaction:#}",
@@ -220,7 +222,8 @@ impl Event<'_> {
                 "发起方在处理订单 {waiting:#} 时宕机：若还没请求提交，预留的资源要等全局超时后才会释放"
             ));
         }
-        let ((before, _), (after, _)) = (self.context.ran::<Branch>()?, self.context.runs::<Branch>()?);
+        let (before, _) = self.context.ran::<Branch>()?;
+        let (after, _) = self.context.runs::<Branch>()?;
         if let Some(broken) = after.failing().difference(before.failing()).next() {
             return Some(say!(
                 "{here} starts throwing an exception on every Confirm of order {broken:#}",

@@ -4,7 +4,8 @@ use super::*;
 
 impl Event<'_> {
     pub(super) fn at_coordinator(&self, from: &Text, transaction: Transaction, body: Body) -> Option<Text> {
-        let (was, is) = (self.phase_before(transaction), self.phase_after(transaction));
+        let was = self.phase_before(transaction);
+        let is = self.phase_after(transaction);
         let all = self.all();
         Some(match (body, was, is) {
             (

@@ -127,10 +127,8 @@ impl Event<'_> {
             ));
         };
         let state = disk.state(transaction).word();
-        let (asks, alone) = (
-            after.sites.get(&transaction).is_some_and(|site| site.termination.is_some()),
-            after.sites.get(&transaction).and_then(|site| site.state.decided()),
-        );
+        let asks = after.sites.get(&transaction).is_some_and(|site| site.termination.is_some());
+        let alone = after.sites.get(&transaction).and_then(|site| site.state.decided());
         Some(match (asks, alone) {
             (_, Some(_)) => say!(
                 "{here} restarts with order {transaction:#} in {state} and decides unilaterally, ignoring what \
@@ -151,7 +149,8 @@ impl Event<'_> {
     }
 
     fn deliver(&self, from: NodeId, message: &Message) -> Option<Text> {
-        let (transaction, from_name) = (message.transaction, &self.context.display_name(from));
+        let transaction = message.transaction;
+        let from_name = &self.context.display_name(from);
         if self.node == CLIENT {
             let Body::Result { outcome } = message.body else { return None };
             return Some(shared::result_received(transaction, outcome));
@@ -186,7 +185,8 @@ impl Event<'_> {
         ahead.extend(self.sent_pre_commits(open));
         let mut behind = self.participants_in(open, |state| state == LocalState::Ready);
         behind.retain(|node| !ahead.contains(node));
-        let (precommitted, ready) = (self.context.names(&ahead), self.context.names(&behind));
+        let precommitted = self.context.names(&ahead);
+        let ready = self.context.names(&behind);
         Some(match (ahead.is_empty(), behind.is_empty()) {
             (false, false) if self.terminates() => say!(
                 "The coordinator crashes between two preCommits, leaving {precommitted} in PRECOMMIT and {ready} in READY. They must reach the same state before deciding",

@@ -6,7 +6,8 @@ use crate::components::order_cards::order_name;
 impl Event<'_> {
     pub(super) fn can_commit(&self, transaction: Transaction) -> Option<Text> {
         let here = &self.here;
-        let (before, after) = (self.site_before(transaction), self.site_after(transaction));
+        let before = self.site_before(transaction);
+        let after = self.site_after(transaction);
         Some(match (before, after, self.outcome_before(transaction)) {
             (_, _, Some(_)) => say!(
                 "{here} has already decided order {transaction:#}, so the late canCommit changes nothing",
@@ -32,7 +33,8 @@ impl Event<'_> {
     }
 
     pub(super) fn pre_commit(&self, from: NodeId, transaction: Transaction) -> Option<Text> {
-        let (here, leader) = (&self.here, self.context.display_name(from));
+        let here = &self.here;
+        let leader = self.context.display_name(from);
         let before = self.site_before(transaction);
         let state = self.context.runs::<Participant>()?.0.database.state_of(transaction);
         let after = self.site_after(transaction).map(|site| (site.state, site.refuses));

@@ -132,8 +132,8 @@ impl Event<'_> {
                 "{here:#}的 PREABORT 已落盘，计入订单 {transaction:#} 的回滚票数"
             ),
             ParticipantRecord::Database(Record::Prepared { transaction, .. }) => {
-                let (precommitted, all) =
-                    (self.participants_in(*transaction, |state| state == LocalState::PreCommitted), self.all());
+                let precommitted = self.participants_in(*transaction, |state| state == LocalState::PreCommitted);
+                let all = self.all();
                 let count = precommitted.len();
                 if self.terminates() {
                     say!(

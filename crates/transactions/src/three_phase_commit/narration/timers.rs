@@ -4,7 +4,8 @@ use super::*;
 
 impl Event<'_> {
     pub(super) fn fire(&self, timer: Timer) -> Option<Text> {
-        let (here, transaction) = (&self.here, timer.transaction);
+        let here = &self.here;
+        let transaction = timer.transaction;
         let before = self.site_before(transaction).map(|site| site.state);
         let after = self.site_after(transaction).map(|site| site.state);
         Some(match timer.kind {

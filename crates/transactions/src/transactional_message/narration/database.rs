@@ -56,7 +56,8 @@ impl Narrator<'_> {
                 "订单 {transaction:#} 的本地事务没有提交：{here:#}响应客户端，并回滚已写入的半消息",
             ),
             Database::Query { transaction, .. } => {
-                let (before, open) = (store()?.volatile_state().tables(), store()?.has_open(transaction));
+                let before = store()?.volatile_state().tables();
+                let open = store()?.has_open(transaction);
                 if before.has(transaction) {
                     say!(
                         "{here} finds the row for order {transaction:#}: the order has committed, regardless of which producer ran it",

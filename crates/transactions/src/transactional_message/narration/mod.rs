@@ -54,7 +54,8 @@ impl Narrator<'_> {
     }
 
     fn start(&self) -> Option<Text> {
-        let (node, here) = (self.context.step().node, self.here);
+        let node = self.context.step().node;
+        let here = self.here;
         if self.context.step().at == Instant::START {
             if self.context.runs::<Producer>().is_some() {
                 return Some(say!("{here} starts and registers with the broker", "{here:#}启动，向消息队列注册",));
@@ -112,7 +113,8 @@ impl Narrator<'_> {
         match message {
             client::Message::Order { transaction, order } => {
                 let description = Business::describe(order);
-                let (en, zh) = (description.en, description.zh);
+                let en = description.en;
+                let zh = description.zh;
                 Some(match self.context.sends("half") {
                     true => say!(
                         "{here} sends a half message for order {transaction:#} ({en}) before deducting any stock",
@@ -129,7 +131,8 @@ impl Narrator<'_> {
     }
 
     fn half(&self, event: Event) -> Text {
-        let (here, transaction) = (self.here, event.transaction);
+        let here = self.here;
+        let transaction = event.transaction;
         match self.context.sends("deliver") {
             true => say!(
                 "{here} delivers the half message for order {transaction:#} immediately, before anything has \
@@ -237,7 +240,8 @@ impl Narrator<'_> {
                 )
             }
             broker::Record::AppendHalf { half, .. } => {
-                let (transaction, checks) = (half.body.transaction, half.checks);
+                let transaction = half.body.transaction;
+                let checks = half.checks;
                 say!(
                     "The half message for order {transaction:#} is re-appended to the log with a check count of \
                      {checks}",
@@ -331,7 +335,8 @@ impl Narrator<'_> {
     /// Narrates faults that have a protocol-specific effect.
     fn fault(&self) -> Option<Text> {
         let index = self.context.step().node.index();
-        let (before, after) = (&*self.context.before[index], &*self.context.after[index]);
+        let before = &*self.context.before[index];
+        let after = &*self.context.after[index];
         let here = self.here;
         let state_before = look::<Producer>(before)?.0?;
         (look::<Producer>(after)?.0.is_none() && state_before.is_busy()).then(|| {

@@ -14,7 +14,8 @@ impl Event<'_> {
         let transaction = Transaction::of(message);
         let (before, _) = self.context.ran::<Coordinator>()?;
         let (after, disk) = self.context.runs::<Coordinator>()?;
-        let (was, is) = (before.stage(transaction), after.stage(transaction));
+        let was = before.stage(transaction);
+        let is = after.stage(transaction);
         Some(match message {
             Message::Order { order, .. } => {
                 let what = Business::describe(*order);

@@ -109,7 +109,8 @@ impl Event<'_> {
     }
 
     pub(super) fn durable(&self, record: &Record) -> Text {
-        let (here, transaction) = (&self.here, Transaction::of(record));
+        let here = &self.here;
+        let transaction = Transaction::of(record);
         let then = self.resumed();
         match record {
             Record::Prepared { .. } => say!(

@@ -128,7 +128,8 @@ impl Event<'_> {
         }
         match *message {
             Message::Order { transaction, order, .. } => {
-                let (here, what) = (&self.here, Business::describe(order));
+                let here = &self.here;
+                let what = Business::describe(order);
                 Some(say!(
                     "{here} executes order {transaction:#} ({what}) first, then contacts the coordinator after preparing",
                     "{here:#}先执行订单 {transaction:#}（{what:#}），准备完成后再通知协调者"
@@ -144,7 +145,8 @@ impl Event<'_> {
     }
 
     fn fire(&self, timer: Timer) -> Option<Text> {
-        let (here, transaction) = (&self.here, Transaction::of(&timer));
+        let here = &self.here;
+        let transaction = Transaction::of(&timer);
         Some(match timer {
             Timer::Votes(_) => say!(
                 "The vote timeout expires: a missing vote counts as no, so the coordinator aborts order \
@@ -215,7 +217,8 @@ impl Event<'_> {
     /// Narrates the faults that have a specific meaning in 2PC.
     fn fault(&self) -> Option<Text> {
         if self.node == COORDINATOR {
-            let (before, after) = (coordinator(self.context.before)?.1, coordinator(self.context.after)?.1);
+            let before = coordinator(self.context.before)?.1;
+            let after = coordinator(self.context.after)?.1;
             let mut decided = before.unacknowledged();
             if let Some((lost, _)) = decided.find(|(transaction, _)| after.decision(*transaction).is_none()) {
                 return Some(say!(
@@ -253,7 +256,8 @@ impl Event<'_> {
                 "{here:#}的磁盘丢失了订单 {lost:#} 的 prepared 记录，重启后将查不到这次投票"
             ));
         }
-        let (before, after) = (before?, after?);
+        let before = before?;
+        let after = after?;
         let (transaction, state) = after.database().open().find(|(transaction, state)| {
             matches!(state, TransactionState::Deciding(_))
                 && before.database().state_of(*transaction) == Some(TransactionState::Prepared)

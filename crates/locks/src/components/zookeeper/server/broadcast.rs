@@ -14,7 +14,9 @@ impl<M: Carries<Message>> Server<M> {
         let quorum = self.setup.quorum();
         let ServerState::Leading(leading) = &mut self.state else { return };
         // The leader counts itself only for durable records.
-        let (promised, epoch, logged) = (turn.disk().promised(), turn.disk().epoch(), turn.disk().tree().last());
+        let promised = turn.disk().promised();
+        let epoch = turn.disk().epoch();
+        let logged = turn.disk().tree().last();
         match leading.phase {
             Phase::Gathering if leading.count(true, |_| true) >= quorum => {
                 let asked = leading.followers.values().map(|follower| match follower.stage {
@@ -23,7 +25,8 @@ impl<M: Carries<Message>> Server<M> {
                 });
                 leading.epoch = asked.chain([self.promised]).max().unwrap_or_default() + 1;
                 leading.phase = Phase::Discovery;
-                let (epoch, followers) = (leading.epoch, leading.at_least(Stage::Asked { promised: 0 }));
+                let epoch = leading.epoch;
+                let followers = leading.at_least(Stage::Asked { promised: 0 });
                 self.promised = epoch;
                 turn.write(Record::Promise { epoch });
                 turn.fsync();
@@ -31,7 +34,8 @@ impl<M: Carries<Message>> Server<M> {
             }
             Phase::Discovery if leading.count(promised == leading.epoch, |follower| follower.counts) >= quorum => {
                 leading.phase = Phase::Synchronisation;
-                let (epoch, promised) = (leading.epoch, leading.at_least(Stage::Promised));
+                let epoch = leading.epoch;
+                let promised = leading.at_least(Stage::Promised);
                 self.epoch = epoch;
                 turn.write(Record::Lead { epoch });
                 turn.fsync();
@@ -151,7 +155,8 @@ impl<M: Carries<Message>> Server<M> {
         }
         let opened_at = origin.filter(|_| matches!(change, Change::OpenSession { .. }));
         let proposal = leading.number(origin, change);
-        let (opened, followers) = (leading.ahead.last_session(), leading.at_least(Stage::Loading));
+        let opened = leading.ahead.last_session();
+        let followers = leading.at_least(Stage::Loading);
         if let Some(Origin { server, .. }) = opened_at {
             self.touch_via(opened, server, turn.now());
         }
@@ -179,7 +184,8 @@ impl<M: Carries<Message>> Server<M> {
         if let Some(of) = leading.followers.get_mut(&follower) {
             of.stage = Stage::Loading;
         }
-        let (epoch, proposals) = (leading.epoch, self.pending.iter().cloned().collect());
+        let epoch = leading.epoch;
+        let proposals = self.pending.iter().cloned().collect();
         self.say(follower, PeerMessage::NewLeader { epoch, tree: self.tree.clone(), proposals }, turn);
     }
 
@@ -199,7 +205,8 @@ impl<M: Carries<Message>> Server<M> {
             }
             return self.advance(turn);
         }
-        let (leads_in, phase) = (leading.epoch, leading.phase);
+        let leads_in = leading.epoch;
+        let phase = leading.phase;
         let Some(follower) = leading.followers.get_mut(&from) else { return };
         follower.heard = turn.now();
         match said {
@@ -289,7 +296,9 @@ impl<M: Carries<Message>> Server<M> {
 
     /// Sends the leader's pings and checks for a lost leader or quorum.
     pub(super) fn half_tick(&mut self, turn: &mut Turn<Self>) {
-        let (tick, now, quorum) = (self.setup.tick, turn.now(), self.setup.quorum());
+        let tick = self.setup.tick;
+        let now = turn.now();
+        let quorum = self.setup.quorum();
         let limit = |ticks: u64| tick.times(ticks);
         let is_lost = match &self.state {
             ServerState::Looking(_) => return,

@@ -26,7 +26,9 @@ impl<M: Carries<Message>> Server<M> {
     /// Broadcasts the vote and schedules a resend.
     fn announce(&mut self, turn: &mut Turn<Self>) {
         let ServerState::Looking(looking) = &self.state else { return };
-        let (me, round, vote) = (turn.me(), looking.round, looking.vote);
+        let me = turn.me();
+        let round = looking.round;
+        let vote = looking.vote;
         for peer in self.setup.ensemble.iter().filter(|peer| **peer != me) {
             turn.send(*peer, M::carrying(Message::Between(PeerMessage::Vote { round, vote, settled: false })));
         }
@@ -78,7 +80,8 @@ impl<M: Carries<Message>> Server<M> {
         looking.vote = looking.vote.max(vote);
         looking.votes.insert(from, vote);
         looking.votes.insert(turn.me(), looking.vote);
-        let (agreed, repeat_after) = (looking.agreeing() >= self.setup.quorum(), looking.repeat_after);
+        let agreed = looking.agreeing() >= self.setup.quorum();
+        let repeat_after = looking.repeat_after;
         if before != (looking.round, looking.vote) {
             looking.repeat_after = FINALIZE_WAIT;
             self.announce(turn);

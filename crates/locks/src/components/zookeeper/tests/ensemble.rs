@@ -295,7 +295,8 @@ fn acknowledged_writes_survive_random_faults() {
             let node = NodeId(random(10 + round, 3) as u8);
             if random(20 + round, 3) == 0 {
                 let others = (0..3).map(NodeId).filter(|other| *other != node).collect();
-                let (groups, lasting) = (vec![vec![node], others], Some(Span::millis(random(30 + round, 14_000))));
+                let groups = vec![vec![node], others];
+                let lasting = Some(Span::millis(random(30 + round, 14_000)));
                 let at = Instant::START + from;
                 faults.push(Fault::Partition { groups, one_way: random(40 + round, 2) == 0, at, lasting });
             } else {
