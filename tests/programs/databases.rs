@@ -77,7 +77,7 @@ mod full {
     /// The chapter's table shows one run in each cell. These are all the runs in which the transactions overlap.
     #[test]
     fn the_table_of_anomalies_holds_for_every_interleaving() {
-        let program = include_str!("../../crates/systems/src/database_isolation/program.py");
+        let program = include_str!("../../crates/protocols/systems/src/database_isolation/program.py");
         let source = format!("{program}\nassume(faults=1, reliable=[alice, bob, db])\n");
         for (workload, expected) in [
             ("rollback", "...x..."),

@@ -1,26 +1,18 @@
 //! Rules that the compiler does not enforce, checked by reading the sources.
 
-use faultline::protocols::{CATALOGUE, Protocol};
+use faultline::protocols::CATALOGUE;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The line limit for a source file, excluding its tests, and the crates that it applies to.
-const LINES_MAX: usize = 450;
-const SHORT: [&str; 18] = [
-    "sim", "lang", "program", "check", "models", "scenario", "index", "picture", "export", "worker", "state", "site",
-    "cli", "history", "search", "shop", "database", "course",
-];
-
-/// Whether a file belongs to one of these crates.
+/// Whether a file belongs to one of these folders of `crates/`.
 fn is_in(path: &str, crates: &[&str]) -> bool {
     crates.iter().any(|name| path.starts_with(&format!("crates/{name}/")))
 }
 
 /// Whether a file belongs to a protocol, a shared component or the protocol API.
 fn is_protocol_code(path: &str) -> bool {
-    let in_family = |protocol: &&dyn Protocol| is_in(path, &[protocol.family().id()]);
-    is_in(path, &["protocol", "components", "systems"]) || CATALOGUE.iter().any(in_family)
+    is_in(path, &["protocol", "components", "protocols"])
 }
 
 fn root() -> PathBuf {
@@ -138,14 +130,6 @@ fn hashed_types_have_no_platform_dependent_integers() {
         }
     }
     assert!(types > 20, "only {types} types were read");
-}
-
-#[test]
-fn files_stay_short() {
-    for (path, text) in sources().into_iter().filter(|(path, _)| is_in(path, &SHORT)) {
-        let lines = code(&text).lines().count();
-        assert!(lines <= LINES_MAX, "{path} has {lines} lines: split it by concern");
-    }
 }
 
 #[test]

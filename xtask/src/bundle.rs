@@ -45,7 +45,8 @@ pub fn compile(mode: Mode) -> Outcome {
         let Module { binary, features, profile } = Module::of(directive, mode)?;
         if builds.last().is_none_or(|(last, _)| *last != profile) {
             let mut build = cargo();
-            build.args(["build", "--target", WASM_TARGET, "--profile", profile, "--no-default-features"]);
+            build.args(["build", "--package", "faultline", "--target", WASM_TARGET]);
+            build.args(["--profile", profile, "--no-default-features"]);
             builds.push((profile, build));
         }
         builds.last_mut().expect("one was just added").1.args(["--bin", binary, "--features", features]);

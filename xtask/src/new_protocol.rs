@@ -41,7 +41,7 @@ pub fn new_protocol(place: &str) -> Outcome {
     })?;
     let names = Names::of(name)?;
     let variant = Names::of(family)?.type_name;
-    let own = format!("crates/{package}/src/{}", names.folder);
+    let own = format!("crates/protocols/{package}/src/{}", names.folder);
     if root().join(&own).exists() {
         return Err(format!("{own} already exists."));
     }
@@ -53,7 +53,7 @@ pub fn new_protocol(place: &str) -> Outcome {
     for file in files::names(&root().join(&own))? {
         edit(&format!("{own}/{file}"), &|text| Some(renamed(text, &names, &variant)))?;
     }
-    edit(&format!("crates/{package}/src/lib.rs"), &|text| with_protocol(text, &names))?;
+    edit(&format!("crates/protocols/{package}/src/lib.rs"), &|text| with_protocol(text, &names))?;
     edit(CONTENTS, &|text| with_subject(text, neighbour, &names.id))?;
     edit("tests/catalogue/subjects.rs", &with_answer)?;
     run(cargo().args(["fmt", "--all"]))?;
@@ -171,7 +171,8 @@ mod tests {
         for (family, package, neighbour) in FAMILIES {
             let with = with_subject(&read(CONTENTS), neighbour, "new").expect(family);
             assert!(with.contains("\", \"new\""), "{family}");
-            let with = with_protocol(&read(&format!("crates/{package}/src/lib.rs")), &Names::of("new").unwrap());
+            let with =
+                with_protocol(&read(&format!("crates/protocols/{package}/src/lib.rs")), &Names::of("new").unwrap());
             assert!(with.expect(family).contains(", new::New"), "{family}");
         }
     }

@@ -69,12 +69,12 @@ pub fn native() -> Outcome {
 
 /// The default tier's tests of the protocol in the folder of this name.
 pub fn protocol(folder: &str) -> Outcome {
-    let crates = root().join("crates");
+    let crates = root().join("crates/protocols");
     let folder = folder.replace('-', "_");
     let is_family = |name: &String| crates.join(name).join("src").join(&folder).join("scenarios.toml").is_file();
     let family = files::names(&crates)?.into_iter().find(is_family);
     let family = family.ok_or_else(|| {
-        format!("There is no protocol in crates/*/src/{folder}. Name its folder, such as redis_lock.")
+        format!("There is no protocol in crates/protocols/*/src/{folder}. Name its folder, such as redis_lock.")
     })?;
     let mut tests = cargo();
     tests.args([

@@ -1,0 +1,143 @@
+//! Tests of the predictions against long runs, the Bloom filter against `tests/vectors/data`, and the strategies
+//! against faults.
+
+use super::bloom::Bloom;
+use super::closed_forms::{ONE, lru_hits};
+use super::properties::property::{DATABASE_COPES, NEVER_DENIED, ONE_LOAD, ONE_PER_PROCESS, RECOVERS};
+use crate::tests::{can_break, run, scenario};
+use faultline_scenario::run::Run;
+use faultline_search::load_test::{LoadReport, LoadTest};
+use faultline_testkit::{holds, measured, table};
+
+fn under_load(link: &str, requests: u32) -> LoadReport {
+    let mut test = LoadTest::new(&scenario(link), requests).unwrap();
+    while !test.advance(u32::MAX) {}
+    let report = test.report();
+    assert_eq!(report.settled, requests, "{link}");
+    report
+}
+
+fn figure(report: &LoadReport, id: &str) -> u64 {
+    report.figures.iter().find(|figure| figure.id == id).and_then(|figure| figure.value).unwrap()
+}
+
+fn share(parts: u128) -> f64 {
+    parts as f64 / ONE as f64
+}
+
+#[test]
+fn filter_sizes_and_false_positive_rates_match_published_values() {
+    for row in table::<9>(include_str!("../../../../../tests/vectors/data/bloom.csv")) {
+        let [wanted, _, hashes, _, bits, errors @ ..] = row.map(|field| field.parse::<f64>().unwrap());
+        let filter = Bloom::new(1_000_000, (wanted * 1e6).round() as u32);
+        assert_eq!((filter.bits, filter.hashes), (bits as u64, hashes as u32), "{wanted}");
+        for (items, error) in [1_000_000, 1_500_000, 2_000_000, 3_000_000].into_iter().zip(errors) {
+            assert!((share(filter.false_positives(items)) - error).abs() < 1e-5, "{wanted}, {items}");
+        }
+    }
+}
+
+#[test]
+fn a_filter_has_no_false_negatives_and_the_predicted_false_positives() {
+    for items in [10_000, 20_000, 30_000] {
+        let mut filter = Bloom::new(10_000, 10_000);
+        (1..=items).for_each(|key| filter.add(key));
+        assert!((1..=items).all(|key| filter.may_have(key)));
+        let passed = (100_000..150_000).filter(|key| filter.may_have(*key)).count() as f64 / 50_000.0;
+        assert!((passed / share(filter.false_positives(items)) - 1.0).abs() < 0.1, "{items}: {passed}");
+    }
+}
+
+#[test]
+fn cache_size_has_diminishing_returns() {
+    let hits = [100, 500, 1_000, 3_000].map(|size| (100.0 * share(lru_hits(10_000, size))).round());
+    assert_eq!(hits, [39.0, 59.0, 68.0, 82.0]);
+}
+
+#[test]
+fn long_runs_converge_to_the_predictions() {
+    let often = "1/cache-under-load?arrivals=random&reads=500&load-time=20ms&connections=40&ttl=300ms&warm=300ms";
+    // Each case has its predicted value in tenths, and the tolerance for a run this short.
+    for (link, requests, id, formula, allowed) in [
+        (often, 6_000, "loads-per-expiry", 115, 12),
+        (&format!("{often}&way=singleflight&instances=4"), 1_000, "loads-per-expiry", 40, 2),
+        (&format!("{often}&way=lock"), 1_000, "loads-per-expiry", 10, 0),
+        (&format!("{often}&way=early-refresh"), 8_000, "loads-per-expiry", 27, 6),
+        ("1/cache-under-load-rare-key", 2_000, "hits", 667, 25),
+        ("1/cache-under-load-filter-overfull", 2_000, "passed", 436, 35),
+        ("1/cache-under-load-cache-size?size=100&reads=500", 5_000, "hits", 391, 20),
+    ] {
+        let report = under_load(link, requests);
+        assert_eq!(figure(&report, "formula"), formula, "{link}");
+        assert!(figure(&report, id).abs_diff(formula) <= allowed, "{link}: {}", figure(&report, id));
+    }
+}
+
+#[test]
+fn query_counts_match_the_scenario_answers() {
+    for (id, loads) in [("hot-key", 6), ("singleflight", 4), ("lock", 1), ("serve-stale", 1), ("slow-load", 3)] {
+        assert_eq!(measured(&run(&format!("1/cache-under-load-{id}")), "loads"), loads, "{id}");
+    }
+    assert!((2..=3).contains(&measured(&run("1/cache-under-load-early-refresh"), "loads")));
+    assert_eq!(measured(&run("1/cache-under-load-load-fails"), "failed"), 6);
+    assert_eq!(measured(&run("1/cache-under-load-jitter"), "loads"), 20);
+}
+
+#[test]
+fn a_random_zero_refreshes_a_fresh_key_on_one_percent_of_reads() {
+    let link = "1/cache-under-load-mistake-zero-throw";
+    assert_eq!(measured(&run(link), "loads"), 2);
+    assert_eq!(measured(&run(&format!("{link}?mistake=none")), "loads"), 0);
+    // 20 are expected, with a standard deviation of 4.4.
+    let loads = measured(&run(&format!("{link}?requests=2000")), "loads");
+    assert!((10..=30).contains(&loads), "{loads}");
+}
+
+#[test]
+fn suggested_fixes_work() {
+    for link in [
+        "absent-key?empty-ttl=1s",
+        "random-ids?filter=1000",
+        "filter-overfull?filter=3000",
+        "server-dies?on-failure=spare",
+        "hot-server?hot-key=copies",
+        "hot-server?hot-key=local",
+        "no-eviction?eviction=lru",
+    ] {
+        let run = Run::of(scenario(&format!("1/cache-under-load-{link}")));
+        assert!(run.verdicts.iter().all(|result| result.verdict.word() == "holds"), "{link}");
+    }
+}
+
+#[test]
+fn a_cold_cache_stays_cold_without_rate_limiting() {
+    let failed = |id, requests| figure(&under_load(&format!("1/cache-under-load-{id}"), requests), "failed");
+    assert!(failed("cold-start", 1_000) > 600);
+    assert_eq!(failed("cold-start-limited", 1_000), failed("cold-start-limited", 110));
+}
+
+#[test]
+fn protections_hold_when_an_instance_crashes() {
+    for seed in 1..=30 {
+        let (strategy, spec) =
+            [("singleflight", ONE_PER_PROCESS), ("lock", ONE_LOAD), ("serve-stale", ONE_LOAD)][seed % 3];
+        let crash = 40 + 3 * seed;
+        let restart = 60 + 5 * seed;
+        let insert = 10 * seed;
+        let run = Run::of(scenario(&format!(
+            "1/cache-under-load?seed={seed}&way={strategy}&arrivals=random&requests=50&keys=3&absent=20&filter=10&limit=on\
+             &load-time=20ms&connections=8&timeout=100ms&lock-ttl=150ms\
+             &crash=s1@{crash}ms&restart=s1@{restart}ms&do=db@{insert}ms:insert"
+        )));
+        for spec in [spec, DATABASE_COPES, NEVER_DENIED, RECOVERS] {
+            assert!(holds(&run, spec), "{seed}: {spec}");
+        }
+    }
+}
+
+#[test]
+fn no_crash_breaks_singleflight_or_hides_a_new_row() {
+    let small = "1/cache-under-load?way=singleflight&requests=3&warm=0s";
+    assert_eq!(can_break(small, ONE_PER_PROCESS, "crash=1"), None);
+    assert_eq!(can_break("1/cache-under-load-new-row?filter=10", NEVER_DENIED, "crash=1"), None);
+}

@@ -1,0 +1,167 @@
+//! Load tests against the closed forms and `tests/vectors/data`, the figures quoted by scenarios and the comparison,
+//! and fault tolerance.
+
+use super::closed_forms::{Burst, ONE, blocking_probability};
+use super::comparison::COMPARISON;
+use super::properties::property::*;
+use super::settings::Settings;
+use crate::tests::{run, scenario};
+use faultline_protocol::Value;
+use faultline_protocol::prelude::*;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::run::Run;
+use faultline_search::comparison_table::Tabulation;
+use faultline_search::load_test::{LoadReport, LoadTest};
+use faultline_search::share::Share;
+use faultline_testkit::{holds, measured, table};
+
+fn under_load(link: &str, requests: u32) -> LoadReport {
+    let mut test = LoadTest::new(&scenario(link), requests).unwrap();
+    while !test.advance(u32::MAX) {}
+    let report = test.report();
+    assert_eq!(report.settled, requests, "{link}");
+    report
+}
+
+fn figure(report: &LoadReport, id: &str) -> u64 {
+    report.figures.iter().find(|figure| figure.id == id).unwrap_or_else(|| panic!("no {id}")).value.unwrap()
+}
+
+#[track_caller]
+fn assert_near(value: u64, expected: f64, share: f64) {
+    assert!((value as f64 - expected).abs() <= expected * share, "{value} is not near {expected}");
+}
+
+/// The formula uses the table's rates and the simulation a hundredth of them, which scales counts but not times.
+#[test]
+fn burst_backlog_matches_the_reference_table() {
+    for line in table(include_str!("../../../../../tests/vectors/data/burst_backlog.csv")) {
+        let [rate, seconds, capacity, limit, backlog, wait, over, refused] = line.map(|it| it.parse().unwrap_or(0.0));
+        let link = |scale: f64| {
+            let strategy =
+                if limit > 0.0 { format!("bounded-queue&limit={}", limit / scale) } else { "queue".to_owned() };
+            let rate = rate / scale;
+            let service = 1e6 * 100.0 / capacity;
+            let workers = 100.0 / scale;
+            format!(
+                "1/peak-shaving?way={strategy}&arrivals={rate}&workers={workers}&service={service}us&latency=10us&timeout=1h"
+            )
+        };
+        let mut values = scenario(&link(1.0)).values;
+        values.set("buyers", Value::Number((rate * seconds) as u32));
+        let expected =
+            Burst { backlog: backlog as u64, wait: Span::micros((wait * 1e6) as u64), refused: refused as u64 };
+        assert_eq!(Burst::of(&Settings::of(&values)), expected);
+
+        let report = under_load(&link(100.0), (rate * seconds / 100.0) as u32);
+        assert_near(figure(&report, "backlog"), backlog / 100.0, 0.01);
+        assert_near(figure(&report, "refused"), refused / 100.0, 0.01);
+        assert_near(figure(&report, "longest-wait"), wait * 1e6, 0.01);
+        assert_near(report.lasted.as_micros(), over * 1e6, 0.01);
+        assert_eq!(figure(&report, "wait-formula"), expected.wait.as_micros());
+    }
+}
+
+/// `tests/queueing.rs` covers unbounded queues.
+#[test]
+fn bounded_queue_rejections_match_the_reference_table() {
+    let lines = table::<10>(include_str!("../../../../../tests/vectors/data/queueing.csv"));
+    let bounded: Vec<_> = lines.iter().filter(|line| line[0] == "M/M/1/K").collect();
+    assert_eq!(bounded.len(), 12);
+    for [_, _, capacity, load, share, ..] in bounded {
+        let rate = load.parse::<f64>().unwrap() * 10.0;
+        let share = share.parse::<f64>().unwrap();
+        let link = format!(
+            "1/peak-shaving?way=bounded-queue&limit={capacity}&arrivals={rate}&workers=1&service=100ms&random=both\
+             &latency=10us&timeout=1h&retries=0"
+        );
+        let formula = blocking_probability(&Settings::of(&scenario(&link).values));
+        assert!((formula as f64 / ONE as f64 - share).abs() < 1e-5, "{link}");
+        if [("2", "0.8"), ("5", "1.5")].contains(&(capacity, load)) {
+            let report = under_load(&link, 2_000);
+            assert_near(figure(&report, "refused"), share * 2_000.0, 0.1);
+            assert_near(figure(&report, "refused-formula"), share * 2_000.0, 0.01);
+        }
+    }
+}
+
+#[test]
+fn outcomes_of_500_buyers_competing_for_100_units() {
+    let outcome = |strategy: &str| {
+        let report = under_load(&format!("1/peak-shaving?{strategy}"), 500);
+        ["transactions", "oversold", "undersold", "bought-in-vain"].map(|id| figure(&report, id))
+    };
+    assert_eq!(outcome("way=in-advance"), [100, 0, 0, 0]);
+    assert_eq!(outcome("way=direct"), [500, 0, 0, 0]);
+    assert_eq!(outcome("way=direct&update=read-then-write"), [500, 7, 0, 0], "one for each of the other workers");
+    assert_eq!(outcome("way=queue&mistake=bought-at-once"), [500, 0, 0, 400]);
+    assert_eq!(outcome("drop=g:publish.1:mq"), [99, 0, 1, 0]);
+}
+
+#[test]
+fn scenario_answers_match_their_runs() {
+    assert_eq!(measured(&run("1/peak-shaving-oversold"), "sold"), 3);
+    assert_eq!(measured(&run("1/peak-shaving-in-advance"), "transactions"), 2);
+    assert_eq!(["answered", "sold"].map(|id| measured(&run("1/peak-shaving-direct"), id)), [14, 24]);
+    assert_eq!(measured(&run("1/peak-shaving-queue"), "longest-wait") / 10_000, 76);
+    assert_eq!(measured(&run("1/peak-shaving-oldest-first"), "answered"), 4);
+    for policy in ["newest-first", "drop-late"] {
+        assert!(measured(&run(&format!("1/peak-shaving-oldest-first?policy={policy}")), "answered") >= 10, "{policy}");
+    }
+    let wait = |change| measured(&run(&format!("1/peak-shaving-hot-row?{change}")), "longest-wait");
+    assert_eq!(wait("workers=10"), wait(""));
+    assert!(wait("rows=10") < 500_000);
+    for (fixed, spec) in [
+        ("undersold?crash=g@before:publish.1:mq&restart=g@16ms&do=db@100ms:reconcile", COUNTS_AGREE),
+        ("ack-first?retries=2", ANSWERED),
+        ("direct?workers=6", NOT_OVERRUN),
+        ("endless-rush?way=bounded-queue", IN_TIME),
+        ("oldest-first?policy=drop-late", IN_TIME),
+    ] {
+        assert!(holds(&Run::of(scenario(&format!("1/peak-shaving-{fixed}"))), spec), "{fixed}");
+    }
+    assert!(!holds(&Run::of(scenario("1/peak-shaving-redis-fail-over?update=unchecked")), NOT_OVERSOLD));
+}
+
+#[test]
+fn the_default_strategy_is_safe_under_faults() {
+    for seed in 0..48 {
+        let node = ["g", "r", "mq", "db"][seed % 4];
+        let policy = ["oldest-first", "drop-oldest", "drop-late", "newest-first"][seed / 4 % 4];
+        let fault = ["crash", "power"][seed / 16 % 2];
+        let at = 3_000 + 370 * seed;
+        let link = format!(
+            "1/peak-shaving?seed={seed}&stock=4&buyers=8&arrivals=500&workers=2&limit=3&random=both&timeout=20ms\
+             &hold=500us&policy={policy}&{fault}={node}@{at}us&restart={node}@{}us&drop=db:ack.1:mq\
+             &twice=g:publish.2:mq+3ms&do=db@15ms:expire&do=db@17ms:pay.2&do=db@1min:reconcile",
+            at + 4_000
+        );
+        let run = Run::of(scenario(&link));
+        for spec in [NOT_OVERSOLD, ONE_EACH, BOUGHT_IS_TRUE, NOT_LOST, PUT_BACK_ONCE, PAID_STAYS, COUNTS_AGREE] {
+            assert!(holds(&run, spec), "{link}: {spec}");
+        }
+        // The broker reports a dropped order only once, and may crash before it does.
+        assert!(holds(&run, ANSWERED) || (node == "mq" && policy.starts_with("drop")), "{link}");
+    }
+}
+
+#[test]
+fn the_comparison_advice_matches_its_figures() {
+    let mut tabulation = Tabulation::new(&COMPARISON, 5, Share::WHOLE, Catalogue(crate::PROTOCOLS)).unwrap();
+    while !tabulation.advance(100_000) {}
+    let table = tabulation.table();
+    let medians = |trial, id: &str| {
+        [0, 1, 2, 3].map(|strategy| {
+            let costs = &table.cell(&COMPARISON, trial, strategy, 0).unwrap().costs;
+            costs.iter().find(|spread| spread.id == id).unwrap().quantiles.unwrap().median
+        })
+    };
+    let [direct, queue, ..] = medians(0, "answered");
+    assert!(queue > direct);
+    let [_, queue, bounded, _] = medians(0, "longest-wait");
+    assert!(bounded < 500_000 && queue > 500_000);
+    assert!(matches!(medians(0, "refused"), [0, 0, (1..), 0]));
+    let [others @ .., in_advance] = medians(1, "longest-wait");
+    assert!(others.iter().all(|wait| *wait > in_advance));
+    assert_eq!(medians(2, "unsold"), [0, 0, 0, 1]);
+}
