@@ -27,7 +27,7 @@ const FOLDERS: &str = "CONTENT";
 /// to `<protocol>.rs`.
 pub fn build_family() {
     report(|| {
-        let tree = Tree::read(&[own_folder()])?;
+        let tree = Tree::read_family(&own_folder())?;
         for document in tree.named("scenarios.toml") {
             let folder = document.folder();
             let program = tree.named("program.toml").find(|program| program.folder() == folder);

@@ -138,3 +138,20 @@ fn mistakes_in_a_program_description_are_reported_with_their_line() {
     let code = scenarios::compile(&scenarios, Some(&program)).unwrap();
     assert!(code.contains(r#"assert!(false, "{}", "scenarios.toml:12: this protocol has no property"#), "{code}");
 }
+
+#[test]
+fn a_family_is_rebuilt_for_its_scenarios_and_programs_but_not_for_its_chapters() {
+    let families = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../protocols");
+    let is_watched = |family: &str, file: &str| {
+        let folder = families.join(family).join("src");
+        let file = folder.join(file);
+        assert!(file.is_file(), "{} is missing", file.display());
+        crate::tree::family_inputs(&folder).is_ok_and(|inputs| inputs.iter().any(|input| file.starts_with(input)))
+    };
+
+    assert!(is_watched("locks", "redis_lock/scenarios.toml"));
+    assert!(is_watched("systems", "github_2018/program.py"));
+    assert!(is_watched("systems", "github_2018/program.toml"));
+    assert!(!is_watched("locks", "redis_lock/redis-lock.chapter.toml"));
+    assert!(!is_watched("locks", "redis_lock/references.toml"));
+}

@@ -22,18 +22,25 @@ pub struct Tree {
 }
 
 impl Tree {
-    /// Reads the `src` folders of crates, and asks Cargo to watch them.
+    /// Reads all content in the `src` folders of crates, and asks Cargo to watch these folders.
     pub fn read(folders: &[PathBuf]) -> Result<Tree> {
         let mut documents = Vec::new();
         for folder in folders {
-            println!("cargo::rerun-if-changed={}", folder.display());
-            let shown_from = folder.ancestors().nth(3).unwrap_or(folder);
+            watch(folder);
             for path in toml_files(folder)? {
-                let text = fs::read_to_string(&path).map_err(|error| Error::in_file(&path, error))?;
-                documents.push(Document::parse(path.strip_prefix(shown_from).unwrap_or(&path).to_owned(), &text)?);
+                documents.push(read_document(folder, &path)?);
             }
         }
         Tree::of(documents)
+    }
+
+    /// Reads only the content that is compiled into a family, and asks Cargo to watch only that.
+    pub fn read_family(folder: &Path) -> Result<Tree> {
+        let inputs = family_inputs(folder)?;
+        inputs.iter().for_each(|path| watch(path));
+
+        let documents = inputs.iter().filter(|path| is_toml(path)).map(|path| read_document(folder, path));
+        Tree::of(documents.collect::<Result<_>>()?)
     }
 
     pub fn of(documents: Vec<Document>) -> Result<Tree> {
@@ -101,18 +108,57 @@ fn file_name(document: &Document) -> &str {
     document.path.file_name().and_then(|name| name.to_str()).unwrap_or_default()
 }
 
+fn watch(path: &Path) {
+    println!("cargo::rerun-if-changed={}", path.display());
+}
+
+/// The files and folders on which a family's generated code depends. Its chapters are not among them.
+pub fn family_inputs(folder: &Path) -> Result<Vec<PathBuf>> {
+    // A new protocol is listed here.
+    let mut inputs = vec![folder.join("lib.rs")];
+
+    for module in entries(folder)?.into_iter().filter(|path| path.is_dir()) {
+        let files = ["scenarios.toml", "program.toml", "program.py"].map(|name| module.join(name));
+        let [has_scenarios, has_description, has_source] = files.each_ref().map(|file| file.is_file());
+        inputs.extend(files.into_iter().filter(|file| file.is_file()));
+
+        // Cargo cannot wait for a missing file, so an unfinished protocol is watched as a whole.
+        if !has_scenarios || has_description != has_source {
+            inputs.push(module);
+        }
+    }
+    Ok(inputs)
+}
+
+fn read_document(folder: &Path, path: &Path) -> Result<Document> {
+    let text = fs::read_to_string(path).map_err(|error| Error::in_file(path, error))?;
+
+    // Errors name the file from the workspace's root, as the compiler's do.
+    let root = folder.ancestors().find(|ancestor| ancestor.ends_with("crates")).and_then(Path::parent);
+    let shown = root.and_then(|root| path.strip_prefix(root).ok()).unwrap_or(path);
+    Document::parse(shown.to_owned(), &text)
+}
+
 fn toml_files(folder: &Path) -> Result<Vec<PathBuf>> {
-    let entries = fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
-    let mut paths: Vec<PathBuf> = entries.map_err(|error| Error::in_file(folder, error))?;
-    paths.sort();
     let mut files = Vec::new();
-    for path in paths {
-        let is_hidden = path.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"."));
+    for path in entries(folder)? {
         if path.is_dir() {
             files.extend(toml_files(&path)?);
-        } else if !is_hidden && path.extension().is_some_and(|extension| extension == "toml") {
+        } else if is_toml(&path) {
             files.push(path);
         }
     }
     Ok(files)
+}
+
+fn is_toml(path: &Path) -> bool {
+    let is_hidden = path.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"."));
+    !is_hidden && path.extension().is_some_and(|extension| extension == "toml")
+}
+
+fn entries(folder: &Path) -> Result<Vec<PathBuf>> {
+    let entries = fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
+    let mut paths: Vec<PathBuf> = entries.map_err(|error| Error::in_file(folder, error))?;
+    paths.sort();
+    Ok(paths)
 }
