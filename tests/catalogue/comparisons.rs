@@ -33,7 +33,7 @@ fn assert_matches_snapshot(comparison: &Comparison) {
 macro_rules! snapshot_tests {
     ($($name:ident: $index:literal)*) => { $(#[test] fn $name() { assert_matches_snapshot(COMPARISONS[$index]); })* };
 }
-mod full {
+mod slow {
     use super::*;
 
     snapshot_tests! {

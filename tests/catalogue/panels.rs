@@ -131,10 +131,11 @@ fn the_ring_shows_the_keys_that_moved_and_the_latest_lookup() {
     assert!(descriptions(id).iter().any(|text| text.contains("→ Provider 4, was on Provider")));
 }
 
-mod full {
+mod release {
     use super::*;
 
     #[test]
+    #[ignore = "release"]
     fn queues_rings_and_shards_are_whole_and_legible_in_the_resting_frame() {
         let mut found = Vec::new();
         for (listed, run) in crate::runs() {

@@ -69,10 +69,11 @@ fn narration_mentions_no_disk_for_diskless_nodes() {
     assert!(without > 0);
 }
 
-mod full {
+mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn a_setting_that_does_not_apply_changes_nothing() {
         let mut checked = 0;
         let mut wrong = Vec::new();

@@ -169,10 +169,11 @@ fn an_untriggered_fault_is_left_behind() {
     assert_eq!((carried.scenario.faults.len(), carried.left_behind.len()), (0, 1));
 }
 
-mod full {
+mod release {
     use super::*;
 
     #[test]
+    #[ignore = "release"]
     fn mapped_faults_keep_node_positions_and_unmapped_ones_are_listed() {
         for (number, (from, run)) in faultline_testkit::sample(crate::runs()).enumerate() {
             if run.len() > EVENTS_MAX {

@@ -144,10 +144,11 @@ fn assert_no_failures(wrong: Vec<String>, tried: usize, tried_min: usize) {
     assert!(tried >= tried_min, "only {tried} of at least {tried_min} cases were tried");
 }
 
-mod full {
+mod release {
     use super::*;
 
     #[test]
+    #[ignore = "release"]
     fn every_suggestion_keeps_its_meaning_and_runs_long_enough() {
         let mut wrong = Vec::new();
         let mut tried = 0;
@@ -164,6 +165,7 @@ mod full {
     }
 
     #[test]
+    #[ignore = "release"]
     fn a_scenario_whose_verdict_would_change_later_states_its_window() {
         let mut wrong = Vec::new();
         let mut tried = 0;
@@ -177,6 +179,7 @@ mod full {
     }
 
     #[test]
+    #[ignore = "release"]
     fn every_scenario_runs_long_enough_under_the_other_protocols_of_its_family() {
         let mut wrong = Vec::new();
         let mut tried = 0;
@@ -195,6 +198,7 @@ mod full {
     }
 
     #[test]
+    #[ignore = "release"]
     fn every_comparison_cell_runs_until_its_verdicts_are_stable() {
         let mut wrong = Vec::new();
         let mut tried = 0;

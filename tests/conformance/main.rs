@@ -12,7 +12,7 @@
 #[path = "../support/command.rs"]
 mod command;
 
-mod full {
+mod slow {
     #[cfg(unix)]
     mod database;
     mod jute;

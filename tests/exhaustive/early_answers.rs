@@ -15,11 +15,12 @@ fn a_dead_end_violates_liveness_before_the_search_completes() {
     assert!(early.distinct * 100 < complete.distinct);
 }
 
-mod full {
+mod slow {
     use super::*;
 
     /// A breadth-first search alone is undecided after 300,000 states.
     #[test]
+    #[ignore = "slow"]
     fn a_random_walk_finds_a_stale_cache_on_any_number_of_threads() {
         let link = "1/cache-beside-database?way=delete-twice&writers=2&cached=off";
         let (scenario, space) = state_space_of(link, &["cache-agrees"], TimerRule::Any, NO_FAULTS);

@@ -70,10 +70,11 @@ fn components_that_no_longer_recur_are_freed() {
     assert!(shared.shared_bytes() < 2_000_000, "{} bytes", shared.shared_bytes());
 }
 
-mod full {
+mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn the_memo_changes_no_transition_of_any_protocol() {
         for protocol in CATALOGUE {
             assert_same_walks(&format!("1/{}", protocol.id()), TimerRule::Patient, 2, 30);
@@ -81,6 +82,7 @@ mod full {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn sharing_changes_no_search_of_any_protocol() {
         let budgets = [[FaultKind::PowerLoss, FaultKind::Restart], [FaultKind::Partition, FaultKind::Pause]];
         for (protocol, kinds) in CATALOGUE.iter().flat_map(|protocol| budgets.map(|kinds| (protocol, kinds))) {
@@ -98,6 +100,7 @@ mod full {
 
     /// Their monitors keep cursors into the nodes' recent history.
     #[test]
+    #[ignore = "slow"]
     fn monitors_keep_their_bookkeeping_in_long_runs() {
         for link in ["1/2pc", "1/3pc", "1/tcc", "1/saga"] {
             assert_same_walks(link, TimerRule::Patient, 30, 70);

@@ -44,10 +44,11 @@ fn independent_actions_are_explored_in_one_order() {
     assert!(reduced.generated * 2 < all.generated, "{} of {}", reduced.generated, all.generated);
 }
 
-mod full {
+mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn every_protocol_has_the_same_states_verdicts_and_counterexamples() {
         let budgets = [
             NO_FAULTS,

@@ -82,7 +82,7 @@ fn it_is_refused_where_it_would_be_unsound() {
     assert!(reduced("1/paxos", &[], TimerRule::Patient, NO_FAULTS).unwrap().with_partial_order_reduction().is_none());
 }
 
-mod full {
+mod slow {
     use super::*;
 
     /// The protocol and parameters of every scenario that declares interchangeable nodes.
@@ -97,6 +97,7 @@ mod full {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn every_declaration_of_interchangeable_nodes_is_true() {
         let links = symmetric_links();
         assert!(!links.is_empty());
@@ -107,6 +108,7 @@ mod full {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn counterexamples_are_as_short_and_replay() {
         for (link, property) in
             [("1/paxos?mistake=half", "announced-is-chosen"), ("1/paxos?mistake=own-value", "one-value")]

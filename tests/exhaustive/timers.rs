@@ -84,10 +84,11 @@ fn the_replay_notices_a_lease_that_does_not_expire() {
     assert!((0..20).any(|seed| divergence(&scenario, seed).is_some()));
 }
 
-mod full {
+mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn any_replays_when_idle_runs_wherever_it_is_accepted() {
         let scenarios = Catalogue(CATALOGUE).scenarios().map(|listed| (listed.entry.id, listed.scenario()));
         let accepted: Vec<_> =

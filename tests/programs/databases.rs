@@ -71,11 +71,12 @@ a, db = A(), Database(t={})";
     assert!(!script.lines().any(|line| line.starts_with("DROP")), "{script}");
 }
 
-mod full {
+mod slow {
     use super::*;
 
     /// The chapter's table shows one run in each cell. These are all the runs in which the transactions overlap.
     #[test]
+    #[ignore = "slow"]
     fn the_table_of_anomalies_holds_for_every_interleaving() {
         let program = include_str!("../../crates/protocols/systems/src/database_isolation/program.py");
         let source = format!("{program}\nassume(faults=1, reliable=[alice, bob, db])\n");

@@ -82,17 +82,19 @@ fn an_idempotency_key_records_a_late_charge_only_if_the_client_keeps_retrying() 
     assert!(violated(&run_of(source_of("pay.py"), query)).is_empty());
 }
 
-mod full {
+mod slow {
     use super::*;
 
     const DEEP_STEPS: u64 = 200_000;
 
     #[test]
+    #[ignore = "slow"]
     fn the_search_finds_the_deep_bugs_and_their_fixes_survive_the_same_faults() {
         DEEP.into_iter().for_each(|bug| assert_found_and_fixed(bug, DEEP_STEPS));
     }
 
     #[test]
+    #[ignore = "slow"]
     fn two_phase_commit_blocks_only_while_the_coordinator_is_down() {
         let verdicts = search(BLOCKING, "", DEEP_STEPS).verdicts;
         let sentences: Vec<_> = verdicts.beyond.iter().map(|beyond| &*beyond.sentence.en).collect();
@@ -101,6 +103,7 @@ mod full {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn the_budget_that_finds_a_bug_does_not_find_it_after_the_fix() {
         let budgets = SHALLOW.map(|bug| (bug, SHALLOW_STEPS)).into_iter().chain(DEEP.map(|bug| (bug, DEEP_STEPS)));
         for ((file, property, fix), steps_max) in budgets {

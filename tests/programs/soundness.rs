@@ -142,7 +142,7 @@ fn a_harmless_rewrite_keeps_the_verdict() {
     assert_rewrites_keep_the_verdict(0..4);
 }
 
-mod full {
+mod slow {
     use super::*;
 
     /// An example, its fix, and a safeguard with its replacement. Each mutant violates a property with two faults or fewer.
@@ -160,16 +160,19 @@ mod full {
     ];
 
     #[test]
+    #[ignore = "slow"]
     fn the_algorithms_agree_on_many_generated_programs() {
         assert_algorithms_agree(12..200);
     }
 
     #[test]
+    #[ignore = "slow"]
     fn harmless_rewrites_keep_many_verdicts() {
         assert_rewrites_keep_the_verdict(4..40);
     }
 
     #[test]
+    #[ignore = "slow"]
     fn no_mutant_of_a_correct_example_passes() {
         for (file, query, safeguard, replacement) in MUTANTS {
             let mutant = rewritten(source_of(file), safeguard, replacement);
@@ -179,6 +182,7 @@ mod full {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn the_model_checker_alone_refutes_the_broken_examples() {
         for file in ["pay.py", "cache.py", "oversell.py", "outbox.py", "consumer.py", "quorum.py"] {
             assert_eq!(checker_alone(&link_of(source_of(file), "")), Verdict::Violated, "{file}");

@@ -56,7 +56,7 @@ fn is_test(path: &str) -> bool {
 
 /// The source without its comments and without the tests at its end.
 fn code(text: &str) -> String {
-    let end = ["tests", "full"]
+    let end = ["tests", "slow"]
         .iter()
         .find_map(|name| text.find(&format!("#[cfg(test)]\nmod {name} {{")))
         .unwrap_or(text.len());
@@ -133,11 +133,12 @@ fn hashed_types_have_no_platform_dependent_integers() {
 }
 
 #[test]
-fn the_full_tier_evaluates_every_debug_assertion() {
+fn the_tests_evaluate_every_debug_assertion() {
     let manifest = fs::read_to_string(root().join("Cargo.toml")).expect("the manifest");
-    let (_, overrides) = manifest.split_once("[profile.full.package]").expect("the full tier's overrides");
+    let (_, overrides) = manifest.split_once("[profile.test.package]").expect("the test profile's overrides");
     for (path, _) in files("crates", &[".rs"]).iter().filter(|(_, text)| text.contains("debug_assert")) {
-        let package = format!("faultline-{}", path.split('/').nth(1).expect("a crate"));
+        let package =
+            format!("faultline-{}", path.split('/').skip(1).find(|name| *name != "protocols").expect("a crate"));
         let enables = |line: &str| line.starts_with(&package) && line.contains("debug-assertions = true");
         assert!(overrides.lines().any(enables), "{path}: turn on debug assertions for {package} in Cargo.toml");
     }

@@ -66,8 +66,6 @@ pub fn new_protocol(place: &str) -> Outcome {
         "--test",
         "repository",
         "--",
-        "--skip",
-        "full::",
         "registry::",
         "links::",
         "subjects::",

@@ -122,12 +122,12 @@ mod tests {
 
     #[test]
     fn a_test_that_lacks_its_server_counts_as_skipped_and_ci_allows_it_only_by_name() {
-        let skipped = format!("{SKIPPED}full::redis: no server");
+        let skipped = format!("{SKIPPED}slow::redis: no server");
         let tally = tally(&[&skipped, &skipped, "test result: ok. 3 passed; 0 failed; 0 ignored"]);
         let summary = |skips| tally.summary("native", true, &skips);
         assert_eq!(summary(Skips::Any).unwrap(), "native: 2 passed, 0 failed, 1 skipped");
-        assert_eq!(summary(Skips::Named(vec!["full::redis".to_owned()])), summary(Skips::Any));
-        assert!(summary(Skips::Named(vec!["redis".to_owned()])).unwrap_err().contains("full::redis"));
+        assert_eq!(summary(Skips::Named(vec!["slow::redis".to_owned()])), summary(Skips::Any));
+        assert!(summary(Skips::Named(vec!["redis".to_owned()])).unwrap_err().contains("slow::redis"));
     }
 
     #[test]

@@ -13,7 +13,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 /// Native tests in a module of this name run only with `--full`.
-const FULL_ONLY: &str = "full::";
+const FULL_ONLY: &str = "slow::";
 const TEST_SUFFIX: &str = ".test.mjs";
 /// How the names of the npm package's test files begin.
 const PACKAGE_TESTS: &str = "package";
@@ -40,7 +40,7 @@ pub fn prepare_full_tier() -> Outcome<Browser> {
     };
     tools::install_target()?;
     let compile =
-        || both(|| compile_native(Profile::Full), || bundle::compile(Mode::Release).and_then(|()| npm::compile()));
+        || both(|| compile_native(Profile::Test), || bundle::compile(Mode::Release).and_then(|()| npm::compile()));
     Ok(both(install, compile)?.0)
 }
 
@@ -49,13 +49,13 @@ pub fn full_tier() -> Outcome {
     let browser = prepare_full_tier()?;
     // Tests often wait for a server or for playback, which leaves the processors to the other half.
     let development = || {
-        let native = native_tests(Profile::Full, &[]);
+        let native = native_tests(Profile::Test, &["--include-ignored"]);
         bundle::compile(Mode::Development)?;
-        Ok((native, smoke_tests(Ok(browser.clone()), Profile::Full)?))
+        Ok((native, smoke_tests(Ok(browser.clone()), Profile::Test)?))
     };
     let release = || {
-        build::assemble_release(Profile::Full, Edition::Test)?;
-        build::pack(Profile::Full)?;
+        build::assemble_release(Profile::Test, Edition::Test)?;
+        build::pack(Profile::Test)?;
         Ok(release_tests(&browser, &all_files(&[])?))
     };
     let ((native, smoke), released) = both(development, release)?;
@@ -96,9 +96,9 @@ pub fn release_browser(names: &[&str]) -> Outcome {
         return Err("No file in tests/browser has that name.".to_owned());
     }
     let browser = browser::prepare()?;
-    both(|| compile_native(Profile::Full), build::compile_release)?;
-    build::assemble_release(Profile::Full, Edition::Test)?;
-    prepare_package(&files, Profile::Full)?;
+    both(|| compile_native(Profile::Test), build::compile_release)?;
+    build::assemble_release(Profile::Test, Edition::Test)?;
+    prepare_package(&files, Profile::Test)?;
     report(vec![release_tests(&browser, &files)])
 }
 
@@ -149,12 +149,12 @@ fn smoke_tests(browser: Outcome<Browser>, profile: Profile) -> Outcome<Outcome<S
 
 fn release_tests(browser: &Browser, files: &[PathBuf]) -> Outcome<String> {
     // One more than there are processors, because a test often waits for the next frame.
-    tallied("browser", &mut browser.run_tests(files, processors() + 1, Profile::Full))
+    tallied("browser", &mut browser.run_tests(files, processors() + 1, Profile::Test))
 }
 
 /// The native tests of the default tier.
 fn quick_tests() -> Outcome<String> {
-    native_tests(Profile::Dev, &["--skip", FULL_ONLY])
+    native_tests(Profile::Dev, &["--skip", FULL_ONLY, "--skip", "release::"])
 }
 
 fn native_tests(profile: Profile, filter: &[&str]) -> Outcome<String> {

@@ -24,8 +24,8 @@ pub enum Program {
 pub enum Profile {
     /// Compiles fastest.
     Dev,
-    /// Optimised, for the full test tier.
-    Full,
+    /// Optimised.
+    Test,
 }
 
 impl Profile {
@@ -33,7 +33,7 @@ impl Profile {
     pub fn cargo(self, subcommand: &str) -> Command {
         let name = match self {
             Profile::Dev => "dev",
-            Profile::Full => "full",
+            Profile::Test => "test",
         };
         let mut cargo = cargo();
         cargo.args([subcommand, "--profile", name]);
@@ -43,7 +43,7 @@ impl Profile {
     fn folder(self) -> PathBuf {
         target().join(match self {
             Profile::Dev => "debug",
-            Profile::Full => "full",
+            Profile::Test => "debug",
         })
     }
 }

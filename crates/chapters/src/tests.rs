@@ -178,10 +178,11 @@ fn a_search_streams_valid_runs_and_then_its_outcome() {
     assert!(reports("{}")[0]["refused"]["zh"].is_string());
 }
 
-mod full {
+mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn every_table_cell_matches_its_search() {
         for table in CHAPTERS.iter().filter_map(|chapter| chapter.table.as_ref()) {
             for row in table.rows {

@@ -189,7 +189,7 @@ fn a_puzzle_is_not_solved_by_a_fault_that_its_design_excludes_and_needless_fault
     assert_eq!(attempt("pause=api@50s+1s").headline.en, "Solved with 2 faults. It can be done with 1");
 }
 
-mod full {
+mod slow {
     use super::*;
 
     /// Each exercise's solution, its starter, and its other answers.
@@ -220,31 +220,37 @@ mod full {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn answers_about_retries_get_their_grades() {
         assert_grades(0);
     }
 
     #[test]
+    #[ignore = "slow"]
     fn answers_about_databases_get_their_grades() {
         assert_grades(1);
     }
 
     #[test]
+    #[ignore = "slow"]
     fn answers_about_locks_get_their_grades() {
         assert_grades(2);
     }
 
     #[test]
+    #[ignore = "slow"]
     fn answers_about_queues_get_their_grades() {
         assert_grades(3);
     }
 
     #[test]
+    #[ignore = "slow"]
     fn answers_about_caches_get_their_grades() {
         assert_grades(4);
     }
 
     #[test]
+    #[ignore = "slow"]
     fn answers_about_replication_get_their_grades() {
         assert_grades(5);
     }

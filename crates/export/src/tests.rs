@@ -217,10 +217,11 @@ fn ruler_ticks_are_never_clipped() {
     }
 }
 
-mod full {
+mod release {
     use super::*;
 
     #[test]
+    #[ignore = "release"]
     fn every_scenario_exports_in_every_format_unless_too_long() {
         for &(listed, ref run) in faultline_testkit::sample(faultline_testkit::runs(CATALOGUE_OF_ALL)) {
             let Listed { entry, .. } = listed;

@@ -271,10 +271,11 @@ fn every_drawback_links_to_a_scenario() {
     }
 }
 
-mod full {
+mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn every_limit_equals_capacity_divided_by_demand() {
         for design in all_designs() {
             assert_eq!(limit(&design).rate, closed_limit(&design) as u64, "{design}");

@@ -137,8 +137,10 @@ fn mistakes(document: &Document) -> Markup {
             p.tools { a.button.first id="practise" href="#cards/mistakes" { (edition.say("Practise these flashcards", "重练这些闪卡")) } }
             div id="missed-cards" {}
             @for chapter in CHAPTERS {
-                @let (name, guess) = (&chapter.name, &chapter.guess);
-                @let (right, because) = (&guess.options[guess.right], &guess.because);
+                @let name = &chapter.name;
+                @let guess = &chapter.guess;
+                @let right = &guess.options[guess.right];
+                @let because = &guess.because;
                 details data-guess=(chapter.id) data-right=(guess.right) hidden {
                     summary { (edition.words(name)) (edition.say(": ", "：")) (edition.words(&guess.question)) }
                     div {

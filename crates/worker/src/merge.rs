@@ -81,7 +81,7 @@ impl TaskResult {
 }
 
 #[cfg(test)]
-mod full {
+mod slow {
     use super::*;
     use crate::work::Work;
     use faultline_catalogue::CATALOGUE;
@@ -133,6 +133,7 @@ mod full {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn search_results_do_not_depend_on_the_worker_count() {
         let raft = *CATALOGUE.iter().find(|protocol| protocol.id() == "raft").expect("Raft");
         let parameter = raft.parameters().iter().find(|parameter| parameter.key == "mistake").expect("its mistakes");
@@ -152,6 +153,7 @@ mod full {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn comparisons_do_not_depend_on_the_worker_count() {
         let task = Task::FillTable("consensus".to_owned(), 2);
         assert_eq!(answer(&task, 3), answer(&task, 1));

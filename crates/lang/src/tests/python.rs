@@ -105,7 +105,7 @@ fn the_reference_has_every_built_in_and_the_signatures_of_the_components() {
     }
 }
 
-mod full {
+mod slow {
     use std::io::{self, ErrorKind, Write};
     use std::process::Command;
 
@@ -117,6 +117,7 @@ for definitions in sys.argv[1:]:
     print(scope['case']())";
 
     #[test]
+    #[ignore = "slow"]
     fn cpython_gives_the_same_results() {
         let definitions = super::cases().into_iter().map(|case| case.definitions);
         let output = match Command::new("python3").args(["-I", "-X", "utf8", "-c", RUNNER]).args(definitions).output() {

@@ -157,7 +157,7 @@ fn protocols_declare_only_properties_faults_and_timeouts_that_they_have() {
     }
 }
 
-mod full {
+mod slow {
     use super::*;
 
     /// The scenarios whose violation the search does not rediscover. `docs/searches.md` lists them.
@@ -175,6 +175,7 @@ mod full {
 
     /// Kafka's design notes: a committed message survives only while one in-sync replica does.
     #[test]
+    #[ignore = "slow"]
     fn kafka_with_one_in_sync_replica_loses_a_message_with_its_disk() {
         let report = searched(&request("kafka-replication-acks-all?min-isr=1"));
         let found = report.headline_violation().unwrap_or_else(|| panic!("{}", report.summary));
@@ -216,6 +217,7 @@ mod full {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn the_default_search_finds_the_deliberate_mistakes_of_consensus() {
         let mut count = 0;
         let mut missed = Vec::new();
@@ -234,6 +236,7 @@ mod full {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn correct_protocols_have_no_violation_inside_their_assumptions() {
         for id in ["paxos", "multi-paxos", "raft", "zab", "2pc", "tcc"] {
             let report = searched(&request(&format!("1/{id}")));
@@ -242,6 +245,7 @@ mod full {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn the_default_search_rediscovers_the_violations_of_the_catalogue() {
         let scenarios = KNOWN.scenarios().map(|listed| (listed, known_violations(listed)));
         let scenarios: Vec<_> = scenarios.filter(|(_, known)| !known.is_empty()).collect();

@@ -244,10 +244,11 @@ mod tests {
         assert_eq!(opened.digest, Some(run.digest.short()));
     }
 
-    mod full {
+    mod slow {
         use super::*;
 
         #[test]
+        #[ignore = "slow"]
         fn every_mistake_violates_its_property_within_its_scenarios_budget() {
             let mut longer = Vec::new();
             let mut wrong = Vec::new();

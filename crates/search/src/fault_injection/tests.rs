@@ -244,7 +244,7 @@ fn a_delayed_message_can_reach_an_idle_node() {
     assert_violated("1/idempotent-request?on-timeout=query-give-up", "unpaid-means-uncharged", "delay", 1, 1);
 }
 
-mod full {
+mod slow {
     use super::*;
     use faultline_protocol::protocol::ArgumentKind;
 
@@ -259,6 +259,7 @@ mod full {
 
     /// Every safety violation of the catalogue is found again, with as many faults of the same kinds or fewer.
     #[test]
+    #[ignore = "slow"]
     fn finds_the_catalogues_safety_violations() {
         let mut tried = 0;
         for listed in KNOWN.scenarios() {

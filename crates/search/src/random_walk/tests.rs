@@ -187,25 +187,29 @@ fn any_number_of_workers_finds_the_same_short_run() {
     assert_eq!(counterexamples(3), counterexamples(1));
 }
 
-mod full {
+mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn the_mistakes_of_paxos_are_found_in_short_runs() {
         finds_every_mistake("paxos", PAXOS);
     }
 
     #[test]
+    #[ignore = "slow"]
     fn the_mistakes_of_multi_paxos_are_found_in_short_runs() {
         finds_every_mistake("multi-paxos", MULTI_PAXOS);
     }
 
     #[test]
+    #[ignore = "slow"]
     fn the_mistakes_of_raft_are_found_in_short_runs() {
         finds_every_mistake("raft", RAFT);
     }
 
     #[test]
+    #[ignore = "slow"]
     fn correct_protocols_yield_no_counterexample() {
         for Case { name, parameter, mut scenario, .. } in PROTOCOLS.into_iter().flat_map(cases) {
             scenario.values.set(parameter.key, parameter.default());

@@ -88,11 +88,12 @@ fn every_scenario_has_a_default_sweep() {
     }
 }
 
-mod full {
+mod slow {
     use super::*;
 
     /// MySQL falls back to asynchronous replication after its timeout, and then acknowledges every write at once.
     #[test]
+    #[ignore = "slow"]
     fn semi_sync_loses_acknowledged_writes_with_any_timeouts_unless_it_never_falls_back() {
         let violations = |link| {
             let request = request(link, &[("wait-limit", "1s,10s"), ("timeout", "500ms,2s,30s")]);
@@ -109,6 +110,7 @@ mod full {
 
     /// Each workload is over long before the longer of these timeouts expires.
     #[test]
+    #[ignore = "slow"]
     fn a_long_timeout_does_not_hide_what_follows_it() {
         for (link, property, axis) in [
             ("redis-sentinel", "no-split-brain", ("down-after", "30s,2min")),
@@ -127,6 +129,7 @@ mod full {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_pause_breaks_a_lock_where_it_outlasts_the_lease() {
         let request = request("redis-lock-pause", &[]);
         assert_eq!(request.axes.iter().map(|axis| &axis.key[..]).collect::<Vec<_>>(), ["lease", "outage"]);

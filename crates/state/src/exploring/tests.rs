@@ -133,7 +133,7 @@ fn a_counterexample_is_about_its_own_property_and_has_no_idle_fault() {
     assert_eq!(faultline_scenario::untriggered::untriggered(run).count(), 0);
 }
 
-mod full {
+mod slow {
     use super::*;
 
     /// Applies the fixes that are offered for a property, and returns the final link and verdict.
@@ -149,6 +149,7 @@ mod full {
 
     /// The remedies are those of each product's documentation.
     #[test]
+    #[ignore = "slow"]
     fn the_offered_fixes_lead_to_the_known_remedy() {
         for (link, property, remedies) in [
             ("1/kafka-replication-acks-all?min-isr=1", "no-loss", &["min-isr=2"][..]),
@@ -165,6 +166,7 @@ mod full {
 
     /// A delete or an update can always be lost, so only the TTL bounds staleness.
     #[test]
+    #[ignore = "slow"]
     fn no_fix_makes_cache_aside_converge_before_the_ttl() {
         let (fixed, verdict) = fixed("1/cache-beside-database-late-fill?", "cache-agrees");
         assert!(fixed.contains("way="), "{fixed}");

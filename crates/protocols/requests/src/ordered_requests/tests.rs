@@ -173,10 +173,11 @@ fn a_sequence_check_blocks_a_partition_if_the_missing_step_is_beyond_the_prefetc
     }
 }
 
-mod full {
+mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn sequence_and_version_checks_prevent_reordering_under_faults() {
         for guard in ["sequence", "version"] {
             let link = format!("1/ordered-requests?way=any&client=pipelines&guard={guard}&until=2s");

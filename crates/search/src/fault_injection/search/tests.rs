@@ -107,11 +107,12 @@ fn ignoring_inactive_timers_loses_no_state() {
     }
 }
 
-mod full {
+mod slow {
     use super::*;
     use faultline_scenario::Scenario;
 
     #[test]
+    #[ignore = "slow"]
     fn ignoring_inactive_timers_loses_no_state_of_any_protocol() {
         let mut reduced = 0;
         for protocol in

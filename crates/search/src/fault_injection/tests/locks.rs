@@ -108,12 +108,13 @@ mod redlock {
         assert_safe(&with("restart-delay=lease"), ONE_HOLDER, restart, 3);
     }
 
-    mod full {
+    mod slow {
         use super::*;
 
         /// No number of masters helps a client that pauses before it writes. Budget: one pause without fencing; fencing
         /// tolerates one pause, plus a clock jump with a bare quorum.
         #[test]
+        #[ignore = "slow"]
         fn a_pause_after_the_validity_check_requires_fencing() {
             assert_violated(LOCK, STALE, "pause:c1=1", 1, 1);
             assert_safe(&with("fencing=on"), STALE, "pause:c1=1", 1);

@@ -96,11 +96,12 @@ const MISTAKES_TRIED: usize = 3;
 const NODE_FAULTS: [FaultKind; 4] = [FaultKind::Crash, FaultKind::Restart, FaultKind::PowerLoss, FaultKind::Pause];
 const MESSAGE_FAULTS: [FaultKind; 4] = [FaultKind::Drop, FaultKind::Duplicate, FaultKind::Delay, FaultKind::Partition];
 
-mod full {
+mod slow {
     use super::*;
 
     /// Samples a few mistakes per protocol: the search under test is the same for all.
     #[test]
+    #[ignore = "slow"]
     fn random_single_faults_find_no_violation_that_the_search_misses() {
         let mut violations = 0;
         for protocol in KNOWN.protocols() {
@@ -133,6 +134,7 @@ mod full {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn random_fault_pairs_find_no_violation_that_the_search_misses() {
         let mut violations = 0;
         for (link, kinds) in [

@@ -5,7 +5,7 @@ use super::cluster::Running;
 use super::mysql::MySql;
 use super::replay::difference;
 use crate::command::cli;
-use crate::full::sequence::Choices;
+use crate::slow::sequence::Choices;
 use faultline::command::FINE;
 use faultline::protocols::CATALOGUE;
 use faultline::scenario::Scenario;
@@ -152,12 +152,14 @@ fn assert_exports_replay(server: &dyn Server, name: &str, engine: &str, levels: 
 }
 
 #[test]
+#[ignore = "slow"]
 fn exported_scripts_replay_on_postgresql() {
     let Some(server) = Running::start() else { return };
     assert_exports_replay(&server, "PostgreSQL", "postgresql", &["read-committed", "repeatable-read", "serializable"]);
 }
 
 #[test]
+#[ignore = "slow"]
 fn exported_scripts_replay_on_mysql() {
     let Some(server) = MySql::start() else { return };
     let levels = ["read-uncommitted", "read-committed", "repeatable-read", "serializable"];

@@ -103,6 +103,7 @@ fn assert_conforms(name: &str, history: &History, rows: program::Rows) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn named_cases_match_postgresql() {
     let Some(mut postgres) = Postgres::start() else { return };
     for (name, steps, blocked, outcomes) in cases() {
@@ -122,6 +123,7 @@ fn named_cases_match_postgresql() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_schedules_match_postgresql() {
     let Some(mut postgres) = Postgres::start() else { return };
     let mut waits = 0;
@@ -136,6 +138,7 @@ fn random_schedules_match_postgresql() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn row_locks_match_postgresql_in_both_implementations() {
     let Some(mut postgres) = Postgres::start() else { return };
     let mut waits = 0;
@@ -149,6 +152,7 @@ fn row_locks_match_postgresql_in_both_implementations() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn conditional_writes_match_postgresql_in_both_implementations() {
     let Some(mut postgres) = Postgres::start() else { return };
     let mut rollbacks = 0;
@@ -162,6 +166,7 @@ fn conditional_writes_match_postgresql_in_both_implementations() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_different_result_turn_or_table_is_noticed() {
     let turn = |session, finished| schedule::Executed { session, step: Get(1), finished, outcome: Row(Some(10)) };
     let history = History { before: vec![(1, 10)], turns: vec![turn(A, 0), turn(B, 1)], after: vec![(1, 10)] };

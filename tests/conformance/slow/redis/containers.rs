@@ -3,8 +3,8 @@
 use super::program::{Recording, boolean};
 use super::resp::{Connection, Response};
 use super::start;
-use crate::full::process::{Folder, installed};
-use crate::full::sequence::Choices;
+use crate::slow::process::{Folder, installed};
+use crate::slow::sequence::Choices;
 
 const SEQUENCES: u64 = 30;
 const LENGTH: usize = 80;
@@ -66,6 +66,7 @@ fn literal(response: &Response) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn hashes_lists_and_sorted_sets_agree_with_the_server() {
     let Some(program) = installed("redis-server") else { return };
     let folder = Folder::new();

@@ -237,6 +237,7 @@ fn start() -> Option<Server> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn replies_agree_over_random_sequences_in_which_nothing_expires_later() {
     let Some(server) = start() else { return };
     // Never, in a month, immediately, at a past Unix time, at a distant one.
@@ -245,6 +246,7 @@ fn replies_agree_over_random_sequences_in_which_nothing_expires_later() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn replies_agree_over_random_sequences_in_which_items_expire() {
     let Some(server) = start() else { return };
     sequences(&server, 100..132, 30, &[0, 3, 4, RUN_START_UNIX_SECONDS + 9], 500);
@@ -252,6 +254,7 @@ fn replies_agree_over_random_sequences_in_which_items_expire() {
 
 /// The unit tests check the model against the same table.
 #[test]
+#[ignore = "slow"]
 fn the_real_server_matches_the_lease_vectors() {
     let Some(server) = start() else { return };
     let mut real = Connection::new(&server);
@@ -301,6 +304,7 @@ fn meta_command(choices: &mut Choices, prefix: &str, seen_tokens: &[u64], may_em
 }
 
 #[test]
+#[ignore = "slow"]
 fn leases_agree_over_random_sequences_among_classic_commands() {
     let Some(server) = start() else { return };
     let mut real = Connection::new(&server);
