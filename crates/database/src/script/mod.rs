@@ -207,7 +207,10 @@ impl Writer<'_> {
                     let (session, is_in_transaction, running) = Default::default();
                     self.connections.push(Connection { name: name.clone(), session, is_in_transaction, running });
                 }
-                _ => (number, name) = (number + 1, format!("{client}/{}", number + 1)),
+                _ => {
+                    number += 1;
+                    name = format!("{client}/{number}");
+                }
             }
         }
         self.position(session).unwrap_or_default()
