@@ -1,16 +1,9 @@
 // Where the reader was and what they have read. It stays in this browser; a frame, or blocked storage, keeps nothing.
 
-import { isFramed } from "./page.js";
+import { withStorage } from "./page.js";
 
 const { chapter } = document.documentElement.dataset;
 
-function withStorage(use) {
-  try {
-    return isFramed ? null : use(localStorage);
-  } catch {
-    return null;
-  }
-}
 const read = (key) => withStorage((storage) => storage.getItem(`faultline.${key}`)) ?? "";
 export const store = (key, value) => withStorage((storage) => storage.setItem(`faultline.${key}`, value));
 

@@ -32,3 +32,16 @@ export function onceSeen(element, act) {
   });
   observer.observe(element);
 }
+
+/**
+ * Uses the storage, unless it is blocked or this page is in a frame.
+ * @template T
+ * @param {(storage: Storage) => T} use
+ */
+export function withStorage(use) {
+  try {
+    return isFramed ? undefined : use(localStorage);
+  } catch {
+    return undefined;
+  }
+}

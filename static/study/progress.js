@@ -1,6 +1,6 @@
 // The reader's progress, in this browser and in a file (docs/course.md#progress). A frame stores nothing.
 
-import { isFramed } from "../chapter/page.js";
+import { withStorage } from "../chapter/page.js";
 
 /**
  * @typedef {object} Records
@@ -52,18 +52,6 @@ const MERGED = {
 
 /** What could not be stored still holds until the page is left. @type {Map<string, string>} */
 const unsaved = new Map();
-
-/**
- * @template T
- * @param {(storage: Storage) => T} use
- */
-function withStorage(use) {
-  try {
-    return isFramed ? undefined : use(localStorage);
-  } catch {
-    return undefined;
-  }
-}
 
 /**
  * @template {Kind} K
