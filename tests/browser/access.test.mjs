@@ -5,7 +5,6 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { axe, axeInDark } from "./lib/axe.mjs";
 import { laboratory, press } from "./lib/laboratory.mjs";
-import { sample } from "./lib/sample.mjs";
 import { browser, site } from "./lib/stage.mjs";
 import { fastForward, frames } from "./lib/wait.mjs";
 
@@ -26,14 +25,10 @@ const pages = {
   embed: "1/2pc-coordinator-dies?embed=1",
 };
 
-// Every page is checked in the light theme and on a phone, and these also in the dark theme and on a desktop.
-const thorough = sample(Object.keys(pages));
-
 for (const [name, link] of Object.entries(pages)) {
-  const variants = (all) => (thorough.includes(name) ? all : all.slice(0, 1));
   test(`axe finds nothing serious: ${name}`, async () => {
     const visit = await laboratory(browser, site, link);
-    for (const rules of variants([axe, axeInDark])) {
+    for (const rules of [axe, axeInDark]) {
       const { violations } = await (await rules(visit.page)).analyze();
       const serious = violations.filter(({ impact }) => impact === "serious" || impact === "critical");
       const told = serious.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 160)).join(" | ")}`);
@@ -44,7 +39,7 @@ for (const [name, link] of Object.entries(pages)) {
   });
 
   test(`nothing scrolls sideways at 320 px, and targets can be hit: ${name}`, async () => {
-    for (const [width, least, hasTouch] of variants([[320, 44, true], [1440, 24, false]])) {
+    for (const [width, least, hasTouch] of [[320, 44, true], [1440, 24, false]]) {
       const visit = await laboratory(browser, site, link, { viewport: { width, height: 740 }, hasTouch, isMobile: hasTouch });
       const { page } = visit;
       const wide = await page.evaluate(() => document.documentElement.scrollWidth);

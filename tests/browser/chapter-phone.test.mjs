@@ -5,7 +5,6 @@ import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { launch, open } from "./lib/browser.mjs";
-import { sample } from "./lib/sample.mjs";
 import { dist, serve } from "./lib/server.mjs";
 
 /** What the browser's own bars leave of a 390×844 screen. */
@@ -106,7 +105,7 @@ for (const [language, folder] of [["English", ""], ["Chinese", "zh/"]]) {
     const visit = await open(browser, site.url, { viewport, isMobile: true, hasTouch: true });
     const { page } = visit;
     const problems = [];
-    for (const id of sample(ids)) {
+    for (const id of ids) {
       await page.goto(`${site.url}learn/${id}/${folder}`);
       const walked = await page.evaluate(walk, PICTURE_MIN);
       assert.equal(walked.unvisited, 0, id);

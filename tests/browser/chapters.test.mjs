@@ -7,7 +7,6 @@ import { join } from "node:path";
 import { axe, axeInDark } from "./lib/axe.mjs";
 import { launch, open } from "./lib/browser.mjs";
 import { laboratory } from "./lib/laboratory.mjs";
-import { sample } from "./lib/sample.mjs";
 import { dist, serve } from "./lib/server.mjs";
 
 let browser, site, ids;
@@ -107,13 +106,13 @@ test("steps lead the run, the run decides the guess, and the cure mends the tear
 });
 
 // The stage that answers, and in each language the line of the front page, what is typed, and what must be understood.
-for (const [stage, english, chinese] of sample([
+for (const [stage, english, chinese] of [
   ["guess", ["Redis lock", "redis lock expires", /overwrites Client 2's data/], ["Redis 锁", "锁过期", /覆盖了客户端 2 的数据/]],
   ["guess", ["3PC", "3pc", /The databases are inconsistent/], ["3PC", "三阶段提交", /数据不一致/]],
   ["guess", ["TCC", "empty rollback", /empty rollback.*hanging Try/], ["TCC", "空回滚", /空回滚.*悬挂/]],
   ["calm", ["Consistent hashing", "consistent hashing", /a quarter of the keys/], ["一致性哈希", "一致性哈希", /四分之一/]],
   ["answer", ["Raft", "raft two leaders", /nothing that it writes is committed/], ["Raft", "raft 脑裂", /不会提交/]],
-])) {
+]) {
   test(`a stranger on a phone gets to the point of ${english[0]} by a finger, and finds it by typing`, async () => {
     for (const [locale, [name, typed, understood]] of [["en", english], ["zh-CN", chinese]]) {
       const visit = await laboratory(browser, site, "", { ...phone, locale });

@@ -5,7 +5,6 @@ import assert from "node:assert/strict";
 import { axe } from "./lib/axe.mjs";
 import { faultline } from "./lib/command.mjs";
 import { address, laboratory, question } from "./lib/laboratory.mjs";
-import { sample } from "./lib/sample.mjs";
 import { visiting } from "./lib/search.mjs";
 import { browser, site } from "./lib/stage.mjs";
 
@@ -42,7 +41,7 @@ async function compared(context, id, use = () => {}, options = {}) {
 const phone = (width) => ({ viewport: { width, height: 740 }, isMobile: true, hasTouch: true });
 
 // Measuring is slow, and the same code for every comparison. The tests below compare three more: transactions, cap and stores.
-for (const id of sample(["sessions", "locks"])) {
+for (const id of ["sessions", "locks"]) {
   test(`the page measures what the command line measures: ${id}`, (context) => compared(context, id));
 }
 

@@ -5,7 +5,6 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { faultline } from "./lib/command.mjs";
 import { follow, laboratory, section } from "./lib/laboratory.mjs";
-import { sample } from "./lib/sample.mjs";
 import { browser, site } from "./lib/stage.mjs";
 import { TIMEOUT_MS } from "./lib/wait.mjs";
 
@@ -38,7 +37,7 @@ test("the catalogue's scenarios have their native digests here", async (context)
   const entries = JSON.parse((await faultline("list", "--json")).output);
   assert.ok(entries.length >= 30, `only ${entries.length} scenarios`);
   const [right, wrong] = [[], []];
-  for (const [place, { id, question: { en: asked } }] of sample(entries).entries()) {
+  for (const [place, { id, question: { en: asked } }] of entries.entries()) {
     const digest = nativeDigest(id);
     right.push({ link: `1/${id}?digest=${digest}`, asked });
     const other = ((parseInt(digest, 16) ^ 1) >>> 0).toString(16).padStart(8, "0");

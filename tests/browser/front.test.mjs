@@ -5,7 +5,6 @@ import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { open, started } from "./lib/browser.mjs";
 import { address, laboratory, narration, question } from "./lib/laboratory.mjs";
-import { sample } from "./lib/sample.mjs";
 import { browser, site } from "./lib/stage.mjs";
 
 const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true, locale: "zh-CN", deviceScaleFactor: 1 };
@@ -23,12 +22,12 @@ const isInSight = (locator) =>
     return left >= 0 && top >= 0 && right <= innerWidth && bottom <= innerHeight;
   });
 
-for (const [sought, name, shown] of sample([
+for (const [sought, name, shown] of [
   ["why a Redis lock can fail", "Redis 锁", /两个客户端都以为自己持锁/],
   ["空回滚", "TCC", /悬挂：回滚之后又生效/],
   ["a database that stays in doubt", "2PC", /有数据库阻塞，等不到决定/],
   ["the keys that move when a server is added", "一致性哈希", /约四分之一/],
-])) {
+]) {
   test(`a stranger on a phone finds ${sought} by a finger alone`, async () => {
     const visit = await laboratory(browser, site, "", phone);
     const { page } = visit;

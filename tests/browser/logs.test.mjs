@@ -5,7 +5,6 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { axe } from "./lib/axe.mjs";
 import { laboratory, press } from "./lib/laboratory.mjs";
-import { sample } from "./lib/sample.mjs";
 import { browser, site } from "./lib/stage.mjs";
 
 /** Opens a link and hands over the page once the view is drawn; afterwards nothing may have been complained of. */
@@ -52,11 +51,11 @@ test("figure 8 is played in the servers' logs, entry by entry", async () => {
   });
 });
 
-for (const [link, view] of sample([
+for (const [link, view] of [
   ["1/raft-figure-8?t=430ms", ".logs"],
   ["1/raft-leader-cut-off?t=2s", ".logs"],
   ["1/multi-paxos-hole?t=1s", ".logs"],
-]).concat([["1/raft-stale-read?t=3s", ".told-by-clients"]])) {
+].concat([["1/raft-stale-read?t=3s", ".told-by-clients"]])) {
   for (const [name, options] of [
     ["a phone", { viewport: { width: 360, height: 740 }, hasTouch: true, locale: "zh-CN" }],
     ["a desk", { viewport: { width: 1440, height: 900 }, colorScheme: "dark" }],

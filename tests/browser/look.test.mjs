@@ -5,7 +5,6 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open } from "./lib/browser.mjs";
 import { laboratory, press } from "./lib/laboratory.mjs";
-import { sample } from "./lib/sample.mjs";
 import { browser, site } from "./lib/stage.mjs";
 import { fastForward } from "./lib/wait.mjs";
 
@@ -54,7 +53,7 @@ function complaints() {
 
 const drawn = (page) => page.locator("#flow svg.paper").getAttribute("data-written");
 
-for (const [id, viewport] of sample(runs.flatMap((id) => viewports.map((viewport) => [id, viewport])))) {
+for (const [id, viewport] of runs.flatMap((id) => viewports.map((viewport) => [id, viewport]))) {
   test(`words stand apart and whole at every beat: ${id} at ${viewport.width} px`, async (context) => {
     for (const locale of ["en", "zh-CN"]) {
       const visit = await laboratory(browser, site, `1/${id}?t=0ms`, { viewport, locale });

@@ -6,7 +6,6 @@ import { readdirSync } from "node:fs";
 import { faultline } from "./lib/command.mjs";
 import { address, section } from "./lib/laboratory.mjs";
 import { exampleLink } from "./lib/program.mjs";
-import { sample } from "./lib/sample.mjs";
 import { concluded, rows, visiting } from "./lib/search.mjs";
 
 const laptop = { viewport: { width: 1366, height: 768 } };
@@ -76,7 +75,7 @@ async function loop(page, index) {
   return isFixed;
 }
 
-for (const [index, file] of sample(examples.entries())) {
+for (const [index, file] of examples.entries()) {
   test(`the loop in ${file}`, async () => {
     // Two-phase commit is correct as long as its coordinator restarts.
     await visiting(await exampleLink(file === "commit.py" ? `${file}?assume.stops=1` : file), async (page) => {
@@ -86,7 +85,7 @@ for (const [index, file] of sample(examples.entries())) {
   });
 }
 
-for (const [index, id] of sample(scenarios.entries())) {
+for (const [index, id] of scenarios.entries()) {
   const link = KEEP_THEIR_FAULTS.test(id) ? `1/${id}` : `1/${id}?faults=none`;
   test(`the loop in ${id}`, () => visiting(link, (page) => loop(page, index), index % 3 ? laptop : phone));
 }

@@ -110,7 +110,7 @@ async function renewed(folder) {
   const anew = (text) => text.replaceAll(hash, other);
   for (const name of ["index.html", "sw.js"]) {
     const text = anew(await readFile(join(folder, name), "utf8"));
-    await writeFile(join(folder, name), text.replace(/version = "(\w+)"/, 'version = "new$1"'));
+    await writeFile(join(folder, name), text.replace(/version ?= ?"(\w+)"/, 'version = "new$1"'));
   }
   for (const name of names.filter((name) => name.includes(hash))) await rename(join(folder, name), join(folder, anew(name)));
   return other;

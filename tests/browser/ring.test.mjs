@@ -5,7 +5,6 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { axe, axeInDark } from "./lib/axe.mjs";
 import { address, laboratory } from "./lib/laboratory.mjs";
-import { sample } from "./lib/sample.mjs";
 import { browser, site } from "./lib/stage.mjs";
 
 /** Opens a link and hands over the page; afterwards nothing may have been complained of. */
@@ -225,7 +224,7 @@ test("ten providers, 1,600 points and 10,000 keys are a few paths", async () => 
   });
 });
 
-for (const [width, lang] of sample([[320, "zh-CN"], [390, "en"], [820, "zh-CN"], [1440, "en"]])) {
+for (const [width, lang] of [[320, "zh-CN"], [390, "en"], [820, "zh-CN"], [1440, "en"]]) {
   test(`at ${width} px in ${lang}, light and dark: nothing is wider than the page, and axe finds nothing`, async () => {
     await visiting(many, { viewport: { width, height: 800 }, locale: lang, hasTouch: width < 720, isMobile: width < 720 }, async (page) => {
       await page.locator(".ring summary").last().click();

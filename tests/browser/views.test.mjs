@@ -4,7 +4,6 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, started } from "./lib/browser.mjs";
-import { sample } from "./lib/sample.mjs";
 import { browser, site } from "./lib/stage.mjs";
 import { idle } from "./lib/wait.mjs";
 
@@ -146,7 +145,7 @@ test("a comparison stands on one axis, marks the first difference and says what 
   });
 });
 
-for (const width of sample([320, 820, 1440])) {
+for (const width of [320, 820, 1440]) {
   test(`at ${width} px no view makes the page scroll sideways`, async () => {
     for (const view of ["events", "parameters", "topology", "modelled", "compare"]) {
       await visiting(`#1/2pc-lock-queue?t=3ms&view=${view}`, { viewport: { width, height: 800 }, locale: "zh-CN" }, async (page) => {

@@ -1,10 +1,13 @@
-// What the worker downloads for a search, and what happens if one of its chunks cannot be loaded.
+// What a search and the language download, and what happens if one of the worker's chunks cannot be loaded.
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { chunkFiles } from "./lib/chunks.mjs";
 import { laboratory } from "./lib/laboratory.mjs";
 import { answered, concluded } from "./lib/search.mjs";
-import { serve } from "./lib/server.mjs";
+import { brotli, dist, serve } from "./lib/server.mjs";
 import { browser } from "./lib/stage.mjs";
 
 const BROTLI_KB_MAX = 735;
@@ -78,3 +81,9 @@ test("offline, the worker gets its chunks from the service worker", () =>
     assert.equal(page.workers().length, 1, "the page did not fall back to the main thread");
     assert.deepEqual(complaints.filter((complaint) => /worker/.test(complaint)), []);
   }, { serviceWorkers: "allow" }));
+
+test("the language's chunk is within its budget", async (context) => {
+  const { length } = await brotli(await readFile(join(dist, chunkFiles().get("language"))));
+  context.diagnostic(`${length} bytes Brotli`);
+  assert.ok(length <= 175_000, `${length} bytes`);
+});

@@ -2,7 +2,7 @@
 
 use crate::files;
 use crate::process::{Outcome, command, find, output, root, run, say};
-use crate::tools::{Profile, Program};
+use crate::tools::Program;
 use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -44,11 +44,11 @@ impl Browser {
     }
 
     /// The command that runs these test files with Node's test runner.
-    pub fn run_tests(&self, files: &[PathBuf], concurrency: usize, profile: Profile) -> Command {
+    pub fn run_tests(&self, files: &[PathBuf], concurrency: usize) -> Command {
         let mut node = command(&self.node.program);
         node.current_dir(folder()).env(CHROMIUM_VARIABLE, &self.chromium);
         // Tests compare what the page computes with what the command line computes.
-        node.env("FAULTLINE_COMMAND", Program::Faultline.path(profile));
+        node.env("FAULTLINE_COMMAND", Program::Faultline.path());
         node.args(["--test", "--test-reporter=spec", &format!("--test-concurrency={concurrency}")]);
         if self.node.version >= NODE_WITH_TIMEOUT {
             // A browser that hangs should cost minutes, not the rest of the day.

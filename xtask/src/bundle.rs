@@ -4,14 +4,20 @@
 use crate::directives::{self, Directive};
 use crate::files;
 use crate::process::{Outcome, cargo, in_parallel, root, run, target};
-use crate::tools::{Profile, Program, WASM_TARGET};
+use crate::tools::{self, Program, WASM_TARGET};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+/// What a site is built for.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Mode {
+pub enum Edition<'a> {
     Development,
-    Release,
+    /// The release site with only a sample of its preview cards, which take minutes to render.
+    Test,
+    /// The release site. The site map and oEmbed need `base`, its URL.
+    Public {
+        base: Option<&'a str>,
+    },
 }
 
 /// The crate that is built for a directive with `rel="rust"`.
@@ -22,8 +28,9 @@ struct Module<'a> {
 }
 
 impl<'a> Module<'a> {
-    fn of(directive: &'a Directive, mode: Mode) -> Outcome<Module<'a>> {
-        let profile = if mode == Mode::Release { directive.require("data-cargo-profile-release")? } else { "site" };
+    fn of(directive: &'a Directive, edition: Edition) -> Outcome<Module<'a>> {
+        let profile =
+            if edition != Edition::Development { directive.require("data-cargo-profile-release")? } else { "site" };
         Ok(Module {
             binary: directive.require("data-bin")?,
             features: directive.require("data-cargo-features")?,
@@ -37,12 +44,14 @@ impl<'a> Module<'a> {
 }
 
 /// Compiles the page and the worker: in one invocation if they share a profile, else side by side.
-pub fn compile(mode: Mode) -> Outcome {
+pub fn compile(edition: Edition) -> Outcome {
+    tools::install_target()?;
+
     let page = files::read_text(&root().join("index.html"))?;
     let directives = directives::read(&page)?;
     let mut builds: Vec<(&str, Command)> = Vec::new();
     for directive in directives.iter().filter(|directive| directive.get("rel") == Some("rust")) {
-        let Module { binary, features, profile } = Module::of(directive, mode)?;
+        let Module { binary, features, profile } = Module::of(directive, edition)?;
         if builds.last().is_none_or(|(last, _)| *last != profile) {
             let mut build = cargo();
             build.args(["build", "--package", "faultline", "--target", WASM_TARGET]);
@@ -55,11 +64,11 @@ pub fn compile(mode: Mode) -> Outcome {
 }
 
 /// Writes the compiled page and its assets into an empty folder.
-pub fn stage(mode: Mode, tools: Profile, folder: &Path) -> Outcome {
+pub fn stage(edition: Edition, folder: &Path) -> Outcome {
     files::empty_folder(folder)?;
     let mut page = files::read_text(&root().join("index.html"))?;
     let elements = in_parallel(directives::read(&page)?, |directive| {
-        Ok((directive.range.clone(), stage_one(&directive, mode, tools, folder)?))
+        Ok((directive.range.clone(), stage_one(&directive, edition, folder)?))
     })?;
     for (range, element) in elements.into_iter().rev() {
         page.replace_range(range, &element);
@@ -68,7 +77,7 @@ pub fn stage(mode: Mode, tools: Profile, folder: &Path) -> Outcome {
 }
 
 /// Writes a directive's files, and returns the markup that replaces it.
-fn stage_one(directive: &Directive, mode: Mode, tools: Profile, folder: &Path) -> Outcome<String> {
+fn stage_one(directive: &Directive, edition: Edition, folder: &Path) -> Outcome<String> {
     let hashed = |attribute| copy_hashed(&root().join(directive.require(attribute)?), folder);
     Ok(match directive.get("rel") {
         None => format!("<script src=\"./{}\"></script>", hashed("src")?),
@@ -82,19 +91,19 @@ fn stage_one(directive: &Directive, mode: Mode, tools: Profile, folder: &Path) -
             String::new()
         }
         Some("rust") => {
-            bind(&Module::of(directive, mode)?, directive.get("data-type") == Some("worker"), mode, tools, folder)?
+            bind(&Module::of(directive, edition)?, directive.get("data-type") == Some("worker"), edition, folder)?
         }
         Some(other) => return Err(format!("index.html: xtask/src/bundle.rs does not implement rel=\"{other}\".")),
     })
 }
 
-fn bind(module: &Module, is_worker: bool, mode: Mode, tools: Profile, folder: &Path) -> Outcome<String> {
+fn bind(module: &Module, is_worker: bool, edition: Edition, folder: &Path) -> Outcome<String> {
     let binary = module.binary;
     let linked = module.linked();
     let name = if is_worker { binary.to_owned() } else { format!("{binary}-{}", files::hash([&linked])?) };
     // Only the splitter needs readable names, and a development module has 40 MB of them.
-    let names = (mode == Mode::Development).then_some("--no-demangle");
-    run(Program::WasmTool.command(tools).arg("bindgen").arg(&linked).arg(folder).arg(&name).args(names))?;
+    let names = (edition == Edition::Development).then_some("--no-demangle");
+    run(Program::WasmTool.command().arg("bindgen").arg(&linked).arg(folder).arg(&name).args(names))?;
     if is_worker {
         files::write(
             &folder.join(format!("{name}_loader.js")),

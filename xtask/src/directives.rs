@@ -33,6 +33,14 @@ pub fn read(page: &str) -> Outcome<Vec<Directive<'_>>> {
     all.ok_or("index.html: a data-trunk element is malformed. Attribute values need double quotes.".to_owned())
 }
 
+/// Removes the comments that document the directives. The rest stays byte for byte, because later steps match on it.
+pub fn without_comments(page: &str) -> String {
+    let mut pieces = page.split("<!--");
+    let mut bare = pieces.next().unwrap_or_default().to_owned();
+    bare.extend(pieces.filter_map(|piece| Some(piece.split_once("-->")?.1)));
+    bare.lines().filter(|line| !line.trim().is_empty()).flat_map(|line| [line, "\n"]).collect()
+}
+
 fn attributes(mut rest: &str) -> Option<Vec<(&str, &str)>> {
     let mut attributes = Vec::new();
     loop {
@@ -53,7 +61,13 @@ fn attributes(mut rest: &str) -> Option<Vec<(&str, &str)>> {
 
 #[cfg(test)]
 mod tests {
-    use super::read;
+    use super::{read, without_comments};
+
+    #[test]
+    fn the_page_loses_its_comments() {
+        let page = "<head>\n  <!-- Why\n  so. -->\n  <meta />\n</head>\n";
+        assert_eq!(without_comments(page), "<head>\n  <meta />\n</head>\n");
+    }
 
     #[test]
     fn links_and_scripts_are_read_with_their_attributes() {

@@ -4,12 +4,13 @@
 //!   and the manual (`xtask/manual`).
 //! - The worker's files move into a folder named after their content, so that a browser never pairs the page with a cached
 //!   worker of an earlier build.
-//! - Scripts, styles and the page lose their comments.
+//! - A release's scripts and style sheets are minified (`minify.rs`).
 
+use crate::bundle::Edition;
 use crate::process::{Outcome, both, root, run, say, target};
 use crate::split::WORKER_LOADER;
-use crate::tools::{self, Profile, Program};
-use crate::{files, minify, optimiser, source, split};
+use crate::tools::{self, Program};
+use crate::{build, directives, files, minify, optimiser, source, split};
 use std::env;
 use std::path::{Path, PathBuf};
 
@@ -18,20 +19,6 @@ const WORKER_FILES: [&str; 3] = ["worker.js", "worker_bg.wasm", WORKER_LOADER];
 const SOURCE_META: &str = "id=\"faultline-source\" content=";
 /// Says that the site has static pages.
 pub const PAGES_META: &str = "<meta name=\"faultline-pages\" content=\"\" />";
-/// How the names of hand-written scripts begin.
-const SCRIPTS: [&str; 3] = ["boot-", "fault-line.js", "sw.js"];
-
-/// What a site is built for.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Edition<'a> {
-    Development,
-    /// The release site with only a sample of its preview cards, which take minutes to render.
-    Test,
-    /// The release site. The site map and oEmbed need `base`, its URL.
-    Public {
-        base: Option<&'a str>,
-    },
-}
 
 /// `cargo xtask finish`: Trunk's `post_build` hook.
 pub fn trunk_hook() -> Outcome {
@@ -40,52 +27,53 @@ pub fn trunk_hook() -> Outcome {
     if env::var_os("TRUNK_PROFILE").is_none_or(|profile| profile != "release") {
         // Trunk's server cannot render chapters on demand.
         files::replace(&staging.join("index.html"), PAGES_META, "")?;
-        return finish(&staging, Profile::Dev, Edition::Development);
+        return finish(&staging, Edition::Development);
     }
+
+    build::install_tools();
     tools::compile(&[Program::WasmTool, Program::Manual, Program::Publish])?;
-    finish(&staging, Profile::Dev, Edition::Public { base: env::var("FAULTLINE_BASE").ok().as_deref() })
+    finish(&staging, Edition::Public { base: env::var("FAULTLINE_BASE").ok().as_deref() })
 }
 
-pub fn finish(staging: &Path, tools: Profile, edition: Edition) -> Outcome {
+pub fn finish(staging: &Path, edition: Edition) -> Outcome {
     let worker = gather_worker(staging)?;
     if edition != Edition::Development {
         let page = || {
-            split::split_page(staging, tools)?;
+            split::split_page(staging)?;
             optimiser::optimise_page(&staging.join(format!("{}_bg.wasm", split::page_stem(staging)?)))
         };
         both(page, || {
-            split::split_worker(&worker, tools)?;
+            split::split_worker(&worker)?;
             optimiser::optimise_worker(&worker.join("worker_bg.wasm"))
         })?;
     }
     name_worker(staging, &worker)?;
+
     if let Some(url) = source::url()? {
         files::replace(&staging.join("index.html"), &format!("{SOURCE_META}\"\""), &format!("{SOURCE_META}\"{url}\""))?;
     }
-    for name in files::names(staging)? {
-        let minify = match name.as_str() {
-            "index.html" => minify::page,
-            _ if name.ends_with(".css") => minify::style,
-            _ if SCRIPTS.iter().any(|script| name.starts_with(script)) => minify::script,
-            _ => continue,
-        };
-        let file = staging.join(name);
-        files::write(&file, minify(&files::read_text(&file)?))?;
-    }
+    let index = staging.join("index.html");
+    files::write(&index, directives::without_comments(&files::read_text(&index)?))?;
+
     let options = match edition {
         Edition::Development => return Ok(()),
         Edition::Test => vec!["--sample-cards"],
         Edition::Public { base } => base.map_or_else(Vec::new, |base| vec!["--base", base]),
     };
+    minify::minify(staging, |name| name.ends_with(".css") || name.starts_with("boot-") || name == "fault-line.js")?;
+
     say("Writing the chapters, the scenarios' pages and preview cards, and the single-file page");
     let folders = [staging, &target().join("cards"), &split::unsplit_folder()];
-    run(Program::Publish.command(tools).args(folders).args(options))?;
+    run(Program::Publish.command().args(folders).args(options))?;
+    // Only now, because `publish` fills in its placeholders.
+    minify::minify(staging, |name| name == "sw.js")?;
+
     // After the offline cache's list is written, which leaves it out as it does the chapters.
-    write_manual(staging, tools)
+    write_manual(staging)
 }
 
-pub fn write_manual(site: &Path, tools: Profile) -> Outcome {
-    run(Program::Manual.command(tools).arg(root()).arg(site).args(source::url()?))
+pub fn write_manual(site: &Path) -> Outcome {
+    run(Program::Manual.command().arg(root()).arg(site).args(source::url()?))
 }
 
 /// The worker's files name each other by relative URLs, so they can move together.

@@ -18,16 +18,18 @@ mod server;
 mod servers;
 mod source;
 mod split;
+mod suites;
 mod tally;
 mod test;
 mod tools;
 
 use process::Outcome;
 use std::process::ExitCode;
+use test::Selection;
 
 const USAGE: &str = "\
 cargo xtask serve [--port <number>] [--open]
-    Builds the development site, serves it on this machine, and rebuilds it when a source changes.
+    Builds the development site, and serves it on this machine. When a source changes, it rebuilds and reloads the page.
 cargo xtask build [--base <URL>]
     Builds the release site into dist/. With the site's URL it adds absolute links, a site map and oEmbed.
     Set FAULTLINE_SOURCE to the source code's URL, and the front page and the manual link to it.
@@ -35,14 +37,18 @@ cargo xtask package
     Builds the release site and packs it into target/faultline-site.zip, to be unpacked into any static site.
     Also builds the npm package, target/faultline.tgz.
 cargo xtask test
-    Runs the native tests and the browser smoke tests.
+    Runs the quick native tests and the browser smoke tests.
+cargo xtask test --slow [--no-run]
+    Runs the rest of the merge gate: long searches, conformance tests, and the user journeys on the release site.
+    It installs missing system packages where it can. With --no-run it only installs and compiles.
+cargo xtask test --release [<area>…] [--no-run]
+    Runs the release tier, or some of its areas (docs/testing.md).
 cargo xtask test --full [--no-run]
-    Also runs the long sweeps, the conformance tests and the browser tests of the release site. It installs missing
-    system packages where it can. With --no-run it only installs and compiles.
+    Runs all three tiers.
 cargo xtask test <protocol folder>
     Runs the native tests of one protocol, such as redis_lock. It builds no other family.
 cargo xtask test native
-    Runs only the native tests.
+    Runs only the quick native tests.
 cargo xtask test browser [<file>…]
     Runs only the browser tests of the release site: all, or the named files.
 cargo xtask bench [<file>…]
@@ -52,7 +58,7 @@ cargo xtask new-protocol <family>/<name>
 cargo xtask record
     Checks the list of lazily loaded modules against initial loads in a browser (docs/decisions/0004-code-splitting.md).
 cargo xtask install
-    Installs the WebAssembly target, wasm-opt and the browser tests' npm packages. It installs no system package.";
+    Installs the WebAssembly target, wasm-opt, esbuild and the browser tests' npm packages. It installs no system package.";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -79,18 +85,16 @@ fn dispatch(arguments: &[&str]) -> Outcome {
             Err("`--base` takes the site's URL, such as https://example.org/faultline.".to_owned())
         }
         ["package"] => build::package(),
-        ["test"] => test::default_tier(),
-        ["test", "--full"] => test::full_tier(),
-        ["test", "--full", "--no-run"] => test::prepare_full_tier().map(drop),
         ["test", "native"] => test::native(),
-        ["test", "browser", files @ ..] => test::release_browser(files),
-        ["test", protocol] if !protocol.starts_with('-') => test::protocol(protocol),
+        ["test", protocol] if *protocol != "browser" && !protocol.starts_with('-') => test::protocol(protocol),
+        ["test", words @ .., "--no-run"] => Selection::parse(words)?.prepare(),
+        ["test", words @ ..] => Selection::parse(words)?.run(),
         ["bench", files @ ..] => test::bench(files),
         ["new-protocol", place] => new_protocol::new_protocol(place),
         ["record"] => record::record(),
         ["install"] => {
             tools::install_target()?;
-            optimiser::install()?;
+            build::install_tools();
             browser::install_node_packages()
         }
         ["finish"] => finish::trunk_hook(),

@@ -4,39 +4,22 @@ use crate::build::dist;
 use crate::files;
 use crate::finish::PAGES_META;
 use crate::process::{Outcome, cargo, command, find, root, run, say, target};
-use crate::tools::{Profile, Program, WASM_TARGET};
+use crate::tools::{Program, WASM_TARGET};
 use std::path::Path;
 
 const CRATE: &str = "faultline-node";
 /// The worker's, so that both share their compiled libraries.
 const PROFILE: &str = "worker";
-/// The parts of the site that no embed loads.
-const NOT_EMBEDDED: [&str; 14] = [
-    "s",
-    "learn",
-    "chapter",
-    "course",
-    "interview",
-    "study",
-    "manual",
-    "manual.css",
-    "first.css",
-    "scriptless.css",
-    "faultline.html",
-    "sitemap.xml",
-    REFERENCE,
-    STUBS,
-];
 /// `xtask/manual` writes both into the site.
 const REFERENCE: &str = "llms.txt";
 const STUBS: &str = "faultline.pyi";
 
 pub fn compile() -> Outcome {
-    run(cargo().args(["build", "--target", WASM_TARGET, "--profile", PROFILE, "--package", CRATE]))
+    run(cargo().args(["build", "--target", WASM_TARGET, "--profile", PROFILE, "--package", CRATE, "--features", "npm"]))
 }
 
 /// Packs the compiled module and `dist/` into `target/faultline.tgz`.
-pub fn pack(tools: Profile) -> Outcome {
+pub fn pack() -> Outcome {
     let npm = find("npm").ok_or("npm packs the npm package, and was not found. Install it from https://nodejs.org.")?;
     let folder = target().join("npm");
     files::remove_folder(&folder)?;
@@ -47,7 +30,7 @@ pub fn pack(tools: Profile) -> Outcome {
     files::copy(&dist().join(STUBS), &folder.join("stubs").join(STUBS))?;
     copy_embed(&folder.join("site"))?;
     let module = target().join(WASM_TARGET).join(PROFILE).join(format!("{CRATE}.wasm"));
-    run(Program::WasmTool.command(tools).arg("bindgen").arg(module).arg(folder.join("lib")).arg("faultline"))?;
+    run(Program::WasmTool.command().arg("bindgen").arg(module).arg(folder.join("lib")).arg("faultline"))?;
 
     run(command(npm).current_dir(&folder).args(["pack", "--silent"]))?;
     let packed =
@@ -60,14 +43,6 @@ pub fn pack(tools: Profile) -> Outcome {
 
 /// The app alone. It then links to no chapter, as under `trunk serve`.
 fn copy_embed(site: &Path) -> Outcome {
-    files::empty_folder(site)?;
-    for name in files::names(&dist())?.into_iter().filter(|name| !NOT_EMBEDDED.contains(&name.as_str())) {
-        files::copy(&dist().join(&name), &site.join(&name))?;
-    }
-    let index = site.join("index.html");
-    let page = files::read_text(&index)?;
-    let parts = page.split_once("<!-- The first frame. -->").zip(page.split_once("<!-- The page. -->"));
-    let ((before, _), (_, after)) = parts.ok_or("dist/index.html has no first frame.")?;
-    files::write(&index, [before, after].concat())?;
-    files::replace(&index, PAGES_META, "")
+    run(Program::Publish.command().arg("embed").arg(dist()).arg(site))?;
+    files::replace(&site.join("index.html"), PAGES_META, "")
 }

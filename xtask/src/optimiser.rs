@@ -5,7 +5,7 @@
 //! because Trunk fails if the optimiser is missing or old, and does not cache its results.
 
 use crate::process::{Outcome, command, find, output, run, say, target};
-use crate::tools;
+use crate::tools::NpmTool;
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
@@ -15,7 +15,7 @@ use std::process::Command;
 const VERSION_MIN: u32 = 132;
 /// Makes V8 optimise only the hottest functions of wasm-opt. By default that can take far longer than wasm-opt's own work.
 const NODE_FLAG: &str = "--wasm-tiering-budget=100000000";
-const NPM_PACKAGE: &str = "binaryen@132.0.0";
+const BINARYEN: NpmTool = NpmTool { package: "binaryen", version: "132.0.0" };
 
 /// Each of these makes the page's main module smaller after compression.
 const PAGE_PASSES: &[&str] = &[
@@ -62,7 +62,7 @@ impl Optimiser {
     fn find() -> Option<Self> {
         let on_path = find("wasm-opt").map(|program| vec![program]);
         // Run through Node directly, because npm's launcher differs between systems.
-        let script = folder().join("node_modules/binaryen/bin/wasm-opt");
+        let script = BINARYEN.folder().join("bin/wasm-opt");
         let installed = find("node").filter(|_| script.is_file()).map(|node| vec![node, NODE_FLAG.into(), script]);
         on_path.into_iter().chain(installed).find_map(|argv| {
             // wasm-opt version 132 (version_132)
@@ -95,29 +95,10 @@ impl Optimiser {
     }
 }
 
-/// Installs the optimiser with npm if it is missing. A failed install is not an error.
-pub fn install() -> Outcome {
-    if Optimiser::find().is_some() {
-        return Ok(());
+pub fn install() {
+    if Optimiser::find().is_none() {
+        BINARYEN.install();
     }
-    let Some(npm) = find("npm") else {
-        say("There is neither wasm-opt nor npm to install it: the page is built without the optimiser.");
-        return Ok(());
-    };
-    say(&format!("Installing wasm-opt ({NPM_PACKAGE} from npm) into .tools/"));
-    let mut install = command(npm);
-    install.args(["install", "--no-save", "--no-package-lock", "--no-audit", "--no-fund", "--fetch-retries=1"]);
-    install.arg("--prefix").arg(folder()).arg(NPM_PACKAGE);
-    // npm fails if the prefix does not exist.
-    let _ = fs::create_dir_all(folder());
-    if run(&mut install).is_err() || Optimiser::find().is_none() {
-        say("wasm-opt could not be installed: the page is built without the optimiser.");
-    }
-    Ok(())
-}
-
-fn folder() -> PathBuf {
-    tools::folder().join("binaryen")
 }
 
 fn command_of(argv: &[PathBuf]) -> Command {

@@ -27,7 +27,7 @@ pub fn install(packages: &[&str]) -> Outcome {
         say(&format!("Packages are missing. Install them with: sudo apt-get install {names}"));
         return Ok(());
     };
-    say(&format!("The full tests need system packages that are missing. Installing them with apt-get: {names}"));
+    say(&format!("The tests need system packages that are missing. Installing them with apt-get: {names}"));
     let apt_get = |arguments: &[&str]| {
         let mut invocation = command(prefix[0]);
         invocation.args(&prefix[1..]).arg("DEBIAN_FRONTEND=noninteractive").arg(&apt).args(arguments);

@@ -3,7 +3,7 @@
 
 use crate::process::{Outcome, output, root, run, say, target};
 use crate::split::{CHUNKS_META, LATER_MODULES, linked_module, page_stem, unsplit_folder};
-use crate::tools::{self, Profile, Program};
+use crate::tools::{self, Program};
 use crate::{browser, build, files};
 use std::path::Path;
 
@@ -19,16 +19,11 @@ pub fn record() -> Outcome {
 
     say("Recording initial loads (some minutes)");
     let [called, list] = ["called.txt", "list.json"].map(|name| site.join(name));
-    let catalogue = output(Program::Faultline.command(Profile::Dev).args(["list", "--json"]));
+    let catalogue = output(Program::Faultline.command().args(["list", "--json"]));
     files::write(&list, catalogue.ok_or("The command line does not list its scenarios.")?)?;
     run(browser.run("record.mjs").arg(&site).arg(&list).arg(&called))?;
     let module = unsplit_folder().join(format!("{}_bg.wasm", page_stem(&unsplit_folder())?));
-    run(Program::WasmTool.command(Profile::Dev).arg("record").args([
-        module,
-        linked_module(),
-        root().join(LATER_MODULES),
-        called,
-    ]))
+    run(Program::WasmTool.command().arg("record").args([module, linked_module(), root().join(LATER_MODULES), called]))
 }
 
 /// Writes a copy of the release page whose module is not split and records which functions are called.
@@ -42,7 +37,7 @@ fn instrument(site: &Path) -> Outcome {
     for end in [".js", "_bg.wasm"] {
         files::copy(&unsplit_folder().join(format!("{unsplit}{end}")), &site.join(format!("{stem}{end}")))?;
     }
-    run(Program::WasmTool.command(Profile::Dev).arg("watch").arg(site.join(format!("{stem}_bg.wasm"))))?;
+    run(Program::WasmTool.command().arg("watch").arg(site.join(format!("{stem}_bg.wasm"))))?;
 
     let index = site.join("index.html");
     let page = files::read_text(&index)?;

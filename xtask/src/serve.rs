@@ -1,9 +1,9 @@
 //! `cargo xtask serve`: builds the development site, serves it, and rebuilds it when a source changes.
 
-use crate::bundle::{self, Mode};
+use crate::bundle::{self, Edition};
 use crate::process::{Outcome, both, command, root, run, say, target};
 use crate::server::Server;
-use crate::tools::{self, Profile, Program};
+use crate::tools::{self, Program};
 use crate::{build, files};
 use std::path::PathBuf;
 use std::thread;
@@ -17,16 +17,18 @@ const POLL_INTERVAL: Duration = Duration::from_millis(500);
 pub fn serve(options: &[&str]) -> Outcome {
     let options = Options::parse(options)?;
     // Before the build, so that a port in use is reported at once.
-    let start = |port| Server::start(port, Profile::Dev, target().join("site"));
+    let start = |port| Server::start(port, target().join("site"));
     let server = options.port.map_or_else(|| start(PORT_PREFERRED).or_else(|_| start(0)), start)?;
-    tools::install_target()?;
+
     say("Building the development site. The first build takes a few minutes.");
     let mut built = modification_times();
-    rebuild(&server)?;
-    say(&format!("Serving at {} until you press Ctrl-C. A change to the sources triggers a rebuild.", server.url));
+    build_app(&server)?;
+    say(&format!("Serving at {} until you press Ctrl-C. The page reloads when a source changes.", server.url));
     if options.open {
         open(&server.url);
     }
+    build_renderer(&server);
+
     loop {
         thread::sleep(POLL_INTERVAL);
         let now = modification_times();
@@ -34,20 +36,31 @@ pub fn serve(options: &[&str]) -> Outcome {
             continue;
         }
         built = now;
+
         let start = Instant::now();
-        match rebuild(&server) {
-            Ok(()) => say(&format!("Rebuilt in {} s. Reload {}", start.elapsed().as_secs(), server.url)),
+        match build_app(&server) {
+            Ok(()) => {
+                say(&format!("Rebuilt the app in {} s.", start.elapsed().as_secs()));
+                build_renderer(&server);
+            }
             Err(error) => say(&format!("{error} The previous build is still served.")),
         }
     }
 }
 
-fn rebuild(server: &Server) -> Outcome {
-    both(
-        || tools::compile(&[Program::Faultline, Program::WasmTool, Program::Manual]),
-        || bundle::compile(Mode::Development),
-    )?;
-    server.replace_site(|folder| build::assemble_development(Profile::Dev, folder))
+/// Builds the page, the worker and the manual, none of which needs a native build of the product.
+fn build_app(server: &Server) -> Outcome {
+    both(|| tools::compile(&[Program::WasmTool, Program::Manual]), || bundle::compile(Edition::Development))?;
+    server.replace_site(build::assemble_development)
+}
+
+/// Builds the command line, which renders the static pages. The app stays usable meanwhile, and if this fails.
+fn build_renderer(server: &Server) {
+    say("Compiling the chapters and the course.");
+    match tools::compile(&[Program::Faultline]).and_then(|()| server.enable_rendering()) {
+        Ok(()) => say(&format!("The whole site is ready at {}", server.url)),
+        Err(error) => say(&format!("{error} The chapters and the course are unavailable until the next change.")),
+    }
 }
 
 fn modification_times() -> Vec<(PathBuf, Option<SystemTime>)> {

@@ -2,7 +2,7 @@
 
 use crate::files;
 use crate::process::{Outcome, root, run_observed, say, target};
-use crate::tools::{Profile, Program, WASM_TARGET};
+use crate::tools::{Program, WASM_TARGET};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -23,7 +23,7 @@ struct Chunk {
 }
 
 /// All files of the page get one new hash, because chunks fit only the module that they were cut from.
-pub fn split_page(staging: &Path, tools: Profile) -> Outcome {
+pub fn split_page(staging: &Path) -> Outcome {
     say("Splitting the page into chunks");
     let stem = page_stem(staging)?;
     let whole = [format!("{stem}_bg.wasm"), format!("{stem}.js")];
@@ -32,7 +32,7 @@ pub fn split_page(staging: &Path, tools: Profile) -> Outcome {
 
     let folder = staging.join("chunks");
     let whole = whole.map(|name| staging.join(name));
-    let mut split = Program::WasmTool.command(tools);
+    let mut split = Program::WasmTool.command();
     split.arg("split").args(&whole).arg(linked_module()).arg(root().join(LATER_MODULES)).arg(&folder);
     let chunks = run_splitter(&mut split)?;
 
@@ -48,11 +48,11 @@ pub fn split_page(staging: &Path, tools: Profile) -> Outcome {
 }
 
 /// Splits the worker in its folder, and adds the script that loads the chunks to its loader.
-pub fn split_worker(worker: &Path, tools: Profile) -> Outcome {
+pub fn split_worker(worker: &Path) -> Outcome {
     say("Splitting the worker into chunks");
     let folder = worker.join("chunks");
     let linked = target().join(WASM_TARGET).join("worker/worker.wasm");
-    let mut split = Program::WasmTool.command(tools);
+    let mut split = Program::WasmTool.command();
     split.arg("split").args(["worker_bg.wasm", "worker.js"].map(|name| worker.join(name)));
     split.arg(linked).arg(root().join(WORKER_MODULES)).arg(&folder).arg("--speed");
     let chunks = run_splitter(&mut split)?;

@@ -1,6 +1,7 @@
 //! What a build needs besides Cargo: the WebAssembly target and the project's own build programs.
 
 use crate::process::{Outcome, cargo, command, find, output, root, run, say, target};
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -19,35 +20,6 @@ pub enum Program {
     Publish,
 }
 
-/// The Cargo profile of native programs and tests.
-#[derive(Clone, Copy)]
-pub enum Profile {
-    /// Compiles fastest.
-    Dev,
-    /// Optimised.
-    Test,
-}
-
-impl Profile {
-    /// A Cargo command that builds with this profile.
-    pub fn cargo(self, subcommand: &str) -> Command {
-        let name = match self {
-            Profile::Dev => "dev",
-            Profile::Test => "test",
-        };
-        let mut cargo = cargo();
-        cargo.args([subcommand, "--profile", name]);
-        cargo
-    }
-
-    fn folder(self) -> PathBuf {
-        target().join(match self {
-            Profile::Dev => "debug",
-            Profile::Test => "debug",
-        })
-    }
-}
-
 impl Program {
     /// The name of both its package and its binary.
     fn name(self) -> &'static str {
@@ -59,19 +31,21 @@ impl Program {
         }
     }
 
-    pub fn path(self, profile: Profile) -> PathBuf {
-        profile.folder().join(format!("{}{}", self.name(), std::env::consts::EXE_SUFFIX))
+    /// Its latest build: the development and the test profile share this folder.
+    pub fn path(self) -> PathBuf {
+        target().join("debug").join(format!("{}{}", self.name(), std::env::consts::EXE_SUFFIX))
     }
 
-    pub fn command(self, profile: Profile) -> Command {
-        command(self.path(profile))
+    pub fn command(self) -> Command {
+        command(self.path())
     }
 }
 
-/// Compiles programs with [`Profile::Dev`] in one invocation, so that they share their dependencies.
+/// Compiles programs in one invocation, so that they share their dependencies.
 pub fn compile(programs: &[Program]) -> Outcome {
     let selection = programs.iter().flat_map(|program| ["--package", program.name(), "--bin", program.name()]);
-    let mut build = Profile::Dev.cargo("build");
+    let mut build = cargo();
+    build.arg("build");
     // The development server exports no PNG or GIF.
     if programs.iter().any(|program| matches!(program, Program::Faultline)) {
         build.args(["--no-default-features", "--features", "faultline/command"]);
@@ -79,9 +53,37 @@ pub fn compile(programs: &[Program]) -> Outcome {
     run(build.args(selection))
 }
 
-/// The install folder for missing tools.
-pub fn folder() -> PathBuf {
-    root().join(".tools")
+/// An optional build tool that is installed from npm into `.tools/`.
+pub struct NpmTool {
+    pub package: &'static str,
+    pub version: &'static str,
+}
+
+impl NpmTool {
+    fn prefix(&self) -> PathBuf {
+        root().join(".tools").join(format!("{}-{}", self.package, self.version))
+    }
+
+    /// The package's folder, once it is installed.
+    pub fn folder(&self) -> PathBuf {
+        self.prefix().join("node_modules").join(self.package)
+    }
+
+    /// A failure is only reported, because the build can do without the tool.
+    pub fn install(&self) {
+        let name = format!("{}@{}", self.package, self.version);
+        let Some(npm) = find("npm") else { return say(&format!("There is no npm to install {name}.")) };
+
+        say(&format!("Installing {name} from npm into .tools/"));
+        let mut install = command(npm);
+        install.args(["install", "--no-save", "--no-package-lock", "--no-audit", "--no-fund", "--fetch-retries=1"]);
+        install.arg("--prefix").arg(self.prefix()).arg(&name);
+
+        // npm fails if the prefix does not exist.
+        if fs::create_dir_all(self.prefix()).is_err() || run(&mut install).is_err() {
+            say(&format!("{name} could not be installed."));
+        }
+    }
 }
 
 pub fn install_target() -> Outcome {

@@ -1,5 +1,6 @@
 //! The layout of the site's folder, and writing into it.
 
+use faultline_index::front::{COURSE_FOLDER, INTERVIEW_FOLDER};
 use std::path::Path;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::{fs, io};
@@ -8,6 +9,8 @@ use std::{fs, io};
 pub(crate) const SCENARIOS: &str = "s";
 /// The folder of the chapters.
 pub(crate) const CHAPTERS_FOLDER: &str = "learn";
+/// The folders of the static pages, and of their scripts.
+pub const PAGE_FOLDERS: [&str; 6] = [SCENARIOS, CHAPTERS_FOLDER, COURSE_FOLDER, INTERVIEW_FOLDER, "chapter", "study"];
 /// The style sheets of a first frame in one file: every request before the first paint competes for bandwidth.
 pub(crate) const FIRST_SHEET: &str = "first.css";
 

@@ -20,6 +20,8 @@ mod svg;
 mod tests;
 
 pub use failure::Failure;
+pub use files::PAGE_FOLDERS;
 pub use first_frame::without_desktop_frame;
 pub use scenario::without_previews;
+pub use shell::without_first_frame;
 pub use site::{write, write_page, write_with};

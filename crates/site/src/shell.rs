@@ -24,11 +24,10 @@ pub(crate) struct Shell(String);
 impl Shell {
     pub fn read(catalogue: Catalogue, folder: &Path) -> Result<Shell, Failure> {
         let index = folder.join("index.html");
-        let mut page = fs::read_to_string(&index)
+        let page = fs::read_to_string(&index)
             .map_err(|error| Failure::Input(format!("pages: {} cannot be read: {error}", index.display())))?;
-        if let Ok(frame) = between(&page, FIRST_FRAME.0, FIRST_FRAME.1) {
-            page = page.replace(frame, "");
-        }
+        let page = without_first_frame(&page);
+
         // The build names a protocol's chunk after its folder, but links name the protocol by its ID.
         let renamed = |chunk: &str| {
             let (name, needs) = chunk.split_at(chunk.find('+').unwrap_or(chunk.len()));
@@ -80,6 +79,11 @@ impl Shell {
         let worker = between(&self.0, "<meta name=\"faultline-worker\"", ">")?;
         Ok(html! { (PreEscaped(icon)) (PreEscaped(worker)) })
     }
+}
+
+/// The front page without its first frame, if it has one.
+pub fn without_first_frame(page: &str) -> String {
+    between(page, FIRST_FRAME.0, FIRST_FRAME.1).map_or_else(|_| page.to_owned(), |frame| page.replace(frame, ""))
 }
 
 /// The concatenated style sheets that a first frame needs.

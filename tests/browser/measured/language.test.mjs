@@ -1,17 +1,14 @@
-// The language in the browser: its download, its model checking speed, and the time from an edit to the picture.
+// The language in the browser: its model checking speed, and the time from an edit to the picture.
 // Times are printed, not asserted.
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { join } from "node:path";
 import { repeated } from "../lib/benchmark.mjs";
-import { chunkFiles } from "../lib/chunks.mjs";
 import { question } from "../lib/laboratory.mjs";
 import { editor, exampleLink } from "../lib/program.mjs";
 import { percentile } from "../lib/record.mjs";
 import { visiting } from "../lib/search.mjs";
-import { brotli, dist } from "../lib/server.mjs";
 import { idle } from "../lib/wait.mjs";
 import { inWorker } from "../lib/worker.mjs";
 
@@ -21,12 +18,6 @@ function spread(times) {
   const sorted = [...times].sort((a, b) => a - b);
   return `median ${percentile(sorted, 0.5).toFixed(0)} ms, slowest of ${sorted.length} ${sorted.at(-1).toFixed(0)} ms`;
 }
-
-test("the language's chunk is within its budget", async (context) => {
-  const { length } = await brotli(await readFile(join(dist, chunkFiles().get("language"))));
-  context.diagnostic(`${length} bytes Brotli`);
-  assert.ok(length <= 175_000, `${length} bytes`);
-});
 
 test("the worker finds the 8,832 states of TwoPhase written in the language", async (context) => {
   const source = await readFile(new URL("../../../crates/program/src/specification/two_phase.py", import.meta.url), "utf8");

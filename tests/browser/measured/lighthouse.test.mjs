@@ -6,7 +6,6 @@ import assert from "node:assert/strict";
 import lighthouse from "lighthouse";
 import { varied } from "../lib/benchmark.mjs";
 import { launch } from "../lib/browser.mjs";
-import { sample } from "../lib/sample.mjs";
 import { serve } from "../lib/server.mjs";
 
 const least = 95;
@@ -18,7 +17,7 @@ test("the front page, a scenario and an embed score at least 95", async (context
   const site = await serve({ compress: true });
   try {
     const low = [];
-    for (const path of ["", ...sample(["s/2pc-coordinator-dies/", "s/2pc-coordinator-dies/zh/"]), "#1/2pc-coordinator-dies?embed=1"]) {
+    for (const path of ["", "s/2pc-coordinator-dies/", "s/2pc-coordinator-dies/zh/", "#1/2pc-coordinator-dies?embed=1"]) {
       const { lhr } = await lighthouse(site.url + path, { port, logLevel: "error", disableFullPageScreenshot: true, onlyCategories: varied([held, "performance"]).flat() });
       const scores = Object.entries(lhr.categories).map(([name, { score }]) => [name, Math.round(score * 100)]);
       context.diagnostic(`${path || "the front page"}: ${scores.map(([name, score]) => `${name} ${score}`).join(", ")}`);

@@ -6,7 +6,6 @@ import { after, before, test } from "node:test";
 import { launch, open, started } from "../lib/browser.mjs";
 import { faultline } from "../lib/command.mjs";
 import { follow, narration, press, question, share } from "../lib/laboratory.mjs";
-import { sample } from "../lib/sample.mjs";
 
 const site = process.env.FAULTLINE_SITE;
 const phone = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true, locale: "zh-CN" };
@@ -47,7 +46,7 @@ test("the first scenario of every protocol plays to its end", async () => {
   assert.ok(firsts.length >= 45, `only ${firsts.length} protocols`);
   await visiting(`#1/${firsts.at(-1).id}`, async (page) => {
     await started(page);
-    for (const scenario of sample(firsts)) {
+    for (const scenario of firsts) {
       await follow(page, `1/${scenario.id}`);
       await question(page).filter({ hasText: scenario.question.en }).waitFor();
       await press(page, "End");
@@ -128,6 +127,15 @@ test("the playground opens on a running example, with its editor", () =>
   visiting("#1/own", async (page) => {
     await page.locator("faultline-editor .cm-content").waitFor();
     assert.match(await question(page).innerText(), /charge the card twice/);
+  }));
+
+test("the page reloads at its link when the server has another build", () =>
+  visiting("#1/3pc-all-yes", async (page) => {
+    await started(page);
+    const reloaded = page.waitForEvent("load");
+    await page.route(site, (route) => route.fulfill({ headers: { "Faultline-Build": "next" } }), { times: 1 });
+    await reloaded;
+    assert.match(await question(page).innerText(), /third round/);
   }));
 
 test("an unknown chapter is not found", async () => {

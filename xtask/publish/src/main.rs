@@ -3,9 +3,11 @@
 //! - `publish <built page> <card cache> <unsplit page> [--base <URL> | --sample-cards]` adds the static pages, their
 //!   preview cards, the single-file page and the service worker's file list.
 //! - `publish package <published folder> <archive>` writes the zip archive.
+//! - `publish embed <published folder> <folder>` copies the app alone.
 
 mod cards;
 mod compress;
+mod embed;
 mod offline;
 mod package;
 mod palette;
@@ -14,7 +16,7 @@ mod single;
 use cards::{Cards, Coverage};
 use faultline_catalogue::CATALOGUE;
 use faultline_scenario::catalogue::Catalogue;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::{env, fs, io};
 
@@ -23,13 +25,15 @@ type Outcome<T = ()> = Result<T, String>;
 
 const USAGE: &str = "\
 Usage: publish <built page> <card cache> <unsplit page> [--base https://… | --sample-cards]
-       publish package <published folder> <archive>";
+       publish package <published folder> <archive>
+       publish embed <published folder> <folder>";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = env::args().skip(1).collect();
     let outcome = match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["package", folder, archive] => package::write(folder.as_ref(), archive.as_ref()),
-        ["package", ..] => Err(USAGE.to_owned()),
+        ["embed", site, folder] => embed::write(site.as_ref(), folder.as_ref()),
+        ["package" | "embed", ..] => Err(USAGE.to_owned()),
         [folder, cache, unsplit] => publish(folder.as_ref(), cache.as_ref(), unsplit.as_ref(), None, Coverage::All),
         [folder, cache, unsplit, "--sample-cards"] => {
             publish(folder.as_ref(), cache.as_ref(), unsplit.as_ref(), None, Coverage::Sample)
@@ -78,10 +82,16 @@ fn unwritable(path: &Path, error: &io::Error) -> String {
     format!("{} cannot be written: {error}.", path.display())
 }
 
+/// The names and paths of a folder's entries.
+fn entries(folder: &Path) -> Outcome<Vec<(String, PathBuf)>> {
+    let entries = fs::read_dir(folder).map_err(|error| unreadable(folder, &error))?;
+    let named = |entry: fs::DirEntry| (entry.file_name().to_string_lossy().into_owned(), entry.path());
+    Ok(entries.flatten().map(named).collect())
+}
+
 /// The only file in a folder with this prefix and suffix.
 fn only(folder: &Path, prefix: &str, suffix: &str) -> Outcome<String> {
-    let files = fs::read_dir(folder).map_err(|error| unreadable(folder, &error))?;
-    let names = files.flatten().map(|file| file.file_name().to_string_lossy().into_owned());
+    let names = entries(folder)?.into_iter().map(|(name, _)| name);
     let mut found: Vec<String> = names.filter(|name| name.starts_with(prefix) && name.ends_with(suffix)).collect();
     match (found.pop(), found.is_empty()) {
         (Some(name), true) => Ok(name),

@@ -1,23 +1,21 @@
 //! Writes the app's file list and version into the service worker: the top-level files and the worker folders. Nearly
 //! all have content-hashed names, so they are immutable.
 
-use crate::{Outcome, read, replace_once, save, unreadable};
+use crate::{Outcome, entries, read, replace_once, save, unreadable};
+use faultline_site::PAGE_FOLDERS;
 use sha2::{Digest, Sha256};
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 const SERVICE_WORKER: &str = "sw.js";
 /// Top-level files that are left out of the list: they are cached separately or not used by the app.
 const EXCLUDED: [&str; 6] =
     [SERVICE_WORKER, "fault-line.js", "faultline.html", "index.html", "manual.css", "scriptless.css"];
 
-/// The folders of the static pages, and of their scripts.
-const PAGES: [&str; 6] = ["s", "learn", "chapter", "course", "interview", "study"];
-
 pub fn write(folder: &Path) -> Outcome {
     let mut files = Vec::new();
     for (name, path) in entries(folder)? {
-        if path.is_dir() && !PAGES.contains(&name.as_str()) {
+        if path.is_dir() && !PAGE_FOLDERS.contains(&name.as_str()) {
             files.extend(entries(&path)?.into_iter().map(|(file, _)| format!("{name}/{file}")));
         } else if path.is_file() && !EXCLUDED.contains(&name.as_str()) {
             files.push(name);
@@ -36,11 +34,4 @@ pub fn write(folder: &Path) -> Outcome {
     let script = replace_once(&script, "const version = \"\";", &format!("const version = \"{version}\";"))?;
     let script = replace_once(&script, "const files = [];", &format!("const files = [{}];", listed.join(", ")))?;
     save(&folder.join(SERVICE_WORKER), &script)
-}
-
-/// The names and paths of a folder's entries.
-fn entries(folder: &Path) -> Outcome<Vec<(String, PathBuf)>> {
-    let entries = fs::read_dir(folder).map_err(|error| unreadable(folder, &error))?;
-    let named = |entry: fs::DirEntry| (entry.file_name().to_string_lossy().into_owned(), entry.path());
-    Ok(entries.flatten().map(named).collect())
 }

@@ -1,0 +1,122 @@
+//! Assigns each browser test of the release site to the slow tier or to an area of the release tier.
+
+use crate::process::Outcome;
+use crate::{browser, files};
+use std::path::PathBuf;
+
+const SUFFIX: &str = ".test.mjs";
+
+/// Folders under `tests/browser`.
+pub const SMOKE: &str = "smoke";
+pub const MEASURED: &str = "measured";
+
+/// The slow tier: the download limits, the digests, and each user journey.
+pub const JOURNEYS: &[&str] = &[
+    "arrived",
+    "chapters",
+    "course",
+    "databases",
+    "digests",
+    "element",
+    "exports",
+    "front",
+    "history",
+    "hosting",
+    "interview",
+    "offline",
+    "page",
+    "playground",
+    "present",
+    "puzzles",
+    "rig",
+    "share",
+    "shop",
+    "sleeps",
+    "story",
+    "verdicts",
+    "worker-download",
+];
+
+/// A part of the release tier that can be run alone.
+pub struct Area {
+    pub name: &'static str,
+    pub tests: Tests,
+}
+
+pub enum Tests {
+    /// The native tests in modules named `release`.
+    Native,
+    /// These files of `tests/browser`.
+    Browser(&'static [&'static str]),
+    /// The benchmarks, each once, for their assertions.
+    Measured,
+}
+
+pub const AREAS: &[Area] = &[
+    Area { name: "catalogue", tests: Tests::Native },
+    Area { name: "pictures", tests: Tests::Browser(&["charts", "logs", "look", "replication", "ring", "views"]) },
+    Area {
+        name: "player",
+        tests: Tests::Browser(&["access", "fault-menu", "hidden", "next", "phone", "slow-renders", "standing"]),
+    },
+    Area {
+        name: "searches",
+        tests: Tests::Browser(&["comparison", "default-search", "explore", "found", "loop", "memory", "ways"]),
+    },
+    Area { name: "programs", tests: Tests::Browser(&["catalogue-programs", "editor", "programs"]) },
+    Area { name: "embeds", tests: Tests::Browser(&["embed", "embed-shape", "single", "themes"]) },
+    Area { name: "pages", tests: Tests::Browser(&["chapter-phone", "manual", "pages"]) },
+    Area { name: "npm", tests: Tests::Browser(&["package", "package-plugins"]) },
+    Area { name: "benchmarks", tests: Tests::Measured },
+];
+
+/// The areas with these names, or all if there is no name.
+pub fn areas(names: &[&str]) -> Outcome<Vec<&'static Area>> {
+    let known: Vec<&str> = AREAS.iter().map(|area| area.name).collect();
+    if let Some(unknown) = names.iter().find(|name| !known.contains(name)) {
+        return Err(format!("`{unknown}` is not an area; expected one of {}.", known.join(", ")));
+    }
+    Ok(AREAS.iter().filter(|area| names.is_empty() || names.contains(&area.name)).collect())
+}
+
+/// The test files of a folder under `tests/browser`: all, or those with these names. A name needs no path or suffix.
+pub fn files(folder: &str, names: &[&str]) -> Outcome<Vec<PathBuf>> {
+    let folder = browser::folder().join(folder);
+    let is_named = |stem: &str| names.iter().any(|name| name.trim_end_matches(SUFFIX).rsplit('/').next() == Some(stem));
+    let is_wanted = |file: &String| file.strip_suffix(SUFFIX).is_some_and(|stem| names.is_empty() || is_named(stem));
+    Ok(files::names(&folder)?.into_iter().filter(is_wanted).map(|file| folder.join(file)).collect())
+}
+
+/// Whether one of these files tests the npm package.
+pub fn need_package(files: &[PathBuf]) -> bool {
+    files.iter().filter_map(|file| file.file_name()).any(|name| name.to_string_lossy().starts_with("package"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_browser_test_is_in_exactly_one_suite() {
+        let mut names = JOURNEYS.to_vec();
+        for area in AREAS {
+            if let Tests::Browser(files) = area.tests {
+                names.extend(files);
+            }
+        }
+
+        let mut listed: Vec<PathBuf> =
+            names.iter().map(|name| browser::folder().join(format!("{name}{SUFFIX}"))).collect();
+        listed.sort();
+        assert_eq!(listed, files("", &[]).unwrap());
+    }
+
+    #[test]
+    fn areas_are_chosen_by_name() {
+        let names = |chosen| areas(chosen).map(|areas| areas.iter().map(|area| area.name).collect::<Vec<_>>());
+
+        assert_eq!(names(&["npm"]).unwrap(), ["npm"]);
+        assert_eq!(names(&[]).unwrap().len(), AREAS.len());
+        assert!(names(&["picture"]).unwrap_err().contains("expected one of catalogue, pictures"));
+    }
+}
