@@ -17,21 +17,9 @@ concurrency:
 
 jobs:
   test:
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v4
-      - run: sudo apt-get update --quiet=2 && sudo apt-get install --yes --quiet=2 --no-install-recommends redis-server memcached zookeeper postgresql
-      # `.ci/run` installs actionlint and MySQL with it.
-      - uses: mamba-org/setup-micromamba@v2
-      - run: bash .ci/run
-        env:
-          # Every case is tested before the site is published.
-          FAULTLINE_SAMPLE: 1
-          # These read Jepsen histories that are not part of this repository. Any other skipped test is a failure.
-          FAULTLINE_ALLOWED_SKIPS: >-
-            external_histories_get_their_published_verdicts
-            the_first_non_linearizable_operation_is_reported_in_external_histories
+    uses: ./.github/workflows/test.yml
+    with:
+      release-tier: true
 
   build:
     needs: test

@@ -9,6 +9,11 @@ permissions:
   contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+    with:
+      release-tier: true
+
   native:
     strategy:
       matrix:
@@ -28,15 +33,15 @@ jobs:
       # Content files are compiled in, and their line endings are part of links.
       - run: git config --global core.autocrlf false
       - uses: actions/checkout@v4
-      - run: cargo build --release --locked --bin faultline
+      - run: cargo build --profile dist --locked --package faultline
       - name: Check that the tag names this version, and that a search works
         run: |
-          test "$(target/release/faultline --version)" = "faultline ${GITHUB_REF_NAME#v}"
-          target/release/faultline explore --require-complete tests/programs/documents/payments.md
+          test "$(target/dist/faultline --version)" = "faultline ${GITHUB_REF_NAME#v}"
+          target/dist/faultline explore --require-complete tests/programs/documents/payments.md
       - if: runner.os != 'Windows'
-        run: tar --create --gzip --file "$ARCHIVE.tar.gz" LICENSE -C target/release faultline
+        run: tar --create --gzip --file "$ARCHIVE.tar.gz" LICENSE -C target/dist faultline
       - if: runner.os == 'Windows'
-        run: 7z a "$ARCHIVE.zip" LICENSE ./target/release/faultline.exe
+        run: 7z a "$ARCHIVE.zip" LICENSE ./target/dist/faultline.exe
       - uses: actions/upload-artifact@v4
         with:
           name: ${{ matrix.name }}
@@ -65,7 +70,7 @@ jobs:
           if-no-files-found: error
 
   release:
-    needs: [native, packages]
+    needs: [test, native, packages]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:

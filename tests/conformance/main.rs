@@ -2,7 +2,7 @@
 //! They cover random command sequences, Lua scripts, pub/sub, watches, replication and restarts.
 //!
 //! `redis-server` and `memcached` come from the PATH, and ZooKeeper from Debian's package. Each test starts its own
-//! server on a free loopback port, and is reported as skipped if the server is not installed; `cargo xtask test --full`
+//! server on a free loopback port, and is reported as skipped if the server is not installed; `cargo xtask test --slow`
 //! installs them where it can. Time-dependent replies are compared only at least 100 ms from a key's expiry (1.1 s for
 //! memcached, whose clock ticks once a second). No ZooKeeper session expires during a test.
 //!

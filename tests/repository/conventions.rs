@@ -143,3 +143,45 @@ fn the_tests_evaluate_every_debug_assertion() {
         assert!(overrides.lines().any(enables), "{path}: turn on debug assertions for {package} in Cargo.toml");
     }
 }
+
+/// `cargo test` goes by the attribute, and `cargo xtask test` by the module.
+#[test]
+fn a_test_is_ignored_exactly_if_it_is_in_the_module_of_its_tier() {
+    for (path, text) in [sources(), files("tests", &[".rs"])].concat() {
+        let lines: Vec<&str> = text.lines().collect();
+        // The tier of the enclosing module, and the line that closes it.
+        let mut module = path.contains("/slow/").then_some(("slow", None));
+
+        for (index, line) in lines.iter().enumerate() {
+            let code = line.trim_start();
+            let indent = &line[..line.len() - code.len()];
+
+            if let Some(tier) = ["slow", "release"].into_iter().find(|tier| code == format!("mod {tier} {{")) {
+                module = Some((tier, Some(format!("{indent}}}"))));
+            } else if module.as_ref().is_some_and(|(_, end)| end.as_deref() == Some(line)) {
+                module = None;
+            } else if code == "#[test]" {
+                let found = Some(lines[index + 1].trim()).filter(|next| next.starts_with("#[ignore"));
+                let expected = module.as_ref().map(|(tier, _)| format!("#[ignore = \"{tier}\"]"));
+                assert_eq!(found, expected.as_deref(), "{path}:{}", index + 2);
+            }
+        }
+    }
+}
+
+#[test]
+fn the_engines_and_the_families_are_tested_without_each_other() {
+    let manifests = files("crates", &["Cargo.toml"]);
+    let families = manifests.iter().filter_map(|(path, _)| path.strip_prefix("crates/protocols/")?.split('/').next());
+    let protocols: Vec<&str> = families.chain(["catalogue", "index"]).collect();
+
+    for (path, manifest) in &manifests {
+        let needs = |name: &str| manifest.lines().any(|line| line.starts_with(&format!("faultline-{name}")));
+        if is_in(path, &["search", "picture", "scenario", "testkit"]) {
+            assert!(!protocols.iter().any(|name| needs(name)), "{path}: move the tests that need a protocol to tests/");
+        }
+        if is_in(path, &["protocols", "testkit"]) {
+            assert!(!needs("search"), "{path}: move the tests that need a search to tests/searches/");
+        }
+    }
+}

@@ -1,0 +1,47 @@
+# The merge gate on every pull request. The workflows that publish call it too, and add the release tier.
+name: Test
+
+on:
+  pull_request:
+  workflow_call:
+    inputs:
+      release-tier:
+        description: Whether to run the release tier after the gate
+        type: boolean
+        required: true
+
+permissions:
+  contents: read
+
+concurrency:
+  group: test-${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    env:
+      # As in `.ci/run`, so that the release tier reuses its build.
+      CARGO_INCREMENTAL: 0
+      CARGO_PROFILE_TEST_CODEGEN_UNITS: 1
+      # These read Jepsen histories that are not part of this repository. Any other skipped test is a failure.
+      FAULTLINE_ALLOWED_SKIPS: >-
+        external_histories_get_their_published_verdicts
+        the_first_non_linearizable_operation_is_reported_in_external_histories
+    steps:
+      - uses: actions/checkout@v4
+      # Compiled dependencies and installed tools. Pull requests restore what the run on `main` has saved.
+      - uses: Swatinem/rust-cache@v2
+        with:
+          shared-key: test
+          save-if: ${{ github.ref == 'refs/heads/main' }}
+          cache-directories: |
+            .tools
+            ~/.npm
+      - run: sudo apt-get update --quiet=2 && sudo apt-get install --yes --quiet=2 --no-install-recommends redis-server memcached zookeeper postgresql
+      # `.ci/run` installs actionlint and MySQL with it.
+      - uses: mamba-org/setup-micromamba@v2
+      - run: bash .ci/run
+      - if: inputs.release-tier
+        run: cargo xtask test --release
