@@ -105,7 +105,7 @@ impl Add for Span {
 
 impl AddAssign for Span {
     fn add_assign(&mut self, other: Span) {
-        *self += other;
+        *self = *self + other;
     }
 }
 
@@ -209,6 +209,13 @@ mod tests {
             assert_eq!(Span::micros(micros).to_string(), text);
             assert_eq!(text.parse(), Ok(Span::micros(micros)));
         }
+    }
+
+    #[test]
+    fn adding_in_place_saturates() {
+        let mut span = Span::micros(u64::MAX - 1);
+        span += Span::millis(1);
+        assert_eq!(span, Span::micros(u64::MAX));
     }
 
     #[test]
