@@ -35,6 +35,10 @@ pub(super) fn relative_to_awaited(nodes: &[Arc<dyn Node>], hash: impl FnOnce()) 
     IS_RELATIVE.set(false);
 }
 
+/// Hashes a call by its position among the awaited ones.
+///
+/// Sound if nodes use a number only to match a response: numbers are never reused, so a call that is not awaited now
+/// never will be.
 pub fn hash_call(call: CallId, hasher: &mut Hasher) {
     let position = || {
         AWAITED

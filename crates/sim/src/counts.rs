@@ -65,11 +65,13 @@ impl Counts {
             listed[at].1 += 1;
             return listed[at].1;
         }
+
         let kind = self.kind_or_new(name);
         let key = key(name, kind);
         if let Some(paged) = &mut self.paged {
             return paged.entry((key >> SUBJECT_BITS) as u32).or_default().count(key as u32);
         }
+
         let ordinal = self.get(key).map_or(1, |count| count + 1);
         self.open.insert(key, ordinal);
         ordinal
@@ -93,6 +95,7 @@ impl Counts {
         for (key, count) in self.frozen.iter().flat_map(|layer| layer.iter().copied()).chain(open) {
             all.insert(key, count);
         }
+
         all.into_iter().fold(0, |sum, (key, count)| {
             let kind = (key >> SUBJECT_BITS) as usize & ((1 << KIND_BITS) - 1);
             let mut hasher = Hasher::keyed(4);
@@ -109,6 +112,7 @@ impl Counts {
             let rest = &listed[listed.partition_point(|counter| node_of(counter) < node)..];
             return rest[..rest.partition_point(|counter| node_of(counter) == node)].into();
         }
+
         let frozen = self.frozen.iter().flat_map(|layer| layer.iter().copied());
         let counts = frozen.chain(self.open.iter().map(|(key, count)| (*key, *count)));
         let listed = counts.map(|(key, count)| (hashed(&self.name(key)), count));
@@ -164,6 +168,8 @@ fn key(name: &CounterKey, kind: usize) -> Key {
     (ends << KIND_BITS | kind as u64) << SUBJECT_BITS | u64::from(name.subject.0)
 }
 
+/// A collision in these 56 bits would make two names share a counter. That changes ordinals, which are not part of an
+/// untimed state's identity.
 fn hashed(name: &CounterKey) -> u64 {
     let kind = name.kind.bytes().fold(0, |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(FNV_PRIME));
     u64::from(name.node.0) << (u64::BITS - NODE_BITS) | mix(mix(kind) ^ key(name, 0)) >> NODE_BITS

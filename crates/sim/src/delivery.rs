@@ -31,6 +31,7 @@ impl World {
         let from = flight.name.from;
         let to = flight.name.to;
         let connected = flight.connected;
+
         match delivery {
             Delivery::Held => self.hold(from, to),
             Delivery::Lost(loss) => {
@@ -61,6 +62,7 @@ impl World {
         let direction = (flight.name.from, flight.name.to);
         let connected = flight.connected;
         let is_last = flight.copies == 0;
+
         // A queue is in sending order, which is the order of message indices.
         if connected
             && let Some(channel) = self.network.channels.get_mut(&direction)
@@ -68,6 +70,7 @@ impl World {
         {
             channel.queue.remove(place);
         }
+
         if is_last {
             self.flights.remove(&index);
         }
@@ -98,6 +101,7 @@ impl World {
         if self.network.half_open.contains_key(&(from, to)) {
             return (due, Some(Loss::ConnectionBroken));
         }
+
         // The receiver must see the old connection close before the new one opens.
         let earliest = self.network.half_open.get(&(to, from)).map_or(Instant::START, |half| half.detected_at);
         let channel = self.network.channels.entry((from, to)).or_default();
@@ -135,6 +139,8 @@ impl World {
         let free = |(from, to): (NodeId, NodeId)| !network.is_cut(from, to);
         let held = network.channels.iter().filter(|(ends, channel)| channel.held_since.is_some() && free(**ends));
         let released: Vec<(NodeId, NodeId)> = held.map(|(ends, _)| *ends).collect();
+
+        // Messages that are not blocked yet keep their due times, unless that would overtake a released one.
         let mut queued: Vec<(MessageIndex, Due)> = self
             .event_queue
             .iter()
@@ -142,6 +148,7 @@ impl World {
             .collect();
         sort_by_key(&mut queued, |(index, _)| *index);
         let queued = map_of(queued);
+
         for (from, to) in released {
             let Some(channel) = self.network.channels.get_mut(&(from, to)) else { continue };
             channel.held_since = None;
@@ -157,9 +164,11 @@ impl World {
                 }
                 self.event_queue.insert(Due::message(last, &name, 0), Action::Deliver(index));
             }
+
             if let Some(channel) = self.network.channels.get_mut(&(from, to)) {
                 channel.last_due = channel.last_due.max(last);
             }
+
             self.schedule_breaks(from, to);
         }
     }
@@ -204,6 +213,7 @@ impl World {
             if peer == node || self.status(peer) == Status::Down {
                 continue;
             }
+
             let ordinal = self.counts.count(&CounterKey::disconnect(node, peer));
             let takes = if is_powered_off || self.network.is_cut(node, peer) {
                 self.network.connection_timeout
@@ -220,11 +230,13 @@ impl World {
         for ((_, crashed), half) in half_open.iter_mut() {
             half.is_powered_off &= restarted != Some(*crashed);
         }
+
         let waiting: Vec<(NodeId, NodeId, Instant)> = half_open
             .iter()
             .filter(|(_, half)| !half.is_powered_off)
             .map(|((survivor, crashed), half)| (*survivor, *crashed, half.detected_at))
             .collect();
+
         for (survivor, crashed, detected_at) in waiting {
             let ordinal = self.counts.next(&CounterKey::disconnect(crashed, survivor)) - 1;
             let latency =

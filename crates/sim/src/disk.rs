@@ -32,6 +32,7 @@ impl World {
         if !std::mem::take(&mut runtime.is_disk_stalled) {
             return false;
         }
+
         let mut earliest = self.now;
         for sync in &mut runtime.syncs {
             sync.due = Due::sync(sync.due.at.max(earliest), &sync.last.1);

@@ -96,6 +96,7 @@ impl Driver {
             }
         }
         plan.messages = Arc::new(messages);
+
         Driver {
             world: World::new(topology, seed),
             faults: Arc::new(faults.to_vec()),
@@ -157,6 +158,7 @@ impl Driver {
         if let Some(ending) = self.limit() {
             return Some(ending);
         }
+
         let mut recorder = DigestRecorder {
             inner: recorder,
             digest: self.digest.as_mut(),
@@ -168,6 +170,7 @@ impl Driver {
         let world = &mut self.world;
         let plan = &mut self.plan;
         let events_now = self.events_now;
+
         if let Some(index) = plan.ready.pop_front() {
             inject(world, plan, &self.faults, index, &mut recorder);
         } else if let Some(node) = world.next_to_perform() {
@@ -185,6 +188,7 @@ impl Driver {
                     fault.map_or(*at, |(begins, ..)| begins.min(*at))
                 }
             };
+
             if at > self.until {
                 return Some(Ending::Horizon);
             }
@@ -192,6 +196,8 @@ impl Driver {
                 world.now = at;
                 self.events_now = 0;
             }
+
+            // A fault takes precedence over an action at the same instant.
             match (fault, upcoming) {
                 (Some((begins, index, phase)), _) if begins == at => {
                     plan.timed.remove(&(begins, index, phase));
@@ -217,6 +223,7 @@ impl Driver {
                 _ => {}
             }
         }
+
         self.steps += recorder.steps;
         self.events += recorder.events;
         self.events_now += recorder.events;
@@ -253,6 +260,7 @@ fn dispatch(
     if plan.trigger(&anchors, InjectionPoint::Before) {
         return false;
     }
+
     world.take(&due);
     world.dispatch(due, action, recorder);
     settled(world, due.node(), recorder);
@@ -266,11 +274,13 @@ fn perform(world: &mut World, plan: &mut PendingFaults, node: NodeId, recorder: 
     if plan.trigger(anchor.as_slice(), InjectionPoint::Before) {
         return;
     }
+
     let none = MessageFaults::default();
     let message_faults = match &anchor {
         Some(Anchor::Sends(name)) => plan.messages.get(name).unwrap_or(&none),
         _ => &none,
     };
+
     world.perform(node, message_faults, recorder);
     plan.trigger(anchor.as_slice(), InjectionPoint::After);
 }
@@ -287,7 +297,9 @@ fn inject(
         plan.first.push(index);
         return;
     }
+
     let applied = world.inject(index, fault, recorder);
+
     let lasting = match fault {
         Fault::Pause { lasting, .. } => Some(*lasting),
         Fault::Partition { lasting, .. } | Fault::SlowLink { lasting, .. } => *lasting,
@@ -296,6 +308,7 @@ fn inject(
     if let Some(lasting) = lasting.filter(|_| applied) {
         plan.timed.insert((world.now + lasting, index, Phase::End));
     }
+
     if let Some(node) = fault.node() {
         settled(world, node, recorder);
     }

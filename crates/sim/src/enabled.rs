@@ -29,6 +29,7 @@ pub(super) trait StateView {
         let to = flight.name.to;
         // A partition does not affect a message that is already in a paused node's inbox.
         let cut = flight.arrived == 0 && self.network_faults().is_cut(from, to);
+
         Some(if let Some(loss) = flight.loss {
             Delivery::Lost(loss)
         } else if flight.connected && (cut || !self.is_first(index, from, to)) {
@@ -57,6 +58,7 @@ pub(super) trait StateView {
         let ready = runtime.pending.is_empty();
         let runs = ready && runtime.status == Status::Running;
         let started = starting & (1 << due.node().0) == 0;
+
         match action {
             Action::Perform(_) => false,
             Action::Break { .. } => true,
@@ -88,6 +90,7 @@ pub(super) trait StateView {
         let node = self.actor(action).filter(|node| self.runtime(*node).status == Status::Running)?;
         let mut hasher = Hasher::keyed(0);
         hasher.number(u64::from(node.0));
+
         match action {
             Action::Deliver(index) if self.delivery(index) == Some(Delivery::Arrives) => {
                 let flight = self.flight(index)?;
@@ -100,6 +103,7 @@ pub(super) trait StateView {
             }
             _ => return None,
         }
+
         Some((node, hasher.finish()))
     }
 }

@@ -90,6 +90,7 @@ impl Hasher {
             self.number(all.len() as u64);
             return all.iter().fold(self, |hasher, one| hasher.number(one.len() as u64).bytes(one));
         }
+
         let is_fast = matches!(self.0, Mode::Fast(_));
         let hashed = items.map(|item| {
             let mut hasher = if is_fast { Hasher(Mode::Fast(key)) } else { Hasher::keyed(key) };

@@ -27,6 +27,14 @@ impl World {
 
     /// Hashes node states, in-flight datagrams as a multiset, connections in order, timers and fsyncs relative to now,
     /// and partitions. Ordinals, random values, the current time and the trace are excluded.
+    ///
+    /// Merging states by this hash relies on nodes serializing all the state that their handlers read, and using clock
+    /// readings only relative to each other. Ordinals and latencies only name and time actions, and an untimed search
+    /// tries every order.
+    ///
+    /// The hash also omits three things that can affect the future, so a search can miss a run that depends on them:
+    /// the time left until a blocked connection breaks, whether a pending disconnect has left its connection half-open,
+    /// and whether a node has ever written a record (until then, an fsync is a no-op).
     pub fn hash_into(&self, hasher: &mut Hasher) {
         relative_to_awaited(&self.nodes, || self.hash_untimed(hasher));
     }
@@ -35,8 +43,12 @@ impl World {
         for (runtime, node) in self.runtimes.iter().zip(&self.nodes) {
             hash_node(runtime, &**node, self.now, Deadlines::Included, hasher);
         }
+
         self.hash_connections(hasher);
         self.network.hash_into(hasher);
+
+        // Datagrams can arrive in any order, so their sending order is irrelevant. One marked as lost reaches no
+        // handler.
         let datagrams = self.flights.values().filter(|flight| !flight.connected && flight.loss.is_none());
         let copies = datagrams.flat_map(|flight| (0..flight.copies).map(move |copy| (flight, copy < flight.arrived)));
         hasher.multiset(1, copies, |(flight, in_inbox), hasher| {
@@ -68,6 +80,7 @@ impl World {
                 hasher.number(u64::from(flight.arrived));
             }
         }
+
         let inboxes = self.runtimes.iter().flat_map(|runtime| runtime.inbox.iter().map(|(_, action)| action));
         let notices = self.event_queue.values().chain(inboxes).filter_map(|action| match action {
             Action::Disconnect { node, peer } => Some(ends(*node, *peer)),
@@ -98,12 +111,14 @@ pub(super) fn hash_node(
             .number(u64::from(runtime.is_disk_stalled) << 8 | runtime.status as u64)
             .number(runtime.pauses.len() as u64);
         hasher.number(runtime.clock.wall_error_micros(now) as u64).number(runtime.clock.rate_error_ppm() as u64);
+
         hash_effects(runtime.pending.iter(), runtime.pending.len(), hasher);
         hasher.number(runtime.syncs.len() as u64);
         for sync in &runtime.syncs {
             hasher.number(sync.covered.len() as u64);
             hash_effects(sync.rest.iter(), sync.rest.len(), hasher);
         }
+
         hasher.number(runtime.timers.len() as u64);
         for timer in runtime.timers.values() {
             hasher.text(timer.name.kind);

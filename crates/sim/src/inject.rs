@@ -63,6 +63,7 @@ impl World {
                         applied = process.intervene(now, key, arguments, effects)
                     }),
                 }
+
                 if applied {
                     self.step(*node, StepKind::Strike(index), recorder);
                 }
@@ -106,6 +107,7 @@ impl World {
         if runtime.pauses.len() == before {
             return false;
         }
+
         if runtime.pauses.is_empty() {
             runtime.status = Status::Running;
             for (due, action) in std::mem::take(&mut runtime.inbox) {
@@ -126,6 +128,7 @@ impl World {
                 self.event_queue.insert(postponed, action);
             }
         }
+
         self.step(node, StepKind::Heal(index), recorder);
         true
     }
@@ -142,8 +145,10 @@ impl World {
         if self.status(node) == Status::Down {
             return false;
         }
+
         let unsynced = self.nodes[node.index()].unsynced();
         self.with_node(node, |process| process.crash(kept.unwrap_or(unsynced)));
+
         let runtime = &mut *self.runtimes[node.index()];
         runtime.status = Status::Down;
         runtime.pending.clear();
@@ -151,8 +156,11 @@ impl World {
         runtime.uncovered.clear();
         runtime.syncs.clear();
         runtime.timers.clear();
+
+        // Messages in flight and connection timeouts belong to the network, so they outlive the process.
         self.event_queue
             .retain(|due, action| due.node() != node || matches!(action, Action::Deliver(_) | Action::Break { .. }));
+
         self.step(node, StepKind::Strike(index), recorder);
         self.lose_inbox(node, recorder);
         self.break_on_crash(node, is_powered_off, recorder);

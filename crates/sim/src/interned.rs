@@ -144,15 +144,18 @@ impl World {
         let (nodes, rest) = row[TIME_WORDS..].split_at(self.nodes.len());
         let NetworkPart { network, events } = part(rest[0]).network();
         let messages = &rest[1..];
+
         trace.messages.clear();
         trace.locals.clear();
         // Unlike `clear`, this keeps the trees' root nodes, which are too large for an allocator's fast path.
         while self.event_queue.pop_last().is_some() {}
         while self.flights.pop_last().is_some() {}
+
         self.now = time_of(row);
         self.network.clone_from(network);
         self.event_queue.extend(events.iter().copied());
         self.counts.restore(scope.nodes(nodes.len()).map(|node| &*part(nodes[node.index()]).node().counts));
+
         for node in scope.nodes(nodes.len()) {
             let part = part(nodes[node.index()]).node();
             let mut runtime = part.runtime.clone();
@@ -165,9 +168,11 @@ impl World {
             self.nodes[node.index()] = part.node.clone();
             self.runtimes[node.index()] = Hashed::new(runtime);
         }
+
         for (index, id) in (0..).zip(messages) {
             self.restore_message(index, part(*id).message(), trace);
         }
+
         self.next_message = messages.len() as u32;
         self.next_local = trace.locals.len() as u32;
     }

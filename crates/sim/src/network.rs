@@ -93,14 +93,10 @@ impl Network {
             hasher.number(u64::from(name.from.0) << 8 | u64::from(name.to.0));
             hasher.number(u64::from(name.ordinal) << 8 | copy).finish()
         };
+
+        let slowdowns = self.slow.iter().filter(|(_, from, to, _)| (*from, *to) == (name.from, name.to));
+        let slowed = slowdowns.fold(Span::ZERO, |sum, (.., by)| sum + *by);
         let distribution = self.links.get(&(name.from, name.to)).unwrap_or(&self.latency);
-        let slowed: Span =
-            self.slow.iter().fold(
-                Span::ZERO,
-                |sum, (_, from, to, by)| {
-                    if (*from, *to) == (name.from, name.to) { sum + *by } else { sum }
-                },
-            );
         distribution.sample(if distribution.is_fixed() { 0 } else { draw() }) + slowed
     }
 

@@ -1,4 +1,7 @@
 //! The network partitions that searches enumerate.
+//!
+//! This is a heuristic: every candidate splits all nodes into two sides. A search over them can miss a bug that needs a
+//! partial partition (such as one broken link), three or more sides, or a split that is not listed here.
 
 use super::trace::NodeId;
 
@@ -24,6 +27,7 @@ pub fn both_ways(count: usize) -> Vec<Sides> {
         // With two nodes, isolating either gives the same partition.
         cuts.truncate(if count == 2 { 1 } else { count });
     }
+
     if (4..=ALL_SPLITS_NODES_MAX).contains(&count) {
         // Leaving out the last node lists each split once. Single-node splits were added above.
         for set in 1u64..1 << (count - 1) {
@@ -33,6 +37,7 @@ pub fn both_ways(count: usize) -> Vec<Sides> {
             }
         }
     }
+
     cuts
 }
 

@@ -83,6 +83,7 @@ impl<W: Watcher> Recording<W> {
         let is = |stretch: &Stretch, node: NodeId, condition: &Condition| {
             stretch.node == node && matches!(&stretch.what, StretchKind::Condition(lasts) if lasts == condition)
         };
+
         self.witnessed.retain(|index| {
             let continued = now.iter().any(|(node, condition)| is(&stretches[*index], *node, condition));
             if !continued {
@@ -90,6 +91,7 @@ impl<W: Watcher> Recording<W> {
             }
             continued
         });
+
         for (node, condition) in now {
             if !self.witnessed.iter().any(|index| is(&stretches[*index], *node, condition)) {
                 self.witnessed.push(stretches.len());
@@ -116,6 +118,7 @@ impl<W: Watcher> Recorder for Recording<W> {
         if step.kind.is_event() {
             self.trace.events.push(index);
         }
+
         match step.kind {
             StepKind::Send(message) => self.trace.messages[message as usize].sent = index,
             StepKind::Deliver(message) | StepKind::Lose(message, _) => {
@@ -124,6 +127,7 @@ impl<W: Watcher> Recorder for Recording<W> {
             StepKind::Strike(fault) | StepKind::Heal(fault) => self.trace.struck[usize::from(fault)].push(index),
             _ => {}
         }
+
         self.trace.steps.push(step);
         self.watcher.observe(step, &self.trace, nodes);
         self.settle_witnessed();
@@ -142,6 +146,7 @@ impl<W: Watcher> Recorder for Recording<W> {
         }
         sort_by(&mut current, StretchKind::cmp);
         current.dedup();
+
         // Both lists are sorted, so one merge pass is enough.
         let stretches = &mut self.trace.stretches;
         let open = &mut self.open[node.index()];

@@ -96,11 +96,13 @@ impl ScheduleCursor {
         if let Some((due, action)) = world.next_due().filter(timed) {
             return Upcoming::Act(due.at, due, action);
         }
+
         let at = self.schedule.instant(self.done, self.pace);
         if let Some((due, action)) = world.implicit_action() {
             let starts = matches!(action, Action::Start(_));
             return Upcoming::Act(if starts { world.now } else { at }, due, action);
         }
+
         match self.schedule.actions.get(self.done) {
             Some(wanted) => Upcoming::Turn(at, world.scheduled(wanted)),
             None if world.enabled().is_empty() => Upcoming::End(Ending::Quiescent),

@@ -127,6 +127,7 @@ pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
     if items.len() < 2 {
         return;
     }
+
     let mut from = order(items.len(), &|one, other| compare(&items[one], &items[other]));
     for first in 0..items.len() {
         // Apply one cycle of the permutation, marking each visited index as a fixed point.

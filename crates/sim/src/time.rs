@@ -58,13 +58,16 @@ impl Span {
             59_950_000..3_599_500_000 => return in_two_units(divided(1_000_000), "min", "s"),
             _ => return in_two_units(divided(60_000_000), "h", "min"),
         };
+
         let decimals = match self.0 / size {
             _ if size == 1 => 0,
             0..10 => 2,
             10..100 => 1,
             _ => 0,
         };
-        let rounded = divided(size / 10u64.pow(decimals)) * (size / 10u64.pow(decimals));
+
+        let precision = size / 10u64.pow(decimals);
+        let rounded = divided(precision) * precision;
         let whole = rounded / size;
         let rest = rounded % size;
         let digits = format!(".{rest:0width$}", width = size.ilog10() as usize);
@@ -171,12 +174,14 @@ impl FromStr for Span {
         if whole.is_empty() || whole.len() > 13 || fraction.is_empty() || fraction.len() > 9 {
             return Err(NoTime);
         }
+
         let whole: u64 = whole.parse().map_err(|_| NoTime)?;
         let scale = 10u64.pow(fraction.len() as u32);
         let scaled = fraction.parse::<u64>().map_err(|_| NoTime)?.checked_mul(size).ok_or(NoTime)?;
         if !scaled.is_multiple_of(scale) {
             return Err(NoTime);
         }
+
         let micros = whole.checked_mul(size).and_then(|m| m.checked_add(scaled / scale)).ok_or(NoTime)?;
         if micros > TIME_MAX_MICROS { Err(NoTime) } else { Ok(Span(micros)) }
     }

@@ -94,6 +94,7 @@ impl Topology {
         if namesakes().count() == 1 {
             return say!("{en}", "{zh}");
         }
+
         let suffix = match own.name.trim_start_matches(|letter: char| letter.is_ascii_alphabetic()) {
             "" if namesakes().any(|other| other.name.ends_with('2')) => "1".to_owned(),
             "" => own.name.to_ascii_uppercase(),

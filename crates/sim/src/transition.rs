@@ -112,11 +112,13 @@ impl World {
                 let local_due = runtime.clock.monotonic(self.now).after(after);
                 let at = runtime.clock.instant_of(local_due);
                 let (index, name) = self.name_local(Purpose::Timer, node, &timer, at, recorder);
-                let key = (timer.kind(), timer.subject());
+
+                let kind = timer.kind();
+                let subject = timer.subject();
                 let due = Due::timer(at, &name);
-                self.event_queue.insert(due, Action::Fire { node, kind: key.0, subject: key.1 });
+                self.event_queue.insert(due, Action::Fire { node, kind, subject });
                 let set = Timer { index, name, payload: timer, local_due, due };
-                self.runtimes[node.index()].timers.insert(key, set);
+                self.runtimes[node.index()].timers.insert((kind, subject), set);
                 self.step(node, StepKind::Set(index), recorder);
             }
             Effect::Cancel { timer } => {
@@ -132,17 +134,19 @@ impl World {
         let runtime = &mut *self.runtimes[node.index()];
         // Nothing was ever written, so the fsync is a no-op.
         let Some(last) = runtime.last_record else { return };
+
         let draw = || {
             let mut hasher = Hasher::keyed(self.seed);
-            hasher
-                .text("fsync")
-                .text(last.1.kind)
-                .number(u64::from(last.1.subject.0) << 32 | u64::from(last.1.ordinal));
+            let (_, name) = &last;
+            hasher.text("fsync").text(name.kind).number(u64::from(name.subject.0) << 32 | u64::from(name.ordinal));
             hasher.number(u64::from(node.0)).finish()
         };
         let draw = if runtime.fsync.is_fixed() { 0 } else { draw() };
+
+        // Fsyncs complete in the order in which they began, whatever their durations.
         let earliest = runtime.syncs.back().map_or(now, |sync| sync.due.at + Span::micros(1));
         let due = Due::sync((now + runtime.fsync.sample(draw)).max(earliest), &last.1);
+
         let rest = runtime.pending.drain(..).collect();
         runtime.syncs.push_back(Sync { due, covered: std::mem::take(&mut runtime.uncovered), last, rest });
         if !runtime.is_disk_stalled {
@@ -189,6 +193,7 @@ impl World {
         let name = MessageName { to, kind: payload.kind(), subject: payload.subject(), from, ordinal };
         let index = self.next_message;
         self.next_message += 1;
+
         let plain = self.now + self.network.latency(self.seed, &name, 0);
         let mut due = message_faults.delayed.iter().fold(plain, |due, (_, by)| due + *by);
         let mut loss = None;
@@ -199,6 +204,7 @@ impl World {
         } else if self.network.is_cut(from, to) {
             loss = Some(Loss::Partitioned);
         }
+
         let duplicate = if connected { None } else { message_faults.duplicated };
         let message = Message { name, payload: payload.clone(), connected, sent: 0, due: plain, ends: Vec::new() };
         recorder.message(index, message);
@@ -206,6 +212,8 @@ impl World {
         self.flights.insert(index, Flight { name, payload, connected, loss, copies, arrived: 0 });
         self.event_queue.insert(Due::message(due, &name, 0), Action::Deliver(index));
         self.step(from, StepKind::Send(index), recorder);
+
+        // The recorder attributes a message fault to the latest step, so these must follow the send.
         if let Some((fault, after)) = duplicate {
             self.event_queue.insert(Due::message(due + after, &name, 1), Action::Deliver(index));
             recorder.struck(fault);

@@ -23,6 +23,9 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TimerRule {
     /// When idle: only when no other action is enabled, earliest first. Timers due at the same instant fire in every order.
+    ///
+    /// This is a timing assumption, not a sound reduction: it misses a timeout that fires while a message can still be
+    /// delivered or an fsync can complete.
     #[doc(alias = "WhenIdle")]
     Patient,
     /// At any time, as in the asynchronous model. Clocks are frozen, so leases and TTLs never expire.
@@ -37,9 +40,12 @@ const NO_FAULT: FaultIndex = 0;
 
 /// Applies the rule to the enabled actions, each with its due time if it is a timer.
 pub(super) fn choose_among(enabled: impl Iterator<Item = (Instant, Action)> + Clone, rule: TimerRule) -> Vec<Action> {
+    // One order of starts is enough for the nodes: a start reads only its own node, which handles no message or timer
+    // before it. Monitors see only this order.
     if let Some((_, start)) = enabled.clone().find(|(_, action)| matches!(action, Action::Start(_))) {
         return vec![start];
     }
+
     // Everything else sorts before the timers.
     let wait = |due, action| waits(action, rule).then_some(due);
     let shortest = enabled.clone().map(|(due, action)| wait(due, action)).min();
@@ -72,7 +78,9 @@ impl World {
         {
             self.now = self.now.max(due);
         }
+
         self.apply(action, recorder);
+
         let mut effects = 0;
         while effects < effects_max
             && let Some(node) = self.next_to_perform()
@@ -200,6 +208,8 @@ impl World {
     }
 
     /// Forgets the messages that were lost when they were sent. Without time, nothing can happen to them any more.
+    ///
+    /// They are never enabled and are not part of the state's identity, so no transition is lost.
     pub fn discard_lost_messages(&mut self) {
         if self.flights.values().any(|flight| flight.loss.is_some()) {
             self.flights.retain(|_, flight| flight.loss.is_none());
@@ -239,6 +249,7 @@ impl World {
     pub fn described(&self, action: Action, names: &dyn Names) -> String {
         let name = |node| names.node(node);
         let what = |kind, subject| names.item(kind, subject);
+
         match action {
             Action::Deliver(index) => {
                 let Some(message) = self.message_in_flight(index) else { return "nothing".to_owned() };
@@ -248,12 +259,8 @@ impl World {
                     Some(Delivery::Held) => "is partitioned and waits for",
                     _ => "receives",
                 };
-                format!(
-                    "{} {verb} {} from {}",
-                    name(message.to),
-                    what(message.kind, message.subject),
-                    name(message.from)
-                )
+                let item = what(message.kind, message.subject);
+                format!("{} {verb} {item} from {}", name(message.to), name(message.from))
             }
             Action::Fire { node, kind, subject } => format!("{}'s timer {} fires", name(node), what(kind, subject)),
             Action::Sync(node) => match self.anchor(action) {
@@ -278,6 +285,7 @@ impl World {
         let mut last = self.anchors(action).pop();
         let mut world = self.clone();
         world.choose(action, rule, 0, &mut Silent);
+
         for done in 0.. {
             let next = world.anchor(Action::Perform(node));
             if done >= effects
@@ -285,12 +293,14 @@ impl World {
             {
                 return Some(InjectionPoint::Before(next));
             }
+
             last = next.or(last);
             if world.next_to_perform() != Some(node) {
                 break;
             }
             world.perform(node, &MessageFaults::default(), &mut Silent);
         }
+
         last.map(InjectionPoint::After)
     }
 

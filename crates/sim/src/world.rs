@@ -219,11 +219,13 @@ impl World {
     /// If the topology has more than [`NODES_MAX`] nodes.
     pub fn new(topology: &Topology, seed: u64) -> World {
         assert!(topology.nodes.len() <= NODES_MAX, "a run has at most {NODES_MAX} nodes");
+
         let mut event_queue = BTreeMap::new();
         for index in 0..topology.nodes.len() {
             let node = NodeId(index as u8);
             event_queue.insert(Due::plain(Instant::START, CLASS_START, node, node, 0), Action::Start(node));
         }
+
         World {
             now: Instant::START,
             seed,
@@ -308,6 +310,7 @@ impl World {
             }
             return can_perform;
         }
+
         let starting = starting(self.event_queue.values());
         let possible = |(due, other): &(&Due, &Action)| **other == action && self.is_enabled(due, action, starting);
         let found = self.event_queue.iter().find(possible).map(|(due, _)| *due);

@@ -29,6 +29,7 @@ impl Pages {
     /// Increments the subject's count and returns it.
     pub fn count(&mut self, subject: u32) -> u32 {
         let now = self.get(subject).map_or(1, |count| count.saturating_add(1));
+
         if subject < PAGED {
             let page = subject as usize / PAGE;
             if page >= self.pages.len() {
@@ -41,6 +42,7 @@ impl Pages {
                 return now;
             }
         }
+
         self.others.insert(subject, now);
         now
     }

@@ -49,8 +49,10 @@ impl Driver {
         // Only a fault comes between a handler and its effects.
         let is_between = self.is_between_events() && self.following.is_none();
         let Some((next, _)) = world.next_due().filter(|_| is_between) else { return Vec::new() };
+
         let at = next.at.max(world.now);
         let after = if at > world.now { 0 } else { self.events_now };
+
         let is_choice = |fault: FaultIndex| matches!(self.faults[usize::from(fault)], Fault::First { .. });
         let next_fault = self.plan.timed.iter().find(|(_, fault, _)| !is_choice(*fault)).map(|(at, ..)| *at);
         let pending_actions =
@@ -66,6 +68,7 @@ pub(super) fn upcoming(world: &World, plan: &PendingFaults, faults: &[Fault], ev
         Upcoming::Act(at, ..) if at == world.now => events_now >= from,
         _ => true,
     };
+
     let first = plan.first.iter().find_map(|index| match &faults[usize::from(*index)] {
         Fault::First { action, after, .. } if is_here(*after) => world.seen(action).map(|next| (*index, next)),
         _ => None,

@@ -19,6 +19,10 @@ impl Driver {
     ///
     /// Pending faults are included. Name counters are included only where random values or pending faults depend on
     /// them.
+    ///
+    /// Merging runs by shape is sound, barring a 64-bit collision, if nodes serialize all the state that their handlers
+    /// read and use clock readings only relative to each other. Monitors are not covered: the caller must compare them
+    /// too.
     pub fn shape(&self) -> u64 {
         self.shape_without_deadlines(false) ^ self.deadlines_hash()
     }
@@ -44,10 +48,14 @@ impl Driver {
 
     /// The shape without the timers' deadlines. With `holds_messages` it also omits the arrival times that are beyond the
     /// horizon: a search holds a message there until it chooses its real arrival time. Such a hash does not show a cycle.
+    ///
+    /// Equal hashes do not imply equal futures: timers may fire in a different order. Pruning by this hash alone can
+    /// miss such runs.
     pub fn shape_without_deadlines(&self, holds_messages: bool) -> u64 {
         let mut hasher = Hasher::fast();
         let held_after = holds_messages.then_some(self.until);
         relative_to_awaited(&self.world.nodes, || self.world.hash_timing(held_after, &mut hasher));
+
         let now = self.world.now.as_micros();
         for (at, index, phase) in &self.plan.timed {
             if *at > self.until {
@@ -61,6 +69,7 @@ impl Driver {
                 Phase::End => hash_fault_end(&self.faults[usize::from(*index)], &mut hasher),
             }
         }
+
         for (point, index) in &self.plan.anchored {
             hasher.number(self.counted(point));
             hash_into(&self.faults[usize::from(*index)], &mut hasher);
@@ -68,16 +77,20 @@ impl Driver {
         for index in self.plan.ready.iter().chain(&self.plan.first) {
             hash_into(&self.faults[usize::from(*index)], &mut hasher);
         }
+
+        // A fault on a message that is already sent shows in the event queue, so only unsent ones are hashed here.
         for (name, message_faults) in self.plan.messages.iter() {
             let next = self.world.counts.next(&CounterKey::named(name));
             if next <= name.ordinal {
-                let faults =
-                    message_faults.dropped.iter().chain(message_faults.duplicated.iter().map(|(fault, _)| fault));
-                for index in faults.chain(message_faults.delayed.iter().map(|(fault, _)| fault)) {
+                let dropped = message_faults.dropped.iter();
+                let duplicated = message_faults.duplicated.iter().map(|(fault, _)| fault);
+                let delayed = message_faults.delayed.iter().map(|(fault, _)| fault);
+                for index in dropped.chain(duplicated).chain(delayed) {
                     hash_into(&(next, &self.faults[usize::from(*index)]), &mut hasher);
                 }
             }
         }
+
         hasher.finish()
     }
 
@@ -123,7 +136,11 @@ fn node_shape(runtime: &NodeRuntime, node: &dyn Node, now: Instant) -> (u64, boo
     let mut hasher = Hasher::fast();
     let is_relative = is_relative(|| hash_node(runtime, node, now, Deadlines::Omitted, &mut hasher));
     hasher.number((runtime.uncovered.len() as u64) << 1 | u64::from(runtime.last_record.is_some()));
-    (hasher.number(runtime.inbox.len() as u64).finish(), !is_relative && runtime.clock.rate_error_ppm() == 0)
+    hasher.number(runtime.inbox.len() as u64);
+
+    // Only relative values and a drifting clock's offset change while the node is idle.
+    let is_stable = !is_relative && runtime.clock.rate_error_ppm() == 0;
+    (hasher.finish(), is_stable)
 }
 
 impl World {
@@ -133,10 +150,12 @@ impl World {
 
     /// Hashes node states, connections and the event queue with its order and times, except those of timers.
     fn hash_timing(&self, held_after: Option<Instant>, hasher: &mut Hasher) {
+        // With fixed latencies, ordinals only break ties, and hashing the queue in order covers that.
         let ordinals = self.draws();
         self.hash_connections(hasher);
         self.network.hash_into(hasher);
         self.network.hash_timing(self.now, hasher);
+
         for (runtime, node) in self.runtimes.iter().zip(&self.nodes) {
             hasher.number(runtime.cached_hash(|| node_shape(runtime, &**node, self.now)));
             // A paused node handles its whole inbox when it resumes, so only the order of arrival matters.
@@ -147,12 +166,14 @@ impl World {
                 self.hash_flight(*action, hasher);
             }
         }
+
         for (due, action) in self.event_queue.iter().filter(|(_, action)| !matches!(action, Action::Fire { .. })) {
             let is_held = matches!(action, Action::Deliver(_)) && held_after.is_some_and(|horizon| due.at > horizon);
             // Relative to itself it is due now, which nothing else is between two instants.
             due.hash_into(if is_held { due.at } else { self.now }, ordinals, hasher);
             self.hash_flight(*action, hasher);
         }
+
         if ordinals {
             hasher.number(mix(self.counts.fingerprint()));
         }

@@ -72,6 +72,7 @@ impl Driver {
         if let Some(ending) = self.limit() {
             return Next::End(ending);
         }
+
         let now = self.world.now;
         if let Some(fault) = self.plan.ready.front() {
             return Next::Fault { at: now, fault: *fault };
@@ -79,18 +80,21 @@ impl Driver {
         if let Some(node) = self.world.next_to_perform() {
             return Next::Act(self.world.act_of(now, node));
         }
+
+        // This must break ties as `advance` does: faults first.
         let timed = self.plan.timed.first().copied();
         let due = match super::choosing::upcoming(&self.world, &self.plan, &self.faults, self.events_now) {
             Upcoming::Act(at, due, action) | Upcoming::First(at, due, action, _) => Some((at, due, action)),
             Upcoming::Turn(..) | Upcoming::End(_) => None,
         };
-        let next = match (timed, due) {
+
+        let (at, next) = match (timed, due) {
             (None, None) => return Next::End(Ending::Quiescent),
             (Some((at, fault, _)), due) if due.is_none_or(|(due, ..)| at <= due) => (at, Next::Fault { at, fault }),
             (_, Some((at, due, action))) => (at, Next::Act(Act { at, ..self.world.act_due(due, action) })),
             (Some((at, fault, _)), None) => (at, Next::Fault { at, fault }),
         };
-        if next.0 > self.until { Next::End(Ending::Horizon) } else { next.1 }
+        if at > self.until { Next::End(Ending::Horizon) } else { next }
     }
 
     /// Adds a fault that starts now or later. An anchored fault is injected immediately, so its anchor must be the
@@ -117,11 +121,11 @@ impl Driver {
         let ends = self.plan.timed.iter().find(|(_, fault, phase)| (*fault, *phase) == (index, Phase::End)).copied();
         let world = &mut self.world;
         let Some(fault) = Arc::make_mut(&mut self.faults).get_mut(usize::from(index)) else { return false };
+
         match fault {
             Fault::Pause { lasting, .. } => {
                 let Some((end, ..)) = ends else { return false };
-                let started = Instant::START
-                    + Span::micros(end.since(Instant::START).as_micros().saturating_sub(lasting.as_micros()));
+                let started = Instant::from_micros(end.as_micros().saturating_sub(lasting.as_micros()));
                 *lasting = at.since(started);
             }
             Fault::Partition { lasting, at: started, .. } | Fault::SlowLink { lasting, at: started, .. } => {
@@ -139,6 +143,7 @@ impl Driver {
             }
             _ => return false,
         }
+
         if let Some(end) = ends {
             self.plan.timed.remove(&end);
         }

@@ -53,6 +53,7 @@ impl Encoder<'_> {
         if self.count + VARINT_BYTES_MAX > BUFFER_BYTES {
             self.flush();
         }
+
         for (length, byte) in (1..).zip(&mut self.buffer[self.count..][..VARINT_BYTES_MAX]) {
             if number < CONTINUES.into() {
                 *byte = number as u8;
@@ -60,7 +61,7 @@ impl Encoder<'_> {
                 return;
             }
             *byte = number as u8 | CONTINUES;
-            number = number >> 7;
+            number >>= 7;
         }
     }
 

@@ -33,6 +33,9 @@ impl Identity {
 impl NodePart {
     /// Whether a node is unchanged since it was restored from this component, apart from its events and channels.
     /// Pointer equality covers everything except pauses, disk stalls, the inbox and pending effects.
+    ///
+    /// The component keeps a reference to the process, so every handler copies it before writing. Clock faults bypass
+    /// the process and would go unnoticed, but the model checker injects none.
     fn is_unchanged(&self, process: &Arc<dyn Node>, runtime: &NodeRuntime) -> bool {
         let is_idle =
             |runtime: &NodeRuntime| runtime.pending.is_empty() && runtime.inbox.is_empty() && runtime.pauses.is_empty();
@@ -80,6 +83,7 @@ impl World {
         {
             return id;
         }
+
         let identity = Identity::of(|hasher| self.network.hash_into(hasher.bytes(&[2])));
         let make = |term| {
             let mut network = self.network.clone();
@@ -109,23 +113,28 @@ impl World {
         let outgoing = self.network.channels.iter().filter(|((from, _), _)| *from == node);
         let channels: Vec<_> =
             outgoing.map(|((_, to), channel)| (*to, Channel { queue: Default::default(), ..*channel })).collect();
+
         if let Some((id, part)) = before.map(|(id, part)| (id, part.node()))
             && part.is_unchanged(process, runtime)
             && (&part.events[..], &part.channels[..]) == (&events[..], &channels[..])
         {
             return id;
         }
+
+        // `restore` numbers messages by their position in the row.
         let renumbered = |&(due, action): &(Due, Action)| match action {
             Action::Deliver(index) => (due, Action::Deliver(self.flights.range(..index).count() as MessageIndex)),
             _ => (due, action),
         };
         let inbox = runtime.inbox.iter().map(renumbered).collect::<Vec<_>>();
+
         let counts = self.counts.of(node);
         let bookkeeping = |hasher: &mut Hasher| {
             hasher.number(counts.iter().fold(0, |hash, (key, count)| mix(hash ^ key ^ u64::from(*count))));
             hash_into(&(&inbox, &events[..], &channels), hasher);
             hash_runtime_bookkeeping(runtime, trace, hasher);
         };
+
         let make = |term| {
             let mut runtime = runtime.clone();
             let mut locals = SmallVec::new();
@@ -134,6 +143,7 @@ impl World {
                 locals.push(trace.local(*index).clone());
                 *index = locals.len() as LocalIndex - 1;
             });
+
             let mut awaited = Vec::new();
             process.awaited_calls(&mut awaited);
             let part = NodePart {
@@ -148,6 +158,7 @@ impl World {
             };
             Part::new(term, Kind::Node(Arc::new(part)))
         };
+
         let state = NodeState { id: node, process: &**process, runtime, events: &events, channels: &channels };
         Identity::of_node(state, &Renaming::default()).intern(bookkeeping, number, make)
     }

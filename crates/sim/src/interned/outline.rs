@@ -63,13 +63,17 @@ impl<'a> Outline<'a> {
                 queued.push((due, action));
             }
         };
+
         for (index, message) in (0..).zip(self.messages()) {
             message.message().deliveries.iter().for_each(|due| offer(&mut queued, due, Action::Deliver(index)));
         }
-        // Most events are timers that wait for these messages. Leaving them out saves checking and sorting them.
+
+        // Most events are timers that wait for these messages. `choose_among` would reject them, so leaving them out
+        // only saves checking and sorting them.
         let has_messages = !queued.is_empty();
         let candidates = events().filter(|(_, action)| !(has_messages && waits(*action, rule)));
         candidates.for_each(|(due, action)| offer(&mut queued, due, *action));
+
         queued.sort_unstable_by_key(|(due, _)| *due);
         choose_among(queued.iter().map(|(due, action)| (due.at, *action)), rule)
     }
@@ -141,6 +145,8 @@ impl<'a> Outline<'a> {
         })
     }
 
+    /// A sum ignores order, which is right for datagrams. Where order matters it is in the terms: a node's term covers
+    /// its ID, and a message on a connection is mixed with its position in the queue.
     fn sum(&self, term: impl Fn(&'a Part) -> &'a Term) -> u64 {
         let value = |(index, part): (usize, &&'a Part)| {
             let value = term(part).value(|relative| self.resolve(relative));

@@ -52,7 +52,8 @@ pub(super) struct NodeState<'a> {
 
 impl Identity {
     pub fn of(feed: impl FnOnce(&mut Hasher)) -> Identity {
-        let (mut bytes, mut relatives) = Default::default();
+        let mut bytes = Vec::new();
+        let mut relatives = Vec::new();
         let omitted = bookkeeping::hashed(|| relatives = collected(|| bytes = encoded(feed)));
         Identity { bytes, relatives, omitted }
     }
@@ -61,6 +62,7 @@ impl Identity {
         Identity::of(|hasher| {
             hasher.bytes(&[1, renaming.of(node.id).0]);
             hash_node(node.runtime, node.process, Instant::START, Deadlines::Included, hasher);
+
             let channels = node.channels.iter().map(|(to, channel)| (*to, u8::from(channel.held_since.is_some())));
             let closed = node.events.iter().filter_map(|(_, action)| match action {
                 Action::Disconnect { peer, .. } => Some((*peer, 2)),
@@ -94,6 +96,8 @@ impl Identity {
 }
 
 /// Also sorts each broadcast by receiver. Its order has no effect unless a fault interrupts it.
+///
+/// Symmetry reduction refuses the faults that can, and the sort is stable, so each connection keeps its order.
 fn rename_receivers(effects: &mut [Effect], renaming: &Renaming) {
     for effect in effects.iter_mut() {
         if let Effect::Send { to, .. } = effect {

@@ -32,6 +32,7 @@ impl Zipf {
     pub fn new(ranks: u32, exponent_thousandths: u32) -> Zipf {
         assert!((1..=Zipf::RANKS_MAX).contains(&ranks), "{ranks} ranks");
         assert!(exponent_thousandths <= Zipf::EXPONENT_MAX_THOUSANDTHS, "{exponent_thousandths} thousandths");
+
         let mut weights_before = vec![0];
         let mut weight = 0;
         for entry in (0..).take_while(|entry| first_rank(*entry) < ranks) {
