@@ -70,12 +70,15 @@ impl<T> Interner<T> {
     pub fn intern(&self, encoding: &[u8], make: impl FnOnce() -> T) -> u32 {
         let mut hash = BuildHasherDefault::<WordHasher>::default().hash_one(encoding) as u32;
         let Index { ids, encodings } = &mut *self.index();
+
+        // The hash only picks where to look. Full encodings are compared, so a collision never merges two values.
         while let Some(id) = ids.get(&hash).copied() {
             if *encodings[id as usize] == *encoding {
                 return id;
             }
             hash = hash.wrapping_add(1);
         }
+
         let id = self.store(encodings, encoding, make());
         ids.insert(hash, id);
         id
@@ -148,17 +151,14 @@ impl Memo {
     /// The cached result, computed by `find` on first use. Keys above two million are not cached.
     pub fn get(&self, key: u32, find: impl FnOnce() -> u32) -> u32 {
         let (segment, offset) = locate(key, MEMO_FIRST);
-        let Some(segment) = self
-            .segments
-            .get(segment)
-            .map(|memo| memo.get_or_init(|| (0..MEMO_FIRST << segment).map(|_| AtomicU32::new(UNKNOWN)).collect()))
-        else {
-            return find();
-        };
+        let Some(memo) = self.segments.get(segment) else { return find() };
+        let segment = memo.get_or_init(|| (0..MEMO_FIRST << segment).map(|_| AtomicU32::new(UNKNOWN)).collect());
+
         let known = segment[offset].load(Ordering::Acquire);
         if known != UNKNOWN {
             return known;
         }
+
         // A benign race: both threads compute the same result.
         let found = find();
         segment[offset].store(found, Ordering::Release);

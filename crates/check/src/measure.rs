@@ -96,6 +96,7 @@ pub fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: En
     let fsyncs = trace.steps.iter().filter(|step| step.kind == StepKind::Fsync).count() as u64;
     let held = lasting(trace, ConditionKind::Holds);
     let in_doubt = lasting(trace, ConditionKind::InDoubt);
+
     let line = |id, name, unit, total: Total| Measure::of(id, name, unit, total, ending);
     vec![
         line(
@@ -205,6 +206,7 @@ impl Responses {
         // Subjects appear in ascending order, so insertions append.
         let mut depth_at: SortedMap<(Subject, NodeId), u64> = SortedMap::new();
         let mut responses: SortedMap<Subject, Response> = SortedMap::new();
+
         for step in &trace.steps {
             match step.kind {
                 StepKind::Send(index) => {
@@ -220,6 +222,7 @@ impl Responses {
                     let depth = depth_of_message[index as usize];
                     let here = depth_at.entry((subject, step.node)).or_default();
                     *here = depth.max(*here);
+
                     let tone = message.payload.tone();
                     let response = responses.entry(subject).or_default();
                     if initiates(step.node) && tone != Tone::Request && !response.is_decision {
@@ -267,6 +270,7 @@ impl Decisions {
     fn read(trace: &Trace, faults: &[Fault]) -> Decisions {
         let mut subject_logs: SortedMap<Subject, SubjectLog> = SortedMap::new();
         let mut unsynced: SortedMap<NodeId, Vec<LocalIndex>> = SortedMap::new();
+
         for step in &trace.steps {
             let log = unsynced.entry(step.node).or_default();
             let durable = match step.kind {
@@ -294,6 +298,7 @@ impl Decisions {
                 },
                 _ => continue,
             };
+
             for record in log.drain(..durable) {
                 let payload = &trace.local(record).payload;
                 if let Tone::Decision(outcome) = payload.tone() {
@@ -335,6 +340,7 @@ impl Decisions {
         for doubt in doubts(trace) {
             doubts_by_subject.entry(doubt.subject).or_default().push(doubt);
         }
+
         let mut total = Total::of(0);
         for (subject, subject_log) in &self.0 {
             let none = Vec::new();
@@ -354,6 +360,7 @@ impl SubjectLog {
         instants.push(end);
         sort_by_key(&mut instants, |instant| *instant);
         instants.dedup();
+
         let mut diverged = Span::ZERO;
         for pair in instants.windows(2) {
             if self.diverges_at(pair[0], doubts) {
@@ -390,6 +397,7 @@ fn doubts(trace: &Trace) -> Vec<InDoubtInterval> {
         .filter(|stretch| stretch.what == StretchKind::Down)
         .map(|stretch| ((stretch.node, stretch.from), stretch.to))
         .collect();
+
     let mut doubts = Vec::new();
     for stretch in stretches_of(trace, ConditionKind::InDoubt) {
         if let StretchKind::Condition(condition) = &stretch.what {

@@ -7,6 +7,9 @@ use super::property::PropertyKind;
 /// A model with interchangeable components.
 pub trait Symmetric: Model {
     /// The canonical representative of the state's orbit.
+    ///
+    /// It must be a permutation of `state`, or the search can miss states. Several representatives for one orbit only
+    /// weaken the reduction.
     fn representative(&self, state: &Self::State) -> Self::State;
 }
 

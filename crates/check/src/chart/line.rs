@@ -56,6 +56,7 @@ impl Line {
             self.open = Some((greatest, count));
             return;
         }
+
         self.points.push(greatest);
         if self.points.len() > POINTS_MAX {
             let pairs = self.points.chunks(2).map(|pair| match pair {

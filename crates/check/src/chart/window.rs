@@ -33,6 +33,7 @@ impl Window {
             }
             unit = unit.saturating_mul(10);
         };
+
         let pane = Span::micros(length / PANES as u64);
         Window { pane, ends: Instant::START + pane, points: Vec::new(), stride: 1, passed: 0 }
     }
@@ -50,6 +51,7 @@ impl Window {
     pub fn pass(&mut self, measured: Vec<Option<u64>>, now: Instant) {
         let nothing = measured.iter().all(Option::is_none);
         let was_nothing = self.points.last().is_none_or(|(_, before)| before.iter().all(Option::is_none));
+
         self.passed += 1;
         if self.passed.is_multiple_of(self.stride) || nothing {
             if !(nothing && was_nothing) {
@@ -64,6 +66,7 @@ impl Window {
                 self.stride = self.stride.saturating_mul(2);
             }
         }
+
         let panes = if nothing { now.since(self.ends).as_micros() / self.pane.as_micros() } else { 0 };
         self.ends = self.ends + self.pane.times(panes + 1);
     }

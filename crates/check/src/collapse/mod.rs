@@ -142,6 +142,7 @@ impl<O: Observer> Nodes<O> {
             observations: Interner::default(),
             addressed: nodes.iter().map(|_| AtomicU32::new(0)).collect(),
         };
+
         let mut row = Ids::new();
         let mut sends = Vec::new();
         let mut observer = observer;
@@ -156,6 +157,7 @@ impl<O: Observer> Nodes<O> {
             }
         }
         row.push(this.intern_observer(observer));
+
         let nodes = row[..this.count].iter().map(|node| this.nodes.get(*node).hash_term);
         let envelopes = sends.iter().map(|envelope| this.envelopes.get(*envelope).hash_term);
         let observer = this.observers.get(row[this.count]).hash_term;
@@ -170,6 +172,9 @@ impl<O: Observer> Nodes<O> {
     }
 
     /// Appends the deliveries that have an effect, once per distinct envelope, in rank order.
+    ///
+    /// Equal envelopes have the same successor, so one of them is enough. Caching is sound because a handler reads only
+    /// its node and the envelope, which are interned by their full encodings: the clocks and the seed are constant.
     pub fn deliveries(&self, row: &Row, deliveries: &mut Vec<Delivery>) {
         let mut last = NONE;
         let first = deliveries.len();
@@ -181,6 +186,8 @@ impl<O: Observer> Nodes<O> {
                 deliveries.push(Delivery { envelope, transition });
             }
         }
+
+        // Compute the missing transitions, and compact away those that have no effect.
         let mut kept = first;
         for position in first..deliveries.len() {
             let Delivery { envelope, mut transition } = deliveries[position];
@@ -202,9 +209,10 @@ impl<O: Observer> Nodes<O> {
         if transition.observation == NONE {
             return fingerprint;
         }
-        let before = row.numbers[self.count];
-        let [before, after] =
-            [before, self.observer_after(before, transition.observation)].map(|number| self.observers.get(number));
+
+        let observer = row.numbers[self.count];
+        let after = self.observers.get(self.observer_after(observer, transition.observation));
+        let before = self.observers.get(observer);
         fingerprint.wrapping_add(after.hash_term.wrapping_sub(before.hash_term))
     }
 
@@ -217,6 +225,7 @@ impl<O: Observer> Nodes<O> {
         if *observation != NONE {
             next[self.count] = self.observer_after(row.numbers[self.count], *observation);
         }
+
         let in_flight = &row.numbers[self.count + 1..];
         let position = in_flight.iter().position(|other| *other == delivery.envelope)?;
         next.extend_from_slice(&in_flight[..position]);
@@ -249,14 +258,21 @@ impl<O: Observer> Nodes<O> {
         let mut effects = Vec::new();
         let after = changed(&self.nodes.get(node).node, |node| node.receive(now(*to), *from, &**payload, &mut effects));
         let after = self.intern_node(*to, after);
+
+        // Leaving an ignored message in flight hides no node state, because it blocks no other message. The observer
+        // does not see such a delivery, so its invariant must not depend on one.
         if after == node && effects.is_empty() {
             return NONE;
         }
+
         let any = self.observers.get(0);
         let sends = self.sent(*to, effects, &any.observer);
-        let hash_term = [self.nodes.get(node).hash_term, self.envelopes.get(number).hash_term];
-        let hash_term = hash_term.into_iter().fold(self.nodes.get(after).hash_term, u64::wrapping_sub);
-        let hash_term = sends.iter().map(|send| self.envelopes.get(*send).hash_term).fold(hash_term, u64::wrapping_add);
+
+        let removed = self.nodes.get(node).hash_term.wrapping_add(self.envelopes.get(number).hash_term);
+        let sent_terms = sends.iter().map(|send| self.envelopes.get(*send).hash_term);
+        let added = sent_terms.fold(self.nodes.get(after).hash_term, u64::wrapping_add);
+        let hash_term = added.wrapping_sub(removed);
+
         let delivered = Some(number).filter(|_| marks & OBSERVED != 0);
         let observation = self.observation(delivered, &sends);
         let identity = (u64::from(node) << 32 | u64::from(number)).to_le_bytes();
@@ -275,6 +291,8 @@ impl<O: Observer> Nodes<O> {
     }
 
     /// The observer state after an observation.
+    ///
+    /// The observer sees nothing else of a transition, so the result can be cached by observation.
     fn observer_after(&self, observer: u32, observation: u32) -> u32 {
         let Observed { observer, successors, .. } = self.observers.get(observer);
         successors.get(observation, || {
@@ -319,11 +337,13 @@ impl<O: Observer> Nodes<O> {
                 hasher.number(u64::from(from.0) << 8 | u64::from(to.0)).text(payload.kind());
                 payload.hash_into(hasher);
             });
+
             let marks = observer.marks(&*payload);
             let rank = u64::from(from.0) << 56 | u64::from(to.0) << 48 | hashed(&identity) >> 16;
             // The interner's lock serialises this, so indices are dense.
             let position = || self.addressed[to.index()].fetch_add(1, Ordering::Relaxed);
             let hash_term = hash_term(2, &identity);
+
             self.envelopes.intern(&identity, || Envelope {
                 from,
                 to,

@@ -56,6 +56,8 @@ pub fn contradiction<H: Violation>(history: &H) -> Contradiction {
     let observed = value.map(|value| short(history.text(value))).unwrap_or_default();
     let saw =
         if violating.is_read { Text::new("read", "读到") } else { Text::new("replaced", "通过 CAS 替换了") };
+
+    // Prefer the most specific explanation: a value that was never written, then a stale read.
     let (says, excluded_by) = if value.is_some_and(|value| is_unwritten(history, value)) {
         let says = say!(
             "{me} {saw} {observed}, which nobody had written.",
@@ -87,6 +89,7 @@ pub fn contradiction<H: Violation>(history: &H) -> Contradiction {
         };
         (says, involved(history))
     };
+
     Contradiction {
         operation: index as u32,
         excluded_by: excluded_by.into_iter().map(|index| index as u32).collect(),
@@ -120,6 +123,7 @@ fn overwritten<H: Violation>(history: &H, value: H::Value) -> Option<(Option<usi
     } else {
         writers(history, value).max_by_key(answered)
     };
+
     let since = source.as_ref().map_or(0, answered);
     let until = history.access(history.violating()).called;
     let (newer, _) = others(history).rfind(|(_, other)| {
@@ -139,6 +143,9 @@ fn changes_since<H: Violation>(history: &H, step: u64) -> impl Iterator<Item = (
 fn involved<H: Violation>(history: &H) -> Vec<usize> {
     let end = history.access(history.violating()).returned;
     let reads = others(history).filter(|(_, other)| other.is_read && other.returned < end);
+
+    // A read is involved if the violation disappears without it. This greedy pass affects only the explanation, not the
+    // verdict.
     let mut needless = Vec::new();
     let mut involved = Vec::new();
     for (index, _) in reads.rev().take(READS_TRIED) {
@@ -149,12 +156,14 @@ fn involved<H: Violation>(history: &H) -> Vec<usize> {
             None => break,
         }
     }
+
     let reads = || involved.iter().copied().chain([history.violating()]).map(|index| history.access(index));
     let is_seen = |change: &Access<H::Value>| reads().any(|read| read.found == change.written);
     let changes = changes_since(history, reads().map(|read| read.called).min().unwrap_or(0));
     let changes = changes.filter(|(_, change)| change.returned != u64::MAX || is_seen(change));
     let mut all: Vec<usize> = changes.map(|(index, _)| index).chain(involved.iter().copied()).collect();
     all.sort_unstable();
+
     all
 }
 
@@ -170,6 +179,7 @@ fn possible<H: Violation>(history: &H) -> Option<Vec<String>> {
     if candidates.len() > CANDIDATES_MAX {
         return None;
     }
+
     let mut possible = Vec::new();
     for value in candidates {
         if history.is_linearizable(Some(value), &[])? {

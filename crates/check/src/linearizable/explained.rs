@@ -29,6 +29,7 @@ pub fn explained<S: SequentialSpecification<Key = ()>>(
                 .map(|(index, call)| (call.returned, index))
                 .collect();
             answered.sort_unstable();
+
             // A later response can rule out an earlier one, so check prefixes. Linearizability is prefix-closed, which
             // allows a binary search.
             let first = answered.partition_point(|(at, _)| {

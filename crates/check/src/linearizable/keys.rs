@@ -45,6 +45,7 @@ impl SequentialSpecification for Keys {
             // An indeterminate CAS may have failed its comparison.
             KeyValueCall::CompareAndSet(_, expected, _) => value == expected,
         };
+
         let version = version + u64::from(changes && self.versioned);
         let observed = response.and_then(|versioned| versioned.version);
         observed.is_none_or(|observed| observed == version).then_some((version, next))

@@ -114,6 +114,7 @@ pub fn verdict<S: SequentialSpecification>(
     for (index, call) in history.calls().iter().enumerate() {
         by_key.entry(specification.key(&call.call)).or_default().push(index);
     }
+
     let mut order = Vec::new();
     let mut first: Option<usize> = None;
     let mut undecided = false;
@@ -124,14 +125,14 @@ pub fn verdict<S: SequentialSpecification>(
             Outcome::Stuck(index) => {
                 let operation = operations[index as usize];
                 let returned = |operation: usize| history.calls()[operation].returned;
-                first =
-                    Some(first.map_or(operation, |other| {
-                        if returned(operation) < returned(other) { operation } else { other }
-                    }));
+                if first.is_none_or(|other| returned(operation) < returned(other)) {
+                    first = Some(operation);
+                }
             }
             Outcome::OutOfConfigurations | Outcome::OutOfMemory => undecided = true,
         }
     }
+
     match first {
         // An undecided key may hide an earlier violation, but this one is certain.
         Some(operation) => Linearizability::Not { operation },

@@ -71,6 +71,7 @@ pub fn history_view(
         }
         Linearizability::Undecided => Explained::Undecided,
     };
+
     let operations = history.calls().iter().map(|operation| {
         let (says, value) = words(operation);
         show::Operation {
@@ -82,6 +83,7 @@ pub fn history_view(
             value,
         }
     });
+
     show::History {
         title: Text::new("Client history", "客户端操作历史"),
         initially: short(keys.initial.as_deref()),
@@ -101,6 +103,7 @@ fn words(operation: &Operation) -> (Text, String) {
             format!("{}→{}", short(expected.as_deref()), short(new.as_deref()))
         }
     };
+
     let version = operation.answer.as_ref().and_then(|response| response.version);
     let observed = version.map_or_else(|| value.clone(), |version| format!("{value} (v{version})"));
     let says = match &operation.call {
@@ -201,6 +204,7 @@ impl<'a> Violation for Prefix<'a, '_> {
             None if operation.returned > end => Operation { returned: u64::MAX, ..operation.clone() },
             None => operation.clone(),
         });
+
         match verdict(self.keys, &History::of(operations.collect()), &mut self.effort.borrow_mut()) {
             Linearizability::Linearizable(_) => Some(true),
             Linearizability::Not { .. } => Some(false),

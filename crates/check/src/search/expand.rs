@@ -73,6 +73,7 @@ impl<M: Model> Search<'_, M> {
         let found = &mut self.candidates;
         let decided = &mut Vec::new();
         let mut new_states = std::mem::take(&mut self.new_states);
+
         for block in &batch {
             for position in 0..block.states.len() {
                 self.generated += expand(&evaluator, needs, block, position, actions, decided, |candidate| {
@@ -81,6 +82,7 @@ impl<M: Model> Search<'_, M> {
                 if found.len() < PREFETCH_BATCH && position + 1 < block.states.len() {
                     continue;
                 }
+
                 let shards = &mut self.shards;
                 let fingerprints = found.iter().map(|candidate| candidate.arrival.fingerprint);
                 prefetch(fingerprints.map(|fingerprint| (&shards[sharding.of(fingerprint)], fingerprint)));
@@ -98,6 +100,7 @@ impl<M: Model> Search<'_, M> {
             }
             self.heap_bytes -= block_heap_bytes(&evaluator, block);
         }
+
         self.enqueue(&mut new_states);
         batch.into_iter().for_each(|block| new_states.reuse(block));
         self.new_states = new_states;
@@ -129,11 +132,14 @@ pub(super) fn expand<M: Model>(
     let model = &*evaluator.model;
     let state = &block.states[position];
     let parent = block.first + position as u32;
-    // Self-loops are counted but need no lookup.
+
+    // Self-loops are counted but need no lookup: the state is already visited. That does not hold if full states are
+    // compared, and the graph needs every edge.
     let own = model.fingerprint(state);
     let skips_self_loops = !needs.states && !needs.edges;
     let mut generated = 0;
     let mut is_dead_end = needs.edges;
+
     actions.clear();
     model.actions(state, actions);
     for (number, action) in actions.drain(..).enumerate() {
@@ -153,6 +159,7 @@ pub(super) fn expand<M: Model>(
                 (model.fingerprint(&next), Next::Made(Box::new(next)))
             }
         };
+
         generated += 1;
         is_dead_end &= fault || fingerprint == own;
         if skips_self_loops && fingerprint == own {
@@ -160,6 +167,9 @@ pub(super) fn expand<M: Model>(
         }
         found(Candidate { arrival: Arrival { fingerprint, parent: parent + 1, action: number }, fault, next });
     }
+
+    // Faults may stop at any time, so a run can stay forever in a state that only faults leave. That decides liveness
+    // without the complete graph.
     if is_dead_end {
         decided.push((evaluator.decided_by_dead_end(state), Witness::State(parent)));
     }

@@ -2,6 +2,9 @@
 //! strongly connected component (SCC), of which a deadlocked state is a special case. An `eventually` property is
 //! violated if a run can reach one without reaching its goal. A goal that is not latched must hold from some point on, so
 //! an SCC in which it comes and goes violates it too.
+//!
+//! This assumes strong fairness: a run eventually takes every non-fault transition out of a state that it keeps visiting. A
+//! livelock that some interleaving can leave, such as duelling proposers, is therefore not reported.
 
 use super::expand::Edge;
 use super::shard::StateId;
@@ -90,6 +93,7 @@ impl Graph {
         let component = self.bottom_components(bit, latched, &order);
         let nearest =
             *order.iter().find(|state| component[**state as usize] != 0 && self.truths[**state as usize] & bit == 0)?;
+
         let mut states = vec![nearest];
         let mut actions = Vec::new();
         while let Some((parent, action)) =
@@ -100,6 +104,7 @@ impl Graph {
         }
         states.reverse();
         actions.reverse();
+
         Some(Trap { states, actions, size: component[nearest as usize] })
     }
 
@@ -117,6 +122,7 @@ impl Graph {
             parents[state as usize] = Some((NO_PARENT, 0));
             order.push(state);
         }
+
         let mut next = 0;
         while let Some(state) = order.get(next).copied() {
             next += 1;
@@ -128,6 +134,7 @@ impl Graph {
                 }
             }
         }
+
         (order, parents)
     }
 
@@ -143,11 +150,13 @@ impl Graph {
             stack: Vec::new(),
             visits: 0,
         };
+
         let mut calls: Vec<(u32, usize)> = Vec::new();
         for root in order {
             if tarjan.index[*root as usize] != 0 || self.truths[*root as usize] & bit != 0 {
                 continue;
             }
+
             tarjan.enter(*root);
             calls.push((*root, self.edges(*root).start));
             while let Some((state, edge)) = calls.last_mut() {
@@ -160,8 +169,10 @@ impl Graph {
                     }
                     continue;
                 }
+
                 let target = self.targets[*edge];
                 *edge += 1;
+                // Faults eventually stop, so a run cannot rely on one to leave an SCC.
                 if target & FAULT != 0 {
                     continue;
                 }
@@ -175,6 +186,7 @@ impl Graph {
                 }
             }
         }
+
         tarjan.size
     }
 }

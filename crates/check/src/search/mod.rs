@@ -172,6 +172,7 @@ impl<'m, M: Model> Search<'m, M> {
         let evaluator = Evaluator::new(model.clone());
         let eventually = evaluator.properties.iter().any(|property| property.kind == PropertyKind::Eventually);
         let compares = options.exact && !model.fingerprint_is_exact();
+
         let mut search = Search {
             witnesses: vec![None; evaluator.properties.len()],
             walks: None,
@@ -197,6 +198,7 @@ impl<'m, M: Model> Search<'m, M> {
             end: None,
             options,
         };
+
         let mut new_states = NewStates::default();
         for (position, state) in model.initial_states().into_iter().enumerate() {
             search.generated += 1;
@@ -208,6 +210,7 @@ impl<'m, M: Model> Search<'m, M> {
                 new_states.add_state(&search.evaluator, state);
             }
         }
+
         search.enqueue(&mut new_states);
         search.settle();
         search.begin_level();
@@ -232,27 +235,32 @@ impl<'m, M: Model> Search<'m, M> {
         if self.end.is_some() {
             return false;
         }
+
         let generated_before = self.generated;
         let expanded = self.queue.end() - self.queue.len() as u32;
         let states = (expanded / BATCH_DIVISOR).clamp(BATCH_STATES_MIN, BATCH_STATES_MAX);
         let states = self.of_level.min(states as usize);
         let batch = self.queue.take(states);
         self.of_level -= states;
+
         let is_parallel = states >= PARALLEL_BATCH_MIN && self.distinct() >= PARALLEL_STATES_MIN;
         let ready = pool.and_then(|pool| (is_parallel && pool.has_helpers()).then_some(pool));
         match ready {
             Some(pool) => self.expand_parallel(batch, pool),
             None => self.expand_sequential(batch),
         }
+
         self.settle();
         self.begins = self.of_level == 0;
         if self.begins {
             self.begin_level();
         }
+
         let is_large = self.distinct() >= walks::STATES_MIN;
         if let Some(walks) = self.walks.as_mut().filter(|_| is_large && self.end.is_none()) {
             walks.take(&self.evaluator, self.generated - generated_before);
         }
+
         let memory_bytes = self.memory_bytes();
         self.memory_peak = self.memory_peak.max(memory_bytes);
         self.end = self.end.or_else(|| self.limit(memory_bytes));
@@ -271,6 +279,7 @@ impl<'m, M: Model> Search<'m, M> {
                 search.stop(end);
             }
         };
+
         if self.options.threads > 1 {
             let slot = WorkSlot::new();
             std::thread::scope(|scope| {
@@ -280,6 +289,7 @@ impl<'m, M: Model> Search<'m, M> {
                 }
             });
         }
+
         while self.advance() {
             look(&mut self);
         }
@@ -377,6 +387,8 @@ impl<'m, M: Model> Search<'m, M> {
             }
             self.end.get_or_insert(End::States);
         }
+
+        // A witness among the discarded states has no path, so it does not count.
         for (decided, witness) in std::mem::take(&mut self.decided) {
             let decided = decided & self.evaluator.open();
             if matches!(witness, Witness::State(position) if position >= self.queue.end()) {

@@ -50,16 +50,14 @@ impl<S> NewStates<S> {
     /// # Panics
     /// If the model gave a fingerprint for an action that has no successor.
     pub fn add<M: Model<State = S>>(&mut self, evaluator: &Evaluator<M>, parent: &S, next: Next<M>) {
-        self.add_state(
-            evaluator,
-            match next {
-                Next::Made(state) => *state,
-                Next::By(action) => evaluator
-                    .model
-                    .next_state(parent, &action)
-                    .expect("an action whose fingerprint is known leads to a state"),
-            },
-        );
+        let state = match next {
+            Next::Made(state) => *state,
+            Next::By(action) => {
+                let state = evaluator.model.next_state(parent, &action);
+                state.expect("an action whose fingerprint is known leads to a state")
+            }
+        };
+        self.add_state(evaluator, state);
     }
 
     pub fn add_state<M: Model<State = S>>(&mut self, evaluator: &Evaluator<M>, state: S) {
@@ -69,9 +67,11 @@ impl<S> NewStates<S> {
         if decided != 0 {
             self.decided.push((decided, self.count));
         }
+
         self.count += 1;
         self.truths.push(truths);
         self.bytes += evaluator.model.state_bytes(&state) as u64;
+
         match self.blocks.last_mut().filter(|block| block.len() < block.capacity().min(BLOCK_STATES)) {
             Some(block) => block.push(state),
             None => {

@@ -54,6 +54,7 @@ impl Order {
         let indices = |number: usize, end: Option<&End>| end.map(|end| end.indices[number]);
         let before = level.checked_sub(1).map(|before| &self.ends[before]);
         let mut merge = Merge { rows: Vec::with_capacity(shards.len()), next: BinaryHeap::new() };
+
         for (number, shard) in shards.iter().enumerate() {
             let first = indices(number, before).unwrap_or(0);
             let end = indices(number, self.ends.get(level)).unwrap_or_else(|| shard.len());

@@ -104,6 +104,7 @@ impl<M: Model> BatchWork<'_, M> {
                 candidates.push(candidate);
             });
         }
+
         inserted.resize_with(candidates.len(), AtomicU32::default);
         *heap_bytes = block_heap_bytes(&self.evaluator, block);
     }
@@ -130,6 +131,7 @@ impl<M: Model> BatchWork<'_, M> {
         let mut job = write(&self.jobs[number]);
         let Job { block, results } = &mut *job;
         let BlockResults { candidates, lists, inserted, edges, new_states, .. } = results;
+
         new_states.expect(inserted.iter().filter(|inserted| inserted.load(Ordering::Relaxed) & NEW != 0).count());
         for (candidate, inserted) in candidates.drain(..).zip(inserted.drain(..)) {
             let inserted = inserted.into_inner();
@@ -140,6 +142,7 @@ impl<M: Model> BatchWork<'_, M> {
                 new_states.add(&self.evaluator, block.state(candidate.arrival.parent), candidate.next);
             }
         }
+
         lists.iter_mut().for_each(Vec::clear);
         new_states.reuse(Block { first: 0, states: std::mem::take(&mut block.states) });
     }
@@ -168,6 +171,8 @@ impl<'m, M: Model> Search<'m, M> {
 
         let inner = |mutex: Mutex<Shard<_>>| mutex.into_inner().unwrap_or_else(PoisonError::into_inner);
         self.shards = work.shards.into_iter().map(inner).collect();
+
+        // Merging in block order gives the same BFS order as a sequential expansion.
         for job in work.jobs {
             let Job { mut results, .. } = job.into_inner().unwrap_or_else(PoisonError::into_inner);
             self.generated += std::mem::take(&mut results.generated);
@@ -215,6 +220,7 @@ impl Tasks {
             work(task);
             self.done.fetch_add(1, Ordering::Release);
         }
+
         let all = self.taken.len();
         wait_until(|| self.done.load(Ordering::Acquire) >= all || is_broken(), thread::yield_now);
     }

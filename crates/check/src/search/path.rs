@@ -17,6 +17,7 @@ impl<M: Model> Search<'_, M> {
             Witness::State(position) => (position, Vec::new()),
             Witness::Step(parent, action) => (parent, vec![action]),
         };
+
         let initial = loop {
             match self.reached_by(position) {
                 (None, initial) => break initial,
@@ -26,6 +27,7 @@ impl<M: Model> Search<'_, M> {
                 }
             }
         };
+
         positions.reverse();
         self.replay(initial, &positions)
     }
@@ -41,6 +43,7 @@ impl<M: Model> Search<'_, M> {
         let initial = self.evaluator.model.initial_states().into_iter().nth(usize::from(initial))?;
         let mut path = Path { initial, steps: Vec::with_capacity(positions.len()) };
         let mut actions = Vec::new();
+
         for position in positions {
             let state = path.last();
             actions.clear();

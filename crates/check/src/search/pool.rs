@@ -105,6 +105,7 @@ fn help<W: Work>(slot: &WorkSlot<W>, worker: WorkerId) {
         if is_closed() {
             return;
         }
+
         turn += 1;
         let _guard = FinishGuard(&slot.busy);
         let work = lock(&slot.work).clone();

@@ -40,6 +40,7 @@ impl<S> Queue<S> {
         let first = self.end;
         self.end += added as u32;
         self.len += added;
+
         match self.blocks.back_mut().filter(|block| block.states.len() + added <= BLOCK_STATES) {
             Some(block) => {
                 self.capacity -= block.states.capacity();
@@ -62,6 +63,7 @@ impl<S> Queue<S> {
         let mut left = states.min(self.len);
         let mut taken = Vec::new();
         self.len -= left;
+
         while left > 0
             && let Some(mut block) = self.blocks.pop_front()
         {
@@ -74,6 +76,7 @@ impl<S> Queue<S> {
             left -= block.states.len();
             taken.push(block);
         }
+
         taken
     }
 

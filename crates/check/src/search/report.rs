@@ -1,7 +1,7 @@
 //! Search results.
 
 use super::{Model, Path, Progress, Search};
-use crate::model::Predicate;
+use crate::model::{Predicate, StateProperty};
 use crate::property::PropertyKind;
 use serde::{Deserialize, Serialize};
 
@@ -167,18 +167,18 @@ impl<M: Model> Search<'_, M> {
     }
 
     fn finding(&mut self, position: usize, end: End) -> Finding<M::State> {
-        let (id, kind, title) = {
-            let property = &self.evaluator.properties[position];
-            (property.id, property.kind, property.title)
-        };
+        let StateProperty { id, kind, title, .. } = self.evaluator.properties[position];
         let witness = self.witnesses[position];
         let complete = end == End::Complete;
+
+        // The breadth-first search's path is a shortest one, so a walk is only a fallback.
         let walk = self.walk(position).filter(|_| witness.is_none() && !complete);
         let by_random_walk = walk.is_some();
         let path = match (witness, walk) {
             (Some(witness), _) => self.path(witness),
             (None, walk) => walk.and_then(|walk| self.replay(walk.initial, &walk.actions)),
         };
+
         let outcome = match (kind, path) {
             (PropertyKind::Eventually, _) if complete => self.eventually(position),
             (PropertyKind::Eventually, Some(path)) => Outcome::Violated { path, trapped_among: Some(1) },
@@ -188,6 +188,7 @@ impl<M: Model> Search<'_, M> {
             (PropertyKind::Sometimes, None) if complete => Outcome::NotSeen,
             (_, None) => Outcome::NotJudged,
         };
+
         let last = if outcome.is_broken() { outcome.path().map(Path::last) } else { None };
         let why = last.and_then(|state| self.evaluator.model.why(state, position));
         Finding { id, kind, title, outcome, why, by_random_walk }

@@ -99,6 +99,9 @@ impl<S: Clone + Eq> Shard<S> {
         let number = self.len;
         let compares = self.compares;
         let states = &self.states;
+
+        // Equal states have the same successors, so each is expanded once. Unless full states are compared, a
+        // fingerprint collision hides a state and whatever only it leads to; the report bounds that probability.
         let same = |known: u32| {
             let is_same = |state| model.is_same(&states[known as usize], state);
             !compares || matches!(next(), Next::Made(state) if is_same(state))
@@ -106,6 +109,7 @@ impl<S: Clone + Eq> Shard<S> {
         if let Found::Known(known) = self.visited.insert(self.sharding.rest(fingerprint), number, same) {
             return (false, known);
         }
+
         self.len += 1;
         self.parent_log.push(parent, action);
         if compares && let Next::Made(state) = next() {

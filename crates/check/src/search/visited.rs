@@ -123,6 +123,7 @@ impl VisitedSet {
         let step = self.step();
         let width = self.width;
         let first = self.home(fingerprint) * width;
+
         let mut position = first;
         let mut entry = fingerprint & (step - 1);
         loop {
@@ -140,11 +141,13 @@ impl VisitedSet {
             position += width;
             entry += step;
         }
+
         if !self.overflow.is_empty()
             && let Some(known) = self.find_in_overflow(fingerprint, &mut same)
         {
             return Found::Known(known);
         }
+
         self.write(position, entry);
         if self.numbered {
             self.numbers[position / width] = number;
@@ -184,12 +187,14 @@ impl VisitedSet {
             ..*self
         };
         self.allocate(old.homes + old.homes / 2);
+
         for (slot, entry) in (0..=old.homes + DISTANCE_MAX).map(|slot| (slot, old.read(slot * old.width))) {
             if entry != old.mask {
                 let number = if self.numbered { old.numbers[slot] } else { 0 };
                 self.insert(old.fingerprint(slot, entry), number, |_| false);
             }
         }
+
         for (fingerprint, number) in old.overflow {
             self.insert(fingerprint, number, |_| false);
         }

@@ -3,6 +3,8 @@
 //!
 //! Walks mark no state as visited, and their share of the work is counted in transitions. So their results depend on
 //! neither the machine nor the number of threads. A walk that decides the last open property ends the search.
+//!
+//! Walks are sampling: each is a real run, but finding nothing proves nothing.
 
 use super::Model;
 use super::evaluator::Evaluator;
@@ -55,22 +57,28 @@ impl Walks {
         let initial = self.below(initial_states.len());
         let mut state = initial_states.swap_remove(initial);
         let mut walk = Walk { initial: initial as u16, actions: Vec::new() };
+
         // Some bugs need many reorderings, and others one reordering or one fault late in an ordinary run.
         let reordering_odds = 1 << self.below(4);
         let fault_odds = 4 << self.below(5);
+
         let mut actions = Vec::new();
         while walk.actions.len() < STEPS_MAX {
             model.actions(&state, &mut actions);
             self.credit -= 1 + actions.len() as i64;
+
             let mut steps = Vec::new();
             let mut faults = Vec::new();
             let own = model.fingerprint(&state);
             for (index, action) in (0..).zip(actions.drain(..)) {
                 let next = model.next_state(&state, &action).filter(|next| model.fingerprint(next) != own);
-                if model.is_fault(&action) { &mut faults } else { &mut steps }.extend(next.map(|next| (index, next)));
+                let successors = if model.is_fault(&action) { &mut faults } else { &mut steps };
+                successors.extend(next.map(|next| (index, next)));
             }
+
             let at_dead_end = if steps.is_empty() { evaluator.decided_by_dead_end(&state) } else { 0 };
             self.record(evaluator.decided(evaluator.truths(&state)) | at_dead_end, &walk);
+
             let (index, next) = if !faults.is_empty() && (steps.is_empty() || self.below(fault_odds) == 0) {
                 faults.swap_remove(self.below(faults.len()))
             } else if steps.is_empty() {

@@ -96,6 +96,9 @@ impl Remaining {
     }
 
     /// The budget after a fault; none if the fault is not allowed.
+    ///
+    /// The first allowance that fits is charged, and no other is tried. If two overlap and neither contains the other,
+    /// such as one for each end of a message, this can miss a run that fits the budget only when the second is charged.
     pub fn after(&self, allowed: FaultKind, key: &str, target: Target, budget: &Budget) -> Option<Remaining> {
         let fits = |(allowance, remaining): (&Allowance, u8)| {
             allowance.allowed == allowed
@@ -104,10 +107,11 @@ impl Remaining {
                 && allowance.intervention.is_none_or(|wanted| wanted == key)
         };
         let index = budget.allowances.iter().zip(self.each).position(fits)?;
+
         let mut after = *self;
         after.each[index] -= 1;
         after.in_all -= 1;
-        // Clamp to the total, so that equivalent budgets are equal.
+        // No allowance can be spent beyond the total, so clamping merges only budgets that allow the same faults.
         after.each.iter_mut().for_each(|remaining| *remaining = (*remaining).min(after.in_all));
         Some(after)
     }

@@ -18,6 +18,9 @@ impl Expansion<'_> {
         let space = self.state_space;
         let kinds = space.store.budget(self.row.budget).kinds(&space.budget);
         let has = |allowed: FaultKind| kinds >> allowed as u8 & 1 == 1;
+
+        // Only crashes and pauses interrupt a handler, and only in an ordinary step. The search misses a power loss
+        // between two effects, and any fault between the effects of a custom fault or of a resumed handler.
         let crash = has(FaultKind::Crash);
         let pause = has(FaultKind::Pause);
         if crash || pause {
@@ -27,6 +30,7 @@ impl Expansion<'_> {
                 actions.extend((0..effects).filter(|_| pause).map(|effects| Act::PausesIn(action, effects)));
             }
         }
+
         let world = &self.outline;
         for node in (0..space.topology.nodes.len() as u8).map(NodeId) {
             match world.status(node) {
@@ -42,6 +46,7 @@ impl Expansion<'_> {
                 actions.extend((0..=world.unsynced(node) as u32).map(|kept| Act::PowerLoss { node, kept }));
             }
         }
+
         let drop = has(FaultKind::Drop);
         let duplicate = has(FaultKind::Duplicate);
         if drop || duplicate {
@@ -50,6 +55,7 @@ impl Expansion<'_> {
                 actions.extend((duplicate && copies == 1).then_some(Act::Duplicate(message)));
             }
         }
+
         actions.extend(world.cuts().map(Act::Heal));
         if has(FaultKind::Partition) || has(FaultKind::OneWayPartition) {
             let is_new = |number: FaultIndex| world.cuts().all(|active| active != number);
@@ -57,6 +63,7 @@ impl Expansion<'_> {
                 actions.extend((has(partition(*is_one_way)) && is_new(number)).then_some(Act::Cut(number)));
             }
         }
+
         if has(FaultKind::Intervention) {
             actions.extend((0..space.custom_faults.len() as u16).map(Act::Intervene));
         }
@@ -76,6 +83,7 @@ impl Expansion<'_> {
             Act::Cut(number) => (partition(space.cut(number).1), ""),
             Act::Intervene(index) => (FaultKind::Intervention, space.custom_faults[usize::from(index)].key),
         };
+
         let target = match act {
             Act::Drop(index) | Act::Duplicate(index) => {
                 self.outline.message(index).map(|name| Target::Message(name.from, name.to))?

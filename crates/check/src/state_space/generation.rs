@@ -1,7 +1,9 @@
-//! The interned components of worlds, in generations. See [`faultline_sim::parts`].
+//! The interned components of worlds, in generations. See [`faultline_sim::interned`].
 //!
 //! Where time keeps advancing, components stop recurring. The search then starts a new generation and copies a state's
 //! components into it when it expands that state. An old generation is freed with its last state.
+//!
+//! Fingerprints depend on the components' contents, not on their IDs, so a visited state is recognised in any generation.
 
 use crate::intern::Interner;
 use faultline_sim::interned::{Outline, Part, Scope, TIME_WORDS};
@@ -35,8 +37,7 @@ pub(super) struct Settings {
 
 impl Generation {
     pub fn new(settings: Settings) -> Arc<Generation> {
-        let (parts, copied, bytes) = Default::default();
-        Arc::new(Generation { parts, settings, copied, bytes })
+        Arc::new(Generation { parts: Interner::default(), settings, copied: 0.into(), bytes: 0.into() })
     }
 
     pub fn can_end(&self) -> bool {

@@ -83,10 +83,16 @@ pub(super) struct Successor {
 
 impl Memo {
     pub fn new(store: &StateStore) -> Memo {
-        let (known, changes, observations, spare_traces, observer) = Default::default();
-        let generation = store.generation(None);
-        let world = store.initial_world.clone();
-        Memo { generation, known, changes, observations, last_reuse: 0, spare_traces, world, observer }
+        Memo {
+            generation: store.generation(None),
+            known: IdMap::default(),
+            changes: Vec::new(),
+            observations: IdMap::default(),
+            last_reuse: 0,
+            spare_traces: Vec::new(),
+            world: store.initial_world.clone(),
+            observer: Observer::default(),
+        }
     }
 
     pub fn bytes(&self) -> usize {
@@ -102,6 +108,9 @@ impl Memo {
             is_void |= !Arc::ptr_eq(&self.generation, &latest);
             self.generation = latest;
         }
+
+        // Keys hold IDs, which mean something else in another generation. Forgetting an entry only costs recomputing
+        // it.
         if is_void {
             self.known.clear();
             let wanted = STALE_CHANGES.saturating_sub(self.spare_traces.len());
@@ -109,6 +118,7 @@ impl Memo {
             self.observations.clear();
             self.last_reuse = 0;
         }
+
         (!Arc::ptr_eq(&self.generation, &row.generation)).then(|| {
             let world = self.generation.adopt(&row.generation, &row.world);
             Row { world, generation: self.generation.clone(), ..*row }
@@ -146,6 +156,9 @@ impl<'a> Expansion<'a> {
         let Some(node) = actor.filter(|node| self.state_space.store.is_sharing() && self.is_local(act, *node)) else {
             return self.execute(Scope::All, row, act, actor);
         };
+
+        // Handlers are deterministic, and a local action reads only what is in the key. IDs cover bookkeeping as well
+        // as identity, so equal keys give equal changes.
         let network = self.network_position();
         let message = act.message().map(|index| row[network + 1 + index as usize]);
         let act = act.with_message(0);
@@ -157,6 +170,7 @@ impl<'a> Expansion<'a> {
             }
             return known;
         }
+
         let mut before = Ids::from_slice(&row[..=network]);
         before.extend(message);
         let change = self.execute(Scope::Only(node), &before, act, actor);
@@ -173,6 +187,7 @@ impl<'a> Expansion<'a> {
         {
             return false;
         }
+
         match act {
             Act::CrashesIn(action, _) => {
                 let whole = self.change(Act::Happens(action)).map(|change| &self.memo.changes[change]);
@@ -191,14 +206,21 @@ impl<'a> Expansion<'a> {
         generation.restore(world, scope, before, &mut log.trace);
         let effects = self.state_space.apply(world, act, &mut log)?;
         world.discard_lost_messages();
+
         let keeps_message = act.message().is_some_and(|index| world.message_in_flight(index).is_some());
         let row = generation.row(world, scope, &log.trace, before);
+
+        // An ignored datagram blocks nothing, so leaving it in flight hides no node state. But monitors miss its
+        // delivery, and on a connection it would block the later messages, so this is opt-in.
         let is_ignorable = self.state_space.keeps_ignored_messages && effects == 0;
-        if let (true, Act::Happens(Action::Deliver(_)), Scope::Only(node)) = (is_ignorable, act, scope)
+        if is_ignorable
+            && let Act::Happens(Action::Deliver(_)) = act
+            && let Scope::Only(node) = scope
             && row[TIME_WORDS] == before[TIME_WORDS + node.index()]
         {
             return None;
         }
+
         changes.push(Change { scope, row: SmallVec::from_slice(&row), keeps_message, effects, reads: 0, log });
         Some(changes.len() - 1)
     }
@@ -210,6 +232,10 @@ impl<'a> Expansion<'a> {
         let Change { scope, reads, log, .. } = &mut changes[index];
         let mut observe = || observer.observe(&self.state_space.store, row.monitors, &self.outline, log);
         let Scope::Only(actor) = *scope else { return observe() };
+
+        // Monitors are deterministic: given the same steps and the same values in the nodes that they read, they read
+        // no others and give the same result. `reads` only grows, so a key from a smaller set is shorter and never
+        // matches.
         let key = |mut reads: NodeSet| {
             let mut key = SmallVec::from_slice(&[index as u32, row.monitors]);
             while reads != 0 {
@@ -218,6 +244,7 @@ impl<'a> Expansion<'a> {
             }
             key
         };
+
         observations.get(&key(*reads)).copied().unwrap_or_else(|| {
             let (next, read) = observe();
             *reads |= read & !(1 << actor.0);
@@ -232,6 +259,7 @@ impl Change {
     fn applied_to(&self, before: &[u32], network: usize, message: Option<MessageIndex>) -> Ids {
         let Scope::Only(node) = self.scope else { return Ids::from_slice(&self.row) };
         let (kept, sent) = self.row[TIME_WORDS + 2..].split_at(self.keeps_message.into());
+
         let mut row = Ids::from_slice(before);
         match (message.map(|index| network + 1 + index as usize), kept) {
             (Some(at), [id]) => row[at] = *id,
@@ -239,6 +267,7 @@ impl Change {
             (None, _) => {}
         }
         sent.iter().for_each(|id| row.push(*id));
+
         row[..TIME_WORDS].copy_from_slice(&self.row[..TIME_WORDS]);
         row[TIME_WORDS + node.index()] = self.row[TIME_WORDS];
         row[network] = self.row[TIME_WORDS + 1];

@@ -132,6 +132,7 @@ impl StateSpace {
         let both_ways = partitions::both_ways(nodes).into_iter().map(|sides| (sides, false));
         let cuts = both_ways.chain(partitions::one_way(nodes).into_iter().map(|sides| (sides, true))).collect();
         let store = StateStore::new(World::new(&topology, seed), properties, Vec::new(), true);
+
         StateSpace {
             topology,
             rule,

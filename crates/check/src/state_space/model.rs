@@ -38,6 +38,7 @@ impl StateSpace {
         let choices = expansion.outline.choices(self.rule);
         let mut faults = Vec::new();
         expansion.faults(&choices, &mut faults);
+
         let mut tried = state.sleep_set.tried();
         let mut next = Outline::new(self.topology.nodes.len());
         for act in choices.into_iter().map(Act::Happens).chain(faults) {
@@ -45,15 +46,19 @@ impl StateSpace {
                 Act::Happens(action) if self.uses_sleep_sets => expansion.outline.alone_at(action, self.rule),
                 _ => None,
             };
+            // Another order of the same actions reaches a sleeping action's successor: see `sleep_set` for the proof.
             if alone.is_some_and(|(_, name)| state.sleep_set.has(name)) {
                 continue;
             }
+
             let Some(budget) = expansion.budget_after(act) else { continue };
             let Some(Successor { world, monitors, looked_at }) = expansion.successor(act) else { continue };
             let sleep_set = tried.then(alone.map(|(node, name)| {
-                let [before, after] = [state.row.monitors, monitors].map(|id| self.store.monitors(id).hash);
+                let before = self.store.monitors(state.row.monitors).hash;
+                let after = self.store.monitors(monitors).hash;
                 Footprint { name, node, looked_at, is_visible: before != after }
             }));
+
             let generation = adopted.as_ref().map(|row| row.generation.clone());
             row.generation.load(&mut next, &world);
             let fingerprint = self.store.fingerprint(&next, budget, monitors);
@@ -137,6 +142,7 @@ impl Model for StateSpace {
             }
             None => format!("nothing {verb}"),
         };
+
         let act = &transition.act;
         match *act {
             Act::Happens(action) => world.described(action, names),

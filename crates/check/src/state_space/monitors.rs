@@ -87,6 +87,7 @@ fn reason(status: &MonitorOutput) -> Option<&Text> {
     }
 }
 
+/// Encodes a monitor's identity. It omits the status's text, which explains a verdict but never affects one.
 fn identify(index: usize, monitor: &dyn Monitor, status: &MonitorOutput, hasher: &mut Hasher) {
     let code = match status {
         MonitorOutput::Unchanged => 0,
@@ -165,6 +166,8 @@ impl Observer {
         let before = &store.monitors(monitors).ids;
         self.load(store, before, outline);
         let read = self.replay(log);
+
+        // A monitor keeps its ID only if its status and its whole state, bookkeeping included, are unchanged.
         for (index, copy) in self.copies.iter_mut().enumerate() {
             let watched = store.monitor(copy.id);
             let output = &copy.output;
@@ -178,8 +181,11 @@ impl Observer {
             }
             copy.output = None;
         }
+
         let after = || self.copies.iter().map(|copy| copy.id);
-        (if after().eq(before.iter().copied()) { monitors } else { store.monitors_id(after()) }, read)
+        let is_unchanged = after().eq(before.iter().copied());
+        let next = if is_unchanged { monitors } else { store.monitors_id(after()) };
+        (next, read)
     }
 
     fn load(&mut self, store: &StateStore, ids: &[u32], outline: &Outline) {
@@ -192,6 +198,7 @@ impl Observer {
                 put(&mut self.copies, index, WorkingCopy { id, monitor, is_reusable, is_violated, output: None });
             }
         }
+
         for (index, process) in outline.processes().enumerate() {
             if self.nodes.get(index).is_none_or(|loaded| !Arc::ptr_eq(loaded, process)) {
                 put(&mut self.nodes, index, process.clone());
@@ -206,7 +213,9 @@ impl Observer {
             if let Some((actor, process)) = log.actor.zip(process.as_ref()) {
                 self.nodes[actor.index()] = process.clone();
             }
+
             let view = View::new(*step, &log.trace, &self.nodes);
+            // A violation is final, so freezing its monitor changes no verdict.
             for copy in self.copies.iter_mut().filter(|copy| !copy.is_violated) {
                 let output = copy.monitor.observe(&view);
                 if !matches!(output, MonitorOutput::Unchanged) {

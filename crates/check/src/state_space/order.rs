@@ -40,6 +40,7 @@ impl StateSpace {
         let mut run =
             Run { state_space: self, steps: Vec::new(), actions: 0, in_gap: 0, faults: 0, lasting: Vec::new() };
         let mut state = path.initial.clone();
+
         for (name, next) in &path.steps {
             let mut transitions = Vec::new();
             self.actions(&state, &mut transitions);

@@ -40,18 +40,24 @@ impl StateSpace {
     ///
     /// Roles and monitors must treat the nodes alike, and serialize their IDs through [`faultline_sim::renaming`].
     /// [`Options::exact`](crate::search::Options::exact) tells permutations apart again.
+    ///
+    /// Permuted states then have permuted successors and the same verdicts. Only the conditions in [`Asymmetry`] are
+    /// checked: if a role, a monitor or the list of custom faults singles out one of the nodes, the search can miss a
+    /// violation.
     pub fn with_symmetry(self, nodes: &[NodeId]) -> Result<StateSpace, Asymmetry> {
         let of_allowance = |allowance: &Allowance| match allowance.allowed {
             FaultKind::Crash | FaultKind::Pause => Some(Asymmetry::InterruptedBroadcast),
             FaultKind::Partition | FaultKind::OneWayPartition => Some(Asymmetry::Partition),
             _ => allowance.node.filter(|node| nodes.contains(node)).map(Asymmetry::Target),
         };
+
         let asymmetry = (nodes.len() < 2).then_some(Asymmetry::Nodes);
         let asymmetry = asymmetry.or(self.has_liveness().then_some(Asymmetry::Liveness));
         let asymmetry = asymmetry.or(self.uses_sleep_sets.then_some(Asymmetry::PartialOrder));
         if let Some(asymmetry) = asymmetry.or(self.budget.allowances().iter().find_map(of_allowance)) {
             return Err(asymmetry);
         }
+
         let is_sharing = self.store.is_sharing();
         Ok(StateSpace { store: self.store.with(Renaming::all(nodes), is_sharing), memos: Default::default(), ..self })
     }

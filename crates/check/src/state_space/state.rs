@@ -96,10 +96,19 @@ impl StateStore {
         renamings: Vec<Renaming>,
         is_sharing: bool,
     ) -> StateStore {
-        let (monitors, monitor_sets, budgets, bytes) = Default::default();
+        let bytes = Arc::default();
         let settings = Settings { nodes: initial_world.nodes().len(), renamings: renamings.len(), is_sharing, bytes };
         let latest = Mutex::new(Generation::new(settings.clone()));
-        StateStore { initial_world, properties, renamings, settings, latest, monitors, monitor_sets, budgets }
+        StateStore {
+            initial_world,
+            properties,
+            renamings,
+            settings,
+            latest,
+            monitors: Interner::default(),
+            monitor_sets: Interner::default(),
+            budgets: Interner::default(),
+        }
     }
 
     /// An empty store with other settings.
@@ -137,6 +146,9 @@ impl StateStore {
     }
 
     /// With symmetry reduction, the least fingerprint among the state's permutations.
+    ///
+    /// It covers the monitors, which hold all that verdicts need of the past, and the budget, which limits the future.
+    /// The renamings form a group, so all permutations of a state have the same minimum.
     pub fn fingerprint(&self, world: &Outline, budget: u32, monitors: u32) -> u64 {
         let budget = self.budgets.get(budget).1;
         let monitors = self.monitors(monitors);
@@ -177,9 +189,11 @@ impl StateStore {
             let each = || ids.iter().map(|id| self.monitor(*id));
             let holds = each().zip(&self.properties).map(|(watched, property)| watched.holds(property.kind));
             let marks = holds.enumerate().map(|(index, holds)| u32::from(holds) << index).sum();
+
             let hash = each().map(|watched| watched.hash).fold(0, u64::wrapping_add);
             let renamed = |renaming| each().map(|watched| watched.renamed_hash(renaming)).fold(0, u64::wrapping_add);
             let renamed_hashes = self.renamings.iter().map(renamed).collect();
+
             let bytes = MONITOR_SET_BYTES + 8 * (ids.len() + self.renamings.len());
             self.keep(bytes, Monitors { ids, marks, hash, renamed_hashes })
         })
@@ -204,7 +218,8 @@ impl StateStore {
             (row.budget, monitors, encoded(|hasher| self.world(row).hash_into(hasher)))
         };
         let ids = |WorldState { row, .. }: &WorldState| (row.budget, row.monitors, Arc::as_ptr(&row.generation));
-        ids(one) == ids(other) && one.row.world == other.row.world || identity(one) == identity(other)
+        let has_same_ids = ids(one) == ids(other) && one.row.world == other.row.world;
+        has_same_ids || identity(one) == identity(other)
     }
 
     /// Approximate memory use.

@@ -77,11 +77,13 @@ impl<S: Clone + Eq + Hash> DeadEnds<S> {
         let is_kept = |dead_end: &DeadEnd| keeps_all || dead_end.due.abs_diff(due) <= NEARBY;
         let kept = self.table.values().filter(|dead_end| is_kept(dead_end)).count();
         let capacity = if kept > self.capacity / 2 { 2 * self.capacity } else { self.capacity.max(CAPACITY_MIN) };
+
         let mut table = IdMap::default();
         if self.bytes().saturating_add(Self::table_bytes(capacity)) > bytes_max || table.try_reserve(capacity).is_err()
         {
             return false;
         }
+
         table.extend(self.table.drain().filter(|(_, dead_end)| is_kept(dead_end)));
         self.heap_bytes = table.values().map(|dead_end: &DeadEnd| dead_end.heap_bytes as usize).sum();
         self.table = table;

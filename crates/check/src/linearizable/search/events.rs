@@ -36,6 +36,7 @@ impl EventList {
             Some(operation) => operations[operation as usize].called,
             None => operations[entry.0 as usize / 2 - 1].returned,
         });
+
         let unlinked = Links { before: Entry::SENTINEL, after: Entry::SENTINEL };
         let mut list = EventList(vec![unlinked; 2 * operations.len() + 1]);
         let mut last = Entry::SENTINEL;

@@ -38,6 +38,8 @@ pub trait Object {
         false
     }
     /// Whether an indeterminate step may be needed, possibly with further ones, before the completed action `next`.
+    ///
+    /// The search skips a step that helps no enabled action, so a wrong `false` can cause a false violation.
     fn helps(&self, _before: &Self::State, _after: &Self::State, _next: &Self::Action) -> bool {
         true
     }
@@ -108,6 +110,7 @@ impl<O: Object> Problem<O> {
         let pool = Pool::of(&self.operations, options.indeterminate == Indeterminate::Reusable);
         // An exact search returns to distant configurations whenever it saves an indeterminate operation.
         let keeps_all = options.indeterminate == Indeterminate::Exact && !pool.is_empty();
+
         let search = Search {
             problem: self,
             options,
@@ -156,6 +159,8 @@ struct Search<'a, O: Object> {
     trail_heap_bytes: usize,
     state: O::State,
     /// A 128-bit Zobrist hash of the completed operations on the trail.
+    ///
+    /// Dead ends are matched by this hash, not by the set. A collision could prune the only linearization.
     linearized: [u64; 2],
     /// The earliest response step of an operation that is not linearized.
     due: u32,
@@ -176,6 +181,8 @@ impl<'a, O: Object> Search<'a, O> {
                 return Outcome::Linearized(self.trail.iter().map(|step| step.operation).collect());
             };
             self.due = self.interval(due).returned;
+
+            // If the search fails, it reports the latest response that it ever reached.
             let stuck = match furthest {
                 Some(furthest) if self.interval(furthest).returned >= self.due => furthest,
                 _ => {
@@ -183,12 +190,14 @@ impl<'a, O: Object> Search<'a, O> {
                     *furthest.insert(due)
                 }
             };
+
             let step = self.next_move(cursor);
             let cost =
                 usize::from(step.is_some()) + std::mem::take(&mut self.candidates) / CANDIDATES_PER_CONFIGURATION;
             if !(0..cost).all(|_| effort.spend()) {
                 return Outcome::OutOfConfigurations;
             }
+
             let is_stalled = self.trail.is_empty() || effort.spent - progressed_at > SPARING_CONFIGURATIONS;
             cursor = match step {
                 Some(step) => self.advance(step),
@@ -199,6 +208,7 @@ impl<'a, O: Object> Search<'a, O> {
                     None => return Outcome::Stuck(stuck),
                 },
             };
+
             if self.dead_ends.bytes() + self.other_bytes() > self.options.bytes_max {
                 return Outcome::OutOfMemory;
             }
@@ -225,6 +235,8 @@ impl<'a, O: Object> Search<'a, O> {
         }
     }
 
+    /// An enabled read that the current state satisfies. No alternative needs trying: moving it to the front of any
+    /// linearization changes no state, and no remaining operation responded before its invocation.
     fn satisfied_read(&self) -> Option<u32> {
         let object = &self.problem.object;
         self.events.enabled().find(|operation| {
@@ -248,6 +260,7 @@ impl<'a, O: Object> Search<'a, O> {
         if self.options.indeterminate == Indeterminate::Sparing && self.permitted.binary_search(&self.due).is_err() {
             return None;
         }
+
         while let Some(operation) = self.pool.next_available(&mut class, self.due, &mut self.candidates) {
             let Some(state) = self.successor(operation).filter(|state| !self.is_cycle(state)) else { continue };
             let helps = |next| self.problem.object.helps(&self.state, &state, self.action(next));
@@ -262,6 +275,9 @@ impl<'a, O: Object> Search<'a, O> {
     }
 
     /// The state after an operation, unless it reaches that state without the indeterminate step just before it.
+    ///
+    /// Skipping it is sound: the shorter path reaches the same state with one more indeterminate operation available,
+    /// and no linearization has to use that one.
     fn successor(&mut self, operation: u32) -> Option<O::State> {
         let object = &self.problem.object;
         let action = self.action(operation);
@@ -277,12 +293,16 @@ impl<'a, O: Object> Search<'a, O> {
         steps.take_while(|step| matches!(step.resume, Cursor::Indeterminate(_))).map(|step| &step.state)
     }
 
+    /// Whether indeterminate steps have led back to an earlier state. A linearization stays valid without such a cycle.
     fn is_cycle(&mut self, state: &O::State) -> bool {
         self.candidates += self.indeterminate_run().count();
         *state == self.state || self.indeterminate_run().any(|earlier| earlier == state)
     }
 
     /// Whether no interchangeable operation that may be linearized now responds earlier.
+    ///
+    /// Trying only that one is sound: swapping the two in a linearization changes no state, and leaves the later
+    /// deadline for the later position.
     fn responds_first(&mut self, operation: u32) -> bool {
         let own = self.interval(operation);
         let mut examined = 0;
@@ -301,6 +321,8 @@ impl<'a, O: Object> Search<'a, O> {
 
     /// A configuration is also a dead end if it was one with more indeterminate operations still available. `taking`
     /// is the class of an operation that it uses in addition to those on the trail.
+    ///
+    /// Indeterminate operations are optional, so having fewer of them allows no new linearization.
     fn is_dead(&mut self, linearized: [u64; 2], state: &O::State, taking: Option<u32>) -> bool {
         self.dead_ends.any(linearized, state, |used| self.pool.has_used(used, taking, &mut self.candidates))
     }
@@ -351,6 +373,7 @@ impl<'a, O: Object> Search<'a, O> {
         let is_new = self.options.indeterminate == Indeterminate::Sparing && self.permitted.last() != Some(&step);
         if is_new {
             self.permitted.push(step);
+            // The new moves may lead out of a recorded dead end.
             self.dead_ends.clear();
         }
         is_new

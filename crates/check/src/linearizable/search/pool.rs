@@ -8,6 +8,8 @@ use crate::IdMap;
 pub struct Used(u32);
 
 /// Interchangeable operations. They are used in invocation order.
+///
+/// That loses nothing: they have no response, so an earlier one is available wherever a later one is.
 struct Class {
     /// Each operation with its invocation step.
     members: Vec<(u32, u32)>,
