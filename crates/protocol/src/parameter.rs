@@ -71,6 +71,14 @@ impl fmt::Display for Value {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadValue(pub Text);
 
+impl fmt::Display for BadValue {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(&self.0.en)
+    }
+}
+
+impl std::error::Error for BadValue {}
+
 impl Parameter {
     /// The choices that are deliberate mistakes.
     pub fn mistakes(&self) -> impl Iterator<Item = &'static Choice> + use<> {
@@ -169,5 +177,17 @@ impl Values {
             Some(Value::Choice(word)) => word,
             other => panic!("parameter {key} is not a declared choice: {other:?}"),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_bad_value_is_a_standard_error_in_english() {
+        let error: Box<dyn std::error::Error + Send + Sync> = BadValue(Text::new("too large", "过大")).into();
+        assert_eq!(error.to_string(), "too large");
+        assert_eq!(format!("{error:#}"), "too large");
     }
 }

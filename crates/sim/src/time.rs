@@ -162,6 +162,15 @@ impl fmt::Display for Instant {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NoTime;
 
+impl fmt::Display for NoTime {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let longest = Span(TIME_MAX_MICROS);
+        write!(formatter, "expected a time such as 250us, 12ms or 1.5s, in whole microseconds up to {longest}")
+    }
+}
+
+impl std::error::Error for NoTime {}
+
 impl FromStr for Span {
     type Err = NoTime;
 
@@ -261,5 +270,14 @@ mod tests {
         for text in ["", "12", "ms", "1.ms", ".5s", "1.23us", "99999999999999s", "300h", "-1ms", "1e3ms", "1 ms"] {
             assert_eq!(text.parse::<Span>(), Err(NoTime), "{text}");
         }
+    }
+
+    #[test]
+    fn an_invalid_time_is_a_standard_error() {
+        let error: Box<dyn std::error::Error + Send + Sync> = "soon".parse::<Span>().unwrap_err().into();
+        assert_eq!(
+            error.to_string(),
+            "expected a time such as 250us, 12ms or 1.5s, in whole microseconds up to 1000000s"
+        );
     }
 }

@@ -9,6 +9,7 @@ mod tests;
 use faultline_sim::sorted::SortedMap;
 use faultline_sim::trace::NodeId;
 use serde::Serialize;
+use std::fmt;
 
 #[doc(hidden)]
 pub use crate::deprecated::guarantees::*;
@@ -37,6 +38,20 @@ pub enum GuaranteeViolation {
     /// A stale read: this value had overwritten the one returned.
     OlderThan(u32),
 }
+
+impl fmt::Display for GuaranteeViolation {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            GuaranteeViolation::Unwritten => formatter.write_str("the read returned a value that was never written"),
+            GuaranteeViolation::Several => formatter.write_str("the read returned several values"),
+            GuaranteeViolation::OlderThan(newer) => {
+                write!(formatter, "the read returned a stale value, which {newer} had overwritten")
+            }
+        }
+    }
+}
+
+impl std::error::Error for GuaranteeViolation {}
 
 /// The part of a history that one guarantee needs.
 ///

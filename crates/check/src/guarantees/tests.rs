@@ -108,3 +108,9 @@ proptest! {
         prop_assert_eq!(violation(Guarantee::Linearizable, &operations).is_none(), matches!(searched, Linearizability::Linearizable(_)));
     }
 }
+
+#[test]
+fn a_violation_is_a_standard_error() {
+    let error: Box<dyn std::error::Error + Send + Sync> = GuaranteeViolation::OlderThan(2).into();
+    assert_eq!(error.to_string(), "the read returned a stale value, which 2 had overwritten");
+}

@@ -2,6 +2,7 @@
 
 use super::SequentialSpecification;
 use std::collections::BTreeMap;
+use std::fmt;
 
 /// One operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,6 +25,17 @@ pub enum Outstanding {
     Operation(usize),
     Nothing,
 }
+
+impl fmt::Display for Outstanding {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Outstanding::Operation(index) => write!(formatter, "the process's operation {index} is still pending"),
+            Outstanding::Nothing => formatter.write_str("the process has no pending operation"),
+        }
+    }
+}
+
+impl std::error::Error for Outstanding {}
 
 /// Operations in invocation order.
 pub struct History<S: SequentialSpecification> {

@@ -317,3 +317,10 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn an_unsolicited_response_is_a_standard_error() {
+    let error: Box<dyn std::error::Error + Send + Sync> =
+        History::<Counter>::default().respond(1, 0).unwrap_err().into();
+    assert_eq!(error.to_string(), "the process has no pending operation");
+}

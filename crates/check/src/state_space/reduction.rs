@@ -5,6 +5,7 @@ use crate::property::PropertyKind;
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::renaming::Renaming;
 use faultline_sim::trace::NodeId;
+use std::fmt;
 
 /// Why symmetry reduction would be unsound for a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,6 +23,22 @@ pub enum Asymmetry {
     /// The budget restricts a fault to this node.
     Target(NodeId),
 }
+
+impl fmt::Display for Asymmetry {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("symmetry reduction ")?;
+        match self {
+            Asymmetry::Nodes => formatter.write_str("needs at least two interchangeable nodes"),
+            Asymmetry::Liveness => formatter.write_str("cannot check liveness properties"),
+            Asymmetry::PartialOrder => formatter.write_str("cannot be combined with partial-order reduction"),
+            Asymmetry::InterruptedBroadcast => formatter.write_str("is unsound with crashes or pauses"),
+            Asymmetry::Partition => formatter.write_str("is unsound with partitions"),
+            Asymmetry::Target(NodeId(node)) => write!(formatter, "is unsound with a fault restricted to node {node}"),
+        }
+    }
+}
+
+impl std::error::Error for Asymmetry {}
 
 impl StateSpace {
     fn has_liveness(&self) -> bool {
@@ -60,5 +77,16 @@ impl StateSpace {
 
         let is_sharing = self.store.is_sharing();
         Ok(StateSpace { store: self.store.with(Renaming::all(nodes), is_sharing), memos: Default::default(), ..self })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_asymmetry_is_a_standard_error() {
+        let error: Box<dyn std::error::Error + Send + Sync> = Asymmetry::Target(NodeId(2)).into();
+        assert_eq!(error.to_string(), "symmetry reduction is unsound with a fault restricted to node 2");
     }
 }
