@@ -237,6 +237,7 @@ impl Class {
             let class = module.name(self.name);
             let name = module.name(method);
             let list = known.join(", ");
+
             let fix = match self.component {
                 Some(Component::Queue) => Text::new(
                     "Call publish(message); the queue then calls consume(message) on a node in “to”",
@@ -245,6 +246,7 @@ impl Class {
                 Some(_) => say!("Its methods are {list}", "可用的方法有 {list}"),
                 None => Text::new("Define it in that class", "请在该类中定义"),
             };
+
             Error::unknown(at, name, &known, say!("{class} has no method “{name}”", "{class} 没有方法“{name}”"), fix)
         })
     }
@@ -260,6 +262,7 @@ impl Class {
         let known: Vec<&str> = fields.map(|field| module.name(field)).filter(|own| !own.starts_with('_')).collect();
         let class = module.name(self.name);
         let list = known.join(", ");
+
         let fix = match self.component {
             _ if NODE_ATTRIBUTES.contains(&name) => {
                 let message = say!(
@@ -280,6 +283,7 @@ impl Class {
             Some(_) => say!("Its fields are {list}", "可用的字段有 {list}"),
             None => say!("Declare it in the class, as in “{name} = None”", "请在类中声明，如“{name} = None”"),
         };
+
         Error::unknown(at, name, &known, say!("{class} has no “{name}”", "{class} 没有“{name}”"), fix)
     }
 

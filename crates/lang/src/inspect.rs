@@ -52,11 +52,13 @@ impl Queries {
         for (index, (parameters, expression)) in queries.enumerate() {
             source += &format!("def _query{index}({parameters}):\n    return ({expression})\n");
         }
+
         let system = Module::compile_unlimited(&source).and_then(|module| System::new(Arc::new(module), arguments));
         let system = system.map_err(|mut error| {
             error.at.line = error.at.line.saturating_sub(own_lines).div_ceil(2);
             error
         })?;
+
         // They follow the program's own functions, and precede its views and its top level.
         Ok(Queries { system, first_function: (module.functions.len() - module.views.len()) as u16 - 1 })
     }

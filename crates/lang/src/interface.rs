@@ -4,9 +4,9 @@
 
 use crate::compiler::within_limit;
 use crate::error::{Error, Location, in_order};
+use crate::syntax::Parsed;
 use crate::syntax::ast::{Block, Expression, Form, Function, Statement, StatementKind};
-use crate::syntax::lexer::{Kind, Lexer, Token};
-use crate::syntax::parser::parse;
+use crate::syntax::lexer::{Kind, Token};
 use crate::syntax::pasted::{Cleaned, cleaned};
 use crate::syntax::walk;
 use faultline_text::{Text, say};
@@ -24,12 +24,6 @@ pub struct Interface<'a> {
     pub may_read_clock: bool,
 }
 
-struct Parsed {
-    tokens: Vec<Token>,
-    block: Block,
-    errors: Vec<Error>,
-}
-
 struct Checker<'a> {
     interface: &'a Interface<'a>,
     /// The top-level names of the given code.
@@ -41,25 +35,18 @@ struct Checker<'a> {
     errors: Vec<Error>,
 }
 
-impl Parsed {
-    fn of(text: &str, margins: &[u16]) -> Parsed {
-        let letters: Vec<char> = text.chars().collect();
-        let Lexer { tokens, mut errors, is_abandoned, .. } = Lexer::file(&letters, margins, 1);
-        let program = if is_abandoned { Default::default() } else { parse(&tokens) };
-        errors.extend(program.errors);
-        Parsed { tokens, block: program.block, errors }
-    }
-}
-
 impl Interface<'_> {
     /// The answer without what pasting has added, or its errors. Every line keeps its number.
     pub fn confine(&self, answer: &str, given: &str) -> Result<String, Vec<Error>> {
         let mut text = within_limit(answer).map_err(|error| vec![*error])?;
-        let mut answer = Parsed::of(&text, &[]);
-        if let Some(Cleaned { text: clean, margins }) = (!answer.errors.is_empty()).then(|| cleaned(&text)).flatten() {
-            answer = Parsed::of(&clean, &margins);
+        let mut answer = Parsed::of(&text, &[]).program;
+        if !answer.errors.is_empty()
+            && let Some(Cleaned { text: clean, margins }) = cleaned(&text)
+        {
+            answer = Parsed::of(&clean, &margins).program;
             text = clean;
         }
+
         if answer.errors.is_empty() {
             answer.errors = Checker::of(self, &Parsed::of(given, &[])).check(&answer.block);
         }
@@ -107,8 +94,10 @@ impl<'a> Checker<'a> {
             given.tokens.iter().take(1).chain(given.tokens.windows(2).filter(is_no_attribute).map(|pair| &pair[1]));
         let mut mentioned: BTreeSet<&str> = tokens.filter_map(named).collect();
         // An f-string is one token.
-        mentioned.extend(walk::expressions(&given.block).into_iter().filter_map(Expression::name));
+        mentioned.extend(walk::expressions(&given.program.block).into_iter().filter_map(Expression::name));
+
         let classes = given
+            .program
             .block
             .iter()
             .filter_map(|it| if let StatementKind::Class(class) = &it.kind { Some(class) } else { None });
@@ -119,7 +108,8 @@ impl<'a> Checker<'a> {
         // In `consume`, `sender()` is the queue.
         let publish = (mentioned.contains("Queue") && !interface.allows("queue")).then_some("publish");
         let hidden_methods = methods.chain(publish).filter(|method| !interface.allows_method(method)).collect();
-        let globals = given.block.iter().flat_map(bound).map(|(name, _)| name).collect();
+
+        let globals = given.program.block.iter().flat_map(bound).map(|(name, _)| name).collect();
         Checker { interface, globals, mentioned, hidden_methods, errors: Vec::new() }
     }
 
@@ -130,6 +120,7 @@ impl<'a> Checker<'a> {
     fn check(mut self, answer: &Block) -> Vec<Error> {
         let class = self.interface.class;
         let is_wanted = |it: &Statement| matches!(&it.kind, StatementKind::Class(own) if own.name.text == class);
+
         for statement in answer.iter().filter(|statement| !statement.is_inert()) {
             match &statement.kind {
                 _ if is_wanted(statement) => {}
@@ -141,6 +132,8 @@ impl<'a> Checker<'a> {
             }
             self.check_statement(statement, &BTreeSet::new());
         }
+
+        // Without the class, the other errors would only distract.
         if !answer.iter().any(is_wanted) {
             self.errors.clear();
             self.refuse(
@@ -167,6 +160,7 @@ impl<'a> Checker<'a> {
 
     fn check_statement(&mut self, statement: &Statement, locals: &BTreeSet<&str>) {
         statement.expressions().into_iter().for_each(|expression| self.check_expression(expression, locals));
+
         match &statement.kind {
             StatementKind::Function(Function { decorator, parameters, body, .. }) => {
                 if let Some(decorator) = decorator {
@@ -178,6 +172,7 @@ impl<'a> Checker<'a> {
                         ),
                     );
                 }
+
                 let own = body.iter().flat_map(bound).map(|(name, _)| name);
                 let locals = parameters.iter().map(|(name, _)| &*name.text).chain(own).collect();
                 body.iter().for_each(|inner| self.check_statement(inner, &locals));

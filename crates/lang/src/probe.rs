@@ -1,4 +1,6 @@
 //! Observations that show a pass to be vacuous. They accumulate over all runs of a system, on any thread.
+//!
+//! They produce warnings, and no run reads them, so they are no part of any state.
 
 use crate::bytecode::{Comparison, Module, Op, Property, PropertyKind, Symbol};
 use crate::error::Error;
@@ -57,6 +59,7 @@ impl ComparisonProbe {
             "bool" => "int",
             name => name,
         };
+
         let (candidates, first, stride) =
             match heap.items(right).filter(|_| matches!(comparison, Comparison::In | Comparison::NotIn)) {
                 Some((Kind::Dict, items)) => (items, 0, 2),
@@ -66,6 +69,7 @@ impl ComparisonProbe {
                 Some((_, items)) => (items, 0, 1),
                 None => (std::slice::from_ref(&right), 0, 1),
             };
+
         let mut candidates = candidates.iter().skip(first).step_by(stride).filter(|other| **other != Value::None);
         if candidates.clone().any(|other| family(*other) == family(left)) {
             self.is_sound.store(true, Relaxed);
@@ -83,6 +87,7 @@ impl PropertyProbe {
                 false => drop(self.result_type.get_or_init(|| heap.type_name(result).to_owned())),
             }
         }
+
         if !self.has_varied.load(Relaxed) {
             let (fields, values): (Vec<_>, Vec<_>) =
                 read.iter().map(|(node, name, value)| ((*node, *name), *value)).unzip();
@@ -128,11 +133,11 @@ impl System {
             );
             Some(warning(*at, message))
         });
+
         let properties = self.module.properties.iter().zip(&self.probes.properties);
         let vacuous = properties.filter(|(property, _)| property.kind != PropertyKind::Sometimes);
-        mismatches
-            .chain(vacuous.filter_map(|(it, probe)| Some(warning(it.at, self.vacuity(it, probe, lints)?))))
-            .collect()
+        let vacuous = vacuous.filter_map(|(it, probe)| Some(warning(it.at, self.vacuity(it, probe, lints)?)));
+        mismatches.chain(vacuous).collect()
     }
 
     fn vacuity(&self, property: &Property, probe: &PropertyProbe, lints: &Lints) -> Option<Text> {
@@ -143,11 +148,13 @@ impl System {
                 "{name}() 返回的是 {class} 类型的值，会被当作真。请返回比较的结果。"
             ));
         }
+
         let (fields, _) = probe.first.get().filter(|_| !probe.has_varied.load(Relaxed))?;
         // A correct design never sets a field that only records a violation.
         if lints.flag_properties.contains(name) && fields.iter().any(|(node, field)| self.could_change(*node, *field)) {
             return None;
         }
+
         let field =
             |(node, field): &(u8, Symbol)| format!("{}.{}", self.names[usize::from(*node)], self.module.name(*field));
         Some(match fields.iter().take(4).map(field).collect::<Vec<_>>().join(", ") {
@@ -175,6 +182,7 @@ impl System {
             Op::Method(..) => self.component(node).is_some(),
             _ => false,
         };
+
         let is_property =
             |index: usize| module.properties.iter().any(|property| usize::from(property.function) == index);
         module.functions.iter().enumerate().filter(|(index, _)| !is_property(*index)).any(|(_, function)| {

@@ -51,10 +51,15 @@ impl<'a, 's> Observer<'a, 's> {
 
 impl Module {
     /// The names of all fields that a property can read, directly or in the functions that it calls.
+    ///
+    /// A search takes a change to any other field as invisible to the properties, so the list may be too long but never
+    /// too short. Only `Op::Field` reads a field, and its name is static. Functions are not values, and a method call
+    /// counts for every class with that method, except components, whose methods a property cannot call.
     pub fn observed_fields(&self) -> Vec<Symbol> {
         let mut unvisited: Vec<u16> = self.properties.iter().map(|property| property.function).collect();
         let mut is_visited = vec![false; self.functions.len()];
         let mut fields = Vec::new();
+
         while let Some(function) = unvisited.pop().map(usize::from) {
             if std::mem::replace(&mut is_visited[function], true) {
                 continue;
@@ -71,6 +76,7 @@ impl Module {
                 }
             }
         }
+
         fields
     }
 }
@@ -95,15 +101,18 @@ impl System {
         let mut code = self.module.functions[usize::from(property.function)].code.iter().rev();
         let last_line = code.find_map(|it| if let Op::Line(line) = it.op { Some(line) } else { None });
         let mut observer = Observer::new(self, snapshot, property.at.line..=last_line.unwrap_or(0));
+
         let mut machine = self.machine(*run_steps);
         let mut thread = Thread::default();
         let entered = machine.enter(&mut thread, property.function, None, &[]);
         let stop = machine.run(&mut thread, &mut observer, entered.err().map(Err));
+
         let heap = &machine.heap;
         *run_steps -= heap.steps_spent();
         if let Stop::Returned(value) = stop {
             self.probes.properties[index].observe(heap, &observer.read, value);
         }
+
         let message = match stop {
             Stop::Returned(value) if heap.truth(value) => return Ok(()),
             // Nothing shows why a state has not been reached yet.
@@ -126,6 +135,7 @@ impl System {
                 return Err(Failure { line, why, is_limit: heap.has_reached_limit() });
             }
         };
+
         let field = |(node, name, value): &(u8, Symbol, Value)| {
             format!("{}.{} = {}", self.names[usize::from(*node)], self.module.name(*name), heap.shown(*value))
         };
@@ -151,6 +161,8 @@ impl Host for Observer<'_, '_> {
             Ok(index) => index,
             Err(attribute) => return Ok(attribute),
         };
+
+        // A node is unpacked when it is first read, and frozen so that the property cannot change what it reads later.
         let known = self.nodes.iter().position(|(own, _)| *own == node).unwrap_or(self.nodes.len());
         if known == self.nodes.len() {
             let objects = heap.own.objects.len();
@@ -161,6 +173,7 @@ impl Host for Observer<'_, '_> {
             let items: usize = unpacked.iter().map(|object| object.items.len()).sum();
             heap.spend_on_text(items + heap.own.text.len() - text)?;
         }
+
         let value = self.nodes[known].1[index];
         self.first_read.get_or_insert((node, name));
         self.read.retain(|(owner, field, _)| (*owner, *field) != (node, name));

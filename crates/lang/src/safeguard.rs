@@ -41,6 +41,7 @@ struct Finder<'a> {
 pub fn weakenings(source: &str, is_off: &dyn Fn(&str) -> Option<bool>) -> Vec<Weakening> {
     let Compilation { tokens, block, .. } = Compilation::of(source);
     let mut finder = Finder { source, tokens: &tokens, is_off, found: Vec::new() };
+
     for statement in &block {
         let inside = std::slice::from_ref(statement);
         match &statement.kind {
@@ -50,6 +51,7 @@ pub fn weakenings(source: &str, is_off: &dyn Fn(&str) -> Option<bool>) -> Vec<We
         }
         expressions(inside).into_iter().for_each(|expression| finder.call(expression));
     }
+
     finder.found.sort_by_key(|weakening| weakening.line);
     finder.found
 }
@@ -106,6 +108,7 @@ impl Finder<'_> {
         let Some((name, arguments)) = expression.call() else { return };
         let start = self.token(expression.at);
         let without = |what: &str| say!("without {what}", "去掉 {what}");
+
         match (name, arguments) {
             ("durable", _) => self.replace(start, start + 1, "", without(name)),
             ("wait_until", _) => self.replace(start, self.find(start + 2, &[")"]) + 1, "True ", without(name)),
@@ -120,6 +123,7 @@ impl Finder<'_> {
             }
             _ => {}
         }
+
         for argument in arguments {
             let Some(keyword) = &argument.keyword else { continue };
             let Some((option, off)) = OPTIONS.iter().find(|(option, _)| *option == keyword.text) else { continue };
@@ -138,6 +142,7 @@ impl Finder<'_> {
             |statement: &&&Statement| matches!(statement.kind, StatementKind::While { .. } | StatementKind::For { .. });
         let looped: Vec<Location> =
             (all.iter().filter(is_loop).flat_map(|it| statements(it.blocks()[0]))).map(|it| it.at).collect();
+
         for statement in all {
             let start = self.token(statement.at);
             match &statement.kind {
@@ -156,12 +161,8 @@ impl Finder<'_> {
                     let method = self.tokens[..self.find(start, &["as"])].iter().rposition(is_method).unwrap_or(start);
                     let database = self.text(start + 1, method.saturating_sub(1));
                     let text = format!("{} = {database}{}if True", name.text, self.new_line(start));
-                    self.replace(
-                        start,
-                        self.find(start, &[":"]),
-                        &text,
-                        Text::new("without the transaction", "去掉事务"),
-                    );
+                    let change = Text::new("without the transaction", "去掉事务");
+                    self.replace(start, self.find(start, &[":"]), &text, change);
                 }
                 StatementKind::Try { handlers, .. } => {
                     for first in handlers.iter().filter_map(|handler| handler.body.first()) {
@@ -180,16 +181,21 @@ impl Finder<'_> {
 
     /// A guard that leaves early protects by being true, and one around some code by being false.
     fn condition(&mut self, condition: &Expression, leaves: bool, has_alternative: bool) {
-        let is_disabled = matches!(&condition.form, Form::Logical(false, operands) if operands[0].name().and_then(self.is_off) == Some(true));
+        let is_disabled = match &condition.form {
+            Form::Logical(false, operands) => operands[0].name().and_then(self.is_off) == Some(true),
+            _ => false,
+        };
         if self.is_setting(condition) || is_disabled {
             return;
         }
+
         let is_keyword = |token: &Token| matches!(token.kind, Kind::Word("if" | "elif"));
         let Some(from) = self.tokens[..self.token(condition.at)].iter().rposition(is_keyword).map(|index| index + 1)
         else {
             return;
         };
         let to = self.find(from, &[":"]);
+
         if leaves || has_alternative {
             self.replace(from, to, "False", Text::new("with the condition always false", "条件改为恒假"));
         }
@@ -202,20 +208,16 @@ impl Finder<'_> {
         if matches!(first.kind, StatementKind::Raise(_) | StatementKind::Break) {
             return;
         }
+
         let start = self.token(first.at);
         let separator =
             if self.tokens[start - 1].kind == Kind::Indent { self.new_line(start) } else { "; ".to_owned() };
-        match is_retry {
-            true => {
-                self.replace(start, start, &format!("break{separator}"), Text::new("without the retry", "去掉重试"))
-            }
-            false => self.replace(
-                start,
-                start,
-                &format!("raise{separator}"),
-                Text::new("without the handler", "去掉异常处理"),
-            ),
-        }
+        let (exit, change) = match is_retry {
+            true => ("break", Text::new("without the retry", "去掉重试")),
+            false => ("raise", Text::new("without the handler", "去掉异常处理")),
+        };
+        self.replace(start, start, &format!("{exit}{separator}"), change);
+
         // The clause says what is caught, and a fault-free run never reaches its body.
         let clause = self.tokens[..start].iter().rfind(|token| token.kind == Kind::Word("except"));
         if let Some((weakening, clause)) = self.found.last_mut().zip(clause) {

@@ -111,6 +111,7 @@ pub struct View {
 impl System {
     /// The views that the top level has declared. `clock` gives a node's wall clock, and without a node the true time.
     pub fn views<'s>(&self, snapshot: &dyn Fn(u8) -> Snapshot<'s>, clock: &dyn Fn(Option<u8>) -> i64) -> Vec<View> {
+        // A view uses the clock of the first node that it reads, which only evaluating it reveals.
         let evaluate = |declaration| {
             let view = self.view(declaration, snapshot, clock(None));
             match clock(view.field.as_ref().map(|(node, _)| *node)) {
@@ -148,6 +149,7 @@ impl System {
         let mut observer = Observer::of_view(self, snapshot, now);
         let entered = machine.enter(&mut thread, declaration.function, None, &[]);
         let stop = machine.run(&mut thread, &mut observer, entered.err().map(Err));
+
         let heap = &mut machine.heap;
         let signature = &SIGNATURES[declaration.signature];
         let mut is_transient = false;
@@ -166,6 +168,7 @@ impl System {
                 Err(error)
             }
         };
+
         let field = observer
             .first_read
             .map(|(node, name)| (node, format!("{}.{}", self.names[usize::from(node)], self.module.name(name))));
@@ -193,7 +196,7 @@ impl Type {
         /// Formatting a label takes about as long as this many steps.
         const STEPS: usize = 8;
         heap.spend(STEPS)?;
-        let mut all = Vec::new();
+
         Ok(match (self, value) {
             (_, Value::None) => Observed::None,
             (Type::Label, _) => Observed::Text(heap.shown(value)),
@@ -201,6 +204,7 @@ impl Type {
             (Type::Time, Value::Time(micros) | Value::Duration(micros)) => Observed::Int(micros),
             (Type::Time, _) => return Err(heap.expected("now(), seconds(…)", value)),
             (Type::Many(item), Value::Object(_)) => {
+                let mut all = Vec::new();
                 for value in heap.collect(value)? {
                     all.push(item.convert(heap, value)?);
                 }

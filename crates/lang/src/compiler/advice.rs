@@ -9,6 +9,7 @@ impl Compiler<'_> {
         let is_member =
             |symbol| class.is_some_and(|class| class.method(symbol).is_some() || class.field(symbol).is_some());
         let is_near = |(own, _): &(&str, _)| strsim::osa_distance(own, name) <= 1;
+
         Some(match name {
             _ if self.module.symbol(name).is_some_and(is_member) => say!("Write self.{name}", "请写成 self.{name}"),
             "self" => Text::new("Only a method has it, as its first parameter", "只有方法才有 self，它是第一个参数"),

@@ -72,6 +72,7 @@ impl Compiler<'_> {
             };
             compile(self, value)?;
         }
+
         let keywords: Vec<&str> =
             arguments.iter().filter_map(|argument| Some(&*argument.keyword.as_ref()?.text)).collect();
         Ok(self.site(arguments.len() - keywords.len(), &keywords))
@@ -88,6 +89,7 @@ impl Compiler<'_> {
                 "只能调用函数或方法。请检查是否漏了逗号或运算符。"
             ),
         };
+
         let op = match (self.resolve(name, at)?, arguments) {
             (Definition::Builtin, _) if ITERATORS.contains(&&**name) => {
                 fail!(
@@ -104,7 +106,10 @@ impl Compiler<'_> {
                 self.module.check_call(function, site, at)?;
                 Op::Call(function, site)
             }
-            (Definition::Exception(kind), []) => (self.constant(Value::Unset), Op::Exception(kind)).1,
+            (Definition::Exception(kind), []) => {
+                self.constant(Value::Unset);
+                Op::Exception(kind)
+            }
             (Definition::Exception(kind), [Argument { keyword: None, value }]) => {
                 self.expression(value).map(|()| Op::Exception(kind))?
             }
@@ -115,6 +120,7 @@ impl Compiler<'_> {
                 "“{name}”是变量，不是函数。请调用它的方法，或换一个变量名。"
             ),
         };
+
         self.emit_at(at, &[op]);
         Ok(())
     }
@@ -127,6 +133,7 @@ impl Compiler<'_> {
                 "运行期间不能创建节点。请在顶层创建。"
             );
         }
+
         let site = self.arguments(arguments, "")?;
         self.emit_at(at, &[Op::Construct(class, is_group, site)]);
         Ok(())
@@ -143,20 +150,24 @@ impl Compiler<'_> {
                 "where 是由列值组成的字典，如 where={{\"state\": \"open\", \"qty >=\": 1}}。其他条件请对 scan() 的结果做过滤。"
             );
         }
+
         self.expression(receiver)?;
         let site = match keyword(arguments, "key").filter(|_| name == "sort") {
             Some(key) => self.keyed(key, arguments, 0)?,
-            None => self.arguments(
-                arguments,
-                methods::names(None).find(|own| *own == name && own_class.is_none()).unwrap_or(""),
-            )?,
+            None => {
+                let built_in = methods::names(None).find(|own| *own == name && own_class.is_none());
+                self.arguments(arguments, built_in.unwrap_or(""))?
+            }
         };
         self.refer(receiver, method, Some(site), at);
         self.emit_at(at, &[Op::Method(method, site)]);
+
+        // Only the class of `self` is known here. For any other receiver, it is enough that some class has the method.
         let module = &self.module;
         if let Some(class) = own_class.map(|class| &module.classes[class]) {
             return module.check_call(class.find_method(module, method, at)?, site, at);
         }
+
         let classes = || module.classes.iter().filter(|class| class.method(method).is_some());
         let is_implicit = matches!(name, "transaction" | "begin" | "commit" | "rollback");
         if is_implicit && classes().all(|class| class.component.is_some()) {
@@ -173,12 +184,14 @@ impl Compiler<'_> {
                 "请写成“with tx.savepoint():”：异常离开 with 块时，会回滚到该保存点。"
             );
         }
+
         // A variable's class is known once the nodes exist, and gives a better message.
         let is_variable =
             matches!(&receiver.form, Form::Name(name) if matches!(self.lookup(name), Some(Definition::Global(_))));
         if self.is_library || is_variable || classes().next().is_some() || methods::names(None).any(|own| own == name) {
             return Ok(());
         }
+
         let mut known: Vec<&str> = module.classes.iter().flat_map(|class| class.public_methods(module)).collect();
         methods::names(None).for_each(|own| known.push(own));
         let what = say!("No node or value has a method “{name}”", "没有任何节点或值有方法“{name}”");
@@ -191,6 +204,7 @@ impl Compiler<'_> {
         if name == "sleep" {
             check_unit(arguments.first().map(|argument| &argument.value))?;
         }
+
         let site = match (name, first) {
             ("durable", _) => fail!(
                 at,
@@ -229,6 +243,7 @@ impl Compiler<'_> {
             ("min" | "max" | "sorted", Some(_)) => self.ordered(name, arguments, positional)?,
             _ => self.arguments(arguments, name)?,
         };
+
         self.module.reads_clock |= name == "now";
         let name = self.intern(name);
         self.emit_at(at, &[Op::Builtin(name, site)]);
@@ -256,6 +271,7 @@ impl Compiler<'_> {
                 .iter()
                 .try_for_each(|item| self.operation(std::slice::from_ref(&item.value), item.value.at, Op::Add))?,
         }
+
         if let Some(key) = keyword(options, "key") {
             return self.keyed(key, options, 1);
         }
@@ -269,6 +285,7 @@ impl Compiler<'_> {
         let locals = self.body.locals.len();
         self.emit(&[Op::New(Kind::List), Op::Copy(1)]);
         let (next, end) = self.begin_loop(key.at)?;
+
         let (variable, body) = match &key.form {
             Form::Lambda(parameters, body) if parameters.len() == 1 => (&*parameters[0].text, Some(body)),
             Form::Name(_) | Form::Attribute(..) => (ELEMENT, None),
@@ -286,9 +303,11 @@ impl Compiler<'_> {
                 }],
             )?,
         }
+
         self.emit(&[Op::Add, Op::Jump(next)]);
         self.place(end);
         self.body.locals.truncate(locals);
+
         let mut keywords = vec!["key"];
         for option in options {
             let name = option.keyword.as_ref().ok_or_else(|| usage(option.value.at, "items.sort(key=len)"))?;
@@ -305,6 +324,7 @@ impl Compiler<'_> {
         let decided = self.label();
         let end = self.label();
         let locals = self.body.locals.len();
+
         if let Form::Comprehension(None, item, clauses) = &source.form
             && let Item::Value(value) = &**item
         {
@@ -318,6 +338,7 @@ impl Compiler<'_> {
             self.place(exhausted);
             self.body.locals.truncate(locals);
         }
+
         self.constant(Value::Bool(!is_any));
         self.emit(&[Op::Jump(end)]);
         self.place(decided);
@@ -347,6 +368,7 @@ impl Compiler<'_> {
             None => self.constant(Value::None),
         }
         self.emit_at(at, &[Op::BeginWait, Op::Pop]);
+
         let outer = self.body.handler.replace(raised);
         self.place(again);
         self.expression(condition)?;
@@ -354,8 +376,11 @@ impl Compiler<'_> {
         self.emit_at(at, &[Op::JumpIf(true, met), Op::Park, Op::JumpIf(false, again)]);
         self.constant(Value::Bool(false));
         self.emit(&[Op::Jump(done)]);
+
+        // An exception in the condition must end the wait too, or its timer would stay set.
         self.place(raised);
         self.emit(&[Op::EndWait, Op::Pop, Op::Raise]);
+
         self.place(met);
         self.constant(Value::Bool(true));
         self.place(done);

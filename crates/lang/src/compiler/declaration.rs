@@ -55,6 +55,7 @@ fn check_signature(function: &ast::Function, is_method: bool) -> Result<()> {
             "节点没有构造函数。请在类中直接声明字段（如 count = 0），启动逻辑写在 main(self) 中。"
         );
     }
+
     for (ast::Name { text, at }, _) in &function.parameters {
         if is_method && CALL_OPTIONS.contains(&&**text) {
             fail!(
@@ -64,6 +65,7 @@ fn check_signature(function: &ast::Function, is_method: bool) -> Result<()> {
             );
         }
     }
+
     let is_automatic = function.decorator.is_some() || (is_method && name == "main");
     if is_automatic && function.parameters.iter().skip(usize::from(is_method)).any(|(_, default)| default.is_none()) {
         fail!(
@@ -95,6 +97,8 @@ impl<'a> Compiler<'a> {
         if !library.is_empty() {
             self.module.symbols = Compiler::first_symbols(library, program);
         }
+
+        // Everything is declared before any body is compiled, so that a body can use a name from further down.
         let components =
             library.iter().flat_map(|(component, block)| block.iter().map(|statement| (Some(*component), statement)));
         let statements: Vec<_> = components.chain(program.iter().map(|statement| (None, statement))).collect();
@@ -103,6 +107,7 @@ impl<'a> Compiler<'a> {
             self.declare(statement, *component)?;
         }
         self.declare_variables(program)?;
+
         // Functions and classes are defined in the order in which they were declared.
         let mut functions = 0..;
         let mut classes = 0..;
@@ -115,6 +120,7 @@ impl<'a> Compiler<'a> {
                 _ => self.attempt(&mut |this| this.top_level_statement(statement)),
             }
         }
+
         self.constant(Value::None);
         self.emit(&[Op::Return]);
         let mut top_level = Function::new(self.intern(""), Vec::new(), false);
@@ -180,6 +186,7 @@ impl<'a> Compiler<'a> {
             fail!(at, "A method's first parameter must be “self”.", "方法的第一个参数必须是 self。");
         }
         self.attempt(&mut |_| check_signature(function, is_method));
+
         let mut parameters = Vec::new();
         for (parameter, default) in &function.parameters {
             parameters.push((self.intern(&parameter.text), default.as_ref().map(|_| self.hidden_global())));
@@ -187,6 +194,7 @@ impl<'a> Compiler<'a> {
         let transaction = function.parameters.iter().skip(1).position(|(it, _)| self.is_library && it.text == "_tx");
         let positional_max = transaction.unwrap_or(usize::MAX);
         self.module.functions.push(Function { positional_max, ..Function::new(symbol, parameters, is_method) });
+
         let Some(decorator) = &function.decorator else { return Ok(index) };
         let kind = match (&*decorator.text, is_method) {
             ("always", false) => PropertyKind::Always,
@@ -202,6 +210,7 @@ impl<'a> Compiler<'a> {
                 return Ok(index);
             }
         };
+
         check_count(self.module.properties.len(), limits::PROPERTIES, "@always, @eventually, @sometimes", at)?;
         self.module.properties.push(Property {
             name: name.to_owned(),
@@ -217,6 +226,7 @@ impl<'a> Compiler<'a> {
         check_count(self.module.classes.len(), 2 * limits::NODES, "class", declared.name.at)?;
         let name = self.intern(&declared.name.text);
         let mut class = Class { name, component, fields: Vec::new(), methods: Vec::new(), actions: Vec::new() };
+
         for statement in &declared.body {
             let (text, at) = match (&statement.kind, simple_assignment(statement)) {
                 _ if statement.is_inert() => continue,
@@ -227,16 +237,19 @@ impl<'a> Compiler<'a> {
                     continue;
                 }
             };
+
             let name = self.intern(text);
             if class.method(name).is_some() || class.field(name).is_some() {
                 self.report(*duplicate(text, at));
             }
+
             let StatementKind::Function(function) = &statement.kind else {
                 let is_durable =
                     simple_assignment(statement).is_some_and(|(.., value)| call_of(value, "durable").is_some());
                 class.fields.push(FieldDeclaration { name, is_durable, initial: self.hidden_global() });
                 continue;
             };
+
             class.methods.push((name, self.declare_function(function, true)?));
             if function.decorator.is_some() {
                 class.actions.push(name);
@@ -246,6 +259,7 @@ impl<'a> Compiler<'a> {
                 }
             }
         }
+
         self.module.classes.push(class);
         Ok((self.module.classes.len() - 1) as u8)
     }
@@ -271,6 +285,7 @@ impl<'a> Compiler<'a> {
             self.definitions.push((name, Definition::Global(initial)));
         }
         self.definitions.truncate(outside);
+
         class.body.iter().try_for_each(|statement| match &statement.kind {
             StatementKind::Function(function) => self.define(function, functions, Some(index)),
             _ => Ok(()),
@@ -291,12 +306,14 @@ impl<'a> Compiler<'a> {
                 self.emit(&[Op::StoreGlobal(global)]);
             }
         }
+
         let top_level = std::mem::take(&mut self.body);
         self.body.is_function = true;
         self.body.class = class;
         self.body.at = function.name.at;
         let mut names: Vec<_> = function.parameters.iter().map(|(name, _)| (&*name.text, name.at)).collect();
         assigned(&function.body, &mut names);
+
         let failures = self.failures;
         self.attempt(&mut |this| {
             for (name, _) in &names {
@@ -306,6 +323,7 @@ impl<'a> Compiler<'a> {
             }
             this.block(&function.body)
         });
+
         let Body { has_assert, has_result, .. } = self.body;
         let is_property = class.is_none() && function.decorator.is_some();
         if self.failures > failures {
@@ -320,6 +338,8 @@ impl<'a> Compiler<'a> {
                 )
             });
         }
+
+        // A property that gets past all of its assertions holds.
         self.body.at = function.name.at;
         self.constant(if is_property && has_assert { Value::Bool(true) } else { Value::None });
         self.emit(&[Op::Return]);
@@ -335,11 +355,13 @@ impl<'a> Compiler<'a> {
         else {
             return self.block(std::slice::from_ref(statement));
         };
+
         let index = self.module.parameters.len();
         let symbol = self.intern(name);
         check_count(index, limits::PARAMETERS, "param", at)?;
         let comment = self.comments.iter().find(|(line, _)| *line == at.line).map(|(_, comment)| comment.clone());
         self.module.parameters.push((symbol, at, comment.unwrap_or_default()));
+
         let site = self.arguments(arguments, "")?;
         self.emit_at(call_at, &[Op::Parameter(index as u8, site)]);
         self.store(name, at)

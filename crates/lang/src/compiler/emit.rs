@@ -119,8 +119,10 @@ impl Compiler<'_> {
     pub(super) fn text(&mut self, text: &str) -> Value {
         /// A longer string is stored once, however often its `finally` block is compiled.
         const REPEATED_BYTES_MAX: usize = 32;
+
         let all = &mut self.module.strings.text;
-        let start = (text.len() > REPEATED_BYTES_MAX).then(|| all.find(text)).flatten().unwrap_or_else(|| {
+        let stored = if text.len() > REPEATED_BYTES_MAX { all.find(text) } else { None };
+        let start = stored.unwrap_or_else(|| {
             all.push_str(text);
             all.len() - text.len()
         });
@@ -146,6 +148,7 @@ impl Body<'_> {
                 *target = self.labels[usize::from(*target)];
             }
         }
+
         function.live = live_after(&self.code);
         function.locals = self.locals_max;
         function.code = self.code;

@@ -13,6 +13,7 @@ impl Compiler<'_> {
         let at = expression.at;
         self.check_size(at)?;
         self.body.at = at;
+
         match form {
             Form::None => self.constant(Value::None),
             Form::Bool(flag) => self.constant(Value::Bool(*flag)),
@@ -115,6 +116,8 @@ impl Compiler<'_> {
     fn comparisons(&mut self, first: &Expression, rest: &[(Comparison, Expression)], at: Location) -> Result<()> {
         let failed = self.label();
         let end = self.label();
+
+        // In `a < b < c`, `b` is evaluated once, so a copy stays on the stack for the next comparison.
         self.expression(first)?;
         for (index, (comparison, operand)) in rest.iter().enumerate() {
             self.expression(operand)?;
@@ -124,6 +127,8 @@ impl Compiler<'_> {
                 false => self.emit_at(at, &[Op::Copy(0), Op::Bury(2), compare, Op::JumpIf(false, failed)]),
             }
         }
+
+        // A chain that stops early must drop that copy.
         if rest.len() > 1 {
             self.emit(&[Op::Jump(end)]);
             self.place(failed);
@@ -169,6 +174,7 @@ impl Compiler<'_> {
         innermost: &mut dyn FnMut(&mut Self) -> Result<()>,
     ) -> Result<()> {
         let Some((clause, rest)) = clauses.split_first() else { return innermost(self) };
+
         let locals = self.body.locals.len();
         let end = match clause {
             Clause::If(condition) => {
@@ -188,6 +194,7 @@ impl Compiler<'_> {
                 end
             }
         };
+
         self.place(end);
         self.body.locals.truncate(locals);
         Ok(())

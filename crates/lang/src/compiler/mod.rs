@@ -17,6 +17,7 @@ use crate::bytecode::Module;
 use crate::error::{Error, Location, Result, in_order};
 use crate::library::Component;
 use crate::limits;
+use crate::syntax::Parsed;
 use crate::syntax::ast::{Block, docstring};
 use crate::syntax::lexer::{Kind, Lexer, Token, normalize};
 use crate::syntax::parser::{Program, parse};
@@ -48,6 +49,9 @@ struct Compiler<'a> {
 }
 
 /// A source with its tokens, its syntax tree and its errors.
+///
+/// It is not kept: errors, warnings and weakenings each compile the source again. A compiled program stays in memory
+/// for good, and the editor compiles one after every change.
 pub(crate) struct Compilation {
     pub module: Module,
     pub tokens: Vec<Token>,
@@ -67,21 +71,23 @@ impl Compilation {
     }
 
     fn of_text(source: &str, Cleaned { text, margins }: &Cleaned) -> Compilation {
-        let letters: Vec<char> = text.chars().collect();
-        let Lexer { tokens, comments, mut errors, is_abandoned, .. } = Lexer::file(&letters, margins, 1);
-        let Program { block, errors: syntax_errors, doubtful, imported } =
-            if is_abandoned { Program::default() } else { parse(&tokens) };
-        errors.extend(syntax_errors);
+        let Parsed { tokens, comments, program } = Parsed::of(text, margins);
+        let Program { block, mut errors, doubtful, imported } = program;
+
+        // A program's own definition hides the component of the same name.
         let is_used = |component: &Component| {
             let is_named = |token: &Token| matches!(&token.kind, Kind::Name(name) if name == component.name());
             tokens.iter().any(is_named) && !declaration::defines(&block, component.name())
         };
         let library: Vec<_> = Component::ALL.into_iter().filter(is_used).map(|it| (it, parse_component(it))).collect();
+
         let module = Module { source: source.to_owned(), docstring: docstring(&block), ..Module::default() };
         let is_runnable = errors.is_empty();
         let mut compiler =
             Compiler { module, comments: &comments, imported: &imported, is_runnable, ..Compiler::default() };
         compiler.attempt(&mut |this| this.program(&library, &block));
+
+        // A statement that did not parse may define a name, so errors about its names could be spurious.
         let Compiler { module, errors: later, is_runnable, .. } = compiler;
         errors.extend(later.into_iter().filter(|error| !doubtful.contains(&module.snippet(error.at))));
         Compilation { module, tokens, block, errors: in_order(errors), is_runnable }
@@ -139,6 +145,7 @@ pub fn errors(source: &str) -> Vec<Error> {
         Ok(source) => Compilation::of(&source),
         Err(error) => return vec![*error],
     };
+
     match is_runnable.then(|| System::unchecked(Arc::new(module), &[])) {
         Some(Ok(system)) => {
             errors.extend(system.wrong_references());

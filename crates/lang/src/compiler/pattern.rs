@@ -24,17 +24,19 @@ impl<'a> Compiler<'a> {
         self.expression(subject)?;
         let subject = self.temporary()?;
         let end = self.label();
+
         for (index, Case { pattern, name, guard, body }) in cases.iter().enumerate() {
             let next = self.label();
             let locals = self.body.locals.len();
             self.attempt(&mut |this| {
-                if let (Some(name), None, true) = (pattern.name(), guard, index + 1 < cases.len()) {
+                if let Some(name) = pattern.name() && guard.is_none() && index + 1 < cases.len() {
                     fail!(
                         pattern.at,
                         "“case {name}” matches every value, so it must come last. To compare, write “case _ if x == {name}”.",
                         "“case {name}”会匹配任何值，只能放在最后。要比较，请写成“case _ if x == {name}”。"
                     );
                 }
+
                 this.pattern(subject, pattern, next)?;
                 if let Some(name) = name {
                     this.emit(&[Op::Load(subject)]);
@@ -43,10 +45,12 @@ impl<'a> Compiler<'a> {
                 guard.as_ref().map_or(Ok(()), |_| this.operation(guard.as_slice(), pattern.at, Op::JumpIf(false, next)))
             });
             self.body.locals.truncate(locals);
+
             self.block(body)?;
             self.emit(&[Op::Jump(end)]);
             self.place(next);
         }
+
         self.place(end);
         Ok(())
     }
@@ -55,6 +59,7 @@ impl<'a> Compiler<'a> {
     fn pattern(&mut self, subject: u8, pattern: &Expression, failed: Target) -> Result<()> {
         let at = pattern.at;
         self.body.at = at;
+
         match &pattern.form {
             Form::Name(name) if name == "_" => {}
             Form::Name(name) => {
@@ -112,12 +117,15 @@ impl<'a> Compiler<'a> {
         self.is_instance(subject, "list", Op::JumpIf(true, is_sequence));
         self.is_instance(subject, "tuple", Op::JumpIf(false, failed));
         self.place(is_sequence);
+
         let has_star = matches!(unpack, Op::UnpackAround(..));
         let length = Op::Builtin(self.intern("len"), self.site(1, &[]));
         self.emit(&[Op::Load(subject), length]);
         self.constant(Value::Int(items.len() as i64 - i64::from(has_star)));
         let comparison = if has_star { Comparison::GreaterOrEqual } else { Comparison::Equal };
         self.emit(&[Op::Compare(comparison, UNPROBED), Op::JumpIf(false, failed), Op::Load(subject), unpack]);
+
+        // All elements leave the stack first, so that a mismatch leaves nothing on it.
         let parts: Vec<u8> = items.iter().map(|_| self.temporary()).collect::<Result<_>>()?;
         parts.into_iter().zip(items).try_for_each(|(part, item)| self.pattern(part, item.expressions()[0], failed))
     }
@@ -125,11 +133,13 @@ impl<'a> Compiler<'a> {
     fn class_pattern(&mut self, subject: u8, class: &Expression, arguments: &[Argument], failed: Target) -> Result<()> {
         let name = self.class_name(class)?;
         self.is_instance(subject, name, Op::JumpIf(false, failed));
+
         for (index, Argument { keyword, value }) in arguments.iter().enumerate() {
             let Some(Definition::Type(record)) = self.lookup(name) else {
                 self.pattern(subject, value, failed)?;
                 continue;
             };
+
             let record = &self.module.strings.types[usize::from(record)];
             let index = keyword.as_ref().map_or(Ok(index), |keyword| record.position(&keyword.text, keyword.at))?;
             let Some(field) = record.names.get(index).cloned() else {
@@ -139,6 +149,7 @@ impl<'a> Compiler<'a> {
                     "{name} 没有这么多字段。请删除一些。"
                 );
             };
+
             let field = self.intern(&field);
             self.emit(&[Op::Load(subject), Op::Field(field)]);
             self.temporary().and_then(|part| self.pattern(part, value, failed))?;

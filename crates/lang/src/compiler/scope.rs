@@ -43,17 +43,13 @@ impl Compiler<'_> {
             if let Some(fix) = self.advice(name) {
                 return Error::unknown(at, name, &[], what, fix);
             }
+
             let own = self.body.locals.iter().map(String::as_str).chain(self.definitions.iter().map(|(own, _)| *own));
             let built_in =
                 BUILTINS.split(' ').chain(ExceptionKind::NAMES.split(' ')).chain(Component::ALL.map(Component::name));
             let known: Vec<&str> = own.chain(built_in).chain(["True", "False", "None"]).collect();
-            Error::unknown(
-                at,
-                name,
-                &known,
-                what,
-                Text::new("Assign it, or create the node at the top level", "请先赋值，或在顶层创建这个节点"),
-            )
+            let fix = Text::new("Assign it, or create the node at the top level", "请先赋值，或在顶层创建这个节点");
+            Error::unknown(at, name, &known, what, fix)
         })
     }
 }
@@ -91,6 +87,7 @@ pub fn assigned<'a>(block: &'a [Statement], names: &mut Vec<(&'a str, Location)>
             }
             _ => {}
         }
+
         statement.blocks().into_iter().for_each(|block| assigned(block, names));
     }
 }

@@ -15,6 +15,7 @@ impl<'a> Compiler<'a> {
             if matches!(statement.kind, StatementKind::Expression(Expression { form: Form::Str(_), .. })) {
                 continue;
             }
+
             let locals = self.body.locals.len();
             self.check_size(statement.at)?;
             self.line(statement.at);
@@ -131,7 +132,11 @@ impl<'a> Compiler<'a> {
 
     /// Pops an iterable and pushes its next element. Returns the labels of that step and of the end.
     pub(super) fn begin_loop(&mut self, at: Location) -> Result<(Target, Target)> {
-        let (local, ..) = (self.local("")?, self.local("")?, self.local("")?);
+        // The iterable, the index and the initial size.
+        let local = self.local("")?;
+        self.local("")?;
+        self.local("")?;
+
         let next = self.label();
         let exhausted = self.label();
         self.emit_at(at, &[Op::Iterate(local)]);
@@ -196,6 +201,7 @@ impl<'a> Compiler<'a> {
     }
 
     fn augmented(&mut self, target: &Expression, operator: Binary, value: &Expression) -> Result<()> {
+        // The owner and the index are evaluated once, and copied for the write.
         let (read, write) = match &target.form {
             Form::Name(name) => {
                 self.expression(target)?;
@@ -212,6 +218,7 @@ impl<'a> Compiler<'a> {
             }
             _ => return Err(not_assignable(target.at)),
         };
+
         self.emit_at(target.at, &read);
         self.operation(std::slice::from_ref(value), target.at, Op::Augmented(operator))?;
         self.emit(&write);
@@ -226,11 +233,14 @@ impl<'a> Compiler<'a> {
                 "return 只能用在函数内。请检查缩进。"
             );
         }
+
         match value {
             Some(value) => self.expression(value)?,
             None => self.constant(Value::None),
         }
         self.body.has_result |= value.is_some();
+
+        // The result waits in a local, because a handler inside a cleanup clears the operand stack.
         let result = self.temporary()?;
         self.leave(0, &[Op::Load(result), Op::Return])
     }
@@ -250,12 +260,15 @@ impl<'a> Compiler<'a> {
     fn leave(&mut self, kept: usize, jump: &[Op]) -> Result<()> {
         let exits = self.body.exits.clone();
         let handler = self.body.handler;
+
         while self.body.exits.len() > kept
             && let Some(exit) = self.body.exits.pop()
         {
             self.clean_up(exit, None)?;
         }
         self.emit(jump);
+
+        // The code after this statement is still inside those blocks.
         self.body.exits = exits;
         self.body.handler = handler;
         Ok(())
@@ -284,12 +297,14 @@ impl<'a> Compiler<'a> {
     pub(super) fn protected(&mut self, exit: Exit<'a>, inside: &mut dyn FnMut(&mut Self) -> Result<()>) -> Result<()> {
         let raised = self.label();
         let end = self.label();
+
         self.body.handler = Some(raised);
         self.body.exits.push(exit);
         inside(self)?;
         self.body.exits.pop();
         self.clean_up(exit, None)?;
         self.emit(&[Op::Jump(end)]);
+
         self.place(raised);
         let exception = self.temporary()?;
         self.clean_up(exit, Some(exception))?;
@@ -301,24 +316,29 @@ impl<'a> Compiler<'a> {
     fn try_except(&mut self, body: &'a Block, handlers: &'a [Handler], otherwise: &'a Block) -> Result<()> {
         let raised = self.label();
         let end = self.label();
+
+        // The handlers cover the body, but not the `else` block.
         let outer = self.body.handler.replace(raised);
         self.block(body)?;
         self.body.handler = outer;
         self.block(otherwise)?;
         self.emit(&[Op::Jump(end)]);
+
         self.place(raised);
         let exception = self.temporary()?;
         let caught = self.body.caught.replace(exception);
         for Handler { classes, name, body } in handlers {
             let matched = self.label();
             let next = self.label();
-            for class in classes
-                .as_ref()
-                .map_or(Ok(vec![ExceptionKind::Exception]), |classes| self.exception_classes(classes))?
-            {
+            let classes = match classes {
+                Some(classes) => self.exception_classes(classes)?,
+                None => vec![ExceptionKind::Exception],
+            };
+            for class in classes {
                 self.emit(&[Op::Load(exception), Op::Matches(class), Op::JumpIf(true, matched)]);
             }
             self.emit(&[Op::Jump(next)]);
+
             self.place(matched);
             if let Some(name) = name {
                 self.emit(&[Op::Load(exception)]);
@@ -329,6 +349,8 @@ impl<'a> Compiler<'a> {
             self.place(next);
         }
         self.body.caught = caught;
+
+        // No clause has matched.
         self.emit(&[Op::Load(exception), Op::Raise]);
         self.place(end);
         Ok(())
@@ -363,6 +385,7 @@ impl<'a> Compiler<'a> {
                 "请指明要抛出的异常，如 raise Failed(\"原因\")。"
             ),
         }
+
         self.emit_at(at, &[Op::Raise]);
         Ok(())
     }

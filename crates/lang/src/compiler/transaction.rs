@@ -34,6 +34,7 @@ impl<'a> Compiler<'a> {
                 "with 只用于事务和保存点。请写成“with db.transaction() as tx:”、“with db.transaction(isolation=\"serializable\") as tx:”或“with tx.savepoint():”。"
             ),
         };
+
         self.expression(receiver)?;
         self.body.at = resource.at;
         if savepoint.is_none() {
@@ -44,6 +45,7 @@ impl<'a> Compiler<'a> {
             self.emit(&[Op::Load(transaction)]);
             self.store(&name.text, name.at)?;
         }
+
         self.emit(&[Op::Load(transaction)]);
         match (savepoint, isolation) {
             // It fails in an aborted transaction, and then there is nothing to roll back to.
@@ -58,6 +60,7 @@ impl<'a> Compiler<'a> {
             }
             (None, None) => self.control("begin", &[], false),
         }
+
         let exit = Exit::Commit { transaction, savepoint, at: resource.at, handler: self.body.handler };
         self.protected(exit, &mut |this| this.block(body))
     }

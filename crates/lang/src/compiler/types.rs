@@ -33,6 +33,7 @@ fn default_of(value: &Expression) -> Result<std::result::Result<Kind, &Expressio
         }
         return Ok(Err(value));
     };
+
     let only =
         if let [Argument { keyword: Some(option), value }] = arguments { Some((&*option.text, value)) } else { None };
     Ok(match only.map(|(option, value)| (option, value.name(), value)) {
@@ -56,10 +57,12 @@ impl Compiler<'_> {
             TypeForm::Dataclass { is_frozen } => Shape::Dataclass { is_frozen: *is_frozen, defaults: Vec::new() },
             TypeForm::Exception(base) => Shape::Exception(self.base_class(&class.name, base)?),
         };
+
         let mut names = Vec::new();
         for statement in &class.body {
             self.attempt(&mut |this| this.declare_entry(statement, &mut names, &mut shape));
         }
+
         let index = self.module.strings.types.len() as u8;
         self.module.strings.types.push(Type { name: class.name.text.clone(), names, shape });
         Ok(match form {
@@ -98,6 +101,7 @@ impl Compiler<'_> {
                 "异常类中只能写 pass。详细信息请放在异常消息中。"
             );
         }
+
         let Some((name, at, value)) = entry(statement) else {
             fail!(
                 statement.at,
@@ -109,6 +113,7 @@ impl Compiler<'_> {
             return Err(duplicate(name, at));
         }
         check_count(names.len(), limits::MEMBERS, "Enum, @dataclass", at)?;
+
         match shape {
             Shape::Enum(mixin, values) => values.push(self.member_value(*mixin, values, (name, at, value))?),
             Shape::Dataclass { defaults, .. } => defaults.push(match value.map(default_of).transpose()? {
@@ -140,6 +145,7 @@ impl Compiler<'_> {
             Some(Form::Str(text)) => Some(self.text(text)),
             _ => None,
         };
+
         let heap = crate::runtime::heap::Heap::new(&self.module.strings, &[], limits::STEPS);
         match value.filter(|value| heap.position(earlier, 1, *value).is_ok_and(|found| found.is_none())) {
             Some(value) => Ok(value),
@@ -170,12 +176,15 @@ impl Compiler<'_> {
         let declared = self.module.strings.types[usize::from(class)].clone();
         let name = &declared.name;
         let fields = declared.names.join(", ");
+
         let Shape::Dataclass { is_frozen, defaults } = &declared.shape else {
             let [Argument { keyword: None, value }] = arguments else {
                 fail!(at, "Give one value, as in {name}(1).", "请只传入一个值，如 {name}(1)。");
             };
             return self.operation(std::slice::from_ref(value), at, Op::Member(class));
         };
+
+        // The arguments are evaluated in the order of the call, but stored in that of the fields.
         let locals = self.body.locals.len();
         let mut given = vec![None; defaults.len()];
         for (index, Argument { keyword, value }) in arguments.iter().enumerate() {
@@ -190,6 +199,7 @@ impl Compiler<'_> {
             self.expression(value)?;
             *slot = Some(self.temporary()?);
         }
+
         self.emit_at(at, &[Op::New(Kind::Record { class, is_frozen: *is_frozen })]);
         for ((local, default), field) in given.into_iter().zip(defaults).zip(&declared.names) {
             let value = match (local, default) {

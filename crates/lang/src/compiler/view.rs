@@ -23,6 +23,7 @@ fn bind<'e>(signature: &Signature, arguments: &'e [Argument], at: Location) -> R
         let names = names.join(", ");
         Error::new(at, say!("{what}. The signature is {name}({names}).", "{what:#}。函数签名是 {name}({names})。"))
     };
+
     let mut bound = vec![None; names.len()];
     for (position, Argument { keyword, value }) in arguments.iter().enumerate() {
         let index = keyword.as_ref().map_or(Some(position), |it| names.iter().position(|own| *own == it.text));
@@ -34,6 +35,7 @@ fn bind<'e>(signature: &Signature, arguments: &'e [Argument], at: Location) -> R
             }
         }
     }
+
     match bound[..*required].iter().position(Option::is_none).map(|index| names[index]) {
         Some(name) => Err(mismatch(at, say!("Missing argument “{name}”", "缺少参数“{name}”"))),
         None => Ok(bound),
@@ -56,6 +58,7 @@ impl Compiler<'_> {
 
     fn view(&mut self, signature: usize, arguments: &[Argument], at: Location) -> Result<()> {
         let arguments = bind(&SIGNATURES[signature], arguments, at)?;
+
         let top_level = std::mem::take(&mut self.body);
         let reads_clock = self.module.reads_clock;
         self.body.is_function = true;
@@ -69,9 +72,12 @@ impl Compiler<'_> {
             Ok(())
         });
         self.emit(&[Op::Return]);
+
         let body = std::mem::replace(&mut self.body, top_level);
         // Otherwise a view with `now()` would add clock faults to a search.
         self.module.reads_clock = reads_clock;
+
+        // The statement itself only records that it was reached, so a view can depend on a parameter.
         compiled.map(|()| {
             let function = self.module.functions.len() as u16;
             let is_reached = self.hidden_global();

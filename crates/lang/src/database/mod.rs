@@ -51,9 +51,9 @@ impl System {
 
     /// The statement that a request to a `Database` makes, unless it is invalid.
     pub fn statement(&self, message: &Message, to: u8) -> Option<Statement> {
-        let (Body::Request { arguments, .. }, Some(_)) = (&message.body, &self.nodes[usize::from(to)].schema) else {
-            return None;
-        };
+        let Body::Request { arguments, .. } = &message.body else { return None };
+        self.nodes[usize::from(to)].schema.as_ref()?;
+
         let mut heap = self.heap(limits::STEPS);
         let arguments = heap.unpack(arguments);
         Request::new(self, to, message.method, &arguments).statement(&heap, None).ok()

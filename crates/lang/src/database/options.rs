@@ -28,8 +28,10 @@ pub fn schema(
             .find(|(name, value)| module.name(*name) == wanted && *value != Value::None)
             .map(|(_, value)| *value)
     };
+
     let engine = option("engine").map_or(Ok(Engine::Postgres), |word| engine(heap, word))?;
     let isolation = option("isolation").map_or(Ok(engine.default_isolation()), |word| isolation(heap, word))?;
+
     let mut declared: Vec<Table> =
         tables(fields, values).map(|(field, _)| Table::new(module.name(field.name))).collect();
     let rows = tables(fields, values).map(|(_, table)| heap.rows_of(table)).collect::<Outcome<Vec<_>>>()?;
@@ -39,6 +41,7 @@ pub fn schema(
             add_index(&mut declared, &rows, &heap.owned(*text)?, is_unique)?;
         }
     }
+
     Ok(Arc::new(Schema { engine, isolation, tables: declared }))
 }
 
@@ -81,6 +84,7 @@ fn add_index(tables: &mut [Table], rows: &[Vec<Row>], text: &str, is_unique: boo
             "“{shown}”不是索引。请写出表名和最多 {COLUMNS_MAX} 个不同的列，如 \"seats(show, seat)\"。"
         );
     }
+
     let Some((table, rows)) = tables.iter_mut().zip(rows).find(|(table, _)| table.name == name) else {
         fatal!(
             "The index “{shown}” is on a table that does not exist. Declare it, as in orders={{}}.",
@@ -93,6 +97,7 @@ fn add_index(tables: &mut [Table], rows: &[Vec<Row>], text: &str, is_unique: boo
             "一张表最多有 {INDEXES_MAX} 个二级索引。请删除一些。"
         );
     }
+
     table.add_index(Index { columns: columns.iter().map(|name| column(name, &|| rows.clone())).collect(), is_unique });
     if table.has_duplicate(rows) {
         fatal!(

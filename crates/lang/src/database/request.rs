@@ -55,6 +55,7 @@ impl<'a> Request<'a> {
                 "保存点只能用在事务中。请在“with db.transaction() as tx:”里写“with tx.savepoint():”。"
             ),
         };
+
         Ok(match self.method {
             "begin" => Statement::Begin(self.option("isolation").map(|word| isolation(heap, word)).transpose()?),
             "commit" => Statement::Commit,
@@ -82,15 +83,18 @@ impl<'a> Request<'a> {
         let datum = |name| heap.datum_of(self.argument(name));
         let key = Some(self.argument("key")).filter(|key| *key != Value::Unset);
         key.map_or(Ok(()), |key| heap.check_hashable(key, 0))?;
+
         let insert = |on_conflict| {
             let row = Row { key: datum("key")?, value: datum("row")? };
             Ok(Query { table, conditions: Vec::new(), action: Action::Insert(row, on_conflict) })
         };
+
         let mut conditions = Vec::new();
         if key.is_some() {
             conditions.push(Condition { column: Column::Key, operator: Operator::Equal, value: datum("key")? });
         }
         conditions.extend(self.conditions(heap, &|| database.map(|it| it.versions(table)).unwrap_or_default())?);
+
         let action = match self.method {
             "insert" if heap.truth(self.argument("if_absent")) => return insert(OnConflict::Ignore),
             "insert" => return insert(OnConflict::Fail),
@@ -125,6 +129,7 @@ impl<'a> Request<'a> {
                 }
                 other => (Column::Named(other.clone()), Operator::Equal),
             };
+
             if *value == Datum::Null && operator.is_ordering() {
                 fatal!(
                     "Nothing is less or greater than None. Check the value for “{column}”.",
@@ -133,6 +138,7 @@ impl<'a> Request<'a> {
             }
             Ok(Condition { column, operator, value: value.clone() })
         };
+
         match self.option("where").map(|value| heap.datum_of(value)).transpose()? {
             Some(Datum::Columns(columns)) => columns.iter().map(condition).collect(),
             Some(whole) => Ok(vec![condition(&(Datum::text(Column::VALUE), whole))?]),
@@ -144,6 +150,7 @@ impl<'a> Request<'a> {
     fn assignments(&self, heap: &Heap) -> Outcome<Vec<Assignment>> {
         let mut all = Vec::new();
         all.extend(self.option("changes").map(|changes| heap.datum_of(changes).map(Assignment::Merge)).transpose()?);
+
         match self.option("add") {
             Some(amounts) if heap.kind(amounts) == Some(Kind::Dict) => {
                 all.extend(

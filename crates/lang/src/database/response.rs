@@ -51,6 +51,7 @@ fn duplicate(
         let text = heap.value_of(datum).and_then(|value| heap.formatted(value, false))?;
         shown.push(heap.owned(text)?);
     }
+
     let place = if let Statement::Query(query) = statement {
         schema.tables[query.table].index_name(index)
     } else {

@@ -19,6 +19,7 @@ impl Heap<'_> {
     fn datum_at(&self, value: Value, depth: usize) -> Outcome<Datum> {
         self.spend(1)?;
         check_depth(depth)?;
+
         let opaque = |[kind, high, low]: [u8; 3], name: &str, parts, plain| {
             Datum::Opaque(Arc::new(Opaque {
                 tag: u32::from_be_bytes([0, kind, high, low]),
@@ -29,6 +30,7 @@ impl Heap<'_> {
         };
         let parts =
             self.contents(value).iter().map(|item| self.datum_at(*item, depth + 1)).collect::<Outcome<Vec<_>>>()?;
+
         Ok(match (value, self.kind(value)) {
             (Value::Bool(flag), _) => Datum::Bool(flag),
             (Value::Int(number), _) => Datum::Int(number),
@@ -71,6 +73,7 @@ impl Heap<'_> {
                 [.., tag] => (Kind::of_tag(tag), opaque.parts.iter().collect()),
             },
         };
+
         let items = parts.into_iter().map(|part| self.value_of(part)).collect::<Outcome<_>>()?;
         self.object(kind, items)
     }

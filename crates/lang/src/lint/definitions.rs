@@ -28,6 +28,7 @@ pub fn check(program: &Block, warnings: &mut Vec<Error>) {
             _ => {}
         }
     }
+
     for (_, arguments) in uses.expressions.iter().filter_map(|it| it.call()).filter(|(name, _)| *name == "Database") {
         let tables = arguments.iter().filter(|argument| matches!(argument.value.form, Form::Collection(Kind::Dict, _)));
         for Name { text, at } in tables.filter_map(|argument| argument.keyword.as_ref()) {
@@ -80,6 +81,7 @@ impl Uses<'_> {
                 "这个类没有创建任何节点。请用“{variable} = {name}()”创建。"
             );
         }
+
         let fields: Vec<_> = class.body.iter().filter_map(simple_assignment).collect();
         for (field, at, _) in fields.iter().filter(|(field, ..)| NODE_ATTRIBUTES.contains(field) && !self.is_set(field))
         {
@@ -90,6 +92,7 @@ impl Uses<'_> {
                 "这个字段遮蔽了内置的 self.{field}，而且从未被赋值。请删除这一行。"
             );
         }
+
         let fields: Vec<&str> = fields.into_iter().map(|(field, ..)| field).collect();
         let is_group =
             self.any(|it| matches!(it.call(), Some(("many", [first, ..])) if first.value.name() == Some(name)));
@@ -97,9 +100,11 @@ impl Uses<'_> {
             let StatementKind::Function(method) = &statement.kind else { continue };
             self.check_method(method, warnings);
             self.check_locals(method, &fields, warnings);
+
             let is_peers = |it: &&Expression| matches!(&it.form, Form::Attribute(owner, own) if own == "peers" && owner.name() == Some("self"));
-            if let Some(peers) =
-                expressions(&method.body).into_iter().find(is_peers).filter(|_| !is_group && !fields.contains(&"peers"))
+            if !is_group
+                && !fields.contains(&"peers")
+                && let Some(peers) = expressions(&method.body).into_iter().find(is_peers)
             {
                 caution!(
                     warnings,
@@ -131,6 +136,7 @@ impl Uses<'_> {
         if is_automatic || self.any(|it| matches!(&it.form, Form::Attribute(_, own) if own == text)) {
             return;
         }
+
         let lower = text.to_ascii_lowercase();
         if strsim::osa_distance(&lower, "main") <= 1 || ENTRY_POINTS.split(' ').any(|own| own == lower) {
             caution!(
@@ -153,13 +159,15 @@ impl Uses<'_> {
     fn check_locals(&self, method: &Function, fields: &[&str], warnings: &mut Vec<Error>) {
         let mut locals = Vec::new();
         let mut globals = Vec::new();
-        let inside = expressions(&method.body);
         assigned(&method.body, &mut locals);
         assigned(self.program, &mut globals);
+
+        let inside = expressions(&method.body);
         for (name, at, _) in statements(&method.body).into_iter().filter_map(simple_assignment) {
             if inside.iter().any(|it| it.name() == Some(name) && !locals.contains(&(name, it.at))) {
                 continue;
             }
+
             if fields.contains(&name) {
                 let message = faultline_text::say!(
                     "This assigns a local variable that nothing reads. Write self.{name} to change the field.",

@@ -69,6 +69,7 @@ pub fn check(program: &Block, warnings: &mut Vec<Error>) {
             wanted.extend(cases.iter().flat_map(|case| literals(&case.pattern)));
         }
     }
+
     // Tables and the keywords of `dict(…)` are written without quotes.
     let keywords = all.iter().filter_map(|it| it.call()).flat_map(|(_, arguments)| arguments);
     let spelled = all.iter().filter(|it| matches!(it.form, Form::Str(_))).flat_map(|it| literals(it));
@@ -83,6 +84,8 @@ pub fn check(program: &Block, warnings: &mut Vec<Error>) {
         Form::Format(_) | Form::Slice(_) => true,
         _ => false,
     });
+
+    // Conditions and indexes name columns. Every table has the key and the value.
     let items = all.iter().filter_map(|it| condition(it)).flat_map(|it| match &it.form {
         Form::Collection(_, items) => &items[..],
         _ => &[],
@@ -97,6 +100,9 @@ pub fn check(program: &Block, warnings: &mut Vec<Error>) {
         columns.push(at);
     }
     wanted.retain(|(text, at)| !columns.contains(at) || ![Column::KEY, Column::VALUE].contains(text));
+
+    // A string may be computed, so a missing one is reported only if it resembles another, names a column, or is in a
+    // property of a program that computes no strings.
     let observed: Vec<Location> =
         properties::all(program).flat_map(|it| expressions(&it.body)).map(|it| it.at).collect();
     for (text, at) in wanted.into_iter().filter(|(text, _)| !produced.contains(text)) {
@@ -105,6 +111,7 @@ pub fn check(program: &Block, warnings: &mut Vec<Error>) {
         if near.is_none() && !is_column && (is_open || !observed.contains(&at)) {
             continue;
         }
+
         let text = crate::excerpt(text, crate::limits::NAME_BYTES);
         let what = match is_column {
             true => say!(

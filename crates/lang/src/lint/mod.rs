@@ -22,15 +22,17 @@ impl Lints {
     /// The source must compile.
     pub fn of(source: &str) -> Lints {
         let Compilation { mut block, module, .. } = Compilation::of(source);
-        let mut warnings = Vec::new();
         // A helper that only a view calls is in use. Otherwise a view neither causes nor hides a warning.
         let mut unused = Vec::new();
         definitions::check(&block, &mut unused);
         remove_views(&mut block, &module);
+
+        let mut warnings = Vec::new();
         properties::check(&block, &mut warnings);
         statements::check(&block, &mut warnings);
         warnings.append(&mut unused);
         literals::check(&block, &mut warnings);
+
         Lints { warnings: in_order(warnings), flag_properties: properties::flags(&block) }
     }
 }

@@ -13,14 +13,14 @@ const PURE: &str = "all any len max min sorted sum replace ms seconds minutes ho
 
 pub fn check(program: &Block, warnings: &mut Vec<Error>) {
     expressions(program).into_iter().for_each(|expression| check_comparison(expression, warnings));
+
     for statement in statements(program) {
         check_statement(program, statement, warnings);
+
         let mut blocks = statement.blocks();
-        blocks.extend(if let StatementKind::Function(function) = &statement.kind {
-            Some(&function.body)
-        } else {
-            None
-        });
+        if let StatementKind::Function(function) = &statement.kind {
+            blocks.push(&function.body);
+        }
         for pair in blocks.into_iter().flat_map(|block| block.windows(2)) {
             let line = pair[0].at.line;
             if never_completes(&pair[0]) && !pair[1].is_inert() {
@@ -53,6 +53,7 @@ fn check_statement(program: &Block, statement: &Statement, warnings: &mut Vec<Er
         StatementKind::If { .. } => statement.expressions(),
         _ => return,
     };
+
     for value in used {
         let wait = value.call().and_then(|(_, arguments)| keyword(arguments, "wait"));
         if wait.is_some_and(|wait| matches!(wait.form, Form::Bool(false))) {
@@ -63,6 +64,7 @@ fn check_statement(program: &Block, statement: &Statement, warnings: &mut Vec<Er
                 "使用 wait=False 时，结果总是 None。要等待响应，请去掉它。"
             );
         }
+
         let is_tuple = |part: &&Expression| matches!(part.form, Form::Collection(Kind::Tuple, _));
         if let Some(tuple) = truthy_part(value).filter(is_tuple)
             && !matches!(statement.kind, StatementKind::Assign { .. })
@@ -84,6 +86,7 @@ fn check_effect(program: &Block, value: &Expression, warnings: &mut Vec<Error>) 
         }
         _ => true,
     };
+
     match &value.form {
         Form::Compare(..) => caution!(
             warnings,
@@ -105,10 +108,8 @@ fn check_effect(program: &Block, value: &Expression, warnings: &mut Vec<Error>) 
 
 fn check_comparison(expression: &Expression, warnings: &mut Vec<Error>) {
     match &expression.form {
-        Form::Logical(_, operands) => {
-            if let (Form::Compare(..), Form::Str(_) | Form::Int(_), true) =
-                (&operands[0].form, &operands[1].form, matches!(expression.form, Form::Logical(true, _)))
-            {
+        Form::Logical(true, operands) => {
+            if let (Form::Compare(..), Form::Str(_) | Form::Int(_)) = (&operands[0].form, &operands[1].form) {
                 caution!(
                     warnings,
                     operands[1].at,

@@ -49,21 +49,26 @@ impl Turn<'_> {
         if let (Value::Transaction { number, .. }, Some(parameter)) = (receiver, module.symbol("_tx")) {
             arguments.keywords.push((parameter, Value::Int(number.into())));
         }
+
+        // A call to the node itself gets here only with `wait=False`, and starts a background task.
         if receiver == Value::Node(me) {
             let arguments = self.bind(me, method, &arguments)?;
             let sender = self.process.tasks[self.current].sender;
             return self.spawn(heap, method, arguments.to_vec(), sender, None).map(|()| Some(Value::None));
         }
+
         let call = (waits && callees != 0).then(|| self.process.next_call());
         for callee in members(callees) {
             let arguments = heap.pack(&self.bind(callee, method, &arguments)?, Destination::Message)?;
             self.send(heap, callee, Message { method, body: Body::Request { call, arguments } })?;
         }
+
         let need = heap.int(need.or(Value::Int(callees.count_ones().into())))?.clamp(0, limits::NODES as i64) as usize;
         self.process.calls += u32::from(call.is_some());
         let Some(call) = call.filter(|_| need > 0) else {
             return Ok(Some(if waits { heap.object(Kind::Dict, Vec::new())? } else { Value::None }));
         };
+
         let default =
             || members(callees).map(|callee| default_timeout(self.system.component(callee))).max().unwrap_or(0);
         let timeout = if timeout == Value::Unset { default() } else { heap.delay(timeout)? };
@@ -78,6 +83,7 @@ impl Turn<'_> {
     fn callees(&self, heap: &Heap, receiver: Value, need: Value) -> Outcome<(u16, bool)> {
         let bit =
             |node: u8| 1 << self.process.routes.iter().find(|(old, _)| *old == node).map_or(node, |(_, new)| *new);
+
         match receiver {
             Value::Node(_) | Value::Transaction { .. } if need != Value::Unset => {
                 fatal!("“need” applies only to a call to a group. Remove it.", "need 只适用于对节点组的调用。请删除。")
@@ -85,12 +91,8 @@ impl Turn<'_> {
             Value::Node(node) | Value::Transaction { database: node, .. } => Ok((bit(node), false)),
             _ => {
                 heap.spend(heap.contents(receiver).len())?;
-                Ok((
-                    heap.contents(receiver)
-                        .iter()
-                        .fold(0, |all, item| if let Value::Node(node) = item { all | bit(*node) } else { all }),
-                    true,
-                ))
+                let add = |all: u16, item: &Value| if let Value::Node(node) = item { all | bit(*node) } else { all };
+                Ok((heap.contents(receiver).iter().fold(0, add), true))
             }
         }
     }
@@ -105,6 +107,9 @@ impl Turn<'_> {
             .map_err(|error| Exception::fatal(error.message))?;
         let mut values = Arguments { positional: arguments.positional.clone(), keywords: arguments.keywords.clone() }
             .bind(module, &module.functions[usize::from(function)])?;
+
+        // Dropping omitted arguments keeps released digests. It loses nothing: the callee takes a missing one as
+        // omitted.
         let released = self.system.component(callee).and_then(|it| it.released_parameters(module.name(method)));
         while values.len() > released.unwrap_or(usize::MAX) && values.last() == Some(&Value::Unset) {
             values.pop();
@@ -135,20 +140,19 @@ impl Turn<'_> {
         from: u8,
         call: Option<Call>,
     ) -> Outcome<()> {
-        if let (Some(most), "publish", [message, options @ ..]) =
-            (self.process.retries_max, self.system.module.name(method), &arguments[..])
-            && !self.admits(
-                heap,
-                *message,
-                options.first().map_or(Value::None, |key| key.or(Value::None)),
-                most.into(),
-            )?
+        // The producer gets its acknowledgement even if the message is discarded. `admits` says what that can miss.
+        if let Some(most) = self.process.retries_max
+            && self.system.module.name(method) == "publish"
+            && let [message, options @ ..] = &arguments[..]
+            && let key = options.first().map_or(Value::None, |key| key.or(Value::None))
+            && !self.admits(heap, *message, key, most.into())?
         {
             self.report.has_folded_retry = true;
             let value = heap.pack(&[Value::None], Destination::Message)?;
             let respond = |call| self.send(heap, from, Message { method, body: Body::Response { call, value } });
             return call.map_or(Ok(()), respond);
         }
+
         self.spawn(heap, method, arguments, Some(from), call)
     }
 
@@ -172,18 +176,26 @@ impl Turn<'_> {
             }
             Body::Response { call, .. } | Body::Failure { call, .. } | Body::Misuse { call, .. } => *call,
         };
-        let is_waiting = |wait: &Wait| matches!(wait, Wait::Response { number, from: nodes, .. } if *number == call.number && nodes >> from & 1 == 1);
+
+        // A late or duplicated response has no effect, now or later: no new call takes its number.
+        let is_waiting = |wait: &Wait| match wait {
+            Wait::Response { number, from: nodes, .. } => *number == call.number && nodes >> from & 1 == 1,
+            _ => false,
+        };
         let Some(index) = self.process.tasks.iter().position(|task| is_waiting(&task.wait)) else {
             self.report.is_ignored |= from != self.process.me;
             return Ok(());
         };
+
+        // A group's responses are sorted by node, so all orders of their arrival lead to one state. That is sound
+        // because the program receives them in this order too.
         let mut is_group = false;
         if let Wait::Response { from: outstanding, quorum: Some(Quorum { need, responses }), .. } =
             &mut self.process.tasks[index].wait
             && !matches!(message.body, Body::Misuse { .. })
         {
             is_group = true;
-            *outstanding = *outstanding & !(1 << from);
+            *outstanding &= !(1 << from);
             if let Body::Response { value, .. } = &message.body {
                 responses.insert(responses.partition_point(|(node, _)| *node < from), (from, value.clone()));
             }
@@ -191,6 +203,7 @@ impl Turn<'_> {
                 return Ok(());
             }
         }
+
         let heap = &mut machine.heap;
         self.unpack(heap);
         let input = match &message.body {

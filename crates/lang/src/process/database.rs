@@ -52,6 +52,7 @@ impl Turn<'_> {
             }
             (None, None) => return Ok(()),
         };
+
         let mut effects = Effects::default();
         match input {
             Input::Start => {}
@@ -71,10 +72,12 @@ impl Turn<'_> {
                 sessions.into_iter().for_each(|session| database.close(session, &mut effects));
             }
         }
+
         for change in std::mem::take(&mut effects.changes) {
             self.store(&mut machine.heap, change).map_err(between_tasks(machine))?;
         }
         self.respond(machine, &database, &effects.events)?;
+
         let encoding = database.encoding();
         check_size(&machine.heap, &encoding).map_err(between_tasks(machine))?;
         // Nothing tells whether a condition or an index has compared a time with a duration, which counts from the start.
@@ -98,6 +101,7 @@ impl Turn<'_> {
         let transaction = request.transaction(heap)?;
         let statement = request.statement(heap, Some(database))?;
         let session = database::session(task.sender.unwrap_or(me), transaction, task.slot);
+
         match statement {
             // It also cancels a statement that the client has stopped waiting for.
             Statement::Rollback | Statement::Begin(_) => database.close(session, effects),
@@ -113,6 +117,7 @@ impl Turn<'_> {
             }
             _ => {}
         }
+
         self.process.tasks[self.current].wait = Wait::Statement(session);
         database.execute(session, statement, effects);
         Ok(true)
@@ -141,6 +146,7 @@ impl Turn<'_> {
             let is_own = |wait: &Wait| matches!(wait, Wait::Statement(own) if own == session);
             let Some(task) = self.process.tasks.iter().position(|task| is_own(&task.wait)) else { continue };
             self.current = task;
+
             if let Event::Finished(_, statement, result) = event {
                 self.cancel_timer();
                 let result = match result.clone() {
@@ -178,6 +184,7 @@ impl Turn<'_> {
             }
             _ => {}
         }
+
         response::value(heap, self.system.module.name(self.process.tasks[self.current].method), output)
     }
 

@@ -76,6 +76,8 @@ impl Message {
         self
     }
 
+    /// Reports all that affects the receiver, except the text of a misuse: the receiver stops with an error whatever it
+    /// says.
     pub fn identify(&self, identity: &mut dyn Identity) {
         let (tag, call, packed) = match &self.body {
             Body::Request { call, arguments } => (u8::from(call.is_some()), *call, Some(arguments)),
@@ -84,6 +86,7 @@ impl Message {
             Body::SwitchMaster { old } => (0x40 + old, None, None),
             Body::Failure { call, kind, message } => (0x80 + kind.code(), Some(*call), Some(message)),
         };
+
         identity.number(u64::from(self.method.0) << 8 | u64::from(tag));
         call.into_iter().for_each(|call| identity.call(call));
         packed.into_iter().for_each(|packed| packed.identify(identity));
@@ -97,6 +100,7 @@ impl System {
         let module = &self.module;
         let mut heap = self.heap(0);
         let mut only = |packed| heap.unpack(packed).first().map_or_else(String::new, |value| heap.shown(*value));
+
         match &message.body {
             Body::Response { value, .. } => only(value),
             Body::Failure { kind, message, .. } => [self.heap(0).exception_name(*kind), ": ", &only(message)]
@@ -110,6 +114,7 @@ impl System {
                     self.class(to).method(message.method).map(|function| &module.functions[usize::from(function)]);
                 let parameters = function.into_iter().flat_map(|function| &function.parameters[1..]);
                 let values = heap.unpack(arguments);
+
                 let shown =
                     |((name, default), value): (&(Symbol, Option<u16>), Value)| match (module.name(*name), default) {
                         (name, _) if value == Value::Unset || name.starts_with('_') => None,

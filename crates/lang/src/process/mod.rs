@@ -151,6 +151,9 @@ pub struct Uncaught {
 }
 
 /// A sink for the parts of a state that determine its future.
+///
+/// Times and calls are reported apart from the bytes, so that a search can merge states that differ only by a shift in
+/// time or by the numbers of their calls. [`Process::identify`] says when that is sound.
 pub trait Identity {
     fn bytes(&mut self, bytes: &[u8]);
     fn number(&mut self, number: u64);
@@ -185,20 +188,19 @@ impl Memory {
 impl Process {
     /// A process that has not started.
     pub fn new(system: &System, me: u8) -> Process {
-        let (memory, tasks, error, routes) = Default::default();
         let steps_left = limits::RUN_STEPS / system.nodes.len() as u32;
         Process {
             me,
-            memory,
-            tasks,
+            memory: None,
+            tasks: Vec::new(),
             server: None,
-            error,
+            error: None,
             is_at_limit: false,
             calls: 0,
             unique_ids: 0,
             has_started: false,
             has_used_epoch: false,
-            routes,
+            routes: Vec::new(),
             steps_left,
             retries_max: None,
         }
@@ -213,7 +215,11 @@ impl Process {
     }
 
     pub fn crash(&mut self) {
-        (self.memory, self.tasks, self.server, self.error, self.is_at_limit) = Default::default();
+        self.memory = None;
+        self.tasks = Vec::new();
+        self.server = None;
+        self.error = None;
+        self.is_at_limit = false;
     }
 
     pub fn memory(&self) -> Option<&Memory> {
@@ -257,6 +263,9 @@ impl Process {
     }
 
     /// Replaces the number of every call that it waits for or must respond to, and that of its next call.
+    ///
+    /// A program never sees these numbers, and the runtime only tests them for equality. Renumbering is therefore sound
+    /// if the caller applies it to all nodes and messages, and gives no other call the number of an awaited one.
     pub fn renumber_calls(&mut self, next: u32, renumbered: &mut dyn FnMut(Call) -> u32) {
         self.calls = next;
         for task in &mut self.tasks {
@@ -274,23 +283,33 @@ impl Process {
         Call { caller: self.me, number: self.calls }
     }
 
+    /// Reports the state to a search, which merges processes that report the same.
+    ///
+    /// That is sound because an event resumes from the packed memory and the tasks, and both are reported. A task's
+    /// line, its method and the method that it awaits follow from its packed frames. Three things are approximate:
+    ///
+    /// - The step budget is left out, or no state would recur. A merged run may reach that limit at another point.
+    /// - Only the presence of an error counts, so two errors from the same memory are merged.
+    /// - A sink may take times relative to the present, which is exact while a program only compares and subtracts
+    ///   them. Once it has used one as a duration, the epoch is reported too. States before that first use are still
+    ///   merged, and so are those of a program that formats a time, so behaviour that needs a particular clock reading
+    ///   can be missed.
     pub fn identify(&self, identity: &mut dyn Identity) {
-        let flags = [self.memory.is_some(), self.error.is_some(), self.has_started].map(u8::from);
-        let [tasks, routes] = [self.tasks.len(), self.routes.len()].map(|count| count as u8);
-        identity.number(
-            u64::from(self.unique_ids) << 32
-                | u64::from(u32::from_le_bytes([flags[0] | flags[1] << 1, flags[2], tasks, routes])),
-        );
+        let flags = u8::from(self.memory.is_some()) | u8::from(self.error.is_some()) << 1;
+        let header = [flags, u8::from(self.has_started), self.tasks.len() as u8, self.routes.len() as u8];
+        identity.number(u64::from(self.unique_ids) << 32 | u64::from(u32::from_le_bytes(header)));
         identity.call(self.next_call());
         if self.has_used_epoch {
             identity.time(0);
         }
+
         self.routes.iter().for_each(|(old, new)| identity.bytes(&[*old, *new]));
         self.memory.iter().for_each(|memory| memory.packed.identify(identity));
         if let Some(server) = &self.server {
             identity.bytes(&server.encoding.bytes);
             server.encoding.times.iter().for_each(|time| identity.time(*time));
         }
+
         for task in &self.tasks {
             let timer = task.timer.map_or(0, |kind| 1 + kind as u8);
             let sender = task.sender.unwrap_or(u8::MAX);
@@ -298,21 +317,15 @@ impl Process {
                 Wait::Response { from, quorum, .. } => {
                     (3 + quorum.as_ref().map_or(0, |quorum| 1 + quorum.need as u8), *from)
                 }
+                // It has no frames that would imply its method.
                 Wait::Statement(_) => (2, task.method.0),
                 other => (u8::from(matches!(other, Wait::Sleep)), 0),
             };
             let [low, high] = from.to_le_bytes();
-            identity.number(u64::from_le_bytes([
-                task.slot,
-                timer,
-                sender,
-                u8::from(task.call.is_some()),
-                wait,
-                low,
-                high,
-                0,
-            ]));
+            let has_call = u8::from(task.call.is_some());
+            identity.number(u64::from_le_bytes([task.slot, timer, sender, has_call, wait, low, high, 0]));
             task.call.into_iter().for_each(|call| identity.call(call));
+
             if let Wait::Statement(Session(number)) = task.wait {
                 identity.number(number.into());
             }

@@ -14,6 +14,10 @@ const HEADERS: usize = 4;
 impl Turn<'_> {
     /// Returns false if the queue holds `most` equal messages with this key already. Otherwise it makes the next message number the
     /// lowest free one that goes to the same consumer.
+    ///
+    /// Discarding is a bound, and is not sound. Equal messages are taken for retries even if they are deliberate or
+    /// have different delays. The checker can therefore miss a violation that needs more than `most` of them, or find
+    /// one that only the discarded message causes. `Report::has_folded_retry` tells it when that is possible.
     pub(super) fn admits(&mut self, heap: &Heap, message: Value, key: Value, most: usize) -> Outcome<bool> {
         let (entries, _) = heap.contents(self.fields[MESSAGES]).as_chunks();
         let mut equal = 0;
@@ -26,6 +30,10 @@ impl Turn<'_> {
         if equal >= most {
             return Ok(false);
         }
+
+        // Reusing a number is sound unless a property reads the queue, and then the caller must not set `retries_max`.
+        // Consumers never see the number. It selects the first consumer by its remainder, which is kept, and the
+        // messages of a key are delivered in insertion order.
         let consumers = heap.contents(self.fields[TO]).len().max(1) as i64;
         let mut published = heap.int(self.fields[PUBLISHED])? % consumers;
         while entries.iter().any(|[number, _]| *number == Value::Int(published + 1)) {

@@ -47,14 +47,13 @@ struct Condition {
 
 pub(super) fn take(system: &System, process: &mut Process, event: Event, now: i64) -> Report {
     let mut machine = system.machine(process.steps_left);
-    let (report, threads, fields, loopback) = Default::default();
     let mut turn = Turn {
         system,
         process,
-        report,
-        threads,
-        fields,
-        loopback,
+        report: Report::default(),
+        threads: Vec::new(),
+        fields: Vec::new(),
+        loopback: VecDeque::new(),
         is_unpacked: matches!(event, Event::Start { .. }),
         current: 0,
         condition: None,
@@ -62,23 +61,27 @@ pub(super) fn take(system: &System, process: &mut Process, event: Event, now: i6
         now,
     };
     let result = turn.handle(&mut machine, event);
+
     let Turn { mut report, process, .. } = turn;
     process.steps_left -= machine.heap.steps_spent();
     process.has_used_epoch |= machine.heap.has_used_epoch.get();
+
     if let Err(mut error) = result {
         // A component has no lines, and neither has an error between tasks.
         if error.at.line == 0 {
-            error.at = report.lines.last().map_or(system.nodes[usize::from(process.me)].at, |line| Location {
-                line: *line,
-                column: 1,
-                length: 0,
-            });
+            error.at = match report.lines.last() {
+                Some(&line) => Location { line, column: 1, length: 0 },
+                None => system.nodes[usize::from(process.me)].at,
+            };
         }
+
+        // A failed event sends nothing, writes nothing and sets no timer.
         report = Report { lines: report.lines, printed: report.printed, ..Report::default() };
         process.error = Some(error.into());
         process.tasks = Vec::new();
         process.is_at_limit = machine.heap.has_reached_limit();
     }
+
     Report { durations: machine.heap.durations, ..report }
 }
 
@@ -88,6 +91,7 @@ impl Turn<'_> {
         let me = self.process.me;
         let system = self.system;
         let method = |name| module.symbol(name).filter(|name| system.class(me).method(*name).is_some());
+
         match event {
             Event::Start { disk } => {
                 self.fields = self.system.unpack_fields(&mut machine.heap, me, Snapshot::Down { disk });
@@ -96,9 +100,9 @@ impl Turn<'_> {
                 if system.nodes[usize::from(me)].schema.is_some() {
                     database::serve(self, machine, Input::Start)?;
                 }
-                method("main")
-                    .map_or(Ok(()), |main| self.spawn(&machine.heap, main, Vec::new(), None, None))
-                    .map_err(between_tasks(machine))?;
+                if let Some(main) = method("main") {
+                    self.spawn(&machine.heap, main, Vec::new(), None, None).map_err(between_tasks(machine))?;
+                }
             }
             Event::Disconnected(peer) if self.process.server.is_some() => {
                 self.unpack(&mut machine.heap);
@@ -112,10 +116,12 @@ impl Turn<'_> {
             Event::Timer(timer) => self.fire(machine, timer)?,
             Event::Message { from, message } => self.receive(machine, from, message)?,
         }
+
         // Nothing is unpacked for a late response, or for one that does not complete a quorum.
         if !self.is_unpacked {
             return Ok(());
         }
+
         self.schedule(machine)?;
         self.process.has_started = true;
         self.pack(machine)
@@ -130,19 +136,17 @@ impl Turn<'_> {
     }
 
     fn pack(&mut self, machine: &Machine) -> Result<()> {
-        let spec = &self.system.nodes[usize::from(self.process.me)];
+        // Fields and threads share a packer, so that a local and a field that hold the same list still do afterwards.
         let mut packer = Packer::new(&machine.heap, Destination::Memory);
         packer.values(&self.fields).map_err(between_tasks(machine))?;
         let fields_end = (packer.bytes.len(), packer.times.len());
-        self.threads
-            .iter_mut()
-            .try_for_each(|(thread, _)| thread.pack(machine.module, &mut packer))
-            .map_err(between_tasks(machine))?;
-        self.report.disk = spec
-            .has_disk()
-            .then(|| spec.pack_durable(&machine.heap, &self.fields))
-            .transpose()
-            .map_err(between_tasks(machine))?;
+        for (thread, _) in &mut self.threads {
+            thread.pack(machine.module, &mut packer).map_err(between_tasks(machine))?;
+        }
+
+        let spec = &self.system.nodes[usize::from(self.process.me)];
+        let disk = spec.has_disk().then(|| spec.pack_durable(&machine.heap, &self.fields));
+        self.report.disk = disk.transpose().map_err(between_tasks(machine))?;
         self.process.memory = Some(Memory { packed: packer.finish(), fields_end });
         Ok(())
     }
@@ -156,6 +160,8 @@ impl Turn<'_> {
         sender: Option<u8>,
         call: Option<Call>,
     ) -> Outcome<()> {
+        // Reusing slots lets states recur. A free slot has no timer: a task's timer has fired or is cancelled by its
+        // end.
         let tasks = &mut self.process.tasks;
         let most = limits::TASKS;
         let Some(slot) = (0..most as u8).find(|slot| tasks.iter().all(|task| task.slot != *slot)) else {
@@ -165,12 +171,15 @@ impl Turn<'_> {
                 "{name}() 无法启动：该节点已有 {most} 个未结束的任务。请减少请求，或让任务及时结束。"
             )));
         };
+
         tasks.push(Task { method, wait: Wait::Ready, line: 0, slot, timer: None, sender, call });
         self.threads.push((Thread::default(), Some(arguments)));
         Ok(())
     }
 
     /// Starts new tasks and tries conditions, oldest first, until nothing can go on.
+    ///
+    /// This order is the language's semantics, not a reduction: no search tries another within one event.
     fn schedule(&mut self, machine: &mut Machine) -> Result<()> {
         let mut untried = 0;
         loop {
@@ -184,6 +193,8 @@ impl Turn<'_> {
             {
                 self.has_left_condition = false;
                 self.run(machine, index, Some(Ok(Value::Bool(false))))?;
+                // A condition that stays false is taken to have changed nothing, so the earlier ones are not tried
+                // again.
                 if !self.has_left_condition {
                     untried = index + 1;
                     continue;
@@ -191,6 +202,8 @@ impl Turn<'_> {
             } else {
                 return Ok(());
             }
+
+            // Any other code may have made an earlier condition true.
             untried = 0;
         }
     }
@@ -220,6 +233,7 @@ impl Turn<'_> {
         let line = task.line;
         self.current = index;
         self.condition = is_parked.then_some(Condition { timeout: None });
+
         let (mut thread, arguments) = std::mem::take(&mut self.threads[index]);
         if let Some((arguments, function)) = arguments.zip(self.system.class(me).method(method)) {
             input = machine.enter(&mut thread, function, Some(me), &arguments).err().map(Err);
@@ -227,6 +241,7 @@ impl Turn<'_> {
             self.cancel_timer();
             self.note(line);
         }
+
         let result = match machine.run(&mut thread, self, input) {
             Stop::Suspended => {
                 self.process.tasks[index].line = thread.location(machine.module).line;
@@ -248,12 +263,14 @@ impl Turn<'_> {
     ) -> Result<()> {
         self.threads.remove(index);
         let task = self.process.tasks.remove(index);
+
         let heap = &mut machine.heap;
         let raised = if let Err((Exception::Raised(value), _)) = result {
             heap.raised(value).map(|raised| (value, raised))
         } else {
             None
         };
+
         let body = match (result, raised, task.call) {
             (Ok(value), _, call) => {
                 call.map(|call| heap.pack(&[value], Destination::Message).map(|value| Body::Response { call, value }))
@@ -276,11 +293,14 @@ impl Turn<'_> {
                     heap.pack(&[message?], Destination::Message).map(|message| Body::Failure { call, kind, message })
                 })
             }
+            // Line 0 is inside a component, so the error goes to the caller. That includes a limit of the interpreter,
+            // which the caller then cannot tell from a mistake of its own.
             (Err((exception, at)), _, Some(call)) if at.line == 0 => {
                 Some(Ok(Body::Misuse { call, message: heap.uncaught(exception, at).message }))
             }
             (Err((exception, at)), ..) => return Err(heap.uncaught(exception, at)),
         };
+
         let Some((body, call)) = body.zip(task.call) else { return Ok(()) };
         body.and_then(|body| self.send(heap, call.caller, Message { method: task.method, body }))
             .map_err(between_tasks(machine))
@@ -294,6 +314,7 @@ impl Turn<'_> {
                 "wait_until 的条件中不能等待，也不能调用其他节点。请用循环加 sleep(…) 轮询。"
             );
         }
+
         let task = &mut self.process.tasks[self.current];
         task.wait = wait;
         if let Some((kind, micros)) = timer {
@@ -327,6 +348,7 @@ impl Turn<'_> {
     fn builtin(&mut self, heap: &mut Heap, name: &str, argument: Value) -> Outcome<Option<Value>> {
         let system = self.system;
         let me = usize::from(self.process.me);
+
         Ok(Some(match (name, argument) {
             ("sleep", _) => return self.suspend(Wait::Sleep, Some((TimerKind::Sleep, heap.delay(argument)?))),
             ("now", _) => {

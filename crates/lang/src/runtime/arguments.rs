@@ -46,6 +46,7 @@ impl Arguments {
                 "{name}() 没有关键字参数“{keyword}”。请删除。"
             );
         }
+
         let given = self.positional.len();
         if !(least..=most).contains(&given) {
             let count = if least == most { most.to_string() } else { format!("{least}–{most}") };
@@ -54,6 +55,7 @@ impl Arguments {
                 "{name}() 的参数个数不对：应为 {count} 个，实际为 {given} 个。"
             );
         }
+
         Ok([0, 1, 2].map(|index| self.positional.get(index).copied().unwrap_or(Value::Unset)))
     }
 
@@ -70,19 +72,23 @@ impl Arguments {
                 "{what:#}。函数签名是 {name}({names})。"
             ))
         };
+
         let mut values = self.positional;
         if values.len() > parameters.len().min(function.positional_max) {
             return Err(mismatch(Text::new("Too many arguments", "参数过多")));
         }
         values.resize(parameters.len(), Value::Unset);
+
         for (keyword, value) in self.keywords {
             let index =
                 parameters.iter().position(|(name, _)| *name == keyword).filter(|index| values[*index] == Value::Unset);
             let name = module.name(keyword);
             values[index.ok_or_else(|| mismatch(say!("Unexpected argument “{name}”", "多余的参数“{name}”")))?] = value;
         }
-        match parameters.iter().zip(&values).find(|((_, default), value)| default.is_none() && **value == Value::Unset)
-        {
+
+        let missing =
+            parameters.iter().zip(&values).find(|((_, default), value)| default.is_none() && **value == Value::Unset);
+        match missing {
             Some(((name, _), _)) => {
                 let name = module.name(*name);
                 Err(mismatch(say!("Missing argument “{name}”", "缺少参数“{name}”")))

@@ -17,6 +17,7 @@ impl Heap<'_> {
         let option = keyword("default", &["min", "max"])
             .or(keyword("reverse", &["sorted"]))
             .or(keyword("start", &["enumerate"]));
+
         let (least, most) = match name {
             "len" | "abs" | "repr" | "sorted" | "reversed" | "min" | "max" => (1, 1),
             "ms" | "seconds" | "minutes" | "hours" | "days" => (1, 1),
@@ -30,6 +31,7 @@ impl Heap<'_> {
             _ => return Ok(None),
         };
         let [first, second, third] = arguments.between(module, name, least, most)?;
+
         let collection = |heap: &mut Heap, kind| {
             if first == Value::Unset { heap.object(kind, Vec::new()) } else { heap.converted(kind, first) }
         };
@@ -155,13 +157,16 @@ impl Heap<'_> {
     fn extreme(&mut self, name: &str, iterable: Value, keys: Value, default: Value) -> Outcome<Value> {
         let items = self.collect(iterable)?;
         let keys = self.keys(&items, keys)?;
+
         let mut best = 0;
         for index in 1..items.len() {
             let order = self.order(keys[index], keys[best], 0)?;
-            if if name == "min" { order.is_lt() } else { order.is_gt() } {
+            let is_better = if name == "min" { order.is_lt() } else { order.is_gt() };
+            if is_better {
                 best = index;
             }
         }
+
         match items.get(best).copied().unwrap_or(default) {
             Value::Unset => {
                 Err(self.raise_text(ExceptionKind::ValueError, &format!("{name}() iterable argument is empty")))

@@ -42,10 +42,12 @@ impl Heap<'_> {
         if left == right {
             return Ok(true);
         }
+
         if let (Value::Str(one), Value::Str(other)) = (left, right) {
             self.spend_on_text(if one.length == other.length { one.length as usize / 8 } else { 0 })?;
             return Ok(self.text(one) == self.text(other));
         }
+
         let (Some((kind, ours)), Some((other_kind, theirs))) = (self.items(left), self.items(right)) else {
             return Ok(left.int().is_some() && left.int() == right.int());
         };
@@ -59,6 +61,8 @@ impl Heap<'_> {
         if kind != other_kind || ours.len() != theirs.len() || matches!(kind, Kind::Exception(_)) {
             return Ok(false);
         }
+
+        // Dicts are equal in any order. Sets are sorted, so they compare by position, as sequences do.
         for (index, item) in ours.iter().enumerate().step_by(if kind == Kind::Dict { 2 } else { 1 }) {
             let pair = match kind {
                 Kind::Dict => self.find_key(right, *item)?.map(|found| (ours[index + 1], theirs[found + 1])),
@@ -85,6 +89,7 @@ impl Heap<'_> {
             }
             return Ok(ours.len().cmp(&theirs.len()));
         }
+
         let [left, right] = self.since_epoch([self.plain(left), self.plain(right)]);
         match (rank(left), rank(right)) {
             ((class @ NUMBER..OBJECT, _), (other_class, _)) if class == other_class => self.key_order(left, right),
@@ -102,6 +107,9 @@ impl Heap<'_> {
     }
 
     /// The order of a set's elements, which is total over hashable values.
+    ///
+    /// Keeping sets sorted merges states that differ only in the order of insertion. That is exact for this language,
+    /// whose sets also iterate in this order. Python's order is unspecified, and no search tries another.
     fn key_order(&self, left: Value, right: Value) -> Outcome<Ordering> {
         self.spend(1)?;
         let left = self.plain(left);
@@ -110,12 +118,14 @@ impl Heap<'_> {
             self.spend_on_text(one.length.min(other.length) as usize / 8)?;
             return Ok(self.text(one).cmp(self.text(other)));
         }
+
         let (Some((kind, ours)), Some((other_kind, theirs))) = (self.items(left), self.items(right)) else {
             return Ok(rank(left).cmp(&rank(right)));
         };
         if kind != other_kind {
             return Ok(self.type_name(left).cmp(self.type_name(right)));
         }
+
         for (one, other) in ours.iter().zip(theirs) {
             let order = self.key_order(*one, *other)?;
             if order.is_ne() {

@@ -120,6 +120,7 @@ impl Heap<'_> {
             Exception::Fatal(message) => return Error::new(at, *message),
             Exception::Raised(value) => value,
         };
+
         let what = self.described(value);
         let message = match self.raised(value).map(|(kind, _)| kind) {
             Some(ExceptionKind::KeyError) => {

@@ -105,6 +105,7 @@ impl Formatter<'_> {
     fn object(&mut self, value: Value, style: Style, depth: usize) -> Outcome<()> {
         check_depth(depth)?;
         let Some((kind, items)) = self.heap.items(value) else { return Ok(()) };
+
         let (open, items, close) = match (kind, items) {
             (Kind::Exception(_), [message, _]) if style == Style::Repr => ("(", std::slice::from_ref(message), ")"),
             (Kind::Exception(ExceptionKind::KeyError), [key, _]) => return self.value(*key, Style::Repr, depth + 1),
@@ -118,10 +119,12 @@ impl Formatter<'_> {
             (Kind::Tuple | Kind::Record { .. }, _) => ("(", items, ")"),
             _ => fatal!("Convert this with list(…) before formatting it.", "请先用 list(…) 转换，再格式化。"),
         };
+
         if matches!(kind, Kind::Exception(_) | Kind::Record { .. }) {
             self.text += self.heap.type_name(value);
         }
         let fields = if let Kind::Record { class, .. } = kind { &self.heap.class(class).names[..] } else { &[] };
+
         self.text += open;
         for (index, item) in items.iter().enumerate() {
             if self.text.len() >= self.limit {

@@ -30,16 +30,15 @@ impl<'a> Heap<'a> {
     /// `run_steps` is what remains of the run's budget.
     pub fn new(constants: &'a Store, names: &'a [String], run_steps: u32) -> Heap<'a> {
         let steps_granted = run_steps.min(limits::STEPS);
-        let (own, has_reached_limit, durations, has_used_epoch) = Default::default();
         Heap {
             constants,
-            own,
+            own: Store::default(),
             names,
             steps_left: steps_granted.into(),
             steps_granted,
-            has_reached_limit,
-            durations,
-            has_used_epoch,
+            has_reached_limit: Cell::new(false),
+            durations: Vec::new(),
+            has_used_epoch: Cell::new(false),
         }
     }
 
@@ -53,8 +52,12 @@ impl<'a> Heap<'a> {
         self.has_reached_limit.get()
     }
 
+    /// Searches derive the lengths of faults from these. Keeping only the longest is a heuristic: if one event computes
+    /// more than [`DURATIONS_MAX`], the searches do not learn of the shorter ones from it.
     pub fn record_duration(&mut self, micros: u64) {
-        if let (Err(index), true) = (self.durations.binary_search(&micros), micros > 0) {
+        if micros > 0
+            && let Err(index) = self.durations.binary_search(&micros)
+        {
             self.durations.insert(index, micros);
             self.durations.drain(..self.durations.len().saturating_sub(DURATIONS_MAX));
         }
@@ -135,6 +138,7 @@ impl<'a> Heap<'a> {
         } else {
             None
         };
+
         match own.map(|own| &mut self.own.objects[own]) {
             Some(Object { is_frozen: false, items, .. }) => Ok(items),
             Some(_) => fatal!("A property cannot change a field. Work on a copy.", "性质不能修改字段。请先复制一份。"),

@@ -69,12 +69,14 @@ impl Machine<'_> {
         let base = thread.stack.len();
         check_depth(thread.frames.len())?;
         self.heap.spend(function.locals / 8)?;
+
         thread.stack.extend(receiver.map(Value::Node));
         thread.stack.extend_from_slice(arguments);
         thread.stack.resize(base + function.locals, Value::Unset);
         for (local, (_, default)) in thread.stack[base..].iter_mut().zip(&function.parameters) {
             *local = local.or(default.map_or(Value::Unset, |global| self.globals[usize::from(global)]));
         }
+
         thread.frames.push(Frame { function: index, next: 0, base });
         Ok(())
     }
@@ -88,10 +90,12 @@ impl Machine<'_> {
             {
                 return stop;
             }
+
             let Some(frame) = thread.frames.last_mut() else { return Stop::Returned(thread.pop()) };
             let instruction = &self.module.functions[usize::from(frame.function)].code[usize::from(frame.next)];
             frame.next += 1;
             let base = frame.base;
+
             match self.execute(instruction, base, thread, host) {
                 Ok(true) => {}
                 Ok(false) => return Stop::Suspended,
@@ -105,6 +109,7 @@ impl Machine<'_> {
         let at = thread.location(self.module);
         let Exception::Raised(value) = exception else { return Some(Stop::Uncaught(exception, at)) };
         let at = self.heap.locate(value, at);
+
         while let Some(&frame) = thread.frames.last() {
             if let Some(handler) = frame.last(self.module).handler {
                 thread.stack.truncate(frame.base + self.module.functions[usize::from(frame.function)].locals);
@@ -129,6 +134,7 @@ impl Machine<'_> {
         let module = self.module;
         let heap = &mut self.heap;
         heap.spend(1)?;
+
         let result = match instruction.op {
             Op::Constant(index) => module.constants[usize::from(index)],
             Op::Load(local) => assigned(module, instruction.at, thread.stack[base + usize::from(local)])?,
@@ -178,6 +184,7 @@ impl Machine<'_> {
                 },
             },
         };
+
         thread.stack.push(result);
         Ok(true)
     }
@@ -191,6 +198,7 @@ impl<'a> Machine<'a> {
         let heap = &mut self.heap;
         let arguments =
             |thread: &mut Thread, site: u16| Arguments::pop(&module.sites[usize::from(site)], &mut thread.stack);
+
         match op {
             Op::Line(line) => host.line(line),
             Op::Pop => drop(thread.pop()),
@@ -201,7 +209,10 @@ impl<'a> Machine<'a> {
                 thread.stack[from..].rotate_right(1);
             }
             Op::Jump(target) => thread.jump(target),
-            Op::JumpIf(truth, target) if heap.truth(thread.top()) == truth => drop((thread.pop(), thread.jump(target))),
+            Op::JumpIf(truth, target) if heap.truth(thread.top()) == truth => {
+                thread.pop();
+                thread.jump(target);
+            }
             Op::JumpIf(..) => drop(thread.pop()),
             Op::Add | Op::Spread | Op::DeleteIndex => {
                 let value = thread.pop();
@@ -265,11 +276,8 @@ impl<'a> Machine<'a> {
                 return Ok(Some(match op {
                     Op::SetField(name) => Trap::SetField(node(heap, thread.pop())?, name, thread.pop()),
                     Op::Construct(class, is_group, site) => {
-                        let initial = module.classes[usize::from(class)]
-                            .fields
-                            .iter()
-                            .map(|field| self.globals[usize::from(field.initial)])
-                            .collect();
+                        let fields = &module.classes[usize::from(class)].fields;
+                        let initial = fields.iter().map(|field| self.globals[usize::from(field.initial)]).collect();
                         Trap::Construct {
                             class,
                             is_group,
@@ -303,6 +311,8 @@ impl<'a> Machine<'a> {
         let heap = &mut self.heap;
         let receiver = thread.pop();
         let name = module.name(method);
+
+        // A node's own method runs on this thread, unless `wait=False` makes it a task.
         if let Value::Node(node) = receiver
             && let Some(function) = host.local_class(node).and_then(|class| class.method(method))
             && arguments.keywords.iter().all(|(keyword, wait)| module.name(*keyword) != "wait" || heap.truth(*wait))
@@ -311,6 +321,8 @@ impl<'a> Machine<'a> {
             let values: Values = arguments.bind(module, &module.functions[usize::from(function)])?;
             return self.enter(thread, function, Some(node), &values).map(|()| None);
         }
+
+        // A collection of nodes has methods of its own. If a name is both, a group calls its nodes and a list does not.
         let is_of_node = || module.classes.iter().any(|class| class.method(method).is_some());
         let is_own = || methods::names(Some(heap.type_name(receiver))).any(|own| own == name);
         let is_remote = match (receiver, heap.kind(receiver)) {
@@ -324,6 +336,7 @@ impl<'a> Machine<'a> {
         if is_remote {
             return Ok(Some(Trap::Call { receiver, method, arguments }));
         }
+
         thread.stack.push(heap.method(module, heap.plain(receiver), name, arguments)?);
         Ok(None)
     }

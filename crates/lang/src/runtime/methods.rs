@@ -43,6 +43,8 @@ impl Heap<'_> {
             let fix = say!("Check the value before the dot", "请检查点号前的值");
             return Err(Exception::fatal(Error::unknown(Location::START, name, &known, what, fix).message));
         };
+
+        // These take keywords, which the check of the argument count would refuse.
         if (class, name) == ("dict", "update") {
             return self.update(module, receiver, &mut arguments).map(|()| Value::None);
         }
@@ -59,6 +61,7 @@ impl Heap<'_> {
             arguments.between(module, name, 0, 0)?;
             return self.sort(receiver, keys, reverse).map(|()| Value::None);
         }
+
         let [least, most] = [0, 1].map(|index| usize::from(bounds.as_bytes()[index] - b'0'));
         let [first, second, _] = arguments.between(module, name, least, most)?;
         match (self.kind(receiver), name) {
@@ -77,6 +80,7 @@ impl Heap<'_> {
     fn list_method(&mut self, list: Value, name: &str, first: Value, second: Value) -> Outcome<Value> {
         let items = self.contents(list);
         self.spend_on_shift(items.len())?;
+
         match name {
             "pop" => return self.remove_index(list, first.or(Value::Int(-1))),
             "count" => {
@@ -89,8 +93,8 @@ impl Heap<'_> {
             "insert" => {
                 let index = self.int(first)?;
                 let length = items.len() as i64;
-                self.items_mut(list)?
-                    .insert(if index < 0 { index + length } else { index }.clamp(0, length) as usize, second);
+                let index = if index < 0 { index + length } else { index };
+                self.items_mut(list)?.insert(index.clamp(0, length) as usize, second);
             }
             _ => match self.position(items, 1, first)? {
                 None => {
@@ -110,6 +114,7 @@ impl Heap<'_> {
         if let Some((_, kind)) = view {
             return self.object(kind, vec![dict]);
         }
+
         match (name, self.find_key(dict, key)?) {
             ("pop", found) if found.is_some() || default == Value::Unset => self.remove_index(dict, key),
             (_, Some(index)) => Ok(self.contents(dict)[index + 1]),
@@ -122,6 +127,7 @@ impl Heap<'_> {
 
     fn set_method(&mut self, set: Value, name: &str, argument: Value) -> Outcome<Value> {
         self.spend_on_shift(self.contents(set).len())?;
+
         if matches!(name, "pop" | "remove" | "discard") {
             let (index, is_present) =
                 if name == "pop" { (0, self.truth(set)) } else { self.find_element(set, argument)? };
@@ -131,6 +137,7 @@ impl Heap<'_> {
             let items = self.items_mut(set)?;
             return Ok(is_present.then(|| items.remove(index)).filter(|_| name == "pop").unwrap_or(Value::None));
         }
+
         let other = self.converted(Kind::Set, argument)?;
         match name {
             "union" => self.binary(Binary::Or, set, other),

@@ -27,11 +27,14 @@ impl Heap<'_> {
     pub fn binary(&mut self, operator: Binary, left: Value, right: Value) -> Outcome<Value> {
         use Binary::*;
         use Value::{Bool, Duration, Int, Str, Time};
+
         let mut operands = [self.plain(left), self.plain(right)];
         if matches!((operator, left), (Divide | Modulo, Time(_)) | (Subtract, Duration(_))) {
             operands = self.since_epoch(operands);
         }
         let [left, right] = operands;
+
+        // Numbers, durations and times share integer arithmetic, and differ only in the type of the result.
         let (wrap, one, other): (fn(i64) -> Value, _, _) = match (operator, left, right, left.int(), right.int()) {
             (And | Or | Xor, Bool(_), Bool(_), Some(one), Some(other)) => (|number| Bool(number != 0), one, other),
             (.., Some(one), Some(other)) | (Divide, Duration(one), Duration(other), ..) => (Int, one, other),
@@ -47,6 +50,7 @@ impl Heap<'_> {
             (Multiply, .., Some(times), None) => return self.repeated(right, times),
             _ => return self.combined(operator, left, right),
         };
+
         let result = self.arithmetic(operator, one, other).map(wrap)?;
         // A difference is usually an elapsed time, which follows from the run's faults instead of bounding them.
         if let (Duration(micros), Add | Multiply | Divide) = (result, operator) {
@@ -129,6 +133,7 @@ impl Heap<'_> {
             }
             _ => return Err(self.mismatch(Some(operator.word()), left, right)),
         };
+
         let result = self.object(kind, self.contents(left).to_vec())?;
         self.extend(result, right)?;
         Ok(result)
@@ -159,6 +164,7 @@ impl Heap<'_> {
             }
             () => Text::new("Convert one of them", "请先转换类型"),
         };
+
         let [left, right] = types;
         let Some(operator) = operator else {
             return Exception::fatal(say!(

@@ -2,6 +2,11 @@
 //!
 //! Containers are numbered in the order in which they are met, so equal states have equal bytes, shared lists stay
 //! shared, and garbage is left behind.
+//!
+//! Searches merge states by these bytes. That is sound because every run, simulated or model-checked, resumes from them
+//! and from nothing else of the heap: what the encoding omits cannot affect a later event. It omits addresses, which a
+//! program cannot read; unreachable objects, which have no finalisers; and the sharing of immutable values, for which
+//! `is` is refused. Dicts keep their insertion order, because a loop can observe it.
 
 use super::exception::{ExceptionKind, Outcome};
 use super::heap::{Heap, check_depth};
@@ -113,6 +118,7 @@ impl<'a> Packer<'a> {
     pub fn value(&mut self, value: Value, depth: usize) -> Outcome<()> {
         let zigzag = |number: i64| ((number << 1) ^ (number >> 63)) as u64;
         self.heap.spend(1)?;
+
         match value {
             Value::Unset => self.bytes.push(tag::UNSET),
             Value::None => self.bytes.push(tag::NONE),
@@ -141,6 +147,7 @@ impl<'a> Packer<'a> {
             }
             Value::Object(index) => self.object(index, depth)?,
         }
+
         self.check_size()
     }
 
@@ -148,6 +155,8 @@ impl<'a> Packer<'a> {
         check_depth(depth)?;
         let heap = self.heap;
         let Some((kind, items)) = heap.items(Value::Object(index)) else { return Ok(()) };
+
+        // Only a mutable container has an identity to preserve. A constant's index is the same in every state.
         if kind.is_mutable() {
             if self.destination == Destination::Memory && (index as usize) < heap.constants.objects.len() {
                 self.tagged(tag::CONSTANT, index.into());
@@ -160,6 +169,7 @@ impl<'a> Packer<'a> {
             }
             self.containers.push(index);
         }
+
         self.tagged(kind.tag(), items.len() as u64);
         items.iter().try_for_each(|item| self.value(*item, depth + 1))
     }
@@ -221,6 +231,7 @@ impl<'a> Unpacker<'a> {
         let tag = self.take(1)[0];
         let number = if matches!(tag, tag::UNSET | tag::NONE | tag::TIME) { 0 } else { self.number() };
         let signed = (number >> 1) as i64 ^ -((number & 1) as i64);
+
         let kind = match tag {
             tag::UNSET => return Value::Unset,
             tag::NONE => return Value::None,
@@ -240,6 +251,8 @@ impl<'a> Unpacker<'a> {
             }
             _ => Kind::of_tag(tag),
         };
+
+        // The container is numbered before its items, as in the packer, because they may refer back to it.
         let own = heap.own.objects.len();
         let object = Value::Object((heap.constants.objects.len() + own) as u32);
         heap.own.objects.push(Object { kind, is_frozen: false, items: Vec::new() });

@@ -47,6 +47,7 @@ impl Heap<'_> {
     /// An iterable's element at this index, read when it is needed, as Python's iterators do.
     pub fn element(&mut self, iterable: Value, index: u64) -> Outcome<Option<Value>> {
         self.spend(1)?;
+
         let get = |items: &[Value], index: u64| items.get(usize::try_from(index).ok()?).copied();
         let entry = |dict: Value, offset: u64| get(self.contents(dict), index.saturating_mul(2).saturating_add(offset));
         let parts = match self.items(iterable) {
@@ -72,6 +73,7 @@ impl Heap<'_> {
             }
             Some((_, items)) => return Ok(get(items, index)),
         };
+
         parts.map(|parts| self.object(Kind::Tuple, parts)).transpose()
     }
 
@@ -108,6 +110,7 @@ impl Heap<'_> {
         } else {
             (length, false)
         };
+
         self.spend_on_shift(length - index)?;
         let items = self.items_mut(collection)?;
         if !is_present {
@@ -213,6 +216,7 @@ impl Heap<'_> {
         if step == 0 {
             return Err(self.raise_text(ExceptionKind::ValueError, "slice step cannot be zero"));
         }
+
         let items = self.collect(sequence)?;
         let length = items.len() as i64;
         let (lowest, highest) = if step > 0 { (0, length) } else { (-1, length - 1) };
@@ -225,11 +229,13 @@ impl Heap<'_> {
         } else {
             (bound(start, highest)?, bound(stop, lowest)?)
         };
+
         let mut selected = Vec::new();
         while stop.cmp(&index) == step.cmp(&0) {
             selected.push(items[index as usize]);
             index = index.saturating_add(step);
         }
+
         match kind {
             Some(kind) => self.object(kind, selected),
             None => self.joined("", &selected),

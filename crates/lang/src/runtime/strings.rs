@@ -61,6 +61,7 @@ impl Heap<'_> {
         if separator.as_deref() == Some("") {
             return Err(self.raise_text(ExceptionKind::ValueError, "empty separator"));
         }
+
         let mut parts = Vec::new();
         let mut rest = text;
         loop {
@@ -73,10 +74,12 @@ impl Heap<'_> {
                 (None, false) => rest.split_once(char::is_whitespace),
                 (None, true) => rest.rsplit_once(char::is_whitespace),
             };
+
             let Some((before, after)) = pieces.filter(|_| parts.len() < most) else { break };
             parts.push(if is_from_end { after } else { before });
             rest = if is_from_end { before } else { after };
         }
+
         parts.extend((separator.is_some() || !rest.is_empty()).then_some(rest));
         if is_from_end {
             parts.reverse();
@@ -90,6 +93,7 @@ impl Heap<'_> {
         let mut parts = Vec::new();
         let mut automatic = 0..;
         let mut rest = &*template;
+
         while let Some(start) = rest.find(['{', '}']) {
             let is_doubled = rest[start + 1..].starts_with(&rest[start..=start]);
             parts.push(self.string(&rest[..start + usize::from(is_doubled)])?);
@@ -97,23 +101,28 @@ impl Heap<'_> {
                 rest = &rest[start + 2..];
                 continue;
             }
+
             let field = rest[start..].strip_prefix('{').and_then(|field| field.split_once('}'));
-            let value =
-                field.and_then(|(name, _)| match if name.is_empty() { automatic.next() } else { name.parse().ok() } {
-                    Some::<usize>(index) => arguments.positional.get(index).copied(),
+            let value = field.and_then(|(name, _)| {
+                let index: Option<usize> = if name.is_empty() { automatic.next() } else { name.parse().ok() };
+                match index {
+                    Some(index) => arguments.positional.get(index).copied(),
                     None => {
                         arguments.keywords.iter().find(|(own, _)| module.name(*own) == name).map(|(_, value)| *value)
                     }
-                });
+                }
+            });
             let Some(((_, after), value)) = field.zip(value) else {
                 fatal!(
                     "format() fills only {{}}, {{0}} and {{name}}, each with an argument. Use an f-string.",
                     "format() 只支持 {{}}、{{0}} 和 {{name}}，且每个都要有对应的参数。请改用 f-string。"
                 );
             };
+
             parts.push(self.formatted(value, false)?);
             rest = after;
         }
+
         parts.push(self.string(rest)?);
         self.joined("", &parts)
     }

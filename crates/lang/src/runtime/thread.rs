@@ -43,6 +43,10 @@ impl Thread {
     }
 
     /// Clears dead variables first, so that they do not tell states apart.
+    ///
+    /// That is sound because each frame resumes after the instruction that it waits at, or at that instruction's
+    /// handler, and on no path from either is a dead variable read before it is assigned. Properties cannot read
+    /// locals, and operands are all kept.
     pub fn pack(&mut self, module: &Module, packer: &mut Packer) -> Outcome<()> {
         packer.number(self.frames.len() as u64);
         for frame in &self.frames {
@@ -51,10 +55,12 @@ impl Thread {
             for local in (0..function.locals).filter(|local| live >> local & 1 == 0) {
                 self.stack[frame.base + local] = Value::Unset;
             }
+
             [frame.function.into(), frame.next.into(), frame.base as u64]
                 .into_iter()
                 .for_each(|number| packer.number(number));
         }
+
         packer.values(&self.stack)
     }
 

@@ -25,6 +25,7 @@ impl Parser<'_> {
                 self.separator(")")?;
             }
         }
+
         let texts: Vec<&str> = bases.iter().map(|base| &*base.text).collect();
         let class = &name.text;
         let form = match (dataclass, &texts[..]) {
@@ -46,6 +47,7 @@ impl Parser<'_> {
                 "定义节点请写成“class {class}(Node):”；只保存数据的类请加上 @dataclass。"
             ),
         };
+
         Ok(StatementKind::Type(form, Class { name, body: self.block()? }))
     }
 
@@ -54,6 +56,7 @@ impl Parser<'_> {
         if decorator.text == "dataclass" {
             return self.dataclass();
         }
+
         if self.word() == "(" {
             let name = &decorator.text;
             fail!(
@@ -62,6 +65,7 @@ impl Parser<'_> {
                 "@{name} 后面不加括号。标题请写在函数的 docstring 中。"
             );
         }
+
         self.end_of_line()?;
         self.expect("def")?;
         self.function(Some(decorator))
@@ -69,7 +73,8 @@ impl Parser<'_> {
 
     fn dataclass(&mut self) -> Result<StatementKind> {
         let mut is_frozen = false;
-        for option in if self.accept("(") { self.arguments()? } else { Vec::new() } {
+        let options = if self.accept("(") { self.arguments()? } else { Vec::new() };
+        for option in options {
             match (option.keyword.as_ref().map(|name| &*name.text), &option.value.form) {
                 (Some("frozen"), Form::Bool(flag)) => is_frozen = *flag,
                 (Some("slots"), _) => {}
@@ -80,6 +85,7 @@ impl Parser<'_> {
                 ),
             }
         }
+
         self.end_of_line()?;
         self.expect("class")?;
         self.class(Some(TypeForm::Dataclass { is_frozen }))
@@ -87,6 +93,7 @@ impl Parser<'_> {
 
     pub(super) fn function(&mut self, decorator: Option<Name>) -> Result<StatementKind> {
         let name = self.name()?;
+
         let mut parameters = Vec::<(Name, Option<Expression>)>::new();
         self.expect("(")?;
         while !self.accept(")") {
@@ -102,6 +109,7 @@ impl Parser<'_> {
             parameters.push((parameter, default));
             self.separator(")")?;
         }
+
         self.annotation("->")?;
         Ok(StatementKind::Function(Function { name, decorator, parameters, body: self.block()? }))
     }

@@ -55,14 +55,19 @@ impl Parser<'_> {
 
     fn bare_tuple(&mut self, element: fn(&mut Self) -> Result<Expression>) -> Result<Expression> {
         let item = |parser: &mut Self| match parser.word() == "*" {
-            true => (parser.advance(), parser.operation(BITWISE).map(Item::Spread)).1,
+            true => {
+                parser.advance();
+                parser.operation(BITWISE).map(Item::Spread)
+            }
             false => element(parser).map(Item::Value),
         };
+
         let (at, mut items) = match item(self)? {
             Item::Value(only) if self.word() != "," => return Ok(only),
             _ if self.word() != "," => return Err(self.expected(Text::same("“,”"))),
             first => (first.expressions()[0].at, vec![first]),
         };
+
         while self.accept(",") && self.peek().kind != Token::Newline && !matches!(self.word(), "=" | "in" | ":" | "]") {
             items.push(item(self)?);
         }
@@ -79,10 +84,12 @@ impl Parser<'_> {
             }
             return node(Form::Lambda(parameters, Box::new(self.nested(Self::expression)?)), at);
         }
+
         let value = self.operation(OR)?;
         if !self.accept("if") {
             return Ok(value);
         }
+
         let condition = self.operation(OR)?;
         self.expect("else")?;
         node(Form::Conditional(Box::new([condition, value, self.nested(Self::expression)?])), at)
@@ -99,6 +106,7 @@ impl Parser<'_> {
                     ("or", _) if level <= OR => Form::Logical(true, parser.operands(left, AND)?),
                     ("and", _) if level <= AND => Form::Logical(false, parser.operands(left, NOT)?),
                     (_, Some(operator)) if level <= precedence(operator) => {
+                        // `**` associates to the right, and its exponent may have a sign.
                         let right = if operator == Binary::Power { SIGN } else { precedence(operator) + 1 };
                         Form::Binary(operator, parser.operands(left, right)?)
                     }
@@ -140,6 +148,7 @@ impl Parser<'_> {
             _ => return Ok(None),
         };
         self.advance();
+
         if comparison == Comparison::NotIn {
             self.expect("in")?;
         }
@@ -181,6 +190,7 @@ impl Parser<'_> {
             ":" | "]" => node(Form::None, parser.peek().at),
             _ => parser.expression(),
         };
+
         let start = if self.word() == ":" { bound(self)? } else { self.expressions()? };
         let form = if self.accept(":") {
             let stop = bound(self)?;
@@ -189,6 +199,7 @@ impl Parser<'_> {
         } else {
             Form::Index(Box::new([sequence, start]))
         };
+
         self.expect("]")?;
         Ok(form)
     }
@@ -209,6 +220,7 @@ impl Parser<'_> {
                 }
                 None => {}
             }
+
             let mut value = self.expression()?;
             if self.word() == "for" {
                 value = self.comprehension(None, Item::Value(value), at)?;
@@ -260,6 +272,7 @@ impl Parser<'_> {
             }
             self.advance();
         }
+
         let last = node(Form::Str(text), at)?;
         if parts.is_empty() {
             return Ok(last);
@@ -290,6 +303,8 @@ impl Parser<'_> {
                     Item::Value(value)
                 }
             };
+
+            // Only what follows the first item tells a collection from parentheses or a comprehension.
             match item {
                 Item::Value(value) if items.is_empty() && kind == Kind::Tuple && self.accept(")") => return Ok(value),
                 Item::Value(_) | Item::Pair(..) if items.is_empty() && self.word() == "for" => {
@@ -301,6 +316,7 @@ impl Parser<'_> {
             }
             self.separator(closing)?;
         }
+
         node(Form::Collection(kind, items), at)
     }
 

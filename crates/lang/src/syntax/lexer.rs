@@ -69,19 +69,19 @@ pub struct Lexer<'a> {
 impl<'a> Lexer<'a> {
     /// Tokenizes a file. All of its locations have line 0 if `first_line` is 0.
     pub fn file(chars: &'a [char], margins: &'a [u16], first_line: u16) -> Lexer<'a> {
-        let (tokens, comments, errors, brackets, is_abandoned) = Default::default();
         let mut lexer = Lexer {
             chars,
             next: 0,
             line: first_line,
             line_start: 0,
-            tokens,
-            comments,
-            errors,
-            is_abandoned,
+            tokens: Vec::new(),
+            comments: Vec::new(),
+            errors: Vec::new(),
+            is_abandoned: false,
             margins,
-            brackets,
+            brackets: Vec::new(),
         };
+
         if let Err(error) = lexer.lines() {
             lexer.errors.push(*error);
             lexer.is_abandoned = true;
@@ -103,6 +103,8 @@ impl<'a> Lexer<'a> {
             }
             self.advance();
         }
+
+        // The end of the file closes every open block.
         let at = self.tokens.last().map_or(Location::START, |token| token.at);
         self.tokens.extend(indents[1..].iter().map(|_| Token { kind: Kind::Dedent, at }));
         self.tokens.push(Token { kind: Kind::End, at });
@@ -111,8 +113,15 @@ impl<'a> Lexer<'a> {
 
     /// Tokenizes the code of an f-string, from the current character up to `end`.
     pub(super) fn embedded(&self, end: usize) -> Result<Vec<Token>> {
-        let (tokens, comments, errors, brackets) = Default::default();
-        let mut lexer = Lexer { chars: &self.chars[..end], tokens, comments, errors, brackets, ..*self };
+        let mut lexer = Lexer {
+            chars: &self.chars[..end],
+            tokens: Vec::new(),
+            comments: Vec::new(),
+            errors: Vec::new(),
+            brackets: Vec::new(),
+            ..*self
+        };
+
         while lexer.peek(0).is_some() {
             lexer.logical_line()?;
             lexer.advance();
@@ -129,7 +138,7 @@ impl<'a> Lexer<'a> {
         let letter = self.peek(0)?;
         self.next += 1;
         if letter == '\n' {
-            self.line = self.line + u16::from(self.line > 0);
+            self.line += u16::from(self.line > 0);
             self.line_start = self.next;
         }
         Some(letter)
@@ -160,6 +169,7 @@ impl<'a> Lexer<'a> {
             self.push(Kind::Indent, self.line_start);
             return Ok(());
         }
+
         let Some(level) = indents.iter().position(|outer| *outer == indent) else {
             fail!(
                 self.since(self.line_start),
@@ -205,6 +215,8 @@ impl<'a> Lexer<'a> {
                 (Some('a'..='z' | 'A'..='Z' | '_'), _) => self.name(start),
                 (Some(letter), _) => self.operator(start, letter),
             };
+
+            // A bad token does not stop the lexer, so that later lines report their errors too.
             if let Err(error) = token {
                 self.tokens.push(Token { kind: Kind::Invalid, at: error.at });
                 self.errors.push(*error);
@@ -234,6 +246,7 @@ impl<'a> Lexer<'a> {
         if matches!(self.peek(0), Some('"' | '\'')) && matches!(&*name, "f" | "F" | "r" | "b" | "u" | "rf" | "fr") {
             return self.string(start, &name);
         }
+
         if name.len() > limits::NAME_BYTES {
             let most = limits::NAME_BYTES;
             fail!(self.since(start), "Shorten this name to {most} characters.", "请把名称缩短到 {most} 个字符以内。");
@@ -254,6 +267,7 @@ impl<'a> Lexer<'a> {
                 "不支持浮点数。请改用更小的单位，例如 ms(500) 或“分”。"
             );
         }
+
         let is_well_formed =
             digits.split('_').all(|group| !group.is_empty()) && (!digits.starts_with('0') || digits == "0");
         let Some(number) = digits.replace('_', "").parse().ok().filter(|_| is_well_formed) else {
@@ -277,9 +291,11 @@ impl<'a> Lexer<'a> {
             );
             return Err(Error::new(self.since(start), message).replacing(plain));
         }
+
         let Some(word) = OPERATORS.split(' ').find(is_next) else { return Err(self.stray(start, letter)) };
         self.next += word.len();
         let at = self.since(start);
+
         match letter {
             '(' | '[' | '{' => self.brackets.push((letter, at)),
             ')' | ']' | '}' => match (self.brackets.pop(), letter) {
@@ -292,6 +308,7 @@ impl<'a> Lexer<'a> {
             },
             _ => {}
         }
+
         self.push(Kind::Word(word), start);
         Ok(())
     }
@@ -320,13 +337,16 @@ impl<'a> Lexer<'a> {
             '–' | '—' | '−' => Some('-'),
             _ => None,
         };
+
+        // A full-width bracket still counts as one, or its partner would be a second error.
         let at = self.since(start);
-        let code = u32::from(letter);
         match plain {
             Some(bracket @ ('(' | '[' | '{')) => self.brackets.push((bracket, at)),
             Some(')' | ']' | '}') => drop(self.brackets.pop()),
             _ => {}
         }
+
+        let code = u32::from(letter);
         match plain {
             Some(plain) => {
                 let message = say!(

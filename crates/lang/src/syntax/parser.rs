@@ -111,6 +111,7 @@ impl<'a> Parser<'a> {
             }
             _ => say!("Expected {what} here.", "此处应为{what:#}。"),
         });
+
         let at = self.peek().at;
         match self.word() {
             // The space after it goes too, or the line would be indented.
@@ -144,6 +145,7 @@ impl<'a> Parser<'a> {
             self.simple_statements(&mut block)?;
             return Ok(block);
         }
+
         self.advance();
         if self.peek().kind != Kind::Indent {
             return Err(self.missing_block());
@@ -193,6 +195,7 @@ impl<'a> Parser<'a> {
             _ if self.is_match() => Self::match_statement,
             _ => return self.simple_statements(block),
         };
+
         self.advance();
         block.push(Statement { kind: parse(self)?, at });
         Ok(())
@@ -226,6 +229,7 @@ impl<'a> Parser<'a> {
 
     fn try_statement(&mut self) -> Result<StatementKind> {
         let body = self.block()?;
+
         let mut handlers = Vec::new();
         while self.accept("except") {
             let classes = if self.word() == ":" { None } else { Some(self.expression()?) };
@@ -235,6 +239,7 @@ impl<'a> Parser<'a> {
         if handlers.is_empty() && self.word() != "finally" {
             self.expect("except")?;
         }
+
         let otherwise = self.optional_block("else")?;
         Ok(StatementKind::Try { body, handlers, otherwise, finally: self.optional_block("finally")? })
     }
@@ -263,13 +268,14 @@ impl<'a> Parser<'a> {
 
     fn match_statement(&mut self) -> Result<StatementKind> {
         let subject = self.expressions()?;
-        let mut cases = Vec::new();
         self.expect(":")?;
         self.end_of_line()?;
         if self.peek().kind != Kind::Indent {
             return Err(self.missing_block());
         }
         self.advance();
+
+        let mut cases = Vec::new();
         while !matches!(self.peek().kind, Kind::Dedent | Kind::End) {
             let start = self.next;
             match self.nested(Self::case) {
@@ -277,6 +283,7 @@ impl<'a> Parser<'a> {
                 Err(error) => self.recover(start, *error),
             }
         }
+
         self.advance();
         Ok(StatementKind::Match { subject, cases })
     }
@@ -336,6 +343,7 @@ impl<'a> Parser<'a> {
         if !matches!(word, "pass" | "..." | "break" | "continue" | "return" | "raise" | "del" | "assert") {
             return self.assignment();
         }
+
         self.advance();
         Ok(match word {
             "break" => StatementKind::Break,
@@ -370,6 +378,7 @@ impl<'a> Parser<'a> {
         if self.annotation(":")? && self.word() != "=" {
             return Ok(StatementKind::Annotation(value));
         }
+
         let mut targets = Vec::new();
         while self.accept("=") {
             targets.push(std::mem::replace(&mut value, self.expressions()?));

@@ -32,6 +32,7 @@ fn indentation(line: &str) -> usize {
 
 /// `None` if there is nothing to remove.
 pub fn cleaned(source: &str) -> Option<Cleaned> {
+    // From the outside in: a quoted e-mail may hold a fenced block, and that a prompt, a diff or line numbers.
     let mut lines: Vec<&str> = source.split('\n').collect();
     strip_from_all(&mut lines, |line| line.strip_prefix('>').filter(|rest| !rest.starts_with(">>")));
     keep_fenced(&mut lines);
@@ -40,6 +41,7 @@ pub fn cleaned(source: &str) -> Option<Cleaned> {
     strip_from_all(&mut lines, |line| line.strip_prefix(">>>").or_else(|| line.strip_prefix("...")));
     strip_from_all(&mut lines, |line| line.strip_prefix('+'));
     strip_from_all(&mut lines, without_number);
+
     let margin = margin(&lines);
     let mut cleaned = Cleaned::default();
     for (line, original) in lines.into_iter().zip(source.split('\n')) {
@@ -51,6 +53,7 @@ pub fn cleaned(source: &str) -> Option<Cleaned> {
         cleaned.text.push('\n');
     }
     cleaned.text.pop();
+
     (cleaned.text != source).then_some(cleaned)
 }
 
@@ -73,8 +76,11 @@ fn keep_fenced(lines: &mut [&str]) {
     fn info(line: &str) -> Option<&str> {
         code(line).strip_prefix("```").or_else(|| code(line).strip_prefix("~~~"))
     }
+
+    // With an odd number of fences it is unknown which side is code, so both are kept.
     let fences = lines.iter().filter_map(|line| info(line)).count();
     let is_paired = fences > 0 && fences % 2 == 0;
+
     let mut block = None;
     for line in lines {
         let is_kept = match info(line) {

@@ -21,11 +21,14 @@ impl Parser<'_> {
         if self.peek().kind != Kind::Invalid {
             self.program.errors.push(error);
         }
+
         let previous = self.tokens.get(start..self.next).and_then(<[_]>::last);
         let has_ended = previous.is_some_and(|token| matches!(token.kind, Kind::Newline | Kind::Dedent));
         if !has_ended && self.peek().kind != Kind::Indent {
             self.skip_line();
         }
+
+        // Its later clauses go too, or each would be an error of its own.
         loop {
             if self.peek().kind == Kind::Indent && self.indented(&mut Vec::new()).is_err() {
                 self.skip_block();
@@ -35,6 +38,7 @@ impl Parser<'_> {
             }
             self.skip_line();
         }
+
         for token in self.tokens.get(start..self.next).unwrap_or_default() {
             if let Kind::Name(name) = &token.kind
                 && !self.program.doubtful.contains(name)

@@ -14,9 +14,12 @@ impl Lexer<'_> {
             self.abandon_line();
             fail!(at, "This string is never closed. Add its closing quote.", "字符串没有结束。请补上引号。");
         };
+
+        // The lexer moves past the literal even if it has an error, so that its rest is not read as code.
         self.next += quotes;
         let segments = self.segments(prefix, at, end);
         while self.next < end + quotes && self.advance().is_some() {}
+
         let at = if start < self.line_start { at } else { self.since(start) };
         self.tokens.push(Token { kind: Kind::Str(segments?), at });
         Ok(())
@@ -30,6 +33,7 @@ impl Lexer<'_> {
                 "不支持前缀“{prefix}”。请使用普通字符串或 f-string。"
             );
         }
+
         let mut segments = Vec::new();
         let mut text = String::new();
         while self.next < end
@@ -48,6 +52,7 @@ impl Lexer<'_> {
                 _ => text.push(letter),
             }
         }
+
         segments.push(Segment::Text(text));
         Ok(segments)
     }
@@ -83,6 +88,7 @@ impl Lexer<'_> {
             }
             _ => None,
         };
+
         let Some(escaped) = escaped else {
             fail!(
                 self.since(start),
@@ -124,6 +130,7 @@ impl Lexer<'_> {
                 _ => {}
             }
         }
+
         fail!(
             at,
             "This “{{” is never closed. Add “}}”, and use the other kind of quote inside the braces.",

@@ -37,6 +37,7 @@ impl Assumed {
                 "请用关键字参数，如 assume(faults=1)。可用的选项有：{options}。"
             );
         }
+
         let given = |value: Value| Some(value).filter(|value| !matches!(value, Value::Unset | Value::None));
         let mut nodes = Vec::new();
         given(reliable).map_or(Ok(()), |value| add_nodes(heap, value, 0, &mut nodes))?;

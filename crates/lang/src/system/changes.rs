@@ -51,6 +51,8 @@ fn compare(heap: &mut Heap, (old, new): (Value, Value), (path, depth): (&str, us
             changes.push([format!("{path}{entry}"), entry]);
         }
     }
+
+    // The entries that remain have been deleted.
     let room = CHANGES_MAX.saturating_sub(changes.len());
     changes.extend(old.iter().take(room).map(|(key, _)| [format!("del {path}{key}"), format!("del {key}")]));
     true

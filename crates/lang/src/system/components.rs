@@ -37,8 +37,10 @@ fn redis(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &mut [Vec
     if heap.kind(values[node][DATA]) != Some(Kind::Dict) {
         fail!(at, "“data” must be a dict from keys to values.", "data 必须是从键到值的字典。");
     }
+
     [DATA, EXPIRES].into_iter().for_each(|field| spec.fields[field].is_durable = heap.truth(values[node][PERSIST]));
     [ROLE, PERSIST, REPLICA_OF, EXPIRES].into_iter().for_each(|field| spec.fields[field].is_shown = false);
+
     let is_free = |primary: usize| {
         nodes[primary].component == Some(Component::Redis)
             && [REPLICA_OF, PEER].map(|field| values[primary][field]) == [Value::None; 2]
@@ -55,9 +57,12 @@ fn redis(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &mut [Vec
             "replica_of 必须是之前创建的、还没有从库的 Redis。"
         ),
     };
+
+    // The heap is read-only here, so the role's name is taken from the constants of `redis.py`.
     let start = module.strings.text.find("replica").unwrap_or(0) as u32;
     values[node][ROLE] = Value::Str(Slice { start, length: "replica".len() as u32 });
     values[node][DATA] = values[primary][DATA];
+
     for (one, other) in [(node, primary), (primary, node)] {
         values[one][PEER] = Value::Node(other as u8);
         // Sentinel rewrites the configuration file, so a role outlasts a restart.
@@ -84,6 +89,7 @@ fn queue(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &[Value],
             "请写成 Queue(to=workers)，其中的节点要有方法 consume(self, message)。"
         );
     }
+
     heap.delay(values[REDELIVER]).map_err(|exception| heap.uncaught(exception, at))?;
     let is_queue =
         |other: u8| usize::from(other) != node && nodes[usize::from(other)].component == Some(Component::Queue);
@@ -96,6 +102,7 @@ fn queue(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &[Value],
             "max_retries 必须是非负整数；dead_letter_queue 必须是另一个 Queue，并且要同时设置 max_retries。"
         ),
     }
+
     let fields = &mut nodes[node].fields;
     [TO, REDELIVER, MAX_RETRIES, DEAD_LETTER_QUEUE].into_iter().for_each(|field| fields[field].is_shown = false);
     fields[DEAD_LETTERS].is_shown = values[MAX_RETRIES] != Value::None;

@@ -104,6 +104,7 @@ impl System {
         if let Stop::Uncaught(exception, at) = machine.run(&mut thread, &mut top_level, entered.err().map(Err)) {
             return Err(machine.heap.uncaught(exception, at));
         }
+
         let Machine { heap, globals, .. } = machine;
         let TopLevel { mut nodes, mut values, parameters, lines, assumed, .. } = top_level;
         if nodes.is_empty() {
@@ -113,6 +114,7 @@ impl System {
                 "还没有节点。请定义“class Client(Node):”，再用“client = Client()”创建。"
             );
         }
+
         components::connect(&module, &heap, &mut nodes, &mut values)?;
         for (node, values) in nodes.iter_mut().zip(&values) {
             let packed =
@@ -120,10 +122,13 @@ impl System {
             (node.initial, node.initial_disk) = packed.map_err(|exception| heap.uncaught(exception, node.at))?;
         }
         let names = naming::names(&module, &heap, &globals, &nodes)?;
+
         let stored = globals.iter().chain(values.iter().flatten()).filter_map(|value| heap.delay(*value).ok());
         let defaults = nodes.iter().map(|node| default_timeout(node.component));
         let durations = stored.chain(defaults).chain(heap.durations.iter().copied()).collect();
         let assumed = assumed.unwrap_or_default();
+
+        // Whatever the top level has allocated is constant from now on, so all states share it.
         let constants = Store {
             text: [&*module.strings.text, &heap.own.text].concat(),
             objects: heap.own.objects,
@@ -149,6 +154,7 @@ impl System {
             }
             _ => return Ok(()),
         };
+
         let is_foreign = class.is_some_and(|class| class != self.nodes[usize::from(node)].class);
         let problem = match (site, self.field_index(node, name)) {
             (Some(site), _) => return module.check_call(self.class(node).find_method(module, name, at)?, site, at),
@@ -267,6 +273,9 @@ impl NodeSpec {
     pub(crate) fn pack_durable(&self, heap: &Heap, values: &[Value]) -> Outcome<Packed> {
         let durable = values.iter().zip(&self.fields).filter(|(_, field)| field.is_durable).map(|(value, _)| *value);
         let mut durable: crate::runtime::arguments::Values = durable.collect();
+
+        // Dropping empty fields keeps released digests. It loses nothing: a missing field restarts with its initial
+        // value, which is empty too.
         let released = self.component.and_then(Component::released_durable_fields).unwrap_or(usize::MAX);
         while durable.len() > released && durable.last().is_some_and(|last| !heap.truth(*last)) {
             durable.pop();

@@ -20,6 +20,7 @@ pub fn names(module: &Module, heap: &Heap, globals: &[Value], nodes: &[NodeSpec]
                 std::iter::once(name.clone()).chain(numbered).find(|name| !names.contains(name)).unwrap_or_default();
         }
     };
+
     for (global, value) in module.globals.iter().zip(globals) {
         let Some(variable) = global.map(|(name, _)| module.name(name)) else { continue };
         if let Value::Node(node) = value {
@@ -39,12 +40,14 @@ pub fn names(module: &Module, heap: &Heap, globals: &[Value], nodes: &[NodeSpec]
             offer(node, format!("{stem}{number}"));
         }
     }
+
+    // The nodes that no variable holds.
     for (node, spec) in (0..).zip(nodes) {
-        offer(
-            node,
-            if spec.group.len() > 1 { format!("{}{}", class(node), node - spec.group.start + 1) } else { class(node) },
-        );
+        let name =
+            if spec.group.len() > 1 { format!("{}{}", class(node), node - spec.group.start + 1) } else { class(node) };
+        offer(node, name);
     }
+
     let is_method = |name: &str| {
         module.symbol(name).is_some_and(|name| !module.is_variable(name) && module.methods().contains(&name))
     };

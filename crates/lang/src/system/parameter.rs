@@ -47,6 +47,7 @@ pub fn kind(heap: &Heap, arguments: &Arguments) -> Outcome<ParameterKind> {
     let is_word = |word: &String| {
         (1..=24).contains(&word.len()) && word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
     };
+
     let kind = match arguments.positional[..] {
         _ if !arguments.keywords.is_empty() => None,
         [Value::Bool(default)] => Some(ParameterKind::Switch(default)),
@@ -64,6 +65,7 @@ pub fn kind(heap: &Heap, arguments: &Arguments) -> Outcome<ParameterKind> {
         }
         _ => None,
     };
+
     match kind {
         Some(kind) => Ok(kind),
         None => fatal!(

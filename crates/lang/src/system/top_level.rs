@@ -11,6 +11,7 @@ use crate::runtime::arguments::Arguments;
 use crate::runtime::exception::{Exception, Outcome};
 use crate::runtime::heap::Heap;
 use crate::runtime::machine::{Host, Trap};
+use crate::runtime::pack::Packed;
 use crate::runtime::value::{Kind, Value};
 
 pub struct TopLevel<'a> {
@@ -27,8 +28,15 @@ pub struct TopLevel<'a> {
 
 impl<'a> TopLevel<'a> {
     pub fn new(module: &'a Module, arguments: &'a [Argument]) -> TopLevel<'a> {
-        let (nodes, values, parameters, lines, assumed) = Default::default();
-        TopLevel { module, arguments, nodes, values, parameters, lines, assumed }
+        TopLevel {
+            module,
+            arguments,
+            nodes: Vec::new(),
+            values: Vec::new(),
+            parameters: Vec::new(),
+            lines: Vec::new(),
+            assumed: None,
+        }
     }
 
     /// Creates `count` nodes of one group.
@@ -45,6 +53,7 @@ impl<'a> TopLevel<'a> {
         let first = self.nodes.len();
         let most = limits::NODES;
         let Class { name, component, fields, actions, .. } = &module.classes[class];
+
         if !(0..=(most - first) as i64).contains(&count) {
             fatal!(
                 "A program can have at most {most} nodes. Create fewer.",
@@ -58,6 +67,7 @@ impl<'a> TopLevel<'a> {
                 "{name} 在后面才定义。请把这一行移到类定义之后。"
             );
         }
+
         let options = component.map_or(&[][..], Component::options);
         let field = |name, is_durable| Field { name, is_durable, is_shown: !module.name(name).starts_with('_') };
         let mut fields: Vec<Field> = fields.iter().map(|declared| field(declared.name, declared.is_durable)).collect();
@@ -92,23 +102,22 @@ impl<'a> TopLevel<'a> {
                 }
             }
         }
+
         let is_database = *component == Some(Component::Database);
         let schema = is_database.then(|| database::schema(module, heap, (&fields, &values), &settings)).transpose()?;
+
         let group = first as u8..first as u8 + count as u8;
         for _ in group.clone() {
-            let fields = fields.clone();
-            let actions = actions.clone();
-            let group = group.clone();
-            let [initial, initial_disk] = Default::default();
+            // The fields are packed once the top level has ended, because it may still assign them.
             self.nodes.push(NodeSpec {
                 component: *component,
-                fields,
-                actions,
-                initial_disk,
+                fields: fields.clone(),
+                actions: actions.clone(),
+                initial_disk: Packed::default(),
                 at,
                 class,
-                group,
-                initial,
+                group: group.clone(),
+                initial: Packed::default(),
                 schema: schema.clone(),
             });
             self.values.push(values.clone());
