@@ -5,6 +5,7 @@ use crate::encoding::{Encode, Encoding};
 use crate::plan::Plan;
 use crate::schema::{Column, Engine, Isolation, Schema};
 use faultline_text::{Text, say};
+use std::fmt;
 use std::sync::Arc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -122,6 +123,22 @@ encode_as_number!(Mode, Operator);
 encode_fields!(Query { table, conditions, action });
 encode_fields!(Locking { mode, skips_locked });
 encode_fields!(Condition { column, operator, value });
+
+impl fmt::Display for Error {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(match self {
+            Error::DuplicateKey(..) => "duplicate key",
+            Error::Deadlock => "deadlock detected",
+            Error::Serialization(Cause::ConcurrentWrite) => "serialization failure: concurrent update",
+            Error::Serialization(Cause::Dependencies) => "serialization failure: read/write dependencies",
+            Error::Aborted => "the transaction is aborted",
+            Error::NoSavepoint => "the savepoint does not exist",
+            Error::Invalid(why) => &why.en,
+        })
+    }
+}
+
+impl std::error::Error for Error {}
 
 impl Mode {
     pub(crate) fn conflicts_with(self, other: Mode) -> bool {

@@ -1,6 +1,7 @@
 //! Errors that point at the source.
 
 use faultline_text::{Text, say};
+use std::fmt;
 
 /// A range within one line. Lines and columns count from 1, in characters. Line 0 is a built-in component's source.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -46,6 +47,19 @@ impl Error {
         }
     }
 }
+
+impl fmt::Display for Error {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let message = &self.message;
+        match self.at {
+            Location { line: 0, .. } => write!(formatter, "{message}"),
+            Location { line, column: 0, .. } => write!(formatter, "line {line}: {message}"),
+            Location { line, column, .. } => write!(formatter, "line {line}, column {column}: {message}"),
+        }
+    }
+}
+
+impl std::error::Error for Error {}
 
 /// The first of each line, in the order of the source, and no more than anyone reads.
 pub(crate) fn in_order(mut errors: Vec<Error>) -> Vec<Error> {

@@ -9,6 +9,7 @@ use crate::runtime::thread::Thread;
 use crate::runtime::value::Value;
 use crate::system::{Snapshot, System};
 use faultline_text::{Text, say};
+use std::fmt;
 use std::ops::RangeInclusive;
 
 /// An explanation lists this many of the fields that were read last.
@@ -22,6 +23,18 @@ pub struct Failure {
     /// Whether a limit of the interpreter stopped the evaluation, so that the property may well be true.
     pub is_limit: bool,
 }
+
+impl fmt::Display for Failure {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        // A reason cites its line. A `@sometimes` property that is not true yet has none.
+        match &*self.why.en {
+            "" => write!(formatter, "line {} is false", self.line),
+            why => formatter.write_str(why),
+        }
+    }
+}
+
+impl std::error::Error for Failure {}
 
 pub(crate) struct Observer<'a, 's> {
     system: &'a System,

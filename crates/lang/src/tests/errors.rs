@@ -286,3 +286,20 @@ fn a_pasted_program_runs_and_its_errors_keep_their_places() {
     assert!(error(&flat).unwrap().message.en.contains("No line is indented"));
     assert_errors([(indented.replace("bank.charge(", "bank.chrage("), "18:18 Bank has no method “chrage”.")]);
 }
+
+#[test]
+fn errors_convert_into_standard_errors() {
+    fn shown(error: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> String {
+        error.into().to_string()
+    }
+
+    let error = build(&with_main("sleep(1)", "")).unwrap_err();
+    assert_eq!(shown(error), "line 4, column 15: A duration needs a unit. Write seconds(1) or ms(1).");
+
+    for (kind, expected) in [("always", "line 7 is false: a.out = None"), ("sometimes", "line 7 is false")] {
+        let network = Network::of(&with_main("pass", &format!("@{kind}\ndef p():\n    return a.out == 1")));
+        assert_eq!(shown(network.evaluate(0).unwrap_err()), expected);
+    }
+
+    assert_eq!(shown(faultline_database::Error::Deadlock), "deadlock detected");
+}
