@@ -171,7 +171,7 @@ fn a_replacement_repairs_the_program() {
 
 #[test]
 fn line_endings_tabs_and_chinese_text_are_accepted() {
-    let chinese = PAY.replace("The cure", "修复：“幂等键”").replace("class Api", "  # 接口（支付）\nclass Api");
+    let chinese = PAY.replace("Fix", "修复：“幂等键”").replace("class Api", "  # 接口（支付）\nclass Api");
     let variants = [PAY.replace('\n', "\r\n"), format!("\u{FEFF}{PAY}"), PAY.replace("    ", "\t"), chinese];
     for source in variants.iter().map(String::as_str).chain([PAY.trim_end()]) {
         assert_eq!(Network::of(source).finished().field("bank.charges"), "{'api-1': 30}");

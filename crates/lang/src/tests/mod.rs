@@ -13,10 +13,10 @@ mod tasks;
 use crate::{Error, Module, System};
 use std::sync::Arc;
 
-const PAY: &str = include_str!("programs/pay.py");
-const LOCK: &str = include_str!("programs/lock.py");
-const COMMIT: &str = include_str!("programs/commit.py");
-const PAXOS: &str = include_str!("programs/paxos.py");
+const PAY: &str = include_str!("../../../program/src/examples/pay.py");
+const LOCK: &str = include_str!("../../../program/src/examples/lock.py");
+const COMMIT: &str = include_str!("../../../program/src/examples/commit.py");
+const PAXOS: &str = include_str!("../../../program/src/examples/paxos.py");
 
 fn build(source: &str) -> Result<System, Box<Error>> {
     System::new(Arc::new(Module::compile(source)?), &[])

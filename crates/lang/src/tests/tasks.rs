@@ -36,7 +36,7 @@ fn the_examples_satisfy_their_properties_without_faults() {
         (PAY, "db.outbox", "{'order-1': {'event': 'paid'}}"),
         (LOCK, "store.value", "2"),
         (COMMIT, "shard3.state", "commit"),
-        (PAXOS, "proposer1.chosen", "2"),
+        (&PAXOS.replace("MAJORITY = param(False)", "MAJORITY = param(True)"), "proposer1.chosen", "2"),
     ] {
         let network = Network::of(source).finished();
         assert_eq!(network.field(field), value);
@@ -50,7 +50,7 @@ fn a_dropped_response_charges_twice_unless_the_key_is_sent() {
     for sends_key in [false, true] {
         let system = System::new(Arc::new(Module::compile(PAY).unwrap()), &[Argument::Switch(sends_key)]).unwrap();
         assert_eq!(system.parameters[0].kind, ParameterKind::Switch(false));
-        assert_eq!(system.parameters[0].help, "The cure: give the bank an idempotency key");
+        assert_eq!(system.parameters[0].help, "Fix: send the bank an idempotency key");
         let mut network = Network::new(system);
         while network.messages[0].0 != network.node("bank") {
             network.step(0);
