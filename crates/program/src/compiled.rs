@@ -220,11 +220,9 @@ fn instantiate(
     let system = System::new(Arc::new(Module::compile(source)?), arguments)?;
     let actions =
         system.module.actions.iter().map(|(action, _)| (*action, names::key(system.module.name(*action)))).collect();
-    let presentation = description.map(|description| Presentation::new(description, arguments));
+    let presentation =
+        description.map_or_else(OnceLock::new, |description| Some(Presentation::new(description)).into());
     let kinds = Kinds::of(&system.module);
     let observed = system.module.observed_fields();
-    let arguments = arguments.to_vec();
-    let first_limit = OnceLock::new();
-    let borrowed = OnceLock::new();
-    Ok(Instance { kinds, observed, actions, presentation, system, first_limit, arguments, borrowed })
+    Ok(Instance { kinds, observed, actions, presentation, system, first_limit: OnceLock::new() })
 }

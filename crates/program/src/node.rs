@@ -9,7 +9,7 @@ use crate::past::Past;
 use crate::payload::{Hashing, Item, call_id};
 use crate::properties::at_limit;
 use faultline_lang::{
-    Argument, Call, Changes, Component, Event, Memory, Packed, Process, Report, Snapshot, Symbol, System, Task, Wait,
+    Call, Changes, Component, Event, Memory, Packed, Process, Report, Snapshot, Symbol, System, Task, Wait,
 };
 use faultline_sim::calls::CallId;
 use faultline_sim::clock::LocalTime;
@@ -32,13 +32,18 @@ pub struct Instance {
     pub observed: Vec<Symbol>,
     /// Each action with its key in links.
     pub actions: Vec<(Symbol, &'static str)>,
-    /// Only a catalogue program has one.
-    pub presentation: Option<Presentation>,
+    /// A catalogue program has one from the start. A copy borrows the original's on first use, unless an edit has made
+    /// it invalid.
+    pub presentation: OnceLock<Option<Presentation>>,
     /// The first limit of the interpreter that any run has reached, on any thread.
     pub first_limit: OnceLock<Text>,
-    pub arguments: Vec<Argument>,
-    /// For a copy of a catalogue program: that program's labels, unless an edit has made them invalid.
-    pub borrowed: OnceLock<Option<Presentation>>,
+}
+
+impl Instance {
+    /// The presentation of a catalogue program. A borrowed one only draws cards and labels arrows.
+    pub fn own_presentation(&self) -> Option<&Presentation> {
+        self.presentation.get()?.as_ref().filter(|presentation| !presentation.is_borrowed)
+    }
 }
 
 #[derive(Clone)]
@@ -104,7 +109,7 @@ impl ProgramNode {
 
     /// The program's declared presentation, unless this node has stopped with an error.
     pub fn presentation(&self) -> Option<&Presentation> {
-        self.instance.presentation.as_ref().filter(|_| self.process.error().is_none())
+        self.instance.own_presentation().filter(|_| self.process.error().is_none())
     }
 
     /// The visible fields as text. Every event asks for them, and few change them.
@@ -131,7 +136,7 @@ impl ProgramNode {
         if self.has_changed {
             self.shown.take();
             // A catalogue program declares its cards.
-            if let Some(memory) = self.visible.as_ref().filter(|_| self.instance.presentation.is_none()) {
+            if let Some(memory) = self.visible.as_ref().filter(|_| self.instance.own_presentation().is_none()) {
                 self.past = Some(Past::extended(self.past.take(), memory.clone()));
             }
         }

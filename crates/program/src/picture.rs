@@ -142,7 +142,7 @@ pub fn marks(context: &EventContext, nodes: &[&ProgramNode]) -> ProgramMarks {
             .err()
             .filter(|failure| !failure.is_limit)?;
         // An author's verdict cites the last line that ran, which may be a helper's. A reader looks for the property.
-        Some(if acting.instance.presentation.is_some() { property.at.line } else { failure.line })
+        Some(if acting.instance.own_presentation().is_some() { property.at.line } else { failure.line })
     });
     let failed = errors.chain(violated.map(|line| (line, Text::new("violated", "被违反")))).collect();
     ProgramMarks { ran, waiting: waiting.filter(|(_, line)| *line > 0).collect(), failed, printed }

@@ -91,8 +91,8 @@ impl Program {
 
     /// What draws the cards and labels the arrows, unless the program's own names do.
     fn labels<'a>(&self, instance: &'a Instance) -> Option<&'a Presentation> {
-        let Origin::User(_, Some(labels)) = self.origin else { return instance.presentation.as_ref() };
-        instance.borrowed.get_or_init(|| Presentation::borrowed(labels, &instance.arguments, &instance.system)).as_ref()
+        let Origin::User(_, Some(labels)) = self.origin else { return instance.own_presentation() };
+        instance.presentation.get_or_init(|| Presentation::borrowed(labels, &instance.system)).as_ref()
     }
 
     /// # Panics
@@ -172,7 +172,7 @@ impl Protocol for Program {
         let Some(condition) = self.description().and_then(|it| find(it.parameters, key)?.applies) else { return true };
         let instance = self.compiled().valid_instance(values);
         let initial = |node| instance.system.initial(node);
-        instance.presentation.as_ref().is_none_or(|it| it.renderer(&instance.system, &initial).is_true(condition))
+        instance.own_presentation().is_none_or(|it| it.renderer(&instance.system, &initial).is_true(condition))
     }
 
     fn interventions(&self) -> &'static [CustomFault] {

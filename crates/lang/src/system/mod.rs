@@ -42,6 +42,8 @@ pub struct System {
     pub nodes: Vec<NodeSpec>,
     pub names: Vec<String>,
     pub parameters: Vec<Parameter>,
+    /// The values that were given for the parameters.
+    pub arguments: Vec<Argument>,
     pub assumed: Assumed,
     /// The durations that the top level evaluated, and the default timeouts, in microseconds.
     pub durations: Vec<u64>,
@@ -137,7 +139,19 @@ impl System {
         let reached = (0..=module.source.lines().count() as u16).map(|line| lines.contains(&line).into()).collect();
         let globals = globals.into_owned();
         let probes = Probes::of(&module);
-        Ok(System { module, nodes, names, parameters, assumed, durations, constants, globals, reached, probes })
+        Ok(System {
+            module,
+            nodes,
+            names,
+            parameters,
+            arguments: arguments.to_vec(),
+            assumed,
+            durations,
+            constants,
+            globals,
+            reached,
+            probes,
+        })
     }
 
     /// Checks `variable.name`, if the variable holds a node or a group.

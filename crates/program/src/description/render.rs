@@ -1,7 +1,7 @@
 //! Evaluates a description's rules and templates on one state.
 
 use super::{Description, Expression, Query, Rule, Scope, Template, find};
-use faultline_lang::{Argument, Error, Inspector, Observed, Queries, Snapshot, System};
+use faultline_lang::{Error, Inspector, Observed, Queries, Snapshot, System};
 use faultline_protocol::card::literal;
 use faultline_text::{Text, say, spaced};
 use std::sync::OnceLock;
@@ -11,11 +11,10 @@ pub struct Presentation {
     pub description: &'static Description,
     /// The nodes' display names, once there is a topology.
     pub names: OnceLock<Vec<Text>>,
-    arguments: Vec<Argument>,
     /// Compiled on first use: most runs of a search need none.
     queries: OnceLock<Queries>,
     /// Whether it is applied to a user's copy, whose edits may make any expression raise.
-    is_borrowed: bool,
+    pub(crate) is_borrowed: bool,
 }
 
 pub struct Renderer<'a, 's> {
@@ -24,23 +23,13 @@ pub struct Renderer<'a, 's> {
 }
 
 impl Presentation {
-    pub fn new(description: &'static Description, arguments: &[Argument]) -> Presentation {
-        Presentation {
-            description,
-            names: OnceLock::new(),
-            arguments: arguments.to_vec(),
-            queries: OnceLock::new(),
-            is_borrowed: false,
-        }
+    pub fn new(description: &'static Description) -> Presentation {
+        Presentation { description, names: OnceLock::new(), queries: OnceLock::new(), is_borrowed: false }
     }
 
     /// `None` if an expression names something that the user's copy no longer has.
-    pub fn borrowed(
-        description: &'static Description,
-        arguments: &[Argument],
-        system: &System,
-    ) -> Option<Presentation> {
-        let presentation = Presentation::new(description, arguments);
+    pub fn borrowed(description: &'static Description, system: &System) -> Option<Presentation> {
+        let presentation = Presentation::new(description);
         let queries = presentation.compile(system).ok()?.into();
         Some(Presentation { queries, is_borrowed: true, ..presentation })
     }
@@ -67,7 +56,7 @@ impl Presentation {
             };
             (names.iter().map(|name| format!("{name}=None")).collect::<Vec<_>>().join(", "), *code)
         };
-        Queries::compile(&system.module, &self.arguments, &mut expressions.iter().map(query))
+        Queries::compile(&system.module, &system.arguments, &mut expressions.iter().map(query))
     }
 
     /// A value with display names and translated words. The outermost collection has no brackets.
