@@ -34,15 +34,19 @@ pub(super) fn explore(options: &Options, catalogue: Catalogue, out: &mut dyn Wri
     Ok(options.exit_code(&searched.report.verdicts))
 }
 
+/// The request for these properties, or for all if there are none, with the default options.
+pub(super) fn default_request(link: &Link, properties: &[&str]) -> Result<Request, Failure> {
+    let ids = properties.iter().map(|id| Ok(property(&link.scenario, id)?.id.to_owned()));
+    Ok(Request { properties: ids.collect::<Result<_, Failure>>()?, ..Request::of(link) })
+}
+
 pub(super) fn request(link: &Link, properties: &[&str], options: &Options) -> Result<Request, Failure> {
-    let properties = properties.iter().map(|id| Ok(property(&link.scenario, id)?.id.to_owned()));
     Ok(Request {
         // A URL copied from the page carries the playhead as `t=`, which is not meant to limit the search.
         from: link.at.filter(|_| options.from.is_some()),
-        properties: properties.collect::<Result<_, Failure>>()?,
         steps_max: options.steps.unwrap_or(STEPS_DEFAULT),
         keeps_going: options.keeps_going,
-        ..Request::of(link)
+        ..default_request(link, properties)?
     })
 }
 

@@ -58,12 +58,24 @@ pub(super) fn link_of_file(argument: &str) -> Result<Option<String>, Failure> {
     if !is_program(file) {
         return Ok(None);
     }
+
     let text = input::read(file).map_err(Failure::Input)?;
-    let diagnostic =
-        |Error { at, message, .. }| format!("{file}:{}:{}: {message}\n{}", at.line, at.column, underlined(&text, at));
-    let code = code_of(&text)
-        .map_err(|errors| Failure::Input(errors.into_iter().map(diagnostic).collect::<Vec<_>>().join("\n")))?;
-    Ok(Some(format!("{PATH}?{query}&{CODE}={code}")))
+    let code = code_of(&text).map_err(|errors| {
+        let diagnostics: Vec<String> = errors.iter().map(|error| diagnostic(file, &text, 0, 0, error)).collect();
+        Failure::Input(diagnostics.join("\n"))
+    })?;
+    Ok(Some(link_of_code(code, query)))
+}
+
+pub(super) fn link_of_code(code: &str, query: &str) -> String {
+    format!("{PATH}?{query}&{CODE}={code}")
+}
+
+/// An error as compilers print it. In its file, the source follows the line `fence` and is indented by `indentation`.
+pub(super) fn diagnostic(file: &str, source: &str, fence: usize, indentation: usize, error: &Error) -> String {
+    let line = fence + usize::from(error.at.line);
+    let column = indentation + usize::from(error.at.column);
+    format!("{file}:{line}:{column}: {}\n{}", error.message, underlined(source, error.at))
 }
 
 /// A program as the `code` of a link, or all of its errors.

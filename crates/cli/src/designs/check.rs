@@ -3,12 +3,12 @@
 use super::find::{Design, Expected, Program};
 use crate::default_search::{Searched, request};
 use crate::explore::Options;
-use crate::program::{code_of, underlined};
+use crate::program::{code_of, diagnostic, link_of_code};
 use crate::{BAD_INPUT, FINE, Failure, INCOMPLETE, UNEXPECTED, open};
 use faultline_lang::limits::SOURCE_BYTES;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::program::{CODE, Error, NO_ERRORS, PATH, marks};
+use faultline_scenario::program::{Error, NO_ERRORS, marks};
 use faultline_search::verdicts::Row;
 use faultline_search::{Verdict, Verdicts};
 use serde_json::{Value, json};
@@ -102,17 +102,17 @@ impl Program {
     }
 
     pub fn open(&self, catalogue: Catalogue) -> Result<Opened, Vec<Annotation>> {
-        let located = |Error { at, message, .. }: Error| {
-            let line = self.fence + usize::from(at.line);
-            let column = self.indentation + usize::from(at.column);
-            let message = format!("{}:{line}:{column}: {message}\n{}", self.file, underlined(&self.source, at));
-            Annotation { is_error: true, line, message }
+        let located = |error: Error| Annotation {
+            is_error: true,
+            line: self.fence + usize::from(error.at.line),
+            message: diagnostic(&self.file, &self.source, self.fence, self.indentation, &error),
         };
         let code = |source: &str| code_of(source).map_err(|all| all.into_iter().map(located).collect::<Vec<_>>());
+
         let padding = if self.fence + self.source.len() <= SOURCE_BYTES { self.fence } else { 0 };
         let alone = code(&self.source)?;
         let padded = code(&("\n".repeat(padding) + &self.source))?;
-        let link = Link::read(&format!("{PATH}?{}&{CODE}={padded}", self.query), catalogue).map_err(|error| {
+        let link = Link::read(&link_of_code(padded, &self.query), catalogue).map_err(|error| {
             vec![self.error(self.fence, &format!("“{}”: {}. {}", error.part, error.what, error.mend))]
         })?;
         Ok(Opened { link, shift: self.fence - padding, codes: Some([padded, alone]) })

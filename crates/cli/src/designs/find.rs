@@ -93,11 +93,12 @@ fn in_file(file: &str, query: &str) -> Vec<Design> {
     match input::read(file) {
         Err(why) => vec![Design::Unreadable { file: file.to_owned(), line: 0, why }],
         Ok(text) if is_document(file) => {
-            let unparsed = unparsed_blocks(&text).into_iter().map(|line| {
+            let Blocks { programs, unparsed } = blocks(file, &text);
+            let unparsed = unparsed.into_iter().map(|line| {
                 let why = "Markdown reads this block as HTML or as indented text; put a blank line before it, and remove its indentation";
                 Design::Unreadable { file: file.to_owned(), line, why: format!("{file}:{line}: {why}") }
             });
-            blocks(file, &text).into_iter().map(Design::Program).chain(unparsed).collect()
+            programs.into_iter().map(Design::Program).chain(unparsed).collect()
         }
         Ok(source) => vec![Design::Program(Program {
             file: file.to_owned(),
@@ -131,44 +132,51 @@ fn marked(info: &str) -> Option<Program> {
     (is_python && is_marked).then_some(program)
 }
 
-/// The lines of the marked fences that Markdown does not take for fences, outside comments. Skipping them would be a false pass.
-fn unparsed_blocks(text: &str) -> Vec<usize> {
-    let is_marked = |line: &str| {
-        line.trim_start().starts_with(['`', '~']) && marked(line.trim_start().trim_start_matches(['`', '~'])).is_some()
-    };
-    let mut lines = Vec::new();
-    let mut line = 1;
-    let mut counted = 0;
-    for (event, range) in Parser::new(text).into_offset_iter() {
-        let is_opaque = matches!(event, Event::Start(Tag::HtmlBlock | Tag::CodeBlock(CodeBlockKind::Indented)));
-        if is_opaque && !text[range.clone()].trim_start().starts_with("<!--") {
-            line += text[counted..range.start].matches('\n').count();
-            counted = range.start;
-            lines.extend((line..).zip(text[range].lines()).filter(|(_, text)| is_marked(text)).map(|(line, _)| line));
-        }
-    }
-    lines
+/// The marked blocks of a document.
+#[derive(Default)]
+struct Blocks {
+    programs: Vec<Program>,
+    /// The lines of the marked fences that Markdown does not take for fences, outside comments. Skipping them would be a
+    /// false pass.
+    unparsed: Vec<usize>,
 }
 
-fn blocks(file: &str, text: &str) -> Vec<Program> {
-    let mut all = Vec::new();
-    let mut open = None;
+fn is_marked_fence(line: &str) -> bool {
+    let line = line.trim_start();
+    line.starts_with(['`', '~']) && marked(line.trim_start_matches(['`', '~'])).is_some()
+}
+
+fn blocks(file: &str, text: &str) -> Blocks {
+    // Blocks come in the order of the text, so each line break is counted once.
     let mut line = 1;
     let mut counted = 0;
+    let mut line_at = |offset: usize| {
+        line += text[counted..offset].matches('\n').count();
+        counted = offset;
+        line
+    };
+
+    let mut found = Blocks::default();
+    let mut open = None;
     for (event, range) in Parser::new(text).into_offset_iter() {
         match (event, &mut open) {
             (Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))), _) => {
-                line += text[counted..range.start].matches('\n').count();
-                counted = range.start;
+                let fence = line_at(range.start);
                 let indentation = text[..range.start].chars().rev().take_while(|letter| *letter != '\n').count();
-                open = marked(&info).map(|block| Program { file: file.to_owned(), fence: line, indentation, ..block });
+                open = marked(&info).map(|block| Program { file: file.to_owned(), fence, indentation, ..block });
             }
             (Event::Text(code), Some(block)) => block.source += &code,
-            (Event::End(TagEnd::CodeBlock), _) => all.extend(open.take()),
+            (Event::End(TagEnd::CodeBlock), _) => found.programs.extend(open.take()),
+            (Event::Start(Tag::HtmlBlock | Tag::CodeBlock(CodeBlockKind::Indented)), _)
+                if !text[range.clone()].trim_start().starts_with("<!--") =>
+            {
+                let lines = (line_at(range.start)..).zip(text[range].lines());
+                found.unparsed.extend(lines.filter(|(_, text)| is_marked_fence(text)).map(|(line, _)| line));
+            }
             _ => {}
         }
     }
-    all
+    found
 }
 
 #[cfg(test)]
@@ -179,7 +187,7 @@ mod tests {
     fn a_marked_block_that_is_not_parsed_as_one_is_noticed() {
         let text =
             "<details>\n```python faultline\na\n```\n\n<!--\n```python faultline\n-->\n\n    ```py faultline\n    b\n";
-        assert_eq!(unparsed_blocks(text), [2, 10]);
+        assert_eq!(blocks("a.md", text).unparsed, [2, 10]);
     }
 
     #[test]
@@ -187,6 +195,7 @@ mod tests {
         let text = "```python\nplain\n```\n\n1. A list\n   ```py faultline?lease=3s fails title=\"a\"\n   if a:\n\n       b\n   ```\n\n\
             > ~~~Python{2} fails=no_loss faultline\n> c\n> ~~~\n\n````md\n```python faultline\nshown\n```\n````\n\n```python faultline\nopen";
         let found: Vec<_> = blocks("a.md", text)
+            .programs
             .into_iter()
             .map(|it| (it.fence, it.indentation, it.source, it.query, it.expected))
             .collect();

@@ -4,14 +4,13 @@ mod check;
 mod find;
 mod reports;
 
-use super::default_search::Searched;
-use super::explore::{Options, property};
+use super::default_search::{Searched, default_request};
+use super::explore::Options;
 use super::options::{self, Parsed};
 use super::{FINE, Failure, UNEXPECTED, host};
 use check::{Checked, Outcome};
 use clap::{Arg, ArgMatches};
 use faultline_scenario::catalogue::Catalogue;
-use faultline_search::default_search::Request;
 use find::{Design, Expected};
 use reports::{Results, github_annotations, without_workflow_commands};
 use std::io::Write;
@@ -115,10 +114,8 @@ pub(super) fn links(
         })?;
         let mut link = opened.link.to_string();
         if program.expected != Expected::NoViolation {
-            let named = program.expected.property().map(|id| property(&opened.link.scenario, id)).transpose()?;
-            let properties = named.iter().map(|property| property.id.to_owned()).collect();
-            let verdicts =
-                Searched::of(&Request { properties, ..Request::of(&opened.link) }, catalogue)?.report.verdicts;
+            let request = default_request(&opened.link, program.expected.property().as_slice())?;
+            let verdicts = Searched::of(&request, catalogue)?.report.verdicts;
             let Some(found) = program.expected.found(&verdicts).and_then(|row| row.counterexample.as_ref()) else {
                 writeln!(
                     err,
