@@ -230,7 +230,9 @@ impl Database {
         match (statement, connection.state) {
             (Statement::Commit | Statement::Rollback, state) => {
                 let is_open = connection.isolation.take().is_some();
-                (connection.has_begun, connection.state, connection.savepoints) = Default::default();
+                connection.has_begun = false;
+                connection.state = State::Autocommit;
+                connection.savepoints.clear();
                 match (statement, state) {
                     (Statement::Commit, State::InTransaction) => storage.commit(session, &mut effects.changes)?,
                     _ if is_open => storage.rollback(session),
@@ -306,7 +308,10 @@ impl Database {
         match (self.schema.engine, connection.state) {
             (_, State::Aborted) => return,
             (Engine::InnoDb, State::InTransaction) if *error != Error::Deadlock => return,
-            (Engine::InnoDb, _) => (connection.state, connection.savepoints) = Default::default(),
+            (Engine::InnoDb, _) => {
+                connection.state = State::Autocommit;
+                connection.savepoints.clear();
+            }
             (Engine::Postgres, State::InTransaction) => connection.state = State::Aborted,
             (Engine::Postgres, State::Autocommit) => {}
         }

@@ -72,21 +72,20 @@ impl ProgramNode {
     pub fn new(instance: Arc<Instance>, me: u8) -> ProgramNode {
         let process = Process::new(&instance.system, me);
         let disk = instance.system.nodes[usize::from(me)].initial_disk.clone();
-        let (unsynced, visible, syncing, report, shown, past) = Default::default();
         ProgramNode {
             instance,
             me,
             process,
             written: disk.clone(),
             disk,
-            unsynced,
-            visible,
-            syncing,
+            unsynced: Vec::new(),
+            visible: None,
+            syncing: Vec::new(),
             limit: None,
             has_changed: true,
-            report,
-            shown,
-            past,
+            report: None,
+            shown: OnceLock::new(),
+            past: None,
         }
     }
 

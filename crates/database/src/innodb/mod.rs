@@ -127,9 +127,18 @@ impl InnoDb {
 
 impl Storage for InnoDb {
     fn begin(&mut self, session: Session, isolation: Isolation, is_autocommit: bool) {
-        let (snapshot, undo, savepoints, has_run, cursor) = Default::default();
-        self.transactions
-            .insert(session, Transaction { isolation, is_autocommit, snapshot, undo, savepoints, has_run, cursor });
+        self.transactions.insert(
+            session,
+            Transaction {
+                isolation,
+                is_autocommit,
+                snapshot: None,
+                undo: Vec::new(),
+                savepoints: Vec::new(),
+                has_run: false,
+                cursor: None,
+            },
+        );
     }
 
     fn run(&mut self, session: Session, query: &Arc<Query>) -> Progress<Output> {

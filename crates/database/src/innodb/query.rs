@@ -30,8 +30,15 @@ encode_fields!(Cursor { undo_start, has_started, scan, writes, conflict, rows, c
 
 impl Cursor {
     pub fn new(undo_start: usize) -> Cursor {
-        let (has_started, scan, writes, conflict, rows, count) = Default::default();
-        Cursor { undo_start, has_started, scan, writes, conflict, rows, count }
+        Cursor {
+            undo_start,
+            has_started: false,
+            scan: Scan::default(),
+            writes: Vec::new(),
+            conflict: None,
+            rows: Vec::new(),
+            count: 0,
+        }
     }
 
     /// Whether it is about to insert an index entry.

@@ -48,8 +48,15 @@ impl Postgres {
     pub fn new(schema: Arc<Schema>, rows: &[Vec<Row>]) -> Postgres {
         let heap = Heap::new(&schema, rows);
         let transactions = BySession::new();
-        let (locks, dependencies) = Default::default();
-        Postgres { schema, heap, transactions, locks, dependencies, commits: 0, next_xid: 0 }
+        Postgres {
+            schema,
+            heap,
+            transactions,
+            locks: Locks::default(),
+            dependencies: Dependencies::default(),
+            commits: 0,
+            next_xid: 0,
+        }
     }
 
     fn stamp(&self, session: Session) -> Stamp {

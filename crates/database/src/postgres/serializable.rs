@@ -76,19 +76,16 @@ impl Transaction {
 
 impl Dependencies {
     pub fn begin(&mut self, session: Session, snapshot: u32, xmin: u32) {
-        let (locks, missed, has_missed_commit, has_written, is_doomed) = Default::default();
-        let status = Stamp::Open(session, 0);
-        let finished_before = None;
         self.transactions.push(Transaction {
-            status,
+            status: Stamp::Open(session, 0),
             snapshot,
             xmin,
-            finished_before,
-            locks,
-            missed,
-            has_missed_commit,
-            has_written,
-            is_doomed,
+            finished_before: None,
+            locks: Vec::new(),
+            missed: Vec::new(),
+            has_missed_commit: false,
+            has_written: false,
+            is_doomed: false,
         });
     }
 

@@ -204,8 +204,12 @@ impl Writer<'_> {
             match self.connections.iter_mut().find(|connection| connection.name == name) {
                 Some(free @ Connection { session: None, .. }) => free.session = Some(session),
                 None if ![SETUP, NO_PURGE].contains(&&*name) => {
-                    let (session, is_in_transaction, running) = Default::default();
-                    self.connections.push(Connection { name: name.clone(), session, is_in_transaction, running });
+                    self.connections.push(Connection {
+                        name: name.clone(),
+                        session: None,
+                        is_in_transaction: false,
+                        running: None,
+                    });
                 }
                 _ => {
                     number += 1;

@@ -75,10 +75,8 @@ impl Presentation {
     }
 
     fn timed_out(&self, context: &EventContext, timer: &Item) -> Option<Text> {
-        let (Item::Timer(timer), node) = (timer, ProgramNode::of(&*context.before[context.step().node.index()])?)
-        else {
-            return None;
-        };
+        let node = ProgramNode::of(&*context.before[context.step().node.index()])?;
+        let Item::Timer(timer) = timer else { return None };
         let Wait::Response { method, .. } = node.process.task_of(*timer)?.wait else { return None };
         let method = node.system().module.name(method);
         let request = find(self.description.messages, method)
