@@ -96,6 +96,9 @@ impl fmt::Display for Text {
     }
 }
 
+/// A function whose error is only a message returns it as a `Text`.
+impl std::error::Error for Text {}
+
 /// Sets the spaces around the arguments of a Chinese sentence: one between Chinese and Latin letters or digits, and none
 /// between Chinese characters or next to Chinese punctuation.
 #[doc(hidden)]
@@ -149,6 +152,12 @@ mod tests {
         assert_eq!(say!("{coordinator} asks {client}", "{coordinator:#} 询问 {client:#}").zh, "协调者询问客户端 1");
         assert_eq!(say!("{redis} → {coordinator}", "{redis:#} → {coordinator:#}").zh, "Redis → 协调者");
         assert_eq!(say!("{client} {redis}", "（{client:#} {redis:#}）").zh, "（客户端 1 Redis）");
+    }
+
+    #[test]
+    fn a_boxed_error_is_in_english() {
+        let error: Box<dyn std::error::Error + Send + Sync> = Text::new("no events", "没有事件").into();
+        assert_eq!(error.to_string(), "no events");
     }
 
     #[test]

@@ -149,7 +149,7 @@ impl<M: ClientMessages> Role for Client<M> {
     fn fire(&mut self, timer: &M::Timer, turn: &mut Turn<Self>) {
         match timer.kind() == M::NEXT.kind() {
             true => {
-                self.number = self.number + 1;
+                self.number += 1;
                 self.told = None;
                 self.recent.called = turn.now();
             }

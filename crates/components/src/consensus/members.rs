@@ -5,6 +5,7 @@ use super::is_server;
 use super::voters::{Voters, count, set};
 use faultline_protocol::prelude::*;
 use faultline_sim::network::NodeSet;
+use std::fmt;
 
 #[doc(hidden)]
 pub use crate::deprecated::consensus_members::*;
@@ -69,6 +70,19 @@ pub enum Refusal {
     /// The configuration is not joint.
     NotJoint,
 }
+
+impl fmt::Display for Refusal {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(match self {
+            Refusal::NoVoters => "no voter would remain",
+            Refusal::SeveralVoters => "changing several voters at once requires joint consensus",
+            Refusal::AlreadyJoint => "the configuration is already joint",
+            Refusal::NotJoint => "the configuration is not joint",
+        })
+    }
+}
+
+impl std::error::Error for Refusal {}
 
 impl Members {
     pub fn of(voters: NodeSet) -> Members {

@@ -131,3 +131,9 @@ fn configuration_changes_match_the_vectors() {
     }
     assert!(cases.len() >= 5, "only {} cases", cases.len());
 }
+
+#[test]
+fn a_rejected_change_is_an_error() {
+    let error: Box<dyn std::error::Error + Send + Sync> = Members::of(0b111).settled().unwrap_err().into();
+    assert_eq!(error.to_string(), "the configuration is not joint");
+}

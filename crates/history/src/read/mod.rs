@@ -40,6 +40,7 @@ use event::Entry;
 use faultline_text::{Text, say};
 use record::{Field, Record};
 use scan::Scanner;
+use std::fmt;
 use table::Header;
 
 /// Quotations in error messages are cut off after this many characters.
@@ -112,6 +113,14 @@ pub struct BadLine {
     pub number: usize,
     pub why: Text,
 }
+
+impl fmt::Display for BadLine {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "line {}: {}", self.number, self.why)
+    }
+}
+
+impl std::error::Error for BadLine {}
 
 #[allow(clippy::large_enum_variant, reason = "nearly every item is a record, and none is stored")]
 enum Item<'a> {

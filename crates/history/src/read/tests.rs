@@ -409,3 +409,10 @@ fn no_truncation_or_missing_character_panics() {
         }
     }
 }
+
+#[test]
+fn a_boxed_error_names_its_line() {
+    let bad_line = BadLine { number: 3, why: Text::new("no operation", "没有操作") };
+    let error: Box<dyn std::error::Error + Send + Sync> = bad_line.into();
+    assert_eq!(error.to_string(), "line 3: no operation");
+}

@@ -4,6 +4,7 @@
 use super::Partition;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
+use std::fmt;
 use std::ops::Range;
 
 #[derive(Clone, Debug, Serialize)]
@@ -36,6 +37,18 @@ pub enum Refusal {
     #[word("rebalancing", "重平衡中", "REBALANCE_IN_PROGRESS：需要释放分区并重新加入消费组。")]
     Rebalancing,
 }
+
+impl fmt::Display for Refusal {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(match self {
+            Refusal::UnknownMember => "the consumer is not a member of the group",
+            Refusal::IllegalGeneration => "the consumer's generation is stale",
+            Refusal::Rebalancing => "the group is rebalancing",
+        })
+    }
+}
+
+impl std::error::Error for Refusal {}
 
 impl Group {
     pub fn rebalance(&mut self) {
@@ -89,5 +102,16 @@ impl Group {
         let members = self.members.len() as u32;
         let start = |index: u32| index * (partitions / members) + index.min(partitions % members);
         (0..).zip(self.members.iter()).map(|(index, member)| (*member, start(index)..start(index + 1))).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Refusal;
+
+    #[test]
+    fn a_refusal_is_an_error() {
+        let error: Box<dyn std::error::Error + Send + Sync> = Refusal::Rebalancing.into();
+        assert_eq!(error.to_string(), "the group is rebalancing");
     }
 }
