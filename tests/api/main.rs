@@ -1,5 +1,7 @@
 //! Tests of the library's public API. A released name that no longer resolves is a compile error in this program.
 
+mod errors;
+
 /// `module | alias: { names }`: each of these modules or enums exports all of the names.
 macro_rules! paths {
     ($($($($segment:ident)::+)|+: $names:tt)*) => {

@@ -1,0 +1,37 @@
+//! `?` converts every error of the supported API into a boxed error, which keeps the English message.
+
+use faultline::history::{History, Options};
+use faultline::scenario::{catalogue::Catalogue, link::Link, program};
+use faultline::text::Text;
+use std::error::Error;
+
+fn message(error: impl Into<Box<dyn Error + Send + Sync>>) -> String {
+    error.into().to_string()
+}
+
+#[test]
+fn a_bad_link_is_an_error() {
+    let error = Link::read("1/absent", Catalogue(&[])).unwrap_err();
+    let reason = error.what.to_string();
+    assert!(message(error).contains(&reason));
+}
+
+#[test]
+fn a_bad_program_is_an_error() {
+    let Err(error) = program::compile("class (") else { panic!("the program compiled") };
+    let reason = error.message.to_string();
+    assert!(message(error).contains(&reason));
+}
+
+#[test]
+fn a_bad_history_is_an_error() {
+    let Err(error) = History::read("{\"op\":".to_owned(), &Options::default()) else { panic!("the history parsed") };
+    let reason = error.why.to_string();
+    assert!(message(error).contains(&reason));
+}
+
+/// Exports fail with a `Text`.
+#[test]
+fn a_text_is_an_error() {
+    assert_eq!(message(Text::new("no events", "没有事件")), "no events");
+}
