@@ -5,32 +5,43 @@ mod lease;
 #[path = "../support/wild.rs"]
 mod wild;
 
+mod aliases;
+mod assumptions;
 mod comparisons;
+mod faults;
 mod flow_picture;
 mod links;
 mod lock_queue;
 mod lookup;
 mod narration;
+mod next_event;
 mod panels;
+mod playback;
 mod product_values;
 mod registry;
 mod replica_cards;
 mod resting;
 mod resting_frame;
+mod run_length;
 mod side_by_side;
 mod subjects;
 mod table_of_events;
 mod windows;
 
 use faultline::protocols::{CATALOGUE, Protocol};
+use faultline::scenario::Scenario;
 use faultline::scenario::catalogue::{Catalogue, Listed};
 use faultline::scenario::run::Run;
 use faultline::scenario::side_by_side::are_comparable;
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
+fn scenario(link: &str) -> Scenario {
+    faultline_testkit::scenario(KNOWN, link)
+}
+
 fn run(link: &str) -> Run {
-    Run::of(faultline_testkit::scenario(KNOWN, link))
+    Run::of(scenario(link))
 }
 
 fn runs() -> &'static [(Listed, Run)] {

@@ -21,6 +21,8 @@ pub mod repeat;
 pub mod shop;
 pub mod svg;
 pub mod table;
+#[cfg(test)]
+mod tests;
 pub mod text_metrics;
 pub mod thumbnail;
 

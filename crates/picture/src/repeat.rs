@@ -130,9 +130,6 @@ fn key(trace: &Trace, step: StepIndex) -> Key {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use faultline_catalogue::CATALOGUE;
-    use faultline_scenario::catalogue::Catalogue;
-    use faultline_scenario::link::Link;
     use faultline_sim::name::LocalName;
     use faultline_sim::payload::{Named, Subject};
     use faultline_sim::trace::{Local, Step};
@@ -185,18 +182,5 @@ mod tests {
         let short = firing_at(&[1_000, 2_000]);
         assert_eq!(Repeat::of(&short, Ending::Horizon), None);
         assert_eq!(Repeat::of(&firing_at(&[]), Ending::Horizon), None);
-    }
-
-    /// A participant polls for the decision every second, until the coordinator's 60 s timeout.
-    #[test]
-    fn a_periodic_interval_in_the_middle_of_a_run_folds() {
-        let link = "1/2pc-all-yes?crash=p1@2.5ms&until=61s";
-        let link = Link::read(link, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-        let run = Run::of(link.scenario);
-        assert_eq!(Repeat::of(&run.trace, run.ending), None);
-        let repeat = Repeat::between(&run).expect("a minute of polling");
-        assert_eq!(repeat.period, Span::seconds(1));
-        assert!(repeat.from < Instant::START + Span::seconds(4), "{repeat:?}");
-        assert!(repeat.to > Instant::START + Span::seconds(59) && repeat.to <= run.trace.end(), "{repeat:?}");
     }
 }

@@ -139,25 +139,11 @@ fn read_list(value: InputSlice, known: &[&'static str]) -> Read<Vec<&'static str
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::assumptions::statement;
-    use crate::catalogue::Catalogue;
+    use crate::fixture::CATALOGUE;
     use crate::link::Link;
 
     fn read(link: &str) -> Read<Link> {
-        Link::read(link, Catalogue(faultline_catalogue::CATALOGUE))
-    }
-
-    #[test]
-    fn a_link_carries_every_assumption() {
-        let text = "1/redis-lock?assume.faults=1&assume.stops=1&assume.reliable=c1,m&assume.max-pause=5s\
-                    &assume.max-delay=none&assume.clocks=synchronized&assume.also=flush-all";
-        let link = read(text).unwrap();
-        assert_eq!(link.to_string(), text);
-        let stated = statement(&link.scenario).en;
-        for clause in ["up to 1 fault", "1 crashed node may stay down", "at Client 1", "at most 5 s", "synchronized"] {
-            assert!(stated.contains(clause), "{stated}");
-        }
-        assert!(!stated.contains("FLUSHALL"), "{stated}");
+        Link::read(link, CATALOGUE)
     }
 
     #[test]
@@ -165,18 +151,18 @@ mod tests {
         for (query, expected) in [
             ("assume.fault=1", "faults"),
             ("assume.faults=10", "9"),
-            ("assume.reliable=db", "c1"),
+            ("assume.reliable=db", "w1"),
             ("assume.clocks=good", "synchronized"),
             ("assume.faults=1&assume.faults=2", "duplicate"),
         ] {
-            let sentence = read(&format!("1/redis-lock?{query}")).unwrap_err().sentence().en;
+            let sentence = read(&format!("1/errand?{query}")).unwrap_err().sentence().en;
             assert!(sentence.contains(expected), "{query}: {sentence}");
         }
     }
 
     #[test]
     fn restoring_the_usual_value_removes_the_change() {
-        let scenario = read("1/redis-lock?assume.faults=1&assume.stops=1").unwrap().scenario;
+        let scenario = read("1/errand?assume.faults=1&assume.stops=1").unwrap().scenario;
         assert_eq!(with(&scenario, Assumed::Faults(2)), [Assumed::Stops(1)]);
     }
 }

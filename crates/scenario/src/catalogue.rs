@@ -13,7 +13,7 @@ use std::iter;
 /// protocol.
 pub const FRONT_SCENARIOS: [&str; 2] = ["redis-lock-pause", "redis-lock-pause-fenced"];
 
-/// A list of protocols: [`faultline_catalogue::CATALOGUE`], or a test's own.
+/// A list of protocols: `faultline::protocols::CATALOGUE`, or a test's own.
 #[derive(Clone, Copy)]
 pub struct Catalogue(pub &'static [&'static dyn Protocol]);
 

@@ -116,48 +116,80 @@ impl NodeMap<'_> {
 
 #[cfg(test)]
 mod tests {
-    use crate::catalogue::Catalogue;
     use crate::link::Link;
-    use faultline_catalogue::CATALOGUE;
+    use crate::notation::Notation;
+    use crate::{Scenario, fixture, program};
     use faultline_protocol::Value;
 
-    /// The faults of a link after a parameter is set.
-    fn faults_after(link: &str, key: &'static str, number: u32) -> String {
-        let mut scenario = Link::read(link, Catalogue(CATALOGUE)).expect("a valid link").scenario;
-        scenario.set(key, Value::Number(number));
-        let link = Link::of(scenario).to_string();
-        link.split_once('&').map_or_else(String::new, |(_, faults)| faults.to_owned())
+    /// `db` comes after the servers, so its ID depends on their number.
+    const CLUSTER: &str = "
+SERVERS = param(3, range(1, 6))
+
+class Client(Node):
+    def main(self):
+        servers[0].pay()
+
+class Server(Node):
+    def pay(self):
+        db.charge()
+
+class Ledger(Node):
+    charges = durable(0)
+
+    def charge(self):
+        self.charges += 1
+
+client = Client()
+servers = many(Server, SERVERS)
+db = Ledger()
+";
+
+    /// The faults of a link's query after the number of servers is set.
+    fn faults_after(query: &str, servers: u32) -> String {
+        let link = Link::of(Scenario::of(program::compile(CLUSTER).unwrap()));
+        let mut scenario = fixture::scenario(&format!("{link}&{query}"));
+        scenario.set("servers", Value::Number(servers));
+
+        let topology = scenario.protocol.topology(&scenario.values);
+        let notation = Notation::new(scenario.protocol, &topology);
+        scenario.faults.iter().map(|fault| notation.write(fault)).collect::<Vec<_>>().join("&")
     }
 
     #[test]
     fn a_fault_follows_its_node_by_name() {
-        let link = "1/idempotent-request?crash=db@2ms&drop=s1:charge.1:db";
-        for instances in [1, 3] {
-            assert_eq!(faults_after(link, "instances", instances), "crash=db@2ms&drop=s1:charge.1:db");
+        let query = "servers=2&crash=db@2ms&drop=server1:charge.1:db";
+        for servers in [1, 4] {
+            assert_eq!(faults_after(query, servers), "crash=db@2ms&drop=server1:charge.1:db");
         }
-        assert_eq!(faults_after("1/idempotent-request?crash=s2@2ms", "instances", 1), "");
+        assert_eq!(faults_after("servers=2&crash=server2@2ms", 1), "");
     }
 
     #[test]
     fn a_disk_stall_follows_its_node() {
-        let link = "1/idempotent-request?do=db@2ms:stall-disk";
-        assert_eq!(faults_after(link, "instances", 3), "do=db@2ms:stall-disk");
+        let query = "servers=2&do=db@2ms:stall-disk";
+        assert_eq!(faults_after(query, 4), "do=db@2ms:stall-disk");
     }
 
     #[test]
     fn new_nodes_join_the_side_with_most_of_their_kind() {
-        assert_eq!(faults_after("1/raft?cut=c1,s1/s2,s3@1s", "servers", 5), "cut=c1,s1/s2,s3,s4,s5@1s");
-        assert_eq!(faults_after("1/raft?cut=s1,s2/s3@1s", "servers", 5), "cut=s1,s2,s4,s5/s3@1s");
+        assert_eq!(
+            faults_after("cut=client,server1/server2,server3@1s", 5),
+            "cut=client,server1/server2,server3,server4,server5@1s"
+        );
+        assert_eq!(faults_after("cut=server1,server2/server3@1s", 5), "cut=server1,server2,server4,server5/server3@1s");
     }
 
     #[test]
     fn new_nodes_stay_out_of_a_partial_partition() {
-        assert_eq!(faults_after("1/raft?cut=s1/s2@1s", "servers", 5), "cut=s1/s2@1s");
+        assert_eq!(faults_after("cut=server1/server2@1s", 5), "cut=server1/server2@1s");
     }
 
     #[test]
     fn a_partition_survives_the_removal_of_some_nodes() {
-        assert_eq!(faults_after("1/raft?servers=5&cut=s1,s5/s2,s3,s4@1s", "servers", 4), "cut=s1/s2,s3,s4@1s");
-        assert_eq!(faults_after("1/raft?servers=5&oneway=s5/s1/s2@1s", "servers", 4), "");
+        assert_eq!(
+            faults_after("servers=5&cut=server1,server5/server2,server3,server4@1s", 4),
+            "cut=server1/server2,server3,server4@1s"
+        );
+        assert_eq!(faults_after("servers=5&oneway=server5/server1/server2@1s", 4), "");
     }
 }

@@ -66,22 +66,19 @@ const EVENT_MISSING: Text =
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::catalogue::Catalogue;
-    use crate::link::Link;
-    use faultline_catalogue::CATALOGUE;
+    use crate::fixture::scenario;
 
     #[test]
     fn each_untriggered_fault_has_its_reason() {
         for (link, expected) in [
-            ("1/2pc?drop=c:commit.7:p1", "never sent"),
-            ("1/leader-follower-semi-sync?drop=s1:log.1:s2", "over a connection"),
-            ("1/2pc?drop=c:commit.1:p1&drop=c:commit.1:p1", "another fault"),
-            ("1/2pc?until=1s&crash=c@2s", "ends earlier, at 1 s"),
-            ("1/2pc?crash=c@after:commit.7:p1", "never happens"),
-            ("1/2pc?restart=c@after:commit.1:p1", "not down"),
-            ("1/2pc?crash=c@1ms&pause=c@2ms+1s", "already down"),
+            ("1/errand?drop=a:ask.7:w1", "never sent"),
+            ("1/errand?drop=a:ask.1:w1&drop=a:ask.1:w1", "another fault"),
+            ("1/errand?until=1s&crash=a@2s", "ends earlier, at 1 s"),
+            ("1/errand?crash=a@after:ask.7:w1", "never happens"),
+            ("1/errand?restart=a@after:ask.1:w1", "not down"),
+            ("1/errand?crash=a@1ms&pause=a@2ms+1s", "already down"),
         ] {
-            let run = Run::of(Link::read(link, Catalogue(CATALOGUE)).expect("a valid link").scenario);
+            let run = Run::of(scenario(link));
             let reasons: Vec<Text> = untriggered(&run).map(|fault| reason(&run, fault)).collect();
             assert!(matches!(&reasons[..], [reason] if reason.en.contains(expected)), "{link}: {reasons:?}");
         }

@@ -1,56 +1,24 @@
 use super::*;
-use crate::catalogue::Catalogue;
-use crate::link::Link;
-use crate::side_by_side::carry;
-use faultline_catalogue::CATALOGUE;
-use faultline_check::Verdict;
-
-fn scenario(link: &str) -> Scenario {
-    Link::read(link, Catalogue(CATALOGUE)).unwrap_or_else(|error| panic!("{}", error.sentence())).scenario
-}
-
-fn verdict(run: &Run, property: &str) -> Verdict {
-    run.verdicts.iter().find(|result| result.property.id == property).expect("a property").verdict.clone()
-}
-
-/// A coordinator that lacks a vote aborts on its timeout, so no participant blocks forever.
-#[test]
-fn a_run_with_a_missing_vote_extends_to_the_vote_timeout() {
-    let short = scenario("1/2pc-all-yes?crash=p1@2.5ms");
-    assert_eq!(short.until, Span::seconds(5), "opening a link does not extend its run");
-    let run = Run::of(short.clone());
-    assert!(matches!(verdict(&run, "nobody-stays-in-doubt"), Verdict::NotYet { .. }));
-    let note = outlook(&run).expect("the run stops at its horizon");
-    assert!(note.en.starts_with("Simulated for 5 s. Next: ") && note.en.ends_with(" at 60 s."), "{note}");
-    let whole = Run::of(long_enough(short));
-    assert_eq!(verdict(&whole, "nobody-stays-in-doubt"), Verdict::Holds);
-}
-
-/// A prepared participant decides on its own after its timeout of 6 s.
-#[test]
-fn three_phase_commit_extends_to_the_participant_timeout() {
-    let run = Run::of(scenario("1/2pc-coordinator-dies"));
-    let protocol = Catalogue(CATALOGUE).protocol("3pc").expect("a protocol");
-    let other = Run::of(carry(&run, protocol).scenario);
-    assert!(other.scenario.until > Span::seconds(6), "{}", other.scenario.until);
-    assert_eq!(verdict(&other, "nobody-stays-in-doubt"), Verdict::Holds);
-}
-
-/// With the coordinator down permanently, the prepared participants block forever.
-#[test]
-fn a_cyclic_run_is_reported_and_not_extended() {
-    let blocked = scenario("1/2pc-coordinator-dies");
-    assert!(long_enough(blocked.clone()) == blocked);
-    let note = outlook(&Run::of(blocked)).expect("the run stops at its horizon");
-    assert!(note.en.contains("Nothing changes after that"), "{note}");
-    assert_eq!(outlook(&Run::of(scenario("1/2pc-all-yes"))), None, "the run is quiescent");
-}
+use crate::fixture::scenario;
 
 #[test]
 fn a_run_extends_to_the_end_of_its_faults() {
-    let longer = long_enough(scenario("1/redis-lock?lease=60s&until=10s&pause=c1@1s+90s"));
+    let longer = long_enough(scenario("1/errand?until=10s&pause=w1@1s+90s"));
     assert!(longer.until >= Span::seconds(91), "{}", longer.until);
-    let note = outlook(&Run::of(scenario("1/redis-lock?lease=60s&until=10s&pause=c1@1s+90s")))
-        .expect("the run stops at its horizon");
+    let note = outlook(&Run::of(scenario("1/errand?until=10s&pause=w1@1s+90s"))).expect("the run stops at its horizon");
     assert!(note.en.starts_with("Simulated for 10 s. Next: "), "{note}");
+}
+
+#[test]
+fn a_run_extends_until_its_verdict_is_known() {
+    let short = scenario("1/errand?until=1ms");
+    assert_eq!(Run::of(short.clone()).verdicts[0].verdict, Verdict::NotSeen);
+    assert_eq!(Run::of(long_enough(short)).verdicts[0].verdict, Verdict::Holds);
+}
+
+#[test]
+fn a_quiescent_run_is_not_extended_and_has_no_note() {
+    let quiescent = scenario("1/errand?until=1s");
+    assert_eq!(long_enough(quiescent.clone()), quiescent);
+    assert_eq!(outlook(&Run::of(quiescent)), None);
 }

@@ -1,8 +1,6 @@
 use super::*;
-use crate::catalogue::Catalogue;
 use crate::fixture::Errand;
 use crate::notation::Notation;
-use faultline_catalogue::CATALOGUE;
 use faultline_protocol::Values;
 
 /// The test protocol, with display names that differ from its node IDs.
@@ -84,20 +82,5 @@ fn faults_are_described_in_both_languages() {
         ),
     ] {
         assert_eq!(describe(fault), Text::new(en, zh));
-    }
-}
-
-#[test]
-fn every_catalogue_fault_names_its_nodes_by_display_name() {
-    for listed in Catalogue(CATALOGUE).scenarios() {
-        let scenario = listed.scenario();
-        let topology = listed.protocol.topology(&scenario.values);
-        for fault in &scenario.faults {
-            let text = Words::new(listed.protocol, &topology).fault(fault);
-            let endpoints = fault.message().into_iter().flat_map(|message| [message.from, message.to]);
-            for name in endpoints.chain(fault.node()).map(|node| topology.display_name(node)) {
-                assert!(text.en.contains(&*name.en) && text.zh.contains(&*name.zh), "{}: {text:?}", listed.entry.id);
-            }
-        }
     }
 }
