@@ -11,5 +11,5 @@ pub use errand::Errand;
 pub static CATALOGUE: Catalogue = Catalogue(&[&Errand]);
 
 pub fn scenario(link: &str) -> Scenario {
-    Link::read(link, CATALOGUE).unwrap_or_else(|error| panic!("{link}: {}", error.sentence())).scenario
+    Link::read(link, CATALOGUE).unwrap_or_else(|error| panic!("{link}: {error}")).scenario
 }

@@ -3,6 +3,8 @@
 
 use faultline_text::Text;
 use faultline_text::say;
+use std::error::Error;
+use std::fmt;
 use std::ops::Range;
 
 #[doc(hidden)]
@@ -50,6 +52,15 @@ impl ParseError {
         say!("“{part}” at character {from}: {what}. {fix}", "第 {from} 个字符处的“{part}”：{what:#}。{fix:#}")
     }
 }
+
+/// The English [`ParseError::sentence`].
+impl fmt::Display for ParseError {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(&self.sentence().en)
+    }
+}
+
+impl Error for ParseError {}
 
 /// A slice of the input that knows its position.
 #[derive(Clone, Copy, Debug)]
@@ -167,6 +178,8 @@ pub fn listed<'c>(candidates: impl IntoIterator<Item = &'c str>) -> Text {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fixture::CATALOGUE;
+    use crate::link::Link;
 
     #[test]
     fn splitting_preserves_positions() {
@@ -199,5 +212,18 @@ mod tests {
         let bad = InputSlice::of(&long).bad(Text::same("x"), Text::same("y"));
         assert_eq!(bad.part.chars().count(), QUOTED_MAX + 1);
         assert_eq!(bad.range, 0..3_000);
+    }
+
+    #[test]
+    fn a_parse_error_converts_to_a_standard_error() {
+        fn read(text: &str) -> Result<Link, Box<dyn Error + Send + Sync>> {
+            Ok(Link::read(text, CATALOGUE)?)
+        }
+
+        let error = read("1/errand?until=soon").unwrap_err();
+        let expected = "“soon” at character 16: invalid time. Use a number with a unit, such as 250us, 12ms or 1.5s.";
+        assert_eq!(error.to_string(), expected);
+        // Error reporters use the alternate form, which for a `Text` is Chinese.
+        assert_eq!(format!("{error:#}"), expected);
     }
 }
