@@ -39,7 +39,7 @@ pub(super) fn is_picture(width: u32, height: u32, pixels: &[u8]) -> bool {
 }
 
 /// Reads the link embedded in a file: a PNG text chunk, a GIF comment, or plain text. The file's head and tail are
-/// enough. The file is untrusted, so the link is parsed and its embedding options are removed.
+/// enough. The file is untrusted, so the link is parsed and its embed options are removed, except `loop` and `only`.
 pub fn read(file: &[u8], catalogue: Catalogue) -> Result<Link, Text> {
     let file = &file[..file.len().min(2 * BYTES_READ_MAX)];
     let text = match file {
@@ -51,7 +51,7 @@ pub fn read(file: &[u8], catalogue: Catalogue) -> Result<Link, Text> {
     let mut wrong = None;
     for address in text.split([' ', '\t', '\n', '\r', '<', '>', '"']).filter(|word| is_address(word)) {
         match Link::read(address, catalogue) {
-            Ok(link) => return Ok(Link { embed: false, is_puzzle: false, readonly: false, note: None, ..link }),
+            Ok(link) => return Ok(Link { repeats: link.repeats, only: link.only, note: None, ..link.unframed() }),
             Err(bad) => wrong = wrong.or_else(|| Some(bad.sentence())),
         }
     }

@@ -165,4 +165,13 @@ mod tests {
         let scenario = read("1/errand?assume.faults=1&assume.stops=1").unwrap().scenario;
         assert_eq!(with(&scenario, Assumed::Faults(2)), [Assumed::Stops(1)]);
     }
+
+    #[test]
+    fn plain_equality_ignores_assumptions() {
+        let usual = read("1/errand").unwrap().scenario;
+        let changed = read("1/errand?assume.faults=1").unwrap().scenario;
+        assert_eq!(usual, changed);
+        assert!(!usual.eq_with_assumptions(&changed));
+        assert!(changed.eq_with_assumptions(&changed));
+    }
 }

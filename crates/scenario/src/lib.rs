@@ -110,6 +110,11 @@ impl Scenario {
         (self.protocol.id() == program::ID).then(|| self.protocol.source()).flatten()
     }
 
+    /// Whether both have the same run and the same assumptions. `==` ignores assumptions, which affect only searches.
+    pub fn eq_with_assumptions(&self, other: &Scenario) -> bool {
+        self == other && self.assumed == other.assumed
+    }
+
     /// Sets a parameter. Faults and scheduled actions follow their nodes by name, and are removed with them; new nodes join
     /// a side of each partition.
     pub fn set(&mut self, key: &'static str, value: Value) {

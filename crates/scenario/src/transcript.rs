@@ -66,6 +66,11 @@ pub fn write_verdicts(run: &Run, out: &mut dyn Write) -> fmt::Result {
         let notation = Notation::new(run.scenario.protocol, &run.topology);
         writeln!(out, "never triggered: {} ({})", notation.write(fault), reason(run, fault))?;
     }
+    write_ending(run, out)
+}
+
+/// Writes why and when the run ended, and its digest.
+pub fn write_ending(run: &Run, out: &mut dyn Write) -> fmt::Result {
     writeln!(out, "{} after {} events at {}", ending_word(run.ending), run.len(), run.trace.end())?;
     writeln!(out, "digest {}", run.digest)
 }

@@ -277,7 +277,7 @@ impl Component for Workspace {
     fn changed(&mut self, context: &Context<Workspace>, before: &AppProps) -> bool {
         let app = &context.props().app;
         let run = &app.state.bench.run;
-        let is_changed = run.scenario != self.running || run.scenario.assumed != self.running.assumed;
+        let is_changed = !run.scenario.eq_with_assumptions(&self.running);
         if *run != before.app.state.bench.run && is_changed {
             let previous = std::mem::replace(&mut self.running, run.scenario.clone());
             self.base = without_counterexample(&app.state.bench);

@@ -236,8 +236,7 @@ impl Layout {
         for label in flow.still_labels(scene.event, (recap.labels_from, end)) {
             svg::label(&mut layers.labels, &label);
         }
-        let is_shown =
-            |tick: &&ruler::Tick| tick.is_visible((recap.ticks_from, end), playhead, zoom) && !tick.repeats(scene.at);
+        let is_shown = |tick: &&ruler::Tick| tick.is_shown((recap.ticks_from, end), playhead, scene.at, zoom);
         for page in flow.page_at(start)..=flow.page_at(end) {
             for tick in flow.ruler(page).iter().filter(is_shown) {
                 svg::tick(&mut layers.ruler, &flow.geometry, tick);

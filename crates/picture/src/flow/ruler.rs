@@ -49,6 +49,11 @@ impl Tick {
         self.text == instant(playhead)
     }
 
+    /// Whether the ruler draws it in a window, with the playhead at this position and time.
+    pub fn is_shown(&self, window: (f64, f64), playhead: f64, now: Instant, zoom: f64) -> bool {
+        self.is_visible(window, playhead, zoom) && !self.repeats(now)
+    }
+
     fn meets(&self, other: &Tick) -> bool {
         let room = (self.extent + other.extent) * 0.75 + 8.0;
         (self.along - other.along).abs() < room

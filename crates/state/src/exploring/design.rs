@@ -56,7 +56,7 @@ pub(crate) fn search_again(state: &mut State) {
         state.inquiry = None;
         return;
     }
-    if searched == design && searched.assumed == design.assumed {
+    if searched.eq_with_assumptions(design) {
         return;
     }
     let is_same_design = searched.protocol.id() == design.protocol.id()

@@ -5,7 +5,7 @@ use faultline_check::Verdict;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::run::{PropertyVerdict, Run};
-use faultline_scenario::transcript::{describe_event, ending_word};
+use faultline_scenario::transcript::{describe_event, write_ending};
 use faultline_scenario::untriggered::untriggered;
 use faultline_sim::trace::Step;
 use std::fs;
@@ -35,9 +35,10 @@ fn golden_trace(run: &Run) -> String {
     }
     lines.extend(run.verdicts.iter().map(verdict));
     lines.extend(untriggered(run).map(|fault| format!("untriggered {}", notation.write(fault))));
-    lines.push(format!("{} after {} events at {}", ending_word(run.ending), run.len(), run.trace.end()));
-    lines.push(format!("digest {}\n", run.digest));
-    lines.join("\n")
+
+    let mut text = lines.join("\n") + "\n";
+    write_ending(run, &mut text).unwrap();
+    text
 }
 
 /// `FAULTLINE_BLESS=1` rewrites the golden traces. Read the diff before committing it.

@@ -165,8 +165,7 @@ pub fn show(
             |text, label: &Label| svg::label(text, label),
         );
         let now = flow.run.trace.event(view.at).at;
-        let inside =
-            |tick: &&Tick| tick.is_visible((view.ticks_from, to), view.playhead, geometry.zoom) && !tick.repeats(now);
+        let inside = |tick: &&Tick| tick.is_shown((view.ticks_from, to), view.playhead, now, geometry.zoom);
         let displayed = by_address(ruler.iter().filter(inside));
         ticks.show(*page, &displayed, (geometry, along), &mut budget, |text, tick: &Tick| {
             svg::tick(text, geometry, tick)
