@@ -10,9 +10,9 @@ use crate::verdict::fails;
 use crate::{Change, partial_run};
 use faultline_protocol::entry::{Change as Suggested, Suggestion};
 use faultline_protocol::{Parameter, ParameterKind, Value};
+use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::run::Run;
-use faultline_scenario::{About, Scenario};
 use faultline_sim::time::Instant;
 use faultline_text::{Text, say};
 
@@ -44,26 +44,29 @@ pub(super) fn next_fix(counterexample: &Opening, history: &History) -> Option<Fi
         Some(Fix { property, name: suggestion.name.clone(), change: setting_of(&run, suggestion)? })
     };
     let stops_it = |fix: &Fix| edited(&run, &fix.change).is_some_and(|after| holds(&after, property));
-    let is_known = |suggestion: &Suggestion, property| {
-        CATALOGUE.scenarios_in(protocol).any(|listed| fixes_scenario(listed, suggestion, property))
+    let is_known = |suggestion: &Suggestion, is_wanted: &dyn Fn(&str) -> bool| {
+        CATALOGUE.scenarios_in(protocol).any(|listed| fixes_scenario(listed, suggestion, is_wanted))
     };
     // One violation often causes another, as two lock holders cause a stale write.
-    let failing = || run.verdicts.iter().filter(|result| fails(result)).map(|result| result.property.id);
+    let is_failing = |id: &str| failing(&run).any(|other| other == id);
     let remedies = protocol.parameters().iter().filter_map(|parameter| own_remedy(&run.scenario, parameter, property));
     let remedies = remedies.map(|(name, change)| Fix { property, name, change });
-    let stopping = suggestions
-        .iter()
-        .filter_map(|it| as_fix(it).filter(|fix| stops_it(fix) && failing().any(|id| is_known(it, id))));
+    let stopping =
+        suggestions.iter().filter_map(|it| as_fix(it).filter(|fix| stops_it(fix) && is_known(it, &is_failing)));
     let is_own = |suggestion: &&&Suggestion| own.iter().any(|it| it.name == suggestion.name);
-    let partial = suggestions
-        .iter()
-        .filter(is_own)
-        .filter_map(|it| as_fix(it).filter(|fix| edited(&run, &fix.change).is_some() && is_known(it, property)));
+    let partial = suggestions.iter().filter(is_own).filter_map(|it| {
+        as_fix(it).filter(|fix| edited(&run, &fix.change).is_some() && is_known(it, &|id| id == property))
+    });
     remedies.filter(stops_it).chain(stopping).chain(partial).next()
 }
 
 fn edited(run: &Run, change: &Change) -> Option<Shared<Run>> {
     edit(run, change).ok().map(|edited| partial_run::begin(edited.scenario))
+}
+
+/// The IDs of the properties that fail.
+fn failing(run: &Run) -> impl Iterator<Item = &'static str> {
+    run.verdicts.iter().filter(|result| fails(result)).map(|result| result.property.id)
 }
 
 fn holds(run: &Run, property: &str) -> bool {
@@ -74,23 +77,27 @@ fn setting_of(run: &Run, suggestion: &Suggestion) -> Option<Change> {
     matches!(suggestion.change, Suggested::Parameter(..)).then(|| read(run, Instant::START, suggestion))?
 }
 
-/// Whether a scenario violates the property, and lists this suggestion, which makes it hold.
-fn fixes_scenario(listed: Listed, suggestion: &Suggestion, property: &'static str) -> bool {
+/// Whether a scenario violates a wanted property, and lists this suggestion, which makes it hold.
+fn fixes_scenario(listed: Listed, suggestion: &Suggestion, is_wanted: &dyn Fn(&str) -> bool) -> bool {
     if listed.entry.suggestions.iter().all(|it| it.name != suggestion.name) {
         return false;
     }
+
     // The page is built without the expected verdicts, so only a run tells.
-    let before = partial_run::begin(Scenario { about: Some(About::only(property)), ..listed.scenario() });
-    if !before.asked().is_some_and(|asked| asked.property.id == property && fails(asked)) {
+    let before = partial_run::begin(listed.scenario());
+    if !failing(&before).any(is_wanted) {
         return false;
     }
+
     let after = setting_of(&before, suggestion).and_then(|change| edited(&before, &change));
-    // A later fault may wait for the very event that the fix prevents, such as an unsafe acknowledgement.
+    // Unlike `purpose::by_effect`, this does not require every fault to trigger: a later one may wait for the very event
+    // that the fix prevents, such as an unsafe acknowledgement.
     let meets_first_fault = |after: &Run| {
         let faults = &after.scenario.faults;
         faults.len() == before.scenario.faults.len() && (faults.is_empty() || after.trace.applied(0))
     };
-    after.is_some_and(|after| holds(&after, property) && meets_first_fault(&after))
+    after
+        .is_some_and(|after| failing(&before).any(|id| is_wanted(id) && holds(&after, id)) && meets_first_fault(&after))
 }
 
 /// Removing a deliberate mistake, or flipping a switch of a user's program that is at its default.
