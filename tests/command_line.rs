@@ -1,9 +1,11 @@
 //! CLI tests with an extra protocol that is defined outside the library.
 
+#[path = "support/command.rs"]
+mod command;
 #[path = "support/lease.rs"]
 mod lease;
 
-use faultline::command::{self, BAD_INPUT, FINE, UNEXPECTED};
+use faultline::command::{BAD_INPUT, FINE, UNEXPECTED};
 use faultline::protocols::{CATALOGUE, Protocol};
 use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::link::Link;
@@ -29,7 +31,7 @@ fn png_and_gif_exports_embed_their_link() {
         let mut file = Vec::new();
         let mut err = Vec::new();
         assert_eq!(
-            command::main(catalogue(), &arguments, &mut file, &mut err),
+            faultline::command::main(catalogue(), &arguments, &mut file, &mut err),
             FINE,
             "{}",
             String::from_utf8_lossy(&err)
@@ -42,11 +44,7 @@ fn png_and_gif_exports_embed_their_link() {
 
 /// Exit code, standard output, standard error.
 fn cli(arguments: &[&str]) -> (i32, String, String) {
-    let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
-    let mut out = Vec::new();
-    let mut err = Vec::new();
-    let code = command::main(catalogue(), &arguments, &mut out, &mut err);
-    (code, String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap())
+    command::streams_in(catalogue(), arguments)
 }
 
 #[test]

@@ -1,7 +1,9 @@
 //! `faultline schedule` against recordings of real servers (`tests/vectors/isolation/`).
 
-use faultline::command::{self, BAD_INPUT, FINE};
-use faultline::scenario::catalogue::Catalogue;
+#[path = "support/command.rs"]
+mod command;
+
+use faultline::command::{BAD_INPUT, FINE};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -10,10 +12,7 @@ const ONE: &str = r#"{"rows":[[1,10,5]],"steps":[{"s":"A","op":"update","where":
 
 /// The exit code, and the output or the error.
 fn schedule(file: &Path) -> (i32, String) {
-    let mut out = Vec::new();
-    let mut err = Vec::new();
-    let code = command::main(Catalogue(&[]), &["schedule".into(), file.display().to_string()], &mut out, &mut err);
-    (code, String::from_utf8([out, err].concat()).unwrap())
+    command::cli(&["schedule", &file.display().to_string()])
 }
 
 fn schedule_of(bytes: &[u8]) -> (i32, String) {

@@ -2,7 +2,8 @@
 //! updates the snapshots.
 
 use crate::KNOWN;
-use faultline::command;
+use crate::command::streams;
+use faultline::command::FINE;
 use faultline::protocols::COMPARISONS;
 use faultline::protocols::comparison::{Column, Comparison};
 use faultline::scenario::link::Link;
@@ -17,11 +18,8 @@ const SEEDS: &str = "40";
 
 fn assert_matches_snapshot(comparison: &Comparison) {
     let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(format!("tests/measured/{}.txt", comparison.id));
-    let arguments = ["compare", comparison.id, "--seeds", SEEDS].map(String::from);
-    let mut out = Vec::new();
-    let mut err = Vec::new();
-    assert_eq!(command::main(KNOWN, &arguments, &mut out, &mut err), command::FINE);
-    let actual = String::from_utf8(out).expect("text");
+    let (code, actual, error) = streams(&["compare", comparison.id, "--seeds", SEEDS]);
+    assert_eq!(code, FINE, "{error}");
     if faultline_testkit::is_blessing() {
         fs::write(&path, &actual).unwrap();
     }

@@ -1,5 +1,7 @@
 //! Tests over the whole catalogue. They are one program, so that each scenario is simulated once for all of them.
 
+#[path = "../support/command.rs"]
+mod command;
 #[path = "../support/lease.rs"]
 mod lease;
 #[path = "../support/wild.rs"]
