@@ -110,7 +110,9 @@ impl Axis {
         let has_stories = runs.iter().all(|run| run.story().is_detailed);
         let mut axis = Axis::spaced(&mut kept, unit, scale, if has_stories { STORY_GAP_PX_MIN } else { GAP_PX_MIN });
         axis.is_shared = runs.len() > 1;
-        if let (Some(repeat), [run]) = (repeat, runs) {
+        if let Some(repeat) = repeat
+            && let [run] = runs
+        {
             if axis.end() == repeat.from {
                 axis.instants.push(run.scenario.until.max_instant(run.trace.end()));
                 axis.pixels.push(axis.length() + GAP_PX_MAX);

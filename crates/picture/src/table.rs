@@ -342,7 +342,9 @@ impl<'a> Table<'a> {
         let mut before: Option<(&'static str, Subject)> = None;
         for step in steps {
             // Merge a broadcast: "sends prepare to Stock, Orders".
-            if let (StepKind::Send(index), Some(same)) = (step.kind, before) {
+            if let StepKind::Send(index) = step.kind
+                && let Some(same) = before
+            {
                 let name = self.run.trace.message(index).name;
                 if (name.kind, name.subject) == same {
                     let to = self.name(name.to);

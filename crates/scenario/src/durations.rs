@@ -44,7 +44,10 @@ impl Durations {
 
     pub fn insert(&mut self, duration: Span) {
         let duration = duration.min(Span::micros(TIME_MAX_MICROS));
-        let (Err(index), true) = (self.0.binary_search(&duration), duration > Span::ZERO) else { return };
+        if duration == Span::ZERO {
+            return;
+        }
+        let Err(index) = self.0.binary_search(&duration) else { return };
         self.0.insert(index, duration);
         if self.0.len() > COUNT_MAX {
             let ratio = |index: &usize| self.0[index + 1].as_micros() * 100 / self.0[*index].as_micros();

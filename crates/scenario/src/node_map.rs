@@ -29,7 +29,8 @@ impl NodeMap<'_> {
             Fault::First { action, .. } => *action = self.action(action)?,
             at_node => {
                 let (node, point) = at_node.target_mut()?;
-                (*node, *point) = (self.node(*node)?, self.injection_point(*point)?);
+                *node = self.node(*node)?;
+                *point = self.injection_point(*point)?;
             }
         }
         if let Fault::Intervention { node, key, .. } = &fault {

@@ -113,7 +113,7 @@ fn question(app: &AppContext, inquiry: &Inquiry) -> Html {
     html! {
         <p class="muted small">
             { app.text(&property) }{ " · " }{ app.text(&how) }
-            if let (Task::SearchOrders(_), false) = (&asked.task, asked.scenario.faults.is_empty()) {
+            if matches!(asked.task, Task::SearchOrders(_)) && !asked.scenario.faults.is_empty() {
                 { " · " }{ app.text(&Text::new("ignores this run’s faults: the search injects its own", "不沿用本次运行的故障，搜索时会自动注入故障")) }
             }
         </p>

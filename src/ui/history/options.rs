@@ -87,9 +87,10 @@ pub fn otherwise(app: &AppContext, opened: &Opened, check: &Check) -> Option<Htm
 
 /// How a file's fields and words were read, and a field in which to correct that.
 pub fn mapping(app: &AppContext, check: &Check) -> Html {
-    let (Some(mapping), CheckStatus::Done(_) | CheckStatus::Refused(_)) = (&check.mapping, &check.status) else {
+    let Some(mapping) = &check.mapping else { return Html::default() };
+    if !matches!(check.status, CheckStatus::Done(_) | CheckStatus::Refused(_)) {
         return Html::default();
-    };
+    }
     let read_as = if let CheckStatus::Done(opened) = &check.status { opened.read_as.join(", ") } else { String::new() };
     // A file with only standard names has nothing to correct.
     if read_as.is_empty() && mapping.is_empty() && matches!(check.status, CheckStatus::Done(_)) {

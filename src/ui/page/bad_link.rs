@@ -27,7 +27,8 @@ pub fn BadLinkPage(AppProps { app }: &AppProps) -> Html {
         }
     };
     let likely = problem.instead.as_ref().and_then(|instead| {
-        let [before, after] = [text.get(..problem.range.start)?, text.get(problem.range.end..)?];
+        let before = text.get(..problem.range.start)?;
+        let after = text.get(problem.range.end..)?;
         let visit = visit.clone();
         let fixed = format!("{before}{instead}{after}");
         let name = match instead.as_str() {

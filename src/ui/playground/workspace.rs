@@ -221,7 +221,8 @@ impl Workspace {
         self.replaced = None;
         self.is_current = false;
         self.timer = None;
-        (self.errors, self.warnings) = Default::default();
+        self.errors = Vec::new();
+        self.warnings = Vec::new();
         self.store();
         if !is_composing {
             self.send_later(context, COMPILE_DELAY_MS, Message::Compile);

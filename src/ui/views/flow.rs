@@ -93,7 +93,9 @@ pub fn Flow(FlowProps { ctx, touch_draws }: &FlowProps) -> Html {
                 schedule_pending(&renderer);
             });
             let observer = ResizeObserver::new(resized.as_ref().unchecked_ref()).ok();
-            if let (Some(observer), Some(container)) = (&observer, container.cast::<Element>()) {
+            if let Some(observer) = &observer
+                && let Some(container) = container.cast::<Element>()
+            {
                 observer.observe(&container);
             }
             move || {

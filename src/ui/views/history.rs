@@ -83,7 +83,9 @@ fn steps(run: &Run, index: usize) -> u32 {
 pub fn use_focus(container: &NodeRef, picture: Option<&Picture>) {
     let focus = picture.map(|picture| picture.focus as i32);
     use_effect_with((container.clone(), focus), |(container, focus)| {
-        if let (Some(container), Some(focus)) = (container.cast::<Element>(), focus) {
+        if let Some(container) = container.cast::<Element>()
+            && let Some(focus) = focus
+        {
             let focus = f64::from(*focus) * environment::text_scale();
             container.set_scroll_left((focus - f64::from(container.client_width()) * FOCUS).max(0.0) as i32);
         }

@@ -80,7 +80,9 @@ pub fn use_space(container: &NodeRef) -> Option<Space> {
             measure();
             let resized = Closure::<dyn Fn()>::new(measure);
             let observer = ResizeObserver::new(resized.as_ref().unchecked_ref()).ok();
-            if let (Some(observer), Some(container)) = (&observer, &container) {
+            if let Some(observer) = &observer
+                && let Some(container) = &container
+            {
                 observer.observe(container);
                 if let Some(fixed) = container.closest(FIXED_CONTAINER).ok().flatten() {
                     observer.observe(&fixed);

@@ -12,7 +12,8 @@ fn text(operations: &str) -> String {
         let (process, rest) = operation.split_once(' ').unwrap();
         let said = rest.trim_end_matches(['?', '!']);
         let asked = if said.starts_with("read") { "read nil" } else { said };
-        let [call, answer] = [format!("{process} :invoke :{asked}\n"), format!("{process} :ok :{said}\n")];
+        let call = format!("{process} :invoke :{asked}\n");
+        let answer = format!("{process} :ok :{said}\n");
         match rest.chars().last() {
             Some('?') => call,
             Some('!') => answer,

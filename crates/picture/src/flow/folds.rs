@@ -46,7 +46,8 @@ pub(super) fn folds(run: &Run, axis: &Axis) -> Vec<Fold> {
     let mut folds = Vec::new();
     let is_elided = |start| axis.elision_at(start).is_some();
     for pair in stations.windows(2).filter(|pair| pair[1].1 - pair[0].1 >= STRETCH_PX_MIN || is_elided(pair[0].0)) {
-        let [(start, from), (end, to)] = [pair[0], pair[1]];
+        let (start, from) = pair[0];
+        let (end, to) = pair[1];
         let inside =
             &folded[folded.partition_point(|it| sent(it) < start)..folded.partition_point(|it| sent(it) < end)];
         let mut groups = groups(run, inside);

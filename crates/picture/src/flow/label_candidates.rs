@@ -59,7 +59,8 @@ impl Collector<'_> {
             if counted.contains(&arrow.message) {
                 continue;
             }
-            let (message, Some(leg)) = (run.trace.message(arrow.message), arrow.legs.first()) else { continue };
+            let Some(leg) = arrow.legs.first() else { continue };
+            let message = run.trace.message(arrow.message);
             let event = run.trace.event_of(message.sent);
             let mut texts = match story.arrows.get(arrow.message as usize) {
                 Some(own) if own.label.long == own.label.short => vec![self.text(&own.label.long)],

@@ -37,7 +37,7 @@ impl Effects {
             let x = frame.x(*gap) + frame.step * (before + 1) as f64 / (share + 1) as f64;
             let is_drawn = *gap >= frame.first;
             let bar = bars.binary_search_by_key(&effect.operation, |bar| bar.operation).map(|index| &bars[index]);
-            if let (true, Ok(bar)) = (is_drawn, bar) {
+            if is_drawn && let Ok(bar) = bar {
                 at.push((x, frame.y(bar.lane, 0.0)));
             }
             if values.last().is_some_and(|(_, value)| *value != effect.holds) {

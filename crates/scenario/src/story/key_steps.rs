@@ -71,7 +71,9 @@ pub(super) fn select(run: &Run, observation: &Observation, decisive: EventIndex)
         scores[event as usize] += FAULT / (1 + u32::from(is_healing) + rank as u32 / 2);
     }
     for result in &run.verdicts {
-        if let (Verdict::Violated { at, .. }, PropertyKind::Always) = (&result.verdict, result.property.kind) {
+        if result.property.kind == PropertyKind::Always
+            && let Verdict::Violated { at, .. } = &result.verdict
+        {
             scores[(*at).min(run.len() - 1) as usize] += VIOLATION;
         }
     }

@@ -102,11 +102,8 @@ fn fixes_scenario(listed: Listed, suggestion: &Suggestion, is_wanted: &dyn Fn(&s
 
 /// Removing a deliberate mistake, or flipping a switch of a user's program that is at its default.
 fn own_remedy(scenario: &Scenario, parameter: &'static Parameter, property: &str) -> Option<(Text, Change)> {
-    let (ParameterKind::Choice(choices), Value::Choice(chosen)) =
-        (&parameter.kind, scenario.values.get(parameter.key)?)
-    else {
-        return None;
-    };
+    let ParameterKind::Choice(choices) = &parameter.kind else { return None };
+    let Value::Choice(chosen) = scenario.values.get(parameter.key)? else { return None };
     let set = |key| Change::Set(parameter.key, Value::Choice(key));
     if parameter.mistakes().any(|mistake| mistake.key == chosen && mistake.breaks == Some(property)) {
         let correct = choices.iter().find(|choice| choice.breaks.is_none())?;

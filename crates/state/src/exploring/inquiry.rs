@@ -222,10 +222,8 @@ impl Inquiry {
 
     /// The default search with a larger budget, if this one has run out of it.
     pub fn longer(&self) -> Option<SubmittedTask> {
-        let (Task::DefaultSearch(request), TaskResult::Searched(report)) = (&self.asked.task, self.answer.as_ref()?)
-        else {
-            return None;
-        };
+        let Task::DefaultSearch(request) = &self.asked.task else { return None };
+        let TaskResult::Searched(report) = self.answer.as_ref()? else { return None };
         let task = report.can_go_further.then(|| Task::DefaultSearch(request.clone().longer()))?;
         Some(SubmittedTask { task, ..self.asked.clone() })
     }

@@ -109,7 +109,9 @@ impl Renderer {
     fn draw(&mut self) {
         let place = self.seek_target.map_or(self.displayed, |seek_target| seek_target.place);
         let Some(window) = self.window_at(place) else { return };
-        let (Some(ctx), Some(layout), Some(skeleton)) = (&self.ctx, &self.layout, &mut self.skeleton) else { return };
+        let Some(ctx) = &self.ctx else { return };
+        let Some(layout) = &self.layout else { return };
+        let Some(skeleton) = &mut self.skeleton else { return };
         let flow = layout.flow(ctx);
         match undrawn(&skeleton.sides, window.in_view(), window.at_playhead) {
             Some((side, tile)) => skeleton.sides[side].draw(&flow, tile),
@@ -127,7 +129,9 @@ impl Renderer {
     fn mount(&mut self) {
         let place = self.seek_target.map_or(self.displayed, |seek_target| seek_target.place);
         let Some(window) = self.window_at(place) else { return };
-        let (Some(ctx), Some(layout), Some(skeleton)) = (&self.ctx, &self.layout, &mut self.skeleton) else { return };
+        let Some(ctx) = &self.ctx else { return };
+        let Some(layout) = &self.layout else { return };
+        let Some(skeleton) = &mut self.skeleton else { return };
         mount(&mut skeleton.sides, window.in_view());
         if !missing(&skeleton.sides, window.in_view()).is_empty() {
             return;
@@ -145,11 +149,10 @@ impl Renderer {
 
     /// Draws or mounts the next tile near the viewport.
     fn prefetch(&mut self) {
-        let (Some(ctx), Some(layout), Some(skeleton), Some(window)) =
-            (&self.ctx, &self.layout, &mut self.skeleton, self.window)
-        else {
-            return;
-        };
+        let Some(ctx) = &self.ctx else { return };
+        let Some(layout) = &self.layout else { return };
+        let Some(skeleton) = &mut self.skeleton else { return };
+        let Some(window) = self.window else { return };
         let flow = layout.flow(ctx);
         if let Some((side, tile)) = undrawn(&skeleton.sides, window.nearby(), window.at_playhead) {
             return skeleton.sides[side].draw(&flow, tile);
@@ -183,9 +186,9 @@ impl Renderer {
     /// Mounts a batch of the visible labels, once their pages have been laid out.
     fn write(&mut self) {
         let Some(now) = self.label_key() else { return };
-        let (Some(ctx), Some(layout), Some(skeleton)) = (&self.ctx, &mut self.layout, &mut self.skeleton) else {
-            return;
-        };
+        let Some(ctx) = &self.ctx else { return };
+        let Some(layout) = &mut self.layout else { return };
+        let Some(skeleton) = &mut self.skeleton else { return };
         let start = now.start;
         let end = now.start + layout.picture.camera.view;
         if let Some(page) = layout.missing_page(ctx, (start, end)) {
@@ -228,7 +231,8 @@ impl Renderer {
 
     /// Checks whether all visible marks are mounted.
     pub(super) fn update_completeness(&mut self) {
-        let (Some(skeleton), Some(window)) = (&self.skeleton, self.window) else { return };
+        let Some(skeleton) = &self.skeleton else { return };
+        let Some(window) = self.window else { return };
         let is_whole = missing(&skeleton.sides, window.in_view()).is_empty();
         self.complete = is_whole && skeleton.sides.iter().all(TileSet::has_entered) && self.seek_target.is_none();
         self.announce();
@@ -237,7 +241,8 @@ impl Renderer {
     /// Tells scripts and tests for which event all visible marks (`data-drawn`) and labels (`data-written`) are
     /// mounted.
     fn announce(&mut self) {
-        let (Some(ctx), Some(skeleton)) = (&self.ctx, &self.skeleton) else { return };
+        let Some(ctx) = &self.ctx else { return };
+        let Some(skeleton) = &self.skeleton else { return };
         let drawn = event_at(ctx, self.displayed).filter(|_| self.complete);
         let written = drawn.filter(|_| !self.are_labels_stale());
         announce(&skeleton.root, "data-drawn", self.announced[0], drawn);

@@ -141,7 +141,9 @@ impl Pointer {
 
     /// The last event of a tap.
     pub fn click(&mut self, renderer: &Renderer) {
-        if let (Some((at, touch)), Some(ctx)) = (self.tapped.take(), &renderer.ctx) {
+        if let Some((at, touch)) = self.tapped.take()
+            && let Some(ctx) = &renderer.ctx
+        {
             point(renderer, at, touch.reach, ctx);
         }
     }

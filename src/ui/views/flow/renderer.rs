@@ -201,7 +201,8 @@ impl Renderer {
 
     /// Rebuilds everything, for a new run or a new size.
     pub(super) fn lay_out(&mut self) {
-        let (Some(container), Some(ctx)) = (&self.container, &self.ctx) else { return };
+        let Some(container) = &self.container else { return };
+        let Some(ctx) = &self.ctx else { return };
         (self.size, self.scale) = measure(container, Some(ctx));
         let (width, height) = self.size;
         if width < 1.0 || height < 1.0 {
@@ -236,7 +237,9 @@ impl Renderer {
     }
 
     fn update_ghost(&mut self) {
-        if let (Some(ctx), Some(layout)) = (&self.ctx, &mut self.layout) {
+        if let Some(ctx) = &self.ctx
+            && let Some(layout) = &mut self.layout
+        {
             layout.update_ghost(ctx);
         }
         self.seek_target = None;
@@ -245,7 +248,9 @@ impl Renderer {
 
     /// Updates the playhead's time, the cards and the panel.
     fn show_scene(&mut self) {
-        let (Some(ctx), Some(layout), Some(skeleton)) = (&self.ctx, &mut self.layout, &self.skeleton) else { return };
+        let Some(ctx) = &self.ctx else { return };
+        let Some(layout) = &mut self.layout else { return };
+        let Some(skeleton) = &self.skeleton else { return };
         let flow = layout.flow(ctx);
         let mut playhead = ruler::playhead(&layout.picture.geometry, ctx.scene.at);
         // During playback, heartbeats would flicker.
@@ -294,7 +299,9 @@ impl Renderer {
             }
         }
         let Some(window) = self.window_at(self.displayed) else { return };
-        let (Some(ctx), Some(layout), Some(skeleton)) = (&self.ctx, &self.layout, &mut self.skeleton) else { return };
+        let Some(ctx) = &self.ctx else { return };
+        let Some(layout) = &self.layout else { return };
+        let Some(skeleton) = &mut self.skeleton else { return };
         let flow = layout.flow(ctx);
         let before = self.window;
         let origin = tile_start(window.origin);
@@ -349,7 +356,8 @@ impl Renderer {
 
     /// Scrolls the canvas, and reveals the past in colour. Offsets are whole device pixels, to keep it sharp.
     fn scroll_canvas(&mut self, origin: f64) {
-        let (Some(layout), Some(skeleton)) = (&self.layout, &self.skeleton) else { return };
+        let Some(layout) = &self.layout else { return };
+        let Some(skeleton) = &self.skeleton else { return };
         let geometry = layout.picture.geometry;
         let camera = layout.picture.camera;
         let orientation = geometry.orientation;

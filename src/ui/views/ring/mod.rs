@@ -126,7 +126,9 @@ fn normalised(values: &Values, points: Option<Points>) -> Values {
 
 fn with(values: &Values, points: Option<Points>, number: Option<u32>) -> Values {
     let mut values = values.clone();
-    if let (Some(points), Some(number)) = (points, number) {
+    if let Some(points) = points
+        && let Some(number) = number
+    {
         values.set(points.parameter, Value::Number(number));
     }
     values

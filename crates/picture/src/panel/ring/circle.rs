@@ -166,9 +166,8 @@ impl Circle {
 
     /// A key's lookup: from its position clockwise to its owner's virtual node, past those of servers that are full.
     pub fn lookup(&self, Placed { keys, placement, .. }: Placed, key: usize) -> String {
-        let (Some(position), Some(Some(owner))) = (keys.positions.get(key), placement.now.get(key)) else {
-            return String::new();
-        };
+        let Some(position) = keys.positions.get(key) else { return String::new() };
+        let Some(Some(owner)) = placement.now.get(key) else { return String::new() };
         let distance = placement.walk(*position, *owner).last().map_or(0, |arc| arc.until.wrapping_sub(*position));
         let from = angle(*position);
         let mut text = format!("<path class=\"sought\" d=\"{}\"/>", self.arc(from, from + angle(distance), 0.0));

@@ -40,7 +40,8 @@ pub(super) fn draw(canvas: &mut Canvas, area: Area, views: &[View], scene: &Scen
     let rows = views.chunks(views_per_row(area.width)).take((area.height / VIEW_ROW_PX) as usize);
     for (row, index) in rows.zip(0u32..) {
         let unit = (area.width / row.iter().map(weight).sum::<f64>()).min(WEIGHT_PX_MAX);
-        let (mut x, y) = (0.0, f64::from(index) * VIEW_ROW_PX);
+        let y = f64::from(index) * VIEW_ROW_PX;
+        let mut x = 0.0;
         for view in row {
             if x > 0.0 {
                 let mut border = Path::default();
