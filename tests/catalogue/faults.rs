@@ -1,6 +1,8 @@
-//! Faults in the catalogue's protocols: their descriptions, and why one never triggers.
+//! Faults in the catalogue's protocols: their descriptions, why one never triggers, and partitions of a resized cluster.
 
-use crate::{KNOWN, run};
+use crate::{KNOWN, run, scenario};
+use faultline::protocols::Value;
+use faultline::scenario::link::Link;
 use faultline::scenario::untriggered::{reason, untriggered};
 use faultline::scenario::words::Words;
 
@@ -24,4 +26,23 @@ fn a_message_on_a_connection_cannot_be_dropped() {
     let run = run("1/leader-follower-semi-sync?drop=s1:log.1:s2");
     let reasons: Vec<_> = untriggered(&run).map(|fault| reason(&run, fault)).collect();
     assert!(matches!(&reasons[..], [reason] if reason.en.contains("over a connection")), "{reasons:?}");
+}
+
+/// The faults of a link after a parameter is set.
+fn faults_after(link: &str, key: &'static str, number: u32) -> String {
+    let mut scenario = scenario(link);
+    scenario.set(key, Value::Number(number));
+    let link = Link::of(scenario).to_string();
+    link.split_once('&').map_or_else(String::new, |(_, faults)| faults.to_owned())
+}
+
+#[test]
+fn new_nodes_join_the_side_with_most_of_their_kind() {
+    assert_eq!(faults_after("1/raft?cut=c1,s1/s2,s3@1s", "servers", 5), "cut=c1,s1/s2,s3,s4,s5@1s");
+    assert_eq!(faults_after("1/raft?cut=s1,s2/s3@1s", "servers", 5), "cut=s1,s2,s4,s5/s3@1s");
+}
+
+#[test]
+fn new_nodes_stay_out_of_a_partial_partition() {
+    assert_eq!(faults_after("1/raft?cut=s1/s2@1s", "servers", 5), "cut=s1/s2@1s");
 }

@@ -59,7 +59,7 @@ fn the_svg_names_the_nodes_and_escapes_its_title() {
         let view =
             View { inks: ColourScheme::Light, at, window, title: "1 < 2", address: "", extras: Extras::default() };
         let svg = svg::write(flow, &view);
-        for expected in [">Client<", ">Bank<", "1 &lt; 2"] {
+        for expected in [">client<", ">bank<", "1 &lt; 2"] {
             assert!(svg.contains(expected), "{expected}: {svg}");
         }
         assert!(!svg.contains("NaN"), "{svg}");

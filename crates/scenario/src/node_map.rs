@@ -172,20 +172,6 @@ db = Ledger()
     }
 
     #[test]
-    fn new_nodes_join_the_side_with_most_of_their_kind() {
-        assert_eq!(
-            faults_after("cut=client,server1/server2,server3@1s", 5),
-            "cut=client,server1/server2,server3,server4,server5@1s"
-        );
-        assert_eq!(faults_after("cut=server1,server2/server3@1s", 5), "cut=server1,server2,server4,server5/server3@1s");
-    }
-
-    #[test]
-    fn new_nodes_stay_out_of_a_partial_partition() {
-        assert_eq!(faults_after("cut=server1/server2@1s", 5), "cut=server1/server2@1s");
-    }
-
-    #[test]
     fn a_partition_survives_the_removal_of_some_nodes() {
         assert_eq!(
             faults_after("servers=5&cut=server1,server5/server2,server3,server4@1s", 4),
