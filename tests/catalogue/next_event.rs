@@ -59,7 +59,7 @@ fn a_choice_happens_next_and_preserves_the_prefix() {
             for possible in Next::after(&run, event).unwrap().prospects {
                 let Some(fault) = possible.fault else { continue };
                 let other = chosen(&run, &fault);
-                let end = run.end_of(event) as usize;
+                let end = run.trace.events[event as usize] as usize + run.trace.steps_of(event).len();
                 let what = &possible.name;
                 assert!(other.trace.steps[..end] == run.trace.steps[..end], "{link} after {event}: {what}");
                 let next = other.trace.steps.get(end).copied();
