@@ -5,7 +5,7 @@ use clap::Command;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::program::{self, CODE, Error, Location, PATH, Warning};
+use faultline_scenario::program::{CODE, Error, Location, PATH, Warning, code_of};
 use faultline_scenario::run::Run;
 use faultline_scenario::story::Story;
 use faultline_search::default_search::Coverage;
@@ -76,12 +76,6 @@ pub(super) fn diagnostic(file: &str, source: &str, fence: usize, indentation: us
     let line = fence + usize::from(error.at.line);
     let column = indentation + usize::from(error.at.column);
     format!("{file}:{line}:{column}: {}\n{}", error.message, underlined(source, error.at))
-}
-
-/// A program as the `code` of a link, or all of its errors.
-pub(super) fn code_of(source: &str) -> Result<&'static str, Vec<Error>> {
-    let compiled = program::compile(source).map_err(|first| program::all_errors(source, *first))?;
-    Ok(compiled.source().map_or("", |source| source.encoded()))
 }
 
 /// A line of the source, and below it the range, unless that is the whole line.

@@ -92,7 +92,7 @@ struct Program<'a> {
     exercise: &'a Exercise,
     workload: usize,
     /// As in a link.
-    code: String,
+    code: &'static str,
 }
 
 impl Grader {
@@ -221,11 +221,9 @@ impl<'a> Program<'a> {
                     replacement: None,
                 },
             };
-            let rejected = |first: Box<Error>| {
-                Grade::Rejected(program::all_errors(&source, *first).into_iter().map(located).collect())
-            };
-            let code = program::compile(&source).map_err(rejected)?.source().map(|it| it.encoded().to_owned());
-            Ok(Program { exercise, workload, code: code.unwrap_or_default() })
+            let rejected = |errors: Vec<Error>| Grade::Rejected(errors.into_iter().map(located).collect());
+            let code = program::code_of(&source).map_err(rejected)?;
+            Ok(Program { exercise, workload, code })
         };
         (1..).zip(&exercise.workloads).map(compile).collect()
     }

@@ -3,12 +3,12 @@
 use super::find::{Design, Expected, Program};
 use crate::default_search::{Searched, request};
 use crate::explore::Options;
-use crate::program::{code_of, diagnostic, link_of_code};
+use crate::program::{diagnostic, link_of_code};
 use crate::{BAD_INPUT, FINE, Failure, INCOMPLETE, UNEXPECTED, open};
 use faultline_lang::limits::SOURCE_BYTES;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::program::{Error, NO_ERRORS, marks};
+use faultline_scenario::program::{Error, NO_ERRORS, code_of, marks};
 use faultline_search::verdicts::Row;
 use faultline_search::{Verdict, Verdicts};
 use serde_json::{Value, json};

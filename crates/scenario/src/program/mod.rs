@@ -38,6 +38,12 @@ pub fn all_errors(source: &str, first: Error) -> Vec<Error> {
     Some(faultline_program::errors(source)).filter(|all| !all.is_empty()).unwrap_or_else(|| vec![first])
 }
 
+/// A program as the `code` of a link, or all of its errors.
+pub fn code_of(source: &str) -> Result<&'static str, Vec<Error>> {
+    let compiled = compile(source).map_err(|first| all_errors(source, *first))?;
+    Ok(compiled.source().map_or("", |source| source.encoded()))
+}
+
 /// The warnings of a user's program, by line. `is_searched` adds those that rest on the runs of a finished search.
 pub fn warnings(scenario: &Scenario, is_searched: bool) -> Vec<Warning> {
     let Some(source) = scenario.own_source() else { return Vec::new() };
