@@ -13,6 +13,7 @@ mod links;
 mod mutation;
 mod outcomes;
 mod pictures;
+mod readme;
 mod runs;
 mod searches;
 mod soundness;

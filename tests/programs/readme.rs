@@ -1,0 +1,31 @@
+//! The example at the top of each README.
+
+use crate::command::cli;
+use crate::folder::Folder;
+use crate::rewritten;
+
+const READMES: [&str; 2] = [include_str!("../../README.md"), include_str!("../../README.zh-CN.md")];
+
+/// The first code block in this language.
+fn block<'a>(readme: &'a str, language: &str) -> &'a str {
+    readme.split("```").find_map(|block| block.strip_prefix(language)).expect("a code block").trim_start()
+}
+
+#[test]
+fn the_example_and_its_fix_print_what_the_readmes_show() {
+    let folder = Folder::new("readme");
+    for readme in READMES {
+        let broken = block(readme, "python");
+        let fixed = rewritten(broken, "unique()", "\"order-1\"");
+
+        for (source, shown, expected) in [(broken, block(readme, "console"), 1), (&fixed, block(readme, "text"), 0)] {
+            let (code, output) = cli(&["explore", &folder.write("retry.py", source)]);
+            assert_eq!(code, expected, "{output}");
+
+            let mut printed = output.lines();
+            for line in shown.lines().filter(|line| !line.starts_with('$')) {
+                assert!(printed.any(|it| it == line), "“{line}” is not in:\n{output}");
+            }
+        }
+    }
+}
