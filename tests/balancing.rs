@@ -1,6 +1,10 @@
 //! Load-balancing algorithms, checked against other projects' published test vectors (`tests/vectors/`).
 
-use faultline::command::{self, BAD_INPUT, FINE};
+#[path = "support/command.rs"]
+mod command;
+
+use command::streams;
+use faultline::command::{BAD_INPUT, FINE};
 use faultline::protocols::CATALOGUE;
 use faultline::protocols::components::balancing::algorithms::{EnvoyRing, Maglev, NginxRing, NginxSmooth, jump};
 use faultline::protocols::components::balancing::{Balancer, Fleet, Provider, Request};
@@ -50,14 +54,6 @@ fn fleet(names: &str, weights: &[u32]) -> Fleet {
 
 fn request(key: &[u8]) -> Request<'_> {
     Request { key, draw: &|_| 0 }
-}
-
-fn cli(arguments: &[&str]) -> (i32, String, String) {
-    let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
-    let mut out = Vec::new();
-    let mut err = Vec::new();
-    let code = command::main(Catalogue(CATALOGUE), &arguments, &mut out, &mut err);
-    (code, String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap())
 }
 
 /// A temporary file of keys, removed on drop.
@@ -210,7 +206,7 @@ fn searching_for_a_property_that_is_not_guaranteed_is_an_error() {
         &["explore", "1/load-balancer?algorithm=least-active", "--property", "keys-stay"],
         &["check", "load-balancer", "--set", "algorithm=modulo", "--property", "exact-cycles"],
     ] {
-        let (code, out, err) = cli(arguments);
+        let (code, out, err) = streams(arguments);
         assert_eq!((code, out.as_str()), (BAD_INPUT, ""), "{arguments:?}");
         assert!(err.contains(expected) && err.contains("; expected one of: "), "{arguments:?}: {err}");
     }
@@ -257,19 +253,19 @@ fn pick_sends_every_key_where_libmemcached_does() {
     let rows = rows("ketama_weighted.csv");
     let keys: Vec<String> = rows.iter().map(|row| row[0].clone()).collect();
     let file = KeyFile::of("ketama", &keys);
-    let (code, out, err) = cli(&["pick", "ketama", "--providers", MEMCACHED, "--keys", file.path()]);
+    let (code, out, err) = streams(&["pick", "ketama", "--providers", MEMCACHED, "--keys", file.path()]);
     assert_eq!((code, err.as_str()), (FINE, ""));
     let expected: Vec<String> = rows.iter().map(|row| format!("{}\t{}", row[0], row[1])).collect();
     assert_eq!(out.lines().collect::<Vec<_>>(), expected);
     // An explicit default port changes nothing.
     let with_port = MEMCACHED.replace(':', ":11211:");
-    let (_, out, _) = cli(&["pick", "ketama", "--providers", &with_port, "--keys", file.path()]);
+    let (_, out, _) = streams(&["pick", "ketama", "--providers", &with_port, "--keys", file.path()]);
     assert_eq!(out.replace(":11211", "").lines().collect::<Vec<_>>(), expected);
 }
 
 #[test]
 fn pick_prints_the_round_robin_order() {
-    let (code, out, err) = cli(&["pick", "nginx-smooth", "--providers", "a:5,b:1,c:1", "--requests=7"]);
+    let (code, out, err) = streams(&["pick", "nginx-smooth", "--providers", "a:5,b:1,c:1", "--requests=7"]);
     assert_eq!((code, err.as_str()), (FINE, ""));
     let picked: Vec<&str> = out.lines().map(|line| line.split_once('\t').unwrap().1).collect();
     assert_eq!(picked.join(" "), "a a b a c a a");
@@ -277,7 +273,7 @@ fn pick_prints_the_round_robin_order() {
     for (algorithm, order) in
         [("dubbo-smooth", "a b a c b a"), ("naive-weighted", "a a a b b c"), ("round-robin", "a b c a b c")]
     {
-        let (_, out, _) = cli(&["pick", algorithm, "--providers", "a:3,b:2,c:1", "--requests", "6", "--json"]);
+        let (_, out, _) = streams(&["pick", algorithm, "--providers", "a:3,b:2,c:1", "--requests", "6", "--json"]);
         let picks: Value = serde_json::from_str(&out).unwrap();
         let picked: Vec<&str> =
             picks["picks"].as_array().unwrap().iter().map(|pick| pick["provider"].as_str().unwrap()).collect();
@@ -291,7 +287,7 @@ fn pick_distributes_networks_like_nginx_ip_hash() {
     let keys: Vec<String> = (1..=30).map(|network| format!("127.0.{network}.2")).collect();
     let file = KeyFile::of("ip-hash", &keys);
     for (providers, shares) in [("a,b", vec![15, 15]), ("a,b,c", vec![10, 10, 10])] {
-        let (code, out, _) = cli(&["pick", "ip-hash", "--providers", providers, "--keys", file.path(), "--json"]);
+        let (code, out, _) = streams(&["pick", "ip-hash", "--providers", providers, "--keys", file.path(), "--json"]);
         let report: Value = serde_json::from_str(&out).unwrap();
         let counted: Vec<u64> =
             report["providers"].as_array().unwrap().iter().map(|one| one["picks"].as_u64().unwrap()).collect();
@@ -333,7 +329,7 @@ fn pick_reports_invalid_arguments() {
             "'--requests <N>' cannot be used with '--keys",
         ),
     ] {
-        let (code, out, err) = cli(arguments);
+        let (code, out, err) = streams(arguments);
         assert_eq!((code, out.as_str()), (BAD_INPUT, ""), "{arguments:?}");
         assert!(err.contains(named), "{arguments:?}: {err}");
     }

@@ -1,20 +1,14 @@
 //! The `linearizable` command on externally recorded histories.
 
-use faultline::command::{self, BAD_INPUT, FINE, UNEXPECTED};
+#[path = "support/command.rs"]
+mod command;
+
+use command::streams;
+use faultline::command::{BAD_INPUT, FINE, UNEXPECTED};
 use faultline::export::history::{Source, open};
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Catalogue;
 use serde_json::Value;
 use std::fs;
 use std::path::PathBuf;
-
-fn cli(arguments: &[&str]) -> (i32, String, String) {
-    let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
-    let mut out = Vec::new();
-    let mut err = Vec::new();
-    let code = command::main(Catalogue(CATALOGUE), &arguments, &mut out, &mut err);
-    (code, String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap())
-}
 
 fn history(name: &str) -> String {
     format!("{}/tests/histories/{name}", env!("CARGO_MANIFEST_DIR"))
@@ -44,12 +38,12 @@ impl Drop for TempFile {
 /// In `lost-write.edn` a CAS writes 2, a read returns 2, and a later read returns 1 again.
 #[test]
 fn history_files_are_checked() {
-    let (code, out, err) = cli(&["linearizable", "--spec", "register", &history("lost-write.edn")]);
+    let (code, out, err) = streams(&["linearizable", "--spec", "register", &history("lost-write.edn")]);
     assert_eq!((code, err.as_str()), (UNEXPECTED, ""));
     assert!(out.starts_with("not linearizable\nline 14  #jepsen.history.Op{:index 13, "), "{out}");
     assert!(out.contains("invoked on line 13; ") && out.contains("\noperations: 7 (1 indeterminate)"), "{out}");
 
-    let (code, out, _) = cli(&["linearizable", "--spec", "register", &history("overlapping.txt")]);
+    let (code, out, _) = streams(&["linearizable", "--spec", "register", &history("overlapping.txt")]);
     assert_eq!((code, out.lines().next()), (FINE, Some("linearizable")));
     assert!(out.contains("\nnil reads: 2, treated as reads of an empty register; --nil unknown"), "{out}");
 }
@@ -57,13 +51,13 @@ fn history_files_are_checked() {
 #[test]
 fn the_initial_value_can_be_set_and_is_suggested() {
     let file = history("zero-at-first.log");
-    let (code, out, _) = cli(&["linearizable", "--spec", "key-value", &file]);
+    let (code, out, _) = streams(&["linearizable", "--spec", "key-value", &file]);
     assert_eq!((code, out.lines().next()), (UNEXPECTED, Some("not linearizable")));
     assert!(out.contains("it would be linearizable with --initial 0"), "{out}");
-    let (code, out, _) = cli(&["linearizable", "--spec", "key-value", "--initial", "0", &file]);
+    let (code, out, _) = streams(&["linearizable", "--spec", "key-value", "--initial", "0", &file]);
     assert_eq!((code, out.lines().next()), (FINE, Some("linearizable")));
     // An initial value of 1 does not explain the read of 0.
-    let (code, out, _) = cli(&["linearizable", "--spec", "key-value", "--initial", "1", &file, "--json"]);
+    let (code, out, _) = streams(&["linearizable", "--spec", "key-value", "--initial", "1", &file, "--json"]);
     let report: Value = serde_json::from_str(&out).unwrap();
     assert_eq!(
         (code, &report["linearizable"], &report["linearizable_with"]),
@@ -76,12 +70,12 @@ fn the_meaning_of_nil_can_be_set() {
     let read = |value| format!("0 :invoke :read nil\n0 :ok :read {value}\n");
     let lines = format!("0 :invoke :write 1\n0 :ok :write 1\n{}{}", read("nil"), read("1"));
     let file = TempFile::of("nil.txt", lines.as_bytes());
-    let (code, out, _) = cli(&["linearizable", "--spec", "register", file.path(), "--json"]);
+    let (code, out, _) = streams(&["linearizable", "--spec", "register", file.path(), "--json"]);
     let report: Value = serde_json::from_str(&out).unwrap();
     assert_eq!((code, report["nil"].as_str(), report["nil_reads"].as_u64()), (UNEXPECTED, Some("nothing"), Some(1)));
     assert_eq!(report["linearizable_with"], "--nil unknown");
-    assert!(!cli(&["linearizable", file.path()]).1.contains("--nil"), "the text never advises it");
-    let (code, out, _) = cli(&["linearizable", "--spec", "register", file.path(), "--nil", "unknown"]);
+    assert!(!streams(&["linearizable", file.path()]).1.contains("--nil"), "the text never advises it");
+    let (code, out, _) = streams(&["linearizable", "--spec", "register", file.path(), "--nil", "unknown"]);
     assert_eq!(code, FINE);
     assert!(out.contains("nil reads: 1, ignored"), "{out}");
 }
@@ -89,7 +83,7 @@ fn the_meaning_of_nil_can_be_set() {
 #[test]
 fn a_lost_write_gets_no_advice() {
     let file = TempFile::of("lost.txt", b"0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read 1\n1 :invoke :read nil\n1 :ok :read nil\n");
-    let report: Value = serde_json::from_str(&cli(&["linearizable", file.path(), "--json"]).1).unwrap();
+    let report: Value = serde_json::from_str(&streams(&["linearizable", file.path(), "--json"]).1).unwrap();
     assert_eq!((&report["linearizable"], &report["linearizable_with"]), (&false.into(), &Value::Null));
     assert_eq!(report["conflicting_lines"], serde_json::json!([4]));
 }
@@ -100,10 +94,10 @@ fn an_empty_initial_value_can_be_typed() {
     let lines = format!("{}0 :invoke :put [a 1]\n0 :ok :put [a 1]\n{}", get("\"\""), get("\"\""));
     let file = TempFile::of("empty-string.txt", lines.as_bytes());
     for initial in [&[][..], &["--initial", ""], &["--initial", "\"\""]] {
-        let (_, out, _) = cli(&[&["linearizable", file.path()], initial].concat());
+        let (_, out, _) = streams(&[&["linearizable", file.path()], initial].concat());
         assert!(out.starts_with("not linearizable\nline 6 ") && out.contains("initially \"\""), "{out}");
     }
-    let (_, out, _) = cli(&["linearizable", file.path(), "--initial", "nil"]);
+    let (_, out, _) = streams(&["linearizable", file.path(), "--initial", "nil"]);
     assert!(
         out.contains("with --initial='\"\"', if that matches your system, the first violation is on line 6"),
         "{out}"
@@ -112,26 +106,26 @@ fn an_empty_initial_value_can_be_typed() {
 
 #[test]
 fn the_output_has_what_was_detected_and_the_pages_sentence() {
-    let (code, out, _) = cli(&["linearizable", &history("lock.jsonl")]);
+    let (code, out, _) = streams(&["linearizable", &history("lock.jsonl")]);
     let opened = open(Source::File(fs::read(history("lock.jsonl")).unwrap()), None, &|_| {}).unwrap();
     assert_eq!((code, out.lines().nth(2)), (UNEXPECTED, Some(&*opened.keys[0].sentence().en)));
     assert!(
         out.contains("\nformat: JSON Lines, one record per event; data type: mutex with fencing tokens\n"),
         "{out}"
     );
-    assert_eq!(cli(&["linearizable", &history("timeout.csv")]).0, FINE);
+    assert_eq!(streams(&["linearizable", &history("timeout.csv")]).0, FINE);
 }
 
 #[test]
 fn the_picture_is_written_with_its_faults() {
     let svg = TempFile::of("lock.svg", b"");
     let png = TempFile::of("lock.png", b"");
-    assert_eq!(cli(&["linearizable", &history("lock.jsonl"), "--picture", svg.path()]).0, UNEXPECTED);
+    assert_eq!(streams(&["linearizable", &history("lock.jsonl"), "--picture", svg.path()]).0, UNEXPECTED);
     let picture = fs::read_to_string(svg.path()).unwrap();
     assert!(
         [">partition<", "acquire 34", "p2 acquired the lock while p1 held it."].iter().all(|it| picture.contains(it))
     );
-    let (_, _, err) = cli(&["linearizable", &history("timeout.csv"), "--picture", png.path()]);
+    let (_, _, err) = streams(&["linearizable", &history("timeout.csv"), "--picture", png.path()]);
     assert_eq!(fs::read(png.path()).unwrap().starts_with(b"\x89PNG"), cfg!(feature = "raster"), "{err}");
 }
 
@@ -141,7 +135,7 @@ fn reaching_the_memory_limit_is_undecided() {
         |kind| (0..60).map(|process| format!("{process} :{kind} :write {}\n", process % 30)).collect::<String>();
     let reads: String = (0..30).map(|value| format!("0 :invoke :read nil\n0 :ok :read {value}\n")).collect();
     let file = TempFile::of("hard.txt", (writes("invoke") + &writes("ok") + &reads).as_bytes());
-    let (code, out, _) = cli(&["linearizable", file.path(), "--memory", "1", "--configurations", "1000000000"]);
+    let (code, out, _) = streams(&["linearizable", file.path(), "--memory", "1", "--configurations", "1000000000"]);
     assert_eq!(
         (code, out.lines().next()),
         (UNEXPECTED, Some("undecided: the search reached its memory limit; raise --memory"))
@@ -169,12 +163,12 @@ fn the_released_reader_still_works() {
 #[test]
 fn utf8_with_a_bom_and_utf16_are_accepted() {
     let text = fs::read_to_string(history("lost-write.edn")).unwrap();
-    let (_, expected, _) = cli(&["linearizable", "--spec", "register", &history("lost-write.edn")]);
+    let (_, expected, _) = streams(&["linearizable", "--spec", "register", &history("lost-write.edn")]);
     let marked = format!("\u{feff}{}", text.replace('\n', "\r\n"));
     let wide: Vec<u8> = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
     for (name, bytes) in [("marked.edn", marked.as_bytes()), ("wide.edn", &wide[..])] {
         let file = TempFile::of(name, bytes);
-        assert_eq!(cli(&["linearizable", "--spec", "register", file.path()]).1, expected, "{name}");
+        assert_eq!(streams(&["linearizable", "--spec", "register", file.path()]).1, expected, "{name}");
     }
 }
 
@@ -195,7 +189,7 @@ fn external_histories_get_their_published_verdicts() {
     assert_eq!(rows.len(), 4);
     for row in rows {
         let file = folder.join(row[0]);
-        let (code, out, err) = cli(&["linearizable", "--spec", "register", file.to_str().unwrap(), "--json"]);
+        let (code, out, err) = streams(&["linearizable", "--spec", "register", file.to_str().unwrap(), "--json"]);
         let report: Value = serde_json::from_str(&out).unwrap();
         let linearizable = row[2] == "linearizable";
         assert_eq!((code, err.as_str()), (if linearizable { FINE } else { UNEXPECTED }, ""), "{}", row[0]);
@@ -218,14 +212,14 @@ fn the_first_non_linearizable_operation_is_reported_in_external_histories() {
 
 fn assert_first_operation_is_named(files: &[PathBuf]) {
     for file in files {
-        let (_, out, _) = cli(&["linearizable", "--spec=register", "--json", file.to_str().unwrap()]);
+        let (_, out, _) = streams(&["linearizable", "--spec=register", "--json", file.to_str().unwrap()]);
         let report: Value = serde_json::from_str(&out).unwrap();
         let line = report["first_that_cannot_be_placed"]["line"].as_u64().unwrap() as usize;
         let text = fs::read_to_string(file).unwrap();
         for (lines, expected) in [(line - 1, FINE), (line, UNEXPECTED)] {
             let prefix: Vec<&str> = text.lines().take(lines).collect();
             let prefix = TempFile::of(&format!("{lines}.log"), prefix.join("\n").as_bytes());
-            let (code, ..) = cli(&["linearizable", "--spec", "register", prefix.path()]);
+            let (code, ..) = streams(&["linearizable", "--spec", "register", prefix.path()]);
             assert_eq!(code, expected, "{} up to line {lines}", file.display());
         }
     }
@@ -235,7 +229,7 @@ fn assert_first_operation_is_named(files: &[PathBuf]) {
 fn transactions_are_reported_as_unsupported() {
     let file = TempFile::of("elle.edn", b"{:process 0, :type :invoke, :f :txn, :value [[:append 1 2] [:r 1 nil]]}\n");
     for specification in ["register", "key-value", "versioned"] {
-        let (code, _, err) = cli(&["linearizable", "--spec", specification, file.path()]);
+        let (code, _, err) = streams(&["linearizable", "--spec", specification, file.path()]);
         assert!(code == BAD_INPUT && err.contains("line 1: transactions (:txn) are not supported"), "{err}");
     }
 }
@@ -276,7 +270,7 @@ fn an_uncheckable_history_is_bad_input() {
         (&["linearizable", "--spec", "register", only_written.path()], "has nothing to check: no completed operation"),
         (&["linearizable", "--picture", "out.gif", &here], "ends in .svg or .png"),
     ] {
-        let (code, out, err) = cli(arguments);
+        let (code, out, err) = streams(arguments);
         assert_eq!((code, out.as_str()), (BAD_INPUT, ""), "{arguments:?}");
         assert!(err.contains(named), "{arguments:?}: {err}");
     }

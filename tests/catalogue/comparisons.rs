@@ -29,7 +29,7 @@ fn assert_matches_snapshot(comparison: &Comparison) {
 
 /// One test per comparison, so that they run in parallel.
 macro_rules! snapshot_tests {
-    ($($name:ident: $index:literal)*) => { $(#[test] fn $name() { assert_matches_snapshot(COMPARISONS[$index]); })* };
+    ($($name:ident: $index:literal)*) => { $(#[test] #[ignore = "slow"] fn $name() { assert_matches_snapshot(COMPARISONS[$index]); })* };
 }
 mod slow {
     use super::*;

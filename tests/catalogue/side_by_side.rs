@@ -175,7 +175,7 @@ mod release {
     #[test]
     #[ignore = "release"]
     fn mapped_faults_keep_node_positions_and_unmapped_ones_are_listed() {
-        for (number, (from, run)) in faultline_testkit::sample(crate::runs()).enumerate() {
+        for (number, (from, run)) in crate::runs().iter().enumerate() {
             if run.len() > EVENTS_MAX {
                 continue;
             }

@@ -155,7 +155,8 @@ mod release {
         let suggestions = crate::runs().iter().flat_map(|(listed, run)| {
             listed.entry.suggestions.iter().filter_map(move |it| Some((listed, run, it, suggested(run, &it.change)?)))
         });
-        for (listed, run, suggestion, scenario) in faultline_testkit::sample(suggestions.inspect(|_| tried += 1)) {
+        for (listed, run, suggestion, scenario) in suggestions {
+            tried += 1;
             let broken = broken_rules(listed, &suggestion.change, run, &Run::of(scenario));
             if !broken.is_empty() {
                 wrong.push(format!("{}, “{}”: {}", listed.entry.id, suggestion.name.en, broken.join("; ")));
@@ -187,7 +188,8 @@ mod release {
             let others = KNOWN.protocols().filter(|other| crate::are_paired(listed.protocol, *other));
             others.map(move |other| (listed, run, other))
         });
-        for (listed, run, other) in faultline_testkit::sample(pairs.inspect(|_| tried += 1)) {
+        for (listed, run, other) in pairs {
+            tried += 1;
             let scenario = carry(run, other).scenario;
             let changed = changed_verdicts(&Run::of(scenario.clone()));
             if !changed.is_empty() {

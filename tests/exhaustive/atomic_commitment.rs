@@ -1,10 +1,11 @@
 //! Model checking of 2PC and 3PC. Each test states its fault budget and timer rule.
 
 use super::*;
+use crate::command::streams;
 use faultline::check::model::{Model, Predicate, StateProperty};
 use faultline::check::search::Identity;
 use faultline::check::state_space::{Act, Allowance, Transition, WorldState};
-use faultline::command::{self, BAD_INPUT, FINE, UNEXPECTED};
+use faultline::command::{BAD_INPUT, FINE, UNEXPECTED};
 use serde_json::Value;
 
 /// A model in which one of the named nodes may crash, once.
@@ -277,33 +278,25 @@ fn packing_preserves_state_counts() {
     }
 }
 
-fn cli(arguments: &[&str]) -> (i32, String, String) {
-    let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
-    let mut out = Vec::new();
-    let mut err = Vec::new();
-    let code = command::main(Catalogue(CATALOGUE), &arguments, &mut out, &mut err);
-    (code, String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap())
-}
-
 #[test]
 fn the_check_command_reports_verdicts() {
     let arguments = ["check", "2pc", "--set", "participants=2", "--property", "agreement", "--json"];
-    let (code, out, err) = cli(&arguments);
+    let (code, out, err) = streams(&arguments);
     assert_eq!((code, err.as_str()), (FINE, ""));
     let report: Value = serde_json::from_str(&out).unwrap();
     assert_eq!((report["complete"].as_bool(), report["timers"].as_str()), (Some(true), Some("patient")));
     assert_eq!(report["properties"][0]["verdict"], "holds");
-    let (code, out, _) = cli(&["check", "1/3pc?participants=2", "--faults=crash=1", "--property=agreement"]);
+    let (code, out, _) = streams(&["check", "1/3pc?participants=2", "--faults=crash=1", "--property=agreement"]);
     assert_eq!(code, UNEXPECTED);
     assert!(
         out.contains("faults      crash=1") && out.contains("Stock committed order 1, but Payments aborted it"),
         "{out}"
     );
-    let (code, out, _) = cli(&["check", "2pc", "--partial-order"]);
+    let (code, out, _) = streams(&["check", "2pc", "--partial-order"]);
     assert_eq!(code, FINE);
     assert!(out.contains("independent actions"), "{out}");
     assert!(out.lines().filter(|line| line.contains("eventually")).all(|line| line.starts_with('!')), "{out}");
-    let (code, out, _) = cli(&["check", "3pc", "--timers", "any", "--states", "500"]);
+    let (code, out, _) = streams(&["check", "3pc", "--timers", "any", "--states", "500"]);
     assert_eq!(code, FINE);
     assert!(out.contains("stopped at the state limit") && out.contains("\n○ Agreement"), "{out}");
 }
@@ -334,7 +327,7 @@ fn the_check_command_reports_invalid_arguments() {
         (&["check", "2pc", "3pc"], "unexpected argument '3pc'"),
         (&["check", "2pc", "--fast"], "unexpected argument '--fast'"),
     ] {
-        let (code, out, err) = cli(arguments);
+        let (code, out, err) = streams(arguments);
         assert_eq!((code, out.as_str()), (BAD_INPUT, ""), "{arguments:?}");
         assert!(err.contains(named), "{arguments:?}: {err}");
     }

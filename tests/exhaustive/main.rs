@@ -1,6 +1,8 @@
 //! Model checking of protocols over all interleavings, against results from the literature.
 
 mod atomic_commitment;
+#[path = "../support/command.rs"]
+mod command;
 mod early_answers;
 mod eventual;
 mod memo;

@@ -223,7 +223,7 @@ mod release {
     #[test]
     #[ignore = "release"]
     fn every_scenario_exports_in_every_format_unless_too_long() {
-        for &(listed, ref run) in faultline_testkit::sample(faultline_testkit::runs(CATALOGUE_OF_ALL)) {
+        for &(listed, ref run) in faultline_testkit::runs(CATALOGUE_OF_ALL) {
             let Listed { entry, .. } = listed;
             let link = Link::of_scenario(listed);
             for language in [Language::English, Language::SimplifiedChinese] {
