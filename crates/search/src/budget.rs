@@ -119,6 +119,7 @@ impl Budget {
             let (what, most) = slice.split('=').map_or((slice, None), |(what, most)| (what, Some(most)));
             let (kind, node) = what.split(':').map_or((what, None), |(kind, node)| (kind, Some(node)));
             let (kind, custom_fault) = kind.split('.').map_or((kind, None), |(kind, key)| (kind, Some(key)));
+
             let known = FaultKind::ALL.map(FaultKind::key).join(", ");
             let kind = FaultKind::of_key(kind.text()).ok_or_else(|| {
                 let continuous = FaultKind::NOT_SEARCHED.into_iter().find(|(key, _)| *key == kind.text());
@@ -130,6 +131,7 @@ impl Budget {
                 };
                 kind.bad(no_kind, say!("Expected one of: {known}", "可选值：{known}"))
             })?;
+
             let node = node.map(|node| {
                 let names = topology.nodes.iter().map(|node| node.name).collect::<Vec<_>>().join(", ");
                 let no_node = say!("there is no such node", "节点不存在");
@@ -137,6 +139,7 @@ impl Budget {
                     .named(node.text())
                     .ok_or_else(|| node.bad(no_node, say!("Expected one of: {names}", "可选值：{names}")))
             });
+
             let custom_fault = custom_fault.map(|key| {
                 let declared = protocol.interventions().iter().filter(|_| kind == FaultKind::Intervention);
                 let known = declared.clone().map(|declared| declared.key).collect::<Vec<_>>().join(", ");
@@ -147,6 +150,7 @@ impl Budget {
                 faultline_scenario::alias::resolve(key.text(), declared.clone().map(|declared| declared.key))
                     .ok_or_else(unknown)
             });
+
             let most = most.map(|most| match most.text().parse::<u8>() {
                 Ok(number) if (1..=FAULTS_IN_ALL_MAX).contains(&number) => Ok(number),
                 _ => Err(most.bad(
@@ -154,10 +158,12 @@ impl Budget {
                     say!("Expected an integer from 1 to {FAULTS_IN_ALL_MAX}", "应为 1 到 {FAULTS_IN_ALL_MAX} 的整数"),
                 )),
             });
+
             counted &= most.is_some();
             let most = most.transpose()?.unwrap_or(FAULTS_IN_ALL_MAX);
             allowances.push(Allowance { kind, node: node.transpose()?, intervention: custom_fault.transpose()?, most });
         }
+
         let sum = allowances.iter().fold(0u8, |sum, allowance| sum.saturating_add(allowance.most));
         Ok(Budget::new(allowances, in_all.unwrap_or(if counted { sum } else { IN_ALL_DEFAULT })))
     }
@@ -192,12 +198,14 @@ impl Remaining {
     pub fn after(&self, fault: &Fault, budget: &Budget) -> Option<Remaining> {
         let kind = fault.kind()?;
         let in_all = self.in_all.checked_sub(1)?;
+
         let fits = |(allowance, left): (&Allowance, &u8)| {
             allowance.kind == kind && *left > 0 && allowance.node.is_none_or(|node| touches(fault, node)) && {
                 let is = |wanted| matches!(fault, Fault::Intervention { key, .. } if *key == wanted);
                 allowance.intervention.is_none_or(is)
             }
         };
+
         let index = budget.allowances.iter().zip(&self.each).position(fits)?;
         let mut each = self.each.clone();
         each[index] -= 1;

@@ -58,10 +58,12 @@ impl Tabulation {
     pub fn new(comparison: &'static Comparison, seeds: u32, share: Share, catalogue: Catalogue) -> Read<Tabulation> {
         let all: Vec<Scenario> =
             cells(comparison).map(|(strategy, load)| scenario(strategy, load, catalogue)).collect::<Read<_>>()?;
+
         let of = all.len() as u32;
         let own = (0..).zip(all).filter(|(index, _)| share.has(*index)).map(|(_, scenario)| scenario);
         let mut pending: Vec<Scenario> = own.collect();
         pending.reverse();
+
         Ok(Tabulation { seeds: seeds.min(SEEDS_MAX), pending, total: of, sampling: None, done: Vec::new() })
     }
 
@@ -69,6 +71,7 @@ impl Tabulation {
     pub fn advance(&mut self, actions: u32) -> bool {
         let next = || self.pending.pop().map(|scenario| Sampling::new(scenario, self.seeds));
         let Some(mut sampling) = self.sampling.take().or_else(next) else { return true };
+
         if sampling.advance(actions) {
             let mut results = sampling.results();
             results.costs.iter_mut().for_each(|spread| spread.bars.clear());
@@ -76,6 +79,7 @@ impl Tabulation {
         } else {
             self.sampling = Some(sampling);
         }
+
         self.sampling.is_none() && self.pending.is_empty()
     }
 

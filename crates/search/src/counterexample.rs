@@ -47,9 +47,11 @@ impl Found {
             Verdict::NotYet { why } => (run.len().saturating_sub(1), why),
             _ => return None,
         };
+
         let instant = run.trace.event(at).at;
         let triggered = run.trace.struck.iter().skip(run.scenario.faults.len() - added.len()).flatten();
         let begins = triggered.min().map(|step| run.trace.steps[*step as usize].at);
+
         Some(Found { property, added, begins, at, instant, why, digest: run.digest, scenario: run.scenario })
     }
 
@@ -130,6 +132,7 @@ impl Trial {
         let mut driver = Driver::new(&self.topology, self.scenario.seed, &faults, self.until(), Limits::default())
             .without_digest()
             .following(self.scenario.schedule.clone(), &self.topology);
+
         let mut record = Record::default();
         let mut watch = Watch::new(&[property]);
         let mut broken = Vec::new();
@@ -141,6 +144,7 @@ impl Trial {
             if !broken.is_empty() {
                 return true;
             }
+
             match ending {
                 Some(Ending::Quiescent) => break usize::MAX,
                 // The property may also keep becoming false again.
@@ -151,6 +155,8 @@ impl Trial {
                 Some(_) => return false,
                 None => {}
             }
+
+            // Without random values or pending faults, a repeated state means that the run loops forever.
             if may_cycle
                 && cycles::can_repeat(&driver)
                 && cycles::is_between_instants(&driver)
@@ -159,6 +165,7 @@ impl Trial {
                 break since;
             }
         };
+
         let has_recovered = self.stops.is_none_or(|stops| unended(&driver, added, stops).is_none());
         has_recovered && watch.limits().next().is_none() && !watch.pending_since(since).is_empty()
     }
@@ -168,12 +175,15 @@ impl Trial {
         if !self.violates(&added, property) {
             return None;
         }
+
         let mut best = added;
         self.remove_redundant(&mut best, property);
         for index in 0..best.len() {
             self.anchor_to_event(&mut best, index, property);
             self.round(&mut best, index, property);
         }
+
+        // Moving a fault can make another one redundant.
         self.remove_redundant(&mut best, property);
         self.shown(best, property)
     }
@@ -189,10 +199,12 @@ impl Trial {
     /// The counterexample with faults that are known to violate the property.
     pub fn shown(&self, best: Vec<Fault>, property: &'static Property) -> Option<Found> {
         let scenario = Scenario { faults: [&self.scenario.faults[..], &best].concat(), ..self.scenario.clone() };
+
         // A liveness violation is already established, so the run may be shown in a shorter window.
         let shown = |scenario| Found::of(Run::of(scenario), property, best.clone());
         let plain = Scenario { until: self.window, ..scenario.clone() };
         let shorter = if self.window < self.scenario.until { shown(long_enough(plain)) } else { None };
+
         shorter.or_else(|| shown(scenario.clone())).or_else(|| {
             let found = shown(until_last_relapse(scenario, property)?)?;
             let why = &found.why;
@@ -220,6 +232,7 @@ impl Trial {
         if best[index] == fault {
             return false;
         }
+
         let before = std::mem::replace(&mut best[index], fault);
         let fits =
             self.violates(best, property) && (property.kind != PropertyKind::Eventually || self.restarts_apply(best));
@@ -248,11 +261,13 @@ impl Trial {
         if matches!(fault, Fault::Restart { .. }) {
             return;
         }
+
         let scenario = Scenario { faults: [&self.scenario.faults[..], best].concat(), ..self.scenario.clone() };
         let trace = Run::of(scenario).trace;
         let [last, next] = anchors_around(&trace, node, at);
         let late_enough = |(when, _): &(Instant, Anchor)| self.from.is_none_or(|from| *when > from);
         let named = last.filter(late_enough).map(|(_, own)| InjectionPoint::After(own));
+
         for anchor in named.into_iter().chain(next.map(|(_, own)| InjectionPoint::Before(own))) {
             if let Some(fault) = fault.at_point(anchor)
                 && self.replace(best, point, fault, property)
@@ -264,18 +279,12 @@ impl Trial {
 
     /// Rounds a fault's instant and duration.
     fn round(&self, best: &mut [Fault], place: usize, property: &'static Property) {
-        if let Fault::Pause { .. } | Fault::Partition { lasting: Some(_), .. } = &best[place] {
-            let ever = Span::micros(self.scenario.until.as_micros());
-            let forever = match best[place].clone() {
-                Fault::Partition { groups, one_way, at, .. } => Fault::Partition { groups, one_way, at, lasting: None },
-                Fault::Pause { node, place, .. } => Fault::Pause { node, place, lasting: ever },
-                other => other,
-            };
-            // A permanent partition is simpler than one that heals. A pause always needs a duration.
-            if matches!(forever, Fault::Partition { .. }) {
-                self.replace(best, place, forever, property);
-            }
+        // A permanent partition is simpler than one that heals. A pause always needs a duration.
+        if let Fault::Partition { groups, one_way, at, lasting: Some(_) } = best[place].clone() {
+            self.replace(best, place, Fault::Partition { groups, one_way, at, lasting: None }, property);
         }
+
+        // The coarsest unit that keeps the violation wins.
         for (read, write) in TIMES {
             let Some(micros) = read(&best[place]) else { continue };
             let rounded = UNITS_MICROS.iter().filter(|unit| **unit <= micros.unsigned_abs().max(1)).flat_map(|unit| {
@@ -283,10 +292,12 @@ impl Trial {
                 let down = micros / unit * unit;
                 [down, down + unit * micros.signum()]
             });
+
             for candidate in rounded {
                 if candidate == micros {
                     break;
                 }
+
                 let mut fault = best[place].clone();
                 write(&mut fault, candidate);
                 let too_early = |from: Instant| {
@@ -304,6 +315,7 @@ impl Trial {
 pub(crate) fn unended(driver: &Driver, added: &[Fault], stops: u8) -> Option<Breach> {
     let is_down = |node: &NodeId| driver.world().status(*node) == Status::Down;
     let down = (0..driver.nodes().len() as u8).map(NodeId).filter(is_down).count();
+
     let lasts = |fault: &Fault| match *fault {
         Fault::Crash { node, .. } | Fault::PowerLoss { node, .. } => {
             (is_down(&node) && down > stops.into()).then_some(Breach::NeverRestarts(node))

@@ -27,6 +27,9 @@ impl CycleDetector {
 }
 
 /// Hashes the world, driver and monitor state, with relative times. See [`Driver::shape`].
+///
+/// A run that [can repeat](can_repeat) is a function of this state, so equal hashes mean equal futures unless two
+/// 64-bit hashes collide.
 pub(crate) fn shape(driver: &Driver, watch: &Watch) -> u64 {
     shape_without_deadlines(driver, watch, false) ^ driver.deadlines_hash()
 }

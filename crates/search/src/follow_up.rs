@@ -29,6 +29,7 @@ pub fn search(
     if properties.is_empty() || breakable().any(is_refuted) {
         return None;
     }
+
     let faults = Some(faults.clone());
     let checks_reachability = request.properties.is_empty();
     let options = Options { faults, looks_beyond: false, checks_reachability, ..Options::of(request) };
@@ -47,6 +48,7 @@ pub fn merged(scenario: &Scenario, mut first: Verdicts, second: Verdicts) -> Ver
         }
         Verdict::NotChecked => !is_stopped && old.verdict == Verdict::NoViolationFound,
     };
+
     for row in second.rows {
         match first.rows.iter_mut().find(|old| old.property == row.property) {
             Some(old) if says_more(old, &row) => *old = row,
@@ -54,6 +56,7 @@ pub fn merged(scenario: &Scenario, mut first: Verdicts, second: Verdicts) -> Ver
             None => first.rows.push(row),
         }
     }
+
     first.left_out.retain(|text| Some(text) != was_skipped.as_ref());
     first.left_out.extend(skipped(scenario, &first.rows));
     first.rows.iter_mut().for_each(|row| row.doubt(scenario, &second.warnings));

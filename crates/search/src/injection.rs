@@ -135,9 +135,8 @@ impl Injector {
         values: &dyn Fn(&Argument) -> Vec<u32>,
     ) -> Vec<(&'static str, Vec<u32>)> {
         let mut found = Vec::new();
-        for own in
-            self.protocol.interventions().iter().filter(|own| is_wanted(own) && (own.applies)(node, &self.topology))
-        {
+        let applies = |own: &&CustomFault| is_wanted(own) && (own.applies)(node, &self.topology);
+        for own in self.protocol.interventions().iter().filter(applies) {
             let mut combinations: Vec<Vec<u32>> = vec![Vec::new()];
             for values in own.arguments.iter().map(values) {
                 let extended = |given: &Vec<u32>| Vec::from_iter(values.iter().map(|it| [&given[..], &[*it]].concat()));
@@ -154,6 +153,8 @@ impl Injector {
 pub(crate) struct Subjects(pub BTreeSet<u32>);
 
 impl Subjects {
+    ///
+    /// This is a sample: it misses a fault that needs a number in between, or a subject that has not occurred yet.
     /// Each of them that an argument can be, or else the ends of its range.
     pub fn values_of(&self, argument: &Argument) -> Vec<u32> {
         let minimum = argument.minimum;

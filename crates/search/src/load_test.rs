@@ -68,15 +68,18 @@ impl LoadTest {
         if !LoadTest::is_possible(scenario) {
             return None;
         }
+
         let requests = requests.clamp(1, REQUESTS_MAX);
         let (values, lasting) = scenario.protocol.under_load(&scenario.values, requests)?;
         let topology = scenario.protocol.topology(&values);
         let faults = &scenario.faults[..];
         let reading = Reading { topology: &topology, values: &values, faults };
         let charting = scenario.protocol.charting()?(&reading);
+
         let events_max = requests.saturating_mul(EVENTS_PER_REQUEST_MAX).max(EVENTS_LEAST);
         let limits = Limits { events_max, ..Limits::default() };
         let driver = Driver::new(&topology, scenario.seed, faults, Instant::START + lasting, limits);
+
         Some(LoadTest {
             driver: driver.without_snapshots(),
             gathering: Gathering {
@@ -111,6 +114,7 @@ impl LoadTest {
         let settled = charting.settled();
         let mut faults: Vec<Instant> = injected.iter().copied().flatten().collect();
         faults.sort_unstable_by_key(|at| at.as_micros());
+
         LoadReport {
             requests: self.requests,
             settled,
@@ -130,6 +134,7 @@ impl LoadReport {
     pub fn sentence(&self) -> Text {
         let settled = grouped(self.settled.into());
         let requests = grouped(self.requests.into());
+
         match self.cut_off {
             None if self.settled >= self.requests => {
                 say!("{requests} requests, all answered or failed", "{requests} 个请求均已响应或失败")
@@ -186,6 +191,7 @@ impl Recorder for Gathering {
         if let StepKind::Strike(fault) = step.kind {
             self.meets(fault);
         }
+
         let mut show =
             |message: Option<&Message>, timer: Option<&Local>| self.charting.see(&Seen::of(step, message, timer));
         match step.kind {

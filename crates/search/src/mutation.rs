@@ -70,6 +70,7 @@ impl Mutation {
             return Err(InputSlice::of(scenario.protocol.id())
                 .bad(what, Text::new("Give a .py file or its link", "请提供 .py 文件或其链接")));
         };
+
         let steps_max = request.steps_max;
         let search = Some(Search::new(&Request { steps_max, ..Request::of(&Link::of(own)) }, catalogue)?);
         Ok(Mutation {
@@ -90,7 +91,9 @@ impl Mutation {
     pub fn advance(&mut self, steps: u32) -> bool {
         let Some(search) = &mut self.search else { return true };
         let is_over = search.advance(steps.min(SHORT_STEPS as u32));
+
         match self.queue.front().copied() {
+            // The queue is empty only while the original is searched.
             None if is_over => {
                 let verdicts = crate::Search::verdicts(search);
                 let scenario = search.scenario().clone();
@@ -112,6 +115,7 @@ impl Mutation {
                 self.queue.pop_front();
             }
         }
+
         self.search = self.queue.front().and_then(|(index, steps_max)| {
             let request = Request { steps_max: *steps_max, ..Request::of(&Link::of(self.variants[*index].clone())) };
             Search::with(&request, Options { looks_beyond: false, ..Options::of(&request) }, self.catalogue).ok()
@@ -128,14 +132,12 @@ impl Mutation {
         });
         let mut all: Vec<_> = switches(scenario, source.text()).into_iter().chain(weakened).collect();
         faultline_sim::sorted::sort_by_key(&mut all, |(line, ..)| *line);
+
         for (index, (line, change, variant)) in all.into_iter().enumerate() {
-            let code = source
-                .text()
-                .lines()
-                .nth(usize::from(line) - 1)
-                .unwrap_or_default()
-                .trim()
-                .replace(char::is_control, " ");
+            let text = source.text().lines().nth(usize::from(line) - 1).unwrap_or_default();
+            let code = text.trim().replace(char::is_control, " ");
+
+            // A line that no run of the original has reached is reported as not checked, without a search.
             let is_reached = unreached.iter().all(|(other, _)| *other != line);
             self.queue.extend(is_reached.then_some((index, SHORT_STEPS.min(self.steps_max))));
             let outcome = if is_reached { Outcome::Pending } else { Outcome::Unreached };
@@ -159,10 +161,14 @@ fn switches(scenario: &Scenario, source: &str) -> Vec<(u16, Text, Scenario)> {
         let change = say!("with {name} off", "关闭 {name:#}");
         scenario.protocol.conflict(&variant.values).is_none().then_some((line as u16 + 1, change, variant))
     };
+
     scenario.protocol.parameters().iter().filter(is_on).filter_map(turned_off).collect()
 }
 
 /// A violation of one of the design's own properties ends a variant's search. A run-time error says less.
+///
+/// A variant that passes inherits the default search's misses: unless it is verified, its safeguard may still be
+/// needed.
 fn outcome(mut rows: Vec<Row>, is_over: bool) -> Outcome {
     let rank = |row: &Row| match (row.verdict, row.counterexample.is_some()) {
         (Verdict::Violated, true) => u8::from(row.property == NO_ERRORS),
@@ -171,6 +177,7 @@ fn outcome(mut rows: Vec<Row>, is_over: bool) -> Outcome {
         (Verdict::NoViolationFound, _) => 4 + u8::from(row.is_complete),
         (Verdict::Verified, _) => 6,
     };
+
     faultline_sim::sorted::sort_by_key(&mut rows, rank);
     match rows.into_iter().next().filter(|row| is_over || rank(row) == 0) {
         None => Outcome::Pending,
@@ -225,6 +232,7 @@ impl Safeguard {
             Outcome::Unreached => Text::new("no run reaches this line", "这一行从未执行"),
             Outcome::Pending => return self.change.clone(),
         };
+
         let change = &self.change;
         say!("{change}: {result}", "{change:#}：{result:#}")
     }
@@ -259,6 +267,7 @@ impl Report {
         let idle = self.count("no-difference");
         let variants = counted(all as u64, "variant");
         let searched = all - self.count("pending");
+
         match &self.original {
             None => Text::new("The search of the unchanged program has not finished.", "对原程序的搜索尚未完成。"),
             Some(original) if original.has_violation() => Text::new(

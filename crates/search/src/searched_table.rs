@@ -58,6 +58,7 @@ impl Cell {
             VerdictSummary::Holds => Some(false),
             VerdictSummary::Seen(_) | VerdictSummary::NotSeen | VerdictSummary::NotJudged => None,
         });
+
         let link = report.broken().and_then(|verdict| Some(verdict.opens.as_ref()?.link.clone()));
         let run = link.as_ref().and_then(|link| Link::read(link, catalogue).ok()).map(|link| Run::of(link.scenario));
         let lasting = run.and_then(|run| run.measures().into_iter().find(|measure| measure.id == searched.lasting));

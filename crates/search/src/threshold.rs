@@ -68,6 +68,7 @@ fn bisect(most: Span, violates: &dyn Fn(Span) -> bool) -> Option<(Span, Span)> {
     let rungs: Vec<u64> = ladder.chain([most.as_micros().div_ceil(1_000)]).collect();
     let rung = rungs.iter().position(|millis| violates(Span::millis(*millis)))?;
     let below = rung.checked_sub(1).map_or(0, |rung| rungs[rung]);
+
     let unit = [3_600_000, 60_000, 1_000, 100, 10].into_iter().find(|unit| unit * 10 <= below).unwrap_or(1);
     let mut low = below / unit;
     let mut high = rungs[rung].div_ceil(unit);
@@ -93,14 +94,18 @@ pub(crate) fn shortened(
         let is_permanent = matches!(faults[index], Fault::Partition { lasting: None, .. });
         let start = if is_permanent { with_duration(&faults, index, longest) } else { faults.clone() };
         let Some((most, noun)) = duration(&start[index]) else { continue };
+
         let violates = |duration| trial.violates(&with_duration(&faults, index, duration), property);
         let Some((enough, below)) = bisect(most, &violates) else { continue };
         let is_sharp = below > Span::ZERO && violates(below + TICK);
         faults = with_duration(&faults, index, enough.min(most));
         bounds.push((index, noun, enough.min(most), is_sharp.then_some(below)));
     }
+
     let shorter = if faults == found.added { Some(found.clone()) } else { trial.shown(faults.clone(), property) };
     let Some(shorter) = shorter else { return (found, None) };
+
+    // Bisection assumes that a longer fault violates the property too. A few samples test that, but do not prove it.
     let clause = |(index, noun, enough, above): (usize, Text, Span, Option<Span>)| {
         let longer = LADDER_MILLIS.into_iter().map(Span::millis).filter(|longer| enough < *longer && *longer < longest);
         let mut samples = longer.take(SAMPLES_MAX - 1).chain([longest.max(enough + enough)]);

@@ -138,6 +138,7 @@ impl Row {
         let Some(property) = scenario.properties().find(|it| it.id == self.property && it.id != NO_ERRORS) else {
             return;
         };
+
         let applies = |warning: &&Warning| match &warning.property {
             Some(id) => id == property.id,
             None => property.kind != PropertyKind::Sometimes,
@@ -177,6 +178,7 @@ impl Verdicts {
     pub(crate) fn warned(scenario: &Scenario, mut rows: Vec<Row>, warnings: Vec<Warning>) -> Verdicts {
         rows.iter_mut().for_each(|row| row.doubt(scenario, &warnings));
         let left_out = skipped(scenario, &rows).into_iter().collect();
+
         if scenario.protocol.source().is_some_and(|source| source.warning().is_some()) {
             let why = Text::new(
                 "the program has no @always or @eventually property",
@@ -185,6 +187,7 @@ impl Verdicts {
             let title = Text::new("The design's guarantees", "设计应满足的性质");
             rows.push(Row::titled(String::new(), title, Verdict::NotChecked, not_checked(&why), false));
         }
+
         Verdicts { rows, left_out, warnings, ..Verdicts::default() }
     }
 
@@ -216,6 +219,7 @@ impl Verdicts {
         let is_situation =
             |row: &Row| scenario.property(&row.property).is_ok_and(|it| it.kind == PropertyKind::Sometimes);
         let is_verified = self.rows.iter().all(|row| row.verdict == Verdict::Verified || is_situation(row));
+
         match (count(Verdict::Violated), count(Verdict::NotChecked)) {
             (0, 0) if is_verified => {
                 (Verdict::Verified, Text::new("Verified under the assumptions", "在假设范围内已验证"))

@@ -48,6 +48,7 @@ impl Watch {
             is_pending: watched.is_pending,
             met: watched.met,
         };
+
         let mut forked = Vec::with_capacity(self.0.len());
         forked.extend(wanted.map(fork));
         Watch(forked)
@@ -88,6 +89,9 @@ impl Watch {
     }
 
     /// Reachability properties are left out: once met on any run, they no longer matter.
+    ///
+    /// That is exact for one that reads only the current state. One that remembers earlier steps can be missed, because
+    /// runs that differ only in its memory are merged.
     pub fn hash_into(&self, hasher: &mut Hasher) {
         for watched in self.0.iter().filter(|watched| watched.kind != PropertyKind::Sometimes) {
             hasher.number((watched.place as u64) << 1 | u64::from(watched.is_pending));

@@ -48,6 +48,7 @@ impl<'a> Change<'a> {
         if !matches!(step, Move::Apply(Action::Start(_), _) | Move::Inject(_)) {
             self.state.now = self.state.now.max(AFTER_START);
         }
+
         match step {
             Move::Wait(span) => self.wait(span),
             Move::Reach(deadline) => self.state.timing.reach(deadline, &mut self.model.zones)?,
@@ -60,6 +61,7 @@ impl<'a> Change<'a> {
             Move::Inject(injection) => self.inject(injection)?,
             Move::Recover(hold) => self.recover(hold)?,
         }
+
         self.state.is_recovering = matches!(step, Move::Recover(_)) && !self.state.holds.is_empty();
         // The delivery that follows a duplication refers to its message by position.
         if !matches!(step, Move::Inject(Injection::Duplicate { .. })) {
@@ -72,6 +74,7 @@ impl<'a> Change<'a> {
         let doomed = self.state.network.in_flight().filter(|(_, it)| self.state.is_doomed(&self.model.space, it));
         let doomed: SmallVec<[InFlight; 4]> = doomed.map(|(message, _)| message).collect();
         doomed.into_iter().rev().for_each(|message| self.lose_doomed(message));
+
         let state = &mut *self.state;
         let Model { space, seen, tables, zones, .. } = &mut *self.model;
         for (_, deadline) in state.timing.deadlines() {
@@ -79,7 +82,10 @@ impl<'a> Change<'a> {
                 seen.waiting |= 1 << node.0;
             }
         }
+
+        // This makes retry loops finite, at a price: see `Network::fold_retries`.
         seen.has_folded_retries |= state.network.fold_retries(RETRIES_MAX.into(), &state.locals, tables, state.now);
+
         state.timing.wait(span.map(|span| span.as_micros() as i64), zones);
         if let (Some(span), Time::Sampled(_)) = (span, &space.time) {
             state.now += span;
@@ -121,6 +127,7 @@ impl<'a> Change<'a> {
                 return Some(());
             }
         };
+
         // A program's handler is invisible until its fsync, so only a fault can tell the two steps from one.
         let is_atomic = self.model.space.is_program() && self.state.faults_left == 0;
         let whole = if is_atomic { Extent::Whole } else { Extent::UpToFsync };
@@ -134,11 +141,13 @@ impl<'a> Change<'a> {
         let stimulus = Stimulus { local: state.locals[node.index()], event, extent, is_during_fault };
         let id = tables.react(stimulus, state.now, space, seen)?;
         let reaction = tables.reaction(id);
+
         if !reaction.visible.is_empty() {
             let scene = Scene { tables, locals: &state.locals, node, now: state.now };
             self.outcome.violated |= observer.observe(&mut state.monitors, scene, &reaction.visible);
             self.outcome.is_visible = true;
         }
+
         let abandoned = reaction.abandoned;
         let outputs = reaction.outputs.len();
         state.locals[node.index()] = reaction.next;
@@ -146,6 +155,7 @@ impl<'a> Change<'a> {
         if abandoned != 0 {
             self.abandon(node, abandoned);
         }
+
         for index in 0..outputs {
             match self.model.tables.reaction(id).outputs[index] {
                 Output::Send(message) => self.send(message),
@@ -186,10 +196,12 @@ impl<'a> Change<'a> {
             *count
         });
         let flight = Flight { message, from, to, is_connected, has_arrived: false, hold: None, ordinal };
+
         let network = &mut self.state.network;
         match is_connected {
             true if network.is(Connection::HalfOpen, from, to) => {}
             true => {
+                // Only a later crash asks which connections are open.
                 if self.state.faults_left > 0 {
                     network.mark(Connection::Open, from.min(to), from.max(to));
                 }
@@ -203,6 +215,7 @@ impl<'a> Change<'a> {
     fn inject(&mut self, injection: Injection) -> Option<()> {
         self.state.budget = self.model.spend(self.state.budget, injection)?;
         self.state.faults_left -= 1;
+
         match injection {
             Injection::Crash(node) => self.crash(node, None)?,
             Injection::PowerLoss(node, kept) => self.crash(node, Some(kept))?,
@@ -227,6 +240,7 @@ impl<'a> Change<'a> {
             Injection::Custom(index) => {
                 let node = self.model.space.custom_faults[usize::from(index)].node;
                 (!self.state.is_paused(node)).then_some(())?;
+                // A gap: unlike other handlers, this one is never interrupted, so a crash between its sends is missed.
                 self.react(node, Event::Custom(index), Extent::UpToFsync)?;
             }
             Injection::Drift(node) => self.state.drifting |= 1 << node.0,
@@ -262,12 +276,16 @@ impl<'a> Change<'a> {
         self.state.timing.remove_deadlines(|deadline| deadline.node() == Some(node), &mut self.model.zones);
         self.state.network.unmark(|state, own, _| state != Connection::Open && own == node);
         self.state.network.flights.iter_mut().for_each(|flight| flight.has_arrived &= flight.to != node);
+
         self.react(node, Event::Crash(kept), Extent::UpToFsync)?;
+
+        // Each surviving peer learns of the crash from a reset, or else from its timeout.
         for peer in self.state.network.peers(node).collect::<SmallVec<[NodeId; 8]>>() {
             self.close(node, peer);
             if self.state.is_down(peer) {
                 continue;
             }
+
             let network = &mut self.state.network;
             let timeout = Deadline::Disconnect { node: peer, peer: node };
             network.mark(Connection::HalfOpen, peer, node);
@@ -278,6 +296,7 @@ impl<'a> Change<'a> {
                 self.set(Key::Deadline(timeout), self.model.space.topology.connection_timeout, 0);
             }
         }
+
         self.send_resets();
         Some(())
     }
@@ -359,6 +378,7 @@ impl<'a> Change<'a> {
         if entry.visibility != Visibility::Steps {
             return;
         }
+
         let item = flight.map(|Flight { message, from, is_connected, .. }| Item {
             payload: tables.message(message).payload.clone(),
             peer: Some((from, is_connected)),
@@ -380,12 +400,15 @@ impl<'a> Change<'a> {
                 hold => is_partitioned |= matches!(hold, Hold::Partition(_)),
             }
         }
+
         if self.state.faults_left == 0 {
             self.forget_what_only_faults_reveal(is_partitioned);
         }
+
         if !is_partitioned {
             return;
         }
+
         let state = &*self.state;
         let space = &self.model.space;
         let blocked = state.network.in_flight().filter(|(message, flight)| {

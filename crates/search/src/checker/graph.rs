@@ -83,10 +83,14 @@ impl Graph {
     }
 
     /// The state's ID, and whether it is new. A state is not new if another one has its timings and as many faults left.
+    ///
+    /// The other state can then take every transition that this one can, so no violation is lost. Fingerprints are not
+    /// compared with the states, so a collision of two 64-bit hashes would lose one.
     pub fn visit(&mut self, visit: Visit, parent: (StateId, u32), zones: &Zones) -> (StateId, bool) {
         let Visit { fingerprint, zone, faults_left, pending, deadlines, .. } = visit;
         let id = self.vertices.len() as StateId;
         let latest = self.latest.get(&halves(fingerprint)).copied();
+
         if let Some(latest) = latest {
             let is_equal = |other: &Entry| other.zone == zone && other.faults_left >= faults_left;
             let earlier = || self.earlier.get(&halves(fingerprint ^ mix(zone.into()))).copied().filter(is_equal);
@@ -96,6 +100,7 @@ impl Graph {
             }
             self.earlier.insert(halves(fingerprint ^ mix(latest.zone.into())), latest);
         }
+
         self.latest.insert(halves(fingerprint), Entry { id, zone, faults_left });
         let previous = latest.map_or(id, |latest| latest.id);
         self.vertices.push(Vertex { parent, faults_left, deadlines, zone, previous, cover: id, targets_end: 0 });
@@ -108,6 +113,8 @@ impl Graph {
         let previous = |id: &StateId| Some(self.vertices[*id as usize].previous).filter(|previous| previous != id);
         let zone = zones.get(visit.zone);
         let mut covered = SmallVec::<[StateId; 8]>::new();
+
+        // Overlooking an older cover only costs a redundant state.
         for id in std::iter::successors(visit.may_be_covered.then_some(latest), previous).take(ZONES_COMPARED_MAX) {
             let Vertex { faults_left, zone: other, .. } = self.vertices[id as usize];
             if faults_left >= visit.faults_left && zones.get(other).includes(zone) {
@@ -115,6 +122,7 @@ impl Graph {
             }
             covered.extend((faults_left <= visit.faults_left && zone.includes(zones.get(other))).then_some(id));
         }
+
         let next = self.vertices.len() as StateId;
         covered.into_iter().for_each(|id| self.vertices[id as usize].cover = next);
         None
@@ -151,20 +159,25 @@ impl Graph {
         loop {
             let roots = self.pending.iter().map(|(id, _)| *id).filter(|id| !is_excluded[*id as usize]);
             let components = self.components(roots, |edge| !is_excluded[edge.target as usize]);
+
             // No run stays forever among states that never reach or cancel one of their deadlines.
+            // Where deadlines share a bit, fewer states are excluded, which can add a false cycle but hides none.
             let mut changed = IdMap::<StateId, DeadlineSet>::default();
             let cyclic = || (0..).zip(&components).filter_map(|(id, component)| Some((id, (*component)?)));
             for (id, component) in cyclic() {
                 let inner = self.targets(id).iter().filter(|edge| components[edge.target as usize] == Some(component));
                 *changed.entry(component).or_default() |= inner.fold(0, |set, edge| set | edge.changed);
             }
+
+            // Excluding a state can split its component, so the components are computed again.
             let mut is_stable = true;
-            for (id, _) in
-                cyclic().filter(|(id, component)| self.vertices[*id as usize].deadlines & !changed[component] != 0)
-            {
+            let counts_down =
+                |(id, component): &(StateId, StateId)| self.vertices[*id as usize].deadlines & !changed[component] != 0;
+            for (id, _) in cyclic().filter(counts_down) {
                 is_excluded[id as usize] = true;
                 is_stable = false;
             }
+
             if is_stable {
                 return self.pending.iter().copied().filter(|(id, _)| components[*id as usize].is_some()).collect();
             }
@@ -191,6 +204,7 @@ impl Graph {
         let mut stack = Vec::new();
         let mut roots = Vec::new();
         let mut calls = Vec::new();
+
         for first in firsts {
             calls.extend((positions[first as usize] == 0).then_some((first, 0)));
             while let Some((id, next)) = calls.pop() {
@@ -199,9 +213,9 @@ impl Graph {
                     positions[id as usize] = stack.len() as u32;
                     roots.push(stack.len() as u32);
                 }
-                if let Some((index, &Edge { target, .. })) =
-                    self.targets(id).iter().enumerate().skip(next).find(|(_, edge)| is_followed(edge))
-                {
+
+                let edge = self.targets(id).iter().enumerate().skip(next).find(|(_, edge)| is_followed(edge));
+                if let Some((index, &Edge { target, .. })) = edge {
                     calls.push((id, index + 1));
                     if target == id {
                         components[id as usize] = Some(id);

@@ -91,8 +91,14 @@ pub(super) struct Turn {
 
 impl Local {
     pub fn new(node: Arc<dyn Node>) -> Local {
-        let (pending, syncs, timers) = Default::default();
-        let mut local = Local { node, pending, syncs, timers, uncovered: 0, last_record: None };
+        let mut local = Local {
+            node,
+            pending: VecDeque::new(),
+            syncs: VecDeque::new(),
+            timers: Vec::new(),
+            uncovered: 0,
+            last_record: None,
+        };
         local.renumber_calls(&mut |call| call.number);
         local
     }
@@ -109,6 +115,9 @@ impl Local {
     }
 
     /// Replaces the number of every call that it refers to.
+    ///
+    /// A number only matches a response with the task that waits for it, so states that differ by a consistent
+    /// renumbering behave alike.
     pub fn renumber_calls(&mut self, number_of: &mut dyn FnMut(CallId) -> u32) {
         self.node_mut().renumber_calls(FRESH, number_of);
         for effect in self.pending.iter_mut().chain(self.syncs.iter_mut().flat_map(|sync| &mut sync.rest)) {
@@ -188,10 +197,14 @@ impl Turn {
             Input::Crash(kept) => {
                 let kept = kept.map_or(local.node.unsynced(), usize::from);
                 local.node_mut().crash(kept);
-                (local.pending, local.syncs, local.timers, local.uncovered) = Default::default();
+                local.pending = VecDeque::new();
+                local.syncs = VecDeque::new();
+                local.timers = Vec::new();
+                local.uncovered = 0;
                 (StepKind::Strike(0), None)
             }
         };
+
         self.local.pending.extend(effects);
         self.record(kind, item);
         Some(())

@@ -12,6 +12,9 @@
 //!
 //! Once a run's faults are used up, independent actions of a program's nodes are explored in one order (ample sets).
 //!
+//! A proof does not cover slow links, disk stalls, or partitions other than two-way splits of all nodes, although the
+//! assumptions allow them. `Network::fold_retries`, `replay::longest_burst` and `Change::inject` describe its other gaps.
+//!
 //! `tests/programs/outcomes.rs` checks that the checker reaches every outcome that the simulator does.
 //! `tests/programs/soundness.rs` compares all algorithms on generated programs, harmless rewrites and mutated examples.
 
@@ -157,6 +160,7 @@ impl Checker {
         let space = Space::new(scenario.clone(), assumptions, budget);
         let seen =
             Observations { links: space.links.clone(), durations: Durations::of(scenario), ..Observations::default() };
+
         let mut checker = Checker {
             burst: replay::longest_burst(scenario),
             model: Model::new(space, seen),
@@ -191,6 +195,8 @@ impl Checker {
         self.statistics.end.is_some()
     }
 
+    /// Whether a finished search is a proof. Messages take no time in the model, which keeps the order of events only
+    /// if every wait outlasts the messages around it.
     pub fn can_prove(&self) -> bool {
         !self.model.seen.reads_clock
             && !self.has_busy_loop
@@ -205,12 +211,14 @@ impl Checker {
                 "该设计会读取时钟（now() 或 TTL），故障时长只能抽样，因此结果不构成证明。",
             ));
         }
+
         if self.has_busy_loop {
             return Some(Text::new(
                 "A loop can keep sending messages without sleeping, so the result is no proof.",
                 "有循环会不经 sleep 持续发送消息，因此结果不构成证明。",
             ));
         }
+
         let wait = span(self.model.seen.shortest_wait.filter(|wait| *wait <= self.burst)?);
         Some(say!(
             "A wait of {wait} is no longer than the messages around it take, so the result is no proof.",
@@ -250,19 +258,22 @@ impl Checker {
         let Some((state, depth)) = self.level.queue.pop_front() else { return self.finish_level() };
         self.level.queue_bytes -= state.bytes() as u64;
         let id = (self.level.graph.len() - self.level.queue.len() as u64 - 1) as StateId;
+
+        // A cover has all of this state's runs, and the edge to it keeps their cycles. Only sampled time, which proves
+        // nothing, reaches the horizon.
         let cover = self.level.graph.cover(id);
         if cover.is_some() || state.now > self.level.horizon {
-            return self
-                .level
-                .graph
-                .set_targets(id, cover.map(|target| Edge { target, takes_time: false, changed: 0 }).as_slice());
+            let edge = cover.map(|target| Edge { target, takes_time: false, changed: 0 });
+            return self.level.graph.set_targets(id, edge.as_slice());
         }
+
         let mut transitions = std::mem::take(&mut self.transitions);
         if expand(&mut self.model, &state, &mut transitions).is_err() {
             return self.stop(End::States);
         }
         self.statistics.transitions += transitions.len() as u64;
         self.statistics.depth = self.statistics.depth.max(depth);
+
         let Model { space, seen, .. } = &self.model;
         if let Some(limit) = seen.limit.clone() {
             return self.stop(End::Limit(limit));
@@ -271,13 +282,16 @@ impl Checker {
         if seen.links != space.links || (seen.reads_clock && matches!(space.time, Time::Symbolic)) {
             return self.begin(self.level.faults);
         }
-        let mut targets = SmallVec::<[Edge; 16]>::new();
+
+        // The run can stop here, because nothing forces a further fault.
         let mut is_stale = false;
         if !transitions.iter().any(Transition::is_ordinary) {
             for index in members(state.pending(&self.model.space)) {
                 is_stale |= self.confirm(index, self.level.graph.path(id), Ending::DeadEnd);
             }
         }
+
+        let mut targets = SmallVec::<[Edge; 16]>::new();
         for (number, transition) in (0..).zip(&transitions) {
             is_stale |= self.examine(transition, (id, number));
             let is_ordinary = transition.is_ordinary();
@@ -285,6 +299,7 @@ impl Checker {
             let target = self.visit(&transition.state, (id, number), depth + 1);
             targets.extend(is_ordinary.then_some(Edge { target, takes_time, changed: transition.outcome.changed }));
         }
+
         transitions.clear();
         self.transitions = transitions;
         self.level.graph.set_targets(id, &targets);
@@ -297,6 +312,7 @@ impl Checker {
         if let (0, Some(Move::Wait(Some(wait)))) = (self.level.faults, moves.first()) {
             self.model.seen.note_wait(*wait);
         }
+
         let mut is_stale = false;
         if state.monitors.has_findings {
             for index in state.monitors.watch.reached() {
@@ -310,6 +326,7 @@ impl Checker {
                 is_stale = true;
             }
         }
+
         for index in members(outcome.violated) {
             is_stale |= self.confirm(index, [self.level.graph.path(parent), vec![number]].concat(), Ending::Violation);
         }
@@ -319,9 +336,11 @@ impl Checker {
     fn visit(&mut self, state: &State, parent: (StateId, u32), depth: u32) -> StateId {
         let pending = state.pending(&self.model.space);
         let zone = self.model.zones.get(state.timing.zone);
+
         // If a fresh timeout were covered by one that may be due now, a retry would seem to time out forever.
         let due = state.timing.deadlines().filter(|(variable, _)| pending != 0 && zone.between(NOW, *variable).0 == 0);
         let due = due.fold(0u64, |set, (variable, _)| set | 1 << (variable % 64));
+
         let visit = Visit {
             fingerprint: state.fingerprint(&self.model) ^ due,
             zone: state.timing.zone,
@@ -330,6 +349,7 @@ impl Checker {
             pending,
             may_be_covered: pending == 0 || self.covers_pending,
         };
+
         let (id, is_new) = self.level.graph.visit(visit, parent, &self.model.zones);
         if is_new {
             self.level.queue_bytes += state.bytes() as u64;
@@ -350,6 +370,7 @@ impl Checker {
         self.statistics.states = self.statistics.states.max(states);
         self.statistics.memory_bytes = self.statistics.memory_bytes.max(bytes);
         self.statistics.work = self.statistics.transitions + self.model.work();
+
         if self.statistics.work >= self.work_max() {
             self.stop(End::Work);
         } else if states >= self.limits.states_max {
@@ -363,6 +384,7 @@ impl Checker {
         if !self.open.contains(&true) {
             return self.stop(End::Complete);
         }
+
         self.model.specialise(&self.open);
         let Model { space, seen, .. } = &self.model;
         let horizon = Instant::START + space.scenario.until + seen.durations.outlasting().times(u64::from(faults) + 1);
@@ -373,6 +395,8 @@ impl Checker {
 
     fn finish_level(&mut self) {
         let faults = self.level.faults;
+
+        // Covering can add cycles but removes none, so only a search that has found one is repeated without it.
         let cycles = self.level.graph.pending_on_cycles();
         if !cycles.is_empty() && std::mem::take(&mut self.covers_pending) {
             return self.begin(faults);
@@ -385,13 +409,14 @@ impl Checker {
             }
         }
         self.covers_pending = true;
+
         self.has_busy_loop |= self.level.graph.has_timeless_cycle();
         let proof = self.can_prove().then_some((faults, self.level.graph.len()));
-        for (result, _) in
-            self.results.iter_mut().zip(&self.open).filter(|(result, is_open)| **is_open && result.doubt.is_none())
-        {
+        let open = self.results.iter_mut().zip(&self.open).filter(|(_, is_open)| **is_open);
+        for (result, _) in open.filter(|(result, _)| result.doubt.is_none()) {
             result.proof = proof.or(result.proof);
         }
+
         let next_transitions = (self.statistics.transitions - self.level.earlier_transitions) * GROWTH;
         if faults == self.model.space.budget.in_all() {
             self.stop(End::Complete);
@@ -407,12 +432,14 @@ impl Checker {
         if !self.open[index] {
             return false;
         }
+
         let found = (path.len() <= PATH_MAX).then(|| {
             let initial = self.model.initial(&self.properties, self.level.faults);
             let moves = self.moves(initial.clone(), &path);
             replay::counterexample(&mut self.model, initial, &moves, self.properties[index], ending, self.burst)
         });
         let found = found.flatten();
+
         let result = &mut self.results[index];
         result.failed_replays += u8::from(found.is_none());
         result.doubt = found.is_none().then_some(Text::new(

@@ -49,8 +49,16 @@ impl Ordinals {
 
 impl Model {
     pub fn new(space: Space, seen: Observations) -> Model {
-        let (tables, observer, budgets, spending) = Default::default();
-        Model { space, seen, tables, zones: Zones::new(), observer, ordinals: None, budgets, spending }
+        Model {
+            space,
+            seen,
+            tables: Tables::default(),
+            zones: Zones::new(),
+            observer: Observer::default(),
+            ordinals: None,
+            budgets: Vec::new(),
+            spending: IdMap::default(),
+        }
     }
 
     /// Prepares a search of the `open` properties with what has been observed so far.
@@ -80,9 +88,11 @@ impl Model {
 
     /// The budget after a fault, if the budget and the assumptions allow it.
     pub fn spend(&mut self, budget: BudgetId, injection: Injection) -> Option<BudgetId> {
+        // An injection refers to a cut by its index, so `specialise` clears this memo when it lists the cuts again.
         if let Some(known) = self.spending.get(&(budget, injection)) {
             return *known;
         }
+
         let name = |InFlight { from, to, .. }| MessageName { to, kind: "", subject: Subject::NONE, from, ordinal: 1 };
         let fault = Some(injection.fault(&self.space, name)).filter(|it| breach(&self.space.assumptions, it).is_none());
         let left = fault.and_then(|fault| self.remaining(budget).after(&fault, &self.space.budget));

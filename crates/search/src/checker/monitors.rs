@@ -91,10 +91,12 @@ impl Observer {
         scene: Scene,
         steps: &[(LocalStep, Visibility)],
     ) -> Properties {
+        // A monitor in Rust can read anything in a step, so its results are not memoised.
         if let [(_, Visibility::Steps), ..] = steps {
             *monitors = self.evaluate(monitors, scene, steps);
             return monitors.violated;
         }
+
         let mut violated = 0;
         for step in steps {
             let fields = scene.locals.iter().enumerate().map(|(node, local)| {
@@ -102,6 +104,7 @@ impl Observer {
                     if node == scene.node.index() { step.1 } else { scene.tables.local(*local).visibility };
                 if let Visibility::Fields(hash) = visibility { hash } else { 0 }
             });
+            // The key has all that a program's monitors read: the observed fields of every node, and their own state.
             let key = hash_of(fields.chain([monitors.identity]));
             *monitors = self.memo.get(&key).cloned().unwrap_or_else(|| {
                 let evaluated = self.evaluate(monitors, scene, std::slice::from_ref(step));
@@ -119,6 +122,7 @@ impl Observer {
         let mut violated = Vec::new();
         let node = |local: &LocalId| scene.tables.local(*local).local.node.clone();
         let mut nodes: SmallVec<[_; 8]> = scene.locals.iter().map(node).collect();
+
         for (LocalStep { kind, node, item }, _) in steps {
             nodes[scene.node.index()] = node.clone();
             item.iter().for_each(|item| self.record(item, *kind, scene));
@@ -134,10 +138,12 @@ impl Observer {
         let payload = payload.clone();
         self.trace.messages.clear();
         self.trace.locals.clear();
+
         let Some((peer, connected)) = *peer else {
             let name = LocalName { node, kind, subject, ordinal: 1 };
             return self.trace.locals.push(Local { name, payload, due: now + *after });
         };
+
         let (from, to) = if matches!(step, StepKind::Send(_)) { (node, peer) } else { (peer, node) };
         let name = MessageName { to, kind, subject, from, ordinal: 1 };
         self.trace.messages.push(Message { name, payload, connected, sent: 0, due: now, ends: Vec::new() });

@@ -105,15 +105,21 @@ impl Network {
 
     /// Keeps only the latest `most` of each set of equal messages, and those that a fault delays or a task waits for.
     /// Those that the receiver is still working on count too, but the latest message stays. Returns whether there were more.
+    ///
+    /// This is unsound: it misses a violation that needs more than `most` equal messages, such as an exhausted pool. It
+    /// also folds a bounded loop's retries and deliberate repeats, which can cause a violation that does not replay.
+    /// The verdicts say when it has applied.
     pub fn fold_retries(&mut self, most: usize, locals: &[LocalId], tables: &Tables, now: Instant) -> bool {
         let count = self.flights.len();
         let identity =
             |it: &Flight| it.hold.is_none().then(|| tables.message_identity(tables.abandoned(it.message), now));
+
         for index in (0..count.saturating_sub(1)).rev() {
             let flight = &self.flights[index];
             let Some(own) = identity(flight).filter(|_| tables.abandoned(flight.message) == flight.message) else {
                 continue;
             };
+
             let later = self.flights[index + 1..].iter().filter(|later| identity(later) == Some(own)).count();
             let receiver = &tables.local(locals[flight.to.index()]).local.node;
             let payload = &tables.message(flight.message).payload;
@@ -121,10 +127,13 @@ impl Network {
                 self.flights.remove(index);
             }
         }
+
         self.flights.len() < count
     }
 
     /// Datagrams count as a multiset, and each connection as a sequence.
+    ///
+    /// Datagrams can arrive in any order, and connections are independent, so no other order affects the future.
     pub fn hash(&self, tables: &Tables, now: Instant) -> u64 {
         let term = |(message, flight): (InFlight, &Flight)| {
             let flags = flight.hold.map_or(0, |tag| u64::from(tag) + 1) << 1 | u64::from(flight.has_arrived);

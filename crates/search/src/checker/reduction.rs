@@ -46,6 +46,7 @@ pub(super) fn isolated_nodes(model: &Model, state: &State, urgent: &[Action]) ->
     if !model.space.is_program() || state.faults_left > 0 || state.is_recovering || state.has_duplicated {
         return SmallVec::new();
     }
+
     let busy = urgent.iter().filter_map(|action| action.node()).fold(0, |set: NodeSet, node| set | 1 << node.0);
     let disturbed = disturbed(model, state);
     let zone = model.zones.get(state.timing.zone);
@@ -55,6 +56,7 @@ pub(super) fn isolated_nodes(model: &Model, state: &State, urgent: &[Action]) ->
         let Some(node) = deadline.node() else { return SmallVec::new() };
         active |= 1 << node.0;
     }
+
     if active.count_ones() < 2 && state.holds.is_empty() {
         return SmallVec::new();
     }
@@ -80,6 +82,7 @@ fn isolated(model: &Model, state: &State, node: NodeId, active: NodeSet) -> Opti
     let Model { space, tables, .. } = model;
     let awaited =
         |caller: NodeId, callee| tables.local(state.locals[caller.index()]).local.node.responses_awaited(callee);
+
     let mut others = active & !(1 << node.0);
     let mut visited = 0;
     while let Some(from) = space.nodes().find(|other| contains(others & !visited, *other)) {
@@ -95,16 +98,21 @@ fn isolated(model: &Model, state: &State, node: NodeId, active: NodeSet) -> Opti
             has_queued_response |= !message.is_request && message.is_connected;
             has_queued_request |= message.is_request && message.is_connected;
         }
+
         if (space.links.calls(from, node) && !has_queued_request)
             || (responses < awaited(node, from) && !has_queued_response)
         {
             return None;
         }
+
+        // Whatever this node can wake may also act first. The calls are those observed so far, and the search starts
+        // again when it sees a new one.
         for to in space.nodes().filter(|to| *to != node && !state.is_paused(*to)) {
             if !contains(others, to) && (space.links.calls(from, to) || awaited(to, from) > 0) {
                 others |= 1 << to.0;
             }
         }
     }
+
     Some(Isolated { node, others })
 }

@@ -74,11 +74,15 @@ impl Cue {
 }
 
 /// The longest time for which messages and fsyncs follow each other in the scenario's run.
+///
+/// Only the start of the run without faults is measured. A longer burst during recovery goes unnoticed, so a proof can
+/// miss a timeout that fires within it.
 pub(super) fn longest_burst(scenario: &Scenario) -> Span {
     let topology = scenario.protocol.topology(&scenario.values);
     let limits = Limits { events_max: MEASURED_EVENTS, ..Limits::default() };
     let mut driver =
         Driver::new(&topology, scenario.seed, &[], Instant::START + scenario.until, limits).without_digest();
+
     let mut since = None;
     let mut longest = Span::ZERO;
     while driver.advance(&mut Silent).is_none() {
@@ -103,6 +107,7 @@ pub(super) fn counterexample(
     let script = ScriptWriter::new(model, initial).write(moves);
     model.ordinals = None;
     let script = script?;
+
     let space = &model.space;
     let scenario = &model.space.scenario;
     let topology = scenario.protocol.topology(&scenario.values);
@@ -117,6 +122,8 @@ pub(super) fn counterexample(
         let is_inside = move |faults: &[Fault]| faults.iter().all(|fault| breach(&assumptions, fault).is_none());
         trial.content_with_never(ending == Ending::Cycle).allowing(is_inside).minimised(faults, property)
     };
+
+    // The checker's drift covers both directions, but a timed run needs one.
     let mut slow = script.clone();
     for fault in &mut slow.faults {
         if let Fault::ClockRate { error_ppm, .. } = fault {
@@ -124,6 +131,7 @@ pub(super) fn counterexample(
         }
     }
     let scripts = [Some(&script), Some(&slow).filter(|slow| slow.faults != script.faults)];
+
     // The faults alone often suffice, and give the simpler counterexample.
     [false, true]
         .into_iter()
@@ -166,6 +174,7 @@ impl<'a> ScriptWriter<'a> {
                 self.script.cues.push(Cue::Instant);
             }
             self.follow(step)?;
+
             match self.script.cues.get(count) {
                 Some(Cue::Begin(..) | Cue::End(..)) => timed.push((count, latest, number)),
                 Some(Cue::Instant) if timed.iter().all(|(_, from, to)| ![*from, *to].contains(&latest)) => {
@@ -177,6 +186,8 @@ impl<'a> ScriptWriter<'a> {
             latest = number;
             self.mark(latest);
         }
+
+        // Fixing one distance narrows the zone, so the later ones stay consistent with it.
         let timing = &self.state.timing;
         let mut zone = self.model.zones.get(self.state.timing.zone).clone();
         for (cue, from, to) in timed {
@@ -189,6 +200,7 @@ impl<'a> ScriptWriter<'a> {
                 *after = Span::micros(micros as u64);
             }
         }
+
         let undelivered = self.state.network.flights.iter().map(|flight| flight.name(&self.model.tables)).collect();
         Some(Script { undelivered, ..self.script })
     }
@@ -204,6 +216,7 @@ impl<'a> ScriptWriter<'a> {
         change.apply(step)?;
         let outcome = change.outcome;
         self.holds.extend(outcome.hold.map(|hold| (hold, self.script.faults.len() - 1)));
+
         self.interrupted = None;
         if let (Move::Apply(action, _), Some(reaction)) = (step, outcome.reaction) {
             let node = action.node()?;
@@ -212,6 +225,8 @@ impl<'a> ScriptWriter<'a> {
             let effect = reaction.interrupted.as_ref().zip(self.model.ordinals.as_mut());
             self.interrupted = effect.and_then(|(effect, ordinals)| anchor(node, effect, ordinals));
         }
+
+        // A new connection timeout means that a message has run into a partition.
         for (_, deadline) in self.state.timing.deadlines().filter(|(_, deadline)| !timing.has(*deadline)) {
             let Deadline::Break { from, to } = deadline else { continue };
             let mut flights = self.state.network.flights.iter();
@@ -228,6 +243,7 @@ impl<'a> ScriptWriter<'a> {
         let Script { cues, faults, .. } = &mut self.script;
         let name = |message: InFlight| state.network.flight(message).name(tables);
         let arrives = |message| Cue::Event(Scheduled::Arrives(name(message)));
+
         match step {
             Move::Reach(_) | Move::Miss(_) | Move::Apply(Action::Start(_) | Action::Arrive(_), _) => {}
             Move::Wait(_) => {
@@ -279,6 +295,7 @@ fn anchor(node: NodeId, effect: &Effect, ordinals: &mut Ordinals) -> Option<Anch
         Effect::Write { record } => (None, record),
         _ => return None,
     };
+
     let kind = payload.kind();
     let subject = payload.subject();
     let ordinal = u32::from(*ordinals.count(node, to, &**payload)) + 1;

@@ -128,6 +128,7 @@ impl Observations {
                 _ => {}
             }
         }
+
         self.reads_clock |= reads_clock;
         reads_clock
     }
@@ -145,6 +146,7 @@ impl Space {
         let has_custom_faults = !scenario.protocol.interventions().is_empty();
         let custom_faults = if has_custom_faults { every_custom_fault(&scenario, &topology) } else { Vec::new() };
         let links = Links::new(topology.nodes.len());
+
         Space {
             is_program: scenario.protocol.source().is_some(),
             scenario,
@@ -176,17 +178,23 @@ impl Space {
         if seen.reads_clock {
             self.time = Time::Sampled(seen.durations.clone());
         }
+        // Without clock readings, drift only moves timers. It costs a fault, so the searches with fewer faults have
+        // already shown which nodes wait.
         self.drifting = if seen.reads_clock { 0 } else { seen.waiting };
         self.links = seen.links.clone();
         self.cuts = self.distinct_cuts();
     }
 
+    /// Partitions that block the same observed links have the same runs, and the search starts again when it sees a new
+    /// link. Only two-way splits of all nodes are listed, so a single broken link between two nodes that both reach a
+    /// third is missed.
     fn distinct_cuts(&self) -> Vec<Cut> {
         let count = self.topology.nodes.len();
         let both_ways = partitions::both_ways(count).into_iter().map(|sides| Cut::new(sides, false));
         let one_way = partitions::one_way(count).into_iter().map(|sides| Cut::new(sides, true));
         let pairs = self.nodes().flat_map(|from| self.nodes().map(move |to| (from, to)));
         let links: Vec<_> = pairs.filter(|(from, to)| self.links.joins(*from, *to)).collect();
+
         let mut cuts = Vec::new();
         for cut in both_ways.chain(one_way) {
             let is_alike =

@@ -73,6 +73,9 @@ impl State {
     }
 
     /// Hashes everything but the zone and the number of faults that are left, which are compared by inclusion.
+    ///
+    /// Stored times count from `now`, so states that differ by a shift in time merge. Only a design that reads clocks
+    /// could tell them apart, and it gets no proof.
     pub fn fingerprint(&self, model: &Model) -> u64 {
         let locals = self.locals.iter().map(|id| model.tables.local_identity(*id, self.now));
         let holds = self.holds.iter().map(|hold| hold.code());
@@ -137,14 +140,18 @@ impl State {
             }
             actions.extend(model.tables.local(*local).local.is_syncing().then_some(Action::Sync(node)));
         }
+
         let closing = self.network.all(Connection::Closing).filter(|(node, _)| self.is_running(*node));
         actions.extend(closing.map(|(node, peer)| Action::Notice { node, peer }));
         actions.extend(self.network.in_flight().filter_map(|(message, it)| self.delivery(&model.space, message, it)));
+
+        // A resumed node handles its missed deadlines in their order.
         for (index, missed) in self.timing.missed.iter().enumerate() {
             let is_oldest = self.timing.missed[..index].iter().all(|older| older.node() != missed.node());
             let is_enabled = is_oldest && missed.node().is_some_and(|node| self.is_running(node));
             actions.extend(is_enabled.then_some(Action::Expire(*missed)));
         }
+
         actions
     }
 
@@ -153,10 +160,13 @@ impl State {
         if hold.is_some() || (!has_arrived && self.is_cut(space, from, to)) {
             return None;
         }
+
         if self.is_paused(to) {
+            // Only a later fault can tell whether the message has already arrived.
             return (self.faults_left > 0 && self.is_next_to_arrive(message, flight))
                 .then_some(Action::Arrive(message));
         }
+
         // A node sees its old connection close before anything arrives on the next one.
         let is_ready = match is_connected {
             true => self.network.ahead_of(message).next().is_none() && !self.network.is(Connection::HalfOpen, to, from),

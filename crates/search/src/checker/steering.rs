@@ -32,12 +32,14 @@ pub(super) fn steered(
 ) -> Option<(Vec<Fault>, Instant)> {
     let mut plan =
         Plan { faults: script.faults.clone(), instants: vec![None; script.cues.len()], actions_left: ACTIONS_MAX };
+    // Every fault starts out open. Each attempt then fixes one time, or adds one fault.
     for (index, fault) in plan.faults.iter_mut().enumerate() {
         set_length(fault, OPEN);
         if script.cues.iter().any(|cue| matches!(cue, Cue::Begin(other, _) if *other == index)) {
             *fault = fault.at_point(InjectionPoint::At(Instant::START + OPEN))?;
         }
     }
+
     while plan.faults.len() < FAULTS_MAX {
         let until = Instant::from_micros(TIME_MAX_MICROS - 1);
         let driver = Driver::new(topology, scenario.seed, &plan.faults, until, Limits::default()).without_digest();
@@ -152,11 +154,13 @@ impl Attempt<'_> {
         if let Scheduled::Arrives(name) = event {
             self.release(name)?;
         }
+
         let mut was_pending = false;
         loop {
             if let Some(index) = self.log.unmatched.iter().position(|(other, _)| *other == event) {
                 return Ok(self.log.unmatched.remove(index).1);
             }
+
             self.settle()?;
             let choices = self.choices();
             let wanted = choices.iter().find(|choice| choice.action == event);
@@ -168,6 +172,7 @@ impl Attempt<'_> {
                 return Ok(self.driver.now());
             }
             was_pending = wanted.is_some() && matches!(event, Scheduled::Breaks { .. });
+
             if let Some(next) = choices.first().filter(|next| next.action != event) {
                 self.postpone(next, wanted, position)?;
             }
@@ -181,15 +186,19 @@ impl Attempt<'_> {
     fn postpone(&mut self, next: &Choice, wanted: Option<&Choice>, position: usize) -> Result<(), Stop> {
         let cues = &self.script.cues;
         let node = Cue::Event(next.action).node();
+
         // The checker pauses a node as late as possible, after everything that does not depend on it.
-        let is_pause = |cue: &Cue| matches!(cue, Cue::Begin(index, _) if matches!(self.plan.faults[*index], Fault::Pause { node: paused, .. } if Some(paused) == node));
+        let pauses_node = |index| node.is_some_and(|node| self.is_paused_by(index, node));
+        let is_pause = |cue: &Cue| matches!(cue, Cue::Begin(index, _) if pauses_node(*index));
         let own = (position..cues.len()).find(|later| is_pause(&cues[*later]) || cues[*later].node() == node);
-        if let Some(later) =
-            own.filter(|later| self.plan.instants[*later].is_none() && next.due <= self.driver.now() + Span::millis(50))
+        if let Some(later) = own
+            && self.plan.instants[later].is_none()
+            && next.due <= self.driver.now() + Span::millis(50)
             && let Cue::Begin(index, _) = cues[later]
         {
             return self.begin(later, index, self.driver.now() + GAP);
         }
+
         let Some(lateness) = self.lateness else { return Ok(()) };
         let fault = match (next.action, wanted) {
             (Scheduled::Arrives(name), _) if self.is_ignored(name, position) => return Ok(()),
@@ -198,6 +207,7 @@ impl Attempt<'_> {
             (_, Some(_)) => return Err(Stop::Failed),
             (_, None) => return Ok(()),
         };
+
         if self.plan.faults.contains(&fault) {
             return Ok(());
         }
@@ -239,6 +249,7 @@ impl Attempt<'_> {
             self.instant = at.max(self.instant);
             return Ok(());
         }
+
         let earliest = self.driver.now() + GAP;
         let planned = earliest.max(self.instant + after);
         let mut at = planned;
@@ -253,11 +264,12 @@ impl Attempt<'_> {
                 }
                 Scheduled::Arrives(_) => {}
                 _ => {
-                    at =
-                        at.min(earliest.max(Instant::from_micros(next.due.as_micros().saturating_sub(GAP.as_micros()))))
+                    let just_before = Instant::from_micros(next.due.as_micros().saturating_sub(GAP.as_micros()));
+                    at = at.min(earliest.max(just_before));
                 }
             }
         }
+
         if !is_end {
             return self.begin(position, index, at);
         }
@@ -287,6 +299,7 @@ impl Attempt<'_> {
             }
             _ => InjectionPoint::At(at),
         };
+
         self.plan.faults[index] = fault.at_point(point).ok_or(Stop::Failed)?;
         let at = if let InjectionPoint::At(at) = point { at } else { self.driver.now() };
         self.plan.instants[position] = Some(at);
@@ -304,6 +317,7 @@ impl Attempt<'_> {
             }
             _ => self.log.began.iter().find(|(other, _)| *other == index).map(|(_, at)| *at),
         };
+
         set_length(fault, at.since(began.unwrap_or(at)).max(GAP));
     }
 
@@ -339,6 +353,7 @@ impl Recorder for Log {
             StepKind::Strike(index) => return self.began.push((index.into(), at)),
             _ => return,
         };
+
         self.unmatched.push((event, at));
     }
 }

@@ -146,6 +146,7 @@ fn timeless_hash(feed: impl Fn(&mut Hasher)) -> Option<u64> {
 impl MessageEntry {
     fn hash_into(&self, hasher: &mut Hasher) {
         hasher.bytes(&[self.from.0, self.to.0, self.is_connected.into(), self.is_ignored.into()]);
+        // No task reads an ignored response, so its content does not matter.
         if !self.is_ignored {
             self.payload.hash_into(hasher.text(self.payload.kind()));
         }
@@ -180,6 +181,8 @@ impl Tables {
     }
 
     /// The ID of whatever has this encoding and the same bookkeeping fields. A new one gets the ID `next`.
+    ///
+    /// Encodings are compared by their 64-bit hashes, so a collision would merge two entries.
     fn id(&mut self, next: usize, feed: impl FnOnce(&mut Hasher)) -> Result<u32, u32> {
         let mut bytes = Vec::new();
         let omitted = bookkeeping::hashed(|| bytes = encoded(feed));
@@ -197,12 +200,14 @@ impl Tables {
             local.hash_into(hasher.bytes(&[0, me.0]));
             local.records().filter(|_| shows_records).for_each(|it| it.hash_into(hasher.text(it.kind())));
         });
+
         id.unwrap_or_else(|id| {
             let mut served = SmallVec::new();
             local.renumber_calls(&mut |call| {
                 served.extend((call.caller != me && call.number != ABANDONED).then_some(call));
                 call.number
             });
+
             let visibility = local.node.visibility();
             let identity = timeless_hash(|hasher| local.hash_into(hasher));
             let stores_messages = local.node_mut().fold_retries(u8::MAX);
@@ -218,6 +223,7 @@ impl Tables {
         let id = self.id(self.messages.len(), |hasher| {
             payload.hash_into(hasher.bytes(&[1, from.0, to.0, is_connected.into()]).text(payload.kind()));
         });
+
         id.unwrap_or_else(|id| {
             let is_request = payload.tone() == Tone::Request;
             let is_ignored = !is_request && payload.call().is_some() && call.is_none();
@@ -255,6 +261,7 @@ impl Tables {
         if let Some(next) = self.after_abandonment.get(&(id, caller, calls)) {
             return *next;
         }
+
         let me = self.local(id).me;
         let mut local = self.local(id).local.clone();
         local.renumber_calls(&mut |call| if is_among(call, caller, calls) { ABANDONED } else { call.number });
@@ -264,6 +271,9 @@ impl Tables {
     }
 
     /// `None` if the event is impossible or has no effect.
+    ///
+    /// A handler is a function of the node, the event and the clock, so its reaction can be reused. A program reports
+    /// whether it has read the clock. A protocol in Rust does not, so its reactions are reused only at the same time.
     pub fn react(
         &mut self,
         stimulus: Stimulus,
@@ -274,6 +284,7 @@ impl Tables {
         if let Some(known) = self.memo.get(&(stimulus, None)).or_else(|| self.memo.get(&(stimulus, Some(now)))) {
             return *known;
         }
+
         let mut reads_clock = !space.is_program();
         let id = self.reactions.len() as ReactionId;
         let reaction = self.run(stimulus, now, space).map(|(turn, interrupted)| {
@@ -282,6 +293,7 @@ impl Tables {
         });
         self.reactions.extend(reaction);
         let id = (self.reactions.len() > id as usize).then_some(id);
+
         self.memo.insert((stimulus, reads_clock.then_some(now)), id);
         self.handlers += 1;
         self.bytes = self.bytes + ENTRY_BYTES as u64;
@@ -302,12 +314,14 @@ impl Tables {
             Event::Resume => Input::Resume,
             Event::Crash(kept) => Input::Crash(kept),
         };
+
         let LocalEntry { local, me, .. } = self.local(stimulus.local);
         let clock = Clock::default();
         let now = Now { me: *me, monotonic: clock.monotonic(now), wall: clock.wall(now), seed: space.scenario.seed };
         let mut turn = Turn::new(local.clone(), now);
         turn.local.node_mut().fold_retries(if stimulus.is_during_fault { RETRIES_MAX } else { u8::MAX });
         turn.handle(input)?;
+
         if let Extent::Partly(effects) = stimulus.extent {
             return turn.perform(effects.into()).map(|interrupted| (turn, Some(interrupted)));
         }
@@ -328,6 +342,8 @@ impl Tables {
         let node = local.node.clone();
         let me = *me;
         let mut visibility = *visibility;
+
+        // Each call takes the number of the task that waits for it, so that a retry looks like the attempt before it.
         let mut awaited = Vec::new();
         self.local(before).local.node.awaited_calls(&mut awaited);
         let abandoned = awaited.iter().filter(|call| node.slot_of(**call).is_none());
@@ -337,6 +353,7 @@ impl Tables {
             false => call.number,
         };
         local.renumber_calls(number_of);
+
         let mut output = |LocalStep { kind, item, .. }: &LocalStep| {
             let Item { payload, peer, after } = item.as_ref()?;
             Some(match (kind, *peer) {
@@ -352,6 +369,9 @@ impl Tables {
         let outputs: Box<[Output]> = steps.iter().filter_map(&mut output).collect();
         let effects = outputs.iter().filter(|output| matches!(output, Output::Send(_) | Output::Write(_))).count();
         let syncs = steps[1..].iter().filter(|step| matches!(step.kind, StepKind::Durable(_))).count() as u8;
+
+        // A program's properties read only the observed fields, so a step that leaves those alone cannot change a
+        // verdict.
         let visible = steps.into_iter().filter_map(|step| {
             let before = visibility;
             if step.kind.is_event() {
@@ -361,6 +381,7 @@ impl Tables {
             is_visible.then_some((step, visibility))
         });
         let visible = visible.collect();
+
         let effects = effects.min(u8::MAX.into()) as u8;
         Reaction { next: self.intern_local(me, local), abandoned, outputs, visible, effects, syncs, interrupted }
     }

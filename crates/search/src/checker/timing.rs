@@ -55,6 +55,7 @@ impl Zones {
         self.changes.len() as u64
     }
 
+    /// A zone's bounds are tight, so equal sets of timings have equal bounds. They are compared by their 64-bit hash.
     fn intern(&mut self, zone: Zone) -> ZoneId {
         *self.ids.entry(hash_of(zone.bounds().iter().map(|bound| *bound as u64))).or_insert_with(|| {
             self.bytes += (ZONE_BYTES + size_of_val(zone.bounds())) as u64;

@@ -67,6 +67,7 @@ pub(super) fn expand(model: &mut Model, state: &State, transitions: &mut Vec<Tra
     if doomed > DOOMED_MAX || state.network.flights.len() > u8::MAX.into() {
         return Err(TooMany);
     }
+
     let mut expansion = Expansion { model, state, urgent, has_doomed: doomed > 0, transitions };
     match urgent[..] {
         // No node can tell in which order the nodes start.
@@ -93,6 +94,7 @@ impl Expansion<'_> {
             *outcome = change.outcome;
             return Some(*outcome);
         }
+
         self.transitions.truncate(index);
         None
     }
@@ -142,13 +144,16 @@ impl Expansion<'_> {
         if state.holds.is_empty() && state.faults_left == 0 {
             return;
         }
+
         let waits = self.waits();
         state.holds.iter().for_each(|hold| self.recover(*hold, &waits));
         if state.faults_left == 0 {
             return;
         }
+
         self.withhold();
         self.duplicate();
+
         for wait in self.is_busy().then_some(&[][..]).into_iter().chain(waits.chunks(1)) {
             self.model.space.nodes().for_each(|node| self.crash(wait, node, None));
             let custom_faults = 0..self.model.space.custom_faults.len() as u16;
@@ -162,6 +167,8 @@ impl Expansion<'_> {
     }
 
     /// The ways in which time can pass before a fault starts or ends.
+    ///
+    /// Sampled time misses a violation that needs a fault of another length, so it gives no proof.
     fn waits(&self) -> Moves {
         if !self.urgent.is_empty() {
             return Moves::new();
@@ -178,11 +185,14 @@ impl Expansion<'_> {
         for wait in waits {
             self.add(joined(&[*wait], &[Move::Recover(hold)]));
         }
+
         // Messages are lost until these end, so their place within an instant matters.
         let loses = matches!(hold, Hold::Down(_) | Hold::Partition(_));
         if !self.is_busy() || !(loses || state.is_recovering || self.urgent.is_empty()) {
             return;
         }
+
+        // Any subset of the doomed datagrams may have arrived, and been lost, before the fault ends.
         let doomed = state.network.in_flight().rev().filter(|(_, it)| state.is_doomed_by(&self.model.space, hold, it));
         let doomed: SmallVec<[InFlight; DOOMED_MAX]> = doomed.map(|(message, _)| message).collect();
         for subset in 0..1u32 << doomed.len() {
@@ -194,12 +204,12 @@ impl Expansion<'_> {
     /// An action, and the same with a crash or a pause before each of its sends and writes.
     fn apply(&mut self, before: &[Move], action: Action) {
         let Some(whole) = self.add(joined(before, &[Move::Apply(action, None)])) else { return };
+        let (Some(node), Some(reaction)) = (action.node(), whole.reaction) else { return };
         let injected = before.iter().filter(|step| matches!(step, Move::Inject(_))).count();
-        let (Some(node), Some(reaction), true) =
-            (action.node(), whole.reaction, usize::from(self.state.faults_left) > injected)
-        else {
+        if usize::from(self.state.faults_left) <= injected {
             return;
-        };
+        }
+
         for effects in 0..self.model.tables.reaction(reaction).effects {
             let partly = joined(before, &[Move::Apply(action, Some(effects))]);
             self.inject(&partly, Injection::Pause(node), &[]);
@@ -250,6 +260,7 @@ impl Expansion<'_> {
             return;
         }
         self.inject(before, Injection::Crash(node), &[]);
+
         // A power loss differs from a crash in losing unsynced writes, and in resetting no connection.
         let unsynced = self.model.tables.local(state.locals[node.index()]).local.node.unsynced().min(254) as u8;
         let is_connected = state.network.peers(node).next().is_some();
@@ -257,6 +268,7 @@ impl Expansion<'_> {
         for kept in 0..unsynced + u8::from(is_distinct) {
             self.inject(before, Injection::PowerLoss(node, kept), &[]);
         }
+
         // A partition also withholds the reset.
         if is_connected && interrupted.is_none() && state.faults_left > 1 {
             let withholds_reset =
@@ -278,6 +290,8 @@ impl Expansion<'_> {
         }
     }
 
+    /// Injects only the faults after which the remaining ones can withhold every other urgent action. Otherwise one of
+    /// those happens before time passes, and the same fault is offered after it.
     fn withhold(&mut self) {
         let all = self.mask(|_| true);
         let faults = self.state.faults_left;
@@ -304,11 +318,13 @@ impl Expansion<'_> {
             }
             _ => None,
         };
+
         for message in self.urgent.iter().copied().filter_map(in_progress) {
             let mask = self.mask(|action| in_progress(action) == Some(message));
             faults.extend((!state.network.flight(message).is_connected).then_some((Injection::Drop(message), mask)));
             faults.push((Injection::Delay(message), mask));
         }
+
         for node in space.nodes().filter(|node| state.is_running(*node)) {
             faults.push((Injection::Pause(node), self.mask(|action| action.node() == Some(node))));
         }
@@ -316,6 +332,7 @@ impl Expansion<'_> {
             let is_blocked = |action| in_progress(action).is_some_and(|it| space.cut(cut).blocks(it.from, it.to));
             faults.push((Injection::Partition(cut), self.mask(is_blocked)));
         }
+
         faults.retain(|(_, mask)| *mask != 0);
         faults
     }
@@ -339,6 +356,7 @@ fn can_withhold(actions: u64, faults: u8, withholding: &Withholding) -> bool {
         _ if actions == 0 => true,
         0 => false,
         1 => withholding.iter().any(|(_, mask)| actions & !mask == 0),
+        // An overestimate only offers more faults.
         _ => true,
     }
 }

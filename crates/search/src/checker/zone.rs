@@ -58,6 +58,7 @@ impl Zone {
             Some(Origin::Kept(variable)) => (variable, 0, 0),
             Some(Origin::After(least, most)) => (NOW, least, most),
         };
+
         let bound = |index: usize| {
             let (row, _, most) = origin(index / size);
             let (column, least, _) = origin(index % size);

@@ -47,17 +47,21 @@ fn recovery(fault: &Fault, point: InjectionPoint) -> Option<Fault> {
 impl Candidate {
     /// The same with its last fault ending at once, and just after each class of event that occurs while it lasts.
     /// A comparison with the clock changes its result without any event, so it also ends just after each of `thresholds`.
+    ///
+    /// This is a heuristic: it misses a fault that must end between two repetitions of an event.
     pub fn endings(&self, sites: &[Site], thresholds: Option<&Durations>) -> Vec<Candidate> {
         let is_permanent = self.faults.last().is_some_and(|last| {
             matches!(last, Fault::Partition { lasting: None, .. })
                 || recovery(last, InjectionPoint::At(self.begins)).is_some()
         });
+
         let events = sites.iter().filter(|site| site.is_event() && site.rank == 0).map(|site| site.step.at);
         let flips = thresholds.into_iter().flat_map(Durations::iter).map(|threshold| self.begins + threshold + MARGIN);
         let is_within = |at: &Instant| *at > self.begins && (is_permanent || *at < self.ends);
         let mut instants: Vec<Instant> = events.chain(flips).filter(is_within).collect();
         instants.sort_unstable();
         instants.dedup();
+
         // A copy that arrives at once finds its original still being handled.
         let is_duplicate = matches!(self.faults.last(), Some(Fault::Duplicate { .. }));
         let first = (is_permanent || is_duplicate).then_some(self.begins);
@@ -100,6 +104,7 @@ impl Candidate {
                 faults.push(recovery);
             }
         }
+
         Some(Candidate { faults, ends: at, is_open: false, ..*self })
     }
 }

@@ -78,6 +78,7 @@ impl Search {
                 _ => PropertyResult::NoViolationFound,
             },
         };
+
         let all = self.setup.properties.iter().zip(&self.findings.0);
         let left = |queue: &Queue| queue.waiting as u64 + queue.dropped;
         let kinds = self.planner.singles.queues().iter().map(|(kind, queue)| {
@@ -87,6 +88,7 @@ impl Search {
         let pairs = || self.planner.pairs.queues().iter().map(|(_, queue)| queue);
         let extra = self.planner.extra.queues().iter().map(|(_, queue)| queue);
         let scope = self.planner.scope;
+
         Coverage {
             properties: all.filter(|(property, _)| property.kind != PropertyKind::Sometimes).map(property).collect(),
             kinds: kinds.filter(|kind| kind.tried + kind.left > 0).collect(),
@@ -155,6 +157,7 @@ impl Coverage {
         let walks_zh = grouped(self.walks);
         let walks = (self.walks > 0)
             .then(|| (Text::new("random interleavings", "随机交错"), say!("{walks}", "随机游走 {walks_zh} 次")));
+
         let from = instant(self.from.unwrap_or(Instant::START));
         let to = instant(self.to);
         let longest = span(self.longest);
@@ -175,6 +178,7 @@ impl Coverage {
                 ),
             ),
         ];
+
         [(Text::new("Faults", "故障"), kinds.chain(walks).collect()), (Text::new("Limits", "范围"), limits)]
     }
 }

@@ -74,6 +74,7 @@ impl Setup {
             assumptions.pause_max = Some(only.longest);
             assumptions.delay_max = Some(only.longest);
         }
+
         let most = if request.pairs { assumptions.faults } else { assumptions.faults.min(1) };
         let budget = match (&options.faults, request.only.filter(|only| only.kind != OutageKind::Any)) {
             (Some(chosen), _) => admit(chosen, &mut assumptions),
@@ -84,6 +85,7 @@ impl Setup {
             }
         };
         assumptions.faults = budget.in_all();
+
         Setup {
             injector: Injector::new(scenario.protocol, topology.clone()),
             scenario,
@@ -134,11 +136,13 @@ impl Setup {
         let mut broken = Vec::new();
         let mut violated = Vec::new();
         let mut durations = Durations::default();
+
         // A program's state is small, and it often polls until the horizon.
         let is_program = self.scenario.protocol.source().is_some();
         let mut cycles = CycleDetector::default();
         let mut cycle = None;
         let mut reads_clock = false;
+
         let ending = loop {
             let events = driver.events();
             let ending = driver.advance(&mut Tape { record: &mut record, watch: &mut watch, broken: &mut broken });
@@ -149,11 +153,14 @@ impl Setup {
             if let Some(ending) = ending {
                 break ending;
             }
+
             if is_program && driver.events() > events {
                 let event = record.trace().event(events);
                 durations.step(event, driver.nodes());
                 reads_clock |= driver.nodes()[event.node.index()].time_use().reads_clock;
             }
+
+            // The rest of the run would repeat the cycle, which the monitors have already seen.
             if is_program && driver.now() >= self.from && cycles::is_at_rest(&driver) {
                 cycle = cycles.again(cycles::shape(&driver, &watch), record.steps());
                 if cycle.is_some() {
@@ -161,6 +168,7 @@ impl Setup {
                 }
             }
         };
+
         Execution {
             record,
             ending,
@@ -210,6 +218,8 @@ impl Execution {
     }
 
     /// Equal for runs in which the same classes of steps first occur in the same order, and about as often.
+    ///
+    /// It ignores data and subjects, so runs with equal behaviours can end in different states.
     pub fn behaviour(&self) -> u64 {
         let trace = self.trace();
         let is_reaction = |kind| !matches!(kind, StepKind::Strike(_) | StepKind::Heal(_) | StepKind::Lose(..));
@@ -225,6 +235,7 @@ impl Execution {
                 }
             }
         }
+
         classes.iter().fold(order, |hash, (_, count)| mix(hash ^ u64::from(count.ilog2() + 1)))
     }
 }

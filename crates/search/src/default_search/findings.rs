@@ -67,6 +67,7 @@ impl Findings {
     pub fn are_enough(&self, setup: &Setup, keeps_going: bool) -> bool {
         let all =
             || setup.properties.iter().zip(&self.0).filter(|(property, _)| property.kind != PropertyKind::Sometimes);
+
         // A program that stops with an error in its own run is not worth searching.
         if all().any(|(property, finding)| property.id == NO_ERRORS && finding.is_violated_already()) {
             return true;
@@ -74,6 +75,7 @@ impl Findings {
         if keeps_going {
             return all().all(|(_, finding)| finding.counterexample.is_some());
         }
+
         let others = || all().filter(|(_, finding)| !finding.is_violated_already());
         let has_data = others().any(|(property, _)| setup.is_about_data(property));
         if self.0[0].is_violated_already() && others().any(|(property, _)| property.id != NO_ERRORS) {
@@ -89,20 +91,26 @@ impl Findings {
         for (index, at) in &run.violated {
             self.confirm(setup, scope, added, *index, *at, excluded);
         }
+
         if excluded.is_none() {
             run.reached.iter().for_each(|index| self.0[*index].is_reached = true);
             run.limits.iter().for_each(|(index, limit)| self.0[*index].limit = Some(limit.clone()));
         }
+
         let excluded = excluded.or(run.unended);
         let mut steps = 0;
         for index in run.pending.iter().copied() {
             if run.ending.is_limit() || (excluded.is_some() && self.0[index].beyond.is_some()) {
                 continue;
             }
+
+            // Looking for a cycle is costly, so it is skipped for a known behaviour. The property then counts as not
+            // checked, unless the model checker decides it.
             if run.ending == Ending::Quiescent || run.has_cycle || (run.may_cycle && is_new) {
                 self.confirm(setup, scope, added, index, run.trace().end(), excluded);
                 steps += run.steps() * CYCLE_CHECK_RUNS;
             }
+
             if excluded.is_none() {
                 let finding = &mut self.0[index];
                 let faults = setup.count(added);
@@ -112,6 +120,7 @@ impl Findings {
                 }
             }
         }
+
         steps
     }
 
@@ -143,6 +152,7 @@ impl Findings {
             }
             false => (found, None),
         };
+
         self.0[index].counterexample = Some(found);
         self.0[index].threshold = threshold;
     }
@@ -154,6 +164,7 @@ fn trial(setup: &Setup, scope: Scope, at: Instant, is_inside: bool) -> Trial {
     let until = plain(Span::micros(at.as_micros() / 4 * 5 + 4)).max(setup.scenario.until);
     let scenario = Scenario { until, ..setup.scenario.clone() };
     let parameters = SearchParameters { from: scope.from, to: Some(scope.to), ..SearchParameters::of(scenario) };
+
     let fits = move |outage: Outage| scope.allows_permanent || outage.longest <= scope.longest;
     let assumptions = is_inside.then(|| setup.assumptions.clone());
     let all = setup.assumptions.clone();
@@ -162,6 +173,7 @@ fn trial(setup: &Setup, scope: Scope, at: Instant, is_inside: bool) -> Trial {
         let mut outages = faults.iter().filter(|fault| !is_postponement(&all, fault)).filter_map(Outage::of);
         outages.all(fits) && assumptions.as_ref().is_none_or(is_within)
     };
+
     let trial = Trial::new(&parameters, setup.topology.clone()).allowing(is_allowed);
     if is_inside { trial.after_recovery(setup.assumptions.stops) } else { trial }
 }

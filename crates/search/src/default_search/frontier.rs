@@ -28,6 +28,7 @@ impl Queue {
             same_rank.push_back(candidate);
         }
         self.waiting += 1;
+
         if self.waiting > QUEUED_MAX
             && let Some(mut last) = self.by_rank.last_entry()
         {

@@ -75,6 +75,7 @@ impl Planner {
             usual: sites.iter().map(|site| site.class).collect(),
             paired: BTreeSet::new(),
         };
+
         let target = scope.target(setup, base, &sites);
         for kind in planner.kinds.clone() {
             for (candidate, _) in target.faults(kind) {
@@ -99,6 +100,7 @@ impl Planner {
         if setup.is_restricted && !setup.budget.allows(&candidate.faults) {
             return;
         }
+
         let Some(breach) = setup.breach(&candidate.faults) else {
             let section = match candidate.is_pair {
                 true if candidate.is_intermediate && setup.scenario.own_source().is_some() => Section::Extra,
@@ -107,12 +109,15 @@ impl Planner {
             };
             return self.frontier(section).push(candidate);
         };
+
+        // A fault that is only too long is also tried at the longest duration that the assumptions allow.
         if let Breach::LongPause(longest) | Breach::LongDelay(longest) = breach
             && let Some(shorter) =
                 candidate.shortened(longest).filter(|it| candidate.is_open && setup.breach(&it.faults).is_none())
         {
             self.push(setup, shorter);
         }
+
         if setup.looks_beyond {
             self.beyond.push(candidate);
         }
@@ -123,6 +128,8 @@ impl Planner {
     }
 
     /// Whether every candidate inside the assumptions has been tried.
+    ///
+    /// The plan is pruned by heuristics, so a complete one proves nothing.
     pub fn is_complete(&self) -> bool {
         self.singles.is_complete() && self.pairs.is_complete()
     }
@@ -132,6 +139,9 @@ impl Planner {
     }
 
     /// Derives further candidates from a run whose behaviour is new, and says whether it is.
+    ///
+    /// This is a heuristic. A run that differs from an earlier one only in its data gets no shorter duration, restart
+    /// or second fault, so a violation that needs one of those is missed.
     pub fn learn(
         &mut self,
         setup: &Setup,
@@ -144,6 +154,7 @@ impl Planner {
         if !self.frontier(section).record(candidate.kind, execution.steps(), behaviour) {
             return false;
         }
+
         let trace = execution.trace();
         let sites = sites(trace, first_affected_step(setup, candidate, execution), trace.end());
         if candidate.is_open {
@@ -154,7 +165,9 @@ impl Planner {
             let postponed = candidate.postponed(trace, &setup.assumptions.clients, &self.usual, self.scope.longest);
             postponed.into_iter().for_each(|postponed| self.push(setup, postponed));
         }
+
         // Nothing notices a jump of a clock that is never read.
+        // This misses a clock that is read only after the second fault.
         let is_unnoticed = matches!(candidate.faults[..], [Fault::ClockJump { .. }]) && !execution.reads_clock;
         if !candidate.is_pair && self.scope.pairs && !(is_unnoticed && setup.scenario.own_source().is_some()) {
             self.add_pairs(setup, section, candidate, execution, sites);
@@ -168,11 +181,13 @@ impl Planner {
     pub fn follow_violation(&mut self, setup: &Setup, first: &Candidate, execution: &Execution, keeps_going: bool) {
         let Some((_, at)) = execution.violated.first().filter(|_| !first.is_pair && self.scope.pairs) else { return };
         let trace = execution.trace();
+
         let mut next = sites(trace, trace.steps.partition_point(|step| step.at < *at), trace.end());
         next.retain(Site::is_event);
         next.truncate(SITES_AFTER_VIOLATION);
         let mut all = sites(trace, first_affected_step(setup, first, execution), trace.end());
         all.retain(|site| site.rank == 0);
+
         for source in self.kinds.clone() {
             let sites = match source.kind {
                 FaultKind::Intervention => &next,
@@ -193,10 +208,13 @@ impl Planner {
         execution: &Execution,
         mut sites: Vec<Site>,
     ) {
+        // A heuristic: each pair of classes is tried once, at its first occurrence. It misses a pair that needs a later
+        // occurrence, or another timing of the first fault.
         let fault = if first.resumes.is_some() { first.faults.last() } else { first.faults.first() };
         let node = fault.and_then(|fault| fault.node().or(fault.message().map(|message| message.to)));
         let key = |site: &Site| (section, first.kind, node, site.class, first.resumes.is_some());
         sites.retain(|site| site.rank == 0 && self.paired.insert(key(site)));
+
         let target = self.scope.target(setup, execution, &sites);
         for kind in self.kinds.clone().into_iter().filter(|kind| is_second(*kind)) {
             for (second, site) in target.faults(kind) {
@@ -223,7 +241,8 @@ impl Scope {
     }
 }
 
-/// The other kinds differ little from one of these as a second fault, or matter only if they come first.
+/// The kinds that are tried as a second fault. This is a heuristic: it misses a violation that needs another kind second,
+/// such as a clock jump after a restart.
 fn is_second(source: Source) -> bool {
     use FaultKind::*;
     matches!(source.kind, Crash | Drop | Delay | Pause | Partition | Duplicate | Intervention | PowerLoss)
@@ -231,6 +250,9 @@ fn is_second(source: Source) -> bool {
 
 /// Whether another second fault at this site does nearly the same to a user's program, whose plan should be small enough to
 /// finish. The model checker tries these too.
+///
+/// This is a heuristic. Where the model checker does not finish, it misses a power loss that matters because it resets
+/// no connection, and a partition with several nodes on each side.
 fn is_redundant(second: &Candidate, site: &Site) -> bool {
     match &second.faults[..] {
         [Fault::PowerLoss { .. }] => !matches!(site.anchor, Anchor::Writes(_)),
@@ -245,6 +267,7 @@ fn first_affected_step(setup: &Setup, candidate: &Candidate, execution: &Executi
     if let Some(resumes) = candidate.resumes {
         return trace.steps.partition_point(|step| step.at < resumes);
     }
+
     let last = candidate.faults.iter().rposition(|fault| !fault.is_recovery()).unwrap_or(0);
     let injected = trace.steps.iter().position(|step| match step.kind {
         StepKind::Strike(index) => usize::from(index) == setup.scenario.faults.len() + last,

@@ -108,11 +108,13 @@ impl Search {
                 None => {}
             }
         }
+
         let verdicts = self.verdicts();
         sort_by_key(&mut found, |(severity, _)| *severity);
         let is_answer = |(severity, _): &(Severity, _)| *severity <= Severity::Data || self.status == Status::Found;
         let answer = found.first().is_some_and(is_answer).then(|| found.remove(0).1);
         let others: Vec<_> = found.into_iter().map(|(_, counterexample)| counterexample).collect();
+
         let before = already_line(&already);
         let line = self.line(&verdicts, answer.as_ref(), others.len());
         let untriggered = self.untriggered.clone();
@@ -121,17 +123,16 @@ impl Search {
         let caveat = caveat.map_or(Text::NONE, |warning| say!("{warning} ", "{}", warning.zh));
         let summary = say!("{before}{caveat}{line}", "{}{}{}", before.zh, caveat.zh, line.zh);
         let summary = Text { en: summary.en.trim_end().to_owned().into(), ..summary };
+
         let lacks_states = self.statistics().is_some_and(|checker| checker.end == Some(End::Work));
         let can_prove = self.checker.as_ref().is_some_and(Checker::can_prove);
         let has_more = (lacks_states && can_prove) || self.wants(Section::Extra);
         let can_go_further = self.status == Status::Incomplete || (self.status == Status::Complete && has_more);
-        let status = self.status;
-        let runs = self.runs;
-        let steps = self.steps();
+
         Report {
-            status,
-            runs,
-            steps,
+            status: self.status,
+            runs: self.runs,
+            steps: self.steps(),
             percent_spent: self.percent_spent(),
             summary,
             already,
@@ -169,12 +170,14 @@ impl Search {
         if let Some((title, _)) = first(Verdict::Violated) {
             return Some(say!("No run reaches “{title}”.", "没有任何运行能达到“{title:#}”。"));
         }
+
         let not_checked = first(Verdict::NotChecked).filter(|_| self.untriggered.is_none());
         if let Some((title, detail)) = not_checked
-            .filter(|(title, _)| **title == verdicts.rows[0].title || self.setup.scenario.own_source().is_some())
+            && (*title == verdicts.rows[0].title || self.setup.scenario.own_source().is_some())
         {
             return Some(say!("Incomplete: “{title}” was {detail}.", "搜索未完成：“{title:#}”{detail:#}。"));
         }
+
         let is_verified = |(row, property): (&Row, &&Property)| {
             row.verdict == Verdict::Verified || property.kind == PropertyKind::Sometimes
         };
@@ -187,26 +190,25 @@ impl Search {
     fn line(&self, verdicts: &Verdicts, answer: Option<&ExplainedCounterexample>, others: usize) -> Text {
         let runs = counted(self.runs, "run");
         let runs_zh = grouped(self.runs);
-        let headline = &self.setup.properties[0].title;
-        let finding = &self.findings.0[0];
-        let violation = answer.map(|answer| &answer.violation);
         if self.status == Status::Searching {
-            return match self
-                .statistics()
-                .filter(|checker| checker.end.is_none())
-                .map(|checker| grouped(checker.states))
-            {
+            let running = self.statistics().filter(|checker| checker.end.is_none());
+            return match running.map(|checker| grouped(checker.states)) {
                 Some(states) => {
                     say!("Model checking: {states} states so far.", "正在进行模型检查：已搜索 {states} 个状态。")
                 }
                 None => say!("Searching: {runs} so far.", "正在搜索：已运行 {runs_zh} 次。"),
             };
         }
+
         if self.findings.0.iter().all(|finding| finding.counterexample.is_none())
             && let Some(line) = self.line_without_counterexample(verdicts)
         {
             return line;
         }
+
+        let headline = &self.setup.properties[0].title;
+        let finding = &self.findings.0[0];
+        let violation = answer.map(|answer| &answer.violation);
         let is_already = finding.is_violated_already();
         let what = match violation {
             Some(violation) if finding.counterexample.is_some() && !is_already => {
@@ -216,6 +218,7 @@ impl Search {
             _ if is_already => Some(Text::new("further violation", "其他违反性质的情况")),
             _ => Some(say!("violation of “{headline}”", "违反“{}”的情况", headline.zh)),
         };
+
         let from = self.planner.scope.from.map(instant);
         let after = from.map_or(Text::NONE, |from| say!(" with faults after {from}", "只在 {from} 之后注入故障，"));
         let negative = what.map_or(Text::NONE, |what| match self.status {
@@ -235,6 +238,7 @@ impl Search {
                 what.zh
             ),
         });
+
         let positive = match (violation, others) {
             (Some(violation), _) => {
                 say!("Another property can be violated. {violation}.", "其他性质可能不成立：{}。", violation.zh)

@@ -132,6 +132,7 @@ impl Request {
         if !self.properties.is_empty() {
             return self.properties.iter().map(|id| breakable(scenario, id)).collect();
         }
+
         let mut properties: Vec<_> = scenario.properties().filter(|it| it.kind != PropertyKind::Sometimes).collect();
         // A bare protocol is about what its deliberate mistake breaks, or else what most of its scenarios are about.
         let entries = || catalogue.scenarios_in(scenario.protocol);
@@ -147,6 +148,7 @@ impl Request {
             );
             InputSlice::of(scenario.protocol.id()).bad(what, Text::new("Use model checking instead", "请改用模型检查"))
         })?;
+
         properties[..=headline].rotate_right(1);
         Ok(properties)
     }

@@ -30,6 +30,7 @@ impl crate::Search for Search {
             let sentence = say!("“{title}” is violated {condition}.", "{condition:#}，“{title:#}”就不成立。");
             Some(Beyond { sentence, counterexample: Counterexample::of(found) })
         });
+
         let warnings = match self.status {
             Status::Searching => Vec::new(),
             status => warnings(scenario, status != Status::Found),
@@ -37,6 +38,7 @@ impl crate::Search for Search {
         let mut verdicts = Verdicts::warned(scenario, self.rows(), warnings);
         verdicts.beyond = beyond.collect();
         verdicts.assumptions = Some(stated(&self.setup.assumptions, scenario, topology));
+
         if self.status != Status::Found {
             verdicts.left_out.extend(self.truncation());
             verdicts.left_out.extend(self.unexposed_mistakes(&verdicts));
@@ -60,6 +62,7 @@ impl Search {
                 ..Row::violated(property, Some(Counterexample::of(found)))
             };
         }
+
         let proof = self.proof(index);
         let is_finished = self.status != Status::Found && self.is_finished();
         let verified_faults = proof.map(|(faults, _)| faults);
@@ -68,6 +71,7 @@ impl Search {
             let is_finished = is_finished && obstacle.is_none() && self.truncation().is_none();
             return Row::reachable(&self.setup.scenario, property, finding.is_reached, is_finished);
         }
+
         let row = match (obstacle, proof) {
             (Some(why), _) => Row::not_checked(property, &why),
             (None, Some((faults, states))) if faults == self.setup.budget.in_all() && !self.setup.is_restricted => {
@@ -89,6 +93,7 @@ impl Search {
         if self.untriggered.is_some() {
             return Some(Text::new("one of the run's own faults never triggered", "本次运行自带的故障未被触发"));
         }
+
         let truncated = self.truncated.as_ref().filter(|runs| runs.faults < 2 && is_unproved(runs.faults));
         let pending = finding.pending_with.filter(|faults| is_unproved(*faults)).map(|_| Row::PENDING);
         let doubt = self.checker.as_ref().and_then(|checker| checker.results()[index].doubt.clone());
@@ -106,6 +111,7 @@ impl Search {
                 format!("运行 {number} 次、随机游走 {} 次", grouped(walks)),
             ),
         };
+
         match proof {
             Some((faults, states)) if faults == most => {
                 let number = grouped(states);
@@ -147,6 +153,7 @@ impl Search {
         let scenario = &self.setup.scenario;
         let is_exposed = |id| verdicts.row(id).is_none_or(|row| row.verdict == Verdict::Violated);
         let unexposed = mistakes(scenario).filter(|(_, mistake)| mistake.breaks.is_some_and(|id| !is_exposed(id)));
+
         let clause = |(key, mistake): (&str, &Choice)| {
             let parameter = scenario.protocol.parameters().iter().find(|parameter| parameter.key == key)?;
             let (_, listed) = SearchRequest::recorded(self.catalogue, scenario.protocol, parameter, mistake)?;
@@ -168,6 +175,7 @@ impl Search {
         let mut all = verdicts.rows.iter().zip(&self.findings.0);
         let (Row { title, .. }, finding) =
             all.find(|(row, finding)| row.verdict == Verdict::NotChecked && !finding.pending_example.is_empty())?;
+
         let notation = Notation::new(scenario.protocol, topology);
         let faults = finding.pending_example.iter().map(|fault| notation.write(fault)).collect::<Vec<_>>().join("&");
         Some(say!(
@@ -184,6 +192,7 @@ impl Search {
             );
             return Vec::from_iter((self.setup.budget.in_all() > 2).then_some(pairs_only));
         };
+
         let has_proof = checker.results().iter().any(|conclusion| conclusion.proof.is_some());
         let limit = match checker.statistics().end {
             Some(End::Limit(limit)) => Some(say!("The model checker stopped: {limit}.", "模型检查已停止：{limit:#}。")),

@@ -38,13 +38,16 @@ impl Search {
         let has_budget = self.steps() < self.steps_max();
         let is_planned = has_budget && (self.planner.has(Section::Singles) || self.wants(Section::Pairs));
         let has_walks = self.walker.is_some() && (has_budget || self.walks_for_mistake);
+
         if has_walks && self.walks_for_mistake && (self.steps() >= quarter / 8 || !is_planned) {
             return Some(Work::Walk);
         }
+
         let is_checker_due = self.steps() >= quarter || self.checker.is_some() || !(is_planned || has_walks);
         if self.wants_check() && is_checker_due && !(is_planned && self.checker_yields()) {
             return Some(Work::Check);
         }
+
         let has_extra = has_budget && self.wants(Section::Extra) && self.work() < self.work_max();
         let singles = singles.saturating_sub(quarter);
         if has_budget && self.wants_beyond() && (!(is_planned || has_walks) || beyond * 8 < self.steps()) {
@@ -61,6 +64,8 @@ impl Search {
     }
 
     /// For the sections with pairs, which a proof makes unnecessary.
+    ///
+    /// They are skipped even where they would cover one of the gaps in the [checker](crate::checker)'s model.
     pub(super) fn wants(&self, section: Section) -> bool {
         self.planner.has(section) && !self.is_verified()
     }

@@ -93,11 +93,13 @@ impl Search {
         let checks_reachability = request.properties.is_empty() || options.checks_reachability;
         properties.extend(scenario.properties().filter(|it| checks_reachability && it.kind == PropertyKind::Sometimes));
         let scenario = long_enough(scenario);
+
         let is_unrestricted = request.only.is_none() && request.pairs && options.faults.is_none();
         let is_initial = scenario.faults.is_empty() && request.from.is_none_or(|from| from == Instant::START);
         let is_checkable =
             scenario.protocol.source().is_some() || !scenario.protocol.depends_on_clocks(&scenario.values);
 
+        // The scenario's own run supplies the sites of the first faults, and the scale of the event limit.
         let mut findings = Findings(properties.iter().map(|_| Finding::default()).collect());
         let mut setup = Setup::new(scenario, properties, request, &options);
         let durations = Durations::of(&setup.scenario);
@@ -106,14 +108,17 @@ impl Search {
         let extra = if setup.scenario.own_source().is_some() { EVENTS_EXTRA_OWN } else { EVENTS_EXTRA };
         setup.limits.events_max =
             Limits::default().events_max.min(base.trace().events.len() as u32 * EVENTS_FACTOR + extra);
+
         let planner = plan(&setup, &base, request, &durations);
         let singles = base.steps() + findings.examine(&setup, planner.scope, &[], &base, true);
+
         let Setup { scenario, properties, .. } = &setup;
         let open = properties.iter().zip(findings.unsettled()).filter_map(|(it, is_open)| is_open.then_some(*it));
         let open: Vec<_> = open.filter(|it| is_unrestricted && it.kind != PropertyKind::Sometimes).collect();
         let mistake_walker = random_walk::for_mistakes(scenario, &open, request.from, request.steps_max / 2);
         let walks_for_mistake = mistake_walker.is_some();
         let walker = mistake_walker.or_else(|| random_walk::suited(scenario, &open, request.from));
+
         let mut search = Search {
             untriggered: first_untriggered(&setup.scenario, &base),
             truncated: base.limit.clone().map(|limit| Truncated { runs: 1, faults: 0, limit }),
@@ -137,6 +142,7 @@ impl Search {
             request: request.clone(),
             options,
         };
+
         search.update_status();
         Ok(search)
     }
@@ -207,6 +213,7 @@ impl Search {
             self.status = Status::Incomplete;
             return;
         }
+
         // After a restart, a user's program may do all its work again.
         let activity = if setup.scenario.own_source().is_some() {
             self.base.trace().end().since(Instant::START)
@@ -215,31 +222,39 @@ impl Search {
         };
         let aftermath = self.durations.outlasting() + activity;
         let until = scope.to.max(candidate.last_effect() + aftermath).min(Instant::from_micros(TIME_MAX_MICROS));
+
         let unsettled =
             if section == Section::Beyond { self.findings.unsettled_beyond(setup) } else { self.findings.unsettled() };
         let mut run = setup.execute(&candidate.faults, until, &unsettled);
         let mut steps = RUN_OVERHEAD_STEPS;
+
+        // A slow recovery would otherwise leave a liveness property undecided.
         let is_undecided = !run.pending.is_empty() && run.ending == Ending::Horizon && !run.has_cycle;
         if is_undecided && run.unended.is_none() && setup.scenario.own_source().is_some() {
             let longer = Instant::from_micros((until.as_micros() * EXTENSION_FACTOR).min(TIME_MAX_MICROS));
             steps += run.steps();
             run = setup.execute(&candidate.faults, longer, &unsettled);
         }
+
         let is_cut_short = run.ending == Ending::TooManyEvents && run.unended.is_none();
         if section == Section::Singles && is_cut_short && setup.limits.events_max < EVENTS_MAX {
             self.setup.limits.events_max = EVENTS_MAX.min(self.setup.limits.events_max * EVENTS_FACTOR);
             self.spent.singles += run.steps();
             return self.try_candidate(section, candidate);
         }
+
         let is_new = self.planner.learn(setup, section, &candidate, &run, &self.durations);
         self.planner.follow_violation(setup, &candidate, &run, self.request.keeps_going);
         steps += run.steps() + self.findings.examine(setup, scope, &candidate.faults, &run, is_new);
-        *match section {
+
+        let spent = match section {
             Section::Singles => &mut self.spent.singles,
             Section::Pairs | Section::Extra => &mut self.spent.pairs,
             Section::Beyond => &mut self.spent.beyond,
-        } += steps;
+        };
+        *spent += steps;
         self.runs += 1;
+
         if section != Section::Beyond {
             self.note_limit(&run, &candidate.faults);
             self.learn_durations(&run.durations);
@@ -273,12 +288,14 @@ impl Search {
         let status = walker.run_slice(1);
         self.walks = walker.walks();
         self.spent.walks = walker.steps() * WALK_STEP_COST;
+
         for found in walker.found() {
             let index = self.setup.properties.iter().position(|property| property.id == found.property.id);
             if let Some(index) = index {
                 self.findings.0[index].counterexample.get_or_insert_with(|| found.clone());
             }
         }
+
         if status != SearchStatus::Searching {
             self.walker = None;
         }
@@ -294,10 +311,13 @@ impl Search {
         if is_spent {
             return checker.stop(End::Work);
         }
+
         checker.advance(CHECKER_SLICE);
         for (index, conclusion) in checker.results().iter().enumerate() {
             self.findings.0[index].is_reached |= conclusion.is_reached;
-            if let (None, Some(found)) = (&self.findings.0[index].counterexample, &conclusion.counterexample) {
+            if let Some(found) = &conclusion.counterexample
+                && self.findings.0[index].counterexample.is_none()
+            {
                 self.findings.accept(&self.setup, self.planner.scope, index, found.clone());
             }
         }
@@ -337,6 +357,7 @@ fn plan(setup: &Setup, base: &Execution, request: &Request, durations: &Duration
         allows_permanent: request.only.is_none(),
         pairs: request.pairs,
     };
+
     let sources = only
         .and_then(|only| only.kind.fault_kind())
         .map_or_else(|| Source::all(setup.scenario.protocol), |kind| vec![kind.into()]);

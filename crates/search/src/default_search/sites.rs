@@ -42,6 +42,7 @@ pub(super) fn class_of(trace: &Trace, step: Step) -> Option<u64> {
             Anchor::Fires(name) => (6, name.kind, step.node),
         },
     };
+
     let start = u64::from_le_bytes([tag, step.node.0, peer.0, 0, 0, 0, 0, 0]);
     Some(mix(kind.bytes().fold(mix(start), |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into()))))
 }
@@ -66,11 +67,13 @@ pub(super) fn sites(trace: &Trace, first: usize, to: Instant) -> Vec<Site> {
     let mut now = first.checked_sub(1).map_or(Instant::START, |previous| trace.steps[previous].at);
     let mut gap = now;
     let mut sites = Vec::new();
+
     for step in trace.steps[first..].iter().copied().take_while(|step| step.at <= to) {
         if step.at > now {
             gap = now + TICK;
             now = step.at;
         }
+
         let (Some(anchor), Some(class)) = (trace.anchor(step.kind), class_of(trace, step)) else { continue };
         let (subject, count) = counts.entry((class, subject_of(anchor))).or_insert_with(|| {
             let seen = subjects.entry(class).or_default();

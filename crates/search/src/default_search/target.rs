@@ -41,16 +41,15 @@ impl Target<'_> {
         let own = source.custom_fault(self.setup.scenario.protocol).map(|own| own.key);
         let subjects = self.sites.iter().filter(|_| own.is_some()).map(|site| subject_of(site.anchor)).collect();
         let magnitudes = Longest { target: self, own, subjects };
+
         let mut all = Vec::new();
         let mut seen = BTreeSet::new();
         for site in self.sites {
             for (point, penalty) in self.points(source.kind, site) {
                 let faults = self.setup.injector.faults(source.kind, point, &magnitudes).into_iter().enumerate();
                 for (index, fault) in faults.filter(|(_, fault)| affects(fault, site) && seen.insert(fault.clone())) {
-                    all.push((
-                        self.candidate(source, fault, site, penalty + magnitude_penalty(source.kind, index)),
-                        site,
-                    ));
+                    let penalty = penalty + magnitude_penalty(source.kind, index);
+                    all.push((self.candidate(source, fault, site, penalty), site));
                 }
             }
         }
@@ -58,6 +57,9 @@ impl Target<'_> {
     }
 
     /// The points at which a kind of fault aims at a site, each with its penalty in rank.
+    ///
+    /// A node crashes or pauses only at its own steps, so a violation that needs it to fail midway through an idle
+    /// period is missed.
     fn points(&self, kind: FaultKind, site: &Site) -> Vec<(Point, u32)> {
         use FaultKind::*;
         let here = Point::Node(site.node(), injection_point(site));
@@ -100,6 +102,7 @@ impl Target<'_> {
             (_, StepKind::Send(message)) if fault.node().is_none() => self.trace.message(message).due,
             _ => site.step.at,
         };
+
         let (is_open, duration) = match &fault {
             Fault::Crash { .. } | Fault::PowerLoss { .. } => (true, Span::ZERO),
             Fault::Partition { lasting, .. } => (true, lasting.unwrap_or(Span::ZERO)),
@@ -108,6 +111,7 @@ impl Target<'_> {
             }
             _ => (kind == FaultKind::DiskStall, Span::ZERO),
         };
+
         let ends = begins + duration;
         let rank = site.rank + penalty;
         Candidate {
@@ -145,6 +149,8 @@ fn magnitude_penalty(kind: FaultKind, index: usize) -> u32 {
 }
 
 /// Magnitudes that outlast every timeout. Shorter ones are derived from the runs that these cause.
+///
+/// They are samples: a power loss keeps no unsynced write, and a clock jump or an argument has at most four values.
 struct Longest<'a> {
     target: &'a Target<'a>,
     /// The key of the protocol's own fault that is wanted.
@@ -166,7 +172,8 @@ impl Magnitudes for Longest<'_> {
     }
 
     fn clock_jumps(&self) -> Vec<i64> {
-        let [long, short] = [self.length(), SHORT_JUMP].map(|jump| jump.as_micros() as i64);
+        let long = self.length().as_micros() as i64;
+        let short = SHORT_JUMP.as_micros() as i64;
         vec![long, -long, -short, short]
     }
 

@@ -39,6 +39,7 @@ impl Candidate {
         if later.last()?.at >= resumes {
             return None;
         }
+
         let is_usual = |step: &&Step| class_of(trace, **step).is_some_and(|class| usual.contains(&class));
         let mut paused = BTreeSet::new();
         let next: Vec<&Step> = later.iter().filter(is_usual).filter(|step| paused.insert(step.node)).collect();
@@ -46,6 +47,7 @@ impl Candidate {
         let pause = |step: &&Step| {
             Some(Fault::Pause { node: step.node, place: InjectionPoint::Before(trace.anchor(step.kind)?), lasting })
         };
+
         Some(Candidate {
             faults: next.iter().filter_map(pause).chain(self.faults.iter().cloned()).collect(),
             resumes: Some(resumes),

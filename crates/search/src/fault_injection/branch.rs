@@ -77,6 +77,8 @@ fn bit(node: NodeId) -> NodeSet {
 }
 
 /// Hashes an open fault's effect, ignoring when it began.
+///
+/// What it has done so far is in the state, and its end is still to be chosen.
 fn hash_open_fault(fault: &Fault, hasher: &mut Hasher) {
     match fault {
         Fault::Pause { node, .. } => hash_into(&(1, node), hasher),
@@ -120,6 +122,7 @@ impl Branch {
             Candidate::Inject(fault) => self.left.after(fault, &points.budget)?,
             Candidate::End(..) => self.left.clone(),
         };
+
         let mut driver = self.driver.snapshot();
         let mut lasting = self.lasting.clone();
         let mut stage = Stage::Before;
@@ -145,6 +148,7 @@ impl Branch {
                 driver.add(fault);
             }
         }
+
         Some(Branch {
             next: driver.next(),
             driver,
@@ -189,6 +193,7 @@ impl Branch {
                     self.left.spend();
                     self.gaps = 0;
                 }
+
                 match self.next {
                     Next::End(_) => {
                         self.enable_injection();
@@ -220,9 +225,11 @@ impl Branch {
                     Next::Act(act) => running(&self.driver, act.node),
                     _ => true,
                 };
+
                 let mut tape = Tape { record, watch: &mut self.watch, broken };
                 let ending = self.driver.advance(&mut tape);
                 self.stage = Stage::Between;
+
                 match next {
                     Next::Act(act) if act.counts && ran => self.after(act, points, record),
                     Next::Fault { fault, .. } => {
@@ -258,10 +265,14 @@ impl Branch {
     }
 
     /// Queues the candidates between two instants.
+    ///
+    /// An open fault ends just after an instant, never later in the gap, so a race that needs a timer to be set in
+    /// between is missed.
     pub fn between_instants(&mut self, points: &InjectionPoints, from: Option<Instant>, record: &Record) {
         if !self.can_inject || self.is_closed() {
             return;
         }
+
         let now = self.driver.now();
         let early = match from {
             Some(from) => now.max(from) + TICK,
@@ -271,21 +282,26 @@ impl Branch {
         if early > self.driver.until() {
             return;
         }
+
         let late = self.next_instant().filter(|next| *next > early);
         for lasting in &self.lasting {
             if lasting.due.is_none_or(|due| early > due) {
                 self.untried.push_back(Candidate::End(lasting.fault, early));
             }
         }
+
         if self.left.in_all == 0 {
             return;
         }
         let subjects = self.subjects(points, record);
+        // A node's state does not change between its steps, so its faults are tried once in each gap. This misses a
+        // violation that depends on when, within the gap, its peers notice the fault.
         let gaps = std::mem::take(&mut self.gaps);
         for node in (0..self.driver.nodes().len() as u8).map(NodeId).filter(|node| gaps & bit(*node) != 0) {
             let faults = points.at_node(node, InjectionPoint::At(early), &self.driver, &self.left, &subjects);
             self.untried.extend(faults.into_iter().map(Candidate::Inject));
         }
+
         let faults = points.between(early, late, &self.driver, &self.left);
         self.untried.extend(faults.into_iter().map(Candidate::Inject));
     }
@@ -296,12 +312,14 @@ impl Branch {
             return;
         }
         let Some(anchor) = act.moment else { return };
+
         if self.gaps & bit(act.node) != 0 {
             self.gaps &= !bit(act.node);
             let subjects = self.subjects(points, record);
             let faults = points.at_node(act.node, InjectionPoint::Before(anchor), &self.driver, &self.left, &subjects);
             self.untried.extend(faults.into_iter().map(Candidate::Inject));
         }
+
         if let Anchor::Sends(message) = anchor {
             let faults = points.on_message(message, act.connected, &self.driver, &self.left);
             self.untried.extend(faults.into_iter().map(Candidate::Inject));
@@ -314,6 +332,7 @@ impl Branch {
             self.gaps |= bit(act.node);
             return;
         };
+
         self.gaps &= !bit(act.node);
         if self.left.in_all > 0 {
             let subjects = self.subjects(points, record);
@@ -329,6 +348,7 @@ impl Branch {
             let Some(Instant::START) = lasting.due else { return true };
             let fault = &driver.faults()[usize::from(lasting.fault)];
             let Some(due) = fault.message().and_then(|message| driver.world().due_of(&message)) else { return false };
+
             // The original of a duplicated message arrives on time.
             let delay = if matches!(fault, Fault::Delay { .. }) { points.forever } else { Span::ZERO };
             let normal = due.since(Instant::START) - delay;

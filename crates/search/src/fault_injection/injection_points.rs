@@ -14,6 +14,7 @@ use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
 
 /// How many upcoming deadlines a clock jump or a delayed connection targets.
+/// A violation that needs a later one can be missed.
 const DEADLINES_MAX: usize = 8;
 
 /// A jump of the wall clock that passes every lease: one hour, in microseconds.

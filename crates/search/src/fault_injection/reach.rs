@@ -32,7 +32,7 @@ pub struct Reach {
 }
 
 impl Reach {
-    /// Ignores the `from` and `aim` of `ask`.
+    /// Ignores the parameters' `from` and `aim`.
     pub fn new(parameters: SearchParameters, mut instants: Vec<Instant>) -> Reach {
         instants.sort_unstable();
         instants.dedup();
@@ -50,11 +50,13 @@ impl Reach {
         let from = self.instants[index];
         let parameters = || SearchParameters { from: Some(from), aim: StopCondition::First, ..self.parameters.clone() };
         let search = self.search.get_or_insert_with(|| Search::new(parameters()));
+
         let status = search.run_slice(steps);
         // A run that already violates a property needs no fault, so the search can stop.
         if status == SearchStatus::Searching && search.found().is_empty() {
             return false;
         }
+
         let found = search.found().first().map(|found| (found.added.len() as u8, found.begins));
         self.search = None;
         match (status, found) {

@@ -8,7 +8,7 @@ use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::parsing::{InputSlice, Read, listed};
-use faultline_scenario::program::unreached_lines;
+use faultline_scenario::program::{Warning, unreached_lines};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
@@ -64,17 +64,20 @@ impl SearchRequest {
             bounds: self.bounds,
             ..SearchParameters::of(link.scenario)
         };
+
         let protocol = parameters.scenario.protocol;
         if !self.properties.is_empty() {
             parameters.properties =
                 self.properties.iter().map(|id| breakable(&parameters.scenario, id)).collect::<Read<_>>()?;
         }
+
         if !self.faults.is_empty() {
             let topology = protocol.topology(&parameters.scenario.values);
             parameters.budget = Budget::read(&self.faults, self.at_most, protocol, &topology)?;
         } else if let Some(at_most) = self.at_most {
             parameters.budget = parameters.budget.with_in_all(at_most);
         }
+
         Ok(parameters.with_extended_horizon())
     }
 }
@@ -157,17 +160,24 @@ impl Report {
         let counterexamples = search.found().iter().map(Counterexample::of).collect();
         Report {
             found_at: search.found_at().to_vec(),
-            ..Report::new(&search.progress(), search.parameters(), counterexamples)
+            ..Report::new(&search.progress(), search.parameters(), counterexamples, &|| search.warnings())
         }
     }
 
-    pub(crate) fn new(progress: &Progress, parameters: &SearchParameters, breaks: Vec<Counterexample>) -> Report {
+    pub(crate) fn new(
+        progress: &Progress,
+        parameters: &SearchParameters,
+        breaks: Vec<Counterexample>,
+        warnings: &dyn Fn() -> Vec<Warning>,
+    ) -> Report {
         let protocol = parameters.scenario.protocol;
         let topology = protocol.topology(&parameters.scenario.values);
         let notation = Notation::new(protocol, &topology);
+
         let Progress { standing: status, runs, merged, repeating, cut, candidates, steps, states, .. } = *progress;
         let Progress { depth, place, covered, memory_bytes, ref trying, ref open, .. } = *progress;
         let found_nothing = status != SearchStatus::Searching && breaks.is_empty();
+
         Report {
             standing: status,
             runs,
@@ -183,7 +193,7 @@ impl Report {
             memory_bytes,
             trying: trying.iter().map(|fault| notation.write(fault)).collect(),
             sentence: progress.sentence(parameters, breaks.len()),
-            table: progress.verdicts(parameters, &breaks),
+            table: progress.warned_verdicts(parameters, &breaks, warnings),
             breaks,
             at: (1 + depth, place),
             found_at: Vec::new(),

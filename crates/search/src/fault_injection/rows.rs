@@ -3,16 +3,27 @@
 use super::{Counterexample, Progress, Report, Search, SearchParameters, SearchStatus};
 use crate::verdicts::{Row, Verdicts};
 use faultline_check::{Property, PropertyKind};
+use faultline_scenario::program::{Warning, warnings};
 use faultline_scenario::words::span;
 use faultline_text::{counted, grouped, say};
 
 impl Progress {
     pub fn verdicts(&self, parameters: &SearchParameters, found: &[Counterexample]) -> Verdicts {
+        self.warned_verdicts(parameters, found, &|| warnings(&parameters.scenario, false))
+    }
+
+    pub(super) fn warned_verdicts(
+        &self,
+        parameters: &SearchParameters,
+        found: &[Counterexample],
+        warnings: &dyn Fn() -> Vec<Warning>,
+    ) -> Verdicts {
         let scenario = &parameters.scenario;
         let is_covered = self.standing == SearchStatus::Covered;
         let limit = scenario.protocol.source().and_then(|source| source.limit(&scenario.values));
         let runs = counted(self.runs, "run");
         let number = grouped(self.runs);
+
         let row = |(index, property): (usize, &&Property)| {
             if let Some(found) = found.iter().find(|found| found.property == property.id) {
                 return Row::violated(property, Some(found.clone()));
@@ -30,7 +41,9 @@ impl Progress {
                 ),
             }
         };
-        let mut verdicts = Verdicts::of(scenario, parameters.properties.iter().enumerate().map(row).collect());
+
+        let rows = parameters.properties.iter().enumerate().map(row).collect();
+        let mut verdicts = Verdicts::warned(scenario, rows, warnings());
         verdicts.left_out.push(parameters.budget.left_out());
         let until = span(scenario.until);
         verdicts.left_out.extend((self.cut > 0).then(|| say!("anything after {until}", "{until} 之后的行为")));

@@ -6,11 +6,14 @@ use super::sharing;
 use super::visited::{StateKey, Visited};
 use super::{Progress, SearchParameters, SearchStatus, StopCondition};
 use crate::counterexample::{Found, Trial};
+use crate::cycles::is_between_instants;
 use crate::watch::{Mark, Record, Watch};
+use faultline_scenario::program::{Warning, warnings};
 use faultline_sim::driver::{Driver, Limits};
 use faultline_sim::fault::{FAULTS_MAX, Fault};
 use faultline_sim::trace::Ending;
 use std::collections::BTreeSet;
+use std::sync::OnceLock;
 
 /// The estimated size of a branch, in bytes.
 const BRANCH_BYTES: u64 = 16 * 1024;
@@ -37,6 +40,7 @@ pub struct Search {
     /// The iteration (1 for no faults) and position of each counterexample.
     found_at: Vec<(u8, u64)>,
     progress: Progress,
+    warnings: OnceLock<Vec<Warning>>,
 }
 
 impl Search {
@@ -53,8 +57,10 @@ impl Search {
             parameters.scenario.until,
             parameters.to.unwrap_or(trial.until()),
         );
+
         // A drifting clock rounds its timers differently at different instants.
         let drifts = parameters.scenario.faults.iter().any(|fault| matches!(fault, Fault::ClockRate { .. }));
+
         let mut search = Search {
             unsettled: vec![true; parameters.properties.len()],
             branches: Vec::new(),
@@ -84,6 +90,7 @@ impl Search {
             trial,
             points,
             parameters,
+            warnings: OnceLock::new(),
         };
         search.begin_iteration();
         search
@@ -115,6 +122,11 @@ impl Search {
         Progress { states: self.visited.len(), trying, memory_bytes: self.memory_bytes(), ..self.progress.clone() }
     }
 
+    /// They take several runs to find and do not depend on the search, so all of its reports share them.
+    pub(super) fn warnings(&self) -> Vec<Warning> {
+        self.warnings.get_or_init(|| warnings(&self.parameters.scenario, false)).clone()
+    }
+
     /// Searches to the end.
     pub fn finish(mut self) -> (Progress, Vec<Found>) {
         while self.run_slice(u32::MAX) == SearchStatus::Searching {}
@@ -132,6 +144,24 @@ impl Search {
         self.progress.standing
     }
 
+    /// For tests of the pruning by inactive timers, which `keeps_deadlines` turns off: the states that the search passes,
+    /// apart from their timers' deadlines, and its steps. `None` if it takes too many.
+    #[doc(hidden)]
+    pub fn reached_states(mut self, keeps_deadlines: bool, steps_max: u64) -> Option<(BTreeSet<u64>, u64)> {
+        self.keeps_deadlines = keeps_deadlines;
+        let mut states = BTreeSet::new();
+        while self.run_slice(1) == SearchStatus::Searching {
+            let branch = self.branches.last().filter(|branch| branch.untried.is_empty());
+            let settled =
+                branch.filter(|branch| is_between_instants(&branch.driver) && !branch.driver.is_awaiting_faults());
+            states.extend(settled.map(Branch::shape_without_deadlines));
+            if self.progress.steps > steps_max {
+                return None;
+            }
+        }
+        Some((states, self.progress.steps))
+    }
+
     fn begin_iteration(&mut self) {
         let parameters = &self.parameters;
         let scenario = &parameters.scenario;
@@ -140,6 +170,7 @@ impl Search {
                 .without_digest();
         let watch = Watch::new(&parameters.properties).branch(&self.unsettled);
         let left = self.points.budget.left(self.progress.depth);
+
         self.record.cut_back(Mark::default());
         self.branches.push(Branch::root(driver, watch, left));
         self.progress.runs += 1;
@@ -152,18 +183,23 @@ impl Search {
             self.end_iteration();
             return;
         };
+
+        // A run goes on only after all of its forks at this point have been searched.
         if let Some(candidate) = branch.untried.pop_front() {
             match level {
                 1 => self.progress.place = ((self.progress.place >> FIRST_FAULT_SHIFT) + 1) << FIRST_FAULT_SHIFT,
                 2 => self.progress.place += 1,
                 _ => {}
             }
+
             let added = &branch.driver.faults()[self.parameters.scenario.faults.len()..];
             let first = self.progress.place >> FIRST_FAULT_SHIFT;
             let unit = sharing::unit(&candidate, added, self.progress.depth, first, self.record.trace());
             if unit.is_some_and(|unit| !self.parameters.share.has(unit)) {
+                // Another worker searches this subtree, in which any of the timers may fire.
                 return self.visited.keep_deadlines(&branch.driver);
             }
+
             let mark = self.record.mark();
             if let Some(next) = branch.with(candidate, &self.points, &self.unsettled, mark, self.visited.depth()) {
                 self.progress.candidates += 1;
@@ -173,10 +209,12 @@ impl Search {
             }
             return;
         }
+
         let mut broken = Vec::new();
         let before = branch.driver.steps();
         let advance = branch.advance(&self.points, self.parameters.from, &mut self.record, &mut broken);
         self.progress.steps += u64::from(branch.driver.steps() - before);
+
         for index in broken {
             self.on_violation(index);
         }
@@ -202,6 +240,7 @@ impl Search {
                 !is_time_invariant || self.keeps_deadlines || self.points.reads_deadlines(&branch.left);
             let key = StateKey { exact: state ^ deadlines, without_deadlines: (!needs_deadlines).then_some(state) };
             let is_new = self.visited.insert(&key, &branch.driver, branch.next_instant().unwrap_or(now));
+
             let shape = shape ^ deadlines;
             let repeats_since = match is_new {
                 true => branch.cycles.again(shape, self.record.steps()),
@@ -211,6 +250,7 @@ impl Search {
                 Some(since) if branch.can_repeat() => return self.on_cycle(since),
                 // It would go on like this until the horizon.
                 Some(_) if !is_new => return self.on_run_end(Ending::Horizon),
+                // An earlier run has all of this one's continuations: see `visited`.
                 None if !is_new => {
                     self.progress.merged += 1;
                     return self.backtrack();
@@ -218,6 +258,7 @@ impl Search {
                 _ => {}
             }
         }
+
         branch.between_instants(&self.points, self.parameters.from, &self.record);
     }
 
@@ -278,6 +319,7 @@ impl Search {
         if !self.unsettled[index] {
             return;
         }
+
         let added = branch.driver.faults()[self.parameters.scenario.faults.len()..].to_vec();
         match self.trial.minimised(added, self.parameters.properties[index]) {
             None => self.progress.not_replayed += 1,

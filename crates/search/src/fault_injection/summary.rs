@@ -69,9 +69,11 @@ impl SearchRequest {
         let mut scenario = shown.map_or_else(|| Scenario::of(protocol), |listed| listed.scenario());
         scenario.values.set(parameter.key, Value::Choice(mistake.key));
         scenario.schedule = None;
+
         let faults = std::mem::take(&mut scenario.faults);
         let budget = shown.and_then(|_| Budget::of_faults(&faults));
         let budget = budget.unwrap_or_else(|| Budget::up_to(MISTAKE_FAULTS, &MISTAKE_KINDS));
+
         let counted =
             budget.allowances().iter().map(|allowance| format!("{}={}", allowance.kind.key(), allowance.most));
         let request = SearchRequest {
@@ -92,6 +94,7 @@ impl SearchRequest {
         mistake: &Choice,
     ) -> Option<(Text, Listed)> {
         let listed = shown(catalogue, protocol, parameter, mistake)?;
+
         // Spare servers do not count towards the cluster size.
         let has_spare = listed.entry.parameters.iter().any(|(key, _)| *key == "members");
         let words = match protocol.family() == Family::Consensus && servers(&listed) == Some(5) && !has_spare {
@@ -161,6 +164,7 @@ impl Report {
             true => ("no violation", "未发现反例"),
             false => ("no further violation", "未发现其他违反"),
         };
+
         match self.covered {
             None => say!("Incomplete: stopped after {counted}", "搜索未完成：已停止，共运行 {runs} 次"),
             Some(0) => say!(

@@ -24,6 +24,8 @@ const SUMMARY_BYTES: usize = 28;
 type TimerSet = u64;
 
 /// The hashes of a state between two instants.
+///
+/// States are compared by these alone, so a collision of two 64-bit hashes would prune a run wrongly.
 pub(super) struct StateKey {
     pub exact: u64,
     /// Without the timers' deadlines; `None` if the search from here depends on them even if they never fire.
@@ -72,12 +74,14 @@ impl Visited {
             self.keep_deadlines(driver);
             return self.insert_exact(state.exact, at);
         };
+
         let first_timer = self.push_active_timers(driver);
         let open = OpenState { key, at, first_timer };
         if self.subsumes(&open) || !self.insert_exact(state.exact, at) {
             self.pop_timers(first_timer);
             return false;
         }
+
         self.timers[first_timer..].iter_mut().for_each(|timer| timer.set_until = next);
         self.path.push(open);
         true
@@ -117,6 +121,9 @@ impl Visited {
     }
 
     /// Whether a summary covers the state. If so, its timers get that summary's lifetimes.
+    ///
+    /// The active timers must have the same deadlines, and each inactive one must still be due after its last
+    /// cancellation. No other timer can then fire, so the runs are the same.
     fn subsumes(&mut self, state: &OpenState) -> bool {
         let timers = &mut self.timers[state.first_timer..];
         let covering = self.inactive.get(&state.key).into_iter().flatten().find_map(|inactive| {
@@ -136,6 +143,7 @@ impl Visited {
         if inactive == 0 {
             return;
         }
+
         let known = self.inactive.entry(state.key).or_default();
         if !known.contains(&inactive) {
             known.push(inactive);

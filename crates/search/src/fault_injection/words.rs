@@ -74,6 +74,7 @@ impl Progress {
                 format!("，每次模拟 {window}；部分运行结束时“{zh}”仍未达成"),
             ),
         };
+
         let to = parameters.to.map_or(until, |to| to.since(Instant::START));
         match (parameters.from.filter(|from| *from > Instant::START).map(instant), span(to)) {
             (Some(from), to) => say!(" between {from} and {to}{each}", "（故障发生在 {from} 到 {to} 之间）{each_zh}"),
@@ -87,12 +88,9 @@ impl Progress {
         let budget = &parameters.budget;
         let runs = grouped(self.runs);
         let counted = counted(self.runs, "run");
-        let in_all = budget.at_most(budget.in_all());
-        let left_out = budget.left_out();
-        let left_out_zh = left_out.zh;
-        let left_out = left_out.en;
-        let in_all_zh = in_all.zh;
-        let in_all = in_all.en;
+        let Text { en: in_all, zh: in_all_zh } = budget.at_most(budget.in_all());
+        let Text { en: left_out, zh: left_out_zh } = budget.left_out();
+
         match (self.standing, self.covered) {
             (SearchStatus::Searching, _) => {
                 let depth = self.depth;
@@ -109,8 +107,7 @@ impl Progress {
                 } else {
                     ("No other violations", "未发现其他违反")
                 };
-                let watched = self.watched(parameters).en;
-                let watched_zh = self.watched(parameters).zh;
+                let Text { en: watched, zh: watched_zh } = self.watched(parameters);
                 say!(
                     "{nothing} in {counted} with at most {in_all}{watched}; not a proof beyond that; not searched: {left_out}",
                     "最多 {in_all_zh}{watched_zh}：共运行 {runs} 次，{nothing_zh}；结论仅在此范围内成立；未搜索：{left_out_zh}"

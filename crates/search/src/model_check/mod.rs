@@ -57,6 +57,8 @@ pub fn state_space(
 }
 
 /// Every protocol-specific fault at every node, on the subjects of the fault-free run.
+///
+/// A subject that only a fault brings about is missed.
 pub(crate) fn every_custom_fault(scenario: &Scenario, topology: &Topology) -> Vec<CustomFaultCall> {
     let run = Run::of(fault_free(scenario));
     let messages = run.trace.messages.iter().map(|message| message.name.subject.0);
@@ -135,10 +137,13 @@ fn as_timed_run(
     let parameters = SearchParameters { properties: vec![property], ..SearchParameters::of(fault_free.clone()) };
     let topology = fault_free.protocol.topology(&fault_free.values);
     let trial = Trial::new(&parameters, topology.clone()).content_with_never(has_cycle);
+
     let (faults, _) = apart(order);
     let steered = steering::steered(fault_free, &topology, order);
     let found =
         steered.filter(|faults| faults.len() <= FAULTS_MAX).and_then(|faults| trial.minimised(faults, property));
+
+    // Steering cannot move timers or fsyncs, but the same kinds of faults may violate the property elsewhere.
     found.or_else(|| {
         let budget = Budget::of_faults(&faults)?;
         let bounds = fault_injection::Bounds { runs_max: RUNS_MAX, ..fault_injection::Bounds::default() };
@@ -148,12 +153,14 @@ fn as_timed_run(
     })
 }
 
-/// Replays an interleaving as a schedule.
-pub(crate) fn in_order(fault_free: &Scenario, order: &[Ordered], property: &'static Property) -> Option<Found> {
+/// Replays an interleaving as a schedule. It is public only for tests.
+#[doc(hidden)]
+pub fn in_order(fault_free: &Scenario, order: &[Ordered], property: &'static Property) -> Option<Found> {
     let (faults, schedule) = apart(order);
     if faults.len() > FAULTS_MAX || schedule.actions.len() > SCHEDULE_MAX {
         return None;
     }
+
     let pace = pace(&fault_free.protocol.topology(&fault_free.values));
     let end = schedule.instant(schedule.actions.len() + 1, pace).since(Instant::START);
     let added = faults.clone();

@@ -80,6 +80,7 @@ impl Report {
                 })
                 .collect()
         });
+
         let identity = report.map(|report| match report.identity {
             Identity::Exact => Text::new("States were compared exactly, so collisions are impossible", "状态经过精确比较，不存在哈希冲突"),
             Identity::Fingerprint { collision_odds } => say!(
@@ -87,6 +88,7 @@ impl Report {
                 "用 64 位指纹区分状态；哈希冲突的概率不超过 {collision_odds:.1e}"
             ),
         });
+
         let mut search_report = Report {
             end: report.map(|report| report.end),
             states: progress.distinct,
@@ -100,9 +102,11 @@ impl Report {
             unreached: Vec::new(),
             table: search.verdicts(),
         };
+
         if search_report.end.is_some() && search_report.broken().is_none() {
             search_report.unreached = unreached_lines(&search.scenario);
         }
+
         let topology = search.scenario.protocol.topology(&search.scenario.values);
         search_report.sentence = match search_report.end {
             None if search.report.is_some() => Text::new("Building the counterexample", "正在生成反例"),
@@ -151,6 +155,7 @@ impl Report {
         };
         let all = format!("all interleavings of {nodes} nodes {with}");
         let all_zh = format!("{nodes} 个节点、{with_zh}时的所有交错");
+
         let limit = match end {
             End::Complete | End::Decided => None,
             End::States => Some(("state", "状态数")),
@@ -158,6 +163,7 @@ impl Report {
             End::Memory => Some(("memory", "内存")),
             End::Time | End::Cancelled => Some(("time", "时间")),
         };
+
         match (limit, self.broken()) {
             (_, Some(Verdict { judged: VerdictSummary::Violated(steps), by_random_walk: true, .. })) => say!(
                 "Found by a random walk of {steps} steps after exploring {states} states; a shorter counterexample may exist",
@@ -201,6 +207,7 @@ impl VerdictSummary {
             VerdictSummary::Violated(steps) | VerdictSummary::Seen(steps) => counted(steps.into(), "step"),
             _ => String::new(),
         };
+
         match (self, kind) {
             (VerdictSummary::Holds, _) => Text::new("holds in all explored runs", "在搜索过的所有运行中成立"),
             (VerdictSummary::Violated(steps), PropertyKind::Eventually) => {

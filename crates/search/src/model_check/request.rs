@@ -79,6 +79,7 @@ impl CheckRequest {
         if self.properties.is_empty() {
             properties.extend(scenario.properties().filter(|property| property.kind == PropertyKind::Always));
         }
+
         let budget = if self.faults.is_empty() {
             Budget::new(Vec::new(), 0)
         } else {
@@ -88,6 +89,7 @@ impl CheckRequest {
         let allowed = faults(&budget).map_err(|why| {
             InputSlice::of(&self.faults).bad(why, Text::new("Remove this fault kind", "请去掉这类故障"))
         })?;
+
         let Bounds { states_max, depth_max, memory_bytes_max } = self.bounds;
         let options = Options {
             states_max: states_max.min(Options::STATES_MAX),
@@ -95,6 +97,7 @@ impl CheckRequest {
             memory_bytes_max,
             ..Options::default()
         };
+
         Ok(ValidatedRequest {
             state_space: state_space(&scenario, properties, self.timers, allowed),
             scenario,

@@ -36,6 +36,7 @@ pub fn verdicts<S>(
     let states = counted(report.distinct, "state");
     let number = grouped(report.distinct);
     let has_violation = report.findings.iter().any(|finding| matches!(finding.outcome, Outcome::Violated { .. }));
+
     let row = |(finding, found): (&Finding<S>, &Option<Found>)| {
         let property = scenario.property(finding.id).ok()?;
         Some(match (&finding.outcome, limit(scenario)) {
@@ -65,6 +66,7 @@ pub fn verdicts<S>(
             ),
         })
     };
+
     let mut verdicts = Verdicts::of(scenario, report.findings.iter().zip(found).filter_map(row).collect());
     verdicts.left_out.push(if budget.in_all() == 0 {
         Text::new("faults of any kind", "任何故障")

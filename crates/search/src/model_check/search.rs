@@ -49,6 +49,7 @@ impl OrderSearch {
             }
             return false;
         }
+
         let Some(report) = &self.report else { return true };
         if let Some(finding) = report.findings.get(self.found.len()) {
             self.found.push(shown(&self.scenario, &self.state_space, finding));

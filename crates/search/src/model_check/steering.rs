@@ -87,12 +87,14 @@ impl Steering {
                 _ => {}
             }
         }
+
         // Faults tied to an event or a message trigger by themselves.
         let is_self_triggering = |fault: &Fault| !matches!(fault.injection_point(), Some(InjectionPoint::At(_)));
         let mut indices = 0..;
         let driver_indices =
             faults.iter().map(|fault| is_self_triggering(fault).then(|| indices.next().unwrap_or(0))).collect();
         let named: Vec<Fault> = faults.iter().filter(|fault| is_self_triggering(fault)).cloned().collect();
+
         let until = Instant::START + scenario.until;
         Steering {
             driver: Driver::new(topology, scenario.seed, &named, until, Limits::default()),
@@ -137,6 +139,7 @@ impl Steering {
         if self.plan.arrived.get(&message).copied().unwrap_or(0) < deliveries {
             return;
         }
+
         let fault = if deliveries == 0 { Some(held.by) } else { held.duplicated };
         let at = held.normal_arrival.max(at);
         if fault.is_some_and(|fault| self.driver.conclude(fault, at)) {
@@ -154,6 +157,7 @@ impl Steering {
         {
             sent = Some((message, self.driver.add(Fault::Delay { message, by: self.forever })));
         }
+
         let ending = self.driver.advance(&mut self.plan);
         if let Some((message, by)) = sent
             && let Some(due) = self.driver.world().due_of(&message)
@@ -170,12 +174,9 @@ impl Steering {
     /// The added delays, then the interleaving's faults, so that shrinking removes delays first.
     fn faults(self) -> Vec<Fault> {
         let end = self.driver.now();
-        let mut faults: Vec<Fault> = self
-            .driver_indices
-            .iter()
-            .flatten()
-            .map(|point| self.driver.faults()[usize::from(*point)].clone())
-            .collect();
+        let added = self.driver_indices.iter().flatten();
+        let mut faults: Vec<Fault> = added.map(|index| self.driver.faults()[usize::from(*index)].clone()).collect();
+
         let mut delays = Vec::new();
         for (message, Held { normal_arrival, released, .. }) in self.held {
             // A message that was never released is delayed past the end.
@@ -191,6 +192,7 @@ impl Steering {
                 }
             }
         }
+
         delays.extend(faults);
         delays
     }
@@ -273,6 +275,7 @@ impl Recorder for Plan {
             (Scheduled::Disconnects { peer, .. }, StepKind::Disconnected(gone)) => *peer == gone,
             _ => false,
         };
+
         if done {
             if let Scheduled::Arrives(name) = next {
                 *self.arrived.entry(*name).or_default() += 1;

@@ -23,6 +23,7 @@ pub(super) fn replay_mutated(walk: &mut Walk, steps: &[Step], context: &Context,
     use Mutation::{Extend, Insert, Move, Remove, Replace, Swap};
     let last = steps.iter().map(|step| step.number).max().unwrap_or(0);
     let mut steps = steps.to_vec();
+
     // The enabled steps at a position are known only once the replay reaches it.
     let mut gaps = Vec::new();
     for _ in 0..draws.among("changes", &[1, 1, 2, 2, 3]) {
@@ -52,6 +53,7 @@ pub(super) fn replay_mutated(walk: &mut Walk, steps: &[Step], context: &Context,
             Extend => steps[index].extent = draws.among("extent", &[Extent::Begun, Extent::Durable, Extent::Answered]),
         }
     }
+
     // A mutation may leave the run one step short of its end.
     gaps.push(steps.len());
     gaps.sort_unstable();
@@ -69,6 +71,7 @@ fn take_any(walk: &mut Walk, number: u32, context: &Context, draws: &mut Draws) 
     if walk.has_violation() {
         return;
     }
+
     let mut causes: Vec<Cause> = match draws.place("kind of step", 10) {
         0 => vec![Cause::LosesPower(draws.among("whose power", &context.nodes))],
         1 if !context.requests.is_empty() => {
@@ -78,6 +81,7 @@ fn take_any(walk: &mut Walk, number: u32, context: &Context, draws: &mut Draws) 
         2..5 => timers(walk).into_iter().map(|(_, timer)| timer).collect(),
         _ => walk.in_flight().filter_map(|message| walk.arrival(message)).collect(),
     };
+
     let first = draws.place("which step", causes.len().max(1));
     causes.rotate_left(first);
     let extent = draws.among("extent", &[Extent::Durable, Extent::Answered, Extent::Answered, Extent::Answered]);
@@ -92,6 +96,7 @@ pub(super) fn merge_response(steps: &mut Vec<Step>, index: usize) {
         is_request && step.number == by && step.extent != Extent::Answered
     };
     let Some(request) = steps.iter_mut().find(is_open_request) else { return };
+
     request.extent = Extent::Answered;
     steps.remove(index);
     for step in steps {

@@ -42,12 +42,15 @@ pub(crate) fn mistakes(scenario: &Scenario) -> impl Iterator<Item = (&'static st
 
 /// The protocol's operations. With a deliberate mistake, only those that its scenarios use: a membership change fills a
 /// slot just as a client command does, and would look like part of the mistake.
+///
+/// This is a hint from the known counterexample. It misses a violation that needs another operation.
 fn requests(scenario: &Scenario) -> Vec<&'static CustomFault> {
     let protocol = scenario.protocol;
     let demonstrates =
         |entry: &&ScenarioSpec| mistakes(scenario).any(|(key, choice)| entry.parameters.contains(&(key, choice.key)));
     let examples = protocol.entries().iter().filter(demonstrates).map(|entry| Listed { protocol, entry }.scenario());
     let examples: Vec<Scenario> = examples.collect();
+
     let is_offered = |request: &&CustomFault| {
         let uses_request = |fault: &Fault| matches!(fault, Fault::Intervention { key, .. } if *key == request.key);
         let is_wanted = examples.is_empty() || examples.iter().any(|scenario| scenario.faults.iter().any(uses_request));

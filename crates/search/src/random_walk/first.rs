@@ -48,7 +48,8 @@ impl Exploring {
 
 /// The walks for a request. They start in the initial state and inject all faults themselves, so they do not apply
 /// mid-run or to a scenario with faults.
-pub(super) fn walks(parameters: &fault_injection::SearchParameters, share: Share) -> Option<Search> {
+#[doc(hidden)] // It is public only for tests.
+pub fn walks(parameters: &fault_injection::SearchParameters, share: Share) -> Option<Search> {
     let fault_injection::SearchParameters { scenario, properties, aim: stop_condition, from, .. } = parameters;
     walks_for(scenario, properties, *from, StopCondition::First, share)
         .filter(|_| *stop_condition == StopCondition::First)
@@ -61,6 +62,8 @@ pub(crate) fn suited(scenario: &Scenario, properties: &[&'static Property], from
 }
 
 /// Walks that look only for what the scenario's deliberate mistakes break, if they can check that.
+///
+/// The property comes from the mistake's declaration, so an undeclared bug gets only the few walks of [`suited`].
 pub(crate) fn for_mistakes(
     scenario: &Scenario,
     properties: &[&'static Property],
@@ -85,6 +88,7 @@ fn walks_for(
     let is_checked =
         |id| scenario.property(id).is_ok_and(|it| scenario.protocol.holds_without_timing(&scenario.values, it));
     let has_mistake = mistakes(scenario).any(|(_, mistake)| mistake.breaks.is_some_and(is_checked));
+
     let scenario = scenario.clone();
     let properties = properties.to_vec();
     let parameters = SearchParameters { scenario, properties, aim: stop_condition, steps_max: u64::MAX, share }

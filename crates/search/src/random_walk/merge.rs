@@ -16,6 +16,7 @@ impl Exploring {
         let is_found = (can_stop || counterexamples.len() == parameters.properties.len())
             && counterexamples.last().is_some_and(|(at, _)| is_past(*at));
         let is_over = is_found || partials.iter().all(|(_, done)| *done);
+
         let limit_reached = partials.iter().map(|(partial, _)| partial.standing);
         let limit_reached =
             limit_reached.filter(|status| matches!(status, SearchStatus::OutOfRuns | SearchStatus::OutOfMemory)).min();
@@ -25,6 +26,7 @@ impl Exploring {
             (_, _, Some(limit_reached)) => limit_reached,
             _ => SearchStatus::Covered,
         };
+
         // Report on the walks while any worker is still walking, or if they found the counterexample.
         let walks = match is_over {
             true => counterexamples.last().is_some_and(|((round, _), _)| *round == 0),
@@ -32,6 +34,7 @@ impl Exploring {
         };
         let reported: Vec<&Report> =
             partials.iter().map(|(partial, _)| *partial).filter(|partial| (partial.at.0 == 0) == walks).collect();
+
         let total = |count: fn(&Report) -> u64| reported.iter().map(|partial| count(partial)).sum::<u64>();
         let progress = Progress {
             standing: status,
@@ -51,22 +54,24 @@ impl Exploring {
             memory_bytes: total(|partial| partial.memory_bytes),
             not_replayed: 0,
         };
+
         let (found_at, counterexamples): (Vec<_>, Vec<Counterexample>) =
             counterexamples.into_iter().map(|(at, found)| (at, found.clone())).unzip();
         let found_none = counterexamples.is_empty();
-        let mut report = Report { found_at, ..Report::new(&progress, parameters, counterexamples) };
+        // Every worker reports the same warnings.
+        let warnings = || partials.first().map_or_else(Vec::new, |(partial, _)| partial.table.warnings.clone());
+        let mut report = Report { found_at, ..Report::new(&progress, parameters, counterexamples, &warnings) };
         report.trying =
             reported.iter().map(|partial| partial.trying.clone()).find(|trying| !trying.is_empty()).unwrap_or_default();
         report.unreached.retain(|line| partials.iter().all(|(partial, _)| partial.unreached.contains(line)));
+
         // Only the worker whose run reached a limit knows of it.
-        for row in partials
-            .iter()
-            .flat_map(|(partial, _)| &partial.table.rows)
-            .filter(|row| row.verdict == Verdict::NotChecked)
-        {
+        let rows = partials.iter().flat_map(|(partial, _)| &partial.table.rows);
+        for row in rows.filter(|row| row.verdict == Verdict::NotChecked) {
             let is_passed = |own: &&mut Row| own.property == row.property && own.verdict == Verdict::NoViolationFound;
             report.table.rows.iter_mut().filter(is_passed).for_each(|own| own.clone_from(row));
         }
+
         if walks {
             report.sentence = sentence(status, progress.runs, found_none);
         }
@@ -82,6 +87,7 @@ fn first_counterexamples<'a>(
     let mut found: Vec<_> =
         partials.iter().flat_map(|(partial, _)| partial.found_at.iter().copied().zip(&partial.breaks)).collect();
     sort_by_key(&mut found, |(at, _)| *at);
+
     let mut counterexamples: Vec<((u8, u64), &Counterexample)> = Vec::new();
     for one in found {
         let is_known = counterexamples.iter().any(|(_, other)| other.property == one.1.property);

@@ -17,7 +17,7 @@ mod tests;
 mod walk;
 mod walker;
 
-pub use first::Exploring;
+pub use first::{Exploring, walks};
 
 pub(crate) use context::mistakes;
 pub(crate) use first::{for_mistakes, suited};
@@ -91,6 +91,7 @@ impl Search {
         let open = parameters.properties.clone();
         let status = SearchStatus::Searching;
         let parameters = SearchParameters { scenario, ..parameters };
+
         Search {
             parameters,
             context,
@@ -139,6 +140,7 @@ impl Search {
                 Some(shrinker) => self.shrink(shrinker),
                 None => self.take_walk(),
             }
+
             let is_met = match self.parameters.aim {
                 StopCondition::First => !self.found.is_empty(),
                 StopCondition::Each => self.open.is_empty(),
@@ -158,11 +160,13 @@ impl Search {
         if !self.parameters.share.has(self.last) {
             return;
         }
+
         self.walks += 1;
         let mut draws = Draws::new(self.context.seed, self.last);
         let walk = walker::walk_on(self.context.start(&self.open), &self.context, draws.branch(), u32::MAX);
         self.exchanges += walk.steps.last().map_or(0, |step| step.exchange.into());
         self.steps += walk.events();
+
         if let Some(property) = walk.violated.first().map(|index| self.open[*index]) {
             let shrinker = Shrinker::new(walk, property, draws, &self.context);
             self.steps += shrinker.events;

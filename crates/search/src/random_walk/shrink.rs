@@ -58,6 +58,7 @@ impl Shrinker {
             let weight_max = if self.draws.chance("may grow", 10) { self.weight_max() } else { self.weight };
             self.consider(walk, weight_max);
         }
+
         let is_done = self.is_done();
         if is_done {
             self.finish(context);
@@ -76,13 +77,16 @@ impl Shrinker {
         }
         let walk = walk_on(walk, context, self.draws.branch(), 2 * self.best.length);
         self.events += walk.events();
+
         if walk.has_violation() {
-            let before = (std::mem::take(&mut self.steps), self.weight);
+            let steps_before = std::mem::take(&mut self.steps);
+            let weight_before = self.weight;
             self.weight = weight(&walk);
             self.steps = walk.steps;
             self.trim(context);
             if self.weight > self.weight_max() {
-                (self.steps, self.weight) = before;
+                self.steps = steps_before;
+                self.weight = weight_before;
             }
         }
     }
@@ -105,6 +109,7 @@ impl Shrinker {
         for exchange in exchanges.into_iter().rev() {
             self.try_with(context, |steps| steps.retain(|step| step.exchange != exchange));
         }
+
         loop {
             let before = self.weight;
             for number in self.steps.iter().rev().map(|step| step.number).collect::<Vec<_>>() {
@@ -136,6 +141,7 @@ impl Shrinker {
         if !walk.has_violation() || weight(&walk) > weight_max {
             return false;
         }
+
         self.steps = walk.steps.clone();
         self.weight = weight(&walk);
         if walk.length < self.best.length {

@@ -62,6 +62,7 @@ impl Walk {
             actions: 0,
             in_gap: 0,
         };
+
         walk.start();
         walk.note_origins(0, None);
         walk
@@ -89,6 +90,7 @@ impl Walk {
         if self.has_violation() {
             return None;
         }
+
         let mut requester = None;
         let has_happened = match &mut step.cause {
             Cause::Requested { node, key, arguments } => self.request(*node, key, arguments),
@@ -107,6 +109,7 @@ impl Walk {
         if !has_happened {
             return None;
         }
+
         let node = step.cause.node();
         let writes = self.world.is_syncing(node);
         self.length += u32::from(match step.cause {
@@ -115,10 +118,12 @@ impl Walk {
             Cause::Arrives { .. } => self.world.has_written(node) || self.record.messages() > first,
             _ => true,
         });
+
         if step.extent > Extent::Begun || !writes {
             self.end_fsyncs(node);
             step.extent = step.extent.max(Extent::Durable);
         }
+
         self.note_origins(step.number, requester);
         if step.extent == Extent::Answered
             && !requester.is_some_and(|requester| self.deliver_response(requester, first))
@@ -126,6 +131,7 @@ impl Walk {
             step.extent = Extent::Durable;
         }
         self.note_origins(step.number, None);
+
         self.steps.push(step);
         Some(first..self.record.messages())
     }
@@ -216,9 +222,11 @@ impl Walk {
         let at = self.next_in_gap();
         let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.violated };
         self.world.crash_now(node, Some(0), &mut tape);
+
         let after = self.next_in_gap();
         let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.violated };
         self.world.restart_now(node, &mut tape);
+
         self.order.push(Ordered::Fault(Fault::PowerLoss { node, place: InjectionPoint::At(at), kept: 0 }));
         self.order.push(Ordered::Fault(Fault::Restart { node, place: InjectionPoint::At(after) }));
         self.start();

@@ -72,9 +72,11 @@ pub(super) fn walk_on(walk: Walk, context: &Context, mut draws: Draws, length_ma
         power_loss_in_fsync: draws.among("power loss in an fsync", &[0, 0, 0, 0, 0, 10]),
         slow_disk: draws.among("slow disk", &[0, 0, 0, 25]),
     };
+
     let exchanges = draws.among("exchanges", &[8, 20, 40, 60]);
     let step = walk.steps.iter().map(|step| step.number).max().unwrap_or(0);
     let late = walk.in_flight().filter(|_| draws.chance("is still to come", 30)).collect();
+
     let mut walker = Walker {
         walk,
         context,
@@ -87,6 +89,7 @@ pub(super) fn walk_on(walk: Walk, context: &Context, mut draws: Draws, length_ma
         power_losses: 0,
         length_max,
     };
+
     walker.end_fsyncs();
     while walker.exchange < step + exchanges && !walker.is_over() {
         walker.exchange += 1;
@@ -152,6 +155,7 @@ impl Walker<'_> {
         let mut missed: Vec<NodeId> = names.map(|name| name.to).collect();
         missed.sort_unstable();
         missed.dedup();
+
         if missed.len() == 1 {
             // Dropping a request to a single node would waste the exchange.
             missed.clear();
@@ -163,6 +167,7 @@ impl Walker<'_> {
         } else {
             missed.retain(|_| !self.draws.chance("is reached", self.probabilities.reached));
         }
+
         missed.into_iter().fold(NodeSet::MAX, |reached, node| reached & !(1 << node.0))
     }
 
@@ -180,6 +185,7 @@ impl Walker<'_> {
             return None;
         }
         let kind = self.draws.among("kind of beginning", &weighted);
+
         let causes: Vec<Cause> = match self.context.requests.iter().find(|request| request.key == kind) {
             // Many arguments are invalid in this state, so try three sets.
             Some(request) => {
@@ -209,6 +215,7 @@ impl Walker<'_> {
             if round > 0 && are_requests && self.draws.chance("turns to others", self.probabilities.retargets) {
                 reached = self.reached(&sent);
             }
+
             let mut responses = Vec::new();
             for message in sent {
                 let Some(name) = self.walk.world.message_in_flight(message) else { continue };
@@ -228,6 +235,7 @@ impl Walker<'_> {
                     return;
                 }
             }
+
             if responses.is_empty() {
                 return;
             }

@@ -106,9 +106,8 @@ impl Axis {
             let what = say!("an axis has 1 to {VALUES_MAX} values", "每个维度需要 1 到 {VALUES_MAX} 个值");
             return Err(InputSlice::of(&self.key).bad(what, Text::new("Separate them with commas", "请用逗号分隔")));
         }
-        Ok((
-            dimension,
-            values.map(|value| dimension.point(InputSlice::of(&value.replace(' ', "")))).collect::<Read<_>>()?,
-        ))
+
+        let points = values.map(|value| dimension.point(InputSlice::of(&value.replace(' ', ""))));
+        Ok((dimension, points.collect::<Read<_>>()?))
     }
 }

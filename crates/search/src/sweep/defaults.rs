@@ -20,6 +20,7 @@ pub fn default_axes(scenario: &Scenario) -> Vec<Axis> {
         [] => parameters.iter().filter(is_set).take(if own.is_some() { 1 } else { 2 }).collect(),
         keys => keys.iter().filter_map(|key| parameters.iter().find(|parameter| parameter.key == *key)).collect(),
     };
+
     let outage = Dimension::Outage(OutageKind::Any);
     let dimensions: Vec<Dimension> = timeouts.into_iter().map(Dimension::Parameter).chain([outage]).take(2).collect();
     let axis = |(index, dimension): (usize, &Dimension)| Axis {
@@ -37,6 +38,7 @@ pub fn default_values(scenario: &Scenario, dimension: Dimension, other: Option<D
             outages(scenario).find(|own| [own.kind, OutageKind::Any].contains(&kind)).map(|own| own.longest)
         }
     };
+
     let times = |minimum: Span, maximum: Span| {
         let own = current(dimension);
         let other = other.and_then(current);
@@ -47,6 +49,7 @@ pub fn default_values(scenario: &Scenario, dimension: Dimension, other: Option<D
         let all = own.into_iter().chain(around.map(Span::micros)).chain(near).chain([minimum, maximum]);
         chosen(all.filter(|time| (minimum..=maximum).contains(time)).map(Value::Time))
     };
+
     let Dimension::Parameter(parameter) = dimension else {
         let is_timeout = |other| !matches!(other, Dimension::Parameter(Parameter { key: "latency", .. }));
         return match current(dimension).or(other.filter(|other| is_timeout(*other)).and_then(current)) {
@@ -54,6 +57,7 @@ pub fn default_values(scenario: &Scenario, dimension: Dimension, other: Option<D
             None => around_timeouts(scenario),
         };
     };
+
     match (parameter.kind, scenario.values.get(parameter.key)) {
         (ParameterKind::Time { minimum, maximum, .. }, _) => times(minimum, maximum),
         (ParameterKind::Number { minimum, maximum, .. }, Some(Value::Number(own))) => {
@@ -93,7 +97,9 @@ fn time(scenario: &Scenario, parameter: &Parameter) -> Option<Span> {
 fn chosen(values: impl Iterator<Item = Value>) -> String {
     let mut distinct: Vec<Value> = Vec::new();
     for value in values {
-        if let (Err(index), true) = (distinct.binary_search(&value), distinct.len() < VALUES) {
+        if distinct.len() < VALUES
+            && let Err(index) = distinct.binary_search(&value)
+        {
             distinct.insert(index, value);
         }
     }

@@ -111,6 +111,7 @@ impl Grid {
                 "每一格都会搜索假设范围内的所有故障类型。",
             ),
         };
+
         let labelled = |(dimension, points): &(Dimension, Vec<Point>)| {
             (dimension.name(), points.iter().map(|point| point.label()).collect())
         };
@@ -152,6 +153,7 @@ impl Grid {
                 title.zh
             ),
         };
+
         let line = match self.count(|outcome| matches!(outcome, Outcome::Untriggered(_))) {
             0 => line,
             some => say!(
@@ -160,6 +162,7 @@ impl Grid {
                 line.zh
             ),
         };
+
         match self.count(|outcome| matches!(outcome, Outcome::Pending | Outcome::Incomplete { .. })) {
             0 => line,
             open => {

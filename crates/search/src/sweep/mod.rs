@@ -64,6 +64,7 @@ impl Sweep {
             ..default_search::Request::of(&link)
         };
         let property = base.checked(&link.scenario, catalogue)?[0];
+
         let (columns, rows) = match &request.axes[..] {
             [columns] => (columns.read(&link.scenario)?, None),
             [columns, rows] => (columns.read(&link.scenario)?, Some(rows.read(&link.scenario)?)),
@@ -85,6 +86,7 @@ impl Sweep {
         let pairs = !axes.clone().any(|(dimension, _)| dimension.is_single_fault());
         let mut grid = Grid::new(property, axes);
         let own_kind = outages(&link.scenario).next().map(|own| own.kind);
+
         let mut waiting = Vec::new();
         let rows: Vec<Option<Point>> = rows.map_or(vec![None], |(_, points)| points.into_iter().map(Some).collect());
         for points in rows.iter().flat_map(|row| columns.1.iter().map(move |column| [Some(*column), *row])) {
@@ -92,6 +94,7 @@ impl Sweep {
             let index = grid.cells.len();
             let conflict = scenario.protocol.conflict(&scenario.values);
             let link = Link::of(scenario).to_string();
+
             if conflict.is_none() && share.has(index as u64) {
                 let properties = vec![property.id.to_owned()];
                 let request = default_search::Request { link: link.clone(), properties, only, pairs, ..base.clone() };
@@ -102,8 +105,10 @@ impl Sweep {
                 }
                 waiting.push((index, request));
             }
+
             grid.cells.push(Cell { link, outcome: conflict.map_or(Outcome::Pending, Outcome::Refused) });
         }
+
         waiting.reverse();
         Ok(Sweep { catalogue, grid, waiting, current: None })
     }
@@ -115,6 +120,7 @@ impl Sweep {
                 let index = *index;
                 let report = search.report();
                 self.current = None;
+                // One violation decides the cell, so its broader search is skipped.
                 if report.has_violation() {
                     self.waiting.retain(|(other, _)| *other != index);
                 }
@@ -128,6 +134,7 @@ impl Sweep {
                 Err(bad) => self.grid.cells[index].outcome = Outcome::Refused(bad.sentence()),
             }
         }
+
         self.current.is_none() && self.waiting.is_empty()
     }
 
