@@ -23,6 +23,7 @@ pub mod watches;
 
 use faultline_components::Word;
 use faultline_protocol::prelude::*;
+use std::fmt;
 
 #[doc(hidden)]
 pub use crate::deprecated::zookeeper::*;
@@ -174,6 +175,24 @@ impl Error {
         }
     }
 }
+
+impl fmt::Display for Error {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(match self {
+            Error::NoNode => "the znode does not exist",
+            Error::NodeExists => "the znode already exists",
+            Error::BadVersion => "the znode has another version",
+            Error::NotEmpty => "the znode has children",
+            Error::NoChildrenForEphemerals => "an ephemeral znode cannot have children",
+            Error::BadArguments => "the arguments are invalid",
+            Error::SessionExpired => "the session has expired",
+            Error::SessionMoved => "the session has moved to another server",
+            Error::ConnectionLoss => "the connection was lost",
+        })
+    }
+}
+
+impl std::error::Error for Error {}
 
 /// The type of a watch event.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]

@@ -162,3 +162,9 @@ fn session_expiry_rounds_up_to_a_tick() {
     sessions.touch(SessionId(2), Span::seconds(4), TICK, at(3_000));
     assert!(!sessions.is_connected_elsewhere(SessionId(2), NodeId(1)));
 }
+
+#[test]
+fn a_request_error_converts_into_a_boxed_error() {
+    let error: Box<dyn std::error::Error + Send + Sync> = Error::NoNode.into();
+    assert_eq!(error.to_string(), "the znode does not exist");
+}
