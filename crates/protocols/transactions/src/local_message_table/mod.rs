@@ -189,13 +189,8 @@ fn in_hands(look: &impl NodeAccess, mut nodes: impl Iterator<Item = NodeId>, tra
                 || is_retained_in(&disk.table, transaction, sender)
         } else if let Some((relay, _)) = look.node::<Relay>(node) {
             relay.is_some_and(|relay| relay.has(transaction))
-        } else if let Some((server, disk)) = look.node::<Broker>(node) {
-            server.map_or(disk, Server::log).keeps(transaction.subject())
-        } else if let Some((receiver, disk)) = look.node::<Payments>(node) {
-            let working = receiver.is_some_and(|receiver| receiver.volatile_state().tables().has(transaction));
-            working || disk.table.has_rejected(transaction)
         } else {
-            false
+            show::is_held_downstream::<Message>(look, node, transaction)
         }
     })
 }

@@ -156,13 +156,8 @@ fn in_hands(look: &impl NodeAccess, mut nodes: impl Iterator<Item = NodeId>, tra
     nodes.any(|node| {
         if let Some((producer, _)) = look.node::<Producer>(node) {
             producer.is_some_and(|producer| producer.will_commit(transaction))
-        } else if let Some((server, disk)) = look.node::<Broker>(node) {
-            server.map_or(disk, Server::log).keeps(transaction.subject())
-        } else if let Some((receiver, disk)) = look.node::<Payments>(node) {
-            let working = receiver.is_some_and(|receiver| receiver.volatile_state().tables().has(transaction));
-            working || disk.table.has_rejected(transaction)
         } else {
-            false
+            show::is_held_downstream::<Message>(look, node, transaction)
         }
     })
 }

@@ -1,11 +1,13 @@
 //! Views of both databases, their message tables and the ledger.
 
-use super::consumer::Inbox;
+use super::consumer::{self, Inbox, Receiver};
 use super::tables::Tables;
-use super::{RECEIVER, SENDER};
+use super::{Event, RECEIVER, SENDER};
 use crate::components::business::{Business, PRICE_YUAN};
 use crate::components::database::Transaction;
 use crate::components::eventual::{Account, InTransit, Site, panel};
+use faultline_components::Carries;
+use faultline_components::broker::{self, server::Server};
 use faultline_protocol::prelude::*;
 
 #[doc(hidden)]
@@ -27,6 +29,21 @@ impl NodeAccess for faultline_check::View<'_> {
 impl NodeAccess for faultline_sim::world::World {
     fn node<R: Role>(&self, node: NodeId) -> Option<(Option<&R>, &R::Durable)> {
         faultline_sim::node::look(&**self.nodes().get(node.index())?)
+    }
+}
+
+/// Whether the node is a broker or a receiver that holds the order's message, for delivery or manual handling.
+pub(crate) fn is_held_downstream<M>(look: &impl NodeAccess, node: NodeId, transaction: Transaction) -> bool
+where
+    M: Carries<consumer::Message> + Carries<broker::message::Message<Event>>,
+{
+    if let Some((server, disk)) = look.node::<Server<M, Event>>(node) {
+        server.map_or(disk, Server::log).keeps(transaction.subject())
+    } else if let Some((receiver, disk)) = look.node::<Receiver<M>>(node) {
+        let working = receiver.is_some_and(|receiver| receiver.volatile_state().tables().has(transaction));
+        working || disk.table.has_rejected(transaction)
+    } else {
+        false
     }
 }
 
