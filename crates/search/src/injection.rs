@@ -153,9 +153,9 @@ impl Injector {
 pub(crate) struct Subjects(pub BTreeSet<u32>);
 
 impl Subjects {
+    /// Each of them that an argument can be, or else the ends of its range.
     ///
     /// This is a sample: it misses a fault that needs a number in between, or a subject that has not occurred yet.
-    /// Each of them that an argument can be, or else the ends of its range.
     pub fn values_of(&self, argument: &Argument) -> Vec<u32> {
         let minimum = argument.minimum;
         let maximum = argument.maximum;

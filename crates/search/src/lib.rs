@@ -23,6 +23,8 @@ pub mod searched_table;
 pub mod seed_sweep;
 pub mod share;
 pub mod sweep;
+#[cfg(test)]
+mod tests;
 mod threshold;
 pub mod verdicts;
 mod watch;

@@ -10,7 +10,6 @@ pub use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::Link;
 pub use faultline_scenario::run::Run;
-use faultline_search::fault_injection::{Budget, Search, SearchParameters, SearchStatus};
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::num::NonZeroUsize;
@@ -53,20 +52,6 @@ pub fn scenario(catalogue: Catalogue, link: &str) -> Scenario {
     Link::read(link, catalogue).unwrap_or_else(|bad| panic!("{link}: {}", bad.sentence())).scenario
 }
 
-/// Searches for a violation of the property within a fault budget (`crash=1,drop=1`). Returns the counterexample's
-/// link, or `None` if the search is exhausted.
-pub fn can_break(catalogue: Catalogue, link: &str, spec: PropertySpec, faults: &str) -> Option<String> {
-    let scenario = scenario(catalogue, link);
-    let budget = Budget::read(faults, None, scenario.protocol, &scenario.protocol.topology(&scenario.values));
-    let budget = budget.unwrap_or_else(|bad| panic!("{faults}: {}", bad.sentence()));
-    let properties = vec![scenario.property(spec.id).unwrap()];
-    let (progress, found) =
-        Search::new(SearchParameters { properties, budget, ..SearchParameters::of(scenario) }.with_extended_horizon())
-            .finish();
-    assert!(matches!(progress.standing, SearchStatus::Found | SearchStatus::Covered), "{link}: {progress:?}");
-    found.first().map(|found| found.link().to_string())
-}
-
 /// Parses CSV test vectors, which may have quoted fields, without the header.
 pub fn table<const COLUMNS: usize>(text: &str) -> Vec<[String; COLUMNS]> {
     let lines = csv::Reader::from_reader(text.as_bytes()).into_deserialize::<Vec<String>>();
@@ -95,7 +80,7 @@ pub fn holds(run: &Run, spec: PropertySpec) -> bool {
     run.verdicts.iter().find(|result| result.property.id == spec.id).unwrap().verdict == Verdict::Holds
 }
 
-/// Declares the helpers `scenario`, `run` and `can_break` for the protocols of one family. They know no other
+/// Declares the helpers `scenario` and `run` for the protocols of one family. They know no other
 /// family, so that its tests build without the others.
 #[macro_export]
 macro_rules! family_helpers {
@@ -108,10 +93,6 @@ macro_rules! family_helpers {
 
         pub fn run(link: &str) -> $crate::Run {
             $crate::Run::of(scenario(link))
-        }
-
-        pub fn can_break(link: &str, spec: $crate::PropertySpec, faults: &str) -> Option<String> {
-            $crate::can_break(FAMILY, link, spec, faults)
         }
     };
 }

@@ -1,13 +1,10 @@
-//! Test helpers for the transaction protocols: scenarios, random faults and searches.
+//! Test helpers for the transaction protocols: scenarios and random faults.
 
 use faultline_check::Verdict;
 use faultline_protocol::prelude::*;
 use faultline_scenario::Scenario;
-use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::Link;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::run::Run;
-use faultline_search::fault_injection::{Budget, Search, SearchParameters, SearchStatus};
 use proptest::prelude::*;
 
 faultline_testkit::family_helpers!(crate::PROTOCOLS);
@@ -75,37 +72,6 @@ fn holds(run: &Run, is_asked: impl Fn(&Property) -> bool) -> Result<(), TestCase
         prop_assert!(result.verdict == Verdict::Holds, "{}: {:?}", result.property.id, result.verdict);
     }
     Ok(())
-}
-
-/// The number of faults that the search needs to violate `property`, or any safety property if it is empty. `None` if
-/// an exhaustive search finds no violation.
-#[track_caller]
-pub fn search(
-    only: &'static [&'static dyn Protocol],
-    link: &str,
-    property: &str,
-    faults: &str,
-    at_most: u8,
-) -> Option<usize> {
-    let link = Link::read(link, Catalogue(only)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-    let scenario = link.scenario;
-    let topology = scenario.protocol.topology(&scenario.values);
-    let budget = Budget::read(faults, Some(at_most), scenario.protocol, &topology);
-    let mut request = SearchParameters::of(scenario);
-    request.budget = budget.unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-    if !property.is_empty() {
-        request.properties = vec![request.scenario.property(property).unwrap()];
-    }
-    let (progress, found) = Search::new(request).finish();
-    assert_eq!(progress.not_replayed, 0);
-    assert!(matches!(progress.standing, SearchStatus::Found | SearchStatus::Covered), "{progress:?}");
-    let broken = found.first()?;
-    let run = Run::of(broken.scenario.clone());
-    let is_violated = |result: &faultline_scenario::run::PropertyVerdict| {
-        result.property.id == broken.property.id && matches!(result.verdict, Verdict::Violated { .. })
-    };
-    assert!(run.verdicts.iter().any(is_violated), "{} does not replay", broken.link());
-    Some(broken.added.len())
 }
 
 /// A random fault in link syntax, injected in the first three seconds.

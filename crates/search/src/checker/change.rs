@@ -88,7 +88,7 @@ impl<'a> Change<'a> {
 
         state.timing.wait(span.map(|span| span.as_micros() as i64), zones);
         if let (Some(span), Time::Sampled(_)) = (span, &space.time) {
-            state.now += span;
+            state.now = state.now + span;
         }
     }
 

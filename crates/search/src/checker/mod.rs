@@ -309,7 +309,9 @@ impl Checker {
     /// Returns whether a safety or liveness property is no longer checked, which changes the identity of all states.
     fn examine(&mut self, transition: &Transition, (parent, number): (StateId, u32)) -> bool {
         let Transition { moves, state, outcome } = transition;
-        if let (0, Some(Move::Wait(Some(wait)))) = (self.level.faults, moves.first()) {
+        if self.level.faults == 0
+            && let Some(Move::Wait(Some(wait))) = moves.first()
+        {
             self.model.seen.note_wait(*wait);
         }
 

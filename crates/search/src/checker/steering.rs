@@ -325,7 +325,7 @@ impl Attempt<'_> {
         let mut at = self.driver.now();
         for index in 0..self.plan.faults.len() {
             if is_open(&self.plan.faults[index]) {
-                at += GAP;
+                at = at + GAP;
                 self.end(index, at);
             }
         }

@@ -296,7 +296,7 @@ impl Tables {
 
         self.memo.insert((stimulus, reads_clock.then_some(now)), id);
         self.handlers += 1;
-        self.bytes = self.bytes + ENTRY_BYTES as u64;
+        self.bytes += ENTRY_BYTES as u64;
         id
     }
 

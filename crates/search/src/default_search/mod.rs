@@ -31,8 +31,6 @@ mod search;
 mod sites;
 mod source;
 mod target;
-#[cfg(test)]
-mod tests;
 mod workload;
 
 #[doc(hidden)]

@@ -17,8 +17,6 @@ mod rows;
 mod search;
 mod sharing;
 mod summary;
-#[cfg(test)]
-mod tests;
 mod visited;
 mod words;
 

@@ -11,8 +11,6 @@ mod request;
 mod rows;
 mod search;
 mod steering;
-#[cfg(test)]
-mod tests;
 
 pub use report::{Report, Verdict, VerdictSummary};
 pub use request::{Bounds, CheckRequest, ValidatedRequest};

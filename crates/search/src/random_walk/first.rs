@@ -47,8 +47,8 @@ impl Exploring {
 }
 
 /// The walks for a request. They start in the initial state and inject all faults themselves, so they do not apply
-/// mid-run or to a scenario with faults.
-#[doc(hidden)] // It is public only for tests.
+/// mid-run or to a scenario with faults. It is public only for tests.
+#[doc(hidden)]
 pub fn walks(parameters: &fault_injection::SearchParameters, share: Share) -> Option<Search> {
     let fault_injection::SearchParameters { scenario, properties, aim: stop_condition, from, .. } = parameters;
     walks_for(scenario, properties, *from, StopCondition::First, share)

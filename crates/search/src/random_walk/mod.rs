@@ -12,8 +12,6 @@ mod merge;
 mod report;
 mod shrink;
 mod step;
-#[cfg(test)]
-mod tests;
 mod walk;
 mod walker;
 

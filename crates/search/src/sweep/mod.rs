@@ -3,8 +3,6 @@
 mod axis;
 mod defaults;
 mod grid;
-#[cfg(test)]
-mod tests;
 
 pub use axis::{Axis, Dimension, VALUES_MAX};
 pub use defaults::{default_axes, default_values};

@@ -1,71 +1,15 @@
-//! Model checks of each strategy, and tests of the scenarios' fixes and measures.
+//! Tests of the strategies under faults, and of the scenarios' fixes and measures.
 
 use super::comparison::COMPARISON;
 use super::measures::STALE_FOR;
 use super::properties::property::{AGREES, BOUNDED, COMMITTED, MONOTONIC, OWN_WRITE};
-use crate::tests::{can_break, scenario};
-use faultline_check::measure::{Extent, Measure};
-use faultline_check::search::{End, Search};
-use faultline_check::state_space::TimerRule;
-use faultline_scenario::catalogue::Catalogue;
+use crate::tests::scenario;
+use faultline_check::measure::Extent;
 use faultline_scenario::run::Run;
-use faultline_search::model_check::{Bounds, CheckRequest};
-use faultline_search::searched_table::Cell;
 use faultline_testkit::{holds, measure};
 
 fn run(rest: &str) -> Run {
     Run::of(scenario(&format!("1/cache-beside-database{rest}")))
-}
-
-/// Whether any interleaving, with timers firing at any time, leaves a stale price.
-fn can_end_stale(strategy: &str, situation: &str, faults: &str) -> bool {
-    let request = CheckRequest {
-        link: format!("1/cache-beside-database?way={strategy}&timeout=0s&read-at=2ms&{situation}"),
-        properties: vec![AGREES.id.into()],
-        faults: faults.into(),
-        at_most: None,
-        timers: TimerRule::Any,
-        bounds: Bounds { states_max: 5_000, ..Bounds::default() },
-    };
-    let parameters = request.validate(Catalogue(crate::PROTOCOLS)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-    let report = Search::new(&parameters.state_space, parameters.options).run();
-    assert!(matches!(report.end, End::Complete | End::Decided), "{strategy}, {situation}: the search was cut off");
-    report.findings[0].outcome.is_broken()
-}
-
-#[test]
-fn model_checking_finds_which_strategies_can_stay_stale() {
-    let searched = COMPARISON.searched.unwrap();
-    for (strategy, expected) in [
-        ("delete-after", "x--xx"),
-        ("delete-before", "xx--x"),
-        ("delete-twice", "xx--x"),
-        ("set", "x-xxx"),
-        ("lease", "---xx"),
-        ("version-delete", "x--xx"),
-        ("version-set", "---xx"),
-        ("log-delete", "x---x"),
-        ("log-set", "----x"),
-    ] {
-        let row = COMPARISON.ways.iter().find(|row| row.parameters == [format!("way={strategy}")]).unwrap();
-        let cell = |situation| match Cell::search(searched, row, situation, Catalogue(crate::PROTOCOLS)).unwrap() {
-            Cell { breaks: Some(false), .. } => '-',
-            // Stale until the TTL expires.
-            Cell { lasting: Some(Measure { value: Some(59_000_000..=60_100_000), .. }), .. } => 'x',
-            cell => panic!("{strategy}: {cell:?}"),
-        };
-        assert_eq!(searched.situations.iter().map(cell).collect::<String>(), expected, "{strategy}");
-        let needs_eviction = strategy.ends_with("-set");
-        assert_eq!(can_end_stale(strategy, "fill-from=replica&cached=off", ""), !needs_eviction, "{strategy}");
-    }
-    assert!(can_end_stale("delete-twice", "", "crash:w1=1"));
-}
-
-#[test]
-fn marker_and_placeholder_hold_in_all_interleavings() {
-    assert!(!can_end_stale("lease", "fill-from=marker&cached=off", ""));
-    assert!(!can_end_stale("delete-after", "local=placeholder", ""));
-    assert!(can_end_stale("delete-after", "local=on", ""));
 }
 
 #[test]
@@ -133,8 +77,6 @@ fn leases_and_versions_tolerate_network_faults() {
             let run = run(&format!("{link}&seed={seed}&{faults}"));
             assert!([AGREES, BOUNDED, COMMITTED].iter().all(|spec| holds(&run, *spec)), "{strategy}, seed {seed}");
         }
-        let link = format!("1/cache-beside-database?way={strategy}&cached=off");
-        assert_eq!(can_break(&link, AGREES, "drop=1,delay=1"), None, "{strategy}");
     }
 }
 

@@ -59,7 +59,7 @@ fn log2(number: u32) -> u128 {
         rest = rest * rest / ONE;
         let bit = u128::from(rest >= 2 * ONE);
         log = log << 1 | bit;
-        rest = rest >> bit;
+        rest >>= bit;
     }
     log
 }

@@ -14,7 +14,7 @@ pub fn power(mut share: u128, mut exponent: u64) -> u128 {
             product = product * share / ONE;
         }
         share = share * share / ONE;
-        exponent = exponent / 2;
+        exponent /= 2;
     }
     product
 }

@@ -1,25 +1,11 @@
-//! Tests of the predictions against long runs, the Bloom filter against `tests/vectors/data`, and the strategies
-//! against faults.
+//! Tests of the predictions, the Bloom filter against `tests/vectors/data`, and the strategies against faults.
 
 use super::bloom::Bloom;
 use super::closed_forms::{ONE, lru_hits};
 use super::properties::property::{DATABASE_COPES, NEVER_DENIED, ONE_LOAD, ONE_PER_PROCESS, RECOVERS};
-use crate::tests::{can_break, run, scenario};
+use crate::tests::{run, scenario};
 use faultline_scenario::run::Run;
-use faultline_search::load_test::{LoadReport, LoadTest};
 use faultline_testkit::{holds, measured, table};
-
-fn under_load(link: &str, requests: u32) -> LoadReport {
-    let mut test = LoadTest::new(&scenario(link), requests).unwrap();
-    while !test.advance(u32::MAX) {}
-    let report = test.report();
-    assert_eq!(report.settled, requests, "{link}");
-    report
-}
-
-fn figure(report: &LoadReport, id: &str) -> u64 {
-    report.figures.iter().find(|figure| figure.id == id).and_then(|figure| figure.value).unwrap()
-}
 
 fn share(parts: u128) -> f64 {
     parts as f64 / ONE as f64
@@ -52,25 +38,6 @@ fn a_filter_has_no_false_negatives_and_the_predicted_false_positives() {
 fn cache_size_has_diminishing_returns() {
     let hits = [100, 500, 1_000, 3_000].map(|size| (100.0 * share(lru_hits(10_000, size))).round());
     assert_eq!(hits, [39.0, 59.0, 68.0, 82.0]);
-}
-
-#[test]
-fn long_runs_converge_to_the_predictions() {
-    let often = "1/cache-under-load?arrivals=random&reads=500&load-time=20ms&connections=40&ttl=300ms&warm=300ms";
-    // Each case has its predicted value in tenths, and the tolerance for a run this short.
-    for (link, requests, id, formula, allowed) in [
-        (often, 6_000, "loads-per-expiry", 115, 12),
-        (&format!("{often}&way=singleflight&instances=4"), 1_000, "loads-per-expiry", 40, 2),
-        (&format!("{often}&way=lock"), 1_000, "loads-per-expiry", 10, 0),
-        (&format!("{often}&way=early-refresh"), 8_000, "loads-per-expiry", 27, 6),
-        ("1/cache-under-load-rare-key", 2_000, "hits", 667, 25),
-        ("1/cache-under-load-filter-overfull", 2_000, "passed", 436, 35),
-        ("1/cache-under-load-cache-size?size=100&reads=500", 5_000, "hits", 391, 20),
-    ] {
-        let report = under_load(link, requests);
-        assert_eq!(figure(&report, "formula"), formula, "{link}");
-        assert!(figure(&report, id).abs_diff(formula) <= allowed, "{link}: {}", figure(&report, id));
-    }
 }
 
 #[test]
@@ -110,13 +77,6 @@ fn suggested_fixes_work() {
 }
 
 #[test]
-fn a_cold_cache_stays_cold_without_rate_limiting() {
-    let failed = |id, requests| figure(&under_load(&format!("1/cache-under-load-{id}"), requests), "failed");
-    assert!(failed("cold-start", 1_000) > 600);
-    assert_eq!(failed("cold-start-limited", 1_000), failed("cold-start-limited", 110));
-}
-
-#[test]
 fn protections_hold_when_an_instance_crashes() {
     for seed in 1..=30 {
         let (strategy, spec) =
@@ -133,11 +93,4 @@ fn protections_hold_when_an_instance_crashes() {
             assert!(holds(&run, spec), "{seed}: {spec}");
         }
     }
-}
-
-#[test]
-fn no_crash_breaks_singleflight_or_hides_a_new_row() {
-    let small = "1/cache-under-load?way=singleflight&requests=3&warm=0s";
-    assert_eq!(can_break(small, ONE_PER_PROCESS, "crash=1"), None);
-    assert_eq!(can_break("1/cache-under-load-new-row?filter=10", NEVER_DENIED, "crash=1"), None);
 }

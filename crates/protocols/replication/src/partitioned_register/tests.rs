@@ -7,7 +7,7 @@ use super::settings::C1;
 use crate::components::register::Verb;
 use crate::components::register::calls::{Call, Reply, calls};
 use crate::components::register::properties::{AVAILABLE, LINEARIZABLE};
-use crate::tests::{can_break, scenario};
+use crate::tests::scenario;
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
 use faultline_testkit::holds;
@@ -110,19 +110,6 @@ fn consistency_costs_round_trips_without_a_partition() {
         let calls = calls::<Message>(&run(&format!("way={strategy}&latency=10ms")).trace);
         let round_trips = |call: &Call| call.answered().unwrap().since(call.called).as_micros() / 20_000;
         assert_eq!([&calls[0], &calls[4]].map(round_trips), expected, "{strategy}");
-    }
-}
-
-#[test]
-fn only_read_all_is_linearizable_without_write_back() {
-    for (quorums, is_atomic) in [("majority", false), ("write-all", false), ("read-all", true)] {
-        let breaks = |strategy| {
-            let slow_link = "slow=s1:s3@12ms~50ms";
-            let link =
-                format!("1/partitioned-register?way={strategy}&quorums={quorums}&clients=read-meanwhile&{slow_link}");
-            can_break(&link, LINEARIZABLE, "drop=1").is_some()
-        };
-        assert_eq!((breaks("majority"), breaks("write-back")), (!is_atomic, false), "{quorums}");
     }
 }
 

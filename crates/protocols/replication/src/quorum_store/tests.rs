@@ -7,7 +7,7 @@ use super::properties::property::{CONVERGED, FRESH, KEPT, NO_HINTS};
 use super::versions::Cell;
 use crate::components::register::calls::{Reply, calls};
 use crate::components::register::properties::LINEARIZABLE;
-use crate::tests::{can_break, run};
+use crate::tests::run;
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
 use faultline_sim::random::{draw, one_of};
@@ -123,16 +123,6 @@ fn overlapping_quorums_satisfy_all_properties_under_faults() {
         }
         assert_eq!(lost(&run.trace), [0; 0], "{link}");
     }
-}
-
-#[test]
-fn no_single_fault_breaks_overlapping_quorums() {
-    const FAULTS: [&str; 4] = ["power=1,restart=1", "drop=1", "twice=1", "delay=1"];
-    for faults in FAULTS {
-        assert_eq!(can_break("1/quorum-store?clients=two-reads&wait=1ms", LINEARIZABLE, faults), None);
-        assert_eq!(can_break("1/quorum-store?clients=join", FRESH, faults), None);
-    }
-    assert_eq!(can_break("1/quorum-store?clients=cart&conflicts=siblings", KEPT, "drop=1"), None);
 }
 
 #[test]

@@ -1,39 +1,16 @@
-//! Fault searches over the safe strategies, and conformance of responses to `tests/vectors/data`.
+//! The strategies under faults, and conformance of responses to `tests/vectors/data`.
 
 use super::message::{Message, Receipt, Reply};
-use super::properties::property::{NOT_LOCKED_OUT, ONCE, PAID_IS_TRUE, SAME_ANSWER, UNPAID_IS_TRUE};
+use super::properties::property::{ONCE, PAID_IS_TRUE, SAME_ANSWER};
 use super::provider::Booking;
 use super::redis_value::RedisValue;
 use super::tables::{Row, State};
-use crate::tests::{FAMILY, can_break, run, scenario};
+use crate::tests::{FAMILY, run, scenario};
 use faultline_components::store::Commit;
 use faultline_protocol::prelude::*;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
 use faultline_testkit::{holds, table};
-
-const SAFE_STRATEGIES: [&str; 3] = ["transaction", "fenced", "provider-key"];
-
-/// Crashes and pauses, for the ten strategies without Redis, are the chapter's table and tested with it.
-#[test]
-fn safe_strategies_tolerate_power_loss_and_network_faults() {
-    for strategy in SAFE_STRATEGIES {
-        for spec in [ONCE, PAID_IS_TRUE, NOT_LOCKED_OUT, SAME_ANSWER] {
-            for faults in ["power=1,restart=1", "drop=1,twice=1", "do.throw=1,drop=1"] {
-                assert_eq!(can_break(&format!("1/idempotent-request?way={strategy}"), spec, faults), None, "{spec}");
-            }
-        }
-    }
-}
-
-#[test]
-fn not_found_is_final_only_after_closing_the_payment() {
-    for strategy in SAFE_STRATEGIES {
-        let link = |then| format!("1/idempotent-request?way={strategy}&on-timeout=query-{then}");
-        assert!(can_break(&link("give-up"), UNPAID_IS_TRUE, "pause=1").is_some(), "{strategy}");
-        assert_eq!(can_break(&link("close"), UNPAID_IS_TRUE, "crash=1,pause=1"), None);
-    }
-}
 
 /// The outcome of one request.
 #[derive(Debug)]

@@ -5,7 +5,7 @@ use super::properties::property::{ALL_APPLIED, IN_ORDER};
 use super::scenarios::ENTRIES;
 use super::settings::{Guard, Strategy, instance};
 use super::tables::{Row, writes};
-use crate::tests::{can_break, scenario};
+use crate::tests::scenario;
 use faultline_check::Verdict;
 use faultline_components::broker::partitioned::group::{Group, Phase, Refusal};
 use faultline_components::broker::partitioned::partitioner::Partitioner::{Crc32, Murmur2};
@@ -170,20 +170,5 @@ fn a_sequence_check_blocks_a_partition_if_the_missing_step_is_beyond_the_prefetc
     }
     for (key, value) in [("prefetch", "10"), ("idempotence", "on")] {
         assert!(holds(&suggested("sequence-stuck", key, value), ALL_APPLIED), "{key}");
-    }
-}
-
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn sequence_and_version_checks_prevent_reordering_under_faults() {
-        for guard in ["sequence", "version"] {
-            let link = format!("1/ordered-requests?way=any&client=pipelines&guard={guard}&until=2s");
-            for fault in ["drop=2", "twice=1", "pause=1"] {
-                assert_eq!(can_break(&link, IN_ORDER, fault), None);
-            }
-        }
     }
 }

@@ -1,70 +1,34 @@
-//! Load tests against the closed forms and `tests/vectors/data`, the figures quoted by scenarios and the comparison,
-//! and fault tolerance.
+//! The closed forms against `tests/vectors/data`, the figures quoted by scenarios, and fault tolerance.
 
 use super::closed_forms::{Burst, ONE, blocking_probability};
-use super::comparison::COMPARISON;
 use super::properties::property::*;
 use super::settings::Settings;
 use crate::tests::{run, scenario};
 use faultline_protocol::Value;
 use faultline_protocol::prelude::*;
-use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::run::Run;
-use faultline_search::comparison_table::Tabulation;
-use faultline_search::load_test::{LoadReport, LoadTest};
-use faultline_search::share::Share;
 use faultline_testkit::{holds, measured, table};
 
-fn under_load(link: &str, requests: u32) -> LoadReport {
-    let mut test = LoadTest::new(&scenario(link), requests).unwrap();
-    while !test.advance(u32::MAX) {}
-    let report = test.report();
-    assert_eq!(report.settled, requests, "{link}");
-    report
-}
-
-fn figure(report: &LoadReport, id: &str) -> u64 {
-    report.figures.iter().find(|figure| figure.id == id).unwrap_or_else(|| panic!("no {id}")).value.unwrap()
-}
-
-#[track_caller]
-fn assert_near(value: u64, expected: f64, share: f64) {
-    assert!((value as f64 - expected).abs() <= expected * share, "{value} is not near {expected}");
-}
-
-/// The formula uses the table's rates and the simulation a hundredth of them, which scales counts but not times.
 #[test]
-fn burst_backlog_matches_the_reference_table() {
+fn the_burst_formula_matches_the_reference_table() {
     for line in table(include_str!("../../../../../tests/vectors/data/burst_backlog.csv")) {
-        let [rate, seconds, capacity, limit, backlog, wait, over, refused] = line.map(|it| it.parse().unwrap_or(0.0));
-        let link = |scale: f64| {
-            let strategy =
-                if limit > 0.0 { format!("bounded-queue&limit={}", limit / scale) } else { "queue".to_owned() };
-            let rate = rate / scale;
-            let service = 1e6 * 100.0 / capacity;
-            let workers = 100.0 / scale;
-            format!(
-                "1/peak-shaving?way={strategy}&arrivals={rate}&workers={workers}&service={service}us&latency=10us&timeout=1h"
-            )
-        };
-        let mut values = scenario(&link(1.0)).values;
+        let [rate, seconds, capacity, limit, backlog, wait, _, refused] = line.map(|it| it.parse().unwrap_or(0.0));
+        let strategy = if limit > 0.0 { format!("bounded-queue&limit={limit}") } else { "queue".to_owned() };
+        let service = 1e6 * 100.0 / capacity;
+        let link = format!(
+            "1/peak-shaving?way={strategy}&arrivals={rate}&workers=100&service={service}us&latency=10us&timeout=1h"
+        );
+        let mut values = scenario(&link).values;
         values.set("buyers", Value::Number((rate * seconds) as u32));
         let expected =
             Burst { backlog: backlog as u64, wait: Span::micros((wait * 1e6) as u64), refused: refused as u64 };
         assert_eq!(Burst::of(&Settings::of(&values)), expected);
-
-        let report = under_load(&link(100.0), (rate * seconds / 100.0) as u32);
-        assert_near(figure(&report, "backlog"), backlog / 100.0, 0.01);
-        assert_near(figure(&report, "refused"), refused / 100.0, 0.01);
-        assert_near(figure(&report, "longest-wait"), wait * 1e6, 0.01);
-        assert_near(report.lasted.as_micros(), over * 1e6, 0.01);
-        assert_eq!(figure(&report, "wait-formula"), expected.wait.as_micros());
     }
 }
 
 /// `tests/queueing.rs` covers unbounded queues.
 #[test]
-fn bounded_queue_rejections_match_the_reference_table() {
+fn the_blocking_formula_matches_the_reference_table() {
     let lines = table::<10>(include_str!("../../../../../tests/vectors/data/queueing.csv"));
     let bounded: Vec<_> = lines.iter().filter(|line| line[0] == "M/M/1/K").collect();
     assert_eq!(bounded.len(), 12);
@@ -77,25 +41,7 @@ fn bounded_queue_rejections_match_the_reference_table() {
         );
         let formula = blocking_probability(&Settings::of(&scenario(&link).values));
         assert!((formula as f64 / ONE as f64 - share).abs() < 1e-5, "{link}");
-        if [("2", "0.8"), ("5", "1.5")].contains(&(capacity, load)) {
-            let report = under_load(&link, 2_000);
-            assert_near(figure(&report, "refused"), share * 2_000.0, 0.1);
-            assert_near(figure(&report, "refused-formula"), share * 2_000.0, 0.01);
-        }
     }
-}
-
-#[test]
-fn outcomes_of_500_buyers_competing_for_100_units() {
-    let outcome = |strategy: &str| {
-        let report = under_load(&format!("1/peak-shaving?{strategy}"), 500);
-        ["transactions", "oversold", "undersold", "bought-in-vain"].map(|id| figure(&report, id))
-    };
-    assert_eq!(outcome("way=in-advance"), [100, 0, 0, 0]);
-    assert_eq!(outcome("way=direct"), [500, 0, 0, 0]);
-    assert_eq!(outcome("way=direct&update=read-then-write"), [500, 7, 0, 0], "one for each of the other workers");
-    assert_eq!(outcome("way=queue&mistake=bought-at-once"), [500, 0, 0, 400]);
-    assert_eq!(outcome("drop=g:publish.1:mq"), [99, 0, 1, 0]);
 }
 
 #[test]
@@ -143,25 +89,4 @@ fn the_default_strategy_is_safe_under_faults() {
         // The broker reports a dropped order only once, and may crash before it does.
         assert!(holds(&run, ANSWERED) || (node == "mq" && policy.starts_with("drop")), "{link}");
     }
-}
-
-#[test]
-fn the_comparison_advice_matches_its_figures() {
-    let mut tabulation = Tabulation::new(&COMPARISON, 5, Share::WHOLE, Catalogue(crate::PROTOCOLS)).unwrap();
-    while !tabulation.advance(100_000) {}
-    let table = tabulation.table();
-    let medians = |trial, id: &str| {
-        [0, 1, 2, 3].map(|strategy| {
-            let costs = &table.cell(&COMPARISON, trial, strategy, 0).unwrap().costs;
-            costs.iter().find(|spread| spread.id == id).unwrap().quantiles.unwrap().median
-        })
-    };
-    let [direct, queue, ..] = medians(0, "answered");
-    assert!(queue > direct);
-    let [_, queue, bounded, _] = medians(0, "longest-wait");
-    assert!(bounded < 500_000 && queue > 500_000);
-    assert!(matches!(medians(0, "refused"), [0, 0, (1..), 0]));
-    let [others @ .., in_advance] = medians(1, "longest-wait");
-    assert!(others.iter().all(|wait| *wait > in_advance));
-    assert_eq!(medians(2, "unsold"), [0, 0, 0, 1]);
 }

@@ -3,28 +3,11 @@
 use super::comparison::COMPARISON;
 use super::properties::property::{NO_STEP_BACK, ONE_WRITER, ROWS_INTACT, STAYS_DELETED};
 use super::slots::{Route, Slot, hashed_part, slot};
-use crate::tests::{can_break, run};
+use crate::tests::run;
 use faultline_protocol::prelude::*;
 use faultline_testkit::{holds, measured, table};
 
 const SAFETY: [PropertySpec; 4] = [ROWS_INTACT, STAYS_DELETED, ONE_WRITER, NO_STEP_BACK];
-const SMALL: &str = "1/resharding?shards=1&rows=4";
-
-#[test]
-fn search_finds_each_strategys_anomalies_under_concurrent_writes() {
-    let workloads = [("update", ROWS_INTACT), ("delete", STAYS_DELETED), ("two-edits", ROWS_INTACT)];
-    let strategies = [
-        ("update", [false, false, false]),
-        ("upsert", [true, false, false]),
-        ("newer", [true, false, true]),
-        ("log", [true, true, true]),
-    ];
-    for (strategy, expected) in strategies {
-        let is_safe =
-            |(work, spec)| can_break(&format!("{SMALL}&way={strategy}&work={work}"), spec, "delay=1").is_none();
-        assert_eq!(workloads.map(is_safe), expected, "{strategy}");
-    }
-}
 
 #[test]
 fn correct_strategies_are_safe_under_faults() {

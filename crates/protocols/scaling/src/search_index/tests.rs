@@ -2,7 +2,7 @@
 
 use super::properties::property::*;
 use super::shard::{Condition, Content, Operation, Shard, Stamp};
-use crate::tests::{can_break, scenario};
+use crate::tests::scenario;
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
 use faultline_testkit::{holds, measured, table};
@@ -93,14 +93,6 @@ fn a_renamed_category_is_one_write_for_each_product() {
 }
 
 #[test]
-fn versioned_indexer_tolerates_drops_and_duplicates() {
-    for strategy in ["log", "outbox"] {
-        let link = format!("1/search-index?way={strategy}&plan=two-changes&workers=4");
-        assert_eq!(can_break(&link, AGREES, "drop=1,twice=1"), None, "{strategy}");
-    }
-}
-
-#[test]
 fn the_index_catches_up_after_any_restart() {
     for node in ["app", "db", "f", "es"] {
         for fault in ["crash", "power"] {
@@ -115,14 +107,6 @@ fn the_index_catches_up_after_any_restart() {
                 }
             }
         }
-    }
-}
-
-#[test]
-fn failover_keeps_acknowledged_writes() {
-    let link = "1/search-index?replicas=1&way=two-writes";
-    for faults in ["power=1,do.fail-over=1", "drop=1,do.fail-over=1"] {
-        assert_eq!(can_break(link, KEPT, faults), None);
     }
 }
 

@@ -1,16 +1,14 @@
-//! The algorithm against `tests/vectors/data`, the skew against its closed form, and the safe strategies under faults.
+//! The algorithm against `tests/vectors/data`, the skew of shards, and the safe strategies under faults.
 
-use super::charting::{FULLEST, FULLEST_EXPECTED};
 use super::id::Id;
 use super::message::Message;
 use super::properties::property::{EVEN, GROWING, IN_TIME, ORDERED, ROUGHLY_ORDERED, UNIQUE};
 use super::segments::next_length;
 use super::settings::Settings;
 use super::snowflake::{EPOCH, IdFields, Millisecond, Next, Snowflake};
-use crate::tests::{can_break, scenario};
+use crate::tests::scenario;
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
-use faultline_search::load_test::LoadTest;
 use faultline_sim::random::draw;
 use faultline_testkit::{holds, table};
 
@@ -26,15 +24,6 @@ fn run(link: &str) -> Run {
 fn ids(run: &Run) -> Vec<Id> {
     let messages = run.trace.messages.iter().filter_map(|message| message.payload.get());
     messages.filter_map(|message| if let Message::Issued { id, .. } = message { Some(*id) } else { None }).collect()
-}
-
-/// Runs a load test, and returns a lookup of its figures by ID.
-fn under_load(query: &str, requests: u32) -> impl Fn(&str) -> u64 + use<> {
-    let mut test = LoadTest::new(&scenario(&format!("1/unique-ids-skew?{query}")), requests).unwrap();
-    while !test.advance(u32::MAX) {}
-    let report = test.report();
-    assert_eq!(report.settled, requests, "{query}");
-    move |id| report.figures.iter().find(|figure| figure.id == id).unwrap().value.unwrap()
 }
 
 #[test]
@@ -110,17 +99,10 @@ fn segments_double_and_halve_within_their_bounds() {
     let after = |length, minutes: u64| next_length(length, Span::seconds(60 * minutes), 1_000);
     assert_eq!([14, 15, 29, 30].map(|minutes| after(4_000, minutes)), [8_000, 4_000, 4_000, 2_000]);
     assert_eq!([after(512_000, 1), after(1_000, 60)], [512_000, 1_000]);
-    // 10 + 10 + 20 + … + 640 cover a thousand IDs, and one more is fetched ahead.
-    assert_eq!(under_load("way=segments&segment=10", 1_000)("fsyncs"), 9);
 }
 
 #[test]
-fn measured_skew_matches_the_closed_form() {
-    for (query, share) in [("every=10ms", 95), ("every=1ms", 63), ("every=1ms&generators=4", 88), ("every=100us", 17)] {
-        let figure = under_load(query, 4_000);
-        assert_eq!(figure(FULLEST_EXPECTED), share, "{query}");
-        assert!(figure(FULLEST).abs_diff(share) <= 2, "{query}: {}", figure(FULLEST));
-    }
+fn snowflake_ids_skew_eight_shards_and_the_fixes_do_not() {
     assert_eq!(ids(&run("-skew")).iter().filter(|id| id.shard(8) == 0).count(), 186);
     for query in ["way=leaf", "way=segments", "way=random", "shards=7"] {
         assert!(holds(&run(&format!("-skew?{query}")), EVEN), "{query}");
@@ -150,13 +132,5 @@ fn safe_strategies_survive_restarts_and_clock_jumps() {
         }
         let run = run(&link);
         assert!(holds(&run, UNIQUE) && holds(&run, GROWING) && ids(&run).len() > 3, "{link}");
-    }
-}
-
-#[test]
-fn no_power_loss_at_any_step_repeats_an_id() {
-    for strategy in SAFE_STRATEGIES {
-        let link = format!("1/unique-ids?{strategy}&generators=1&requests=2&every=700us");
-        assert_eq!(can_break(&link, UNIQUE, "power=1,restart=1"), None);
     }
 }

@@ -1,8 +1,6 @@
-//! Notification tests: the published schedules, random faults and fault search.
+//! Notification tests: the published schedules and random faults.
 
 use super::BestEffortNotification;
-use crate::components::eventual::property as eventual;
-use crate::components::messaging::property as messaging;
 use crate::tests as trial;
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
@@ -119,19 +117,4 @@ proptest! {
         let faults: Vec<&str> = faults.iter().map(String::as_str).filter(|fault| !fault.starts_with("rate=n")).collect();
         trial::is_safe(&trial::seeded(ONLY[0], seed, &parameters, &faults, Span::seconds(600)))?;
     }
-}
-
-#[test]
-fn fault_search_finds_violations_only_in_unsafe_configurations() {
-    let safety = |mistake, property, faults, max_faults| {
-        trial::search(ONLY, &format!("1/notify?{mistake}until=40s"), property, faults, max_faults)
-    };
-    for (mistake, property, faults, min_faults) in [
-        ("mistake=memory-queue&", messaging::IN_HANDS, "crash", 1),
-        ("mistake=no-number&", eventual::NO_EFFECT_TWICE, "drop", 1),
-    ] {
-        assert_eq!(safety(mistake, property.id, faults, 2), Some(min_faults), "{mistake}");
-    }
-    assert_eq!(safety("", "", "crash,restart", 1), None, "crashes cause no loss or duplicates");
-    assert_eq!(safety("", "", "drop,twice,delay", 1), None, "network faults cause no loss or duplicates");
 }

@@ -1,8 +1,6 @@
-//! Outbox tests: message counts, random faults and fault search.
+//! Outbox tests: message counts and random faults.
 
 use super::{LocalMessageTable, properties};
-use crate::components::eventual::property as eventual;
-use crate::components::messaging::property as messaging;
 use crate::tests as trial;
 use faultline_check::Verdict;
 use faultline_protocol::prelude::*;
@@ -95,24 +93,4 @@ proptest! {
             prop_assert!(!must_hold || result.verdict == Verdict::Holds, "{}: {:?}", result.property.id, result.verdict);
         }
     }
-}
-
-#[test]
-fn fault_search_finds_violations_only_in_unsafe_configurations() {
-    let safety = |mistake, property, faults, max_faults| {
-        let link = format!("1/outbox?{mistake}until=4s&redeliver=1s");
-        trial::search(ONLY, &link, property, faults, max_faults)
-    };
-    for (mistake, property, faults, min_faults) in [
-        ("mistake=send-after-commit&", messaging::IN_HANDS, "crash", 1),
-        ("mistake=mark-before-send&callback=off&", messaging::IN_HANDS, "crash", 1),
-        ("mistake=no-inbox&", eventual::NO_EFFECT_TWICE, "twice", 1),
-        ("mistake=inbox-after-effect&", eventual::NO_EFFECT_TWICE, "crash,restart", 2),
-        ("mistake=inbox-before-effect&", messaging::IN_HANDS, "crash,restart", 2),
-        ("mistake=acknowledge-first&callback=off&", messaging::IN_HANDS, "crash", 1),
-    ] {
-        assert_eq!(safety(mistake, property.id, faults, 2), Some(min_faults), "{mistake}");
-    }
-    assert_eq!(safety("", "", "crash,restart", 2), None, "crashes cause no loss or duplicates");
-    assert_eq!(safety("", "", "drop,twice,delay", 1), None, "network faults cause no loss or duplicates");
 }

@@ -1,7 +1,6 @@
-//! Transactional message tests: schedules, record order, random faults and fault search.
+//! Transactional message tests: schedules, record order and random faults.
 
 use super::{TransactionalMessage, message::Message};
-use crate::components::eventual::property as eventual;
 use crate::components::messaging::property as messaging;
 use crate::tests as trial;
 use faultline_check::Verdict;
@@ -174,24 +173,4 @@ proptest! {
         ];
         trial::is_safe(&trial::seeded(ONLY[0], seed, &parameters, &faults, Span::seconds(6)))?;
     }
-}
-
-#[test]
-fn fault_search_finds_violations_only_in_unsafe_configurations() {
-    let safety = |mistake, property, faults, max_faults| {
-        let link = format!("1/mq-transaction?{mistake}until=65s&answer-timeout=100s&redeliver=2s");
-        trial::search(ONLY, &link, property, faults, max_faults)
-    };
-    for (mistake, property, faults, min_faults) in [
-        ("mistake=from-memory&", messaging::IN_HANDS, "crash", 1),
-        ("mistake=absent-rolls-back&work=40s&", messaging::IN_HANDS, "drop", 1),
-        ("mistake=no-inbox&", eventual::NO_EFFECT_TWICE, "twice", 1),
-        ("mistake=acknowledge-first&", messaging::IN_HANDS, "crash", 1),
-        ("", messaging::IN_HANDS, "power", 1),
-    ] {
-        assert_eq!(safety(mistake, property.id, faults, 2), Some(min_faults), "{mistake}");
-    }
-    assert_eq!(safety("", "", "crash,restart", 1), None, "crashes cause no loss or duplicates");
-    assert_eq!(safety("", "", "drop,twice,delay", 1), None, "network faults cause no loss or duplicates");
-    assert_eq!(safety("check-back=tombstone&work=40s&", "", "drop,twice", 1), None, "a tombstone makes rollback safe");
 }

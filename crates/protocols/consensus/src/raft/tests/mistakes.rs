@@ -8,7 +8,7 @@ use super::super::properties::{
 use super::super::scenarios::ENTRIES;
 use super::cluster::{Cluster, Read};
 use super::number;
-use crate::tests::{can_break, scenario};
+use crate::tests::scenario;
 use faultline_check::Verdict;
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
@@ -87,14 +87,6 @@ fn liveness_mistakes_stall_the_cluster_until_they_are_fixed() {
         count += 1;
     }
     assert_eq!(count, 7);
-}
-
-/// Jitter is a duration, not a choice, so the search by exchanges doesn't list it as a mistake.
-#[test]
-fn a_search_finds_election_timeouts_without_jitter() {
-    let link = |spread| format!("1/raft?commands=0&pre-vote=off&candidate=0&spread={spread}&until=400ms");
-    assert!(can_break(&link("0ms"), ELECTION_PROGRESS, "crash=1").is_some());
-    assert_eq!(can_break(&link("150ms"), ELECTION_PROGRESS, "crash=1"), None);
 }
 
 /// A random fault in a cluster of four, in link syntax.

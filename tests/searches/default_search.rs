@@ -1,15 +1,16 @@
-use super::*;
-use crate::fault_injection::{Counterexample, SearchRequest};
-use crate::markdown::Review;
-use crate::{Search as _, Verdict, Verdicts};
-use faultline_catalogue::CATALOGUE;
-use faultline_scenario::catalogue::{Catalogue, Listed};
-use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
-use faultline_sim::time::{Instant, Span};
-use faultline_text::{Language, Text};
+//! The default search: its reports, and how many of the catalogue's violations it rediscovers.
 
-const KNOWN: Catalogue = Catalogue(CATALOGUE);
+use crate::KNOWN;
+use faultline::protocols::CATALOGUE;
+use faultline::scenario::catalogue::Listed;
+use faultline::scenario::link::Link;
+use faultline::scenario::run::Run;
+use faultline::search::default_search::{Report, Request, Search, Status};
+use faultline::search::fault_injection::{Counterexample, SearchRequest};
+use faultline::search::markdown::Review;
+use faultline::search::{Search as _, Verdict, Verdicts};
+use faultline::sim::time::{Instant, Span};
+use faultline::text::{Language, Text};
 
 fn request(link: &str) -> Request {
     Request::of(&Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())))
@@ -147,7 +148,7 @@ fn protocols_declare_only_properties_faults_and_timeouts_that_they_have() {
         for id in protocol.service_properties() {
             assert!(protocol.properties().iter().any(|property| property.id == *id), "{}: {id}", protocol.id());
         }
-        let values = faultline_scenario::Scenario::of(*protocol).values;
+        let values = faultline::scenario::Scenario::of(*protocol).values;
         for key in protocol.assumptions(&values, &protocol.topology(&values)).excluded {
             assert!(protocol.interventions().iter().any(|own| own.key == key), "{}: {key}", protocol.id());
         }
@@ -232,7 +233,7 @@ mod slow {
         }
         println!("{} of {count} mistakes found", count - missed.len());
         assert_eq!(missed, ["union-is-enough", "old-answers-counted"]);
-        assert!(missed.iter().all(|key| include_str!("../../../../docs/searches.md").contains(key)));
+        assert!(missed.iter().all(|key| include_str!("../../docs/searches.md").contains(key)));
     }
 
     #[test]
@@ -254,7 +255,7 @@ mod slow {
         println!("{} of {} rediscovered", scenarios.len() - missed.len(), scenarios.len());
         assert_eq!(missed, MISSES);
         assert!(missed.len() * 100 <= scenarios.len() * 3, "fewer than 97 %");
-        let documented = include_str!("../../../../docs/searches.md");
+        let documented = include_str!("../../docs/searches.md");
         assert!(MISSES.iter().all(|id| documented.contains(id)), "docs/searches.md lacks a miss");
     }
 }

@@ -1,9 +1,13 @@
-use super::*;
-use faultline_catalogue::CATALOGUE;
-use faultline_scenario::run::Run;
-use faultline_sim::time::Span;
+//! Parameter sweeps.
 
-const KNOWN: Catalogue = Catalogue(CATALOGUE);
+use crate::KNOWN;
+use faultline::scenario::link::Link;
+use faultline::scenario::parsing::InputSlice;
+use faultline::scenario::run::Run;
+use faultline::search::default_search;
+use faultline::search::share::Share;
+use faultline::search::sweep::{Axis, Dimension, Grid, Outcome, Request, Sweep, VALUES_MAX};
+use faultline::sim::time::Span;
 
 fn request(link: &str, axes: &[(&str, &str)]) -> Request {
     let default = Request::of(&Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
@@ -14,7 +18,7 @@ fn request(link: &str, axes: &[(&str, &str)]) -> Request {
 fn swept(request: &Request, share: Share) -> Grid {
     let mut sweep = Sweep::new(request, share, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     while !sweep.advance(10_000) {}
-    sweep.grid
+    sweep.grid().clone()
 }
 
 /// Asserts that faults of this one kind violate the property exactly where the row's time exceeds the column's, and that
@@ -81,8 +85,14 @@ fn every_scenario_has_a_default_sweep() {
     for listed in KNOWN.scenarios() {
         let request = Request::of(&Link::of(listed.scenario()));
         for axis in &request.axes {
-            let (_, points) = axis.read(&listed.scenario()).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-            assert!(points.len() > 1, "{}: {axis:?}", listed.entry.id);
+            let dimension = axis.dimension(&listed.scenario()).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+            let is_valid = |value: &&str| match dimension {
+                Dimension::Parameter(parameter) => parameter.parse(value).is_ok(),
+                Dimension::Outage(_) => InputSlice::of(value).time::<Span>().is_ok(),
+            };
+            let values: Vec<&str> = axis.values.split(',').collect();
+            assert!(values.iter().all(is_valid), "{}: {axis:?}", listed.entry.id);
+            assert!((2..=VALUES_MAX).contains(&values.len()), "{}: {axis:?}", listed.entry.id);
         }
         assert_eq!(request.axes.len(), 2, "{}", listed.entry.id);
     }

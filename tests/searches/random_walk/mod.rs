@@ -3,16 +3,16 @@
 
 mod length;
 
-use super::*;
-use crate::fault_injection::{Report, SearchRequest};
-use faultline_catalogue::CATALOGUE;
-use faultline_protocol::parameter::{Choice, Parameter};
-use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
+use crate::{KNOWN, link};
+use faultline::protocols::parameter::{Choice, Parameter};
+use faultline::scenario::Scenario;
+use faultline::scenario::link::Link;
+use faultline::scenario::run::Run;
+use faultline::search::fault_injection::{Report, SearchRequest, SearchStatus, StopCondition};
+use faultline::search::random_walk::{Exploring, STEPS_MAX, Search, SearchParameters, walks};
+use faultline::search::share::Share;
 use length::length;
 
-const KNOWN: Catalogue = Catalogue(CATALOGUE);
 const PROTOCOLS: [&str; 3] = ["paxos", "multi-paxos", "raft"];
 
 /// A mistake's key (prefixed by its parameter, unless that is `mistake`), the length of its shortest counterexample in
@@ -103,10 +103,6 @@ fn cases(protocol: &str) -> impl Iterator<Item = Case> + use<> {
     })
 }
 
-fn link(text: &str) -> Link {
-    Link::read(text, KNOWN).unwrap_or_else(|bad| panic!("{text}: {}", bad.sentence()))
-}
-
 /// The default search request for a link.
 fn default_request(text: &str) -> SearchRequest {
     SearchRequest { walks_first: true, ..SearchRequest::of(&link(text)) }
@@ -115,7 +111,7 @@ fn default_request(text: &str) -> SearchRequest {
 /// The report of one worker's walks; `None` if walks do not apply.
 fn run_walks(request: &SearchRequest, share: Share) -> Option<Report> {
     let parameters = request.parameters(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-    let mut walks = first::walks(&parameters, share).filter(|_| request.walks_first)?;
+    let mut walks = walks(&parameters, share).filter(|_| request.walks_first)?;
     walks.run_slice(u64::MAX);
     Some(walks.report())
 }

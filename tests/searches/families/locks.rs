@@ -2,8 +2,13 @@
 //!
 //! Short leases and few waiters keep the search exhaustive; they do not affect the number of faults.
 
-use super::*;
-use faultline_sim::time::Span;
+use crate::KNOWN;
+use crate::fault_injection::{assert_safe, assert_violated};
+use faultline::scenario::link::Link;
+use faultline::search::fault_injection::{Search, SearchRequest};
+use faultline::sim::fault::Fault;
+use faultline::sim::fault_kind::FaultKind;
+use faultline::sim::time::Span;
 
 const ONE_HOLDER: &str = "one-holder";
 const STALE: &str = "no-stale-write";
@@ -158,10 +163,10 @@ mod zookeeper_lock {
 /// A client that pauses for longer than its lease resumes and writes while another client holds the lock.
 #[test]
 fn a_search_runs_long_enough_for_a_lease_to_expire() {
-    let link = Link::read("1/redis-lock-pause?lease=60s&faults=none", Catalogue(CATALOGUE));
+    let link = Link::read("1/redis-lock-pause?lease=60s&faults=none", KNOWN);
     let link = link.unwrap_or_else(|error| panic!("{}", error.sentence()));
     let request = SearchRequest::of(&link).with_kinds([FaultKind::Pause], 1);
-    let parameters = request.parameters(Catalogue(CATALOGUE)).unwrap_or_else(|error| panic!("{}", error.sentence()));
+    let parameters = request.parameters(KNOWN).unwrap_or_else(|error| panic!("{}", error.sentence()));
     let (progress, found) = Search::new(parameters).finish();
     let [found] = &found[..] else { panic!("{progress:?}") };
     let [Fault::Pause { lasting, .. }] = found.added[..] else { panic!("{:?}", found.added) };

@@ -1,8 +1,8 @@
 //! Load-balancing guarantees, and the fewest faults that violate them. All runs are timed, because balancers read their
 //! clocks.
 
-use super::{SEARCHED_STEPS_MAX, assert_violated};
-use faultline_sim::fault::Fault;
+use crate::fault_injection::{self, SEARCHED_STEPS_MAX, assert_violated};
+use faultline::sim::fault::Fault;
 
 /// Only health checks can be dropped: all other messages use connections.
 const CRASH_AND_DROP: &str = "crash=1,drop=1";
@@ -19,7 +19,7 @@ fn with_health_checks(algorithm: &str) -> String {
 
 /// Asserts that there is no violation, and that the search stays within the step limit.
 fn assert_safe(link: &str, property: &str, faults: &str, at_most: u8) {
-    let steps = super::assert_safe(link, property, faults, at_most).steps;
+    let steps = fault_injection::assert_safe(link, property, faults, at_most).steps;
     assert!(steps <= SEARCHED_STEPS_MAX.into(), "{link}: {steps} steps");
 }
 

@@ -1,11 +1,16 @@
 //! Tests that counterexamples replay, both as timed runs and as schedules.
 
-use super::*;
-use faultline_catalogue::CATALOGUE;
-use faultline_check::search::{End, Options};
-use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::Link;
-use faultline_sim::trace::Ending;
+use crate::KNOWN;
+use faultline::check::search::{End, Finding, Options, Outcome};
+use faultline::check::state_space::{Budget, StateSpace, TimerRule, WorldState};
+use faultline::scenario::Scenario;
+use faultline::scenario::run::Run;
+use faultline::search::fault_injection::Found;
+use faultline::search::model_check::{
+    Bounds, CheckRequest, OrderSearch, Report, VerdictSummary, in_order, shown, state_space,
+};
+use faultline::sim::fault_kind::FaultKind;
+use faultline::sim::trace::Ending;
 
 const SAFE: &str = "agreement";
 const LIVE: &str = "nobody-stays-in-doubt";
@@ -38,19 +43,15 @@ const CASES: [Case; 12] = [
     ),
 ];
 
-fn read(link: &str) -> Link {
-    Link::read(link, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{link}: {}", bad.sentence()))
-}
-
 fn finding(space: &StateSpace) -> Finding<WorldState> {
     let options = Options { states_max: 400_000, ..Options::default() };
-    faultline_check::search::Search::new(space, options).run().findings.remove(0)
+    faultline::check::search::Search::new(space, options).run().findings.remove(0)
 }
 
 fn state_space_of((link, property, rule, faults): Case) -> (Scenario, StateSpace) {
-    let scenario = read(link).scenario;
+    let scenario = crate::link(link).scenario;
     let properties = vec![scenario.property(property).unwrap()];
-    let budget = faults.iter().fold(Faults::default(), |budget, (allowed, most)| budget.with(*allowed, *most));
+    let budget = faults.iter().fold(Budget::default(), |budget, (allowed, most)| budget.with(*allowed, *most));
     let space = state_space(&scenario, properties, rule, budget);
     (scenario, space)
 }
@@ -59,7 +60,7 @@ fn state_space_of((link, property, rule, faults): Case) -> (Scenario, StateSpace
 #[track_caller]
 fn assert_replays(found: &Found) -> Run {
     let text = found.link().to_string();
-    let link = read(&text);
+    let link = crate::link(&text);
     assert_eq!(link.scenario, found.scenario, "{text}");
     let run = Run::of(link.scenario);
     assert_eq!(Some(run.digest.short()), link.digest, "{text}");
@@ -116,8 +117,7 @@ fn only_violations_have_counterexamples() {
 
 /// Runs a request to completion, in slices.
 fn report(request: &CheckRequest) -> Report {
-    let mut search =
-        OrderSearch::new(request.validate(Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
+    let mut search = OrderSearch::new(request.validate(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
     let mut slices = 1;
     while !search.run_batch() {
         let report = Report::of(&search);
@@ -129,15 +129,15 @@ fn report(request: &CheckRequest) -> Report {
 }
 
 fn request(link: &str, faults: &str) -> CheckRequest {
-    CheckRequest { faults: faults.to_owned(), ..CheckRequest::of(&read(link)) }
+    CheckRequest { faults: faults.to_owned(), ..CheckRequest::of(&crate::link(link)) }
 }
 
 #[test]
 fn a_sliced_search_has_the_same_coverage_and_reports_it() {
     let search_request = request("1/2pc?participants=2", "crash=1");
     let search_report = report(&search_request);
-    let parameters = search_request.validate(Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-    let report = faultline_check::search::Search::new(&parameters.state_space, parameters.options).run();
+    let parameters = search_request.validate(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+    let report = faultline::check::search::Search::new(&parameters.state_space, parameters.options).run();
     assert_eq!(
         (search_report.states, search_report.generated, search_report.depth),
         (report.distinct, report.generated, report.depth)
@@ -147,7 +147,7 @@ fn a_sliced_search_has_the_same_coverage_and_reports_it() {
         "{:?}",
         search_report.verdicts
     );
-    let states = faultline_text::grouped(report.distinct);
+    let states = faultline::text::grouped(report.distinct);
     let nodes = parameters.scenario.protocol.topology(&parameters.scenario.values).nodes.len();
     assert_eq!(
         search_report.sentence.en,
@@ -164,7 +164,7 @@ fn a_sliced_search_links_to_its_counterexample() {
     let search_report = report(&request("1/3pc?participants=2", "crash=1"));
     let broken = search_report.broken().expect("a violated property");
     let opens = broken.opens.as_ref().expect("a counterexample");
-    let link = read(&opens.link);
+    let link = crate::link(&opens.link);
     assert_eq!(opens.added.len(), link.scenario.faults.len());
     let run = Run::of(link.scenario);
     let result = run.verdicts.iter().find(|result| result.property.id == broken.property).expect("a property");
@@ -187,8 +187,8 @@ fn the_report_names_the_limit_reached() {
 #[test]
 fn timed_faults_and_unknown_names_are_rejected() {
     for faults in ["delay", "jump=1", "nonsense"] {
-        assert!(request("1/2pc", faults).validate(Catalogue(CATALOGUE)).is_err(), "{faults}");
+        assert!(request("1/2pc", faults).validate(KNOWN).is_err(), "{faults}");
     }
     let unknown = CheckRequest { properties: vec!["nonsense".to_owned()], ..request("1/2pc", "") };
-    assert!(unknown.validate(Catalogue(CATALOGUE)).is_err());
+    assert!(unknown.validate(KNOWN).is_err());
 }

@@ -1,24 +1,28 @@
-//! Tests of the fault search. Protocol tests state their fault budget and follow the published results.
+//! The fault search: its budgets, bounds and reports.
 
-mod balancing;
-mod locks;
+mod inactive_timers;
 mod pruning;
 mod random;
-mod transactions;
+mod summary;
 
-use super::*;
-use faultline_catalogue::CATALOGUE;
-use faultline_check::Verdict;
-use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
-use faultline_sim::trace::EventIndex;
-use faultline_text::Text;
-
-const KNOWN: Catalogue = Catalogue(CATALOGUE);
+use crate::KNOWN;
+use faultline::check::Verdict;
+use faultline::check::{Property, PropertyKind};
+use faultline::scenario::Scenario;
+use faultline::scenario::link::Link;
+use faultline::scenario::run::Run;
+use faultline::search::fault_injection::{
+    Bounds, Budget, Found, IN_ALL_DEFAULT, Progress, Reach, Reached, Report, Search, SearchParameters, SearchRequest,
+    SearchStatus, StopCondition,
+};
+use faultline::sim::fault::Fault;
+use faultline::sim::fault_kind::FaultKind;
+use faultline::sim::time::Instant;
+use faultline::sim::trace::EventIndex;
+use faultline::text::Text;
 
 /// A search for a violation of one property, or of any safety property if `property` is empty.
-fn parameters(link: &str, property: &str, faults: &str, at_most: u8) -> SearchParameters {
+pub fn parameters(link: &str, property: &str, faults: &str, at_most: u8) -> SearchParameters {
     let link = Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     let scenario = link.scenario;
     let topology = scenario.protocol.topology(&scenario.values);
@@ -57,7 +61,7 @@ fn assert_minimal_and_replayable(found: &Found) {
 }
 
 /// Asserts that the minimal counterexample has exactly `needed` faults.
-fn assert_violated(link: &str, property: &str, faults: &str, at_most: u8, needed: usize) -> Found {
+pub fn assert_violated(link: &str, property: &str, faults: &str, at_most: u8, needed: usize) -> Found {
     let (progress, found) = Search::new(parameters(link, property, faults, at_most)).finish();
     assert_eq!(progress.not_replayed, 0);
     let [found] = &found[..] else { panic!("{link}, {faults} at most {at_most}: {progress:?}") };
@@ -67,7 +71,7 @@ fn assert_violated(link: &str, property: &str, faults: &str, at_most: u8, needed
 }
 
 /// Asserts that there is no violation within the fault budget.
-fn assert_safe(link: &str, property: &str, faults: &str, at_most: u8) -> Progress {
+pub fn assert_safe(link: &str, property: &str, faults: &str, at_most: u8) -> Progress {
     let (progress, found) = Search::new(parameters(link, property, faults, at_most)).finish();
     assert!(found.is_empty(), "{}", found[0].link());
     assert_eq!((progress.standing, progress.covered), (SearchStatus::Covered, Some(at_most)));
@@ -76,7 +80,7 @@ fn assert_safe(link: &str, property: &str, faults: &str, at_most: u8) -> Progres
 
 /// The step limit per search: heartbeats and lock polling create so many injection points that some searches would take
 /// minutes. Unfinished searches are skipped.
-const SEARCHED_STEPS_MAX: u32 = 200_000;
+pub const SEARCHED_STEPS_MAX: u32 = 200_000;
 
 /// A search's results, without its statistics.
 fn links_by_property(found: &[Found]) -> Vec<(&'static str, String)> {
@@ -246,7 +250,7 @@ fn a_delayed_message_can_reach_an_idle_node() {
 
 mod slow {
     use super::*;
-    use faultline_protocol::protocol::ArgumentKind;
+    use faultline::protocols::protocol::ArgumentKind;
 
     /// Whether a fault has a numeric argument that the search does not try: it tries only the extremes.
     fn has_untried_argument(fault: &Fault, scenario: &Scenario) -> bool {
@@ -270,7 +274,7 @@ mod slow {
                 continue;
             }
             for result in run.verdicts.iter().filter(|result| result.property.kind == PropertyKind::Always) {
-                // The tests of `exchanges` cover these.
+                // The tests of `random_walk` cover these.
                 let has_walks = listed.protocol.holds_without_timing(&shown.values, result.property);
                 if has_walks || shown.faults.len() > 3 || violation(&run, result.property).is_none() {
                     continue;

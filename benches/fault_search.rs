@@ -1,14 +1,14 @@
 //! The cost of the timed fault search with three faults, for one worker and for the slower of two.
 //!
-//! `cargo bench -p faultline-transactions` prints the least CPU time of each search and, if Valgrind is installed, its
+//! `cargo bench --bench fault_search` prints the least CPU time of each search and, if Valgrind is installed, its
 //! instructions. To compare with another commit, build this file there and set `FAULTLINE_BASELINE` to
 //! its executable.
 
-use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::Link;
-use faultline_search::fault_injection::{Search, SearchRequest, StopCondition};
-use faultline_search::share::Share;
-use faultline_transactions::PROTOCOLS;
+use faultline::protocols::transactions::PROTOCOLS;
+use faultline::scenario::catalogue::Catalogue;
+use faultline::scenario::link::Link;
+use faultline::search::fault_injection::{Search, SearchRequest, StopCondition};
+use faultline::search::share::Share;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Instant;

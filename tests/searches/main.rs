@@ -1,0 +1,28 @@
+//! The tests that need both a search and a protocol of the catalogue. They are here so that neither `faultline-search` nor
+//! a family is rebuilt for a change in the other.
+//!
+//! [`families`] tests the protocols by searching them. Every other module tests one search.
+
+mod default_search;
+mod families;
+mod fault_injection;
+mod load_test;
+mod model_check;
+mod random_walk;
+mod seed_sweep;
+mod sweep;
+
+use faultline::protocols::CATALOGUE;
+use faultline::scenario::Scenario;
+use faultline::scenario::catalogue::Catalogue;
+use faultline::scenario::link::Link;
+
+const KNOWN: Catalogue = Catalogue(CATALOGUE);
+
+fn link(text: &str) -> Link {
+    Link::read(text, KNOWN).unwrap_or_else(|bad| panic!("{text}: {}", bad.sentence()))
+}
+
+fn scenario(text: &str) -> Scenario {
+    link(text).scenario
+}
