@@ -5,7 +5,6 @@ use super::search_report::{Bounds, Replay, SearchResult};
 use super::{Failure, check_program, checked_property, help, verdicts};
 use clap::parser::ValueSource;
 use clap::{ArgMatches, Command};
-use faultline_check::search::Search;
 use faultline_check::search::{End, Finding, Outcome};
 use faultline_check::state_space::{self, Asymmetry, TimerRule};
 use faultline_check::{Property, PropertyKind};
@@ -110,7 +109,7 @@ pub(super) fn check(
     let mut result = SearchResult::measure::<Failure>(&bounds, |options, watch| {
         let is_at_limit = || source.is_some_and(|source| source.limit(&scenario.values).is_some());
         let watch = &mut |progress| watch(progress).or_else(|| is_at_limit().then_some(End::Cancelled));
-        let mut report = Search::new(&space, options).with_random_walks().run_watched(watch);
+        let mut report = model_check::run(&space, options, watch);
         model_check::discard_results_of_limits(&scenario, &mut report);
         findings.clone_from(&report.findings);
         Ok(report.without_states())

@@ -21,7 +21,7 @@ use crate::counterexample::Trial;
 use crate::fault_injection::{self, Budget, Found, Search, SearchParameters, StopCondition};
 use crate::injection::{Injector, Subjects};
 use faultline_check::Property;
-use faultline_check::search::{Finding, Outcome};
+use faultline_check::search::{self as untimed, Finding, Options, Outcome, Watch};
 use faultline_check::state_space::{
     ALLOWANCES_MAX, Allowance, Budget as Faults, CustomFaultCall, Ordered, StateSpace, TimerRule, WorldState, apart,
 };
@@ -52,6 +52,12 @@ pub fn state_space(
     let intervenes = budget.allowances().iter().any(|allowance| allowance.allowed == FaultKind::Intervention);
     let custom_faults = if intervenes { every_custom_fault(scenario, &topology) } else { Vec::new() };
     StateSpace::new(topology, scenario.seed, properties, rule, budget).with_custom_faults(custom_faults)
+}
+
+/// Searches a state space to the end. The checker is generic, so this compiles it here, and not in the unoptimised command line.
+#[inline(never)]
+pub fn run(space: &StateSpace, options: Options, watch: &mut Watch) -> untimed::Report<WorldState> {
+    untimed::Search::new(space, options).with_random_walks().run_watched(watch)
 }
 
 /// Every protocol-specific fault at every node, on the subjects of the fault-free run.
