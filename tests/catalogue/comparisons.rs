@@ -29,8 +29,15 @@ fn assert_matches_snapshot(comparison: &Comparison) {
 
 /// One test per comparison, so that they run in parallel.
 macro_rules! snapshot_tests {
-    ($($name:ident: $index:literal)*) => { $(#[test] #[ignore = "slow"] fn $name() { assert_matches_snapshot(COMPARISONS[$index]); })* };
+    ($($name:ident: $index:literal)*) => {
+        $(#[test]
+        #[ignore = "slow"]
+        fn $name() {
+            assert_matches_snapshot(COMPARISONS[$index]);
+        })*
+    };
 }
+
 mod slow {
     use super::*;
 

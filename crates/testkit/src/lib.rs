@@ -12,7 +12,6 @@ use faultline_scenario::link::Link;
 pub use faultline_scenario::run::Run;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
-use std::num::NonZeroUsize;
 use std::sync::{Mutex, OnceLock};
 use std::{env, thread};
 
@@ -23,16 +22,6 @@ pub fn runs(catalogue: Catalogue) -> &'static [(Listed, Run)] {
     let protocols = catalogue.protocols().map(|protocol| protocol.id()).collect();
     let runs = *BY_PROTOCOLS.lock().unwrap().entry(protocols).or_insert_with(|| Box::leak(Box::default()));
     runs.get_or_init(|| catalogue.scenarios().map(|listed| (listed, Run::of(listed.scenario()))).collect())
-}
-
-/// All cases, or every nth from the first if `FAULTLINE_SAMPLE` is n (`docs/testing.md`).
-///
-/// # Panics
-/// If the variable is not a positive number.
-pub fn sample<Case>(cases: impl IntoIterator<Item = Case>) -> impl Iterator<Item = Case> {
-    let stride = env::var("FAULTLINE_SAMPLE").ok().filter(|text| !text.is_empty());
-    let stride = stride.map(|text| text.parse::<NonZeroUsize>().expect("FAULTLINE_SAMPLE is a positive whole number"));
-    cases.into_iter().step_by(stride.map_or(1, NonZeroUsize::get))
 }
 
 /// Whether tests should rewrite the files that they compare with.

@@ -80,7 +80,7 @@ fn a_gif_has_every_frame_and_ends_on_the_rendered_picture() {
             screen[start..start + row_bytes].copy_from_slice(pixels);
         }
         read += 1;
-        hundredths = hundredths + u32::from(frame.delay);
+        hundredths += u32::from(frame.delay);
     }
     assert_eq!(read, frames);
     assert!((1_000..5_000).contains(&hundredths), "{hundredths}");

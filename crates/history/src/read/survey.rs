@@ -49,8 +49,14 @@ struct Doubt {
 
 impl<'m> Survey<'m> {
     pub fn new(mapping: &'m Mapping) -> Survey<'m> {
-        let (columns, words, latest, path) = Default::default();
-        Survey { mapping, columns, words, latest, records: 0, path }
+        Survey {
+            mapping,
+            columns: IndexMap::new(),
+            words: IndexSet::new(),
+            latest: Vec::new(),
+            records: 0,
+            path: String::new(),
+        }
     }
 
     pub fn record<'a>(&mut self, span: Span, entries: Vec<(Edn<'a>, Edn<'a>)>) -> Record<'a> {

@@ -124,7 +124,11 @@ impl Role for Analyst {
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, _turn: &mut Turn<Analyst>) {
-        let (Message::Found(found), true) = (message, self.awaited.contains(&from)) else { return };
+        let Message::Found(found) = message else { return };
+        if !self.awaited.contains(&from) {
+            return;
+        }
+
         self.awaited.retain(|shard| *shard != from);
         match found {
             Found::Rows(rows) => self.rows.extend(rows),

@@ -117,7 +117,10 @@ fn index_card(index: Option<&Index>, disk: &Disk, is_primary: bool, source: &Sou
     let is_final = is_primary && serves && source.is_settled && shard.shows(shard.sequence()) && !is_loading;
     let is_wrong = is_final && searchable != source.row;
     let mut found = serves.then(|| searchable.map_or(NOT_FOUND, |document| described(document, settings)));
-    if let (true, Some(stale), Some(row)) = (is_wrong, searchable, source.row) {
+    if is_wrong
+        && let Some(stale) = searchable
+        && let Some(row) = source.row
+    {
         found = Some(joined(&value(stale, settings), " ≠ ", &value(row, settings)));
     }
     let kind = if is_wrong { BandKind::Wrong } else { BandKind::Value };
