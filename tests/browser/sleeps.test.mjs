@@ -12,7 +12,7 @@ test("a sleep is recognised", () => {
 });
 
 test("no test, and nothing that it uses, sleeps", () => {
-  const files = ["", "lib/", "measured/", "smoke/"]
+  const files = ["", "lib/", "measured/"]
     .flatMap((folder) => readdirSync(new URL(`./${folder}`, import.meta.url)).map((name) => folder + name))
     .filter((file) => file.endsWith(".mjs") && file !== "sleeps.test.mjs");
   assert.ok(files.length > 50, `only ${files.length} files`);

@@ -1,4 +1,4 @@
-//! Assigns each browser test of the release site to the slow tier or to an area of the release tier.
+//! Assigns each browser test to a tier, and to an area within the release tier.
 
 use crate::process::Outcome;
 use crate::{browser, files};
@@ -6,31 +6,24 @@ use std::path::PathBuf;
 
 const SUFFIX: &str = ".test.mjs";
 
-/// Folders under `tests/browser`.
-pub const SMOKE: &str = "smoke";
+/// The benchmarks' folder under `tests/browser`.
 pub const MEASURED: &str = "measured";
 
-/// The slow tier: the download limits, the digests, and each user journey.
+/// The quick tier, on the development site.
+pub const SMOKE: &[&str] = &["development-server", "journeys"];
+
+/// The slow tier, on the release site: the download limits, the digests, and each user journey.
 pub const JOURNEYS: &[&str] = &[
     "arrived",
-    "chapters",
     "course",
-    "databases",
     "digests",
     "element",
-    "exports",
-    "front",
-    "history",
-    "hosting",
-    "interview",
+    "journeys",
     "offline",
     "page",
     "playground",
-    "present",
     "puzzles",
     "rig",
-    "share",
-    "shop",
     "sleeps",
     "story",
     "verdicts",
@@ -63,9 +56,16 @@ pub const AREAS: &[Area] = &[
         name: "searches",
         tests: Tests::Browser(&["comparison", "default-search", "explore", "found", "loop", "memory", "ways"]),
     },
-    Area { name: "programs", tests: Tests::Browser(&["catalogue-programs", "editor", "programs"]) },
-    Area { name: "embeds", tests: Tests::Browser(&["embed", "embed-shape", "single", "themes"]) },
-    Area { name: "pages", tests: Tests::Browser(&["chapter-phone", "manual", "pages"]) },
+    Area { name: "programs", tests: Tests::Browser(&["catalogue-programs", "databases", "editor", "programs"]) },
+    Area {
+        name: "sharing",
+        tests: Tests::Browser(&["embed", "embed-shape", "exports", "present", "share", "single", "themes"]),
+    },
+    Area {
+        name: "pages",
+        tests: Tests::Browser(&["chapter-phone", "chapters", "front", "hosting", "interview", "manual", "pages"]),
+    },
+    Area { name: "tools", tests: Tests::Browser(&["history", "shop"]) },
     Area { name: "npm", tests: Tests::Browser(&["package", "package-plugins"]) },
     Area { name: "benchmarks", tests: Tests::Measured },
 ];
@@ -97,8 +97,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_browser_test_is_in_exactly_one_suite() {
-        let mut names = JOURNEYS.to_vec();
+    fn every_browser_test_is_in_a_suite() {
+        let mut names = [SMOKE, JOURNEYS].concat();
         for area in AREAS {
             if let Tests::Browser(files) = area.tests {
                 names.extend(files);
@@ -108,6 +108,7 @@ mod tests {
         let mut listed: Vec<PathBuf> =
             names.iter().map(|name| browser::folder().join(format!("{name}{SUFFIX}"))).collect();
         listed.sort();
+        listed.dedup();
         assert_eq!(listed, files("", &[]).unwrap());
     }
 

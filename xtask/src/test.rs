@@ -39,6 +39,7 @@ impl Selection {
             ["--slow"] => none.with_slow_tier(),
             ["--release", areas @ ..] => none.with_areas(areas),
             ["--full"] => quick.with_slow_tier()?.with_areas(&[]),
+            ["browser"] => Ok(Selection { modules: Vec::new(), ..none.with_slow_tier()?.with_areas(&[])? }),
             ["browser", names @ ..] => none.with_files(names),
             _ => Err(format!("`{}` selects no tests. `cargo xtask help` lists the options.", words.join(" "))),
         }
@@ -183,7 +184,7 @@ fn smoke_tests() -> Summary {
     server.replace_site(build::assemble_development)?;
     server.enable_rendering()?;
 
-    let files = suites::files(SMOKE, &[])?;
+    let files = suites::files("", SMOKE)?;
     match (browser::prepare(), Skips::from_environment()) {
         (Ok(browser), _) => tallied("smoke", browser.run_tests(&files, 1).env("FAULTLINE_SITE", &server.url)),
         (Err(reason), Skips::Any) => Ok(format!("smoke: all skipped. {reason}")),

@@ -1,23 +1,29 @@
-// Opens every kind of page on the development server, whose URL `cargo xtask test` passes in FAULTLINE_SITE.
+// One test of each user journey: on the development server if FAULTLINE_SITE names it, and otherwise on the release site.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
-import { launch, open, started } from "../lib/browser.mjs";
-import { faultline } from "../lib/command.mjs";
-import { follow, narration, press, question, share } from "../lib/laboratory.mjs";
+import { launch, open, started } from "./lib/browser.mjs";
+import { faultline } from "./lib/command.mjs";
+import { follow, narration, press, question, share } from "./lib/laboratory.mjs";
+import { serve } from "./lib/server.mjs";
 
-const site = process.env.FAULTLINE_SITE;
 const phone = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true, locale: "zh-CN" };
 // The development build is not optimised, and it shares the machine with the native tests.
 const timeout = 120_000;
 
-let browser;
+let browser, server;
+let site = process.env.FAULTLINE_SITE;
 before(async () => {
-  assert.ok(site, "FAULTLINE_SITE is not set: run these tests with `cargo xtask test`.");
   browser = await launch();
+  if (site) return;
+  server = await serve();
+  site = server.url;
 });
-after(() => browser?.close());
+after(async () => {
+  await browser?.close();
+  await server?.close();
+});
 
 /** Runs `use` on a page of the site, which must log no error and make no failing request. */
 async function visiting(path, use, options = {}) {
@@ -88,7 +94,7 @@ test("the shop simulates its first design", () =>
 
 test("the history checker finds a violation", () =>
   visiting("#1/history", async (page) => {
-    const buffer = await readFile(new URL("../../histories/lost-write.edn", import.meta.url));
+    const buffer = await readFile(new URL("../histories/lost-write.edn", import.meta.url));
     await page.locator("input[type=file]").setInputFiles({ name: "history.edn", mimeType: "text/plain", buffer });
     await page.locator("#own-history > [role=status]", { hasText: "Not linearizable." }).waitFor();
     assert.match(await page.locator(".told-first").innerText(), /p1 read 1 after p0 had read 2/);
@@ -128,18 +134,3 @@ test("the playground opens on a running example, with its editor", () =>
     await page.locator("faultline-editor .cm-content").waitFor();
     assert.match(await question(page).innerText(), /charge the card twice/);
   }));
-
-test("the page reloads at its link when the server has another build", () =>
-  visiting("#1/3pc-all-yes", async (page) => {
-    await started(page);
-    const reloaded = page.waitForEvent("load");
-    await page.route(site, (route) => route.fulfill({ headers: { "Faultline-Build": "next" } }), { times: 1 });
-    await reloaded;
-    assert.match(await question(page).innerText(), /third round/);
-  }));
-
-test("an unknown chapter is not found", async () => {
-  const response = await fetch(`${site}learn/no-such-chapter/`);
-  assert.equal(response.status, 404);
-  assert.match(await response.text(), /no-such-chapter/);
-});
