@@ -121,6 +121,7 @@ impl<T> Interner<T> {
 }
 
 /// The segment and offset of an ID. The first segment holds `first` (a power of two); each further one doubles.
+#[inline]
 fn locate(id: u32, first: usize) -> (usize, usize) {
     let offset = id as usize + first;
     let segment = (offset / first).ilog2() as usize;
@@ -142,6 +143,7 @@ pub(super) struct Memo {
 
 impl Memo {
     /// The cached result, or [`UNKNOWN`].
+    #[inline]
     pub fn known(&self, key: u32) -> u32 {
         let (segment, offset) = locate(key, MEMO_FIRST);
         let memo = self.segments.get(segment).and_then(OnceLock::get);
