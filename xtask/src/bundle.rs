@@ -8,6 +8,8 @@ use crate::tools::{self, Program, WASM_TARGET};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+const BINDGEN_OPTIONS: &str = "xtask/wasm/src/bindgen.rs";
+
 /// What a site is built for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Edition<'a> {
@@ -100,10 +102,22 @@ fn stage_one(directive: &Directive, edition: Edition, folder: &Path) -> Outcome<
 fn bind(module: &Module, is_worker: bool, edition: Edition, folder: &Path) -> Outcome<String> {
     let binary = module.binary;
     let linked = module.linked();
-    let name = if is_worker { binary.to_owned() } else { format!("{binary}-{}", files::hash([&linked])?) };
-    // Only the splitter needs readable names, and a development module has 40 MB of them.
-    let names = (edition == Edition::Development).then_some("--no-demangle");
-    run(Program::WasmTool.command().arg("bindgen").arg(&linked).arg(folder).arg(&name).args(names))?;
+    let hash = files::hash([&linked, &root().join(BINDGEN_OPTIONS)])?;
+    let name = if is_worker { binary.to_owned() } else { format!("{binary}-{hash}") };
+
+    // The latest bindings are kept, so that a change to a style sheet or the manual does not wait for them.
+    let cache = linked.with_extension("bindings");
+    let bindings = cache.join(hash);
+    if !bindings.is_dir() {
+        files::empty_folder(&cache)?;
+        let unfinished = cache.join("unfinished");
+        // Only the splitter needs readable names, and a development module has 40 MB of them.
+        let names = (edition == Edition::Development).then_some("--no-demangle");
+        run(Program::WasmTool.command().arg("bindgen").arg(&linked).arg(&unfinished).arg(&name).args(names))?;
+        files::rename(&unfinished, &bindings)?;
+    }
+    files::copy(&bindings, folder)?;
+
     if is_worker {
         files::write(
             &folder.join(format!("{name}_loader.js")),
@@ -111,6 +125,7 @@ fn bind(module: &Module, is_worker: bool, edition: Edition, folder: &Path) -> Ou
         )?;
         return Ok(String::new());
     }
+
     let settings = files::read_text(&root().join("Trunk.toml"))?;
     let pattern = settings.lines().find_map(|line| line.strip_prefix("pattern_script = '")?.strip_suffix('\''));
     let pattern = pattern.ok_or("Trunk.toml has no `pattern_script = '…'`.")?;

@@ -10,6 +10,8 @@ use std::thread;
 use std::time::{Duration, Instant, SystemTime};
 
 const PORT_PREFERRED: u16 = 8080;
+/// Each build replaces this folder of `target/`, so it must not have the name of a Cargo profile.
+const SITE_FOLDER: &str = "served-site";
 const WATCHED: [&str; 9] =
     ["src", "crates", "static", "index.html", "Cargo.toml", "docs", "README.md", "README.zh-CN.md", "CONTRIBUTING.md"];
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
@@ -17,7 +19,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(500);
 pub fn serve(options: &[&str]) -> Outcome {
     let options = Options::parse(options)?;
     // Before the build, so that a port in use is reported at once.
-    let start = |port| Server::start(port, target().join("site"));
+    let start = |port| Server::start(port, target().join(SITE_FOLDER));
     let server = options.port.map_or_else(|| start(PORT_PREFERRED).or_else(|_| start(0)), start)?;
 
     say("Building the development site. The first build takes a few minutes.");
