@@ -51,7 +51,7 @@ struct Compiler<'a> {
 /// A source with its tokens, its syntax tree and its errors.
 ///
 /// It is not kept: errors, warnings and weakenings each compile the source again. A compiled program stays in memory
-/// for good, and the editor compiles one after every change.
+/// forever, and the editor compiles one after every change.
 pub(crate) struct Compilation {
     pub module: Module,
     pub tokens: Vec<Token>,
