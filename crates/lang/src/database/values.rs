@@ -1,7 +1,7 @@
 //! The language's values as a database's, and back.
 
 use crate::runtime::exception::Outcome;
-use crate::runtime::heap::{Heap, check_depth};
+use crate::runtime::heap::Heap;
 use crate::runtime::value::{Kind, Value};
 use faultline_database::{Datum, Opaque, Row};
 use std::sync::Arc;
@@ -18,7 +18,7 @@ impl Heap<'_> {
 
     fn datum_at(&self, value: Value, depth: usize) -> Outcome<Datum> {
         self.spend(1)?;
-        check_depth(depth)?;
+        self.check_depth(depth)?;
 
         let opaque = |[kind, high, low]: [u8; 3], name: &str, parts, plain| {
             Datum::Opaque(Arc::new(Opaque {

@@ -2,7 +2,7 @@
 
 use super::arguments::{Arguments, Values};
 use super::exception::{Exception, Outcome};
-use super::heap::{Heap, check_depth};
+use super::heap::Heap;
 use super::methods;
 use super::thread::{Frame, Thread};
 use super::value::{Kind, Value};
@@ -67,7 +67,7 @@ impl Machine<'_> {
     pub fn enter(&mut self, thread: &mut Thread, index: u16, receiver: Option<u8>, arguments: &[Value]) -> Outcome<()> {
         let function = &self.module.functions[usize::from(index)];
         let base = thread.stack.len();
-        check_depth(thread.frames.len())?;
+        self.heap.check_depth(thread.frames.len())?;
         self.heap.spend(function.locals / 8)?;
 
         thread.stack.extend(receiver.map(Value::Node));
