@@ -6,7 +6,7 @@ use super::view::VIEW_AT_TOP_LEVEL;
 use crate::bytecode::{Op, Site};
 use crate::error::{Error, Location, Result};
 use crate::runtime::arguments::Arguments;
-use crate::runtime::exception::Exception;
+use crate::runtime::exception::{Exception, ExceptionKind};
 use crate::runtime::heap::missing_unit;
 use crate::runtime::methods;
 use crate::runtime::value::{Kind, Value};
@@ -238,7 +238,7 @@ impl Compiler<'_> {
             ("next", Some(Form::Comprehension(None, item, clauses))) if (positional, arguments.len()) == (2, 2) => {
                 return self.first_of(item, clauses, &arguments[1].value);
             }
-            ("next", _) => return Err(usage(at, "next((x for x in items if x > 0), None)")),
+            ("next", _) => return self.first_element(arguments, at),
             ("isinstance", _) => self.type_test(arguments, at)?,
             ("min" | "max" | "sorted", Some(_)) => self.ordered(name, arguments, positional)?,
             _ => self.arguments(arguments, name)?,
@@ -356,6 +356,42 @@ impl Compiler<'_> {
             this.expression(value).map(|()| this.emit(&[Op::Bury(1), Op::Pop, Op::Jump(end)]))
         })?;
         self.place(end);
+        Ok(())
+    }
+
+    /// `next(iter(items))`, with or without a default.
+    fn first_element(&mut self, arguments: &[Argument], at: Location) -> Result<()> {
+        let wrong = || usage(at, "next(iter(rows)), next((x for x in items if x > 0), None)");
+        let (iterator, default) = match arguments {
+            [Argument { keyword: None, value }] => (value, None),
+            [first, Argument { keyword: None, value }] => (&first.value, Some(value)),
+            _ => return Err(wrong()),
+        };
+        let Form::Call(callee, inner) = &iterator.form else { return Err(wrong()) };
+        let ([Argument { keyword: None, value: source }], Some("iter"), None) =
+            (&inner[..], callee.name(), self.lookup("iter"))
+        else {
+            return Err(wrong());
+        };
+
+        // As in Python, the default is evaluated after the source, and even if there is an element.
+        self.iterable(source)?;
+        match default {
+            Some(default) => self.expression(default)?,
+            None => self.constant(Value::Unset),
+        }
+        self.emit(&[Op::Bury(1)]);
+
+        let locals = self.body.locals.len();
+        let end = self.label();
+        let (_, exhausted) = self.begin_loop(source.at)?;
+        self.emit(&[Op::Bury(1), Op::Pop, Op::Jump(end)]);
+        self.place(exhausted);
+        if default.is_none() {
+            self.emit_at(at, &[Op::Exception(ExceptionKind::StopIteration), Op::Raise]);
+        }
+        self.place(end);
+        self.body.locals.truncate(locals);
         Ok(())
     }
 

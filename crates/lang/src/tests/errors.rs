@@ -97,6 +97,8 @@ fn mistakes_in_names_and_calls() {
         ("bank.total = 1", "4:14 bank.total is in another node's memory"),
         ("wait_until(self.out)", "4:9 These arguments are not supported. Example: wait_until(lambda"),
         ("f = lambda: 1", "4:13 A lambda is allowed only"),
+        ("x = iter([])", "4:13 “iter” is not defined. Use next(iter(items))"),
+        ("x = next([1])", "4:13 These arguments are not supported. Example: next(iter(rows))"),
         ("x = zip([], [])", "4:13 Loop over zip(…) directly"),
         ("x = sum([], zip([], []))", "4:21 Loop over zip(…) directly"),
         ("for x in (y for y in []):\n    pass", "4:18 A generator"),
