@@ -4,6 +4,7 @@ use super::Compiler;
 use super::scope::Definition;
 use super::view::VIEW_AT_TOP_LEVEL;
 use crate::bytecode::{Op, Site};
+use crate::database::unmodelled;
 use crate::error::{Error, Location, Result};
 use crate::runtime::arguments::Arguments;
 use crate::runtime::exception::{Exception, ExceptionKind};
@@ -162,7 +163,8 @@ impl Compiler<'_> {
         self.refer(receiver, method, Some(site), at);
         self.emit_at(at, &[Op::Method(method, site)]);
 
-        // Only the class of `self` is known here. For any other receiver, it is enough that some class has the method.
+        // Only the classes of `self` and of a transaction are known here. For any other receiver, it is enough that some
+        // class has the method.
         let module = &self.module;
         if let Some(class) = own_class.map(|class| &module.classes[class]) {
             return module.check_call(class.find_method(module, method, at)?, site, at);
@@ -185,11 +187,19 @@ impl Compiler<'_> {
             );
         }
 
+        if let Some(database) = module.database().filter(|_| self.is_transaction(receiver)) {
+            return module.check_call(database.find_method(module, method, at)?, site, at);
+        }
+
         // A variable's class is known once the nodes exist, and gives a better message.
         let is_variable =
             matches!(&receiver.form, Form::Name(name) if matches!(self.lookup(name), Some(Definition::Global(_))));
         if self.is_library || is_variable || classes().next().is_some() || methods::names(None).any(|own| own == name) {
             return Ok(());
+        }
+
+        if let Some(database) = module.database().filter(|_| unmodelled::is_handle(receiver)) {
+            return database.find_method(module, method, at).map(drop);
         }
 
         let mut known: Vec<&str> = module.classes.iter().flat_map(|class| class.public_methods(module)).collect();
@@ -427,14 +437,18 @@ impl Compiler<'_> {
 
 impl crate::Module {
     /// Checks a call's arguments against the function's parameters.
-    pub(crate) fn check_call(&self, function: u16, site: Site, at: Location) -> Result<()> {
-        let function = &self.functions[usize::from(function)];
-        let mut arguments = Arguments::shaped(&self.sites[usize::from(site)]);
+    pub(crate) fn check_call(&self, index: u16, site: Site, at: Location) -> Result<()> {
+        let function = &self.functions[usize::from(index)];
+        let site = &self.sites[usize::from(site)];
+        let mut arguments = Arguments::shaped(site);
         if function.is_method {
             arguments.take_options(self);
         }
         match arguments.bind(self, function) {
-            Err(Exception::Fatal(message)) => Err(Error::new(at, *message)),
+            Err(Exception::Fatal(message)) => {
+                let clause = self.database().and_then(|class| unmodelled::clause(self, class, index, &site.keywords));
+                Err(Error::new(at, clause.unwrap_or(*message)))
+            }
             _ => Ok(()),
         }
     }

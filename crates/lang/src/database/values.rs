@@ -11,6 +11,13 @@ const OBJECT: u8 = 0;
 const NODE: u8 = 1;
 const MEMBER: u8 = 2;
 
+/// What tells a list, a tuple, a set and their kin apart. Any other value has none.
+pub(super) fn collection_tag(datum: &Datum) -> Option<u32> {
+    let Datum::Opaque(opaque) = datum else { return None };
+    let [_, OBJECT, _, tag] = opaque.tag.to_be_bytes() else { return None };
+    (!matches!(Kind::of_tag(tag), Kind::Record { .. } | Kind::Exception(_))).then_some(opaque.tag)
+}
+
 impl Heap<'_> {
     pub(crate) fn datum_of(&self, value: Value) -> Outcome<Datum> {
         self.datum_at(value, 0)

@@ -409,7 +409,9 @@ impl Host for Turn<'_> {
 
     fn trap(&mut self, heap: &mut Heap, trap: Trap) -> Outcome<Option<Value>> {
         match trap {
-            Trap::Call { receiver, method, arguments } => return self.call(heap, receiver, method, arguments),
+            Trap::Call { receiver, method, arguments, line } => {
+                return self.call(heap, receiver, method, arguments, line);
+            }
             Trap::Builtin("assume", _) => return Err(Exception::fatal(ASSUME_AT_TOP_LEVEL)),
             Trap::Builtin("print", arguments) => self.print(heap, arguments),
             Trap::Builtin(name, arguments) => {

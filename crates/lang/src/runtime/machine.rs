@@ -20,6 +20,7 @@ pub enum Trap<'a> {
         receiver: Value,
         method: Symbol,
         arguments: Arguments,
+        line: u16,
     },
     /// `initial` has the values of the class's fields.
     Construct {
@@ -334,7 +335,7 @@ impl<'a> Machine<'a> {
             _ => false,
         };
         if is_remote {
-            return Ok(Some(Trap::Call { receiver, method, arguments }));
+            return Ok(Some(Trap::Call { receiver, method, arguments, line: thread.location(module).line }));
         }
 
         thread.stack.push(heap.method(module, heap.plain(receiver), name, arguments)?);
