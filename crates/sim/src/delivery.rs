@@ -6,7 +6,6 @@ use super::name::{CounterKey, MessageName};
 use super::network::HalfOpen;
 use super::payload::Subject;
 use super::recorder::{Recorder, Status};
-use super::rules::{Delivery, Route, is_reset_delivered};
 use super::time::{Instant, Span};
 use super::trace::{Loss, MessageIndex, NodeId, StepKind};
 use super::world::{Action, CLASS_BREAK, Due, World};
@@ -15,6 +14,15 @@ use crate::sorted::{map_of, sort_by_key};
 /// Keys for resampling a latency, distinct from that of the original send.
 const LATENCY_RELEASED: u64 = 2;
 const LATENCY_RESET_RESENT: u64 = 3;
+
+/// The network's decision for a message that is due.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Delivery {
+    Arrives,
+    Lost(Loss),
+    /// Blocked on its connection by a partition or by an earlier message.
+    Held,
+}
 
 impl World {
     pub(super) fn arrive(&mut self, due: Due, index: MessageIndex, recorder: &mut dyn Recorder) {
@@ -34,8 +42,7 @@ impl World {
                 }
             }
             Delivery::Arrives if self.runtimes[to.index()].status == Status::Paused => {
-                // It is counted already if an earlier pause put it into the inbox.
-                flight.arrived = flight.copies.min(flight.arrived + 1);
+                flight.arrived += 1;
                 self.runtimes[to.index()].inbox.push((due, Action::Deliver(index)));
             }
             Delivery::Arrives => {
@@ -91,9 +98,8 @@ impl World {
         index: MessageIndex,
         due: Instant,
     ) -> (Instant, Option<Loss>) {
-        let route = Route::Connection { is_half_open: self.network.half_open.contains_key(&(from, to)) };
-        if let Some(loss) = route.loss() {
-            return (due, Some(loss));
+        if self.network.half_open.contains_key(&(from, to)) {
+            return (due, Some(Loss::ConnectionBroken));
         }
 
         // The receiver must see the old connection close before the new one opens.
@@ -209,10 +215,10 @@ impl World {
             }
 
             let ordinal = self.counts.count(&CounterKey::disconnect(node, peer));
-            let takes = if is_reset_delivered(is_powered_off, self.network.is_cut(node, peer)) {
-                self.network.latency(self.seed, &reset_name(node, peer, ordinal), 0)
-            } else {
+            let takes = if is_powered_off || self.network.is_cut(node, peer) {
                 self.network.connection_timeout
+            } else {
+                self.network.latency(self.seed, &reset_name(node, peer, ordinal), 0)
             };
             self.notify(node, peer, self.now + takes, is_powered_off);
         }
@@ -225,13 +231,9 @@ impl World {
             half.is_powered_off &= restarted != Some(*crashed);
         }
 
-        let network = &self.network;
-        let waiting: Vec<(NodeId, NodeId, Instant)> = network
-            .half_open
+        let waiting: Vec<(NodeId, NodeId, Instant)> = half_open
             .iter()
-            .filter(|((survivor, crashed), half)| {
-                is_reset_delivered(half.is_powered_off, network.is_cut(*crashed, *survivor))
-            })
+            .filter(|(_, half)| !half.is_powered_off)
             .map(|((survivor, crashed), half)| (*survivor, *crashed, half.detected_at))
             .collect();
 
@@ -239,7 +241,7 @@ impl World {
             let ordinal = self.counts.next(&CounterKey::disconnect(crashed, survivor)) - 1;
             let latency =
                 self.network.latency(self.seed, &reset_name(crashed, survivor, ordinal), LATENCY_RESET_RESENT);
-            if self.now + latency < detected_at {
+            if !self.network.is_cut(crashed, survivor) && self.now + latency < detected_at {
                 self.notify(crashed, survivor, self.now + latency, false);
             }
         }

@@ -3,7 +3,6 @@
 use super::disk;
 use super::fault::Fault;
 use super::recorder::{Recorder, Status};
-use super::rules;
 use super::trace::{FaultIndex, NodeId, StepKind};
 use super::world::{Action, CLASS_START, Due, World};
 
@@ -147,7 +146,8 @@ impl World {
             return false;
         }
 
-        self.with_node(node, |process| rules::crash(process, kept));
+        let unsynced = self.nodes[node.index()].unsynced();
+        self.with_node(node, |process| process.crash(kept.unwrap_or(unsynced)));
 
         let runtime = &mut *self.runtimes[node.index()];
         runtime.status = Status::Down;

@@ -32,8 +32,6 @@ pub mod recorder;
 mod relative;
 pub mod renaming;
 pub mod role;
-#[doc(hidden)]
-pub mod rules;
 pub mod schedule;
 pub mod show;
 pub mod sorted;

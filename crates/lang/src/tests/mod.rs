@@ -9,7 +9,6 @@ mod mutations;
 mod network;
 mod python;
 mod tasks;
-mod unmodelled;
 
 use crate::{Error, Module, System};
 use std::sync::Arc;

@@ -86,6 +86,7 @@ impl Search {
             KindCoverage { key, name, tried: queue.tried, left: left(queue) }
         });
         let pairs = || self.planner.pairs.queues().iter().map(|(_, queue)| queue);
+        let extra = self.planner.extra.queues().iter().map(|(_, queue)| queue);
         let scope = self.planner.scope;
 
         Coverage {
@@ -94,13 +95,13 @@ impl Search {
             pairs: KindCoverage {
                 key: "pairs".to_owned(),
                 name: Text::new("pairs of faults", "两个故障的组合"),
-                tried: pairs().map(|queue| queue.tried).sum(),
+                tried: pairs().chain(extra).map(|queue| queue.tried).sum(),
                 left: pairs().map(left).sum(),
             },
             walks: self.walks,
             from: scope.from,
             to: scope.to,
-            longest: scope.longest.max(self.longest_delay),
+            longest: scope.longest,
             unreached: if self.status == Status::Found { Vec::new() } else { unreached_lines(&self.setup.scenario) },
         }
     }
@@ -172,8 +173,8 @@ impl Coverage {
             (
                 Text::new("Not covered", "未覆盖"),
                 Text::new(
-                    "the combinations of faults that were not sampled, and other seeds, settings and workloads",
-                    "未被抽样到的故障组合，以及其他种子、配置和负载",
+                    "other fault pairs, three or more faults, and other seeds, settings and workloads",
+                    "其他双故障组合、三个及以上的故障，以及其他种子、配置和负载",
                 ),
             ),
         ];
