@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { launch, open, started } from "./lib/browser.mjs";
 import { chunkFiles } from "./lib/chunks.mjs";
-import { follow, question, section } from "./lib/laboratory.mjs";
+import { address, follow, question, section } from "./lib/laboratory.mjs";
 import { dist, serve } from "./lib/server.mjs";
 import { idle, until } from "./lib/wait.mjs";
 
@@ -63,10 +63,11 @@ for (const under of ["/", "/talks/lab/"]) {
       await page.locator(".trial").waitFor();
       await page.goto(`${site.url}s/2pc-coordinator-dies/zh/`);
       await question(page).filter({ hasText: /协调者随后宕机/ }).waitFor();
-      assert.match(decodeURIComponent(new URL(page.url()).hash), /^#1\/2pc-coordinator-dies\?.*lang=zh/);
+      await address(page, /^#1\/2pc-coordinator-dies(\?|$)/);
+      assert.match(await page.locator("html").getAttribute("lang"), /^zh/);
       await page.goto(`${site.url}s/2pc-coordinator-dies/#1/2pc-coordinator-dies?t=1ms&lang=en`);
       await question(page).filter({ hasText: /coordinator/ }).waitFor();
-      assert.match(decodeURIComponent(new URL(page.url()).hash), /t=1ms/);
+      await address(page, /t=1ms/);
       assert.equal(site.requests.length, asked, "something was answered");
       assert.deepEqual(uncaught(visit), []);
       await visit.close();
