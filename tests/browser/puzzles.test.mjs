@@ -17,6 +17,15 @@ async function tapLabel(page, label) {
   return run;
 }
 
+/** A button below the run, once the frame has its height. A press while the frame grows would land in the frame. */
+async function belowRun(page, id) {
+  await page.locator("fault-line").scrollIntoViewIfNeeded();
+  await page.locator("fault-line iframe:not([inert])").waitFor();
+  await idle(page.frames()[1]);
+  await idle(page);
+  return page.locator(id);
+}
+
 const headline = (page, hasText) => page.locator(".judging .headline", { hasText });
 
 test("a puzzle is solved by taps alone, and the course remembers it", async () => {
@@ -25,7 +34,7 @@ test("a puzzle is solved by taps alone, and the course remembers it", async () =
     assert.equal(await page.locator("#explanation").isVisible(), false);
     await (await tapLabel(page, "save([1])")).getByRole("menuitem", { name: "Delay by 4 ms" }).tap();
     await headline(page, "With 1 fault, the property still holds").waitFor();
-    await page.locator("#again").tap();
+    await (await belowRun(page, "#again")).tap();
     await headline(page, "Without faults").waitFor();
     await (await tapLabel(page, "save([1])")).getByRole("menuitem", { name: /Delay by \d+ s/ }).tap();
     await headline(page, "Solved with 1 fault, the fewest possible").waitFor();
@@ -37,7 +46,7 @@ test("a puzzle is solved by taps alone, and the course remembers it", async () =
 
 test("the given solution solves a puzzle, but not for the reader", async () => {
   await studying("course/lose-quorum-write/zh/", async (page) => {
-    await page.locator("#give-up").tap();
+    await (await belowRun(page, "#give-up")).tap();
     await headline(page, "用了 2 个故障，已是最少").waitFor();
     await page.frameLocator("fault-line iframe").locator(".is-violated").first().waitFor();
     assert.equal(await page.evaluate(() => localStorage.length), 0);
@@ -46,7 +55,7 @@ test("the given solution solves a puzzle, but not for the reader", async () => {
 
 test("the ruler does not repeat the playhead's time", async () => {
   await studying("course/charge-twice/", async (page) => {
-    await page.locator("#give-up").click();
+    await (await belowRun(page, "#give-up")).click();
     const run = page.frameLocator("fault-line iframe");
     await run.locator("#flow svg text", { hasText: "Line 30 is false" }).waitFor();
     await idle(page.frames()[1]);
