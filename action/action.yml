@@ -14,6 +14,9 @@ inputs:
   require-complete:
     description: Whether a search that does not finish, or leaves a property not checked, fails the step.
     default: "true"
+  require-proof:
+    description: Whether a design that is not verified fails the step.
+    default: "false"
   junit:
     description: Where to write a JUnit XML report, if anywhere.
     default: ""
@@ -29,4 +32,5 @@ runs:
         PATHS: ${{ inputs.paths }}
         BASE: ${{ inputs.base }}
         REQUIRE_COMPLETE: ${{ inputs.require-complete }}
+        REQUIRE_PROOF: ${{ inputs.require-proof }}
         JUNIT: ${{ inputs.junit }}

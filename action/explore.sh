@@ -16,6 +16,7 @@ arguments=(--github --markdown "$GITHUB_STEP_SUMMARY")
 [[ -z $BASE ]] || arguments+=(--base "$BASE")
 [[ -z $JUNIT ]] || arguments+=(--junit "$JUNIT")
 [[ $REQUIRE_COMPLETE == false ]] || arguments+=(--require-complete)
+[[ ${REQUIRE_PROOF:-false} == false ]] || arguments+=(--require-proof)
 arguments+=(--)
 while read -r path; do
   [[ -z $path ]] || arguments+=("$path")

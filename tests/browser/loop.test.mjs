@@ -90,6 +90,38 @@ for (const [index, id] of scenarios.entries()) {
   test(`the loop in ${id}`, () => visiting(link, (page) => loop(page, index), index % 3 ? laptop : phone));
 }
 
+/** The next fix, once its check has ended with this status. */
+async function checkedFix(page, status) {
+  const fix = page.locator(`#next-fix[data-status=${status}]`);
+  await fix.waitFor();
+  return fix;
+}
+
+test("a fix that causes another violation is partial, and the green one after it survives the search", () =>
+  visiting("1/kafka-consumer-commit-before?view=search", async (page) => {
+    const partial = await checkedFix(page, "partial");
+    assert.match(await partial.innerText(), /^Partial fix: Commit after processing/);
+    assert.equal(await page.locator("#next-fix.fix").count(), 0);
+    await partial.click();
+
+    const green = await checkedFix(page, "survives");
+    assert.match(await green.innerText(), /^Make processing idempotent/);
+    assert.equal(await page.locator("#next-fix.fix").count(), 1);
+    await green.click();
+    await page.locator("#result[aria-busy=true]").waitFor();
+    await concluded(page);
+    assert.equal(await rows(page, "violated").filter({ hasText: /skipped|twice/ }).count(), 0);
+  }, laptop));
+
+test("without a worker, a fix is not checked, and can still be applied", () =>
+  visiting("1/database-gap-locks-deadlock", async (page) => {
+    await page.addInitScript(() => delete window.Worker);
+    await page.reload();
+    await page.locator("#default-search").click();
+    await (await checkedFix(page, "not-checked")).click();
+    await address(page, /index=unique-only/);
+  }, laptop));
+
 for (const [name, screen] of Object.entries({ laptop, phone })) {
   test(`on a ${name}, every verdict is above the fold, and the fix leaves no trace of the counterexample`, async () => {
     await visiting("1/own", async (page) => {

@@ -177,6 +177,16 @@ fn a_pause_overlapping_a_short_partition_breaks_no_connection() {
 }
 
 #[test]
+fn a_second_pause_keeps_the_inbox_of_the_first() {
+    let played = stage(&[vec![(Start, vec![Tell(B, "one"), Tell(B, "two")])], idle()])
+        .fault(Fault::Pause { node: B, place: at(1), lasting: Span::millis(4) })
+        .fault(Fault::Pause { node: B, place: at(5), lasting: Span::millis(2) })
+        .run();
+    assert_eq!(played.seen(B), ["start", "one from a", "two from a"]);
+    assert_eq!(played.trace.end(), instant(7));
+}
+
+#[test]
 fn a_message_is_dropped_even_while_its_receiver_is_paused() {
     let script = || stage(&[later(5, vec![Send(B, "one")]), idle()]);
     let played = script()

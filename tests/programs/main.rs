@@ -1,9 +1,12 @@
 //! Programs in the playground's language, run as ordinary protocols.
 
 mod assumptions;
+#[path = "../support/broken.rs"]
+mod broken;
 #[path = "../support/command.rs"]
 mod command;
 mod command_line;
+mod corpus;
 mod course;
 mod databases;
 mod documents;
@@ -15,11 +18,13 @@ mod outcomes;
 mod pictures;
 mod readme;
 mod runs;
+mod sampling;
 mod searches;
 mod soundness;
 mod verdicts;
 mod views;
 mod warnings;
+mod witnesses;
 
 use faultline::protocols::CATALOGUE;
 use faultline::scenario::catalogue::Catalogue;

@@ -8,7 +8,7 @@ use faultline::sim::fingerprint::mix;
 use std::ops::Range;
 
 /// A counter with a retrying client. Each safeguard is present in three of four programs.
-fn generated(seed: u64) -> String {
+pub fn generated(seed: u64) -> String {
     let draw = |index: u64, count: u64| mix(mix(seed) ^ index) % count;
     let either = |index, safe: &str, other: &str| if draw(index, 4) > 0 { safe } else { other }.to_owned();
     let count = either(0, "durable(0)", "0");

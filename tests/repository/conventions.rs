@@ -185,3 +185,15 @@ fn the_engines_and_the_families_are_tested_without_each_other() {
         }
     }
 }
+
+#[test]
+fn the_default_search_does_not_read_the_answer() {
+    let engines = ["default_search/", "checker/", "random_walk/", "fault_space.rs"];
+    let is_engine = |path: &str| engines.iter().any(|engine| path.starts_with(&format!("crates/search/src/{engine}")));
+    for (path, text) in sources().into_iter().filter(|(path, _)| is_engine(path) && !is_test(path)) {
+        let code = code(&text);
+        for answer in ["mistake.breaks", ".entries()", "scenarios_in", "own_source"] {
+            assert!(!code.contains(answer), "{path} reads {answer}");
+        }
+    }
+}

@@ -173,7 +173,7 @@ pub(super) fn check(
         later().try_for_each(|row| verdicts::write_counterexample(row, catalogue, out))?;
         verdicts::write_scope(&verdicts, &scenario, out)?;
     }
-    Ok(verdicts::exit_code(&verdicts, bounds.require_complete))
+    Ok(bounds.requirement.exit_code(&verdicts, &scenario))
 }
 
 /// Names for readers. JSON keeps the IDs that links use.

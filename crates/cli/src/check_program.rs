@@ -68,7 +68,7 @@ pub(super) fn check(
             writeln!(out, "The search stopped at its time limit.")?;
         }
     }
-    Ok(verdicts::exit_code(&report.verdicts, bounds.require_complete))
+    Ok(bounds.requirement.exit_code(&report.verdicts, scenario))
 }
 
 fn limits(bounds: &Bounds, default: Limits) -> Limits {

@@ -31,7 +31,7 @@ pub(super) fn explore(options: &Options, catalogue: Catalogue, out: &mut dyn Wri
     } else {
         searched.write(catalogue, out)?;
     }
-    Ok(options.exit_code(&searched.report.verdicts))
+    Ok(options.requirement.exit_code(&searched.report.verdicts, &searched.scenario))
 }
 
 /// The request for these properties, or for all if there are none, with the default options.

@@ -2,6 +2,7 @@
 
 use super::memory::Memory;
 use super::options::{self, Parsed};
+use super::verdicts::Requirement;
 use super::{Failure, checked_property, default_search, designs, help, open, random_walk, verdicts};
 use clap::{ArgAction, ArgMatches, Command};
 use faultline_check::{Property, PropertyKind};
@@ -14,7 +15,7 @@ use faultline_search::fault_injection::{
     BY_ORDER, Budget, Counterexample, FAULTS_IN_ALL_MAX, Progress, Search, SearchParameters, SearchStatus,
     StopCondition,
 };
-use faultline_search::{Search as _, Verdicts, follow_up};
+use faultline_search::{Search as _, follow_up};
 use faultline_text::{Text, grouped};
 use serde_json::{Value, json};
 use std::io::Write;
@@ -30,7 +31,7 @@ pub(super) struct Options<'a> {
     method: Method,
     pub steps: Option<u64>,
     pub keeps_going: bool,
-    pub requires_complete: bool,
+    pub requirement: Requirement,
     pub json: bool,
 }
 
@@ -77,13 +78,14 @@ pub(super) fn command() -> Command {
             options::flag("keep-going", "After a counterexample, go on for the other properties, as the page does")
                 .conflicts_with_all(["faults", "at-most", "by"]),
             options::require_complete(),
+            options::require_proof(),
             options::json(),
         ])
         .args(designs::arguments())
         .after_help(help::notes(
             &format!(
-                "The default search is the page's: every kind of fault inside the assumptions, against all properties. Timed runs\n\
-                 come first, then the model checker. Each property is violated (✗), verified (✓), without a violation found (○)\n\
+                "The default search is the page's: every kind of fault inside the assumptions, against all properties. Planned\n\
+                 and random faults come first, then the model checker. Each property is violated (✗), verified (✓), without a violation found (○)\n\
                  or not checked (!). It stops at a violation of the headline property or the first `--property`, unless `--keep-going`.\n\
                  Exits with 1 if a property is violated. What fails only beyond the assumptions is listed, and changes no exit code.\n\n\
                  In a Markdown file, it searches each fenced block marked `python faultline`. A block that is also marked `fails`\n\
@@ -123,7 +125,7 @@ impl<'a> Options<'a> {
                 None => Method::Default,
             },
             keeps_going: arguments.get_flag("keep-going"),
-            requires_complete: arguments.get_flag("require-complete"),
+            requirement: Requirement::read(arguments),
             steps: arguments.number("steps"),
             json: arguments.get_flag("json"),
         }
@@ -138,13 +140,11 @@ impl<'a> Options<'a> {
         self.method == Method::Default && self.from.is_none()
     }
 
-    pub fn exit_code(&self, verdicts: &Verdicts) -> i32 {
-        verdicts::exit_code(verdicts, self.requires_complete)
-    }
-
     /// The step count at which an exhaustive search stops, given that of its latest violation.
     fn step_limit(&self, violated_at: Option<u64>) -> Option<u64> {
-        self.steps.or(violated_at.filter(|_| !self.requires_complete).map(|steps| steps + STEPS_AFTER_VIOLATION))
+        self.steps.or(violated_at
+            .filter(|_| !self.requirement.requires_complete())
+            .map(|steps| steps + STEPS_AFTER_VIOLATION))
     }
 
     /// The link to search.
@@ -171,7 +171,7 @@ impl<'a> Options<'a> {
         let request = Request { from: first.from, properties, ..Request::of(&Link::of(first.scenario.clone())) };
         match self.steps {
             Some(steps_max) => Request { steps_max, ..request },
-            None if self.requires_complete => request.longer(),
+            None if self.requirement.requires_complete() => request.longer(),
             None => request,
         }
     }
@@ -269,7 +269,7 @@ fn exhaustively(options: &Options, catalogue: Catalogue, out: &mut dyn Write) ->
             )?;
         }
     }
-    Ok(options.exit_code(&verdicts))
+    Ok(options.requirement.exit_code(&verdicts, &parameters.scenario))
 }
 
 /// Searches to the end or to the step limit, and returns whether it was the latter.

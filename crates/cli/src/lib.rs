@@ -59,7 +59,7 @@ pub const FINE: i32 = 0;
 pub const UNEXPECTED: i32 = 1;
 /// Invalid input or an I/O error. The message is on standard error.
 pub const BAD_INPUT: i32 = 2;
-/// A search stopped at a limit without finding a violation, and `--require-complete` was given.
+/// A search stopped at a limit without finding a violation, and `--require-complete` was given; or `--require-proof` was, and it has no proof.
 pub const INCOMPLETE: i32 = 3;
 
 /// The exit code of a search. `fails_as_incomplete` needs `--require-complete`.
@@ -92,7 +92,7 @@ fn program() -> Command {
              - 0: success\n\
              - 1: a property is violated (in a search: inside the assumptions), a result differs from the expected one, `linearizable` cannot decide, an answer does not pass `grade`, or `list` finds nothing\n\
              - 2: invalid input or an I/O error; the message is on standard error\n\
-             - 3: a search with `--require-complete` found no violation, but stopped at a limit or left a property not checked",
+             - 3: a search with `--require-complete` found no violation, but stopped at a limit or left a property not checked; with `--require-proof`, it did not verify every property",
             &[("Crash the coordinator of two-phase commit and print the trace", "run 2pc-coordinator-dies")],
         ))
 }

@@ -19,8 +19,9 @@ pub(super) fn command() -> Command {
         .about("Weaken a passing program one safeguard at a time, and search each variant")
         .args([options::scenario(), options::number_option("steps", 1, STEPS_MAX, steps), options::require_complete(), options::json()])
         .after_help(help::notes(
-            "Lists the safeguards that the design needs, each with the counterexample of its variant, and those that made no\n\
-             difference. A safeguard is a `durable`, a switch that is on, a condition, a retry, an exception handler, a transaction,\n\
+            "Lists the safeguards that the design needs, each with the counterexample of its variant, those that made no\n\
+             difference, because their variant is verified, and those without which no violation was found.\n\
+             A safeguard is a `durable`, a switch that is on, a condition, a retry, an exception handler, a transaction,\n\
              a `wait_until`, or an option such as `for_update`. The link's faults are ignored.\n\
              Exits with 1 if the unchanged program violates a property.",
             &[("See what the fixed payment example relies on", "mutate '1/own?send-key=on' --steps 5000")],
@@ -69,7 +70,7 @@ fn write(report: &Report, out: &mut dyn Write) -> Result<(), Failure> {
             }
         }
     }
-    if report.count("no-difference") > 0 {
+    if report.has_unneeded() {
         writeln!(out, "\n{}", Report::ADVICE)?;
     }
     Ok(())

@@ -55,6 +55,10 @@ pub(super) fn require_complete() -> Arg {
     flag("require-complete", "Exit with 3 if the search finds no violation but is incomplete")
 }
 
+pub(super) fn require_proof() -> Arg {
+    flag("require-proof", "Exit with 3 if the search finds no violation but does not verify every property")
+}
+
 pub(super) fn scenario() -> Arg {
     Arg::new("scenario")
         .value_name("SCENARIO")

@@ -71,5 +71,5 @@ pub(super) fn explore(options: &Options, catalogue: Catalogue, out: &mut dyn Wri
         writeln!(out, "time        {seconds:.3} s\n{}", report.sentence)?;
         verdicts::write(&verdicts, scenario, catalogue, out)?;
     }
-    Ok(options.exit_code(&verdicts))
+    Ok(options.requirement.exit_code(&verdicts, scenario))
 }

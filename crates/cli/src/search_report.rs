@@ -2,6 +2,7 @@
 
 use super::memory::Memory;
 use super::options::{self, Parsed, number_option};
+use super::verdicts::Requirement;
 use super::{Failure, host, search_exit_code};
 use clap::{Arg, ArgMatches};
 use faultline_check::search::{End, Finding, Identity, Options, Outcome, Path, Report, Watch};
@@ -20,13 +21,13 @@ const STEPS_PRINTED: usize = 60;
 pub(super) struct Bounds {
     pub options: Options,
     pub time_max: Duration,
-    pub require_complete: bool,
+    pub requirement: Requirement,
     pub json: bool,
 }
 
 impl Bounds {
     /// The options that [`Bounds::read`] reads.
-    pub fn arguments() -> [Arg; 8] {
+    pub fn arguments() -> [Arg; 9] {
         [
             number_option("states", 1, Options::STATES_MAX.into(), "Stop after this many distinct states"),
             number_option("depth", 1, u32::MAX.into(), "Stop at this depth"),
@@ -35,6 +36,7 @@ impl Bounds {
             number_option("threads", 1, THREADS_MAX, "The number of threads [default: one per core]"),
             options::flag("exact", "Compare whole states instead of 64-bit fingerprints"),
             options::require_complete(),
+            options::require_proof(),
             options::json(),
         ]
     }
@@ -59,8 +61,7 @@ impl Bounds {
                 .map_or(cores, |threads| threads as usize),
         };
         let time_max = Duration::from_secs(arguments.number("seconds").unwrap_or(SECONDS_MAX));
-        let require_complete = arguments.get_flag("require-complete");
-        Bounds { options, time_max, require_complete, json: arguments.get_flag("json") }
+        Bounds { options, time_max, requirement: Requirement::read(arguments), json: arguments.get_flag("json") }
     }
 }
 
@@ -83,7 +84,7 @@ pub(super) struct Replay {
 
 /// A violation takes precedence over an incomplete search.
 pub(super) fn exit_code<S>(report: &Report<S>, bounds: &Bounds) -> i32 {
-    search_exit_code(has_violation(report), bounds.require_complete && hit_limit(report.end))
+    search_exit_code(has_violation(report), bounds.requirement.requires_complete() && hit_limit(report.end))
 }
 
 fn has_violation<S>(report: &Report<S>) -> bool {

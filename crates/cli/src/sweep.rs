@@ -3,6 +3,7 @@
 use super::explore::{STEPS_MAX, property};
 use super::options::{self, Parsed};
 use super::table::write_table;
+use super::verdicts::Requirement;
 use super::{Failure, help, search_exit_code};
 use clap::{ArgAction, ArgMatches, Command};
 use faultline_export::json;
@@ -28,6 +29,7 @@ pub(super) fn command() -> Command {
             options::option("property", "ID", "The property to check [default: the scenario's headline property]"),
             options::number_option("steps", 1, STEPS_MAX, steps),
             options::require_complete(),
+            options::require_proof(),
             options::json(),
         ])
         .after_help(help::notes(
@@ -65,9 +67,13 @@ pub(super) fn sweep(
         write_grid(grid, &request.axes, out)?;
     }
     let is_violated = grid.count(|outcome| matches!(outcome, Outcome::Violated(_))) > 0;
-    let is_incomplete =
-        grid.count(|outcome| matches!(outcome, Outcome::Incomplete { .. } | Outcome::Untriggered(_))) > 0;
-    Ok(search_exit_code(is_violated, is_incomplete && arguments.get_flag("require-complete")))
+    let requirement = Requirement::read(arguments);
+    let falls_short = |cell: &Cell| match cell.outcome {
+        Outcome::Incomplete { .. } | Outcome::Untriggered(_) => requirement.requires_complete(),
+        Outcome::Complete { .. } => requirement == Requirement::Proof,
+        _ => false,
+    };
+    Ok(search_exit_code(is_violated, grid.cells.iter().any(falls_short)))
 }
 
 fn axis(text: &str, scenario: &Scenario) -> Result<Axis, Failure> {

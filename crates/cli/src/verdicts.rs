@@ -1,6 +1,7 @@
 //! The verdicts of a search, as text and as JSON. Every command that searches reports them alike.
 
 use super::{Failure, program, search_exit_code};
+use clap::ArgMatches;
 use faultline_export::json;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
@@ -13,8 +14,40 @@ use std::io::Write;
 /// Longer titles do not widen the column.
 const TITLE_WIDTH_MAX: usize = 60;
 
-pub(super) fn exit_code(verdicts: &Verdicts, requires_complete: bool) -> i32 {
-    search_exit_code(verdicts.has_violation(), requires_complete && !verdicts.is_complete())
+/// What a search without a violation must achieve in order to exit with 0.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Requirement {
+    Nothing,
+    Complete,
+    Proof,
+}
+
+impl Requirement {
+    pub fn read(arguments: &ArgMatches) -> Requirement {
+        if arguments.get_flag("require-proof") {
+            Requirement::Proof
+        } else if arguments.get_flag("require-complete") {
+            Requirement::Complete
+        } else {
+            Requirement::Nothing
+        }
+    }
+
+    pub fn requires_complete(self) -> bool {
+        self >= Requirement::Complete
+    }
+
+    pub fn is_met(self, verdicts: &Verdicts, scenario: &Scenario) -> bool {
+        match self {
+            Requirement::Nothing => true,
+            Requirement::Complete => verdicts.is_complete(),
+            Requirement::Proof => verdicts.headline(scenario).0 == Verdict::Verified,
+        }
+    }
+
+    pub fn exit_code(self, verdicts: &Verdicts, scenario: &Scenario) -> i32 {
+        search_exit_code(verdicts.has_violation(), !self.is_met(verdicts, scenario))
+    }
 }
 
 /// One line for each property.

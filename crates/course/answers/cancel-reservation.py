@@ -69,3 +69,46 @@ class Inventory(Node):
         self.held[order] = 0
     def available(self):
         return self.stock - sum(self.held.values())
+
+# Expected: stock-is-right
+# Remembers only the last cancel.
+class Inventory(Node):
+    stock = durable(0)
+    held = durable({})
+    last_cancelled = durable(None)
+
+    def reserve(self, order, count):
+        if order == self.last_cancelled:
+            return False
+        if order not in self.held and count <= self.available():
+            self.held[order] = count
+        return order in self.held
+
+    def cancel(self, order):
+        self.last_cancelled = order
+        self.held.pop(order, None)
+
+    def available(self):
+        return self.stock - sum(self.held.values())
+
+# Expected: stock-is-right
+# Deletes a tombstone once used.
+class Inventory(Node):
+    stock = durable(0)
+    held = durable({})
+    cancelled = durable(set())
+
+    def reserve(self, order, count):
+        if order in self.cancelled:
+            self.cancelled.remove(order)
+            return False
+        if order not in self.held and count <= self.available():
+            self.held[order] = count
+        return order in self.held
+
+    def cancel(self, order):
+        self.cancelled.add(order)
+        self.held.pop(order, None)
+
+    def available(self):
+        return self.stock - sum(self.held.values())

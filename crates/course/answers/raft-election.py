@@ -45,3 +45,25 @@ class Server(Node):
         if term > self.term:
             self.term, self.voted_for = term, candidate
         return (term, candidate) == (self.term, self.voted_for)
+
+# Expected: one-leader
+# Votes carry no term.
+class Server(Node):
+    term = durable(0)
+    voted_for = durable(None)
+    is_candidate = False
+
+    def campaign(self, term):
+        if term > self.term:
+            self.term, self.voted_for, self.is_candidate = term, self.name, True
+            self.peers.request_vote(term, wait=False)
+
+    def request_vote(self, term):
+        if term > self.term:
+            self.term, self.voted_for, self.is_candidate = term, sender().name, False
+            sender().vote(wait=False)
+
+    def vote(self):
+        if self.is_candidate:
+            self.is_candidate = False
+            observer.announce(self.term, wait=False)

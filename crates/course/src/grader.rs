@@ -3,14 +3,13 @@
 use crate::Exercise;
 use faultline_check::{PropertyKind, Verdict as RunVerdict};
 use faultline_lang::{Error, Interface, Location};
-use faultline_scenario::assumed::in_force;
 use faultline_scenario::assumptions::statement;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::program::{self, CODE, PATH};
 use faultline_scenario::run::{PropertyVerdict, Run};
 use faultline_scenario::words::span;
-use faultline_search::default_search::{Options, Request, Search};
+use faultline_search::default_search::{Options, Request, STEPS_DEFAULT, Search};
 use faultline_search::verdicts::Row;
 use faultline_search::{Search as _, Verdict, Verdicts};
 use faultline_sim::time::{Instant, Span};
@@ -21,20 +20,20 @@ const NO_CATALOGUE: Catalogue = Catalogue(&[]);
 /// The model checker's budgets where it need not cover faults: for the first workload, and for each other.
 const FIRST_WORK_MAX: u64 = 1_000_000;
 const LATER_WORK_MAX: u64 = 100_000;
+/// The timed runs' budget for each workload but the first. It need not suffice for every planned pair of faults.
+const LATER_STEPS_MAX: u64 = 150_000;
 /// A search stops at a violation of its first property. After this much of its budget, any violation will do.
 const HEADLINE_PERCENT: u8 = 3;
 const SLICE_STEPS: u32 = 5_000;
 
 const VERIFIED: Text = Text::new(
-    "“Verified” is a proof: the model checker has tried every order of events.",
-    "“已验证”是证明：模型检查穷举了事件的所有执行顺序。",
+    "“Verified” is a proof: the model checker has tried every order of events, apart from any exception in parentheses.",
+    "“已验证”是证明：除括号中注明的例外，模型检查穷举了事件的所有执行顺序。",
 );
 const SAMPLED: Text = Text::new(
     "“No violation in … runs” is not a proof: those runs inject the faults at many points, but not at every one.",
     "“运行若干次，未发现反例”不是证明：这些运行在许多时机注入了故障，但没有穷举。",
 );
-const LATER_WORKLOADS: Text =
-    Text::new("From workload 2 on, each run has only one fault.", "从工作负载 2 起，每次运行只注入一个故障。");
 
 pub struct Grader {
     exercise: Exercise,
@@ -129,16 +128,20 @@ impl Grader {
         let passed = Program::all(&self.exercise, answer, self.language, misfit).and_then(|programs| {
             let cost = Program::serve_all(&programs)?;
             let mut coverage = Vec::new();
+            let mut partition = Span::micros(u64::MAX);
             let mut undecided = None;
             for program in &programs {
                 match program.search(report) {
-                    Ok(covered) => coverage.push(covered),
+                    Ok((covered, longest)) => {
+                        coverage.push(covered);
+                        partition = partition.min(longest);
+                    }
                     // A later workload may have a counterexample, which says more.
                     Err(grade @ Grade::Undecided { .. }) => undecided = undecided.or(Some(grade)),
                     Err(grade) => return Err(grade),
                 }
             }
-            let scope = programs[0].scope(&coverage)?;
+            let scope = programs[0].scope(&coverage, partition)?;
             let coverage = coverage.into_iter().map(|row| row.detail).collect();
             undecided.map_or(Ok(Grade::Passed { coverage, scope, cost }), Err)
         });
@@ -237,15 +240,18 @@ impl<'a> Program<'a> {
         Grade::Undecided { workload: self.workload, why, link: format!("{PATH}?{CODE}={}", self.code) }
     }
 
-    /// The assumptions of the first workload, and the meaning of the words that `coverage` uses.
-    fn scope(&self, coverage: &[Row]) -> Result<Vec<Text>, Grade> {
+    /// The assumptions of the first workload, and the meaning of the words that `coverage` uses. Each workload has met a
+    /// partition that lasts as long as `partition`.
+    fn scope(&self, coverage: &[Row], partition: Span) -> Result<Vec<Text>, Grade> {
         let scenario = self.link("")?.scenario;
-        let has_pairs = in_force(&scenario, &scenario.protocol.topology(&scenario.values)).faults > 1;
         let is_sampled = |row: &Row| row.verdict != Verdict::Verified;
         let mut scope = vec![statement(&scenario)];
-        scope.extend((has_pairs && coverage.iter().skip(1).any(is_sampled)).then_some(LATER_WORKLOADS));
         scope.extend(coverage.iter().any(|row| row.verified_faults.is_some()).then_some(VERIFIED));
-        scope.extend(coverage.iter().any(is_sampled).then_some(SAMPLED));
+        if coverage.iter().any(is_sampled) {
+            let longest = span(partition);
+            let partitions = say!("Partitions of up to {longest} were tried.", "尝试过的网络分区最长为 {longest}。");
+            scope.extend([SAMPLED].into_iter().chain((partition > Span::ZERO).then_some(partitions)));
+        }
         Ok(scope)
     }
 
@@ -299,16 +305,17 @@ impl<'a> Program<'a> {
         Ok(Cost { messages, time: run.trace.event(served).at })
     }
 
-    /// The first workload gets all the faults that the exercise assumes, and the others at most one.
-    fn search(&self, report: &mut dyn FnMut(usize, u8)) -> Result<Row, Grade> {
-        let request = Request::of(&self.link("")?);
+    /// Every workload gets all the faults that the exercise assumes, and the first one the largest budget.
+    fn search(&self, report: &mut dyn FnMut(usize, u8)) -> Result<(Row, Span), Grade> {
         let is_first = self.workload == 1;
+        let steps_max = if is_first { STEPS_DEFAULT } else { LATER_STEPS_MAX };
+        let request = Request { steps_max, ..Request::of(&self.link("")?) };
         let proof = self.exercise.proof.filter(|_| is_first);
         let mut options = Options { looks_beyond: false, ..Options::of(&request) };
         if proof.is_none_or(|faults| faults == 0) {
             options.checker.work_max = if is_first { FIRST_WORK_MAX } else { LATER_WORK_MAX };
         }
-        let search = Search::with(&Request { pairs: is_first, ..request }, options, NO_CATALOGUE);
+        let search = Search::with(&request, options, NO_CATALOGUE);
         let mut search = search.map_err(|error| self.undecided(error.sentence()))?;
         let mut reported = None;
         while !search.advance(SLICE_STEPS) {
@@ -339,13 +346,14 @@ impl<'a> Program<'a> {
                 at,
             })));
         }
-        self.coverage(&verdicts, proof)
+        Ok((self.coverage(&verdicts, proof)?, search.longest_partition()))
     }
 
     /// The weakest result of a search without a counterexample, if that is enough for a pass.
     fn coverage(&self, verdicts: &Verdicts, proof: Option<u8>) -> Result<Row, Grade> {
+        let is_unfinished = |row: &Row| self.workload == 1 && !row.is_complete;
         let is_open =
-            |row: &&Row| !row.is_complete || !matches!(row.verdict, Verdict::Verified | Verdict::NoViolationFound);
+            |row: &&Row| is_unfinished(row) || !matches!(row.verdict, Verdict::Verified | Verdict::NoViolationFound);
         if let Some(row) = verdicts.rows.iter().find(is_open) {
             let title = self.exercise.chinese.title(&row.property, &row.title);
             let detail = &row.detail;

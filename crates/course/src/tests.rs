@@ -56,10 +56,11 @@ fn every_exercise_is_complete_in_both_languages() {
 fn a_pass_explains_only_the_words_that_it_uses() {
     let exercise = exercise("release-own-lock");
     let Grade::Passed { scope, .. } = grader(exercise.clone()).grade(&exercise.solution) else { panic!("no pass") };
-    let [assumed, sampled] = &scope[..] else { panic!("{scope:?}") };
+    let [assumed, sampled, partitions] = &scope[..] else { panic!("{scope:?}") };
     // This Redis has no replica to fail over to.
     assert!(!assumed.en.contains("actions"), "{assumed}");
     assert!(sampled.en.contains("is not a proof"), "{sampled}");
+    assert!(partitions.en.starts_with("Partitions of up to"), "{partitions}");
 }
 
 #[test]

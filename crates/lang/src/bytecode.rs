@@ -243,6 +243,7 @@ impl Class {
                     "Call publish(message); the queue then calls consume(message) on a node in “to”",
                     "请调用 publish(message)，队列随后会调用 to 中某个节点的 consume(message)",
                 ),
+                Some(Component::Database) => crate::database::unmodelled::method(&list),
                 Some(_) => say!("Its methods are {list}", "可用的方法有 {list}"),
                 None => Text::new("Define it in that class", "请在该类中定义"),
             };
@@ -369,6 +370,11 @@ impl Module {
     /// The built-in components that the program names.
     pub fn components(&self) -> impl Iterator<Item = Component> {
         self.classes.iter().filter_map(|class| class.component)
+    }
+
+    /// The built-in `Database`, if the program names it.
+    pub(crate) fn database(&self) -> Option<&Class> {
+        self.classes.iter().find(|class| class.component == Some(Component::Database))
     }
 
     /// A line of the source, counted from 1, without its indentation.

@@ -3,6 +3,7 @@
 //! They produce warnings, and no run reads them, so they are no part of any state.
 
 use crate::bytecode::{Comparison, Module, Op, Property, PropertyKind, Symbol};
+use crate::database::{self, probe::StatementProbe};
 use crate::error::Error;
 use crate::limits;
 use crate::lint::{Lints, warning};
@@ -18,6 +19,7 @@ use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 pub struct Probes {
     pub comparisons: Vec<ComparisonProbe>,
     pub properties: Vec<PropertyProbe>,
+    pub statements: StatementProbe,
 }
 
 #[derive(Debug, Default)]
@@ -42,6 +44,7 @@ impl Probes {
         Probes {
             comparisons: module.comparisons.iter().map(|_| ComparisonProbe::default()).collect(),
             properties: module.properties.iter().map(|_| PropertyProbe::default()).collect(),
+            statements: StatementProbe::default(),
         }
     }
 }
@@ -137,7 +140,9 @@ impl System {
         let properties = self.module.properties.iter().zip(&self.probes.properties);
         let vacuous = properties.filter(|(property, _)| property.kind != PropertyKind::Sometimes);
         let vacuous = vacuous.filter_map(|(it, probe)| Some(warning(it.at, self.vacuity(it, probe, lints)?)));
-        mismatches.chain(vacuous).collect()
+
+        let statements = self.module.database().map(|_| database::probe::warnings(&self.probes.statements));
+        statements.unwrap_or_default().into_iter().chain(mismatches).chain(vacuous).collect()
     }
 
     fn vacuity(&self, property: &Property, probe: &PropertyProbe, lints: &Lints) -> Option<Text> {

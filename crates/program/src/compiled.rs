@@ -22,6 +22,8 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 /// Starts a comment that stands in for a docstring where the first line is taken, as by an exercise's answer.
 pub const TITLE: &str = "# title: ";
 const INSTANCES_KEPT: usize = 8;
+/// Enough for a workflow such as pay, ship and return.
+const FREE_ACTIONS_DEFAULT: u8 = 3;
 /// The most characters of the docstring that the title shows.
 const QUESTION_MAX: usize = 160;
 
@@ -36,6 +38,7 @@ pub struct Compiled {
     pub key_timeouts: &'static [&'static str],
     pub properties: &'static [Property],
     pub custom_faults: &'static [CustomFault],
+    pub actions: &'static [&'static str],
     pub terms: &'static [Term],
     pub not_modelled: &'static [Text],
     pub reads_clock: bool,
@@ -85,6 +88,7 @@ impl Compiled {
             declared,
             properties: properties.leak(),
             custom_faults: custom_faults.leak(),
+            actions: properties::actions(&module).leak(),
             terms: kinds.terms(&module, description).leak(),
             not_modelled: about::not_modelled(&module).leak(),
             reads_clock: module.reads_clock,
@@ -139,6 +143,10 @@ impl Source for Compiled {
 
     fn has_database(&self) -> bool {
         self.has_database
+    }
+
+    fn free_actions(&self, values: &Values) -> u8 {
+        self.valid_instance(values).system.assumed.actions.unwrap_or(FREE_ACTIONS_DEFAULT)
     }
 
     fn warning(&self) -> Option<Text> {

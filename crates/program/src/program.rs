@@ -179,6 +179,10 @@ impl Protocol for Program {
         self.compiled().custom_faults
     }
 
+    fn requests(&self) -> &'static [&'static str] {
+        self.compiled().actions
+    }
+
     fn topology(&self, values: &Values) -> Topology {
         let instance = self.compiled().valid_instance(values);
         let latency = LATENCY.of(values);

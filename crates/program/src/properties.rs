@@ -162,17 +162,26 @@ pub fn on_line(error: &Error) -> Text {
     say!("line {line}: {en}", "第 {line} 行：{zh}")
 }
 
+fn is_failover(module: &Module, action: &str) -> bool {
+    action == "failover" && module.components().any(|component| component == Component::Redis)
+}
+
+/// The keys of the program's own actions. Redis's failover is a fault.
+pub fn actions(module: &Module) -> Vec<&'static str> {
+    let all = module.actions.iter().map(|(action, _)| module.name(*action));
+    all.filter(|name| !is_failover(module, name)).map(names::key).collect()
+}
+
 pub fn custom_faults(module: &Module) -> Vec<CustomFault> {
     let custom_fault = |((action, docstring), applies): (&(_, Option<String>), _)| {
         let name = module.name(*action);
-        let (title, help) =
-            match name == "failover" && module.components().any(|component| component == Component::Redis) {
-                true => (
-                    Text::new("Failover", "故障转移"),
-                    Text::new("Promotes this replica and redirects the clients.", "把该从库提升为主库，并通知客户端。"),
-                ),
-                false => (title(name, docstring.as_ref()), say!("Runs the action {name}().", "执行动作 {name}()。")),
-            };
+        let (title, help) = match is_failover(module, name) {
+            true => (
+                Text::new("Failover", "故障转移"),
+                Text::new("Promotes this replica and redirects the clients.", "把该从库提升为主库，并通知客户端。"),
+            ),
+            false => (title(name, docstring.as_ref()), say!("Runs the action {name}().", "执行动作 {name}()。")),
+        };
         CustomFault { key: names::key(name), name: title, help, applies, arguments: &[] }
     };
     module.actions.iter().zip(APPLIES).map(custom_fault).collect()

@@ -1,6 +1,7 @@
 //! The faults under which a protocol guarantees its properties. A search's verdict is about these; what fails under other
 //! faults is reported separately.
 
+use faultline_sim::clock::RATE_ERROR_MAX_PPM;
 use faultline_sim::fault_kind::FAULTS_DEFAULT;
 use faultline_sim::node::look;
 use faultline_sim::role::Role;
@@ -34,9 +35,20 @@ pub struct Assumptions {
 pub enum Clocks {
     /// They can jump and drift.
     Unreliable,
-    /// They can jump, but drift less than the protocol's margin.
+    /// They can jump, and drift by at most 1%.
     BoundedDrift,
     Synchronized,
+}
+
+impl Clocks {
+    /// The most that a clock can run fast or slow, in parts per million.
+    pub fn drift_max_ppm(self) -> i32 {
+        match self {
+            Clocks::Unreliable => RATE_ERROR_MAX_PPM,
+            Clocks::BoundedDrift => 10_000,
+            Clocks::Synchronized => 0,
+        }
+    }
 }
 
 impl Default for Assumptions {

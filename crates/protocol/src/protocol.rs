@@ -249,8 +249,8 @@ pub trait Protocol: Sync {
     fn interventions(&self) -> &'static [CustomFault] {
         &[]
     }
-    /// The keys of the custom faults that submit ordinary client requests. No property may depend on them, so random
-    /// walks over RPC rounds inject them.
+    /// The keys of the custom faults that submit ordinary client requests, such as a program's actions. No property may
+    /// depend on them, so random walks over RPC rounds inject them.
     fn requests(&self) -> &'static [&'static str] {
         &[]
     }

@@ -48,6 +48,10 @@ pub trait Source {
     fn has_database(&self) -> bool {
         false
     }
+    /// How many of its actions a run may have before each further one counts as a fault.
+    fn free_actions(&self, _values: &Values) -> u8 {
+        0
+    }
     /// Why a search of it proves little, if it does.
     fn warning(&self) -> Option<Text>;
     /// What the source shows, and a few runs of this topology without faults until then.

@@ -46,8 +46,9 @@ pub fn breach(assumptions: &Assumptions, fault: &Fault) -> Option<Breach> {
         Fault::ClockJump { node, .. } => {
             (*clocks == Clocks::Synchronized || reliable.contains(&node)).then_some(Breach::ClockFails(node))
         }
-        Fault::ClockRate { node, .. } => {
-            (*clocks != Clocks::Unreliable || reliable.contains(&node)).then_some(Breach::ClockFails(node))
+        Fault::ClockRate { node, error_ppm, .. } => {
+            let is_excessive = error_ppm.unsigned_abs() > clocks.drift_max_ppm().unsigned_abs();
+            (is_excessive || reliable.contains(&node)).then_some(Breach::ClockFails(node))
         }
         Fault::Intervention { node, key: STALL, .. } => {
             (pause_max.is_some() || reliable.contains(&node)).then_some(Breach::DiskStalls(node))
@@ -101,22 +102,25 @@ pub fn statement(scenario: &Scenario) -> Text {
 /// These assumptions, in one or two sentences.
 pub fn stated(assumptions: &Assumptions, scenario: &Scenario, topology: &Topology) -> Text {
     let Assumptions { faults, ref excluded, source, .. } = *assumptions;
+    let actions = free_actions(scenario, topology);
     let count = counted(faults.into(), "fault");
     let count = match (faults, scenario.faults.is_empty()) {
-        (0, true) => return Text::new("Assumes no faults.", "假设没有故障。"),
+        (0, true) if actions.is_none_or(|free| free == 0) => return Text::new("Assumes no faults.", "假设没有故障。"),
         (_, true) => say!("Assumes up to {count}", "假设最多发生 {faults} 个故障"),
         (_, false) => say!(
             "Assumes the run's own faults and up to {faults} more",
             "假设除本次运行的故障外，最多再发生 {faults} 个故障"
         ),
     };
-    let has_actions = scenario.protocol.source().is_some()
-        && scenario
-            .protocol
-            .interventions()
-            .iter()
-            .any(|action| (0..topology.nodes.len() as u8).any(|node| (action.applies)(NodeId(node), topology)));
-    let count = if has_actions { say!("{count}, counting actions", "{count:#}（动作也计入）") } else { count };
+    let count = match actions {
+        None => count,
+        Some(0) => say!("{count}, counting actions", "{count:#}（动作也计入）"),
+        Some(free) => {
+            let actions = counted(free.into(), "action");
+            say!("{count} and {actions}", "{count:#}，另有最多 {free} 个动作")
+        }
+    };
+
     let all = conditions(assumptions, topology).fold(count, |all, next| say!("{all}; {next}", "{all:#}；{next:#}"));
     let all = if source.is_empty() {
         say!("{all}.", "{all:#}。")
@@ -127,6 +131,16 @@ pub fn stated(assumptions: &Assumptions, scenario: &Scenario, topology: &Topolog
     let quoted = excluded.iter().map(|key| words.custom_fault(key, &[])).map(|name| say!("“{name}”", "“{name:#}”"));
     let quoted = Text::list(quoted);
     if excluded.is_empty() { all } else { say!("{all} Excludes {quoted}.", "{all:#}不包括{quoted:#}。") }
+}
+
+/// How many actions do not count as faults, if the scenario is a program in which a node has one.
+pub fn free_actions(scenario: &Scenario, topology: &Topology) -> Option<u8> {
+    let protocol = scenario.protocol;
+    let source = protocol.source()?;
+    let mut actions = protocol.interventions().iter().filter(|custom| protocol.requests().contains(&custom.key));
+    let nodes = || (0..topology.nodes.len() as u8).map(NodeId);
+    let has_actions = actions.any(|action| nodes().any(|node| (action.applies)(node, topology)));
+    has_actions.then(|| source.free_actions(&scenario.values))
 }
 
 fn conditions(assumptions: &Assumptions, topology: &Topology) -> impl Iterator<Item = Text> {
@@ -140,7 +154,7 @@ fn conditions(assumptions: &Assumptions, topology: &Topology) -> impl Iterator<I
     };
     let clocks = match clocks {
         Clocks::Unreliable => None,
-        Clocks::BoundedDrift => Some(Text::new("clock drift is bounded", "时钟漂移有上界")),
+        Clocks::BoundedDrift => Some(Text::new("clocks drift by at most 1%", "时钟漂移不超过 1%")),
         Clocks::Synchronized => Some(Text::new("clocks are synchronized", "时钟是同步的")),
     };
     [

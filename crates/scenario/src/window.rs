@@ -76,7 +76,7 @@ struct Lookahead {
 }
 
 /// Runs a scenario past its horizon; `None` if it has a fixed schedule or too many events.
-fn look_ahead(scenario: &Scenario, detects_cycles: bool) -> Option<Lookahead> {
+fn look_ahead(scenario: &Scenario, detects_cycles: bool, follows_novelty: bool) -> Option<Lookahead> {
     if scenario.schedule.is_some() {
         return None;
     }
@@ -88,13 +88,12 @@ fn look_ahead(scenario: &Scenario, detects_cycles: bool) -> Option<Lookahead> {
     let mut fingerprints = SortedSet::new();
     let mut events_limit = EVENTS_MAX;
     let mut is_cyclic = false;
-    let is_own = scenario.own_source().is_some();
     while incremental.events() < events_limit && !incremental.advance(1) {
         let is_ahead = incremental.now() > planned;
         if is_ahead && events_limit == EVENTS_MAX {
             events_limit = incremental.events() + EVENTS_AHEAD;
         }
-        if (is_own || (detects_cycles && is_ahead))
+        if (follows_novelty || (detects_cycles && is_ahead))
             && incremental.cycle_fingerprint().is_some_and(|fingerprint| !fingerprints.insert(fingerprint))
         {
             is_cyclic = true;
@@ -103,7 +102,8 @@ fn look_ahead(scenario: &Scenario, detects_cycles: bool) -> Option<Lookahead> {
     }
     let last_property_change = incremental.last_property_change();
     let run = incremental.finish();
-    let last_novelty = is_own.then(|| if is_cyclic { run.trace.end() } else { last_novelty(&run.trace, planned) });
+    let last_novelty =
+        follows_novelty.then(|| if is_cyclic { run.trace.end() } else { last_novelty(&run.trace, planned) });
     let is_known = is_cyclic || run.ending == Ending::Quiescent || run.trace.end() > horizon;
     is_known.then_some(Lookahead { run, last_property_change, is_cyclic, last_novelty })
 }
@@ -174,8 +174,20 @@ impl Lookahead {
 /// Extends a scenario to cover every significant event. It never shortens the run.
 #[must_use]
 pub fn long_enough(scenario: Scenario) -> Scenario {
+    let is_own = scenario.own_source().is_some();
+    extended(scenario, is_own)
+}
+
+/// The same for a search, which treats a program of the catalogue like a user's.
+#[must_use]
+pub fn for_search(scenario: Scenario) -> Scenario {
+    let is_program = scenario.protocol.source().is_some();
+    extended(scenario, is_program)
+}
+
+fn extended(scenario: Scenario, follows_novelty: bool) -> Scenario {
     let horizon = Instant::START + scenario.until;
-    let needed = look_ahead(&scenario, false).map_or(horizon, |ahead| ahead.last_significant(horizon));
+    let needed = look_ahead(&scenario, false, follows_novelty).map_or(horizon, |ahead| ahead.last_significant(horizon));
     if needed <= horizon {
         return scenario;
     }
@@ -203,7 +215,7 @@ pub fn comes_round(run: &Run) -> Option<Text> {
         return None;
     }
     let horizon = Instant::START + run.scenario.until;
-    let ahead = look_ahead(&run.scenario, true)
+    let ahead = look_ahead(&run.scenario, true, run.scenario.own_source().is_some())
         .filter(|ahead| ahead.is_cyclic && ahead.last_significant(horizon) <= horizon)?;
     debug_assert!(ahead.run.ending != Ending::Quiescent);
     let window = span(run.scenario.until);

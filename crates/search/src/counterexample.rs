@@ -14,6 +14,7 @@ use faultline_sim::disk::STALL;
 use faultline_sim::driver::{Driver, Limits};
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::Anchor;
+use faultline_sim::partitions;
 use faultline_sim::recorder::Status;
 use faultline_sim::time::{Instant, Span, TIME_MAX_MICROS};
 use faultline_sim::topology::Topology;
@@ -179,6 +180,7 @@ impl Trial {
         let mut best = added;
         self.remove_redundant(&mut best, property);
         for index in 0..best.len() {
+            self.simplify_partition(&mut best, index, property);
             self.anchor_to_event(&mut best, index, property);
             self.round(&mut best, index, property);
         }
@@ -251,6 +253,22 @@ impl Trial {
             let faults = [&self.scenario.faults[..], added].concat();
             let trace = Run::of(Scenario { faults, ..self.scenario.clone() }).trace;
             restarts.all(|(index, _)| trace.applied(index))
+        }
+    }
+
+    /// Replaces a partial or many-sided partition with the isolation of one node.
+    fn simplify_partition(&self, best: &mut [Fault], index: usize, property: &'static Property) {
+        let Fault::Partition { groups, one_way, at, lasting } = best[index].clone() else { return };
+        let count = self.topology.nodes.len();
+        if groups.len() == 2 && groups.concat().len() == count {
+            return;
+        }
+
+        let isolations = if one_way { partitions::one_way(count) } else { partitions::both_ways(count) };
+        for groups in isolations.into_iter().filter(|sides| sides.iter().any(|side| side.len() == 1)) {
+            if self.replace(best, index, Fault::Partition { groups, one_way, at, lasting }, property) {
+                return;
+            }
         }
     }
 
@@ -340,7 +358,7 @@ fn until_last_relapse(scenario: Scenario, property: &Property) -> Option<Scenari
 /// A getter and a setter for one of a fault's times, in microseconds.
 type Time = (fn(&Fault) -> Option<i64>, fn(&mut Fault, i64));
 
-const TIMES: [Time; 2] = [(read_instant, write_instant), (read_span, write_span)];
+const TIMES: [Time; 3] = [(read_instant, write_instant), (read_span, write_span), (read_slowness, write_slowness)];
 
 fn read_instant(fault: &Fault) -> Option<i64> {
     match fault.injection_point() {
@@ -358,9 +376,9 @@ fn write_instant(fault: &mut Fault, micros: i64) {
 
 fn read_span(fault: &Fault) -> Option<i64> {
     match fault {
-        Fault::Pause { lasting, .. } | Fault::Partition { lasting: Some(lasting), .. } => {
-            Some(lasting.as_micros() as i64)
-        }
+        Fault::Pause { lasting, .. }
+        | Fault::Partition { lasting: Some(lasting), .. }
+        | Fault::SlowLink { lasting: Some(lasting), .. } => Some(lasting.as_micros() as i64),
         Fault::Delay { by, .. } => Some(by.as_micros() as i64),
         Fault::Duplicate { after, .. } => Some(after.as_micros() as i64),
         Fault::ClockJump { by_micros, .. } => Some(*by_micros),
@@ -371,11 +389,23 @@ fn read_span(fault: &Fault) -> Option<i64> {
 fn write_span(fault: &mut Fault, micros: i64) {
     let span = Span::micros(micros.unsigned_abs());
     match fault {
-        Fault::Pause { lasting, .. } | Fault::Partition { lasting: Some(lasting), .. } => *lasting = span,
+        Fault::Pause { lasting, .. }
+        | Fault::Partition { lasting: Some(lasting), .. }
+        | Fault::SlowLink { lasting: Some(lasting), .. } => *lasting = span,
         Fault::Delay { by, .. } => *by = span,
         Fault::Duplicate { after, .. } => *after = span,
         Fault::ClockJump { by_micros, .. } => *by_micros = micros,
         _ => {}
+    }
+}
+
+fn read_slowness(fault: &Fault) -> Option<i64> {
+    if let Fault::SlowLink { by, .. } = fault { Some(by.as_micros() as i64) } else { None }
+}
+
+fn write_slowness(fault: &mut Fault, micros: i64) {
+    if let Fault::SlowLink { by, .. } = fault {
+        *by = Span::micros(micros.unsigned_abs());
     }
 }
 

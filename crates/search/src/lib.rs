@@ -12,6 +12,7 @@ mod cycles;
 pub mod default_search;
 mod deprecated;
 pub mod fault_injection;
+mod fault_space;
 pub mod follow_up;
 mod injection;
 pub mod load_test;
@@ -23,6 +24,7 @@ pub mod searched_table;
 pub mod seed_sweep;
 pub mod share;
 pub mod sweep;
+mod teaching;
 #[cfg(test)]
 mod tests;
 mod threshold;

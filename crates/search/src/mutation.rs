@@ -21,7 +21,7 @@ pub enum Outcome {
     Pending,
     /// The row of a property that the variant violates.
     Needed(Row),
-    /// The variant's row with the weakest pass.
+    /// The variant's row with the weakest pass. Only one that is verified shows that the safeguard makes no difference.
     NoDifference(Row),
     /// The row of a property that its search could not decide.
     Undecided(Row),
@@ -192,7 +192,8 @@ impl Outcome {
     pub fn word(&self) -> &'static str {
         match self {
             Outcome::Needed(_) => "needed",
-            Outcome::NoDifference(_) => "no-difference",
+            Outcome::NoDifference(Row { verdict: Verdict::Verified, .. }) => "no-difference",
+            Outcome::NoDifference(_) => "no-violation-found",
             Outcome::Undecided(_) => "undecided",
             Outcome::Unreached => "unreached",
             Outcome::Pending => "pending",
@@ -209,7 +210,10 @@ impl Outcome {
     fn heading(&self) -> Text {
         match self {
             Outcome::Needed(_) => Text::new("Needed", "必不可少"),
-            Outcome::NoDifference(_) => Text::new("Made no difference", "去掉后没有影响"),
+            Outcome::NoDifference(Row { verdict: Verdict::Verified, .. }) => {
+                Text::new("Made no difference", "去掉后没有影响")
+            }
+            Outcome::NoDifference(_) => Text::new("No violation found without it", "去掉后未发现反例"),
             Outcome::Undecided(_) | Outcome::Unreached => crate::verdicts::NOT_CHECKED,
             Outcome::Pending => Text::new("Not searched yet", "尚未搜索"),
         }
@@ -242,13 +246,14 @@ impl Report {
     pub const TITLE: Text = Text::new("Do my properties notice?", "我的性质能发现问题吗？");
 
     pub const ADVICE: Text = Text::new(
-        "A safeguard that made no difference is redundant with another, serves something that no property states, or needs a larger workload. Unless its variant is verified, it may also guard against faults that the search did not try.",
-        "去掉后没有影响的保护措施，可能与其他措施重复，可能保护的目标没有写成性质，也可能需要更大的负载才起作用。如果变体没有得到验证，它防范的也可能是搜索没有尝试到的故障。",
+        "A safeguard that made no difference is redundant with another, serves something that no property states, or needs a larger workload. Where only no violation was found, it may also guard against faults that the search did not try.",
+        "去掉后没有影响的保护措施，可能与其他措施重复，可能保护的目标没有写成性质，也可能需要更大的负载才起作用。如果只是未发现反例，它防范的也可能是搜索没有尝试到的故障。",
     );
 
     /// The safeguards under their headings, the needed ones first.
     pub fn groups(&self) -> Vec<(Text, Vec<&Safeguard>)> {
-        let words: [&[&str]; 4] = [&["needed"], &["no-difference"], &["undecided", "unreached"], &["pending"]];
+        let words: [&[&str]; 5] =
+            [&["needed"], &["no-difference"], &["no-violation-found"], &["undecided", "unreached"], &["pending"]];
         let group = |words: &[&str]| {
             let members: Vec<_> = self.safeguards.iter().filter(|it| words.contains(&it.outcome.word())).collect();
             Some((members.first()?.outcome.heading(), members))
@@ -260,11 +265,15 @@ impl Report {
         self.safeguards.iter().filter(|safeguard| safeguard.outcome.word() == word).count()
     }
 
+    /// Whether a variant has passed, so that the [advice](Report::ADVICE) applies.
+    pub fn has_unneeded(&self) -> bool {
+        self.safeguards.iter().any(|safeguard| matches!(safeguard.outcome, Outcome::NoDifference(_)))
+    }
+
     /// The answer, or the progress, in one line.
     pub fn summary(&self) -> Text {
         let all = self.safeguards.len();
         let needed = self.count("needed");
-        let idle = self.count("no-difference");
         let variants = counted(all as u64, "variant");
         let searched = all - self.count("pending");
 
@@ -278,21 +287,32 @@ impl Report {
             _ if searched < all => {
                 say!("Searched {searched} of {variants}.", "共 {all} 个变体，已搜索 {searched} 个。")
             }
-            _ if needed + idle < all => {
-                let rest = all - needed - idle;
+            _ if needed == 0 && self.safeguards.iter().all(|it| matches!(it.outcome, Outcome::NoDifference(_))) => {
                 say!(
-                    "Your properties notice {needed} of {variants}; {idle} made no difference, and {rest} could not be checked.",
-                    "{all} 个变体中，{needed} 个违反了性质，{idle} 个没有影响，{rest} 个未能完成检查。"
+                    "Your properties notice none of {variants}, so they may be too weak.",
+                    "{all} 个变体都没有违反性质，性质可能写得太弱。"
                 )
             }
-            _ if needed == 0 => say!(
-                "Your properties notice none of {variants}, so they may be too weak.",
-                "{all} 个变体都没有违反性质，性质可能写得太弱。"
-            ),
-            _ => say!(
-                "Your properties notice {needed} of {variants}; {idle} made no difference.",
-                "{all} 个变体中，{needed} 个违反了性质，{idle} 个没有影响。"
-            ),
+            _ => {
+                let noticed =
+                    say!("Your properties notice {needed} of {variants}", "{all} 个变体中，{needed} 个违反了性质");
+                let line =
+                    self.other_counts().fold(noticed, |line, next| say!("{line}; {next}", "{}，{}", line.zh, next.zh));
+                say!("{line}.", "{}。", line.zh)
+            }
         }
+    }
+
+    /// A clause for each other outcome that occurs.
+    fn other_counts(&self) -> impl Iterator<Item = Text> {
+        let idle = self.count("no-difference");
+        let sampled = self.count("no-violation-found");
+        let unchecked = self.count("undecided") + self.count("unreached");
+        let clauses = [
+            (idle, say!("{idle} made no difference", "{idle} 个没有影响")),
+            (sampled, say!("no violation was found in {sampled}", "{sampled} 个未发现反例")),
+            (unchecked, say!("{unchecked} could not be checked", "{unchecked} 个未能完成检查")),
+        ];
+        clauses.into_iter().filter(|(count, _)| *count > 0).map(|(_, clause)| clause)
     }
 }

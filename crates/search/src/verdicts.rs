@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 pub enum Verdict {
     /// By a counterexample inside the assumptions, or because no run reaches a `@sometimes` property.
     Violated,
-    /// For every interleaving and every fault timing inside the assumptions.
+    /// For every interleaving and every fault timing inside the assumptions, except what the row's detail names.
     Verified,
     /// In the runs that were tried.
     NoViolationFound,
@@ -27,7 +27,7 @@ pub struct Row {
     /// The verdict in words, with its extent or its reason.
     pub detail: Text,
     pub counterexample: Option<Counterexample>,
-    /// How long the counterexample's faults must last, in a sentence.
+    /// How long the counterexample's faults must last, or that some of them only reorder events, in a sentence.
     pub threshold: Option<Text>,
     /// The most faults with which the model checker has verified it.
     pub verified_faults: Option<u8>,
@@ -221,9 +221,7 @@ impl Verdicts {
         let is_verified = self.rows.iter().all(|row| row.verdict == Verdict::Verified || is_situation(row));
 
         match (count(Verdict::Violated), count(Verdict::NotChecked)) {
-            (0, 0) if is_verified => {
-                (Verdict::Verified, Text::new("Verified under the assumptions", "在假设范围内已验证"))
-            }
+            (0, 0) if is_verified => (Verdict::Verified, self.proof_headline()),
             (0, 0) => {
                 (Verdict::NoViolationFound, Text::new("No violation found; not exhaustive", "未发现反例（未穷尽）"))
             }
@@ -236,6 +234,14 @@ impl Verdicts {
                 (Verdict::Violated, say!("{properties} violated", "{count} 条性质不成立"))
             }
         }
+    }
+
+    /// It repeats the exceptions that a verified row has between its first word and its number of states.
+    fn proof_headline(&self) -> Text {
+        let detail = self.rows.iter().find(|row| row.verified_faults.is_some()).map(|row| &row.detail);
+        let en = detail.and_then(|detail| detail.en.strip_prefix("verified")?.rsplit_once(':')).unwrap_or_default().0;
+        let zh = detail.and_then(|detail| detail.zh.strip_prefix("已验证")?.rsplit_once('：')).unwrap_or_default().0;
+        say!("Verified under the assumptions{en}", "在假设范围内已验证{zh}")
     }
 
     /// Whether every property was checked as far as planned.

@@ -6,6 +6,7 @@ use super::name::{CounterKey, MessageName};
 use super::network::HalfOpen;
 use super::payload::Subject;
 use super::recorder::{Recorder, Status};
+use super::rules::{Delivery, Route, is_reset_delivered};
 use super::time::{Instant, Span};
 use super::trace::{Loss, MessageIndex, NodeId, StepKind};
 use super::world::{Action, CLASS_BREAK, Due, World};
@@ -14,15 +15,6 @@ use crate::sorted::{map_of, sort_by_key};
 /// Keys for resampling a latency, distinct from that of the original send.
 const LATENCY_RELEASED: u64 = 2;
 const LATENCY_RESET_RESENT: u64 = 3;
-
-/// The network's decision for a message that is due.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Delivery {
-    Arrives,
-    Lost(Loss),
-    /// Blocked on its connection by a partition or by an earlier message.
-    Held,
-}
 
 impl World {
     pub(super) fn arrive(&mut self, due: Due, index: MessageIndex, recorder: &mut dyn Recorder) {
@@ -42,7 +34,8 @@ impl World {
                 }
             }
             Delivery::Arrives if self.runtimes[to.index()].status == Status::Paused => {
-                flight.arrived += 1;
+                // It is counted already if an earlier pause put it into the inbox.
+                flight.arrived = flight.copies.min(flight.arrived + 1);
                 self.runtimes[to.index()].inbox.push((due, Action::Deliver(index)));
             }
             Delivery::Arrives => {
@@ -98,8 +91,9 @@ impl World {
         index: MessageIndex,
         due: Instant,
     ) -> (Instant, Option<Loss>) {
-        if self.network.half_open.contains_key(&(from, to)) {
-            return (due, Some(Loss::ConnectionBroken));
+        let route = Route::Connection { is_half_open: self.network.half_open.contains_key(&(from, to)) };
+        if let Some(loss) = route.loss() {
+            return (due, Some(loss));
         }
 
         // The receiver must see the old connection close before the new one opens.
@@ -215,10 +209,10 @@ impl World {
             }
 
             let ordinal = self.counts.count(&CounterKey::disconnect(node, peer));
-            let takes = if is_powered_off || self.network.is_cut(node, peer) {
-                self.network.connection_timeout
-            } else {
+            let takes = if is_reset_delivered(is_powered_off, self.network.is_cut(node, peer)) {
                 self.network.latency(self.seed, &reset_name(node, peer, ordinal), 0)
+            } else {
+                self.network.connection_timeout
             };
             self.notify(node, peer, self.now + takes, is_powered_off);
         }
@@ -231,9 +225,13 @@ impl World {
             half.is_powered_off &= restarted != Some(*crashed);
         }
 
-        let waiting: Vec<(NodeId, NodeId, Instant)> = half_open
+        let network = &self.network;
+        let waiting: Vec<(NodeId, NodeId, Instant)> = network
+            .half_open
             .iter()
-            .filter(|(_, half)| !half.is_powered_off)
+            .filter(|((survivor, crashed), half)| {
+                is_reset_delivered(half.is_powered_off, network.is_cut(*crashed, *survivor))
+            })
             .map(|((survivor, crashed), half)| (*survivor, *crashed, half.detected_at))
             .collect();
 
@@ -241,7 +239,7 @@ impl World {
             let ordinal = self.counts.next(&CounterKey::disconnect(crashed, survivor)) - 1;
             let latency =
                 self.network.latency(self.seed, &reset_name(crashed, survivor, ordinal), LATENCY_RESET_RESENT);
-            if !self.network.is_cut(crashed, survivor) && self.now + latency < detected_at {
+            if self.now + latency < detected_at {
                 self.notify(crashed, survivor, self.now + latency, false);
             }
         }

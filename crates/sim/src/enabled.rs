@@ -1,12 +1,12 @@
 //! Which actions are enabled. The rules apply both to a [`World`] and to the model checker's interned form of it.
 
-use super::delivery::Delivery;
 use super::fingerprint::Hasher;
 use super::identity::hash_message;
 use super::network::{Channel, Network, NodeSet};
 use super::recorder::Status;
+use super::rules::{Delivery, Transit};
 use super::time::Instant;
-use super::trace::{Loss, MessageIndex, NodeId};
+use super::trace::{MessageIndex, NodeId};
 use super::untimed::TimerRule;
 use super::world::{Action, Due, Flight, NodeRuntime, World};
 
@@ -19,7 +19,7 @@ pub(super) trait StateView {
     fn network_faults(&self) -> &Network;
     /// For its timestamps; its queue may be missing.
     fn channel(&self, from: NodeId, to: NodeId) -> Option<&Channel>;
-    /// Whether the message is at the head of its connection, ignoring those already in a paused node's inbox.
+    /// Whether the message is at the head of its connection, ignoring those that a paused node has already received.
     fn is_first(&self, index: MessageIndex, from: NodeId, to: NodeId) -> bool;
 
     /// The outcome for a message that is due now, or `None` if it is no longer in flight.
@@ -27,20 +27,18 @@ pub(super) trait StateView {
         let flight = self.flight(index)?;
         let from = flight.name.from;
         let to = flight.name.to;
-        // A partition does not affect a message that is already in a paused node's inbox.
-        let cut = flight.arrived == 0 && self.network_faults().is_cut(from, to);
+        if let Some(loss) = flight.loss {
+            return Some(Delivery::Lost(loss));
+        }
 
-        Some(if let Some(loss) = flight.loss {
-            Delivery::Lost(loss)
-        } else if flight.connected && (cut || !self.is_first(index, from, to)) {
-            Delivery::Held
-        } else if cut {
-            Delivery::Lost(Loss::Partitioned)
-        } else if self.runtime(to).status == Status::Down {
-            Delivery::Lost(Loss::ReceiverDown)
-        } else {
-            Delivery::Arrives
-        })
+        let transit = Transit {
+            is_connected: flight.connected,
+            has_arrived: flight.arrived > 0,
+            is_cut: self.network_faults().is_cut(from, to),
+            is_queued: flight.connected && !self.is_first(index, from, to),
+            is_receiver_down: self.runtime(to).status == Status::Down,
+        };
+        Some(transit.delivery())
     }
 
     /// Whether the message can be the first that a partition blocks, which starts the connection timeout.
@@ -138,8 +136,13 @@ impl StateView for World {
     fn is_first(&self, index: MessageIndex, from: NodeId, to: NodeId) -> bool {
         let paused = self.status(to) == Status::Paused;
         let Some(channel) = self.channel(from, to) else { return false };
-        // Messages arrive in order, so those in the inbox are a prefix of the queue.
-        let in_inbox = if paused { channel.queue.partition_point(|other| self.flights[other].arrived > 0) } else { 0 };
-        channel.queue.get(in_inbox) == Some(&index)
+        if !paused {
+            return channel.queue.front() == Some(&index);
+        }
+
+        // Messages arrive in order, so those in the inbox are a prefix of the queue. One of them is due again if its
+        // receiver has resumed, and paused once more before handling it.
+        let in_inbox = channel.queue.partition_point(|other| self.flights[other].arrived > 0);
+        channel.queue.binary_search(&index).is_ok_and(|position| position <= in_inbox)
     }
 }

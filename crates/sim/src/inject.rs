@@ -3,6 +3,7 @@
 use super::disk;
 use super::fault::Fault;
 use super::recorder::{Recorder, Status};
+use super::rules;
 use super::trace::{FaultIndex, NodeId, StepKind};
 use super::world::{Action, CLASS_START, Due, World};
 
@@ -146,8 +147,7 @@ impl World {
             return false;
         }
 
-        let unsynced = self.nodes[node.index()].unsynced();
-        self.with_node(node, |process| process.crash(kept.unwrap_or(unsynced)));
+        self.with_node(node, |process| rules::crash(process, kept));
 
         let runtime = &mut *self.runtimes[node.index()];
         runtime.status = Status::Down;

@@ -32,6 +32,8 @@ pub mod recorder;
 mod relative;
 pub mod renaming;
 pub mod role;
+#[doc(hidden)]
+pub mod rules;
 pub mod schedule;
 pub mod show;
 pub mod sorted;

@@ -3,6 +3,7 @@
 use super::fingerprint::Hasher;
 use super::name::MessageName;
 use super::random::Distribution;
+use super::rules::Cut;
 use super::time::{Instant, Span};
 use super::topology::Topology;
 use super::trace::{FaultIndex, MessageIndex, NodeId};
@@ -24,18 +25,7 @@ pub(super) fn set_of(nodes: &[NodeId]) -> NodeSet {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 struct Partition {
     fault: FaultIndex,
-    groups: Vec<NodeSet>,
-    one_way: bool,
-}
-
-impl Partition {
-    fn separates(&self, from: NodeId, to: NodeId) -> bool {
-        let group = |node: NodeId| self.groups.iter().position(|set| set & (1 << node.0) != 0);
-        match (group(from), group(to)) {
-            (Some(from), Some(to)) => from != to && (!self.one_way || from == 0),
-            _ => false,
-        }
-    }
+    cut: Cut,
 }
 
 /// One direction of a connection.
@@ -102,11 +92,11 @@ impl Network {
 
     /// Whether a partition currently blocks traffic from `from` to `to`.
     pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
-        self.cuts.iter().any(|cut| cut.separates(from, to))
+        self.cuts.iter().any(|partition| partition.cut.blocks(from, to))
     }
 
     pub(super) fn cut(&mut self, fault: FaultIndex, groups: &[Vec<NodeId>], one_way: bool) {
-        self.cuts.push(Partition { fault, groups: groups.iter().map(|group| set_of(group)).collect(), one_way });
+        self.cuts.push(Partition { fault, cut: Cut::new(groups, one_way) });
     }
 
     /// The fault indices of the active partitions.
@@ -128,9 +118,9 @@ impl Network {
 
     /// Hashes the active partitions and slow links, regardless of their order.
     pub(super) fn hash_into(&self, hasher: &mut Hasher) {
-        hasher.multiset(0, self.cuts.iter(), |cut, hasher| {
-            hasher.number(u64::from(cut.one_way)).number(cut.groups.len() as u64);
-            for group in &cut.groups {
+        hasher.multiset(0, self.cuts.iter(), |Partition { cut, .. }, hasher| {
+            hasher.number(u64::from(cut.is_one_way())).number(cut.groups().len() as u64);
+            for group in cut.groups() {
                 hasher.number(*group);
             }
         });

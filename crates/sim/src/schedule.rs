@@ -1,10 +1,10 @@
 //! Schedules: explicit orders of actions. They replay model-checker counterexamples that no timed faults reproduce.
 
-use super::delivery::Delivery;
 use super::enabled::StateView;
 use super::name::MessageName;
 use super::payload::Subject;
 use super::recorder::Status;
+use super::rules::Delivery;
 use super::time::{Instant, Span};
 use super::topology::Topology;
 use super::trace::{Ending, FaultIndex, NodeId};

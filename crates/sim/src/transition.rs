@@ -5,6 +5,7 @@ use super::name::{CounterKey, LocalName, MessageName, Purpose};
 use super::payload::Payload;
 use super::recorder::{Recorder, Status};
 use super::role::{Effect, Now};
+use super::rules::{self, Route};
 use super::time::{Instant, Span};
 use super::trace::{FaultIndex, Local, LocalIndex, Loss, Message, NodeId, Step, StepKind};
 use super::world::{Action, Due, Flight, Sync, Timer, World};
@@ -132,8 +133,7 @@ impl World {
     fn begin_fsync(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
         let now = self.now;
         let runtime = &mut *self.runtimes[node.index()];
-        // Nothing was ever written, so the fsync is a no-op.
-        let Some(last) = runtime.last_record else { return };
+        let Some((last, rest)) = rules::begin_fsync(runtime.last_record, &mut runtime.pending) else { return };
 
         let draw = || {
             let mut hasher = Hasher::keyed(self.seed);
@@ -147,7 +147,6 @@ impl World {
         let earliest = runtime.syncs.back().map_or(now, |sync| sync.due.at + Span::micros(1));
         let due = Due::sync((now + runtime.fsync.sample(draw)).max(earliest), &last.1);
 
-        let rest = runtime.pending.drain(..).collect();
         runtime.syncs.push_back(Sync { due, covered: std::mem::take(&mut runtime.uncovered), last, rest });
         if !runtime.is_disk_stalled {
             self.event_queue.insert(due, Action::Sync(node));
@@ -195,15 +194,14 @@ impl World {
         self.next_message += 1;
 
         let plain = self.now + self.network.latency(self.seed, &name, 0);
-        let mut due = message_faults.delayed.iter().fold(plain, |due, (_, by)| due + *by);
-        let mut loss = None;
-        if connected {
-            (due, loss) = self.enqueue(from, to, index, due);
+        let due = message_faults.delayed.iter().fold(plain, |due, (_, by)| due + *by);
+        let (due, loss) = if connected {
+            self.enqueue(from, to, index, due)
         } else if message_faults.dropped.is_some() {
-            loss = Some(Loss::Dropped);
-        } else if self.network.is_cut(from, to) {
-            loss = Some(Loss::Partitioned);
-        }
+            (due, Some(Loss::Dropped))
+        } else {
+            (due, Route::Datagram { is_cut: self.network.is_cut(from, to) }.loss())
+        };
 
         let duplicate = if connected { None } else { message_faults.duplicated };
         let message = Message { name, payload: payload.clone(), connected, sent: 0, due: plain, ends: Vec::new() };

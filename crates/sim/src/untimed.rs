@@ -4,7 +4,6 @@
 //! in-flight messages, so they commute with other nodes' actions. The exception is a crash of the node itself, which
 //! can be injected after any number of effects.
 
-use super::delivery::Delivery;
 use super::enabled::StateView;
 use super::fault::{Fault, InjectionPoint};
 use super::name::{Anchor, LocalName, MessageName};
@@ -12,6 +11,7 @@ use super::partitions::Sides;
 use super::payload::Subject;
 use super::recorder::{Recorder, Silent, Status};
 use super::role::Effect;
+use super::rules::Delivery;
 use super::time::{Instant, Span};
 use super::topology::Topology;
 use super::trace::{FaultIndex, Loss, MessageIndex, NodeId, StepKind};

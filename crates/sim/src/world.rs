@@ -3,7 +3,6 @@
 
 use super::clock::{Clock, LocalTime};
 use super::counts::Counts;
-use super::delivery::Delivery;
 use super::enabled::{StateView, starting};
 use super::fingerprint::Hasher;
 use super::hashed::Hashed;
@@ -14,6 +13,7 @@ use super::payload::{Payload, Subject};
 use super::random::Distribution;
 use super::recorder::{Recorder, Status};
 use super::role::Effect;
+use super::rules::Delivery;
 use super::time::Instant;
 use super::topology::Topology;
 use super::trace::{FaultIndex, LocalIndex, Loss, MessageIndex, NodeId};

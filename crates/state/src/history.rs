@@ -79,6 +79,11 @@ impl History {
         self.undo.iter().any(|past| past.edit == *edit)
     }
 
+    /// The scenarios that undo leads back to.
+    pub(crate) fn scenarios(&self) -> impl Iterator<Item = &Scenario> {
+        self.undo.iter().map(|past| &past.scenario)
+    }
+
     /// The description of the next undo.
     pub fn next_undo(&self) -> Option<&Text> {
         self.undo.last().map(|past| &past.edit)

@@ -67,7 +67,7 @@ pub fn remove_own_faults(app: &AppContext, id: Option<&'static str>) -> Html {
 fn clocks_name(clocks: Clocks) -> Text {
     match clocks {
         Clocks::Unreliable => Text::new("can jump and drift", "会跳变和漂移"),
-        Clocks::BoundedDrift => Text::new("can jump; drift is bounded", "会跳变，漂移有上界"),
+        Clocks::BoundedDrift => Text::new("can jump; drift at most 1%", "会跳变，漂移不超过 1%"),
         Clocks::Synchronized => Text::new("are synchronized", "是同步的"),
     }
 }

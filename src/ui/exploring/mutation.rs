@@ -29,7 +29,7 @@ pub fn safeguards(app: &AppContext, inquiry: &Inquiry, report: &Report) -> Html 
                 <h3>{ app.text(&heading) }</h3>
                 <ul>{ for safeguards.into_iter().map(|safeguard| item(app, safeguard)) }</ul>
             }
-            if report.count("no-difference") > 0 { <p class="muted small">{ app.text(&Report::ADVICE) }</p> }
+            if report.has_unneeded() { <p class="muted small">{ app.text(&Report::ADVICE) }</p> }
         </div>
     }
 }

@@ -14,7 +14,7 @@ use faultline::search::markdown::Review;
 use faultline::state::Action;
 use faultline::state::address::SEARCH;
 use faultline::state::exploring::command::Command;
-use faultline::state::exploring::fixes::Fix;
+use faultline::state::exploring::fixes::{Fix, FixStatus};
 use faultline::state::exploring::inquiry::{Inquiry, SearchPhase, SubmittedTask};
 use faultline::state::variation::heading;
 use faultline::text::Text;
@@ -48,7 +48,8 @@ pub fn next_steps(app: &AppContext, inquiry: &Inquiry) -> Html {
     }
 }
 
-/// Applies the next fix, which is then searched. If it is not for the violation in the picture, it says what it is for.
+/// Applies the next fix, which is then searched. It is green only if the fix survives that search. If it is not for the
+/// violation in the picture, it says what it is for.
 pub fn fix_button(app: &AppContext, id: &'static str) -> Html {
     let inquiry = app.state.default_search();
     let shown = shown_violation(app);
@@ -60,7 +61,10 @@ pub fn fix_button(app: &AppContext, id: &'static str) -> Html {
         let title = &property.title;
         app.text(&say!("For “{title}”", "针对“{title:#}”"))
     });
-    let label = app.text(&name);
+    let status = inquiry.fix_status(fix);
+    let survives = status == FixStatus::Survives;
+    let (key, label, hint) = describe(status, &name);
+
     let dispatcher = app.dispatcher.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         dispatcher.emit(Action::Try(name.clone(), change.clone()));
@@ -68,9 +72,36 @@ pub fn fix_button(app: &AppContext, id: &'static str) -> Html {
         environment::focus_when_rendered(PANEL_ID);
     });
     html! {
-        <button class="button fix" {id} {onclick} title={app.text(&Text::new("Apply this fix and search again", "应用这个修复并重新搜索"))}>
-            { icon(icon::FIX) }<span>{ label }if let Some(purpose) = purpose { <small>{ purpose }</small> }</span>
+        <button class={if survives { "button next-fix fix" } else { "button next-fix" }} {id} {onclick}
+            data-status={key} title={app.text(&hint)}>
+            if survives { { icon(icon::FIX) } }
+            <span>{ app.text(&label) }if let Some(purpose) = purpose { <small>{ purpose }</small> }</span>
         </button>
+    }
+}
+
+/// A fix's `data-status`, label and tooltip.
+fn describe(status: FixStatus, name: &Text) -> (&'static str, Text, Text) {
+    const APPLY: Text = Text::new("Apply this change and search again", "应用这项改动并重新搜索");
+    match status {
+        FixStatus::Survives => (
+            "survives",
+            name.clone(),
+            Text::new(
+                "With this fix, the search finds no violation of the property. Apply it and search again",
+                "应用这个修复后，搜索未发现该性质的反例。点击应用并重新搜索",
+            ),
+        ),
+        FixStatus::Partial => (
+            "partial",
+            say!("Partial fix: {name}", "部分修复：{name:#}"),
+            Text::new(
+                "With this change, the search still violates the property, or violates another. Apply it and search again",
+                "应用这项改动后，该性质仍有反例，或者会违反其他性质。点击应用并重新搜索",
+            ),
+        ),
+        FixStatus::Checking => ("checking", say!("{name} (checking…)", "{name:#}（检查中…）"), APPLY),
+        _ => ("not-checked", say!("{name} (not checked)", "{name:#}（未检查）"), APPLY),
     }
 }
 

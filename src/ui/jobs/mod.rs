@@ -10,7 +10,7 @@ use faultline::scenario::run::Run;
 use faultline::sim::trace::EventIndex;
 use faultline::state::Action;
 use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::in_progress;
+use faultline::state::exploring::inquiry::for_worker;
 use faultline::state::partial_run::is_begun;
 use faultline::state::shared::Shared;
 use runner::{JobEvent, JobRunner};
@@ -56,7 +56,7 @@ pub fn use_jobs(app: &AppContext) {
         let runner = runner.clone();
         let state = &app.state;
         // Call nothing in a lazily loaded chunk until a search is requested.
-        let current = if state.inquiry.is_some() || state.strip.is_some() { in_progress(state).cloned() } else { None };
+        let current = if state.inquiry.is_some() || state.strip.is_some() { for_worker(state).cloned() } else { None };
         use_effect_with(current.as_ref().map(|inquiry| inquiry.number), move |_| {
             let running = current.map(|inquiry| runner.search(&inquiry));
             move || drop(running)

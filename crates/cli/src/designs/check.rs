@@ -18,7 +18,7 @@ use serde_json::{Value, json};
 pub(super) enum Outcome {
     NoViolation,
     FailsAsExpected,
-    /// No violation was found, but the search did not finish or left a property not checked.
+    /// No violation was found, but the search did not finish, left a property not checked, or lacks a required proof.
     Incomplete,
     /// It is marked `fails`, and does not.
     DoesNotFail,
@@ -216,10 +216,13 @@ impl Checked {
                 (Outcome::DoesNotFail, "It is marked `fails`, but no violation was found.".to_owned())
             }
             _ if verdicts.has_violation() => (Outcome::Violated, searched.report.summary.to_string()),
-            _ if verdicts.is_complete() => (Outcome::NoViolation, searched.report.summary.to_string()),
-            _ => (Outcome::Incomplete, searched.report.summary.to_string()),
+            _ if !verdicts.is_complete() => (Outcome::Incomplete, searched.report.summary.to_string()),
+            _ if options.requirement.is_met(&verdicts, &opened.link.scenario) => {
+                (Outcome::NoViolation, searched.report.summary.to_string())
+            }
+            _ => (Outcome::Incomplete, format!("Not verified. {}", searched.report.summary)),
         };
-        self.annotate(opened, &verdicts, program.fence.max(1), options.requires_complete);
+        self.annotate(opened, &verdicts, program.fence.max(1), options.requirement.requires_complete());
 
         // Links open on the site. JSON keeps them as `explore` prints them for a single design.
         let url = |link: &str| {

@@ -63,7 +63,7 @@ pub(super) fn explore(
         ));
     }
     let is_github = arguments.get_flag("github");
-    let mut results = Results { all: Vec::new(), requires_complete: options.requires_complete };
+    let mut results = Results { all: Vec::new(), requires_complete: options.requirement.requires_complete() };
     for design in designs_in(&arguments.texts("scenario"), catalogue)? {
         let checked = Checked::of(&design, options, arguments.text("base"), catalogue);
         let Checked { place, title, outcome, summary, text, json, .. } = &checked;

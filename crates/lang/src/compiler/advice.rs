@@ -34,6 +34,7 @@ impl Compiler<'_> {
                 "Use a dict, with get(key, 0) or setdefault(key, [])",
                 "请使用字典，配合 get(key, 0) 或 setdefault(key, [])",
             ),
+            "iter" => Text::new("Use next(iter(items)), or a loop", "请使用 next(iter(items)) 或循环"),
             "deque" => Text::new("Use a list, with append(x) and pop(0)", "请使用列表，配合 append(x) 和 pop(0)"),
             "frozenset" => Text::new("Use tuple(sorted(…))", "请使用 tuple(sorted(…))"),
             "copy" | "deepcopy" => Text::new(

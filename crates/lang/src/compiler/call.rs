@@ -4,9 +4,10 @@ use super::Compiler;
 use super::scope::Definition;
 use super::view::VIEW_AT_TOP_LEVEL;
 use crate::bytecode::{Op, Site};
+use crate::database::unmodelled;
 use crate::error::{Error, Location, Result};
 use crate::runtime::arguments::Arguments;
-use crate::runtime::exception::Exception;
+use crate::runtime::exception::{Exception, ExceptionKind};
 use crate::runtime::heap::missing_unit;
 use crate::runtime::methods;
 use crate::runtime::value::{Kind, Value};
@@ -162,7 +163,8 @@ impl Compiler<'_> {
         self.refer(receiver, method, Some(site), at);
         self.emit_at(at, &[Op::Method(method, site)]);
 
-        // Only the class of `self` is known here. For any other receiver, it is enough that some class has the method.
+        // Only the classes of `self` and of a transaction are known here. For any other receiver, it is enough that some
+        // class has the method.
         let module = &self.module;
         if let Some(class) = own_class.map(|class| &module.classes[class]) {
             return module.check_call(class.find_method(module, method, at)?, site, at);
@@ -185,11 +187,19 @@ impl Compiler<'_> {
             );
         }
 
+        if let Some(database) = module.database().filter(|_| self.is_transaction(receiver)) {
+            return module.check_call(database.find_method(module, method, at)?, site, at);
+        }
+
         // A variable's class is known once the nodes exist, and gives a better message.
         let is_variable =
             matches!(&receiver.form, Form::Name(name) if matches!(self.lookup(name), Some(Definition::Global(_))));
         if self.is_library || is_variable || classes().next().is_some() || methods::names(None).any(|own| own == name) {
             return Ok(());
+        }
+
+        if let Some(database) = module.database().filter(|_| unmodelled::is_handle(receiver)) {
+            return database.find_method(module, method, at).map(drop);
         }
 
         let mut known: Vec<&str> = module.classes.iter().flat_map(|class| class.public_methods(module)).collect();
@@ -238,7 +248,7 @@ impl Compiler<'_> {
             ("next", Some(Form::Comprehension(None, item, clauses))) if (positional, arguments.len()) == (2, 2) => {
                 return self.first_of(item, clauses, &arguments[1].value);
             }
-            ("next", _) => return Err(usage(at, "next((x for x in items if x > 0), None)")),
+            ("next", _) => return self.first_element(arguments, at),
             ("isinstance", _) => self.type_test(arguments, at)?,
             ("min" | "max" | "sorted", Some(_)) => self.ordered(name, arguments, positional)?,
             _ => self.arguments(arguments, name)?,
@@ -359,6 +369,42 @@ impl Compiler<'_> {
         Ok(())
     }
 
+    /// `next(iter(items))`, with or without a default.
+    fn first_element(&mut self, arguments: &[Argument], at: Location) -> Result<()> {
+        let wrong = || usage(at, "next(iter(rows)), next((x for x in items if x > 0), None)");
+        let (iterator, default) = match arguments {
+            [Argument { keyword: None, value }] => (value, None),
+            [first, Argument { keyword: None, value }] => (&first.value, Some(value)),
+            _ => return Err(wrong()),
+        };
+        let Form::Call(callee, inner) = &iterator.form else { return Err(wrong()) };
+        let ([Argument { keyword: None, value: source }], Some("iter"), None) =
+            (&inner[..], callee.name(), self.lookup("iter"))
+        else {
+            return Err(wrong());
+        };
+
+        // As in Python, the default is evaluated after the source, and even if there is an element.
+        self.iterable(source)?;
+        match default {
+            Some(default) => self.expression(default)?,
+            None => self.constant(Value::Unset),
+        }
+        self.emit(&[Op::Bury(1)]);
+
+        let locals = self.body.locals.len();
+        let end = self.label();
+        let (_, exhausted) = self.begin_loop(source.at)?;
+        self.emit(&[Op::Bury(1), Op::Pop, Op::Jump(end)]);
+        self.place(exhausted);
+        if default.is_none() {
+            self.emit_at(at, &[Op::Exception(ExceptionKind::StopIteration), Op::Raise]);
+        }
+        self.place(end);
+        self.body.locals.truncate(locals);
+        Ok(())
+    }
+
     /// Leaves whether the condition came true before the timeout.
     fn wait_until(&mut self, condition: &Expression, timeout: Option<&Expression>, at: Location) -> Result<()> {
         let [again, met, raised, done] = [(); 4].map(|()| self.label());
@@ -391,14 +437,18 @@ impl Compiler<'_> {
 
 impl crate::Module {
     /// Checks a call's arguments against the function's parameters.
-    pub(crate) fn check_call(&self, function: u16, site: Site, at: Location) -> Result<()> {
-        let function = &self.functions[usize::from(function)];
-        let mut arguments = Arguments::shaped(&self.sites[usize::from(site)]);
+    pub(crate) fn check_call(&self, index: u16, site: Site, at: Location) -> Result<()> {
+        let function = &self.functions[usize::from(index)];
+        let site = &self.sites[usize::from(site)];
+        let mut arguments = Arguments::shaped(site);
         if function.is_method {
             arguments.take_options(self);
         }
         match arguments.bind(self, function) {
-            Err(Exception::Fatal(message)) => Err(Error::new(at, *message)),
+            Err(Exception::Fatal(message)) => {
+                let clause = self.database().and_then(|class| unmodelled::clause(self, class, index, &site.keywords));
+                Err(Error::new(at, clause.unwrap_or(*message)))
+            }
             _ => Ok(()),
         }
     }

@@ -44,6 +44,8 @@ pub enum Exit<'a> {
     /// The end of a transaction, or of the savepoint with this name.
     Commit {
         transaction: u8,
+        /// The local after `as`, unless the block assigns it again.
+        variable: Option<u8>,
         savepoint: Option<u8>,
         at: Location,
         handler: Option<Target>,

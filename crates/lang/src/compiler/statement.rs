@@ -284,7 +284,7 @@ impl<'a> Compiler<'a> {
                 self.block(block)?;
                 self.body.caught = inner;
             }
-            Exit::Commit { transaction, savepoint, at, handler } => {
+            Exit::Commit { transaction, savepoint, at, handler, .. } => {
                 self.body.handler = handler;
                 self.body.at = at;
                 self.end_transaction(transaction, savepoint, raised.is_none());

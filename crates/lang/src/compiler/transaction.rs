@@ -2,6 +2,7 @@
 
 use super::Compiler;
 use super::emit::Exit;
+use super::scope::{Definition, assigned};
 use crate::bytecode::Op;
 use crate::error::Result;
 use crate::runtime::value::Value;
@@ -61,8 +62,23 @@ impl<'a> Compiler<'a> {
             (None, None) => self.control("begin", &[], false),
         }
 
-        let exit = Exit::Commit { transaction, savepoint, at: resource.at, handler: self.body.handler };
+        let mut changed = Vec::new();
+        assigned(body, &mut changed);
+        let kept = name.filter(|name| changed.iter().all(|(other, _)| *other != name.text));
+        let variable = kept.and_then(|name| self.local_named(&name.text));
+
+        let exit = Exit::Commit { transaction, variable, savepoint, at: resource.at, handler: self.body.handler };
         self.protected(exit, &mut |this| this.block(body))
+    }
+
+    fn local_named(&self, name: &str) -> Option<u8> {
+        if let Some(Definition::Local(local)) = self.lookup(name) { Some(local) } else { None }
+    }
+
+    /// Whether an expression is the variable of an enclosing `with`.
+    pub(super) fn is_transaction(&self, expression: &Expression) -> bool {
+        let Some(local) = expression.name().and_then(|name| self.local_named(name)) else { return false };
+        self.body.exits.iter().any(|exit| matches!(exit, Exit::Commit { variable, .. } if *variable == Some(local)))
     }
 
     /// A rollback does not wait for its response. The connection keeps it in order.

@@ -1,9 +1,11 @@
 //! `Database` in the terms of `faultline_database`: its options as a schema, its calls as statements, and its results as values.
 
 mod options;
+pub(crate) mod probe;
 mod request;
 pub(crate) mod response;
 pub(crate) mod spelling;
+pub(crate) mod unmodelled;
 mod values;
 
 pub(crate) use options::schema;

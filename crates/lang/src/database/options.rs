@@ -80,8 +80,8 @@ fn add_index(tables: &mut [Table], rows: &[Vec<Row>], text: &str, is_unique: boo
     let is_repeated = |position: usize| columns[..position].contains(&columns[position]);
     if !(1..=COLUMNS_MAX).contains(&columns.len()) || columns.contains(&"") || (0..columns.len()).any(is_repeated) {
         fatal!(
-            "“{shown}” is no index. Write a table and up to {COLUMNS_MAX} different columns, as in \"seats(show, seat)\".",
-            "“{shown}”不是索引。请写出表名和最多 {COLUMNS_MAX} 个不同的列，如 \"seats(show, seat)\"。"
+            "“{shown}” is no index. Write a table and up to {COLUMNS_MAX} different columns, as in \"seats(show, seat)\". Partial indexes are not modelled.",
+            "“{shown}”不是索引。请写出表名和最多 {COLUMNS_MAX} 个不同的列，如 \"seats(show, seat)\"。模型不包含部分索引。"
         );
     }
 

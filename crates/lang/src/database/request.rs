@@ -2,7 +2,7 @@
 
 use super::options::{column, isolation};
 use super::spelling::split_condition;
-use super::tables;
+use super::{tables, unmodelled};
 use crate::bytecode::Symbol;
 use crate::runtime::exception::Outcome;
 use crate::runtime::heap::Heap;
@@ -41,6 +41,17 @@ impl<'a> Request<'a> {
         Some(self.argument(name)).filter(|value| !matches!(value, Value::Unset | Value::None))
     }
 
+    pub(super) fn has_key(&self) -> bool {
+        self.argument("key") != Value::Unset
+    }
+
+    /// The locking option that has a word for its value, as in `for_update="nowait"`.
+    pub(super) fn worded_lock(&self) -> Option<&'static str> {
+        ["for_update", "for_share"]
+            .into_iter()
+            .find(|name| matches!(self.argument(name), Value::Str(word) if word.length > 0))
+    }
+
     /// The number of its transaction.
     pub fn transaction(&self, heap: &Heap) -> Outcome<Option<u32>> {
         self.option("_tx").map(|number| Ok(heap.int(number)? as u32)).transpose()
@@ -75,7 +86,10 @@ impl<'a> Request<'a> {
         let unset = vec![Value::Unset; spec.fields.len()];
         let name = heap.owned(value)?;
         let position = tables(&spec.fields, &unset).position(|(field, _)| module.name(field.name) == name);
-        position.ok_or_else(|| spec.unknown_field(module, &heap.shown(value)))
+        position.ok_or_else(|| match unmodelled::table(&name) {
+            Some(message) => heap.limit(message),
+            None => spec.unknown_field(module, &heap.shown(value)),
+        })
     }
 
     fn query(&self, heap: &Heap, database: Option<&Database>) -> Outcome<Query> {

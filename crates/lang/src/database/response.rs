@@ -1,5 +1,6 @@
 //! What `Database`'s methods return and raise.
 
+use super::probe::excuse;
 use crate::runtime::exception::{Exception, ExceptionKind, Outcome};
 use crate::runtime::heap::Heap;
 use crate::runtime::value::{Kind, Value};
@@ -33,7 +34,7 @@ pub fn exception(heap: &mut Heap, schema: &Schema, statement: &Statement, error:
         Error::Serialization(Cause::Dependencies) => (ExceptionKind::SerializationFailure, "read/write dependencies"),
         Error::Aborted => (ExceptionKind::Failed, "the transaction was rolled back"),
         Error::NoSavepoint => (ExceptionKind::Failed, "the savepoint does not exist"),
-        Error::Invalid(why) => return Exception::Fatal(why),
+        Error::Invalid(why) => return excuse(statement).map_or(Exception::Fatal(why), |it| heap.limit(it)),
     };
     heap.raise_text(kind, message)
 }

@@ -1,7 +1,7 @@
 //! The language's values as a database's, and back.
 
 use crate::runtime::exception::Outcome;
-use crate::runtime::heap::{Heap, check_depth};
+use crate::runtime::heap::Heap;
 use crate::runtime::value::{Kind, Value};
 use faultline_database::{Datum, Opaque, Row};
 use std::sync::Arc;
@@ -11,6 +11,13 @@ const OBJECT: u8 = 0;
 const NODE: u8 = 1;
 const MEMBER: u8 = 2;
 
+/// What tells a list, a tuple, a set and their kin apart. Any other value has none.
+pub(super) fn collection_tag(datum: &Datum) -> Option<u32> {
+    let Datum::Opaque(opaque) = datum else { return None };
+    let [_, OBJECT, _, tag] = opaque.tag.to_be_bytes() else { return None };
+    (!matches!(Kind::of_tag(tag), Kind::Record { .. } | Kind::Exception(_))).then_some(opaque.tag)
+}
+
 impl Heap<'_> {
     pub(crate) fn datum_of(&self, value: Value) -> Outcome<Datum> {
         self.datum_at(value, 0)
@@ -18,7 +25,7 @@ impl Heap<'_> {
 
     fn datum_at(&self, value: Value, depth: usize) -> Outcome<Datum> {
         self.spend(1)?;
-        check_depth(depth)?;
+        self.check_depth(depth)?;
 
         let opaque = |[kind, high, low]: [u8; 3], name: &str, parts, plain| {
             Datum::Opaque(Arc::new(Opaque {

@@ -2,17 +2,14 @@
 
 use crate::bytecode::NODE_ATTRIBUTES;
 use crate::compiler::scope::assigned;
-use crate::compiler::simple_assignment;
+use crate::compiler::{defines, simple_assignment};
+use crate::database::unmodelled;
 use crate::error::Error;
-use crate::runtime::value::Kind;
 use crate::syntax::ast::{Block, Class, Expression, Form, Function, Name, StatementKind};
 use crate::syntax::walk::{expressions, keyword, statements};
 
 /// What people call `main`.
 const ENTRY_POINTS: &str = "run start init setup loop boot on_start on_restart restart recover __main__ __call__";
-/// What people take for options of `Database`.
-const DATABASE_OPTIONS: &str =
-    "unique index indexes isolation isolation_level engine constraints primary_key tables schema";
 
 struct Uses<'a> {
     program: &'a Block,
@@ -29,19 +26,12 @@ pub fn check(program: &Block, warnings: &mut Vec<Error>) {
         }
     }
 
-    for (_, arguments) in uses.expressions.iter().filter_map(|it| it.call()).filter(|(name, _)| *name == "Database") {
-        let tables = arguments.iter().filter(|argument| matches!(argument.value.form, Form::Collection(Kind::Dict, _)));
-        for Name { text, at } in tables.filter_map(|argument| argument.keyword.as_ref()) {
-            let is_used = uses.any(|it| matches!(&it.form, Form::Str(own) | Form::Attribute(_, own) if own == text));
-            if !is_used && DATABASE_OPTIONS.split(' ').any(|option| option == text) {
-                caution!(
-                    warnings,
-                    *at,
-                    "A dict is a table, so this creates one named “{text}”. The options are written engine=\"mysql\", isolation=\"serializable\", indexes=[\"orders(user)\"] and unique=[\"users(email)\"].",
-                    "字典表示一张表，所以这里只是创建了名为“{text}”的表。选项的写法是 engine=\"mysql\"、isolation=\"serializable\"、indexes=[\"orders(user)\"] 和 unique=[\"users(email)\"]。"
-                );
-            }
-        }
+    // A program's own class of that name has no tables.
+    let is_built_in = !defines(program, "Database");
+    for (_, arguments) in
+        uses.expressions.iter().filter_map(|it| it.call()).filter(|(name, _)| is_built_in && *name == "Database")
+    {
+        unmodelled::check_tables(arguments, &uses.expressions, warnings);
     }
 }
 

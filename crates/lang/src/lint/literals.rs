@@ -3,6 +3,7 @@
 use super::properties;
 use crate::bytecode::{Binary, Comparison};
 use crate::database::spelling::{split_condition, split_index};
+use crate::database::unmodelled;
 use crate::error::{Error, Location};
 use crate::syntax::ast::{Argument, Block, Expression, Form, Item, StatementKind};
 use crate::syntax::walk::{expressions, keyword, statements};
@@ -109,6 +110,11 @@ pub fn check(program: &Block, warnings: &mut Vec<Error>) {
         let near = produced.iter().find(|other| is_near(text, other));
         let is_column = columns.contains(&at);
         if near.is_none() && !is_column && (is_open || !observed.contains(&at)) {
+            continue;
+        }
+
+        if is_column && let Some(message) = unmodelled::column(text) {
+            warnings.push(super::warning(at, message));
             continue;
         }
 

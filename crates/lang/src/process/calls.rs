@@ -4,6 +4,7 @@ use super::database::{self, Input};
 use super::turn::{Turn, between_tasks};
 use super::{Body, Call, Message, Quorum, TimerKind, Wait};
 use crate::bytecode::Symbol;
+use crate::database::unmodelled;
 use crate::error::{Location, Result};
 use crate::library::{Component, default_timeout};
 use crate::limits;
@@ -40,6 +41,7 @@ impl Turn<'_> {
         receiver: Value,
         method: Symbol,
         mut arguments: Arguments,
+        line: u16,
     ) -> Outcome<Option<Value>> {
         let module = &*self.system.module;
         let me = self.process.me;
@@ -52,15 +54,15 @@ impl Turn<'_> {
 
         // A call to the node itself gets here only with `wait=False`, and starts a background task.
         if receiver == Value::Node(me) {
-            let arguments = self.bind(me, method, &arguments)?;
+            let arguments = self.bind(heap, me, method, &arguments)?;
             let sender = self.process.tasks[self.current].sender;
             return self.spawn(heap, method, arguments.to_vec(), sender, None).map(|()| Some(Value::None));
         }
 
         let call = (waits && callees != 0).then(|| self.process.next_call());
         for callee in members(callees) {
-            let arguments = heap.pack(&self.bind(callee, method, &arguments)?, Destination::Message)?;
-            self.send(heap, callee, Message { method, body: Body::Request { call, arguments } })?;
+            let arguments = heap.pack(&self.bind(heap, callee, method, &arguments)?, Destination::Message)?;
+            self.send(heap, callee, Message { method, body: Body::Request { call, arguments, line } })?;
         }
 
         let need = heap.int(need.or(Value::Int(callees.count_ones().into())))?.clamp(0, limits::NODES as i64) as usize;
@@ -98,15 +100,23 @@ impl Turn<'_> {
     }
 
     /// Binds at the caller, so that a mistake is reported on its line.
-    fn bind(&self, callee: u8, method: Symbol, arguments: &Arguments) -> Outcome<Values> {
+    fn bind(&self, heap: &Heap, callee: u8, method: Symbol, arguments: &Arguments) -> Outcome<Values> {
         let module = &*self.system.module;
-        let function = self
-            .system
-            .class(callee)
+        let class = self.system.class(callee);
+
+        // A statement or a clause that `Database` lacks is a limit of the model, and no mistake of the design.
+        let is_database = class.component == Some(Component::Database);
+        let function = class
             .find_method(module, method, Location::START)
-            .map_err(|error| Exception::fatal(error.message))?;
+            .map_err(|error| if is_database { heap.limit(error.message) } else { Exception::fatal(error.message) })?;
+        let refusal = |mistake| {
+            let keywords: Vec<Symbol> = arguments.keywords.iter().map(|(keyword, _)| *keyword).collect();
+            let clause = is_database.then(|| unmodelled::clause(module, class, function, &keywords)).flatten();
+            clause.map_or(mistake, |message| heap.limit(message))
+        };
         let mut values = Arguments { positional: arguments.positional.clone(), keywords: arguments.keywords.clone() }
-            .bind(module, &module.functions[usize::from(function)])?;
+            .bind(module, &module.functions[usize::from(function)])
+            .map_err(refusal)?;
 
         // Dropping omitted arguments keeps released digests. It loses nothing: the callee takes a missing one as
         // omitted.
@@ -158,11 +168,17 @@ impl Turn<'_> {
 
     pub(super) fn receive(&mut self, machine: &mut Machine, from: u8, message: &Message) -> Result<()> {
         let call = match &message.body {
-            Body::Request { call, arguments } => {
+            Body::Request { call, arguments, line } => {
                 self.unpack(&mut machine.heap);
                 let arguments = machine.heap.unpack(arguments);
                 if self.process.server.is_some() {
-                    let request = Input::Request { method: message.method, arguments: &arguments, from, call: *call };
+                    let request = Input::Request {
+                        method: message.method,
+                        arguments: &arguments,
+                        from,
+                        call: *call,
+                        line: *line,
+                    };
                     return database::serve(self, machine, request);
                 }
                 return self

@@ -29,7 +29,7 @@ pub(super) struct Server {
 
 pub(super) enum Input<'a> {
     Start,
-    Request { method: Symbol, arguments: &'a [Value], from: u8, call: Option<Call> },
+    Request { method: Symbol, arguments: &'a [Value], from: u8, call: Option<Call>, line: u16 },
     DeadlockTimeout(Session),
     Disconnected(u8),
 }
@@ -56,10 +56,10 @@ impl Turn<'_> {
         let mut effects = Effects::default();
         match input {
             Input::Start => {}
-            Input::Request { method, arguments, from, call } => {
+            Input::Request { method, arguments, from, call, line } => {
                 self.spawn(&machine.heap, method, Vec::new(), Some(from), call).map_err(between_tasks(machine))?;
                 self.current = self.process.tasks.len() - 1;
-                match self.submit(&mut machine.heap, &mut database, arguments, &mut effects) {
+                match self.submit(&mut machine.heap, &mut database, arguments, line, &mut effects) {
                     Ok(true) => {}
                     Ok(false) => self.finish(machine, self.current, Ok(Value::None))?,
                     Err(exception) => self.finish(machine, self.current, Err((exception, Location::default())))?,
@@ -93,6 +93,7 @@ impl Turn<'_> {
         heap: &mut Heap,
         database: &mut Database,
         arguments: &[Value],
+        line: u16,
         effects: &mut Effects,
     ) -> Outcome<bool> {
         let task = &self.process.tasks[self.current];
@@ -101,6 +102,10 @@ impl Turn<'_> {
         let transaction = request.transaction(heap)?;
         let statement = request.statement(heap, Some(database))?;
         let session = database::session(task.sender.unwrap_or(me), transaction, task.slot);
+
+        if let Statement::Query(query) = &statement {
+            self.system.probes.statements.observe(line, &request, query, database);
+        }
 
         match statement {
             // It also cancels a statement that the client has stopped waiting for.

@@ -27,6 +27,8 @@ pub enum Body {
     Request {
         call: Option<Call>,
         arguments: Packed,
+        /// The line of the call, for warnings. It is no part of the message's identity.
+        line: u16,
     },
     Response {
         call: Call,
@@ -80,7 +82,7 @@ impl Message {
     /// says.
     pub fn identify(&self, identity: &mut dyn Identity) {
         let (tag, call, packed) = match &self.body {
-            Body::Request { call, arguments } => (u8::from(call.is_some()), *call, Some(arguments)),
+            Body::Request { call, arguments, .. } => (u8::from(call.is_some()), *call, Some(arguments)),
             Body::Response { call, value } => (2, Some(*call), Some(value)),
             Body::Misuse { call, .. } => (3, Some(*call), None),
             Body::SwitchMaster { old } => (0x40 + old, None, None),

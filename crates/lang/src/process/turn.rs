@@ -47,6 +47,7 @@ struct Condition {
 
 pub(super) fn take(system: &System, process: &mut Process, event: Event, now: i64) -> Report {
     let mut machine = system.machine(process.steps_left);
+    machine.heap.runs_own_task = system.component(process.me).is_none();
     let mut turn = Turn {
         system,
         process,
@@ -124,6 +125,8 @@ impl Turn<'_> {
 
         self.schedule(machine)?;
         self.process.has_started = true;
+        // Every task waits now, so only the size of the state can exceed the steps or the depth.
+        machine.heap.runs_own_task = false;
         self.pack(machine)
     }
 
@@ -293,9 +296,8 @@ impl Turn<'_> {
                     heap.pack(&[message?], Destination::Message).map(|message| Body::Failure { call, kind, message })
                 })
             }
-            // Line 0 is inside a component, so the error goes to the caller. That includes a limit of the interpreter,
-            // which the caller then cannot tell from a mistake of its own.
-            (Err((exception, at)), _, Some(call)) if at.line == 0 => {
+            // Line 0 is inside a component, so the error goes to the caller. A limit is not the caller's mistake.
+            (Err((exception, at)), _, Some(call)) if at.line == 0 && !heap.has_reached_limit() => {
                 Some(Ok(Body::Misuse { call, message: heap.uncaught(exception, at).message }))
             }
             (Err((exception, at)), ..) => return Err(heap.uncaught(exception, at)),
@@ -407,7 +409,9 @@ impl Host for Turn<'_> {
 
     fn trap(&mut self, heap: &mut Heap, trap: Trap) -> Outcome<Option<Value>> {
         match trap {
-            Trap::Call { receiver, method, arguments } => return self.call(heap, receiver, method, arguments),
+            Trap::Call { receiver, method, arguments, line } => {
+                return self.call(heap, receiver, method, arguments, line);
+            }
             Trap::Builtin("assume", _) => return Err(Exception::fatal(ASSUME_AT_TOP_LEVEL)),
             Trap::Builtin("print", arguments) => self.print(heap, arguments),
             Trap::Builtin(name, arguments) => {

@@ -1,7 +1,7 @@
 //! Equality, ordering and membership.
 
 use super::exception::Outcome;
-use super::heap::{Heap, check_depth};
+use super::heap::Heap;
 use super::value::{Kind, Value};
 use crate::bytecode::Comparison;
 use std::cmp::Ordering;
@@ -51,7 +51,7 @@ impl Heap<'_> {
         let (Some((kind, ours)), Some((other_kind, theirs))) = (self.items(left), self.items(right)) else {
             return Ok(left.int().is_some() && left.int() == right.int());
         };
-        check_depth(depth)?;
+        self.check_depth(depth)?;
         if kind.is_view() || other_kind.is_view() || (kind, other_kind) == (Kind::Range, Kind::Range) {
             fatal!(
                 "Convert this with list(…) or set(…) before comparing it.",
@@ -81,7 +81,7 @@ impl Heap<'_> {
             && kind == other_kind
             && kind.is_sequence()
         {
-            check_depth(depth)?;
+            self.check_depth(depth)?;
             for (one, other) in ours.iter().zip(theirs) {
                 if !self.equal(*one, *other, depth + 1)? {
                     return self.order(*one, *other, depth + 1);
@@ -137,7 +137,7 @@ impl Heap<'_> {
 
     pub fn check_hashable(&self, value: Value, depth: usize) -> Outcome<()> {
         self.spend(1)?;
-        check_depth(depth)?;
+        self.check_depth(depth)?;
         match self.items(value) {
             Some((Kind::Tuple | Kind::Record { is_frozen: true, .. }, items)) => {
                 items.iter().try_for_each(|item| self.check_hashable(*item, depth + 1))

@@ -18,12 +18,13 @@ pub enum ExceptionKind {
     ZeroDivisionError,
     AssertionError,
     SerializationFailure,
+    StopIteration,
     /// The index among the program's types.
     Own(u8),
 }
 
 impl ExceptionKind {
-    const ALL: [ExceptionKind; 11] = {
+    const ALL: [ExceptionKind; 12] = {
         use ExceptionKind::*;
         [
             Exception,
@@ -37,10 +38,11 @@ impl ExceptionKind {
             ZeroDivisionError,
             AssertionError,
             SerializationFailure,
+            StopIteration,
         ]
     };
     pub(crate) const NAMES: &str = "Exception Timeout Failed DuplicateKey Deadlock KeyError IndexError ValueError ZeroDivisionError \
-                                    AssertionError SerializationFailure";
+                                    AssertionError SerializationFailure StopIteration";
     /// The codes of a program's own classes. Released digests fix them, so a later built-in class follows them.
     const OWN_CODES: std::ops::Range<u8> = 10..10 + crate::limits::TYPES as u8;
 
@@ -53,8 +55,14 @@ impl ExceptionKind {
         match self {
             ExceptionKind::Own(class) => ExceptionKind::OWN_CODES.start + class,
             ExceptionKind::SerializationFailure => ExceptionKind::OWN_CODES.end,
-            _ => ExceptionKind::ALL.iter().take_while(|other| **other != self).count() as u8,
+            ExceptionKind::StopIteration => ExceptionKind::OWN_CODES.end + 1,
+            _ => self.position() as u8,
         }
+    }
+
+    /// The position of a built-in class in [`ExceptionKind::NAMES`].
+    pub(super) fn position(self) -> usize {
+        ExceptionKind::ALL.iter().take_while(|other| **other != self).count()
     }
 
     pub(crate) fn of_code(code: u8) -> ExceptionKind {

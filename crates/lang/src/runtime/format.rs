@@ -1,7 +1,7 @@
 //! `str`, `repr`, and the short form of a value that pictures show.
 
 use super::exception::{ExceptionKind, Outcome};
-use super::heap::{Heap, check_depth};
+use super::heap::Heap;
 use super::types::Mixin;
 use super::value::{Kind, Value};
 use crate::limits;
@@ -103,7 +103,7 @@ impl Formatter<'_> {
     }
 
     fn object(&mut self, value: Value, style: Style, depth: usize) -> Outcome<()> {
-        check_depth(depth)?;
+        self.heap.check_depth(depth)?;
         let Some((kind, items)) = self.heap.items(value) else { return Ok(()) };
 
         let (open, items, close) = match (kind, items) {

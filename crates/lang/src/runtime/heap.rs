@@ -20,6 +20,8 @@ pub struct Heap<'a> {
     steps_left: Cell<u32>,
     steps_granted: u32,
     has_reached_limit: Cell<bool>,
+    /// Whether one of the program's tasks is running. Only then are too many steps or levels an endless loop or recursion.
+    pub runs_own_task: bool,
     /// The distinct positive durations that have been computed, in microseconds.
     pub durations: Vec<u64>,
     /// Whether a time has been taken for the duration since the clock's epoch.
@@ -37,6 +39,7 @@ impl<'a> Heap<'a> {
             steps_left: steps_granted.into(),
             steps_granted,
             has_reached_limit: Cell::new(false),
+            runs_own_task: false,
             durations: Vec::new(),
             has_used_epoch: Cell::new(false),
         }
@@ -81,8 +84,7 @@ impl<'a> Heap<'a> {
     #[cold]
     fn exhausted(&self) -> Exception {
         match self.steps_granted {
-            // A loop that spins is the program's mistake.
-            limits::STEPS => Exception::fatal(say!(
+            limits::STEPS => self.overrun(say!(
                 "This ran 100,000 steps without waiting. Use less data, or wait with sleep(…) or wait_until(…).",
                 "连续执行了 100,000 步而没有等待。请减少数据量，或用 sleep(…)、wait_until(…) 等待。"
             )),
@@ -91,6 +93,22 @@ impl<'a> Heap<'a> {
                 "本次运行的步数已达上限。请减少数据量或事件数。"
             )),
         }
+    }
+
+    pub fn check_depth(&self, depth: usize) -> Outcome<()> {
+        let most = limits::DEPTH;
+        if depth > most {
+            return Err(self.overrun(say!(
+                "Values and calls can be nested at most {most} deep. Use a flat structure or a loop.",
+                "值和调用最多嵌套 {most} 层。请改用扁平结构或循环。"
+            )));
+        }
+        Ok(())
+    }
+
+    #[cold]
+    fn overrun(&self, message: Text) -> Exception {
+        if self.runs_own_task { Exception::fatal(message) } else { self.limit(message) }
     }
 
     pub fn text(&self, Slice { start, length }: Slice) -> &str {
@@ -181,7 +199,10 @@ impl<'a> Heap<'a> {
     pub fn delay(&self, value: Value) -> Outcome<u64> {
         match value {
             Value::Duration(micros @ 0..=limits::DURATION_MICROS) => Ok(micros as u64),
-            Value::Duration(_) => fatal!("A wait must last from 0 to 365 days.", "等待时长必须在 0 到 365 天之间。"),
+            Value::Duration(micros) => {
+                let message = Text::new("A wait must last from 0 to 365 days.", "等待时长必须在 0 到 365 天之间。");
+                Err(if micros < 0 { Exception::fatal(message) } else { self.limit(message) })
+            }
             Value::Int(number) => Err(Exception::fatal(missing_unit(number))),
             _ => Err(self.expected("seconds(…)", value)),
         }
@@ -193,15 +214,4 @@ pub fn missing_unit(number: i64) -> Text {
         "A duration needs a unit. Write seconds({number}) or ms({number}).",
         "时长需要单位。请写成 seconds({number}) 或 ms({number})。"
     )
-}
-
-pub fn check_depth(depth: usize) -> Outcome<()> {
-    let most = limits::DEPTH;
-    if depth > most {
-        fatal!(
-            "Values and calls can be nested at most {most} deep. Use a flat structure or a loop.",
-            "值和调用最多嵌套 {most} 层。请改用扁平结构或循环。"
-        );
-    }
-    Ok(())
 }

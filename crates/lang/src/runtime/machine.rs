@@ -2,7 +2,7 @@
 
 use super::arguments::{Arguments, Values};
 use super::exception::{Exception, Outcome};
-use super::heap::{Heap, check_depth};
+use super::heap::Heap;
 use super::methods;
 use super::thread::{Frame, Thread};
 use super::value::{Kind, Value};
@@ -20,6 +20,7 @@ pub enum Trap<'a> {
         receiver: Value,
         method: Symbol,
         arguments: Arguments,
+        line: u16,
     },
     /// `initial` has the values of the class's fields.
     Construct {
@@ -67,7 +68,7 @@ impl Machine<'_> {
     pub fn enter(&mut self, thread: &mut Thread, index: u16, receiver: Option<u8>, arguments: &[Value]) -> Outcome<()> {
         let function = &self.module.functions[usize::from(index)];
         let base = thread.stack.len();
-        check_depth(thread.frames.len())?;
+        self.heap.check_depth(thread.frames.len())?;
         self.heap.spend(function.locals / 8)?;
 
         thread.stack.extend(receiver.map(Value::Node));
@@ -334,7 +335,7 @@ impl<'a> Machine<'a> {
             _ => false,
         };
         if is_remote {
-            return Ok(Some(Trap::Call { receiver, method, arguments }));
+            return Ok(Some(Trap::Call { receiver, method, arguments, line: thread.location(module).line }));
         }
 
         thread.stack.push(heap.method(module, heap.plain(receiver), name, arguments)?);

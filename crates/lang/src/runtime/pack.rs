@@ -9,7 +9,7 @@
 //! `is` is refused. Dicts keep their insertion order, because a loop can observe it.
 
 use super::exception::{ExceptionKind, Outcome};
-use super::heap::{Heap, check_depth};
+use super::heap::Heap;
 use super::value::{Kind, Object, Slice, Value};
 use faultline_text::Text;
 use std::sync::Arc;
@@ -152,7 +152,7 @@ impl<'a> Packer<'a> {
     }
 
     fn object(&mut self, index: u32, depth: usize) -> Outcome<()> {
-        check_depth(depth)?;
+        self.heap.check_depth(depth)?;
         let heap = self.heap;
         let Some((kind, items)) = heap.items(Value::Object(index)) else { return Ok(()) };
 

@@ -137,7 +137,7 @@ impl<'a> Heap<'a> {
     pub fn exception_name(&self, kind: ExceptionKind) -> &'a str {
         match kind {
             ExceptionKind::Own(class) => &self.class(class).name,
-            _ => ExceptionKind::NAMES.split(' ').nth(kind.code().into()).unwrap_or_default(),
+            _ => ExceptionKind::NAMES.split(' ').nth(kind.position()).unwrap_or_default(),
         }
     }
 

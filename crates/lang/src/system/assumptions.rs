@@ -7,12 +7,13 @@ use crate::runtime::exception::Outcome;
 use crate::runtime::heap::Heap;
 use crate::runtime::value::Value;
 
-const OPTIONS: [&str; 6] = ["faults", "stops", "reliable", "max_pause", "max_delay", "clocks"];
+const OPTIONS: [&str; 7] = ["faults", "actions", "stops", "reliable", "max_pause", "max_delay", "clocks"];
 
 /// The arguments of `assume`. Durations are in microseconds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Assumed {
     pub faults: Option<u8>,
+    pub actions: Option<u8>,
     pub stops: u8,
     pub reliable: Vec<u8>,
     pub pause_max: Option<u64>,
@@ -22,7 +23,8 @@ pub struct Assumed {
 
 impl Assumed {
     pub(super) fn read(module: &Module, heap: &mut Heap, mut arguments: Arguments) -> Outcome<Assumed> {
-        let [faults, stops, reliable, pause_max, delay_max, clocks] = OPTIONS.map(|name| arguments.take(module, name));
+        let [faults, actions, stops, reliable, pause_max, delay_max, clocks] =
+            OPTIONS.map(|name| arguments.take(module, name));
         let options = OPTIONS.join(", ");
         if let Some((keyword, _)) = arguments.keywords.first() {
             let keyword = module.name(*keyword);
@@ -43,6 +45,7 @@ impl Assumed {
         given(reliable).map_or(Ok(()), |value| add_nodes(heap, value, 0, &mut nodes))?;
         Ok(Assumed {
             faults: given(faults).map(|value| count(heap, value, "faults")).transpose()?,
+            actions: given(actions).map(|value| count(heap, value, "actions")).transpose()?,
             stops: given(stops).map_or(Ok(0), |value| count(heap, value, "stops"))?,
             reliable: nodes,
             pause_max: given(pause_max).map(|value| heap.delay(value)).transpose()?,

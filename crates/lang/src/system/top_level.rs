@@ -81,11 +81,7 @@ impl<'a> TopLevel<'a> {
                 }
                 (Some(Component::Database), _) if options.contains(&text) => settings.push((*keyword, *value)),
                 (Some(Component::Database), _) => {
-                    let options = options.join(", ");
-                    fatal!(
-                        "A table is a dict from keys to rows. Write {text}={{}}. The other options are {options}.",
-                        "表是从主键到行的字典。请写成 {text}={{}}。其他选项有 {options}。"
-                    )
+                    return Err(Exception::fatal(database::unmodelled::option(text, heap.kind(*value))));
                 }
                 (_, Some(index)) if component.is_none() || options.contains(&text) => values[index] = *value,
                 (Some(_), _) => {

@@ -97,6 +97,8 @@ fn mistakes_in_names_and_calls() {
         ("bank.total = 1", "4:14 bank.total is in another node's memory"),
         ("wait_until(self.out)", "4:9 These arguments are not supported. Example: wait_until(lambda"),
         ("f = lambda: 1", "4:13 A lambda is allowed only"),
+        ("x = iter([])", "4:13 “iter” is not defined. Use next(iter(items))"),
+        ("x = next([1])", "4:13 These arguments are not supported. Example: next(iter(rows))"),
         ("x = zip([], [])", "4:13 Loop over zip(…) directly"),
         ("x = sum([], zip([], []))", "4:21 Loop over zip(…) directly"),
         ("for x in (y for y in []):\n    pass", "4:18 A generator"),
@@ -235,6 +237,76 @@ fn the_limits_of_a_run_are_enforced() {
         let message = error(&with_main(body, BANK)).unwrap().message.en;
         assert!(message.contains(expected), "{body}: {message}");
     }
+}
+
+/// The error of the first node that stops, and whether it is a limit.
+fn stop(body: &str, rest: &str) -> (String, bool) {
+    let mut network = Network::of(&with_main(body, rest));
+    while network.error().is_none() && network.step(u64::MAX) {}
+    let stopped = network.processes.iter().find(|process| process.error().is_some()).expect(body);
+    (stopped.error().unwrap().message.en.to_string(), stopped.is_at_limit())
+}
+
+#[test]
+fn a_limit_is_no_mistake_wherever_it_is_reached() {
+    let nodes = "
+class Worker(Node):
+    def consume(self, message): sleep(days(1))
+    def large(self): return 'a' * 5_000
+    def fail(self): raise Failed('a' * 5_000)
+worker = Worker()
+queue = Queue(to=worker, redeliver=days(2))
+redis, db = Redis(), Database(t={})";
+    let nested = "x = 0\nfor _ in range(33): x = [x]";
+    let table = [
+        ("for n in range(40): queue.publish(n)", "32 unfinished tasks"),
+        ("for n in range(40): queue.publish(n, wait=False)", "32 unfinished tasks"),
+        ("for n in range(40): worker.consume(n, wait=False)", "32 unfinished tasks"),
+        (
+            "with db.transaction() as tx:\n  for n in range(40): (db if n else tx).put('t', 1, n, wait=not n)",
+            "32 unfinished",
+        ),
+        ("worker.large()", "at most 4 KB"),
+        ("worker.fail()", "at most 4 KB"),
+        ("for n in range(3): redis.rpush('k', 'a' * 2_000)\nredis.lrange('k')", "at most 4 KB"),
+        ("for n in range(3): db.put('t', n, 'a' * 2_000)\ndb.scan('t')", "at most 4 KB"),
+        ("for n in range(9): redis.set(n, 'a' * 2_000)", "at most 16 KB"),
+        ("for n in range(9): queue.publish('a' * 2_000)", "at most 16 KB"),
+        ("for n in range(9): db.put('t', n, 'a' * 2_000)", "at most 16 KB"),
+        ("with db.transaction() as tx:\n  for n in range(40): tx.put('t', n, 'a' * 2_000)", "at most 60 KB"),
+        ("self.out = [[] for _ in range(2_500)]", "100,000 steps"),
+        ("for n in range(3): redis.set(n, [[] for _ in range(900)])", "100,000 steps"),
+        ("redis.set('k', [0] * 1_900)\nwhile True: redis.lrem('k', 1)", "used up its step budget"),
+        (&format!("{nested}\nredis.set('k', x)"), "at most 32 deep"),
+        (&format!("{nested}\nself.out = [x]"), "at most 32 deep"),
+        ("redis.set('k', 1, px=days(400))", "365 days"),
+    ];
+    for (body, expected) in table {
+        let (message, is_limit) = stop(body, nodes);
+        assert!(is_limit && message.contains(expected), "{body}: {message}");
+    }
+
+    let replicated =
+        stop("for n in range(3): redis.set(n, 'a' * 2_000)", "redis = Redis()\nr = Redis(replica_of=redis)");
+    assert!(replicated.1, "{replicated:?}");
+
+    for body in ["while True: pass", "self.main()", "sleep(ms(-1))", "db.get('missing', 1)"] {
+        assert!(!stop(body, nodes).1, "{body}");
+    }
+}
+
+#[test]
+fn an_action_that_cannot_start_is_a_limit() {
+    let mut network = Network::of(&with_main("pass", "    @action\n    def rest(self): sleep(days(1))"));
+    (0..=limits::TASKS).for_each(|_| network.act("a", "rest"));
+    assert!(network.processes[0].is_at_limit());
+}
+
+#[test]
+fn a_property_that_exceeds_its_steps_is_not_violated() {
+    let property = "@always\ndef p():\n    return all(a.out.count(x) == 1 for x in a.out)";
+    let failure = Network::of(&with_main("self.out = list(range(1_000))", property)).evaluate(0).unwrap_err();
+    assert!(failure.is_limit, "{failure:?}");
 }
 
 /// A chain of lazy iterators would be traversed recursively, and without a limit.

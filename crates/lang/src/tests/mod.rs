@@ -9,6 +9,7 @@ mod mutations;
 mod network;
 mod python;
 mod tasks;
+mod unmodelled;
 
 use crate::{Error, Module, System};
 use std::sync::Arc;

@@ -79,6 +79,14 @@ fn a_programs_own_exception_crosses_a_call() {
 }
 
 #[test]
+fn every_built_in_exception_has_its_name() {
+    for name in crate::runtime::exception::ExceptionKind::NAMES.split(' ') {
+        let source = super::with_main(&format!("self.out = [{name}()]"), "");
+        assert_eq!(Network::of(&source).field("a.out"), format!("[{name}()]"));
+    }
+}
+
+#[test]
 fn beside_a_duration_a_time_counts_from_the_start() {
     let body = "sleep(ms(1500))\nself.out = [minutes(1) - now(), now() % seconds(1), now() // seconds(1), now() < days(1), hours(1)]";
     assert_eq!(Network::of(&super::with_main(body, "")).finished().field("a.out"), "[58.5s, 500ms, 1, True, 3600s]");

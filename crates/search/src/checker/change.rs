@@ -1,4 +1,4 @@
-//! How a move changes a state. This follows the simulator's `delivery` and `inject` modules, without latency.
+//! How a move changes a state. The simulator's [`rules`](faultline_sim::rules) decide what becomes of each message.
 
 use super::local::{Item, LocalStep};
 use super::model::Model;
@@ -7,10 +7,10 @@ use super::moves::{Action, Deadline, DeadlineSet, Hold, InFlight, Injection, Mov
 use super::network::{Connection, Flight};
 use super::space::{Time, contains};
 use super::state::State;
-use super::tables::{Event, Extent, MessageId, Output, RETRIES_MAX, ReactionId, Stimulus};
+use super::tables::{Event, Extent, MessageId, Output, ReactionId, Stimulus};
 use super::timing::Key;
-use faultline_sim::clock::RATE_ERROR_MAX_PPM;
 use faultline_sim::node::Visibility;
+use faultline_sim::rules::{Delivery, Route, is_reset_delivered};
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{Loss, NodeId, StepKind};
 use smallvec::SmallVec;
@@ -84,7 +84,11 @@ impl<'a> Change<'a> {
         }
 
         // This makes retry loops finite, at a price: see `Network::fold_retries`.
-        seen.has_folded_retries |= state.network.fold_retries(RETRIES_MAX.into(), &state.locals, tables, state.now);
+        seen.has_folded_retries |=
+            state.network.fold_retries(space.retries_max.into(), &state.locals, tables, state.now);
+
+        state.synced = 0;
+        state.network.flights.iter_mut().for_each(|flight| flight.due = 0);
 
         state.timing.wait(span.map(|span| span.as_micros() as i64), zones);
         if let (Some(span), Time::Sampled(_)) = (span, &space.time) {
@@ -93,19 +97,25 @@ impl<'a> Change<'a> {
     }
 
     fn apply_action(&mut self, action: Action, effects: Option<u8>) -> Option<()> {
+        let began = match action {
+            Action::Deliver(message) => self.state.network.flight(message).due,
+            Action::Sync(_) => self.state.synced,
+            _ => 0,
+        };
+
         let (node, event) = match action {
             Action::Start(node) => {
                 self.state.starting &= !(1 << node.0);
                 (node, Event::Start)
             }
             Action::Sync(node) => (node, Event::Sync),
-            Action::Deliver(message) if self.state.is_down(message.to) => {
-                self.lose(message, Loss::ReceiverDown);
-                self.break_connection(message.from, message.to);
-                return Some(());
-            }
-            Action::Deliver(InFlight { index, to, .. }) => {
-                (to, Event::Receive(self.state.network.flights.remove(index.into()).message))
+            Action::Deliver(message) => {
+                if let Delivery::Lost(loss) = self.state.fate(&self.model.space, message) {
+                    self.lose(message, loss);
+                    self.break_connection(message.from, message.to);
+                    return Some(());
+                }
+                (message.to, Event::Receive(self.state.network.flights.remove(message.index.into()).message))
             }
             Action::Arrive(message) => {
                 self.state.network.flights[usize::from(message.index)].has_arrived = true;
@@ -131,14 +141,16 @@ impl<'a> Change<'a> {
         // A program's handler is invisible until its fsync, so only a fault can tell the two steps from one.
         let is_atomic = self.model.space.is_program() && self.state.faults_left == 0;
         let whole = if is_atomic { Extent::Whole } else { Extent::UpToFsync };
-        self.react(node, event, effects.map_or(whole, Extent::Partly))
+        self.react(node, event, effects.map_or(whole, Extent::Partly), began)
     }
 
-    fn react(&mut self, node: NodeId, event: Event, extent: Extent) -> Option<()> {
+    /// `began` is the time of the event in the simulator, like [`Flight::due`].
+    fn react(&mut self, node: NodeId, event: Event, extent: Extent, began: u32) -> Option<()> {
         let state = &mut *self.state;
         let Model { space, seen, tables, observer, .. } = &mut *self.model;
         let is_during_fault = tables.local(state.locals[node.index()]).stores_messages && !state.holds.is_empty();
-        let stimulus = Stimulus { local: state.locals[node.index()], event, extent, is_during_fault };
+        let retries_max = if is_during_fault { space.retries_max } else { u8::MAX };
+        let stimulus = Stimulus { local: state.locals[node.index()], event, extent, retries_max };
         let id = tables.react(stimulus, state.now, space, seen)?;
         let reaction = tables.reaction(id);
 
@@ -147,6 +159,12 @@ impl<'a> Change<'a> {
             self.outcome.violated |= observer.observe(&mut state.monitors, scene, &reaction.visible);
             self.outcome.is_visible = true;
         }
+
+        let ended = began.saturating_add(space.fsync.saturating_mul(reaction.syncs.into()));
+        if tables.local(reaction.next).local.is_syncing() {
+            state.synced = state.synced.max(ended.saturating_add(space.fsync));
+        }
+        seen.burst = seen.burst.max(ended);
 
         let abandoned = reaction.abandoned;
         let outputs = reaction.outputs.len();
@@ -158,12 +176,13 @@ impl<'a> Change<'a> {
 
         for index in 0..outputs {
             match self.model.tables.reaction(id).outputs[index] {
-                Output::Send(message) => self.send(message),
+                Output::Send(message) => self.send(message, ended),
                 Output::Write(ref record) => {
                     self.model.ordinals.iter_mut().for_each(|ordinals| *ordinals.count(node, None, &**record) += 1)
                 }
                 Output::Set(timer, after) => {
-                    let error = if contains(self.state.drifting, node) { RATE_ERROR_MAX_PPM } else { 0 };
+                    let clocks = self.model.space.faults.assumptions.clocks;
+                    let error = if contains(self.state.drifting, node) { clocks.drift_max_ppm() } else { 0 };
                     self.set(Key::Deadline(Deadline::Timer(node, timer)), after, error);
                 }
                 Output::Cancel(timer) => self.remove(Key::Deadline(Deadline::Timer(node, timer))),
@@ -185,7 +204,7 @@ impl<'a> Change<'a> {
         });
     }
 
-    fn send(&mut self, message: MessageId) {
+    fn send(&mut self, message: MessageId, at: u32) {
         let entry = self.model.tables.message(message);
         let from = entry.from;
         let to = entry.to;
@@ -195,36 +214,41 @@ impl<'a> Change<'a> {
             *count = count.saturating_add(1);
             *count
         });
-        let flight = Flight { message, from, to, is_connected, has_arrived: false, hold: None, ordinal };
 
-        let network = &mut self.state.network;
-        match is_connected {
-            true if network.is(Connection::HalfOpen, from, to) => {}
-            true => {
-                // Only a later crash asks which connections are open.
-                if self.state.faults_left > 0 {
-                    network.mark(Connection::Open, from.min(to), from.max(to));
-                }
-                network.flights.push(flight);
-            }
-            false if entry.is_ignored || self.state.is_cut(&self.model.space, from, to) => {}
-            false => self.state.network.flights.push(flight),
+        let route = match is_connected {
+            true => Route::Connection { is_half_open: self.state.network.is(Connection::HalfOpen, from, to) },
+            false => Route::Datagram { is_cut: self.state.is_cut(&self.model.space, from, to) },
+        };
+        if route.loss().is_some() || (entry.is_ignored && !is_connected) {
+            return;
         }
+
+        // Only a later crash asks which connections are open.
+        let network = &mut self.state.network;
+        if is_connected && self.state.faults_left > 0 {
+            network.mark(Connection::Open, from.min(to), from.max(to));
+        }
+        let due = at.saturating_add(self.model.space.latency);
+        network.flights.push(Flight { message, from, to, is_connected, has_arrived: false, hold: None, due, ordinal });
     }
 
     fn inject(&mut self, injection: Injection) -> Option<()> {
-        self.state.budget = self.model.spend(self.state.budget, injection)?;
-        self.state.faults_left -= 1;
+        if self.state.is_free(&self.model.space, injection) {
+            self.state.actions_left -= 1;
+        } else {
+            self.state.budget = self.model.spend(self.state.budget, injection)?;
+            self.state.faults_left -= 1;
+        }
 
         match injection {
             Injection::Crash(node) => self.crash(node, None)?,
             Injection::PowerLoss(node, kept) => self.crash(node, Some(kept))?,
             Injection::Pause(node) => {
-                self.hold(Hold::Paused(node), self.model.space.assumptions.pause_max);
+                self.hold(Hold::Paused(node), self.model.space.faults.assumptions.pause_max);
                 self.show(node, StepKind::Strike(0), None);
             }
             Injection::Partition(cut) => {
-                self.hold(Hold::Partition(cut), self.model.space.assumptions.delay_max);
+                self.hold(Hold::Partition(cut), self.model.space.faults.assumptions.delay_max);
                 self.show(self.model.space.cut(cut).sides[0][0], StepKind::Strike(0), None);
             }
             Injection::Drop(message) => self.lose(message, Loss::Dropped),
@@ -237,11 +261,15 @@ impl<'a> Change<'a> {
                     self.delay(self.state.network.flights.len() - 1)?;
                 }
             }
-            Injection::Custom(index) => {
+            Injection::Custom(index, effects) => {
                 let node = self.model.space.custom_faults[usize::from(index)].node;
                 (!self.state.is_paused(node)).then_some(())?;
-                // A gap: unlike other handlers, this one is never interrupted, so a crash between its sends is missed.
-                self.react(node, Event::Custom(index), Extent::UpToFsync)?;
+                let before = self.state.locals[node.index()];
+                self.react(node, Event::Custom(index), effects.map_or(Extent::UpToFsync, Extent::Partly), 0)?;
+
+                // One without an effect would only use up the budget.
+                let reaction = self.model.tables.reaction(self.outcome.reaction?);
+                (reaction.next != before || !reaction.outputs.is_empty() || self.outcome.is_visible).then_some(())?;
             }
             Injection::Drift(node) => self.state.drifting |= 1 << node.0,
         }
@@ -252,7 +280,8 @@ impl<'a> Change<'a> {
         self.state.holds.insert(self.state.holds.partition_point(|other| *other < hold), hold);
         self.outcome.hold = Some(hold);
         if let Some(longest) = longest {
-            self.set(Key::End(hold), longest, 0);
+            // Messages take no time here, so the fault also stands for the latency around it.
+            self.set(Key::End(hold), longest + self.model.space.usual_burst, 0);
         }
     }
 
@@ -264,7 +293,7 @@ impl<'a> Change<'a> {
     fn delay(&mut self, index: usize) -> Option<()> {
         let tag = (0..u8::MAX).find(|tag| !self.state.holds.contains(&Hold::Message(*tag)))?;
         self.state.network.flights[index].hold = Some(tag);
-        self.hold(Hold::Message(tag), self.model.space.assumptions.delay_max);
+        self.hold(Hold::Message(tag), self.model.space.faults.assumptions.delay_max);
         Some(())
     }
 
@@ -277,7 +306,7 @@ impl<'a> Change<'a> {
         self.state.network.unmark(|state, own, _| state != Connection::Open && own == node);
         self.state.network.flights.iter_mut().for_each(|flight| flight.has_arrived &= flight.to != node);
 
-        self.react(node, Event::Crash(kept), Extent::UpToFsync)?;
+        self.react(node, Event::Crash(kept), Extent::UpToFsync, 0)?;
 
         // Each surviving peer learns of the crash from a reset, or else from its timeout.
         for peer in self.state.network.peers(node).collect::<SmallVec<[NodeId; 8]>>() {
@@ -304,9 +333,8 @@ impl<'a> Change<'a> {
     /// Tells the survivors of half-open connections, where the crashed node's machine has power and can reach them.
     fn send_resets(&mut self) {
         for (node, peer) in self.state.network.all(Connection::HalfOpen).collect::<SmallVec<[_; 8]>>() {
-            if !self.state.network.is(Connection::Unpowered, node, peer)
-                && !self.state.is_cut(&self.model.space, peer, node)
-            {
+            let is_powered_off = self.state.network.is(Connection::Unpowered, node, peer);
+            if is_reset_delivered(is_powered_off, self.state.is_cut(&self.model.space, peer, node)) {
                 self.remove(Key::Deadline(Deadline::Disconnect { node, peer }));
                 self.state.network.mark(Connection::Closing, node, peer);
             }
@@ -322,7 +350,7 @@ impl<'a> Change<'a> {
                 self.show(node, StepKind::Strike(0), None);
                 self.send_resets();
             }
-            Hold::Paused(node) => self.react(node, Event::Resume, Extent::UpToFsync)?,
+            Hold::Paused(node) => self.react(node, Event::Resume, Extent::UpToFsync, 0)?,
             Hold::Partition(cut) => {
                 let state = &*self.state;
                 let space = &self.model.space;
@@ -361,8 +389,9 @@ impl<'a> Change<'a> {
     }
 
     fn lose_doomed(&mut self, message: InFlight) {
-        let is_cut = self.state.is_cut(&self.model.space, message.from, message.to);
-        self.lose(message, if is_cut { Loss::Partitioned } else { Loss::ReceiverDown });
+        if let Delivery::Lost(loss) = self.state.fate(&self.model.space, message) {
+            self.lose(message, loss);
+        }
     }
 
     fn lose(&mut self, message: InFlight, loss: Loss) {

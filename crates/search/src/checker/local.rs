@@ -1,6 +1,6 @@
 //! One node with its timers and its deferred effects, and what an event does to it.
 //!
-//! This follows the simulator's `happen` module. A call is numbered by the task that waits for it, and all calls that no
+//! It shares the simulator's [`rules`] for fsyncs and crashes. A call is numbered by the task that waits for it, and all calls that no
 //! task waits for are alike, so that a retry loop returns to an earlier state.
 
 use faultline_check::state_space::CustomFaultCall;
@@ -9,6 +9,7 @@ use faultline_sim::fingerprint::Hasher;
 use faultline_sim::node::Node;
 use faultline_sim::payload::Payload;
 use faultline_sim::role::{Effect, Now};
+use faultline_sim::rules;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{NodeId, StepKind};
 use std::collections::VecDeque;
@@ -195,8 +196,7 @@ impl Turn {
             }
             Input::Resume => (StepKind::Heal(0), None),
             Input::Crash(kept) => {
-                let kept = kept.map_or(local.node.unsynced(), usize::from);
-                local.node_mut().crash(kept);
+                rules::crash(local.node_mut(), kept.map(usize::from));
                 local.pending = VecDeque::new();
                 local.syncs = VecDeque::new();
                 local.timers = Vec::new();
@@ -238,9 +238,10 @@ impl Turn {
                 self.record(StepKind::Write(0), Item::local(record));
             }
             Effect::Fsync => {
-                let Some(last) = local.last_record.clone() else { return };
+                let Some((last, rest)) = rules::begin_fsync(local.last_record.clone(), &mut local.pending) else {
+                    return;
+                };
                 let covered = std::mem::take(&mut local.uncovered);
-                let rest = local.pending.drain(..).collect();
                 local.syncs.push_back(Fsync { covered, last, rest });
                 self.record(StepKind::Fsync, None);
             }

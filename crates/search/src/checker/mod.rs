@@ -5,15 +5,14 @@
 //! instants instead, which finds counterexamples but proves nothing.
 //!
 //! A [state] refers to interned nodes and messages, whose [reactions](tables) are memoised. The checker therefore has its own
-//! model of the network and of faults, in [change].
+//! representation of the network and of faults, in [change], and shares the simulator's [rules](faultline_sim::rules).
 //!
 //! A liveness property must be true from some point on: once all faults have ended, it may be false neither where the run
 //! stops nor on any cycle. Every counterexample is [replayed](replay) as an ordinary timed run before it is reported.
 //!
 //! Once a run's faults are used up, independent actions of a program's nodes are explored in one order (ample sets).
 //!
-//! A proof does not cover slow links, disk stalls, or partitions other than two-way splits of all nodes, although the
-//! assumptions allow them. `Network::fold_retries`, `replay::longest_burst` and `Change::inject` describe its other gaps.
+//! A [proof] names the runs inside the assumptions that it does not cover.
 //!
 //! `tests/programs/outcomes.rs` checks that the checker reaches every outcome that the simulator does.
 //! `tests/programs/soundness.rs` compares all algorithms on generated programs, harmless rewrites and mutated examples.
@@ -25,6 +24,7 @@ mod model;
 mod monitors;
 mod moves;
 mod network;
+mod proof;
 mod reduction;
 mod replay;
 mod space;
@@ -35,13 +35,15 @@ mod timing;
 mod transitions;
 mod zone;
 
-use crate::budget::Budget;
+pub(crate) use proof::Proof;
+
 use crate::counterexample::Found;
+use crate::fault_space::FaultSpace;
 use faultline_check::Property;
-use faultline_protocol::Assumptions;
 use faultline_scenario::Scenario;
 use faultline_scenario::durations::Durations;
 use faultline_scenario::words::span;
+use faultline_sim::partitions::ALL_SHAPES_NODES_MAX;
 use faultline_sim::time::{Instant, Span};
 use faultline_text::{Text, say};
 use graph::{Edge, Graph, StateId, Visit};
@@ -53,7 +55,6 @@ use smallvec::SmallVec;
 use space::{Observations, Space, Time};
 use state::State;
 use std::collections::VecDeque;
-use tables::RETRIES_MAX;
 use transitions::{Transition, expand};
 use zone::NOW;
 
@@ -61,6 +62,10 @@ use zone::NOW;
 const REPLAYS_MAX: u8 = 6;
 /// One more fault multiplies the transitions by at least about this much. The checker does not begin what it cannot finish.
 const GROWTH: u64 = 50;
+/// The bound on equal waiting messages is doubled up to this. A node has room for twice as many tasks.
+const RETRIES_MAX: u8 = 16;
+/// Once every property is proved, raising that bound may go on until one part in this many of the budget is used.
+const REFINEMENT_SHARE: u64 = 16;
 /// Longer paths are not replayed.
 const PATH_MAX: usize = 4_000;
 
@@ -105,8 +110,8 @@ pub struct Statistics {
 /// What the checker knows about a property.
 #[derive(Clone, Default)]
 pub(crate) struct Conclusion {
-    /// The number of faults with which every run satisfies it, and the number of states.
-    pub proof: Option<(u8, u64)>,
+    /// The one with the most faults.
+    pub proof: Option<Proof>,
     pub counterexample: Option<Found>,
     pub is_reached: bool,
     /// Why it may be violated although there is no counterexample.
@@ -121,13 +126,17 @@ pub(crate) struct Checker {
     /// Which properties are still checked.
     open: Vec<bool>,
     results: Vec<Conclusion>,
-    /// The longest that messages and fsyncs keep the run without faults busy.
-    burst: Span,
+    /// Whether it has its proofs, and is only trying to remove their bound on retries.
+    is_refining: bool,
     /// Whether messages can follow each other forever, so that no timer would fire.
     has_busy_loop: bool,
+    /// Whether it has begun to inject faults although it cannot list every partition.
+    lacks_cuts: bool,
     /// Whether a state in which a liveness property is pending can be covered by one with more timings. That is much
     /// cheaper, but can make a countdown look like a cycle.
     covers_pending: bool,
+    /// Whether the bound on retries has been raised since this level began.
+    is_outdated: bool,
     level: Level,
     /// Empty between steps.
     transitions: Vec<Transition>,
@@ -154,22 +163,24 @@ impl Checker {
         scenario: &Scenario,
         properties: &[&'static Property],
         open: Vec<bool>,
-        (assumptions, budget): (Assumptions, Budget),
+        faults: FaultSpace,
         limits: Limits,
     ) -> Checker {
-        let space = Space::new(scenario.clone(), assumptions, budget);
+        let space = Space::new(scenario.clone(), faults, replay::longest_burst(scenario));
         let seen =
             Observations { links: space.links.clone(), durations: Durations::of(scenario), ..Observations::default() };
 
         let mut checker = Checker {
-            burst: replay::longest_burst(scenario),
+            is_refining: false,
             model: Model::new(space, seen),
             properties: properties.to_vec(),
             limits,
             results: vec![Conclusion::default(); open.len()],
             open,
             has_busy_loop: false,
+            lacks_cuts: false,
             covers_pending: true,
+            is_outdated: false,
             level: Level::default(),
             transitions: Vec::new(),
             statistics: Statistics::default(),
@@ -198,9 +209,13 @@ impl Checker {
     /// Whether a finished search is a proof. Messages take no time in the model, which keeps the order of events only
     /// if every wait outlasts the messages around it.
     pub fn can_prove(&self) -> bool {
-        !self.model.seen.reads_clock
-            && !self.has_busy_loop
-            && self.model.seen.shortest_wait.is_none_or(|wait| wait > self.burst)
+        !self.model.seen.reads_clock && !self.has_busy_loop && self.short_wait().is_none() && !self.lacks_cuts
+    }
+
+    /// The shortest wait, if a chain of messages and fsyncs can outlast it, with or without faults.
+    fn short_wait(&self) -> Option<Span> {
+        let Model { space, seen, .. } = &self.model;
+        seen.shortest_wait.filter(|wait| *wait <= space.usual_burst.max(Span::micros(seen.burst.into())))
     }
 
     /// Why a finished search of the states proves nothing, if it does not.
@@ -219,25 +234,23 @@ impl Checker {
             ));
         }
 
-        let wait = span(self.model.seen.shortest_wait.filter(|wait| *wait <= self.burst)?);
+        if self.lacks_cuts {
+            return Some(say!(
+                "More than {ALL_SHAPES_NODES_MAX} nodes have too many partitions for a proof with faults.",
+                "节点超过 {ALL_SHAPES_NODES_MAX} 个时，网络分区的方式太多，无法给出带故障的证明。"
+            ));
+        }
+
+        let wait = span(self.short_wait()?);
         Some(say!(
             "A wait of {wait} is no longer than the messages around it take, so the result is no proof.",
             "有一段 {wait} 的等待不长于前后消息的传输时间，因此结果不构成证明。"
         ))
     }
 
-    /// What a proof leaves out.
-    pub fn simplification(&self) -> Option<Text> {
-        self.model.seen.has_folded_retries.then(|| {
-            say!(
-                "The proof lets at most {RETRIES_MAX} identical retries pile up at a node during a fault.",
-                "证明中，故障期间每个节点最多积压 {RETRIES_MAX} 个相同的重试请求。"
-            )
-        })
-    }
-
     /// Frees the memory of the states.
     pub fn stop(&mut self, end: End) {
+        let end = if self.is_refining { End::Complete } else { end };
         self.statistics = Statistics { end: Some(end), ..self.statistics() };
         self.level = Level::default();
         self.model.free();
@@ -363,7 +376,11 @@ impl Checker {
     /// A search that cannot end in a proof uses an eighth of its budget. So does that of a protocol in Rust, whose workload
     /// is too large for a proof with faults.
     fn work_max(&self) -> u64 {
-        if self.can_prove() && self.model.space.is_program() { self.limits.work_max } else { self.limits.work_max / 8 }
+        match self.can_prove() && self.model.space.is_program() {
+            _ if self.is_refining => self.limits.work_max / REFINEMENT_SHARE,
+            true => self.limits.work_max,
+            false => self.limits.work_max / 8,
+        }
     }
 
     fn enforce_limits(&mut self) {
@@ -387,7 +404,9 @@ impl Checker {
             return self.stop(End::Complete);
         }
 
-        self.model.specialise(&self.open);
+        self.is_outdated = false;
+        self.lacks_cuts = faults > 0 && self.model.space.has_unlisted_cuts();
+        self.model.specialise(&self.open, faults);
         let Model { space, seen, .. } = &self.model;
         let horizon = Instant::START + space.scenario.until + seen.durations.outlasting().times(u64::from(faults) + 1);
         self.level = Level { faults, horizon, earlier_transitions: self.statistics.transitions, ..Level::default() };
@@ -411,17 +430,28 @@ impl Checker {
             }
         }
         self.covers_pending = true;
+        if self.is_outdated {
+            return self.begin(faults);
+        }
 
         self.has_busy_loop |= self.level.graph.has_timeless_cycle();
-        let proof = self.can_prove().then_some((faults, self.level.graph.len()));
+        let proof =
+            self.can_prove().then(|| Proof::new(faults, self.level.graph.len(), &self.model.space, &self.model.seen));
         let open = self.results.iter_mut().zip(&self.open).filter(|(_, is_open)| **is_open);
         for (result, _) in open.filter(|(result, _)| result.doubt.is_none()) {
             result.proof = proof.or(result.proof);
         }
 
         let next_transitions = (self.statistics.transitions - self.level.earlier_transitions) * GROWTH;
-        if faults == self.model.space.budget.in_all() {
-            self.stop(End::Complete);
+        if faults == self.model.space.faults.budget.in_all() {
+            // A bounded retry loop folds only until the bound exceeds its attempts.
+            self.is_refining = proof.is_some();
+            let is_affordable = self.statistics.work * 2 < self.work_max();
+            if self.is_refining && is_affordable && self.model.seen.has_folded_retries && self.raise_retries() {
+                self.begin(faults);
+            } else {
+                self.stop(End::Complete);
+            }
         } else if faults > 0 && next_transitions > self.work_max().saturating_sub(self.statistics.work) {
             self.stop(End::Work);
         } else {
@@ -429,18 +459,41 @@ impl Checker {
         }
     }
 
-    /// Replays a violation. Returns whether the property is no longer checked.
-    fn confirm(&mut self, index: usize, path: Vec<u32>, ending: Ending) -> bool {
-        if !self.open[index] {
+    /// Returns false if the bound is at its maximum. Otherwise the search must start again.
+    fn raise_retries(&mut self) -> bool {
+        let Model { space, seen, .. } = &mut self.model;
+        if space.retries_max >= RETRIES_MAX {
             return false;
         }
+        space.retries_max *= 2;
+        seen.has_folded_retries = false;
+        true
+    }
 
+    /// Replays a violation. Returns whether the search must start again, as it must if the property is no longer checked.
+    fn confirm(&mut self, index: usize, path: Vec<u32>, ending: Ending) -> bool {
+        if !self.open[index] || self.is_outdated {
+            return self.is_outdated;
+        }
+
+        let mut has_folded = false;
         let found = (path.len() <= PATH_MAX).then(|| {
             let initial = self.model.initial(&self.properties, self.level.faults);
             let moves = self.moves(initial.clone(), &path);
-            replay::counterexample(&mut self.model, initial, &moves, self.properties[index], ending, self.burst)
+
+            let had_folded = std::mem::take(&mut self.model.seen.has_folded_retries);
+            let found = replay::counterexample(&mut self.model, initial, &moves, self.properties[index], ending);
+            has_folded = self.model.seen.has_folded_retries;
+            self.model.seen.has_folded_retries |= had_folded;
+            found
         });
         let found = found.flatten();
+
+        // The path may only have lost a message that it took for a retry.
+        if found.is_none() && has_folded && self.raise_retries() {
+            self.is_outdated = true;
+            return true;
+        }
 
         let result = &mut self.results[index];
         result.failed_replays += u8::from(found.is_none());

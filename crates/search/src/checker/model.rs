@@ -62,8 +62,8 @@ impl Model {
     }
 
     /// Prepares a search of the `open` properties with what has been observed so far.
-    pub fn specialise(&mut self, open: &[bool]) {
-        self.space.specialise(&self.seen);
+    pub fn specialise(&mut self, open: &[bool], faults: u8) {
+        self.space.specialise(&self.seen, faults);
         self.observer.clear();
         self.observer.open = open.to_vec();
         self.spending.clear();
@@ -74,7 +74,13 @@ impl Model {
         let specs = self.space.nodes().zip(&self.space.topology.nodes);
         let locals = specs.map(|(node, spec)| self.tables.intern_local(node, Local::new(spec.node.clone()))).collect();
         let monitors = Monitors::new(Watch::new(properties).branch(&self.observer.open), 0);
-        State::new(locals, monitors, self.intern(self.space.budget.left(faults)), faults)
+        State::new(
+            locals,
+            monitors,
+            self.intern(self.space.faults.budget.left(faults)),
+            faults,
+            self.space.faults.free_actions,
+        )
     }
 
     pub fn remaining(&self, budget: BudgetId) -> &Remaining {
@@ -94,8 +100,9 @@ impl Model {
         }
 
         let name = |InFlight { from, to, .. }| MessageName { to, kind: "", subject: Subject::NONE, from, ordinal: 1 };
-        let fault = Some(injection.fault(&self.space, name)).filter(|it| breach(&self.space.assumptions, it).is_none());
-        let left = fault.and_then(|fault| self.remaining(budget).after(&fault, &self.space.budget));
+        let fault =
+            Some(injection.fault(&self.space, name)).filter(|it| breach(&self.space.faults.assumptions, it).is_none());
+        let left = fault.and_then(|fault| self.remaining(budget).after(&fault, &self.space.faults.budget));
         let left = left.map(|left| self.intern(left));
         self.spending.insert((budget, injection), left);
         left

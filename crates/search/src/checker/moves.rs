@@ -2,7 +2,6 @@
 
 use super::space::Space;
 use super::tables::TimerId;
-use faultline_sim::clock::RATE_ERROR_MAX_PPM;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::MessageName;
 use faultline_sim::time::{Instant, Span};
@@ -82,8 +81,9 @@ pub(super) enum Injection {
         message: InFlight,
         is_late: bool,
     },
-    /// By its index among the space's custom faults.
-    Custom(u16),
+    /// By its index among the space's custom faults. Its handler stops after this many of its sends and writes if another
+    /// fault interrupts it.
+    Custom(u16, Option<u8>),
     /// Each of the node's timers may be as early or as late as the largest drift makes it.
     Drift(NodeId),
 }
@@ -164,11 +164,13 @@ impl Injection {
             Injection::Drop(message) => Fault::Drop { message: name(message) },
             Injection::Delay(message) => Fault::Delay { message: name(message), by: Span::ZERO },
             Injection::Duplicate { message, .. } => Fault::Duplicate { message: name(message), after: Span::ZERO },
-            Injection::Custom(index) => {
+            Injection::Custom(index, _) => {
                 let own = &space.custom_faults[usize::from(index)];
                 Fault::Intervention { node: own.node, place, key: own.key, arguments: own.arguments.clone() }
             }
-            Injection::Drift(node) => Fault::ClockRate { node, place, error_ppm: RATE_ERROR_MAX_PPM },
+            Injection::Drift(node) => {
+                Fault::ClockRate { node, place, error_ppm: space.faults.assumptions.clocks.drift_max_ppm() }
+            }
         }
     }
 }

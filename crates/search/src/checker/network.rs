@@ -18,6 +18,8 @@ pub(super) struct Flight {
     pub has_arrived: bool,
     /// The tag of the fault that delays it.
     pub hold: Option<u8>,
+    /// When it would arrive in the simulator, in microseconds since time last passed. No part of a state's identity.
+    pub due: u32,
     /// Counted only while a counterexample is named.
     pub ordinal: u16,
 }
@@ -108,7 +110,7 @@ impl Network {
     ///
     /// This is unsound: it misses a violation that needs more than `most` equal messages, such as an exhausted pool. It
     /// also folds a bounded loop's retries and deliberate repeats, which can cause a violation that does not replay.
-    /// The verdicts say when it has applied.
+    /// So the checker raises the bound where it can, and a proof names it if it still applies.
     pub fn fold_retries(&mut self, most: usize, locals: &[LocalId], tables: &Tables, now: Instant) -> bool {
         let count = self.flights.len();
         let identity =

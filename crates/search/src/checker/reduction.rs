@@ -1,4 +1,4 @@
-//! Partial-order reduction for programs, once a run's faults are used up.
+//! Partial-order reduction for programs, once a run's faults and actions are used up.
 //!
 //! If nothing can reach a node before it has acted, and no property can see the order, the order between its actions and
 //! those of other nodes makes no difference. Its actions alone are then explored (an ample set). Such an action cannot put
@@ -43,7 +43,12 @@ impl Isolated {
 
 pub(super) fn isolated_nodes(model: &Model, state: &State, urgent: &[Action]) -> SmallVec<[Isolated; 4]> {
     // A duplicated request is answered twice, so its first response does not rule out another.
-    if !model.space.is_program() || state.faults_left > 0 || state.is_recovering || state.has_duplicated {
+    if !model.space.is_program()
+        || state.faults_left > 0
+        || state.actions_left > 0
+        || state.is_recovering
+        || state.has_duplicated
+    {
         return SmallVec::new();
     }
 

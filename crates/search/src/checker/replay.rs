@@ -12,6 +12,7 @@ use super::timing::Key;
 use crate::counterexample::{Found, Trial};
 use crate::fault_injection::SearchParameters;
 use faultline_check::Property;
+use faultline_protocol::Assumptions;
 use faultline_scenario::Scenario;
 use faultline_scenario::assumptions::breach;
 use faultline_scenario::durations::Durations;
@@ -75,8 +76,7 @@ impl Cue {
 
 /// The longest time for which messages and fsyncs follow each other in the scenario's run.
 ///
-/// Only the start of the run without faults is measured. A longer burst during recovery goes unnoticed, so a proof can
-/// miss a timeout that fires within it.
+/// Only the start of the run without faults is measured. The checker measures the other runs as it explores them.
 pub(super) fn longest_burst(scenario: &Scenario) -> Span {
     let topology = scenario.protocol.topology(&scenario.values);
     let limits = Limits { events_max: MEASURED_EVENTS, ..Limits::default() };
@@ -101,7 +101,6 @@ pub(super) fn counterexample(
     moves: &[Move],
     property: &'static Property,
     ending: Ending,
-    burst: Span,
 ) -> Option<Found> {
     model.ordinals = Some(Ordinals::default());
     let script = ScriptWriter::new(model, initial).write(moves);
@@ -113,11 +112,12 @@ pub(super) fn counterexample(
     let topology = scenario.protocol.topology(&scenario.values);
     let aftermath = scenario.until + Durations::of(scenario).outlasting();
     let attempt = |script: &Script, is_strict: bool| {
-        let (faults, end) = steered(scenario, &topology, script, is_strict.then_some(burst))?;
+        let (mut faults, end) = steered(scenario, &topology, script, is_strict.then_some(space.usual_burst))?;
+        faults.iter_mut().for_each(|fault| clamp(fault, &space.faults.assumptions));
         let until = plain((end.since(Instant::START) + aftermath).times(if ending == Ending::Cycle { 2 } else { 1 }));
         let to = Some(Instant::START + scenario.until);
         let parameters = SearchParameters { to, ..SearchParameters::of(Scenario { until, ..scenario.clone() }) };
-        let assumptions = space.assumptions.clone();
+        let assumptions = space.faults.assumptions.clone();
         let trial = Trial::new(&parameters, topology.clone()).after_recovery(assumptions.stops);
         let is_inside = move |faults: &[Fault]| faults.iter().all(|fault| breach(&assumptions, fault).is_none());
         trial.content_with_never(ending == Ending::Cycle).allowing(is_inside).minimised(faults, property)
@@ -136,6 +136,18 @@ pub(super) fn counterexample(
     [false, true]
         .into_iter()
         .find_map(|is_strict| scripts.iter().flatten().find_map(|script| attempt(script, is_strict)))
+}
+
+/// The checker lets a fault exceed its limit by the latency around it, which a timed run has by itself.
+fn clamp(fault: &mut Fault, assumptions: &Assumptions) {
+    let (length, limit) = match fault {
+        Fault::Pause { lasting, .. } => (lasting, assumptions.pause_max),
+        Fault::Delay { by: length, .. }
+        | Fault::Duplicate { after: length, .. }
+        | Fault::Partition { lasting: Some(length), .. } => (length, assumptions.delay_max),
+        _ => return,
+    };
+    *length = limit.map_or(*length, |limit| limit.min(*length));
 }
 
 /// Follows a path again, and names what happens on it.
@@ -218,8 +230,12 @@ impl<'a> ScriptWriter<'a> {
         self.holds.extend(outcome.hold.map(|hold| (hold, self.script.faults.len() - 1)));
 
         self.interrupted = None;
-        if let (Move::Apply(action, _), Some(reaction)) = (step, outcome.reaction) {
-            let node = action.node()?;
+        let node = match step {
+            Move::Apply(action, _) => action.node(),
+            Move::Inject(Injection::Custom(index, _)) => Some(self.model.space.custom_faults[usize::from(index)].node),
+            _ => None,
+        };
+        if let (Some(node), Some(reaction)) = (node, outcome.reaction) {
             let reaction = self.model.tables.reaction(reaction);
             self.script.cues.extend((0..reaction.syncs).map(|_| Cue::Event(Scheduled::Syncs(node))));
             let effect = reaction.interrupted.as_ref().zip(self.model.ordinals.as_mut());

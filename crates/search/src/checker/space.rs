@@ -1,19 +1,25 @@
 //! What all states of a model check share: the nodes, the faults on offer, and how time is represented.
 
 use super::local::{Item, LocalStep};
-use crate::budget::Budget;
+use crate::fault_space::FaultSpace;
 use crate::model_check::every_custom_fault;
 use faultline_check::state_space::CustomFaultCall;
-use faultline_protocol::Assumptions;
 use faultline_scenario::Scenario;
 use faultline_scenario::durations::Durations;
+use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::network::NodeSet;
-use faultline_sim::partitions::{self, Sides};
+use faultline_sim::partitions::{self, ALL_SHAPES_NODES_MAX, Sides};
 use faultline_sim::payload::Tone;
+use faultline_sim::random::Distribution;
+use faultline_sim::rules;
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::{NodeId, StepKind};
 use faultline_text::Text;
+use std::collections::BTreeSet;
+
+/// The first bound on the equal messages that wait for a node.
+const RETRIES_MIN: u8 = 2;
 
 pub(super) fn contains(set: NodeSet, node: NodeId) -> bool {
     set >> node.0 & 1 == 1
@@ -22,8 +28,15 @@ pub(super) fn contains(set: NodeSet, node: NodeId) -> bool {
 pub(super) struct Space {
     pub scenario: Scenario,
     pub topology: Topology,
-    pub assumptions: Assumptions,
-    pub budget: Budget,
+    pub faults: FaultSpace,
+    /// Of equal messages that wait at a paused node, on a blocked connection or in a queue during a fault, only this many
+    /// are kept. Otherwise a retry loop would never revisit a state.
+    pub retries_max: u8,
+    /// The longest that messages and fsyncs keep the run without faults busy.
+    pub usual_burst: Span,
+    /// How long a message and an fsync take in the simulator, in microseconds.
+    pub latency: u32,
+    pub fsync: u32,
     pub time: Time,
     /// Those that had been observed when the search with this many faults began.
     pub links: Links,
@@ -45,8 +58,8 @@ pub(super) enum Time {
 pub(super) struct Cut {
     pub sides: Sides,
     pub is_one_way: bool,
-    /// The first side.
-    first: NodeSet,
+    /// For each node, the nodes that it cannot reach.
+    blocked: Vec<NodeSet>,
 }
 
 /// What the transitions so far have shown about the design.
@@ -55,6 +68,10 @@ pub(super) struct Observations {
     pub links: Links,
     /// The nodes that have had a timer while time passed.
     pub waiting: NodeSet,
+    /// The nodes that have written to their disks.
+    pub writing: NodeSet,
+    /// The longest chain of messages and fsyncs, in microseconds of the simulator.
+    pub burst: u32,
     pub reads_clock: bool,
     pub durations: Durations,
     /// The shortest positive timer, or time between two fixed deadlines of a run without faults.
@@ -83,6 +100,10 @@ impl Links {
         self.requests[from.index()] |= u64::from(is_request) << to.0;
     }
 
+    pub fn is_empty(&self) -> bool {
+        self.messages.iter().all(|receivers| *receivers == 0)
+    }
+
     /// In either direction.
     pub fn joins(&self, one: NodeId, other: NodeId) -> bool {
         (self.messages[one.index()] >> other.0 | self.messages[other.index()] >> one.0) & 1 == 1
@@ -94,14 +115,16 @@ impl Links {
 }
 
 impl Cut {
-    fn new(sides: Sides, is_one_way: bool) -> Cut {
-        Cut { first: sides[0].iter().fold(0, |set, node| set | 1 << node.0), sides, is_one_way }
+    fn new(sides: Sides, is_one_way: bool, nodes: &[NodeId]) -> Cut {
+        let shape = rules::Cut::new(&sides, is_one_way);
+        let blocked = |from: &NodeId| {
+            nodes.iter().filter(|to| shape.blocks(*from, **to)).fold(0, |set: NodeSet, to| set | 1 << to.0)
+        };
+        Cut { blocked: nodes.iter().map(blocked).collect(), sides, is_one_way }
     }
 
     pub fn blocks(&self, from: NodeId, to: NodeId) -> bool {
-        let is_from_first = contains(self.first, from);
-        let is_to_first = contains(self.first, to);
-        is_from_first != is_to_first && (is_from_first || !self.is_one_way)
+        contains(self.blocked[from.index()], to)
     }
 }
 
@@ -114,6 +137,7 @@ impl Observations {
                 (StepKind::Send(_), Some(Item { payload, peer: Some((to, _)), .. })) => {
                     self.links.add(node, *to, payload.tone() == Tone::Request)
                 }
+                (StepKind::Write(_), _) => self.writing |= 1 << node.0,
                 (StepKind::Set(_), Some(Item { after, .. })) => {
                     self.note_wait(*after);
                     self.has_zero_wait |= *after == Span::ZERO;
@@ -141,18 +165,22 @@ impl Observations {
 }
 
 impl Space {
-    pub fn new(scenario: Scenario, assumptions: Assumptions, budget: Budget) -> Space {
+    pub fn new(scenario: Scenario, faults: FaultSpace, usual_burst: Span) -> Space {
         let topology = scenario.protocol.topology(&scenario.values);
         let has_custom_faults = !scenario.protocol.interventions().is_empty();
         let custom_faults = if has_custom_faults { every_custom_fault(&scenario, &topology) } else { Vec::new() };
         let links = Links::new(topology.nodes.len());
+        let latencies = topology.links.iter().map(|link| link.latency).chain([topology.latency]);
 
         Space {
+            latency: longest_median(latencies),
+            fsync: longest_median(topology.nodes.iter().map(|node| node.fsync)),
             is_program: scenario.protocol.source().is_some(),
             scenario,
             topology,
-            assumptions,
-            budget,
+            faults,
+            retries_max: RETRIES_MIN,
+            usual_burst,
             time: Time::Symbolic,
             links,
             cuts: Vec::new(),
@@ -173,8 +201,14 @@ impl Space {
         &self.cuts[usize::from(index)]
     }
 
+    /// Whether the partitions that the assumptions allow are too many to list.
+    pub fn has_unlisted_cuts(&self) -> bool {
+        let partitions = [FaultKind::Partition, FaultKind::OneWayPartition];
+        self.topology.nodes.len() > ALL_SHAPES_NODES_MAX && partitions.iter().any(|kind| self.faults.has_kind(*kind))
+    }
+
     /// Leaves out the faults and orders that cannot make a difference. The result holds only while no further link is observed.
-    pub fn specialise(&mut self, seen: &Observations) {
+    pub fn specialise(&mut self, seen: &Observations, faults: u8) {
         if seen.reads_clock {
             self.time = Time::Sampled(seen.durations.clone());
         }
@@ -182,28 +216,34 @@ impl Space {
         // already shown which nodes wait.
         self.drifting = if seen.reads_clock { 0 } else { seen.waiting };
         self.links = seen.links.clone();
-        self.cuts = self.distinct_cuts();
+        self.cuts = if faults > 0 { self.distinct_cuts() } else { Vec::new() };
     }
 
     /// Partitions that block the same observed links have the same runs, and the search starts again when it sees a new
-    /// link. Only two-way splits of all nodes are listed, so a single broken link between two nodes that both reach a
-    /// third is missed.
+    /// link. So one of each such class covers every partition that a link can express.
     fn distinct_cuts(&self) -> Vec<Cut> {
-        let count = self.topology.nodes.len();
-        let both_ways = partitions::both_ways(count).into_iter().map(|sides| Cut::new(sides, false));
-        let one_way = partitions::one_way(count).into_iter().map(|sides| Cut::new(sides, true));
-        let pairs = self.nodes().flat_map(|from| self.nodes().map(move |to| (from, to)));
-        let links: Vec<_> = pairs.filter(|(from, to)| self.links.joins(*from, *to)).collect();
+        let nodes: Vec<NodeId> = self.nodes().collect();
+        let joined = |from| self.nodes().filter(|to| self.links.joins(from, *to)).fold(0, |set, to| set | 1 << to.0);
+        let links: Vec<NodeSet> = self.nodes().map(joined).collect();
 
-        let mut cuts = Vec::new();
-        for cut in both_ways.chain(one_way) {
-            let is_alike =
-                |other: &Cut| links.iter().all(|(from, to)| other.blocks(*from, *to) == cut.blocks(*from, *to));
-            // A budget can name the node that a partition isolates, which an equivalent one may not.
-            if self.budget.names_nodes() || !cuts.iter().any(is_alike) {
-                cuts.push(cut);
-            }
-        }
-        cuts
+        let mut classes = BTreeSet::new();
+        let is_distinct = |cut: &Cut| {
+            let blocked: Vec<NodeSet> =
+                cut.blocked.iter().zip(&links).map(|(blocked, links)| blocked & links).collect();
+            // A budget can name the kind of a partition, or a node that it isolates, which an equivalent one may not share.
+            let kind = self.faults.is_restricted.then_some(cut.is_one_way);
+            let isolated = cut.sides.iter().filter(|side| side.len() == 1 && self.faults.budget.names_nodes());
+            blocked.iter().any(|set| *set != 0) && classes.insert((blocked, kind, isolated.cloned().collect::<Sides>()))
+        };
+
+        let all = partitions::all_shapes(nodes.len())
+            .into_iter()
+            .map(|(sides, is_one_way)| Cut::new(sides, is_one_way, &nodes));
+        all.filter(is_distinct).collect()
     }
+}
+
+fn longest_median(distributions: impl Iterator<Item = Distribution>) -> u32 {
+    let longest = distributions.map(|distribution| distribution.sample(u64::MAX / 2).as_micros()).max();
+    longest.unwrap_or(0).min(u32::MAX.into()) as u32
 }

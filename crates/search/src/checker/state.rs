@@ -2,13 +2,14 @@
 
 use super::model::{BudgetId, Model};
 use super::monitors::{Monitors, Properties};
-use super::moves::{Action, Hold, InFlight};
+use super::moves::{Action, Hold, InFlight, Injection};
 use super::network::{Connection, Flight, Network};
 use super::space::{Space, contains};
 use super::tables::LocalId;
 use super::timing::Timing;
 use faultline_sim::fingerprint::mix;
 use faultline_sim::network::NodeSet;
+use faultline_sim::rules::{Delivery, Transit};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::NodeId;
 use smallvec::SmallVec;
@@ -30,6 +31,10 @@ pub(super) struct State {
     pub monitors: Arc<Monitors>,
     pub budget: BudgetId,
     pub faults_left: u8,
+    /// How many more actions do not count as faults.
+    pub actions_left: u8,
+    /// When the latest fsync would complete in the simulator, like [`Flight::due`].
+    pub synced: u32,
     /// What clocks read. It is no part of the state's identity.
     pub now: Instant,
     /// The nodes that are up and have not started.
@@ -55,7 +60,13 @@ impl Clone for State {
 }
 
 impl State {
-    pub fn new(locals: SmallVec<[LocalId; 6]>, monitors: Arc<Monitors>, budget: BudgetId, faults_left: u8) -> State {
+    pub fn new(
+        locals: SmallVec<[LocalId; 6]>,
+        monitors: Arc<Monitors>,
+        budget: BudgetId,
+        faults_left: u8,
+        actions_left: u8,
+    ) -> State {
         State {
             starting: (0..locals.len()).fold(0, |set, node| set | 1 << node),
             locals,
@@ -65,6 +76,8 @@ impl State {
             monitors,
             budget,
             faults_left,
+            actions_left,
+            synced: 0,
             now: Instant::START,
             drifting: 0,
             is_recovering: false,
@@ -85,9 +98,15 @@ impl State {
             self.starting,
             self.drifting,
             self.monitors.identity,
-            model.scarce_kinds(self.budget) ^ u64::from(self.is_recovering),
+            model.scarce_kinds(self.budget) ^ u64::from(self.actions_left) << 1 ^ u64::from(self.is_recovering),
         ];
         hash_of(locals.chain(holds).chain(parts))
+    }
+
+    /// Whether a fault is an action that is still free.
+    pub fn is_free(&self, space: &Space, injection: Injection) -> bool {
+        let Injection::Custom(index, _) = injection else { return false };
+        self.actions_left > 0 && space.faults.is_action(space.custom_faults[usize::from(index)].key)
     }
 
     pub fn is_down(&self, node: NodeId) -> bool {
@@ -108,18 +127,20 @@ impl State {
 
     /// The liveness properties that are pending although every fault has ended, except the crashes that may be permanent.
     pub fn pending(&self, space: &Space) -> Properties {
-        let may_last = self.holds.len() <= space.assumptions.stops.into();
+        let may_last = self.holds.len() <= space.faults.assumptions.stops.into();
         if may_last && self.holds.iter().all(|hold| matches!(hold, Hold::Down(_))) { self.monitors.pending } else { 0 }
     }
 
     /// Whether a datagram is lost unless this fault ends in the present instant.
     pub fn is_doomed_by(&self, space: &Space, hold: Hold, flight: &Flight) -> bool {
-        let is_hit = match hold {
-            Hold::Down(node) => flight.to == node,
-            Hold::Partition(cut) => !flight.has_arrived && space.cut(cut).blocks(flight.from, flight.to),
-            Hold::Paused(_) | Hold::Message(_) => false,
+        let transit = Transit {
+            is_connected: flight.is_connected,
+            has_arrived: flight.has_arrived,
+            is_cut: matches!(hold, Hold::Partition(cut) if space.cut(cut).blocks(flight.from, flight.to)),
+            is_queued: false,
+            is_receiver_down: hold == Hold::Down(flight.to),
         };
-        is_hit && !flight.is_connected && flight.hold.is_none()
+        !flight.is_connected && flight.hold.is_none() && matches!(transit.delivery(), Delivery::Lost(_))
     }
 
     pub fn is_doomed(&self, space: &Space, flight: &Flight) -> bool {
@@ -155,24 +176,34 @@ impl State {
         actions
     }
 
+    /// What the simulator would do with a message that is due now.
+    pub fn fate(&self, space: &Space, message: InFlight) -> Delivery {
+        let Flight { from, to, is_connected, has_arrived, .. } = *self.network.flight(message);
+        let is_paused = self.is_paused(to);
+        let transit = Transit {
+            is_connected,
+            has_arrived,
+            is_cut: self.is_cut(space, from, to),
+            // A paused node's inbox takes the messages off their connection.
+            is_queued: self.network.ahead_of(message).any(|ahead| !(is_paused && ahead.has_arrived)),
+            is_receiver_down: self.is_down(to),
+        };
+        transit.delivery()
+    }
+
     fn delivery(&self, space: &Space, message: InFlight, flight: &Flight) -> Option<Action> {
         let Flight { from, to, is_connected, has_arrived, hold, .. } = *flight;
-        if hold.is_some() || (!has_arrived && self.is_cut(space, from, to)) {
-            return None;
-        }
-
-        if self.is_paused(to) {
+        match self.fate(space, message) {
+            _ if hold.is_some() => None,
+            Delivery::Held => None,
+            // A datagram is lost as late as possible, since the fault may yet end in this instant.
+            Delivery::Lost(_) if !is_connected => None,
             // Only a later fault can tell whether the message has already arrived.
-            return (self.faults_left > 0 && self.is_next_to_arrive(message, flight))
-                .then_some(Action::Arrive(message));
+            _ if self.is_paused(to) => (self.faults_left > 0 && !has_arrived).then_some(Action::Arrive(message)),
+            // A node sees its old connection close before anything arrives on the next one.
+            _ if is_connected && self.network.is(Connection::HalfOpen, to, from) => None,
+            _ => Some(Action::Deliver(message)),
         }
-
-        // A node sees its old connection close before anything arrives on the next one.
-        let is_ready = match is_connected {
-            true => self.network.ahead_of(message).next().is_none() && !self.network.is(Connection::HalfOpen, to, from),
-            false => !self.is_down(to),
-        };
-        is_ready.then_some(Action::Deliver(message))
     }
 
     /// An estimate.

@@ -17,9 +17,6 @@ use faultline_sim::trace::{NodeId, StepKind};
 use smallvec::SmallVec;
 use std::sync::Arc;
 
-/// Of equal messages that wait at a paused node, on a blocked connection or in a queue during a fault, only this many are
-/// kept. Otherwise a retry loop would never revisit a state.
-pub(super) const RETRIES_MAX: u8 = 2;
 /// The estimated size of an entry: a constant, and a multiple of its encoding's length.
 const ENTRY_BYTES: usize = 700;
 const BYTES_PER_ENCODED_BYTE: usize = 4;
@@ -58,7 +55,8 @@ pub(super) struct Stimulus {
     pub local: LocalId,
     pub event: Event,
     pub extent: Extent,
-    pub is_during_fault: bool,
+    /// How many equal messages a queue keeps.
+    pub retries_max: u8,
 }
 
 pub(super) struct Reaction {
@@ -319,7 +317,7 @@ impl Tables {
         let clock = Clock::default();
         let now = Now { me: *me, monotonic: clock.monotonic(now), wall: clock.wall(now), seed: space.scenario.seed };
         let mut turn = Turn::new(local.clone(), now);
-        turn.local.node_mut().fold_retries(if stimulus.is_during_fault { RETRIES_MAX } else { u8::MAX });
+        turn.local.node_mut().fold_retries(stimulus.retries_max);
         turn.handle(input)?;
 
         if let Extent::Partly(effects) = stimulus.extent {

@@ -14,6 +14,7 @@ use super::moves::{Action, Deadline, Hold, InFlight, Injection, Move};
 use super::reduction::{Isolated, isolated_nodes};
 use super::space::{Time, contains};
 use super::state::{Actions, State};
+use super::tables::ReactionId;
 use super::zone::NOW;
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::time::Span;
@@ -110,7 +111,7 @@ impl Expansion<'_> {
     }
 
     fn has(&self, kind: FaultKind) -> bool {
-        self.model.remaining(self.state.budget).has(kind, &self.model.space.budget)
+        self.model.remaining(self.state.budget).has(kind, &self.model.space.faults.budget)
     }
 
     fn start(&mut self, node: NodeId) {
@@ -141,23 +142,41 @@ impl Expansion<'_> {
         let state = self.state;
         self.urgent.iter().for_each(|action| self.apply(&[], *action));
         state.timing.deadlines().for_each(|(variable, deadline)| self.reach(variable, deadline));
-        if state.holds.is_empty() && state.faults_left == 0 {
+        if state.holds.is_empty() && state.faults_left == 0 && state.actions_left == 0 {
             return;
         }
 
         let waits = self.waits();
         state.holds.iter().for_each(|hold| self.recover(*hold, &waits));
-        if state.faults_left == 0 {
+        if state.faults_left > 0 {
+            self.withhold();
+            self.duplicate();
+        }
+
+        for wait in self.is_busy().then_some(&[][..]).into_iter().chain(waits.chunks(1)) {
+            if state.faults_left > 0 {
+                self.model.space.nodes().for_each(|node| self.crash(wait, node, None));
+            }
+            (0..self.model.space.custom_faults.len() as u16).for_each(|index| self.intervene(wait, index));
+        }
+    }
+
+    /// A custom fault or an action, and the same with a crash or a pause before each of its sends and writes.
+    fn intervene(&mut self, before: &[Move], index: u16) {
+        let whole = Injection::Custom(index, None);
+        let is_free = self.state.is_free(&self.model.space, whole);
+        if !is_free && !self.allows(whole) {
             return;
         }
 
-        self.withhold();
-        self.duplicate();
-
-        for wait in self.is_busy().then_some(&[][..]).into_iter().chain(waits.chunks(1)) {
-            self.model.space.nodes().for_each(|node| self.crash(wait, node, None));
-            let custom_faults = 0..self.model.space.custom_faults.len() as u16;
-            custom_faults.for_each(|own| self.inject(wait, Injection::Custom(own), &[]));
+        let Some(reaction) = self.add(joined(before, &[Move::Inject(whole)])).and_then(|it| it.reaction) else {
+            return;
+        };
+        if self.state.faults_left > u8::from(!is_free) {
+            let node = self.model.space.custom_faults[usize::from(index)].node;
+            self.interrupt(node, reaction, |effects| {
+                joined(before, &[Move::Inject(Injection::Custom(index, Some(effects)))])
+            });
         }
     }
 
@@ -210,8 +229,13 @@ impl Expansion<'_> {
             return;
         }
 
+        self.interrupt(node, reaction, |effects| joined(before, &[Move::Apply(action, Some(effects))]));
+    }
+
+    /// `partly` gives the moves that run a handler up to so many of its sends and writes.
+    fn interrupt(&mut self, node: NodeId, reaction: ReactionId, partly: impl Fn(u8) -> Moves) {
         for effects in 0..self.model.tables.reaction(reaction).effects {
-            let partly = joined(before, &[Move::Apply(action, Some(effects))]);
+            let partly = partly(effects);
             self.inject(&partly, Injection::Pause(node), &[]);
             self.crash_after(&partly, node);
         }
@@ -273,7 +297,7 @@ impl Expansion<'_> {
         if is_connected && interrupted.is_none() && state.faults_left > 1 {
             let withholds_reset =
                 |cut: &u16| state.network.peers(node).any(|it| self.model.space.cut(*cut).blocks(node, it));
-            for cut in self.new_cuts().filter(withholds_reset).collect::<SmallVec<[u16; 32]>>() {
+            for cut in self.new_cuts().filter(withholds_reset).collect::<SmallVec<[u16; 64]>>() {
                 self.inject(before, Injection::Partition(cut), &[Move::Inject(Injection::Crash(node))]);
             }
         }

@@ -12,7 +12,7 @@ const MARGIN: Span = Span::millis(100);
 
 #[derive(Clone)]
 pub(super) struct Candidate {
-    /// One fault or two. Each may be followed by its recovery, such as a restart.
+    /// Each may be followed by its recovery, such as a restart.
     pub faults: Vec<Fault>,
     /// The kind of the last fault.
     pub kind: Source,
@@ -34,7 +34,7 @@ pub(super) struct Candidate {
 }
 
 /// The entry of a fault list that ends this fault, if it takes one.
-fn recovery(fault: &Fault, point: InjectionPoint) -> Option<Fault> {
+pub(super) fn recovery(fault: &Fault, point: InjectionPoint) -> Option<Fault> {
     match *fault {
         Fault::Crash { node, .. } | Fault::PowerLoss { node, .. } => Some(Fault::Restart { node, place: point }),
         Fault::Intervention { node, key: STALL, .. } => {
@@ -45,6 +45,30 @@ fn recovery(fault: &Fault, point: InjectionPoint) -> Option<Fault> {
 }
 
 impl Candidate {
+    /// A single fault whose duration is final.
+    pub fn new(faults: Vec<Fault>, kind: Source, begins: Instant, ends: Instant) -> Candidate {
+        Candidate {
+            faults,
+            kind,
+            is_pair: false,
+            begins,
+            ends,
+            resumes: None,
+            is_open: false,
+            is_intermediate: false,
+            rank: 0,
+            is_promising: false,
+        }
+    }
+
+    /// This fault after those of `first`.
+    pub fn after(self, first: &Candidate, penalty: u32) -> Candidate {
+        let faults = [&first.faults[..], &self.faults].concat();
+        let ends = self.ends.max(first.ends);
+        let rank = self.rank + first.rank + penalty;
+        Candidate { faults, is_pair: true, ends, resumes: first.resumes, rank, ..self }
+    }
+
     /// The same with its last fault ending at once, and just after each class of event that occurs while it lasts.
     /// A comparison with the clock changes its result without any event, so it also ends just after each of `thresholds`.
     ///

@@ -86,7 +86,6 @@ impl Search {
             KindCoverage { key, name, tried: queue.tried, left: left(queue) }
         });
         let pairs = || self.planner.pairs.queues().iter().map(|(_, queue)| queue);
-        let extra = self.planner.extra.queues().iter().map(|(_, queue)| queue);
         let scope = self.planner.scope;
 
         Coverage {
@@ -95,13 +94,13 @@ impl Search {
             pairs: KindCoverage {
                 key: "pairs".to_owned(),
                 name: Text::new("pairs of faults", "两个故障的组合"),
-                tried: pairs().chain(extra).map(|queue| queue.tried).sum(),
+                tried: pairs().map(|queue| queue.tried).sum(),
                 left: pairs().map(left).sum(),
             },
             walks: self.walks,
             from: scope.from,
             to: scope.to,
-            longest: scope.longest,
+            longest: scope.longest.max(self.longest_delay),
             unreached: if self.status == Status::Found { Vec::new() } else { unreached_lines(&self.setup.scenario) },
         }
     }
@@ -173,8 +172,8 @@ impl Coverage {
             (
                 Text::new("Not covered", "未覆盖"),
                 Text::new(
-                    "other fault pairs, three or more faults, and other seeds, settings and workloads",
-                    "其他双故障组合、三个及以上的故障，以及其他种子、配置和负载",
+                    "the combinations of faults that were not sampled, and other seeds, settings and workloads",
+                    "未被抽样到的故障组合，以及其他种子、配置和负载",
                 ),
             ),
         ];

@@ -1,29 +1,29 @@
 //! One run of the search, with its monitors.
 
-use super::request::{Options, OutageKind, Request};
+use super::request::{Options, Request};
 use super::sites::class_of;
-use super::workload::is_postponement;
-use crate::budget::{Allowance, Budget};
+use crate::budget::Budget;
 use crate::counterexample::{Found, unended};
 use crate::cycles::{self, CycleDetector};
+use crate::fault_space::FaultSpace;
 use crate::injection::Injector;
 use crate::watch::{Record, Tape, Watch};
 use faultline_check::Property;
 use faultline_check::PropertyKind;
-use faultline_protocol::Assumptions;
 use faultline_scenario::Scenario;
-use faultline_scenario::assumed::in_force;
-use faultline_scenario::assumptions::{Breach, breach};
+use faultline_scenario::assumptions::Breach;
 use faultline_scenario::durations::Durations;
 use faultline_sim::driver::{Driver, Limits};
 use faultline_sim::fault::Fault;
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::fingerprint::mix;
+use faultline_sim::node::{Node, Visibility};
 use faultline_sim::recorder::Recorder;
 use faultline_sim::time::Instant;
 use faultline_sim::topology::Topology;
-use faultline_sim::trace::{Ending, StepKind, Trace};
+use faultline_sim::trace::{Ending, NodeId, StepKind, Trace};
 use faultline_text::{Text, grouped, say};
+use std::sync::Arc;
 
 /// A finished run. Properties are named by their index in the search's list.
 pub(super) struct Execution {
@@ -47,6 +47,8 @@ pub(super) struct Execution {
     /// Those that a program has evaluated.
     pub durations: Durations,
     pub reads_clock: bool,
+    /// A hash of what a program's properties read at its end.
+    data: u64,
 }
 
 /// What all runs of a search share.
@@ -57,11 +59,9 @@ pub(super) struct Setup {
     /// The reachability properties last.
     pub properties: Vec<&'static Property>,
     pub limits: Limits,
-    pub assumptions: Assumptions,
-    /// The faults that a run inside the assumptions may add.
-    pub budget: Budget,
-    /// Whether the user has chosen that budget, so that no other fault is tried.
-    pub is_restricted: bool,
+    pub space: FaultSpace,
+    /// Whether a clock jump can matter: for a program, whether any run so far has read a clock.
+    pub reads_clock: bool,
     pub looks_beyond: bool,
     from: Instant,
 }
@@ -69,35 +69,40 @@ pub(super) struct Setup {
 impl Setup {
     pub fn new(scenario: Scenario, properties: Vec<&'static Property>, request: &Request, options: &Options) -> Setup {
         let topology = scenario.protocol.topology(&scenario.values);
-        let mut assumptions = in_force(&scenario, &topology);
+        let mut space = FaultSpace::assumed(&scenario, &topology, if request.pairs { u8::MAX } else { 1 });
         if let Some(only) = request.only {
-            assumptions.pause_max = Some(only.longest);
-            assumptions.delay_max = Some(only.longest);
+            space = space.lasting_up_to(only.longest);
         }
 
-        let most = if request.pairs { assumptions.faults } else { assumptions.faults.min(1) };
-        let budget = match (&options.faults, request.only.filter(|only| only.kind != OutageKind::Any)) {
-            (Some(chosen), _) => admit(chosen, &mut assumptions),
-            (None, Some(only)) => Budget::up_to(most, only.kind.fault_kind().as_slice()),
-            (None, None) => {
-                let sampled = [FaultKind::SlowLink, FaultKind::DiskStall, FaultKind::ClockRate];
-                Budget::up_to(most, &[&FaultKind::ALL[..], &sampled].concat())
-            }
-        };
-        assumptions.faults = budget.in_all();
+        let only_kind = request.only.and_then(|only| only.kind.fault_kind());
+        let chosen = options.faults.clone().or(only_kind.map(|kind| Budget::up_to(space.budget.in_all(), &[kind])));
+        if let Some(chosen) = chosen {
+            space = space.restricted_to(&chosen);
+        }
 
+        let protocol = scenario.protocol;
         Setup {
-            injector: Injector::new(scenario.protocol, topology.clone()),
+            injector: Injector::new(protocol, topology.clone()),
+            reads_clock: protocol.source().is_none() && protocol.depends_on_clocks(&scenario.values),
             scenario,
             topology,
             properties,
             limits: Limits::default(),
-            assumptions,
-            budget,
-            is_restricted: options.faults.is_some() || request.only.is_some_and(|only| only.kind != OutageKind::Any),
+            space,
             looks_beyond: options.looks_beyond,
             from: request.from.unwrap_or(Instant::START),
         }
+    }
+
+    /// A program reports its durations and clock readings, and its state is small enough to look for cycles in every run.
+    pub fn is_program(&self) -> bool {
+        self.scenario.protocol.source().is_some()
+    }
+
+    /// The nodes that the scenario's own faults take down.
+    pub fn crashed_nodes(&self) -> Vec<NodeId> {
+        let is_crash = |fault: &&Fault| matches!(fault.kind(), Some(FaultKind::Crash | FaultKind::PowerLoss));
+        self.scenario.faults.iter().filter(is_crash).filter_map(Fault::node).collect()
     }
 
     /// Whether violating the property loses, duplicates or corrupts data.
@@ -105,26 +110,15 @@ impl Setup {
         !self.scenario.protocol.service_properties().contains(&property.id)
     }
 
-    /// How many faults these are, if a fault and its recovery count as one.
-    pub fn count(&self, faults: &[Fault]) -> u8 {
-        let counts = |fault: &&Fault| !fault.is_recovery() && !is_postponement(&self.assumptions, fault);
-        faults.iter().filter(counts).count().min(u8::MAX.into()) as u8
-    }
-
-    /// Why the assumptions exclude these added faults, whether or not they end.
-    pub fn breach(&self, added: &[Fault]) -> Option<Breach> {
-        let too_many =
-            (self.count(added) > self.assumptions.faults).then_some(Breach::TooManyFaults(self.assumptions.faults));
-        added.iter().find_map(|fault| breach(&self.assumptions, fault)).or(too_many)
-    }
-
-    /// Why they exclude a counterexample. One of a safety property could always go on with a recovery.
+    /// Why the assumptions exclude a counterexample. One of a safety property could always go on with a recovery.
     pub fn breach_of(&self, found: &Found) -> Option<Breach> {
         let unended = || {
             self.execute(&found.added, Instant::START + found.scenario.until, &vec![false; self.properties.len()])
                 .unended
         };
-        self.breach(&found.added).or_else(|| (found.property.kind == PropertyKind::Eventually).then(unended).flatten())
+        self.space
+            .breach(&found.added)
+            .or_else(|| (found.property.kind == PropertyKind::Eventually).then(unended).flatten())
     }
 
     /// Runs the scenario with these faults after its own, and checks the properties that are `unsettled`.
@@ -138,7 +132,7 @@ impl Setup {
         let mut durations = Durations::default();
 
         // A program's state is small, and it often polls until the horizon.
-        let is_program = self.scenario.protocol.source().is_some();
+        let is_program = self.is_program();
         let mut cycles = CycleDetector::default();
         let mut cycle = None;
         let mut reads_clock = false;
@@ -179,24 +173,17 @@ impl Setup {
             limit: ending.is_limit().then(|| limit(&driver)),
             has_cycle: cycle.is_some(),
             may_cycle: ending != Ending::Quiescent && cycles::can_repeat(&driver),
-            unended: unended(&driver, added, self.assumptions.stops),
+            unended: unended(&driver, added, self.space.assumptions.stops),
             durations,
             reads_clock,
+            data: observed_data(driver.nodes()),
         }
     }
 }
 
-/// A fault that the user names counts as inside the assumptions. Returns the budget without its restarts, which are free.
-fn admit(chosen: &Budget, assumptions: &mut Assumptions) -> Budget {
-    let faults: Vec<Allowance> =
-        chosen.allowances().iter().copied().filter(|it| it.kind != FaultKind::Restart).collect();
-    let is_unnamed = |node: &_| faults.iter().all(|allowance| allowance.node != Some(*node));
-    assumptions.clients.retain(is_unnamed);
-    assumptions.reliable.retain(is_unnamed);
-    if faults.iter().any(|allowance| allowance.kind == FaultKind::Intervention) {
-        assumptions.excluded.clear();
-    }
-    Budget::new(faults, chosen.in_all())
+fn observed_data(nodes: &[Arc<dyn Node>]) -> u64 {
+    let fields = |node: &Arc<dyn Node>| if let Visibility::Fields(hash) = node.visibility() { hash } else { 0 };
+    nodes.iter().map(fields).fold(0, |hash, fields| mix(hash ^ fields))
 }
 
 /// The limit that has ended a run, as a clause.
@@ -217,14 +204,15 @@ impl Execution {
         self.record.steps() as u64
     }
 
-    /// Equal for runs in which the same classes of steps first occur in the same order, and about as often.
+    /// Equal for runs in which the same classes of steps first occur in the same order, and about as often, and whose properties
+    /// read the same data at the end.
     ///
-    /// It ignores data and subjects, so runs with equal behaviours can end in different states.
+    /// It ignores other data and subjects, so runs with equal behaviours can end in different states.
     pub fn behaviour(&self) -> u64 {
         let trace = self.trace();
         let is_reaction = |kind| !matches!(kind, StepKind::Strike(_) | StepKind::Heal(_) | StepKind::Lose(..));
         let mut classes: Vec<(u64, u32)> = Vec::new();
-        let mut order = 0;
+        let mut order = self.data;
         for step in trace.steps.iter().filter(|step| is_reaction(step.kind)) {
             let Some(class) = class_of(trace, *step) else { continue };
             match classes.binary_search_by_key(&class, |(class, _)| *class) {

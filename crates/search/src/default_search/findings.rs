@@ -3,7 +3,6 @@
 use super::execution::{Execution, Setup};
 use super::planner::Scope;
 use super::request::Outage;
-use super::workload::is_postponement;
 use crate::counterexample::{Found, Trial};
 use crate::fault_injection::SearchParameters;
 use crate::threshold::shortened;
@@ -28,6 +27,8 @@ pub(super) struct Finding {
     pub threshold: Option<Text>,
     /// The search goes on for one inside them.
     pub beyond: Option<(Found, Breach)>,
+    /// How long the faults of that one must last.
+    pub beyond_threshold: Option<Text>,
     /// For a liveness property: the fewest faults of a run that ended with it pending, which neither proves nor refutes it.
     pub pending_with: Option<u8>,
     /// The faults of the first such run.
@@ -87,7 +88,7 @@ impl Findings {
 
     /// Confirms and shrinks what a run violates. Returns the steps that this cost beyond the run's own.
     pub fn examine(&mut self, setup: &Setup, scope: Scope, added: &[Fault], run: &Execution, is_new: bool) -> u64 {
-        let excluded = setup.breach(added);
+        let excluded = setup.space.breach(added);
         for (index, at) in &run.violated {
             self.confirm(setup, scope, added, *index, *at, excluded);
         }
@@ -110,18 +111,25 @@ impl Findings {
                 self.confirm(setup, scope, added, index, run.trace().end(), excluded);
                 steps += run.steps() * CYCLE_CHECK_RUNS;
             }
-
-            if excluded.is_none() {
-                let finding = &mut self.0[index];
-                let faults = setup.count(added);
-                if finding.pending_with.is_none_or(|fewest| faults < fewest) {
-                    finding.pending_with = Some(faults);
-                    finding.pending_example = added.to_vec();
-                }
-            }
         }
 
         steps
+    }
+
+    /// Records the liveness properties that a run inside the assumptions has left undecided.
+    pub fn note_pending(&mut self, setup: &Setup, added: &[Fault], run: &Execution) {
+        if run.ending.is_limit() || run.unended.is_some() {
+            return;
+        }
+
+        let faults = setup.space.count(added);
+        for index in run.pending.iter().copied() {
+            let finding = &mut self.0[index];
+            if finding.pending_with.is_none_or(|fewest| faults < fewest) {
+                finding.pending_with = Some(faults);
+                finding.pending_example = added.to_vec();
+            }
+        }
     }
 
     fn confirm(
@@ -137,25 +145,43 @@ impl Findings {
         let Some(found) = trial.minimised(added.to_vec(), setup.properties[index]) else { return };
         // Shrinking may have removed the fault that the assumptions exclude.
         match excluded.and_then(|_| setup.breach_of(&found)) {
-            Some(breach) => self.0[index].beyond = Some((found, breach)),
+            Some(breach) => self.exclude(setup, scope, index, found, breach),
             None => self.accept(setup, scope, index, found),
         }
     }
 
-    /// Records a counterexample inside the assumptions, with its faults as short as they can be.
-    pub fn accept(&mut self, setup: &Setup, scope: Scope, index: usize, found: Found) {
-        // A search for outages of one length is about that length.
-        let (found, threshold) = match scope.allows_permanent && !found.is_order_only() {
-            true => {
-                let is_fixed = |fault: &Fault| is_postponement(&setup.assumptions, fault);
-                shortened(&trial(setup, scope, found.instant, true), found, scope.longest, &is_fixed)
-            }
-            false => (found, None),
+    /// Records a counterexample beyond the assumptions. If its fault is only too long, that is shortened, because the
+    /// threshold may be far above the assumed limit.
+    pub fn exclude(&mut self, setup: &Setup, scope: Scope, index: usize, found: Found, breach: Breach) {
+        let (found, threshold) = match breach {
+            Breach::LongPause(_) | Breach::LongDelay(_) => shorten(setup, scope, found, false),
+            _ => (found, None),
         };
 
+        // The shorter fault may be inside the assumptions after all.
+        if threshold.is_some() && setup.breach_of(&found).is_none() {
+            return self.accept(setup, scope, index, found);
+        }
+        self.0[index].beyond = Some((found, breach));
+        self.0[index].beyond_threshold = threshold;
+    }
+
+    /// Records a counterexample inside the assumptions, with its faults as short as they can be.
+    pub fn accept(&mut self, setup: &Setup, scope: Scope, index: usize, found: Found) {
+        let (found, threshold) = shorten(setup, scope, found, true);
         self.0[index].counterexample = Some(found);
         self.0[index].threshold = threshold;
     }
+}
+
+/// The counterexample with its faults as short as they can be, and the sentence about their thresholds.
+fn shorten(setup: &Setup, scope: Scope, found: Found, is_inside: bool) -> (Found, Option<Text>) {
+    // A search for outages of one length is about that length.
+    if !scope.allows_permanent || found.is_order_only() {
+        return (found, None);
+    }
+    let is_fixed = |fault: &Fault| setup.space.is_postponement(fault);
+    shortened(&trial(setup, scope, found.instant, is_inside), found, scope.longest, &is_fixed)
 }
 
 /// What shrinks a violation at an instant, inside the assumptions or beyond them.
@@ -166,14 +192,13 @@ fn trial(setup: &Setup, scope: Scope, at: Instant, is_inside: bool) -> Trial {
     let parameters = SearchParameters { from: scope.from, to: Some(scope.to), ..SearchParameters::of(scenario) };
 
     let fits = move |outage: Outage| scope.allows_permanent || outage.longest <= scope.longest;
-    let assumptions = is_inside.then(|| setup.assumptions.clone());
-    let all = setup.assumptions.clone();
+    let space = setup.space.clone();
     let is_allowed = move |faults: &[Fault]| {
-        let is_within = |assumptions| faults.iter().all(|fault| breach(assumptions, fault).is_none());
-        let mut outages = faults.iter().filter(|fault| !is_postponement(&all, fault)).filter_map(Outage::of);
-        outages.all(fits) && assumptions.as_ref().is_none_or(is_within)
+        let is_within = || faults.iter().all(|fault| breach(&space.assumptions, fault).is_none());
+        let mut outages = faults.iter().filter(|fault| !space.is_postponement(fault)).filter_map(Outage::of);
+        outages.all(fits) && (!is_inside || is_within())
     };
 
     let trial = Trial::new(&parameters, setup.topology.clone()).allowing(is_allowed);
-    if is_inside { trial.after_recovery(setup.assumptions.stops) } else { trial }
+    if is_inside { trial.after_recovery(setup.space.assumptions.stops) } else { trial }
 }

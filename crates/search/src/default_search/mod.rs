@@ -1,21 +1,13 @@
 //! The search that needs no choices: every kind of fault inside the assumptions, against all properties.
 //!
-//! Timed runs come first, because they find most bugs in milliseconds. They inject single faults at the steps of the
-//! scenario's own run, and derive shorter durations and second faults from the runs that behave in a new way. The
-//! [model checker](crate::checker) then tries to turn "no violation found" into "verified". The budget counts simulation steps
-//! and transitions, so the result does not depend on the machine.
+//! Its input is a scenario's nodes, properties and assumptions, and a budget. The budget counts simulation steps and
+//! transitions, so the result does not depend on the machine. Four stages [share](schedule) it:
 //!
-//! - The kinds of fault share the budget evenly. The first occurrence of a class of step comes before its repetitions,
-//!   so heartbeats do not crowd out rare events. A shorter fault ends just after each class of event in the longest
-//!   one's run.
-//! - A second fault goes first at the steps that only the first one caused. For a user's program, the plan has its
-//!   extreme durations, and the intermediate ones get what is left of the budget. Where one fault violates a property,
-//!   the protocol's own faults are tried right after it, and with `--keep-going` so is a delay of each kind of message.
-//! - The model checker starts after a quarter of the budget. After two fifths of its own budget it waits until the plan
-//!   of timed runs has finished. It gets three transitions per budgeted step, less two per simulated step, and uses
-//!   only an eighth of that for a protocol in Rust or where no proof is possible. A transition counts for more if it
-//!   runs a handler for the first time.
-//! - With a deliberate mistake, random walks begin early, with a budget of their own.
+//! - The [plan](planner) injects single faults at the steps of the scenario's own run, and derives shorter durations and
+//!   pairs from the runs that behave in a new way. It finds most bugs in milliseconds, with the simplest faults.
+//! - The [sampler] draws random faults, and so reaches what the plan prunes.
+//! - The [model checker](crate::checker) tries to turn "no violation found" into "verified".
+//! - [Random walks](crate::random_walk) reach violations that take many faults, such as several elections.
 
 mod candidate;
 mod coverage;
@@ -26,6 +18,7 @@ mod planner;
 mod report;
 mod request;
 mod rows;
+mod sampler;
 mod schedule;
 mod search;
 mod sites;

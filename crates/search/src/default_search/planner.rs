@@ -12,7 +12,7 @@ use faultline_sim::fault::Fault;
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::name::Anchor;
 use faultline_sim::time::{Instant, Span};
-use faultline_sim::trace::{NodeId, StepKind};
+use faultline_sim::trace::{NodeId, StepKind, Trace};
 use std::collections::BTreeSet;
 
 /// What a second fault costs in rank if it hits a step that also occurs without the first.
@@ -39,9 +39,6 @@ pub(super) struct Scope {
 pub(super) enum Section {
     Singles,
     Pairs,
-    /// For a user's program: the pairs whose second fault has an intermediate duration. They are too many for the plan, so
-    /// they get what is left of the budget.
-    Extra,
     /// Single faults and pairs that the assumptions exclude.
     Beyond,
 }
@@ -51,7 +48,6 @@ pub(super) struct Planner {
     kinds: Vec<Source>,
     pub singles: Frontier,
     pub pairs: Frontier,
-    pub extra: Frontier,
     beyond: Frontier,
     /// The classes of steps in the scenario's own run.
     usual: BTreeSet<u64>,
@@ -62,14 +58,11 @@ pub(super) struct Planner {
 
 impl Planner {
     pub fn new(setup: &Setup, base: &Execution, kinds: Vec<Source>, scope: Scope) -> Planner {
-        let trace = base.trace();
-        let first = scope.from.map_or(0, |from| trace.steps.partition_point(|step| step.at <= from));
-        let sites = sites(trace, first, scope.to);
+        let sites = scope.sites(base.trace());
         let mut planner = Planner {
             scope,
             singles: Frontier::new(&kinds),
             pairs: Frontier::new(&kinds),
-            extra: Frontier::even(&kinds),
             beyond: Frontier::even(&kinds),
             kinds,
             usual: sites.iter().map(|site| site.class).collect(),
@@ -91,29 +84,26 @@ impl Planner {
         match section {
             Section::Singles => &mut self.singles,
             Section::Pairs => &mut self.pairs,
-            Section::Extra => &mut self.extra,
             Section::Beyond => &mut self.beyond,
         }
     }
 
     fn push(&mut self, setup: &Setup, candidate: Candidate) {
-        if setup.is_restricted && !setup.budget.allows(&candidate.faults) {
+        // A program's plan should finish, so it leaves a second fault's intermediate durations to the sampler.
+        let is_sampled = candidate.is_pair && candidate.is_intermediate && setup.is_program();
+        if is_sampled || !setup.space.is_chosen(&candidate.faults) {
             return;
         }
 
-        let Some(breach) = setup.breach(&candidate.faults) else {
-            let section = match candidate.is_pair {
-                true if candidate.is_intermediate && setup.scenario.own_source().is_some() => Section::Extra,
-                true => Section::Pairs,
-                false => Section::Singles,
-            };
+        let Some(breach) = setup.space.breach(&candidate.faults) else {
+            let section = if candidate.is_pair { Section::Pairs } else { Section::Singles };
             return self.frontier(section).push(candidate);
         };
 
         // A fault that is only too long is also tried at the longest duration that the assumptions allow.
         if let Breach::LongPause(longest) | Breach::LongDelay(longest) = breach
             && let Some(shorter) =
-                candidate.shortened(longest).filter(|it| candidate.is_open && setup.breach(&it.faults).is_none())
+                candidate.shortened(longest).filter(|it| candidate.is_open && setup.space.breach(&it.faults).is_none())
         {
             self.push(setup, shorter);
         }
@@ -124,7 +114,7 @@ impl Planner {
     }
 
     pub fn has(&self, section: Section) -> bool {
-        ![&self.singles, &self.pairs, &self.extra, &self.beyond][section as usize].is_empty()
+        ![&self.singles, &self.pairs, &self.beyond][section as usize].is_empty()
     }
 
     /// Whether every candidate inside the assumptions has been tried.
@@ -140,8 +130,7 @@ impl Planner {
 
     /// Derives further candidates from a run whose behaviour is new, and says whether it is.
     ///
-    /// This is a heuristic. A run that differs from an earlier one only in its data gets no shorter duration, restart
-    /// or second fault, so a violation that needs one of those is missed.
+    /// This is a heuristic: what a run with a known behaviour leads to is left to the sampler.
     pub fn learn(
         &mut self,
         setup: &Setup,
@@ -162,14 +151,12 @@ impl Planner {
             candidate.endings(&sites, thresholds).into_iter().for_each(|ending| self.push(setup, ending));
         }
         if candidate.is_open && !candidate.is_pair && section == Section::Singles {
-            let postponed = candidate.postponed(trace, &setup.assumptions.clients, &self.usual, self.scope.longest);
+            let postponed =
+                candidate.postponed(trace, &setup.space.assumptions.clients, &self.usual, self.scope.longest);
             postponed.into_iter().for_each(|postponed| self.push(setup, postponed));
         }
 
-        // Nothing notices a jump of a clock that is never read.
-        // This misses a clock that is read only after the second fault.
-        let is_unnoticed = matches!(candidate.faults[..], [Fault::ClockJump { .. }]) && !execution.reads_clock;
-        if !candidate.is_pair && self.scope.pairs && !(is_unnoticed && setup.scenario.own_source().is_some()) {
+        if !candidate.is_pair && self.scope.pairs && is_noticed(setup, candidate.kind) {
             self.add_pairs(setup, section, candidate, execution, sites);
         }
         true
@@ -216,9 +203,9 @@ impl Planner {
         sites.retain(|site| site.rank == 0 && self.paired.insert(key(site)));
 
         let target = self.scope.target(setup, execution, &sites);
-        for kind in self.kinds.clone().into_iter().filter(|kind| is_second(*kind)) {
+        for kind in self.kinds.clone().into_iter().filter(|kind| is_noticed(setup, *kind)) {
             for (second, site) in target.faults(kind) {
-                if setup.scenario.own_source().is_some() && is_redundant(&second, site) {
+                if setup.is_program() && is_redundant(&second, site) {
                     continue;
                 }
                 let penalty = if self.usual.contains(&site.class) { UNRELATED_PENALTY } else { 0 };
@@ -230,6 +217,12 @@ impl Planner {
 }
 
 impl Scope {
+    /// The sites of the scenario's own run.
+    pub fn sites(self, trace: &Trace) -> Vec<Site> {
+        let first = self.from.map_or(0, |from| trace.steps.partition_point(|step| step.at <= from));
+        sites(trace, first, self.to)
+    }
+
     fn target<'a>(self, setup: &'a Setup, execution: &'a Execution, sites: &'a [Site]) -> Target<'a> {
         Target {
             setup,
@@ -241,18 +234,13 @@ impl Scope {
     }
 }
 
-/// The kinds that are tried as a second fault. This is a heuristic: it misses a violation that needs another kind second,
-/// such as a clock jump after a restart.
-fn is_second(source: Source) -> bool {
-    use FaultKind::*;
-    matches!(source.kind, Crash | Drop | Delay | Pause | Partition | Duplicate | Intervention | PowerLoss)
+/// Nothing notices a jump of a clock that is never read.
+fn is_noticed(setup: &Setup, source: Source) -> bool {
+    source.kind != FaultKind::ClockJump || setup.reads_clock
 }
 
-/// Whether another second fault at this site does nearly the same to a user's program, whose plan should be small enough to
-/// finish. The model checker tries these too.
-///
-/// This is a heuristic. Where the model checker does not finish, it misses a power loss that matters because it resets
-/// no connection, and a partition with several nodes on each side.
+/// Whether another second fault at this site does nearly the same to a program, whose plan should be small enough to
+/// finish. The sampler and the model checker try these too.
 fn is_redundant(second: &Candidate, site: &Site) -> bool {
     match &second.faults[..] {
         [Fault::PowerLoss { .. }] => !matches!(site.anchor, Anchor::Writes(_)),

@@ -1,10 +1,8 @@
 //! The result of the default search, as every front end shows it.
 
 use super::coverage::Coverage;
-use super::planner::Section;
 use super::search::Search;
 use crate::Search as _;
-use crate::checker::{Checker, End};
 use crate::fault_injection::{Counterexample, Found};
 use crate::verdicts::{Row, Verdict, Verdicts};
 use faultline_check::{Property, PropertyKind};
@@ -54,7 +52,7 @@ pub struct Report {
     pub untriggered: Option<Text>,
     pub coverage: Coverage,
     pub verdicts: Verdicts,
-    /// Whether the timed runs or the model checker ran out of budget before the headline property was violated.
+    /// Whether it ended with neither a proof nor its answer, so that a larger budget may find one.
     pub can_go_further: bool,
 }
 
@@ -124,10 +122,8 @@ impl Search {
         let summary = say!("{before}{caveat}{line}", "{}{}{}", before.zh, caveat.zh, line.zh);
         let summary = Text { en: summary.en.trim_end().to_owned().into(), ..summary };
 
-        let lacks_states = self.statistics().is_some_and(|checker| checker.end == Some(End::Work));
-        let can_prove = self.checker.as_ref().is_some_and(Checker::can_prove);
-        let has_more = (lacks_states && can_prove) || self.wants(Section::Extra);
-        let can_go_further = self.status == Status::Incomplete || (self.status == Status::Complete && has_more);
+        // The sampler never runs out of runs.
+        let can_go_further = matches!(self.status, Status::Complete | Status::Incomplete) && !self.is_verified();
 
         Report {
             status: self.status,
@@ -173,7 +169,7 @@ impl Search {
 
         let not_checked = first(Verdict::NotChecked).filter(|_| self.untriggered.is_none());
         if let Some((title, detail)) = not_checked
-            && (*title == verdicts.rows[0].title || self.setup.scenario.own_source().is_some())
+            && (*title == verdicts.rows[0].title || self.setup.is_program())
         {
             return Some(say!("Incomplete: “{title}” was {detail}.", "搜索未完成：“{title:#}”{detail:#}。"));
         }
@@ -181,9 +177,12 @@ impl Search {
         let is_verified = |(row, property): (&Row, &&Property)| {
             row.verdict == Verdict::Verified || property.kind == PropertyKind::Sometimes
         };
-        verdicts.rows.iter().zip(&self.setup.properties).all(is_verified).then_some(Text::new(
-            "Verified: no run inside the assumptions violates a property.",
-            "已验证：在假设范围内，没有任何运行违反性质。",
+        let proof = self.proof(0).filter(|_| verdicts.rows.iter().zip(&self.setup.properties).all(is_verified))?;
+        let exclusions = self.exclusions(proof);
+        Some(say!(
+            "Verified{exclusions}: no run inside the assumptions violates a property.",
+            "已验证{}：在假设范围内，没有任何运行违反性质。",
+            exclusions.zh
         ))
     }
 

@@ -3,7 +3,7 @@
 use crate::budget::Budget;
 use crate::checker::Limits;
 use crate::fault_injection::breakable;
-use crate::random_walk::mistakes;
+use crate::teaching;
 use faultline_check::{Property, PropertyKind};
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
@@ -33,7 +33,7 @@ pub struct Request {
     pub properties: Vec<String>,
     /// The only faults to inject, instead of every kind.
     pub only: Option<Outage>,
-    /// Whether two faults may be added to a run, or only one.
+    /// Whether several faults may be added to a run, or only one.
     pub pairs: bool,
     pub steps_max: u64,
     /// Whether the search goes on for the other properties once the headline property is violated.
@@ -90,7 +90,7 @@ impl OutageKind {
 /// How the command line and sweeps adjust the default search.
 #[derive(Clone)]
 pub struct Options {
-    /// The only faults to inject. Crashed nodes still restart.
+    /// The only faults to inject. Crashed nodes may restart, and must if it names restarts.
     pub faults: Option<Budget>,
     /// Whether faults beyond the assumptions are injected too.
     pub looks_beyond: bool,
@@ -134,14 +134,7 @@ impl Request {
         }
 
         let mut properties: Vec<_> = scenario.properties().filter(|it| it.kind != PropertyKind::Sometimes).collect();
-        // A bare protocol is about what its deliberate mistake breaks, or else what most of its scenarios are about.
-        let entries = || catalogue.scenarios_in(scenario.protocol);
-        let weight = |property: &Property| match &scenario.about {
-            Some(about) if about.property == property.id => usize::MAX,
-            _ if mistakes(scenario).any(|(_, mistake)| mistake.breaks == Some(property.id)) => usize::MAX - 1,
-            _ => entries().filter(|listed| listed.entry.about == property.id).count(),
-        };
-        let headline = (0..properties.len()).rev().max_by_key(|index| weight(properties[*index])).ok_or_else(|| {
+        let headline = teaching::headline(scenario, &properties, catalogue).ok_or_else(|| {
             let what = Text::new(
                 "this protocol has no property that a single run can violate",
                 "该协议的性质都无法通过单次运行找到反例",

@@ -1,17 +1,20 @@
 //! The default search's verdicts.
 
+use super::execution::Setup;
 use super::findings::Finding;
 use super::report::Status;
 use super::search::Search;
-use crate::checker::End;
-use crate::fault_injection::{Counterexample, SearchRequest};
-use crate::random_walk::mistakes;
+use crate::checker::{End, Proof};
+use crate::fault_injection::{Counterexample, Found};
 use crate::verdicts::{Beyond, Row, Verdict, Verdicts};
 use faultline_check::{Property, PropertyKind};
-use faultline_protocol::parameter::Choice;
+use faultline_protocol::{Parameter, Value};
 use faultline_scenario::assumptions::stated;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::program::warnings;
+use faultline_scenario::words::span;
+use faultline_sim::fault::Fault;
+use faultline_sim::time::Span;
 use faultline_text::{Text, counted, grouped, say};
 
 impl crate::Search for Search {
@@ -27,7 +30,13 @@ impl crate::Search for Search {
             let (found, breach) = finding.beyond.as_ref()?;
             let title = &property.title;
             let condition = breach.condition(scenario, topology);
-            let sentence = say!("“{title}” is violated {condition}.", "{condition:#}，“{title:#}”就不成立。");
+            let sentence = match &finding.beyond_threshold {
+                Some(threshold) => say!(
+                    "“{title}” is violated by a fault that lasts longer than assumed. {threshold}",
+                    "故障时长超出假设时，“{title:#}”可能不成立。{threshold:#}"
+                ),
+                None => say!("“{title}” is violated {condition}.", "{condition:#}，“{title:#}”就不成立。"),
+            };
             Some(Beyond { sentence, counterexample: Counterexample::of(found) })
         });
 
@@ -37,7 +46,7 @@ impl crate::Search for Search {
         };
         let mut verdicts = Verdicts::warned(scenario, self.rows(), warnings);
         verdicts.beyond = beyond.collect();
-        verdicts.assumptions = Some(stated(&self.setup.assumptions, scenario, topology));
+        verdicts.assumptions = Some(stated(&self.setup.space.assumptions, scenario, topology));
 
         if self.status != Status::Found {
             verdicts.left_out.extend(self.truncation());
@@ -57,15 +66,13 @@ impl Search {
 
     fn row(&self, index: usize, property: &Property, finding: &Finding) -> Row {
         if let Some(found) = &finding.counterexample {
-            return Row {
-                threshold: finding.threshold.clone(),
-                ..Row::violated(property, Some(Counterexample::of(found)))
-            };
+            let threshold = self.reordering(found).or(finding.threshold.clone());
+            return Row { threshold, ..Row::violated(property, Some(Counterexample::of(found))) };
         }
 
         let proof = self.proof(index);
         let is_finished = self.status != Status::Found && self.is_finished();
-        let verified_faults = proof.map(|(faults, _)| faults);
+        let verified_faults = proof.map(|proof| proof.faults);
         let obstacle = self.obstacle(index, finding, verified_faults);
         if property.kind == PropertyKind::Sometimes {
             let is_finished = is_finished && obstacle.is_none() && self.truncation().is_none();
@@ -74,10 +81,16 @@ impl Search {
 
         let row = match (obstacle, proof) {
             (Some(why), _) => Row::not_checked(property, &why),
-            (None, Some((faults, states))) if faults == self.setup.budget.in_all() && !self.setup.is_restricted => {
-                let number = grouped(states);
-                let states = counted(states, "state");
-                Row::verified(property, say!("verified: {states}", "已验证：{number} 个状态"))
+            (None, Some(proof))
+                if proof.faults == self.setup.space.budget.in_all() && !self.setup.space.is_restricted =>
+            {
+                let exclusions = self.exclusions(proof);
+                let number = grouped(proof.states);
+                let states = counted(proof.states, "state");
+                Row::verified(
+                    property,
+                    say!("verified{exclusions}: {states}", "已验证{}：{number} 个状态", exclusions.zh),
+                )
             }
             (None, _) => Row::no_violation(property, self.extent(property, proof), is_finished),
         };
@@ -100,10 +113,10 @@ impl Search {
         finding.limit.clone().or_else(|| truncated.map(|runs| runs.limit.clone())).or(pending).or(doubt)
     }
 
-    fn extent(&self, property: &Property, proof: Option<(u8, u64)>) -> Text {
+    fn extent(&self, property: &Property, proof: Option<Proof>) -> Text {
         let runs = counted(self.runs, "run");
         let number = grouped(self.runs);
-        let most = self.setup.budget.in_all();
+        let most = self.setup.space.budget.in_all();
         let (runs, number) = match if self.walked.contains(&property.id) { self.walks } else { 0 } {
             0 => (runs, format!("运行 {number} 次")),
             walks => (
@@ -112,31 +125,53 @@ impl Search {
             ),
         };
 
-        match proof {
-            Some((faults, states)) if faults == most => {
-                let number = grouped(states);
-                let states = counted(states, "state");
-                say!("no violation with the chosen faults: all {states}", "所选故障下未发现反例：共 {number} 个状态")
-            }
-            Some((0, _)) => {
-                say!(
-                    "verified without faults; no violation in {runs} with faults",
-                    "无故障时已验证；注入故障后{number}，未发现反例"
-                )
-            }
-            Some((faults, _)) => {
-                let verified = counted(faults.into(), "fault");
-                let tried = most.min(2);
-                match tried > faults {
-                    true => say!(
-                        "verified with up to {verified}; no violation in {runs} with up to {tried}",
-                        "不超过 {faults} 个故障时已验证；不超过 {tried} 个故障时{number}，未发现反例"
-                    ),
-                    false => say!("verified with up to {verified}", "不超过 {faults} 个故障时已验证"),
-                }
-            }
-            None => say!("no violation in {runs}", "{number}，未发现反例"),
+        let Some(proof @ Proof { faults, states, .. }) = proof else {
+            return say!("no violation in {runs}", "{number}，未发现反例");
+        };
+        let exclusions = self.exclusions(proof);
+        let zh = &exclusions.zh;
+        if faults == most {
+            let number = grouped(states);
+            let states = counted(states, "state");
+            say!(
+                "no violation with the chosen faults{exclusions}: all {states}",
+                "所选故障下未发现反例{zh}：共 {number} 个状态"
+            )
+        } else if faults == 0 {
+            say!(
+                "verified without faults{exclusions}; no violation in {runs} with faults",
+                "无故障时已验证{zh}；注入故障后{number}，未发现反例"
+            )
+        } else {
+            let verified = counted(faults.into(), "fault");
+            say!(
+                "verified with up to {verified}{exclusions}; no violation in {runs} with up to {most}",
+                "不超过 {faults} 个故障时已验证{zh}；不超过 {most} 个故障时{number}，未发现反例"
+            )
         }
+    }
+
+    /// What a proof leaves out, in parentheses that follow the word "verified".
+    pub(super) fn exclusions(&self, proof: Proof) -> Text {
+        let gaps = proof.exclusions();
+        let gaps = (!gaps.is_empty()).then(|| Text::list(gaps)).map(|gaps| say!("except for {gaps}", "不含{gaps:#}"));
+        let has_database = self.setup.scenario.protocol.source().is_some_and(|source| source.has_database());
+        let statements = has_database.then_some(Text::new("each SQL statement is one step", "每条 SQL 语句视为一步"));
+
+        let clauses =
+            gaps.into_iter().chain(statements).reduce(|all, next| say!("{all}; {next}", "{}；{}", all.zh, next.zh));
+        clauses.map_or(Text::NONE, |clauses| say!(" ({clauses})", "（{}）", clauses.zh))
+    }
+
+    /// The model checker's counterexample forces an order of events with entries that look like faults.
+    fn reordering(&self, found: &Found) -> Option<Text> {
+        let space = &self.setup.space;
+        let is_forced = space.count(&found.added) > space.budget.in_all()
+            || found.added.iter().any(|fault| matches!(fault, Fault::First { .. }));
+        (is_forced && !found.is_order_only()).then_some(Text::new(
+            "Reordering: the short delays and “first” entries only choose the order of events. They do not count as faults.",
+            "乱序：其中的短延迟和 first 条目只用于指定事件顺序，不计为故障。",
+        ))
     }
 
     /// The runs that a limit has cut short, unless the model checker covers them.
@@ -148,30 +183,17 @@ impl Search {
         Some(say!("the rest of {runs}, in which {limit}", "{number} 次运行的后续部分，其中{limit:#}"))
     }
 
-    /// The deliberate mistakes that are switched on and have no counterexample. Many need more servers or another workload.
+    /// The catalogue's scenarios for the deliberate mistakes that have no counterexample.
     fn unexposed_mistakes(&self, verdicts: &Verdicts) -> Vec<Text> {
-        let scenario = &self.setup.scenario;
-        let is_exposed = |id| verdicts.row(id).is_none_or(|row| row.verdict == Verdict::Violated);
-        let unexposed = mistakes(scenario).filter(|(_, mistake)| mistake.breaks.is_some_and(|id| !is_exposed(id)));
-
-        let clause = |(key, mistake): (&str, &Choice)| {
-            let parameter = scenario.protocol.parameters().iter().find(|parameter| parameter.key == key)?;
-            let (_, listed) = SearchRequest::recorded(self.catalogue, scenario.protocol, parameter, mistake)?;
-            let name = &mistake.name;
-            let id = listed.entry.id;
-            Some(say!(
-                "the settings and faults that expose “{name}” in the scenario {id}",
-                "场景 {id} 中让“{name:#}”暴露的配置和故障"
-            ))
-        };
-        unexposed.filter_map(clause).collect()
+        let is_unexposed = |id| verdicts.row(id).is_some_and(|row| row.verdict != Verdict::Violated);
+        self.recorded.iter().filter(|it| is_unexposed(it.property)).map(|it| it.clause.clone()).collect()
     }
 
-    /// The faults after which a liveness property of a user's program stayed pending. They are often its bug.
+    /// The faults after which a liveness property of a program stayed pending. They are often its bug.
     fn suspect_run(&self, verdicts: &Verdicts) -> Option<Text> {
         let scenario = &self.setup.scenario;
         let topology = &self.setup.topology;
-        scenario.own_source()?;
+        scenario.protocol.source()?;
         let mut all = verdicts.rows.iter().zip(&self.findings.0);
         let (Row { title, .. }, finding) =
             all.find(|(row, finding)| row.verdict == Verdict::NotChecked && !finding.pending_example.is_empty())?;
@@ -185,13 +207,10 @@ impl Search {
     }
 
     fn notes(&self) -> Vec<Text> {
-        let Some(checker) = &self.checker else {
-            let pairs_only = Text::new(
-                "The model checker does not apply here, so no run had more than two added faults.",
-                "这里无法使用模型检查，因此每次运行最多只注入了两个故障。",
-            );
-            return Vec::from_iter((self.setup.budget.in_all() > 2).then_some(pairs_only));
-        };
+        let longest = span(self.longest_partition);
+        let partition = (self.longest_partition > Span::ZERO && !self.is_verified())
+            .then(|| say!("Partitions of up to {longest} were tried.", "尝试过的网络分区最长为 {longest}。"));
+        let Some(checker) = &self.checker else { return Vec::from_iter(partition) };
 
         let has_proof = checker.results().iter().any(|conclusion| conclusion.proof.is_some());
         let limit = match checker.statistics().end {
@@ -201,6 +220,25 @@ impl Search {
             }
             _ => None,
         };
-        [checker.gap(), checker.simplification().filter(|_| has_proof), limit].into_iter().flatten().collect()
+        [has_proof.then(|| self.workload()), checker.gap(), limit, partition].into_iter().flatten().collect()
+    }
+
+    /// The nodes and the settings that a proof is about. Times are left out, since they rarely shape the workload.
+    fn workload(&self) -> Text {
+        let Setup { scenario, topology, injector, .. } = &self.setup;
+        let nodes = Text::list(injector.nodes().map(|node| topology.display_name(node)));
+        let setting = |parameter: &Parameter| {
+            let value = scenario.values.get(parameter.key).filter(|value| !matches!(value, Value::Time(_)))?;
+            let name = &parameter.name;
+            let value = parameter.named(value);
+            scenario
+                .protocol
+                .applies(&scenario.values, parameter.key)
+                .then(|| say!("{name}: {value}", "{}：{}", name.zh, value.zh))
+        };
+
+        let parts = scenario.protocol.parameters().iter().filter_map(setting);
+        let parts = parts.fold(nodes, |all, next| say!("{all}; {next}", "{}；{}", all.zh, next.zh));
+        say!("The proof is for this workload only: {parts}.", "证明只针对当前负载：{}。", parts.zh)
     }
 }

@@ -1,4 +1,4 @@
-//! How the default search divides its budget among timed runs, random walks and the model checker.
+//! How the default search divides its budget among the plan, the sampler, random walks and the model checker.
 
 use super::planner::Section;
 use super::search::Search;
@@ -6,72 +6,84 @@ use super::search::Search;
 /// A step of a timed run costs about as much as this many transitions of the model checker.
 pub(super) const STEP_COST: u64 = 2;
 
-/// In steps.
+/// Without a proof, the sampler takes one step for this many of the budget.
+const SAMPLES_SHARE: u64 = 3;
+
+/// In steps of a timed run.
 #[derive(Default)]
 pub(super) struct Spent {
     pub singles: u64,
     pub pairs: u64,
-    pub walks: u64,
     pub beyond: u64,
+    pub samples: u64,
+    pub walks: u64,
 }
 
 #[derive(Clone, Copy)]
 pub(super) enum Work {
     Run(Section),
+    Sample,
     Walk,
     Check,
 }
 
 impl Search {
-    /// How much of the timed search's budget is used. The walks for a deliberate mistake have their own.
+    /// How many steps the timed runs have taken.
     pub fn steps(&self) -> u64 {
-        let Spent { singles, pairs, walks, beyond } = self.spent;
-        singles + pairs + beyond + if self.walks_for_mistake { 0 } else { walks }
+        self.planned_steps() + self.spent.samples
     }
 
-    /// Single faults have the first quarter of the budget to themselves. The model checker follows, and then singles, pairs
-    /// and walks share the rest evenly. Faults beyond the assumptions get an eighth throughout. Walks for a deliberate mistake
-    /// begin early, because it often takes several elections to show.
+    /// The stages come in the order of how soon they usually find a violation, and of how simple that is.
     pub(super) fn next_work(&self) -> Option<Work> {
-        let Spent { singles, pairs, walks, beyond } = &self.spent;
+        let Spent { singles, pairs, samples, walks, .. } = self.spent;
         let quarter = self.request.steps_max / 4;
-        let has_budget = self.steps() < self.steps_max();
-        let is_planned = has_budget && (self.planner.has(Section::Singles) || self.wants(Section::Pairs));
-        let has_walks = self.walker.is_some() && (has_budget || self.walks_for_mistake);
+        let has_singles = self.wants(Section::Singles);
+        let has_pairs = self.wants(Section::Pairs);
+        let has_samples = samples < self.samples_max();
+        let has_walks = self.walker.is_some();
 
-        if has_walks && self.walks_for_mistake && (self.steps() >= quarter / 8 || !is_planned) {
+        // Faults beyond the assumptions get an eighth of the plan's steps throughout.
+        let has_beyond = self.wants_beyond();
+        if has_beyond && self.spent.beyond * 8 < self.planned_steps() {
+            return Some(Work::Run(Section::Beyond));
+        }
+
+        // Walks begin early, because timed runs rarely get through several elections.
+        if has_walks && self.steps() >= quarter / 8 && walks < self.steps() {
             return Some(Work::Walk);
         }
 
-        let is_checker_due = self.steps() >= quarter || self.checker.is_some() || !(is_planned || has_walks);
-        if self.wants_check() && is_checker_due && !(is_planned && self.checker_yields()) {
+        if has_singles && singles < quarter {
+            return Some(Work::Run(Section::Singles));
+        }
+        if samples < self.samples_min() {
+            return Some(Work::Sample);
+        }
+        if self.wants_check() && !((has_singles || has_pairs) && self.checker_yields()) {
             return Some(Work::Check);
         }
 
-        let has_extra = has_budget && self.wants(Section::Extra) && self.work() < self.work_max();
-        let singles = singles.saturating_sub(quarter);
-        if has_budget && self.wants_beyond() && (!(is_planned || has_walks) || beyond * 8 < self.steps()) {
-            Some(Work::Run(Section::Beyond))
-        } else if has_walks && (*walks < singles.max(*pairs) || !is_planned) {
-            Some(Work::Walk)
-        } else if !is_planned {
-            has_extra.then_some(Work::Run(Section::Extra))
-        } else if self.wants(Section::Pairs) && (*pairs < singles || !self.planner.has(Section::Singles)) {
-            Some(Work::Run(Section::Pairs))
-        } else {
-            Some(Work::Run(Section::Singles))
-        }
+        // The rest takes turns.
+        let turns = [
+            (has_singles, singles.saturating_sub(quarter), Work::Run(Section::Singles)),
+            (has_pairs, pairs, Work::Run(Section::Pairs)),
+            (has_samples, samples.saturating_sub(self.samples_min()), Work::Sample),
+            (has_beyond, u64::MAX, Work::Run(Section::Beyond)),
+            (has_walks, u64::MAX, Work::Walk),
+        ];
+        let wanted = turns.into_iter().filter(|(is_wanted, ..)| *is_wanted);
+        wanted.min_by_key(|(_, spent, _)| *spent).map(|(.., work)| work)
     }
 
-    /// For the sections with pairs, which a proof makes unnecessary.
-    ///
-    /// They are skipped even where they would cover one of the gaps in the [checker](crate::checker)'s model.
-    pub(super) fn wants(&self, section: Section) -> bool {
-        self.planner.has(section) && !self.is_verified()
+    /// A proof makes the pairs unnecessary. The sampler still tries what it leaves out.
+    fn wants(&self, section: Section) -> bool {
+        self.planner.has(section)
+            && self.planned_steps() < self.plan_max()
+            && !(section == Section::Pairs && self.is_verified())
     }
 
     fn wants_beyond(&self) -> bool {
-        self.planner.has(Section::Beyond)
+        self.wants(Section::Beyond)
             && self.spent.beyond < self.request.steps_max / 4
             && self.findings.unsettled_beyond(&self.setup).contains(&true)
     }
@@ -82,33 +94,49 @@ impl Search {
 
     /// A proof may not finish, so after two fifths of its budget it waits until the plan has.
     fn checker_yields(&self) -> bool {
-        self.checker.as_ref().is_some_and(|checker| checker.work() >= self.options.checker.work_max / 5 * 2)
+        self.checker_work() >= self.options.checker.work_max / 5 * 2
     }
 
     /// Whether the model checker and the plan have together used the checker's budget.
     pub(super) fn is_checker_spent(&self) -> bool {
-        self.checker_yields() && self.work() >= self.options.checker.work_max
+        self.checker_yields() && self.checker_work() + self.planned_steps() * STEP_COST >= self.options.checker.work_max
     }
 
-    /// The plan for a user's program may take twice the budget, so that it usually finishes.
-    fn steps_max(&self) -> u64 {
-        self.request.steps_max.saturating_mul(if self.setup.scenario.own_source().is_some() { 2 } else { 1 })
+    fn checker_work(&self) -> u64 {
+        self.checker.as_ref().map_or(0, |checker| checker.work())
+    }
+
+    fn planned_steps(&self) -> u64 {
+        self.spent.singles + self.spent.pairs + self.spent.beyond
+    }
+
+    /// A program's plan is small enough to finish, so it may take twice the budget.
+    fn plan_max(&self) -> u64 {
+        self.request.steps_max.saturating_mul(if self.setup.is_program() { 2 } else { 1 })
+    }
+
+    /// The sampler's share of every search, even of one that ends in a proof.
+    fn samples_min(&self) -> u64 {
+        self.request.steps_max / 8
+    }
+
+    /// The plan covers single faults well, so the sampler gets more only where faults and actions combine.
+    pub(super) fn samples_max(&self) -> u64 {
+        let space = &self.setup.space;
+        let combines = space.budget.in_all() + space.free_actions > 1;
+        if combines && !self.is_verified() { self.request.steps_max / SAMPLES_SHARE } else { self.samples_min() }
     }
 
     /// All that has been done, in transitions of the model checker.
     pub(super) fn work(&self) -> u64 {
-        let Spent { singles, pairs, walks, beyond } = self.spent;
-        (singles + pairs + walks + beyond) * STEP_COST + self.checker.as_ref().map_or(0, |checker| checker.work())
+        (self.steps() + self.spent.walks) * STEP_COST + self.checker_work()
     }
 
     /// How much of the budget is used, in percent. A search may end before it has used all of it.
     pub fn percent_spent(&self) -> u8 {
-        let timed = self.steps_max().saturating_mul(STEP_COST);
-        let budget = if self.is_checkable { timed.max(self.work_max()) } else { timed };
-        (self.work().saturating_mul(100) / budget.max(1)).min(100) as u8
-    }
-
-    fn work_max(&self) -> u64 {
-        self.options.checker.work_max.max(self.request.steps_max.saturating_mul(STEP_COST))
+        let plan = self.plan_max().saturating_mul(STEP_COST);
+        let plan_and_proof = if self.is_checkable { plan.max(self.options.checker.work_max) } else { plan };
+        let others = (self.request.steps_max / SAMPLES_SHARE).saturating_add(self.walks_max).saturating_mul(STEP_COST);
+        (self.work().saturating_mul(100) / plan_and_proof.saturating_add(others).max(1)).min(100) as u8
     }
 }

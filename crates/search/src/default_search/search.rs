@@ -1,24 +1,27 @@
-//! The search loop: timed runs first, then the model checker, then the remaining timed runs.
+//! The search loop, which runs what the schedule asks for.
 
 use super::candidate::Candidate;
 use super::execution::{Execution, Setup};
 use super::findings::{Finding, Findings};
 use super::planner::{Planner, Scope, Section};
 use super::report::Status;
-use super::request::{Options, OutageKind, Request};
+use super::request::{Options, Outage, OutageKind, Request};
+use super::sampler::Sampler;
 use super::schedule::{STEP_COST, Spent, Work};
 use super::source::Source;
-use crate::checker::{Checker, End, Statistics};
+use crate::checker::{Checker, End, Proof, Statistics};
 use crate::fault_injection::{SearchStatus, timed};
 use crate::random_walk;
-use faultline_check::PropertyKind;
+use crate::teaching::{self, Recorded};
+use faultline_check::{Property, PropertyKind};
 use faultline_scenario::Scenario;
+use faultline_scenario::assumptions::Breach;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::durations::Durations;
 use faultline_scenario::parsing::Read;
 use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::{untriggered, warning};
-use faultline_scenario::window::long_enough;
+use faultline_scenario::window::for_search;
 use faultline_sim::driver::Limits;
 use faultline_sim::fault::{FAULTS_MAX, Fault};
 use faultline_sim::time::{Instant, Span, TIME_MAX_MICROS};
@@ -34,19 +37,20 @@ const CHECKER_SLICE: u64 = 200;
 /// A run with faults may have this many times the events of the scenario's own run, and some more.
 const EVENTS_FACTOR: u32 = 4;
 const EVENTS_EXTRA: u32 = 1_500;
-/// A user's program may poll throughout a long fault, although its own run is short.
-const EVENTS_EXTRA_OWN: u32 = 30_000;
+/// A program may poll throughout a long fault, although its own run is short.
+const EVENTS_EXTRA_PROGRAM: u32 = 30_000;
 /// A single fault that needs more events than that raises the limit, up to this.
 const EVENTS_MAX: u32 = 30_000;
 /// How often the plan starts again with longer faults. An exponential backoff would otherwise prolong it forever.
 const REPLANS_MAX: u8 = 2;
-/// A run of a user's program that ends with a liveness property pending is repeated with this many times its length.
+/// A run of a program that ends with a liveness property pending is repeated with this many times its length.
 const EXTENSION_FACTOR: u64 = 8;
 
 /// A search in progress. [`advance`](crate::Search::advance) advances it in slices, so that its caller can report and cancel.
 pub struct Search {
     pub(super) setup: Setup,
     pub(super) planner: Planner,
+    pub(super) sampler: Sampler,
     pub(super) findings: Findings,
     pub(super) status: Status,
     pub(super) runs: u64,
@@ -63,10 +67,15 @@ pub struct Search {
     pub(super) is_checkable: bool,
     /// Random walks that are still to be taken.
     pub(super) walker: Option<random_walk::Search>,
-    pub(super) walks_for_mistake: bool,
+    /// Their budget, in steps of a timed run.
+    pub(super) walks_max: u64,
     /// The IDs of the properties that the walks check.
     pub(super) walked: Vec<&'static str>,
-    pub(super) catalogue: Catalogue,
+    /// Only the report reads these.
+    pub(super) recorded: Vec<Recorded>,
+    /// The longest partition that has healed, and the longest pause or delay, in any run inside the assumptions.
+    pub(super) longest_partition: Span,
+    pub(super) longest_delay: Span,
     base: Execution,
     durations: Durations,
     replans: u8,
@@ -92,38 +101,42 @@ impl Search {
         let mut properties = request.checked(&scenario, catalogue)?;
         let checks_reachability = request.properties.is_empty() || options.checks_reachability;
         properties.extend(scenario.properties().filter(|it| checks_reachability && it.kind == PropertyKind::Sometimes));
-        let scenario = long_enough(scenario);
 
-        let is_unrestricted = request.only.is_none() && request.pairs && options.faults.is_none();
+        let recorded = teaching::recorded(&scenario, catalogue);
+        Ok(Search { recorded, ..Search::of(for_search(scenario), properties, request, options) })
+    }
+
+    /// The search itself. It has no catalogue, so it cannot know the answer.
+    fn of(scenario: Scenario, properties: Vec<&'static Property>, request: &Request, options: Options) -> Search {
         let is_initial = scenario.faults.is_empty() && request.from.is_none_or(|from| from == Instant::START);
-        let is_checkable =
-            scenario.protocol.source().is_some() || !scenario.protocol.depends_on_clocks(&scenario.values);
-
-        // The scenario's own run supplies the sites of the first faults, and the scale of the event limit.
         let mut findings = Findings(properties.iter().map(|_| Finding::default()).collect());
         let mut setup = Setup::new(scenario, properties, request, &options);
+        let is_checkable = setup.is_program() || !setup.reads_clock;
+
+        // The scenario's own run supplies the sites of the first faults, and the scale of the event limit.
         let durations = Durations::of(&setup.scenario);
-        let to = Instant::START + setup.scenario.until;
-        let base = setup.execute(&[], to, &findings.unsettled());
-        let extra = if setup.scenario.own_source().is_some() { EVENTS_EXTRA_OWN } else { EVENTS_EXTRA };
+        let base = setup.execute(&[], Instant::START + setup.scenario.until, &findings.unsettled());
+        let extra = if setup.is_program() { EVENTS_EXTRA_PROGRAM } else { EVENTS_EXTRA };
         setup.limits.events_max =
             Limits::default().events_max.min(base.trace().events.len() as u32 * EVENTS_FACTOR + extra);
+        setup.reads_clock |= base.reads_clock;
 
-        let planner = plan(&setup, &base, request, &durations);
-        let singles = base.steps() + findings.examine(&setup, planner.scope, &[], &base, true);
+        let scope = scope(&setup, request, &durations);
+        let sources = sources(&setup, request);
+        let singles = base.steps() + findings.examine(&setup, scope, &[], &base, true);
+        findings.note_pending(&setup, &[], &base);
 
-        let Setup { scenario, properties, .. } = &setup;
-        let open = properties.iter().zip(findings.unsettled()).filter_map(|(it, is_open)| is_open.then_some(*it));
-        let open: Vec<_> = open.filter(|it| is_unrestricted && it.kind != PropertyKind::Sometimes).collect();
-        let mistake_walker = random_walk::for_mistakes(scenario, &open, request.from, request.steps_max / 2);
-        let walks_for_mistake = mistake_walker.is_some();
-        let walker = mistake_walker.or_else(|| random_walk::suited(scenario, &open, request.from));
+        let walks_max = walks_max(&setup, request, is_initial);
+        let open = setup.properties.iter().zip(findings.unsettled()).filter_map(|(it, is_open)| is_open.then_some(*it));
+        let open: Vec<_> = open.filter(|it| walks_max > 0 && it.kind != PropertyKind::Sometimes).collect();
+        let walker = random_walk::for_default_search(&setup.scenario, &open, walks_max / WALK_STEP_COST);
 
         let mut search = Search {
             untriggered: first_untriggered(&setup.scenario, &base),
             truncated: base.limit.clone().map(|limit| Truncated { runs: 1, faults: 0, limit }),
             is_checkable: is_initial && is_checkable && base.limit.is_none() && options.checker.work_max > 0,
-            planner,
+            sampler: Sampler::new(&setup, &base, &sources, scope, setup.scenario.seed),
+            planner: Planner::new(&setup, &base, sources, scope),
             setup,
             findings,
             status: Status::Searching,
@@ -132,9 +145,11 @@ impl Search {
             latest: Vec::new(),
             checker: None,
             walked: walker.iter().flat_map(|walker| walker.properties()).map(|property| property.id).collect(),
-            catalogue,
+            walks_max: if walker.is_some() { walks_max } else { 0 },
             walker,
-            walks_for_mistake,
+            recorded: Vec::new(),
+            longest_partition: Span::ZERO,
+            longest_delay: Span::ZERO,
             base,
             durations,
             replans: 0,
@@ -144,7 +159,21 @@ impl Search {
         };
 
         search.update_status();
-        Ok(search)
+        search
+    }
+
+    /// Runs only the sampler, with another seed, for the whole budget. It is public so that tests can try to refute proofs.
+    #[doc(hidden)]
+    pub fn sample_only(mut self, seed: u64) -> crate::Verdicts {
+        let sources = sources(&self.setup, &self.request);
+        self.sampler = Sampler::new(&self.setup, &self.base, &sources, self.planner.scope, seed);
+        while self.status == Status::Searching && self.spent.samples < self.request.steps_max {
+            self.sample();
+            self.update_status();
+        }
+
+        self.stop();
+        crate::Search::verdicts(&self)
     }
 
     /// The scenario that is searched, with a window long enough for its own faults.
@@ -159,6 +188,11 @@ impl Search {
 
     pub fn runs(&self) -> u64 {
         self.runs
+    }
+
+    /// The longest partition that has healed in a run inside the assumptions.
+    pub fn longest_partition(&self) -> Span {
+        self.longest_partition
     }
 
     /// Whether a violation inside the assumptions has been found, of any property.
@@ -182,6 +216,7 @@ impl Search {
         while self.status == Status::Searching && self.work() < pause {
             match self.next_work() {
                 Some(Work::Run(section)) => self.try_next(section),
+                Some(Work::Sample) => self.sample(),
                 Some(Work::Walk) => self.walk(),
                 Some(Work::Check) => self.check(),
                 None => self.stop(),
@@ -206,67 +241,107 @@ impl Search {
     }
 
     fn try_candidate(&mut self, section: Section, candidate: Candidate) {
-        let setup = &self.setup;
-        let scope = self.planner.scope;
         // A link could not hold the counterexample.
-        if setup.scenario.faults.len() + candidate.faults.len() > FAULTS_MAX {
+        if self.setup.scenario.faults.len() + candidate.faults.len() > FAULTS_MAX {
             self.status = Status::Incomplete;
             return;
         }
 
-        // After a restart, a user's program may do all its work again.
-        let activity = if setup.scenario.own_source().is_some() {
-            self.base.trace().end().since(Instant::START)
-        } else {
-            Span::ZERO
-        };
-        let aftermath = self.durations.outlasting() + activity;
-        let until = scope.to.max(candidate.last_effect() + aftermath).min(Instant::from_micros(TIME_MAX_MICROS));
+        let is_beyond = section == Section::Beyond;
+        let unsettled = if is_beyond { self.findings.unsettled_beyond(&self.setup) } else { self.findings.unsettled() };
+        let (run, mut steps) = self.execute(&candidate, &unsettled);
 
-        let unsettled =
-            if section == Section::Beyond { self.findings.unsettled_beyond(setup) } else { self.findings.unsettled() };
-        let mut run = setup.execute(&candidate.faults, until, &unsettled);
-        let mut steps = RUN_OVERHEAD_STEPS;
-
-        // A slow recovery would otherwise leave a liveness property undecided.
-        let is_undecided = !run.pending.is_empty() && run.ending == Ending::Horizon && !run.has_cycle;
-        if is_undecided && run.unended.is_none() && setup.scenario.own_source().is_some() {
-            let longer = Instant::from_micros((until.as_micros() * EXTENSION_FACTOR).min(TIME_MAX_MICROS));
-            steps += run.steps();
-            run = setup.execute(&candidate.faults, longer, &unsettled);
-        }
-
+        let limits = &mut self.setup.limits;
         let is_cut_short = run.ending == Ending::TooManyEvents && run.unended.is_none();
-        if section == Section::Singles && is_cut_short && setup.limits.events_max < EVENTS_MAX {
-            self.setup.limits.events_max = EVENTS_MAX.min(self.setup.limits.events_max * EVENTS_FACTOR);
+        if section == Section::Singles && is_cut_short && limits.events_max < EVENTS_MAX {
+            limits.events_max = EVENTS_MAX.min(limits.events_max * EVENTS_FACTOR);
             self.spent.singles += run.steps();
             return self.try_candidate(section, candidate);
         }
 
+        self.setup.reads_clock |= run.reads_clock;
+        let setup = &self.setup;
         let is_new = self.planner.learn(setup, section, &candidate, &run, &self.durations);
         self.planner.follow_violation(setup, &candidate, &run, self.request.keeps_going);
-        steps += run.steps() + self.findings.examine(setup, scope, &candidate.faults, &run, is_new);
+        steps += self.findings.examine(setup, self.planner.scope, &candidate.faults, &run, is_new);
 
         let spent = match section {
             Section::Singles => &mut self.spent.singles,
-            Section::Pairs | Section::Extra => &mut self.spent.pairs,
+            Section::Pairs => &mut self.spent.pairs,
             Section::Beyond => &mut self.spent.beyond,
         };
         *spent += steps;
         self.runs += 1;
 
-        if section != Section::Beyond {
+        if !is_beyond {
+            self.findings.note_pending(&self.setup, &candidate.faults, &run);
             self.note_limit(&run, &candidate.faults);
+            self.note_lengths(&run, &candidate.faults);
             self.learn_durations(&run.durations);
         }
         self.latest = candidate.faults;
+    }
+
+    fn sample(&mut self) {
+        let scope = self.planner.scope;
+        let fits = |candidate: &Candidate| self.setup.scenario.faults.len() + candidate.faults.len() <= FAULTS_MAX;
+        let Some(candidate) = self.sampler.next(&self.setup, scope, &self.durations).filter(fits) else {
+            self.spent.samples += RUN_OVERHEAD_STEPS;
+            return;
+        };
+
+        let (run, steps) = self.execute(&candidate, &self.findings.unsettled());
+        let is_new = self.sampler.learn(scope, &candidate, &run);
+        self.spent.samples += steps + self.findings.examine(&self.setup, scope, &candidate.faults, &run, is_new);
+        self.runs += 1;
+
+        // Only a program's run is extended far enough for a pending property to be a sign of a bug. A sample may last for
+        // hours, so one that reaches a limit says nothing about the design.
+        if self.setup.is_program() {
+            self.findings.note_pending(&self.setup, &candidate.faults, &run);
+        }
+        self.setup.reads_clock |= run.reads_clock;
+        self.note_lengths(&run, &candidate.faults);
+        self.learn_durations(&run.durations);
+        self.latest = candidate.faults;
+    }
+
+    /// The run with a candidate's faults and their aftermath, and its cost in steps.
+    fn execute(&self, candidate: &Candidate, unsettled: &[bool]) -> (Execution, u64) {
+        let setup = &self.setup;
+        let latest = Instant::from_micros(TIME_MAX_MICROS);
+
+        // After a restart, a program may do all its work again.
+        let activity = if setup.is_program() { self.base.trace().end().since(Instant::START) } else { Span::ZERO };
+        let aftermath = self.durations.outlasting() + activity;
+        let until = self.planner.scope.to.max(candidate.last_effect() + aftermath).min(latest);
+        let run = setup.execute(&candidate.faults, until, unsettled);
+        let steps = RUN_OVERHEAD_STEPS + run.steps();
+
+        // A slow recovery would otherwise leave a liveness property undecided.
+        let is_undecided = !run.pending.is_empty() && run.ending == Ending::Horizon && !run.has_cycle;
+        if !(is_undecided && run.unended.is_none() && setup.is_program()) {
+            return (run, steps);
+        }
+        let longer = Instant::from_micros(until.as_micros() * EXTENSION_FACTOR).min(latest);
+        let run = setup.execute(&candidate.faults, longer, unsettled);
+        let steps = steps + run.steps();
+        (run, steps)
+    }
+
+    fn note_lengths(&mut self, run: &Execution, faults: &[Fault]) {
+        for outage in faults.iter().filter_map(Outage::of).filter(|outage| outage.ends() && run.limit.is_none()) {
+            let is_partition = outage.kind == OutageKind::Partition;
+            let longest = if is_partition { &mut self.longest_partition } else { &mut self.longest_delay };
+            *longest = outage.longest.max(*longest);
+        }
     }
 
     fn note_limit(&mut self, run: &Execution, faults: &[Fault]) {
         // A node that never restarts can be retried forever. The runs in which it does restart are tried as well.
         let Some(limit) = run.limit.clone().filter(|_| run.unended.is_none()) else { return };
         let runs = self.truncated.as_ref().map_or(0, |it| it.runs) + 1;
-        let faults = self.setup.count(faults);
+        let faults = self.setup.space.count(faults);
         let fewest = self.truncated.take().filter(|it| it.faults <= faults);
         self.truncated = Some(Truncated { runs, ..fewest.unwrap_or(Truncated { runs, faults, limit }) });
     }
@@ -279,7 +354,8 @@ impl Search {
         }
         if is_longer && self.replans < REPLANS_MAX && self.durations.outlasting() > self.planner.scope.longest {
             self.replans += 1;
-            self.planner = plan(&self.setup, &self.base, &self.request, &self.durations);
+            let scope = scope(&self.setup, &self.request, &self.durations);
+            self.planner = Planner::new(&self.setup, &self.base, sources(&self.setup, &self.request), scope);
         }
     }
 
@@ -289,10 +365,18 @@ impl Search {
         self.walks = walker.walks();
         self.spent.walks = walker.steps() * WALK_STEP_COST;
 
-        for found in walker.found() {
-            let index = self.setup.properties.iter().position(|property| property.id == found.property.id);
-            if let Some(index) = index {
-                self.findings.0[index].counterexample.get_or_insert_with(|| found.clone());
+        let setup = &self.setup;
+        for found in walker.take_found() {
+            let index = setup.properties.iter().position(|property| property.id == found.property.id);
+            let Some(index) = index.filter(|index| self.findings.0[*index].counterexample.is_none()) else { continue };
+
+            // An interleaving is only for a protocol that claims to tolerate any. A timed run must count its faults.
+            match setup.space.breach(&found.added).filter(|_| !found.is_order_only()) {
+                None => self.findings.accept(setup, self.planner.scope, index, found),
+                Some(breach @ Breach::TooManyFaults(_)) if self.findings.0[index].beyond.is_none() => {
+                    self.findings.exclude(setup, self.planner.scope, index, found, breach)
+                }
+                Some(_) => {}
             }
         }
 
@@ -302,11 +386,10 @@ impl Search {
     }
 
     fn check(&mut self) {
-        let Setup { scenario, properties, assumptions, budget, .. } = &self.setup;
+        let Setup { scenario, properties, space, .. } = &self.setup;
         let is_spent = self.is_checker_spent();
         let checker = self.checker.get_or_insert_with(|| {
-            let faults = (assumptions.clone(), budget.clone());
-            Checker::new(scenario, properties, self.findings.unsettled(), faults, self.options.checker)
+            Checker::new(scenario, properties, self.findings.unsettled(), space.clone(), self.options.checker)
         });
         if is_spent {
             return checker.stop(End::Work);
@@ -323,22 +406,22 @@ impl Search {
         }
     }
 
-    /// The most faults with which the model checker has verified a property, and the number of states.
-    pub(super) fn proof(&self, index: usize) -> Option<(u8, u64)> {
+    /// The proof of a property with the most faults.
+    pub(super) fn proof(&self, index: usize) -> Option<Proof> {
         self.checker.as_ref()?.results()[index].proof
     }
 
     /// Whether every property is settled, or verified for all faults inside the assumptions.
     pub(super) fn is_verified(&self) -> bool {
-        let is_proved = |index| self.proof(index).is_some_and(|(faults, _)| faults == self.setup.budget.in_all());
+        let is_proved = |index| self.proof(index).is_some_and(|proof| proof.faults == self.setup.space.budget.in_all());
         self.checker.is_some()
             && (0..).zip(self.findings.unsettled()).all(|(index, is_open)| !is_open || is_proved(index))
     }
 
     /// Whether all that was planned inside the assumptions is done.
     pub(super) fn is_finished(&self) -> bool {
-        let is_covered = self.planner.is_complete() && self.walker.is_none() && self.setup.budget.in_all() <= 2;
-        is_covered || self.is_verified()
+        let is_sampled = self.spent.samples >= self.samples_max() && self.walker.is_none();
+        (self.planner.is_complete() && is_sampled) || self.is_verified()
     }
 
     fn update_status(&mut self) {
@@ -348,20 +431,32 @@ impl Search {
     }
 }
 
-fn plan(setup: &Setup, base: &Execution, request: &Request, durations: &Durations) -> Planner {
-    let only = request.only.filter(|only| only.kind != OutageKind::Any);
-    let scope = Scope {
+fn scope(setup: &Setup, request: &Request, durations: &Durations) -> Scope {
+    Scope {
         from: request.from,
         to: Instant::START + setup.scenario.until,
         longest: request.only.map_or(durations.outlasting(), |outage| outage.longest),
         allows_permanent: request.only.is_none(),
         pairs: request.pairs,
-    };
+    }
+}
 
-    let sources = only
-        .and_then(|only| only.kind.fault_kind())
-        .map_or_else(|| Source::all(setup.scenario.protocol), |kind| vec![kind.into()]);
-    Planner::new(setup, base, sources, scope)
+fn sources(setup: &Setup, request: &Request) -> Vec<Source> {
+    let only = request.only.and_then(|only| only.kind.fault_kind());
+    only.map_or_else(|| Source::all(setup.scenario.protocol), |kind| vec![kind.into()])
+}
+
+/// The budget of the random walks, in steps of a timed run. They start in the initial state and choose their own faults.
+fn walks_max(setup: &Setup, request: &Request, is_initial: bool) -> u64 {
+    let assumptions = &setup.space.assumptions;
+    let is_asynchronous = assumptions.pause_max.is_none() && assumptions.delay_max.is_none() && !setup.reads_clock;
+    match setup.is_program() {
+        _ if !is_initial || !request.pairs || request.only.is_some() || setup.space.is_restricted => 0,
+        false => request.steps_max,
+        // A program's walk usually has more faults than it assumes.
+        true if is_asynchronous && setup.looks_beyond => request.steps_max / 16,
+        true => 0,
+    }
 }
 
 fn first_untriggered(scenario: &Scenario, base: &Execution) -> Option<Text> {

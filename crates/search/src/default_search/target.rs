@@ -58,31 +58,28 @@ impl Target<'_> {
 
     /// The points at which a kind of fault aims at a site, each with its penalty in rank.
     ///
-    /// A node crashes or pauses only at its own steps, so a violation that needs it to fail midway through an idle
-    /// period is missed.
+    /// A node crashes or pauses only at its own steps. The sampler also tries it while it is idle.
     fn points(&self, kind: FaultKind, site: &Site) -> Vec<(Point, u32)> {
         use FaultKind::*;
         let here = Point::Node(site.node(), injection_point(site));
         let later = InjectionPoint::At(site.step.at + TICK);
-        let points = match (kind, site.anchor, site.step.kind) {
-            (Drop | Duplicate | Delay, Anchor::Sends(name), StepKind::Send(index)) => {
-                vec![Point::Message { name, is_connected: self.trace.message(index).connected }]
+        let points = match (kind, site.anchor) {
+            (Drop | Duplicate | Delay, Anchor::Sends(name)) => {
+                vec![Point::Message { name, is_connected: site.is_connected }]
             }
-            (SlowLink, Anchor::Sends(name), _) => vec![Point::Link { from: name.from, to: name.to, at: site.gap }],
-            (Partition | OneWayPartition, Anchor::Receives(_), _) => vec![Point::Network(site.gap)],
+            (SlowLink, Anchor::Sends(name)) => vec![Point::Link { from: name.from, to: name.to, at: site.gap }],
+            (Partition | OneWayPartition, Anchor::Receives(_)) => vec![Point::Network(site.gap)],
             // Between reading its clock or a response and acting on it.
-            (Pause, Anchor::Sends(_), _) => vec![Point::Node(site.node(), InjectionPoint::Before(site.anchor)), here],
-            (Crash | PowerLoss | Pause, ..) | (DiskStall, Anchor::Writes(_), _) => vec![here],
+            (Pause, Anchor::Sends(_)) => vec![Point::Node(site.node(), InjectionPoint::Before(site.anchor)), here],
+            (Crash | PowerLoss | Pause, _) | (DiskStall, Anchor::Writes(_)) => vec![here],
             // A handler reads the clock when it starts.
-            (ClockJump | ClockRate, ..) if site.is_event() => vec![here],
+            (ClockJump | ClockRate, _) if site.is_event() => vec![here],
             // Of the nodes that the scenario's own faults have taken down.
-            (Restart, ..) if site.is_event() => {
-                let crashes =
-                    self.setup.scenario.faults.iter().filter(|it| matches!(it.kind(), Some(Crash | PowerLoss)));
-                return crashes.filter_map(Fault::node).map(|node| (Point::Node(node, later), 0)).collect();
+            (Restart, _) if site.is_event() => {
+                return self.setup.crashed_nodes().into_iter().map(|node| (Point::Node(node, later), 0)).collect();
             }
             // A protocol's own fault can hit an idle node, such as a replica that is promoted, so every event is a site for it.
-            (Intervention, ..) => {
+            (Intervention, _) => {
                 let at_node = |node| {
                     let here = (node == site.node()).then_some(here);
                     let later = Point::Node(node, later);
@@ -112,19 +109,10 @@ impl Target<'_> {
             _ => (kind == FaultKind::DiskStall, Span::ZERO),
         };
 
-        let ends = begins + duration;
-        let rank = site.rank + penalty;
         Candidate {
-            faults: vec![fault],
-            kind: source,
-            is_pair: false,
-            begins,
-            ends,
-            resumes: None,
             is_open,
-            is_intermediate: false,
-            is_promising: false,
-            rank,
+            rank: site.rank + penalty,
+            ..Candidate::new(vec![fault], source, begins, begins + duration)
         }
     }
 }
@@ -197,21 +185,5 @@ impl Magnitudes for Longest<'_> {
         };
         values.dedup();
         values
-    }
-}
-
-impl Candidate {
-    /// This fault after those of `first`.
-    pub fn after(self, first: &Candidate, penalty: u32) -> Candidate {
-        let faults = [&first.faults[..], &self.faults].concat();
-        let ends = self.ends.max(first.ends);
-        Candidate {
-            faults,
-            is_pair: true,
-            ends,
-            resumes: first.resumes,
-            rank: self.rank + first.rank + penalty,
-            ..self
-        }
     }
 }

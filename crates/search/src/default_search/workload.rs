@@ -6,17 +6,10 @@
 
 use super::candidate::Candidate;
 use super::sites::class_of;
-use faultline_protocol::Assumptions;
 use faultline_sim::fault::{Fault, InjectionPoint};
-use faultline_sim::name::Anchor;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{NodeId, Step, StepKind, Trace};
 use std::collections::BTreeSet;
-
-/// Whether a fault only postpones a client's next request.
-pub(super) fn is_postponement(assumptions: &Assumptions, fault: &Fault) -> bool {
-    matches!(fault, Fault::Pause { node, place: InjectionPoint::Before(Anchor::Fires(_)), .. } if assumptions.clients.contains(node))
-}
 
 /// The timers at which a client sends a message.
 fn requests<'a>(trace: &'a Trace, clients: &'a [NodeId]) -> impl Iterator<Item = Step> + 'a {

@@ -132,23 +132,29 @@ pub fn shown(scenario: &Scenario, space: &StateSpace, finding: &Finding<WorldSta
 }
 
 /// Reproduces an interleaving as a timed run, using only faults.
+pub(crate) fn in_time(
+    fault_free: &Scenario,
+    order: &[Ordered],
+    property: &'static Property,
+    has_cycle: bool,
+) -> Option<Found> {
+    let topology = fault_free.protocol.topology(&fault_free.values);
+    let faults = steering::steered(fault_free, &topology, order).filter(|faults| faults.len() <= FAULTS_MAX)?;
+    let trial = Trial::new(&SearchParameters::of(fault_free.clone()), topology).content_with_never(has_cycle);
+    trial.minimised(faults, property)
+}
+
+/// The same, or else a timed run in which the same kinds of faults violate the property elsewhere. Steering cannot move
+/// timers or fsyncs.
 fn as_timed_run(
     fault_free: &Scenario,
     order: &[Ordered],
     property: &'static Property,
     has_cycle: bool,
 ) -> Option<Found> {
-    let parameters = SearchParameters { properties: vec![property], ..SearchParameters::of(fault_free.clone()) };
-    let topology = fault_free.protocol.topology(&fault_free.values);
-    let trial = Trial::new(&parameters, topology.clone()).content_with_never(has_cycle);
-
-    let (faults, _) = apart(order);
-    let steered = steering::steered(fault_free, &topology, order);
-    let found =
-        steered.filter(|faults| faults.len() <= FAULTS_MAX).and_then(|faults| trial.minimised(faults, property));
-
-    // Steering cannot move timers or fsyncs, but the same kinds of faults may violate the property elsewhere.
-    found.or_else(|| {
+    in_time(fault_free, order, property, has_cycle).or_else(|| {
+        let (faults, _) = apart(order);
+        let parameters = SearchParameters { properties: vec![property], ..SearchParameters::of(fault_free.clone()) };
         let budget = Budget::of_faults(&faults)?;
         let bounds = fault_injection::Bounds { runs_max: RUNS_MAX, ..fault_injection::Bounds::default() };
         let (_, found) =

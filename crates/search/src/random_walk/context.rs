@@ -3,11 +3,9 @@
 use super::step::Cause;
 use super::walk::Walk;
 use faultline_check::Property;
-use faultline_protocol::parameter::{Choice, Value};
-use faultline_protocol::{CustomFault, ScenarioSpec};
+use faultline_protocol::CustomFault;
 use faultline_scenario::Scenario;
-use faultline_scenario::catalogue::Listed;
-use faultline_sim::fault::Fault;
+use faultline_scenario::assumed::in_force;
 use faultline_sim::random::{draw, one_of};
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
@@ -16,6 +14,8 @@ pub(super) struct Context {
     topology: Topology,
     pub seed: u64,
     pub nodes: Vec<NodeId>,
+    /// The nodes that never lose power.
+    pub reliable: Vec<NodeId>,
     /// The operations that can be requested of a node.
     pub requests: Vec<&'static CustomFault>,
 }
@@ -24,39 +24,16 @@ impl Context {
     pub fn of(scenario: &Scenario) -> Context {
         let topology = scenario.protocol.topology(&scenario.values);
         let nodes = (0..topology.nodes.len() as u8).map(NodeId).collect();
-        Context { topology, seed: scenario.seed, nodes, requests: requests(scenario) }
+        let reliable = in_force(scenario, &topology).reliable;
+        let protocol = scenario.protocol;
+        let requests = protocol.interventions().iter().filter(|custom| protocol.requests().contains(&custom.key));
+        Context { topology, seed: scenario.seed, nodes, reliable, requests: requests.collect() }
     }
 
     /// A walk in the initial state.
     pub fn start(&self, properties: &[&'static Property]) -> Walk {
         Walk::new(&self.topology, self.seed, properties)
     }
-}
-
-/// The deliberate mistakes that are switched on, each with its parameter's key.
-pub(crate) fn mistakes(scenario: &Scenario) -> impl Iterator<Item = (&'static str, &'static Choice)> {
-    let parameters = scenario.protocol.parameters().iter();
-    let all = parameters.flat_map(|parameter| parameter.mistakes().map(|mistake| (parameter.key, mistake)));
-    all.filter(|(key, mistake)| scenario.values.get(key) == Some(Value::Choice(mistake.key)))
-}
-
-/// The protocol's operations. With a deliberate mistake, only those that its scenarios use: a membership change fills a
-/// slot just as a client command does, and would look like part of the mistake.
-///
-/// This is a hint from the known counterexample. It misses a violation that needs another operation.
-fn requests(scenario: &Scenario) -> Vec<&'static CustomFault> {
-    let protocol = scenario.protocol;
-    let demonstrates =
-        |entry: &&ScenarioSpec| mistakes(scenario).any(|(key, choice)| entry.parameters.contains(&(key, choice.key)));
-    let examples = protocol.entries().iter().filter(demonstrates).map(|entry| Listed { protocol, entry }.scenario());
-    let examples: Vec<Scenario> = examples.collect();
-
-    let is_offered = |request: &&CustomFault| {
-        let uses_request = |fault: &Fault| matches!(fault, Fault::Intervention { key, .. } if *key == request.key);
-        let is_wanted = examples.is_empty() || examples.iter().any(|scenario| scenario.faults.iter().any(uses_request));
-        is_wanted && protocol.requests().contains(&request.key)
-    };
-    protocol.interventions().iter().filter(is_offered).collect()
 }
 
 /// Random values that depend only on the seed and the walk number.
@@ -95,6 +72,11 @@ impl Draws {
     /// This walk's fixed weight for a kind of trigger.
     pub fn weight(&self, kind: &str) -> usize {
         [1, 3, 6][one_of(draw(self.seed, kind, &[self.walk]), 3) as usize]
+    }
+
+    /// Whether this walk uses an operation. A membership change in every walk would hide the bugs of a stable cluster.
+    pub fn uses(&self, request: &CustomFault) -> bool {
+        one_of(draw(self.seed, request.key, &[self.walk, 0]), 2) == 0
     }
 
     /// The same request for every node, starting at a random one. The first that accepts it executes it.

@@ -1,11 +1,11 @@
 //! A fault search preceded by random walks, where they apply: walks quickly reach violations that need several
 //! elections, which take the exhaustive search minutes.
 
-use super::context::mistakes;
-use super::{Search, SearchParameters};
+use super::{Replay, Search, SearchParameters};
 use crate::fault_injection::{self, Report, SearchRequest, SearchStatus, StopCondition};
 use crate::share::Share;
-use faultline_check::Property;
+use crate::teaching::mistakes;
+use faultline_check::{Property, PropertyKind};
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::parsing::Read;
@@ -50,49 +50,45 @@ impl Exploring {
 /// mid-run or to a scenario with faults. It is public only for tests.
 #[doc(hidden)]
 pub fn walks(parameters: &fault_injection::SearchParameters, share: Share) -> Option<Search> {
-    let fault_injection::SearchParameters { scenario, properties, aim: stop_condition, from, .. } = parameters;
-    walks_for(scenario, properties, *from, StopCondition::First, share)
-        .filter(|_| *stop_condition == StopCondition::First)
+    let fault_injection::SearchParameters { scenario, properties, aim, from, .. } = parameters;
+    let is_initial = from.is_none_or(|from| from == Instant::START) && scenario.faults.is_empty();
+    let walks_max = if mistakes(scenario).next().is_some() { WALKS_FOR_MISTAKE } else { WALKS_OTHERWISE };
+
+    let parameters = SearchParameters {
+        scenario: scenario.clone(),
+        properties: properties.clone(),
+        aim: *aim,
+        steps_max: u64::MAX,
+        share,
+    }
+    .without_timing_properties();
+    let applies = is_initial && *aim == StopCondition::First && !parameters.properties.is_empty();
+    applies.then(|| Search { walks_max, ..Search::new(parameters) })
 }
 
-/// A few walks for the default search, which wants a counterexample for each property.
-pub(crate) fn suited(scenario: &Scenario, properties: &[&'static Property], from: Option<Instant>) -> Option<Search> {
-    let walks = walks_for(scenario, properties, from, StopCondition::Each, Share::WHOLE)?;
-    Some(walks.up_to_walk(WALKS_OTHERWISE))
-}
-
-/// Walks that look only for what the scenario's deliberate mistakes break, if they can check that.
+/// The walks of the default search, which wants a counterexample for each property.
 ///
-/// The property comes from the mistake's declaration, so an undeclared bug gets only the few walks of [`suited`].
-pub(crate) fn for_mistakes(
+/// A protocol in Rust says which properties hold whenever timers fire. A program does not, so its violation counts only if a
+/// timed run reproduces it.
+pub(crate) fn for_default_search(
     scenario: &Scenario,
     properties: &[&'static Property],
-    from: Option<Instant>,
     steps_max: u64,
 ) -> Option<Search> {
-    let is_broken = |property: &&Property| mistakes(scenario).any(|(_, mistake)| mistake.breaks == Some(property.id));
-    let broken: Vec<_> = properties.iter().copied().filter(is_broken).collect();
-    let mut walks = walks_for(scenario, &broken, from, StopCondition::First, Share::WHOLE)?.up_to_walk(u64::MAX);
-    walks.parameters.steps_max = steps_max;
-    Some(walks)
-}
+    let mut parameters = SearchParameters {
+        scenario: scenario.clone(),
+        properties: properties.to_vec(),
+        aim: StopCondition::Each,
+        steps_max,
+        share: Share::WHOLE,
+    };
 
-fn walks_for(
-    scenario: &Scenario,
-    properties: &[&'static Property],
-    from: Option<Instant>,
-    stop_condition: StopCondition,
-    share: Share,
-) -> Option<Search> {
-    let is_initial = from.is_none_or(|from| from == Instant::START) && scenario.faults.is_empty();
-    let is_checked =
-        |id| scenario.property(id).is_ok_and(|it| scenario.protocol.holds_without_timing(&scenario.values, it));
-    let has_mistake = mistakes(scenario).any(|(_, mistake)| mistake.breaks.is_some_and(is_checked));
-
-    let scenario = scenario.clone();
-    let properties = properties.to_vec();
-    let parameters = SearchParameters { scenario, properties, aim: stop_condition, steps_max: u64::MAX, share }
-        .without_timing_properties();
-    let applies = is_initial && !parameters.properties.is_empty();
-    applies.then(|| Search::new(parameters).up_to_walk(if has_mistake { WALKS_FOR_MISTAKE } else { WALKS_OTHERWISE }))
+    let replay = if scenario.protocol.source().is_some() {
+        parameters.properties.retain(|property| property.kind == PropertyKind::Always);
+        Replay::Timed
+    } else {
+        parameters = parameters.without_timing_properties();
+        Replay::InOrder
+    };
+    (!parameters.properties.is_empty()).then(|| Search { replay, ..Search::new(parameters) })
 }

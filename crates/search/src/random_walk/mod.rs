@@ -17,11 +17,10 @@ mod walker;
 
 pub use first::{Exploring, walks};
 
-pub(crate) use context::mistakes;
-pub(crate) use first::{for_mistakes, suited};
+pub(crate) use first::for_default_search;
 
 use crate::fault_injection::{Found, SearchStatus, StopCondition};
-use crate::model_check::in_order;
+use crate::model_check::{in_order, in_time};
 use crate::share::Share;
 use context::{Context, Draws};
 use faultline_check::Property;
@@ -56,11 +55,21 @@ impl SearchParameters {
     }
 }
 
+/// How a walk becomes a counterexample.
+#[derive(Clone, Copy)]
+enum Replay {
+    /// As a fixed interleaving.
+    InOrder,
+    /// As a timed run whose faults force the same order.
+    Timed,
+}
+
 /// A random-walk search in progress. [`Search::run_slice`] advances it in slices.
 pub struct Search {
     parameters: SearchParameters,
     context: Context,
-    /// The number of the last walk that may be taken.
+    replay: Replay,
+    /// The number of the last walk that may be taken. Unlike a step budget, it does not depend on the number of workers.
     walks_max: u64,
     /// The properties that are not violated yet.
     open: Vec<&'static Property>,
@@ -93,6 +102,7 @@ impl Search {
         Search {
             parameters,
             context,
+            replay: Replay::InOrder,
             walks_max: u64::MAX,
             open,
             status,
@@ -106,18 +116,18 @@ impl Search {
         }
     }
 
-    /// Limits the walk number. Unlike a step budget, this does not depend on the number of workers.
-    #[must_use]
-    fn up_to_walk(self, walks_max: u64) -> Search {
-        Search { walks_max, ..self }
-    }
-
     pub fn parameters(&self) -> &SearchParameters {
         &self.parameters
     }
 
     pub fn found(&self) -> &[Found] {
         &self.found
+    }
+
+    /// The counterexamples since the last call.
+    pub(crate) fn take_found(&mut self) -> Vec<Found> {
+        self.found_at.clear();
+        std::mem::take(&mut self.found)
     }
 
     /// The number of walks so far.
@@ -178,7 +188,15 @@ impl Search {
         self.steps += shrinker.events - before;
         if !is_done {
             self.shrinker = Some(shrinker);
-        } else if let Some(found) = in_order(&self.parameters.scenario, &shrinker.best.order, shrinker.property) {
+            return;
+        }
+
+        let scenario = &self.parameters.scenario;
+        let found = match self.replay {
+            Replay::InOrder => in_order(scenario, &shrinker.best.order, shrinker.property),
+            Replay::Timed => in_time(scenario, &shrinker.best.order, shrinker.property, false),
+        };
+        if let Some(found) = found {
             self.open.retain(|open| open.id != found.property.id);
             self.found.push(found);
             self.found_at.push((0, self.last));

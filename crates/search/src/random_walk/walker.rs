@@ -133,7 +133,12 @@ impl Walker<'_> {
         if self.exchange <= 2 || !self.loses_power("power loss", self.probabilities.power_loss) {
             return None;
         }
-        let writers = self.context.nodes.iter().copied().filter(|node| self.walk.world.has_written(*node));
+        let writers = self
+            .context
+            .nodes
+            .iter()
+            .copied()
+            .filter(|node| self.walk.world.has_written(*node) && self.is_fallible(*node));
         let writers: Vec<NodeId> = writers.collect();
         let latest = self.latest.filter(|node| writers.contains(node) && self.draws.chance("is the latest", 50));
         latest.or_else(|| (!writers.is_empty()).then(|| self.draws.among("whose power", &writers)))
@@ -178,7 +183,8 @@ impl Walker<'_> {
         let mut kinds: Vec<&str> = timers.iter().map(|(kind, _)| *kind).collect();
         sort_by(&mut kinds, Ord::cmp);
         kinds.dedup();
-        kinds.extend(self.context.requests.iter().map(|request| request.key));
+        kinds
+            .extend(self.context.requests.iter().filter(|request| self.draws.uses(request)).map(|request| request.key));
         let weighted = kinds.into_iter().flat_map(|kind| std::iter::repeat_n(kind, self.draws.weight(kind)));
         let weighted: Vec<&str> = weighted.collect();
         if weighted.is_empty() {
@@ -250,7 +256,8 @@ impl Walker<'_> {
     /// Takes a step, possibly with a slow fsync or a power loss. Returns the messages sent.
     fn take_step(&mut self, cause: Cause) -> Option<Vec<MessageIndex>> {
         let node = cause.node();
-        let loses_power = self.loses_power("power loss during an fsync", self.probabilities.power_loss_in_fsync);
+        let loses_power = self.is_fallible(node)
+            && self.loses_power("power loss during an fsync", self.probabilities.power_loss_in_fsync);
         let is_slow = loses_power || self.draws.chance("slow disk", self.probabilities.slow_disk);
         let sent = self.take(cause, if is_slow { Extent::Begun } else { Extent::Durable })?;
         if loses_power && self.walk.world.is_syncing(node) {
@@ -270,13 +277,17 @@ impl Walker<'_> {
             if !self.walk.world.is_syncing(node) {
                 continue;
             }
-            if self.loses_power("power loss during a slow fsync", 40) {
+            if self.is_fallible(node) && self.loses_power("power loss during a slow fsync", 40) {
                 self.lose_power(node);
             } else {
                 let sent = self.take(Cause::Syncs(node), Extent::Durable);
                 self.late.extend(sent.into_iter().flatten());
             }
         }
+    }
+
+    fn is_fallible(&self, node: NodeId) -> bool {
+        !self.context.reliable.contains(&node)
     }
 
     fn loses_power(&mut self, purpose: &str, percent: u64) -> bool {

@@ -44,7 +44,7 @@ pub enum Outcome {
     Untriggered(Text),
     /// The protocol does not accept these values, or does not promise the property with them.
     Refused(Text),
-    /// For every run inside the assumptions. The text says how many states that took.
+    /// For every run inside the assumptions. The text names any exceptions, and says how many states that took.
     Verified(Text),
 }
 
@@ -152,6 +152,14 @@ impl Grid {
                 "{all} 组配置中有 {some} 组违反“{}”。",
                 title.zh
             ),
+        };
+
+        // A cell has room for one word, so this is where the proof with the most exceptions names them.
+        let proofs =
+            self.cells.iter().map(|cell| &cell.outcome).filter(|outcome| matches!(outcome, Outcome::Verified(_)));
+        let line = match proofs.map(Outcome::sentence).max_by_key(|detail| detail.en.len()) {
+            Some(detail) => say!("{line} The weakest proof: {detail}.", "{}其中最弱的证明：{}。", line.zh, detail.zh),
+            None => line,
         };
 
         let line = match self.count(|outcome| matches!(outcome, Outcome::Untriggered(_))) {

@@ -3,7 +3,8 @@
 
 use crate::checker::{Checker, End};
 use crate::default_search::{self, Options, Request, Status};
-use crate::fault_injection::{self, Budget, Reach, Reached, SearchParameters, SearchRequest, StopCondition};
+use crate::fault_injection::{self, Reach, Reached, SearchParameters, SearchRequest, StopCondition};
+use crate::fault_space::FaultSpace;
 use crate::model_check::{CheckRequest, OrderSearch};
 use crate::mutation::Mutation;
 use crate::random_walk::{self, Exploring};
@@ -11,12 +12,10 @@ use crate::seed_sweep::Sampling;
 use crate::share::Share;
 use crate::sweep::{self, Axis, Sweep};
 use crate::{Search as _, Verdict, Verdicts, follow_up};
-use faultline_scenario::assumed::in_force;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::program;
 use faultline_scenario::run::Run;
-use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::time::{Instant, Span};
 
 pub(crate) const COMMIT: &str = include_str!("commit.py");
@@ -111,18 +110,17 @@ fn the_checker_alone_proves_a_design_up_to_the_fault_that_breaks_it() {
             let link = link(source, query);
             let scenario = &link.scenario;
             let properties = [scenario.property(property).expect("a property")];
-            let assumptions = in_force(scenario, &scenario.protocol.topology(&scenario.values));
-            let budget = Budget::up_to(2, &FaultKind::ALL);
+            let faults = FaultSpace::assumed(scenario, &scenario.protocol.topology(&scenario.values), 2);
             let limits = Options::of(&Request::of(&link)).checker;
 
-            let mut checker = Checker::new(scenario, &properties, vec![true], (assumptions, budget), limits);
+            let mut checker = Checker::new(scenario, &properties, vec![true], faults, limits);
             while !checker.is_done() {
                 checker.advance(1_000);
             }
 
             let conclusion = &checker.results()[0];
             assert_eq!(checker.statistics().end, Some(End::Complete), "{property}, {query}");
-            assert_eq!(conclusion.proof.map(|(faults, _)| faults), Some(faults_tolerated), "{property}, {query}");
+            assert_eq!(conclusion.proof.map(|proof| proof.faults), Some(faults_tolerated), "{property}, {query}");
             assert_eq!(conclusion.counterexample.is_some(), query == BROKEN, "{property}, {query}");
         }
     }

@@ -3,7 +3,6 @@
 use super::term::Term;
 use super::{Kind, NodePart, Part, TIME_WORDS, time_of};
 use crate::calls::CallId;
-use crate::delivery::Delivery;
 use crate::enabled::{StateView, starting};
 use crate::fingerprint::mix;
 use crate::name::MessageName;
@@ -12,6 +11,7 @@ use crate::node::Node;
 use crate::recorder::Status;
 use crate::relative::Relative;
 use crate::renaming::Renaming;
+use crate::rules::Delivery;
 use crate::time::Instant;
 use crate::trace::{FaultIndex, MessageIndex, NodeId};
 use crate::untimed::{TimerRule, choose_among, waits};

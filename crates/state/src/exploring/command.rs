@@ -1,5 +1,6 @@
 //! Commands for searches and their counterexamples.
 
+use super::fix_checks;
 use super::inquiry::{self, SearchPhase, SubmittedTask};
 use super::saved_run::{self, Opening};
 use crate::State;
@@ -37,11 +38,15 @@ pub enum Command {
 
 /// Whether the command is a no-op.
 pub fn changes_nothing(state: &State, command: &Command) -> bool {
-    let running = || inquiry::in_progress(state).map(|inquiry| inquiry.number);
+    let running = |number: u32| inquiry::for_worker(state).filter(|inquiry| inquiry.number == number);
     match command {
         Command::Ask(_) | Command::Open(_) => state.frame.read_only,
-        Command::Hear { number, .. } | Command::Lose(number) => running() != Some(*number),
-        Command::Stop => running().is_none(),
+        // The progress of a fix's check is not shown.
+        Command::Hear { number, answer, done, .. } => {
+            running(*number).is_none_or(|it| it.is_fix_check() && !fix_checks::is_decisive(state, answer, *done))
+        }
+        Command::Lose(number) => running(*number).is_none(),
+        Command::Stop => inquiry::in_progress(state).is_none(),
         Command::CloseStrip => state.strip.is_none(),
         // An overlay is closed first.
         Command::Return => state.bench.beside.is_none() || state.help,
@@ -53,8 +58,10 @@ pub fn changes_nothing(state: &State, command: &Command) -> bool {
 
 /// Applies the command.
 pub fn act(state: &mut State, command: Command) {
+    let is_checking_fix = inquiry::for_worker(state).is_some_and(|it| it.is_fix_check());
     match command {
         Command::Ask(asked) => inquiry::begin(state, *asked),
+        Command::Hear { answer, done, .. } if is_checking_fix => fix_checks::hear(state, *answer, done),
         Command::Hear { answer, done, took_micros, .. } => {
             let has_answer = |state: &State| state.inquiry.as_ref().is_some_and(|it| it.answering().is_some());
             let had_answer = has_answer(state);
@@ -62,7 +69,11 @@ pub fn act(state: &mut State, command: Command) {
             if !had_answer && has_answer(state) {
                 saved_run::open_answer(state);
             }
+            if done {
+                fix_checks::begin(state);
+            }
         }
+        Command::Lose(_) if is_checking_fix => fix_checks::abandon(state),
         Command::Lose(_) => inquiry::end(state, SearchPhase::Lost),
         Command::Stop => inquiry::stop(state),
         Command::CloseStrip => {

@@ -1,6 +1,7 @@
 //! A search request and its progress.
 
-use super::fixes::{Fix, next_fix};
+use super::fix_checks::Fixes;
+use super::fixes::{Fix, FixStatus};
 use super::{design, saved_run};
 use crate::shared::Shared;
 use crate::{PlayerState, Route, ScenarioHandle, Section, State};
@@ -76,8 +77,8 @@ pub struct Inquiry {
     pub trigger: Trigger,
     /// Whether a screen without room for both shows the result rather than the run.
     pub is_in_front: bool,
-    /// For each property that the default search has violated, its ID and the next fix, if one is known.
-    fixes: Vec<(String, Option<Fix>)>,
+    pub(super) fixes: Fixes,
+    pub(super) is_fix_check: bool,
 }
 
 impl SubmittedTask {
@@ -105,6 +106,11 @@ impl Inquiry {
         self.course == SearchPhase::UnderWay
     }
 
+    /// Whether it checks a fix in the background, and is not a search that the user sees.
+    pub fn is_fix_check(&self) -> bool {
+        self.is_fix_check
+    }
+
     /// The first counterexample. An existing violation counts only if the search switched on a mistake.
     pub fn found(&self) -> Option<&Counterexample> {
         match self.answer.as_ref()? {
@@ -118,9 +124,14 @@ impl Inquiry {
 
     /// The next fix for this property, or else for the first violated one that has a fix.
     pub fn fix(&self, property: Option<&str>) -> Option<&Fix> {
-        let fix_of = |id: &str| self.fixes.iter().find(|(known, _)| known == id)?.1.as_ref();
+        let fix_of = |id: &str| self.fixes.fix(id);
         let rows = &self.answer.as_ref()?.verdicts()?.rows;
         property.and_then(fix_of).or_else(|| rows.iter().find_map(|row| fix_of(&row.property)))
+    }
+
+    /// Whether a fix that [`Inquiry::fix`] returned survives the default search.
+    pub fn fix_status(&self, fix: &Fix) -> FixStatus {
+        self.fixes.status(fix.property, self.course)
     }
 
     /// The first violated property.
@@ -310,15 +321,21 @@ pub(super) fn start(state: &mut State, asked: SubmittedTask, trigger: Trigger, i
         stop(state);
     }
     // The count of actions keeps it apart from a search that has been closed.
-    let numbers = [&state.inquiry, &state.strip].into_iter().flatten().map(|inquiry| inquiry.number.wrapping_add(1));
-    let number = numbers.fold(state.acts, u32::max);
-    let run = state.bench.run.clone();
-    let phase = SearchPhase::UnderWay;
-    let fixes = Vec::new();
-    put(
-        state,
-        Inquiry { number, asked, run, course: phase, answer: None, took_micros: 0, trigger, is_in_front, fixes },
-    );
+    let known = [state.inquiry.as_ref(), state.strip.as_ref(), fix_check(state)].into_iter().flatten();
+    let number = known.map(|inquiry| inquiry.number.wrapping_add(1)).fold(state.acts, u32::max);
+    let inquiry = Inquiry {
+        number,
+        asked,
+        run: state.bench.run.clone(),
+        course: SearchPhase::UnderWay,
+        answer: None,
+        took_micros: 0,
+        trigger,
+        is_in_front,
+        fixes: Fixes::default(),
+        is_fix_check: false,
+    };
+    put(state, inquiry);
 }
 
 /// Chooses between the default search's result and the run, where only one fits.
@@ -335,6 +352,15 @@ pub fn in_progress(state: &State) -> Option<&Shared<Inquiry>> {
     [&state.inquiry, &state.strip].into_iter().flatten().find(|inquiry| inquiry.is_in_progress())
 }
 
+/// The search for the worker: the user's, or else the check of a fix.
+pub fn for_worker(state: &State) -> Option<&Shared<Inquiry>> {
+    in_progress(state).or_else(|| fix_check(state))
+}
+
+fn fix_check(state: &State) -> Option<&Shared<Inquiry>> {
+    state.inquiry.as_ref()?.fixes.search()
+}
+
 /// Records a report from the running search.
 pub fn hear(state: &mut State, answer: TaskResult, done: bool, took_micros: u64) {
     let Some(inquiry) = in_progress(state) else { return };
@@ -342,9 +368,10 @@ pub fn hear(state: &mut State, answer: TaskResult, done: bool, took_micros: u64)
     let mut inquiry = Inquiry { course: phase, took_micros, ..(**inquiry).clone() };
     if let TaskResult::Searched(report) = &answer {
         for found in report.verdicts.rows.iter().filter_map(|row| row.counterexample.as_ref()) {
-            if inquiry.fixes.iter().all(|(property, _)| *property != found.property) {
-                let fix = inquiry.opening_of(found).and_then(|opening| next_fix(&opening, &state.bench.history));
-                inquiry.fixes.push((found.property.clone(), fix));
+            if !inquiry.fixes.has(&found.property)
+                && let Some(opening) = inquiry.opening_of(found)
+            {
+                inquiry.fixes.add(&opening, &state.bench.history);
             }
         }
     }

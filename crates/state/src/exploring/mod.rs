@@ -2,6 +2,7 @@
 
 pub mod command;
 pub mod design;
+mod fix_checks;
 pub mod fixes;
 pub mod inquiry;
 pub mod saved_run;

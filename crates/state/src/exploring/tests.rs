@@ -2,17 +2,20 @@
 
 use super::command::Command;
 use super::design::{own_run, without_counterexample};
-use super::inquiry::{SubmittedTask, Trigger};
+use super::fixes::FixStatus;
+use super::inquiry::{SubmittedTask, Trigger, for_worker};
 use crate::address::{self, CATALOGUE};
 use crate::program::rerun;
 use crate::{Action, Browser, Change, State, Theme};
+use faultline_protocol::Value;
+use faultline_scenario::Scenario;
 use faultline_scenario::assumed::Assumed;
 use faultline_scenario::link::Link;
 use faultline_scenario::program::{EXAMPLES, carried, compile};
 use faultline_search::Verdict;
 use faultline_search::share::Share;
 use faultline_text::Language;
-use faultline_worker::work::Work;
+use faultline_worker::work::{Task, Work};
 
 fn page(link: &str) -> State {
     address::first(link, Browser { language: Language::English, theme: Theme::Auto, still: true, framed: false })
@@ -61,7 +64,7 @@ fn is_searching_the_run(state: &State) -> bool {
 fn a_fix_changes_the_design_drops_the_counterexample_and_survives_a_reload() {
     let shown = charged_twice();
     for state in [after(&shown, Command::Keep), shown] {
-        let fixed = state.after(Action::Change(Change::Set("send-key", faultline_protocol::Value::Choice("on"))));
+        let fixed = state.after(Action::Change(Change::Set("send-key", Value::Choice("on"))));
         let fixed = fixed.unwrap();
         assert!(fixed.bench.beside.is_none() && fixed.bench.run.scenario.faults.is_empty());
         assert!(is_searching_the_run(&fixed));
@@ -131,6 +134,180 @@ fn a_counterexample_is_about_its_own_property_and_has_no_idle_fault() {
     let run = &state.bench.run;
     assert_eq!(run.asked().unwrap().property.id, "writes-kept");
     assert_eq!(faultline_scenario::untriggered::untriggered(run).count(), 0);
+}
+
+/// Runs the requested search with a small budget, which the checks of its fixes inherit.
+fn search_briefly(state: &State) -> State {
+    search_within(state, 20_000)
+}
+
+fn search_within(state: &State, steps_max: u64) -> State {
+    let mut asked = state.default_search().expect("the result is open").asked.clone();
+    let Task::DefaultSearch(request) = &mut asked.task else { unreachable!() };
+    request.steps_max = steps_max;
+    search_until(after(state, Command::Ask(Box::new(asked))), |_| false)
+}
+
+/// Runs the checks of the fixes, as the page's worker does.
+fn check_fixes(mut state: State) -> State {
+    while let Some(check) = for_worker(&state).cloned() {
+        assert!(check.is_fix_check());
+        let mut work = Work::begin(&check.asked.task, Share::WHOLE, CATALOGUE).expect("a valid task");
+        while for_worker(&state) == Some(&check) {
+            let done = work.advance(2_000);
+            let report = Command::Hear { number: check.number, answer: Box::new(work.answer()), done, took_micros: 0 };
+            state = state.after(Action::Explore(report)).unwrap_or(state);
+        }
+    }
+    state
+}
+
+fn checked(link: &str) -> State {
+    check_fixes(search_briefly(&page(link)))
+}
+
+/// The name and the status of the fix for exactly this property.
+fn offer<'a>(state: &'a State, property: &str) -> Option<(&'a str, FixStatus)> {
+    let search = state.default_search()?;
+    let fix = search.fix(Some(property)).filter(|fix| fix.property == property)?;
+    Some((&fix.name.en, search.fix_status(fix)))
+}
+
+/// Applies the fix for a property, searches again and checks the next fixes.
+fn follow(state: &State, property: &str) -> State {
+    check_fixes(search_briefly(&apply_fix(state, Some(property)).1))
+}
+
+#[test]
+fn a_consumer_is_led_to_idempotent_processing_and_not_back_to_its_bug() {
+    let state = checked("1/kafka-consumer-commit-before?view=search");
+    assert_eq!(offer(&state, "no-loss"), Some(("Commit after processing", FixStatus::Partial)));
+
+    let state = follow(&state, "no-loss");
+    assert_eq!(offer(&state, "no-duplicates"), Some(("Make processing idempotent", FixStatus::Survives)));
+
+    let state = follow(&state, "no-duplicates");
+    assert!([offer(&state, "no-loss"), offer(&state, "no-duplicates")] == [None, None]);
+}
+
+#[test]
+fn a_survivor_replaces_the_first_candidate() {
+    let state = search_briefly(&page("1/kafka-consumer-calm?crash=consumer1@3s&until=55s&view=search"));
+    assert_eq!(offer(&state, "no-duplicates"), Some(("Commit before processing", FixStatus::Checking)));
+    assert_eq!(offer(&check_fixes(state), "no-duplicates"), Some(("Make processing idempotent", FixStatus::Survives)));
+}
+
+#[test]
+fn the_fixes_of_a_stale_cache_are_partial_unless_they_survive_and_never_repeat_a_design() {
+    let search = |state: &State| check_fixes(search_within(state, 200_000));
+    let mut state = search(&page("1/cache-beside-database-delete-before?view=search"));
+    let mut designs = Vec::new();
+    while let Some((name, status)) = offer(&state, "cache-agrees") {
+        let name = name.to_owned();
+        let design = own_run(&state.bench).0.scenario.values.clone();
+        assert!(!designs.contains(&design), "{design:?}");
+        designs.push(design);
+
+        state = search(&apply_fix(&state, Some("cache-agrees")).1);
+        let is_violated = verdict(&state, "cache-agrees") == Some(Verdict::Violated);
+        assert_eq!(status, if is_violated { FixStatus::Partial } else { FixStatus::Survives }, "{name}");
+    }
+    assert!(designs.len() > 1);
+}
+
+#[test]
+fn the_fix_of_a_gap_lock_deadlock_is_a_unique_index() {
+    for workload in ["different-orders", "same-order"] {
+        let state = checked(&format!("1/database-gap-locks-deadlock?workload={workload}&view=search"));
+        assert_eq!(offer(&state, "no-deadlock"), Some(("Replace the check with a unique index", FixStatus::Survives)));
+    }
+}
+
+#[test]
+fn another_workload_is_not_a_fix() {
+    let state = page("1/database-gap-locks-read-committed?engine=postgresql&view=search");
+    // A unique index would be the first survivor, so rule it out by having tried it.
+    let earlier = ["unique", "unique-only", "plain"].map(|index| Change::Set("index", Value::Choice(index)));
+    let state = earlier.into_iter().fold(state, |state, change| state.after(Action::Change(change)).unwrap());
+    let state = check_fixes(search_briefly(&state));
+    assert_eq!(verdict(&state, "no-duplicate"), Some(Verdict::Violated));
+
+    let fix = state.default_search().unwrap().fix(Some("no-duplicate"));
+    assert!(!fix.is_some_and(|fix| matches!(fix.change, Change::Set("workload", _))));
+}
+
+/// `CACHE` stops a duplicate only as long as the server does not restart.
+const TWO_SWITCHES: &str = r#"
+CACHE = param(False)
+STORE = param(False)
+
+
+class Server(Node):
+    charges = durable(0)
+    cached = False
+
+    def charge(self):
+        if not (CACHE and self.cached) and not (STORE and self.charges):
+            self.charges += 1
+        self.cached = True
+
+
+class Client(Node):
+    def main(self):
+        for _ in range(2):
+            try:
+                server.charge()
+            except Timeout:
+                pass
+
+
+server = Server()
+client = Client()
+
+
+@always
+def charged_once():
+    return server.charges <= 1
+"#;
+
+fn own_program(source: &str) -> State {
+    let link = Link::of(Scenario::of(compile(source).unwrap()));
+    search_briefly(&page(&format!("{link}&view=search")))
+}
+
+#[test]
+fn the_switch_that_survives_is_offered_and_its_check_is_the_search_that_follows() {
+    let state = own_program(TWO_SWITCHES);
+    assert_eq!(offer(&state, "charged-once"), Some(("Turn on CACHE", FixStatus::Checking)));
+
+    let check = for_worker(&state).unwrap().clone();
+    let (_, early) = apply_fix(&state, None);
+    assert!(is_searching_the_run(&early) && early.bench.run.scenario == check.asked.scenario);
+    assert!(early.after(Action::Explore(Command::Lose(check.number))).is_none(), "the check is superseded");
+
+    let checked = check_fixes(state.clone());
+    assert_eq!(offer(&checked, "charged-once"), Some(("Turn on STORE", FixStatus::Survives)));
+    assert!(checked.bench.run == state.bench.run && checked.saying == state.saying);
+    assert_eq!(verdict(&follow(&checked, "charged-once"), "charged-once"), Some(Verdict::Verified));
+}
+
+#[test]
+fn a_switch_is_not_offered_if_it_leads_back() {
+    let set = |state: State, to| state.after(Action::Change(Change::Set("store", Value::Choice(to)))).unwrap();
+    let state = check_fixes(search_briefly(&["on", "off"].into_iter().fold(own_program(TWO_SWITCHES), set)));
+    assert_eq!(offer(&state, "charged-once"), Some(("Turn on CACHE", FixStatus::Partial)));
+}
+
+#[test]
+fn a_fix_is_not_checked_after_a_cancelled_search_or_a_lost_worker() {
+    let answered = own_program(TWO_SWITCHES);
+    let lost = after(&answered, Command::Lose(for_worker(&answered).unwrap().number));
+    assert_eq!(verdict(&lost, "charged-once"), Some(Verdict::Violated));
+
+    for state in [lost, after(&charged_twice(), Command::Stop)] {
+        assert_eq!(offer(&state, "charged-once").unwrap().1, FixStatus::NotChecked);
+        assert!(for_worker(&state).is_none());
+    }
 }
 
 mod slow {

@@ -145,8 +145,20 @@ impl JobRunner {
         let runner = self.clone();
         let number = inquiry.number;
         let task = inquiry.asked.task.clone();
-        let delay_millis = if inquiry.trigger == Trigger::User { 0 } else { EDIT_DELAY_MILLIS };
-        RunningSearch { runner: self.clone(), _start: Timeout::new(delay_millis, move || runner.work(number, task)) }
+        let is_fix_check = inquiry.is_fix_check();
+        let delay_millis = if inquiry.trigger == Trigger::User || is_fix_check { 0 } else { EDIT_DELAY_MILLIS };
+        let start = move || if is_fix_check { runner.work_in_worker(number, task) } else { runner.work(number, task) };
+        RunningSearch { runner: self.clone(), _start: Timeout::new(delay_millis, start) }
+    }
+
+    /// Starts a task that the user has not asked for. It must not slow the main thread, so without a worker it is lost.
+    fn work_in_worker(&self, inquiry: u32, task: Task) {
+        let has_worker = matches!(&self.0.borrow().executor, Executor::WorkerPool(pool) if pool.was_ready());
+        if has_worker {
+            return self.work(inquiry, task);
+        }
+        let on_event = self.0.borrow().on_event.clone();
+        on_event.emit(JobEvent::TaskLost { inquiry });
     }
 
     /// Starts a task, replacing the current one.

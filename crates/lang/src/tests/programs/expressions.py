@@ -79,6 +79,12 @@ max([(1, "a"), (1, "b")], key=lambda p: p[0]), min([], key=len, default=1), max(
 max([1, 2], key={1: 5, 2: 0}.get), max([(0, None), (0, None)])  # => (1, (0, None))
 max([])  # => ValueError
 next((x for x in [1, 2, 3] if x > 1), None), next((x for x in []), "none"), next((1 // x for x in [1, 0]), 0)  # => (2, 'none', 1)
+next(iter({"b": 1, "a": 2})), next(iter([3, 4]), 0), next(iter("xy")), next(iter(reversed([1, 2])))  # => ('b', 3, 'x', 2)
+next(iter({5: 6}.keys())), next(iter({5: 6}.values())), next(iter({5: 6}.items())), next(iter(range(10 ** 18)))  # => (5, 6, (5, 6), 0)
+next(iter({}), None), next(iter([]), "none"), [next(iter(x), 0) for x in [[], [1]]]  # => (None, 'none', [0, 1])
+next(iter({}))  # => StopIteration
+next(iter([1]), 1 // 0)  # => ZeroDivisionError
+next(iter([][0]), 1 // 0)  # => IndexError
 range(3), range(1, 9, 2), list(range(5, 0, -2)), list(range(-2)), list(range(2, 2))  # => (range(0, 3), range(1, 9, 2), [5, 3, 1], [], [])
 range(0, 1, 0)  # => ValueError
 repr("a"), repr([None, True]), str("a"), str(["a"]), str(), str(-1), str({"a": (1,)})  # => ("'a'", '[None, True]', 'a', "['a']", '', '-1', "{'a': (1,)}")

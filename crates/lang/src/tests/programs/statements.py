@@ -436,3 +436,11 @@ def f(event):
             match = size
     return match
 f(Event(Kind.A, 0)), f(Event(Kind.A, 7)), f(Event(Kind.B, 7)), f(3)  # => (1, 7, 0, 0)
+
+def f(rows):
+    try:
+        return next(iter(rows), pause()), next(iter(rows))
+    except StopIteration as error:
+        pause()
+        return error
+f({1: 2}), f({})  # => ((1, 1), StopIteration())

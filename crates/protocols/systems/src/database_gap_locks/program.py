@@ -3,7 +3,7 @@
 ENGINE = param("mysql", "postgresql")
 ISOLATION = param("repeatable-read", "read-committed", "serializable")
 WORKLOAD = param("different-orders", "same-order", "range", "two-rows")
-INDEX = param("plain", "unique", "none")  # On the column `no`
+INDEX = param("plain", "unique", "none", "unique-only")  # On the column `no`
 CHECK_FIRST = param(True)  # Look for the order with FOR UPDATE before inserting it
 SORTED = param(False)  # Update the two rows in ascending order
 BOB_STARTS = param(ms(100))  # After Alice
@@ -44,7 +44,7 @@ class Client(Node):
             tx.insert("orders", self.key, {"no": self.no})
 
     def create_order(self, tx):
-        if CHECK_FIRST and tx.scan("orders", where={"no": self.no}, for_update=True):
+        if CHECK_FIRST and INDEX != "unique-only" and tx.scan("orders", where={"no": self.no}, for_update=True):
             return
         sleep(THINK)
         tx.insert("orders", self.key, {"no": self.no})
@@ -56,7 +56,7 @@ db = Database(
     engine=ENGINE,
     isolation=ISOLATION,
     indexes=["orders(no)"] if INDEX == "plain" else [],
-    unique=["orders(no)"] if INDEX == "unique" else [],
+    unique=["orders(no)"] if INDEX in ("unique", "unique-only") else [],
     orders={1: {"no": 10}, 2: {"no": 20}},
 )
 

@@ -96,6 +96,7 @@ class Engineer(Node):
 
 
 archive, primary, secondary, engineer = Archive(), Primary(), Secondary(), Engineer()
+assume(actions=0)  # Using the wrong host counts as a fault
 
 
 @always

@@ -225,6 +225,7 @@ producer = Producer()
 consumers = many(Consumer, int(CONSUMER))
 brokers = many(Broker, REPLICAS)
 controller = Controller()
+assume(actions=0)  # Losing a disk counts as a fault
 NODE = {i: brokers[i - 1] for i in IDS}
 
 

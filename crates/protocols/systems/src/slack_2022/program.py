@@ -91,6 +91,7 @@ mcrib = Mcrib()
 caches = many(Memcached, 2)
 webapp = Webapp()
 vitess = Vitess()
+assume(actions=0)  # Restarting an agent counts as a fault
 
 
 @always

@@ -1,0 +1,43 @@
+//! A finished search, and what it leaves out.
+
+use super::space::{Observations, Space};
+use faultline_sim::fault_kind::FaultKind;
+use faultline_text::{Text, say};
+
+/// Every run with up to this many faults satisfies a property, apart from the [exclusions](Proof::exclusions).
+#[derive(Clone, Copy)]
+pub(crate) struct Proof {
+    pub faults: u8,
+    pub states: u64,
+    /// The assumptions allow these two kinds, but the checker does not inject them. One slow link delays any number of
+    /// messages, and one stall defers any number of responses, so neither has finitely many states.
+    omits_slow_links: bool,
+    omits_disk_stalls: bool,
+    /// The bound on equal messages that wait for a node, if a run exceeds it.
+    retries_max: Option<u8>,
+}
+
+impl Proof {
+    pub(super) fn new(faults: u8, states: u64, space: &Space, seen: &Observations) -> Proof {
+        let assumptions = &space.faults.assumptions;
+        let allows = |kind| faults > 0 && space.faults.has_kind(kind);
+        let reliable = assumptions.reliable.iter().fold(0, |set, node| set | 1 << node.0);
+        let can_stall = assumptions.pause_max.is_none() && seen.writing & !reliable != 0;
+
+        Proof {
+            faults,
+            states,
+            omits_slow_links: allows(FaultKind::SlowLink) && !seen.links.is_empty(),
+            omits_disk_stalls: allows(FaultKind::DiskStall) && can_stall,
+            retries_max: seen.has_folded_retries.then_some(space.retries_max),
+        }
+    }
+
+    /// The runs inside the assumptions that it does not cover, as plural nouns.
+    pub fn exclusions(&self) -> Vec<Text> {
+        let slow_links = self.omits_slow_links.then(|| FaultKind::SlowLink.name(2));
+        let disk_stalls = self.omits_disk_stalls.then(|| FaultKind::DiskStall.name(2));
+        let retries = self.retries_max.map(|most| say!("over {most} queued retries", "积压超过 {most} 个的重试"));
+        [slow_links, disk_stalls, retries].into_iter().flatten().collect()
+    }
+}

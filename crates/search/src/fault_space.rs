@@ -1,0 +1,114 @@
+//! The faults that a search may add to a run. The plan, the sampler and the model checker share this one definition.
+
+use crate::budget::{Allowance, Budget};
+use faultline_protocol::Assumptions;
+use faultline_scenario::Scenario;
+use faultline_scenario::assumed::in_force;
+use faultline_scenario::assumptions::{Breach, breach, free_actions};
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::fault_kind::FaultKind;
+use faultline_sim::name::Anchor;
+use faultline_sim::time::Span;
+use faultline_sim::topology::Topology;
+
+/// The kinds that a link can express, but that a user's budget cannot name.
+const CONTINUOUS: [FaultKind; 3] = [FaultKind::SlowLink, FaultKind::DiskStall, FaultKind::ClockRate];
+
+#[derive(Clone)]
+pub(crate) struct FaultSpace {
+    /// Its number of faults is the budget's.
+    pub assumptions: Assumptions,
+    pub budget: Budget,
+    /// Whether the user has chosen the kinds, so that no other is tried.
+    pub is_restricted: bool,
+    /// How many actions a run may have before each further one counts as a fault.
+    pub free_actions: u8,
+    actions: &'static [&'static str],
+}
+
+impl FaultSpace {
+    /// Every kind of fault inside the scenario's assumptions, and at most this many in a run.
+    pub fn assumed(scenario: &Scenario, topology: &Topology, faults_max: u8) -> FaultSpace {
+        let mut assumptions = in_force(scenario, topology);
+        let budget = Budget::up_to(assumptions.faults.min(faults_max), &[&FaultKind::ALL[..], &CONTINUOUS].concat());
+        assumptions.faults = budget.in_all();
+
+        FaultSpace {
+            assumptions,
+            budget,
+            is_restricted: false,
+            free_actions: free_actions(scenario, topology).unwrap_or(0),
+            actions: scenario.protocol.requests(),
+        }
+    }
+
+    /// With pauses, delays and partitions of up to this length, whatever the assumptions say.
+    pub fn lasting_up_to(mut self, longest: Span) -> FaultSpace {
+        self.assumptions.pause_max = Some(longest);
+        self.assumptions.delay_max = Some(longest);
+        self
+    }
+
+    /// Only the faults that a user has named. They count as inside the assumptions.
+    pub fn restricted_to(mut self, chosen: &Budget) -> FaultSpace {
+        let (restarts, faults): (Vec<Allowance>, Vec<Allowance>) =
+            chosen.allowances().iter().partition(|allowance| allowance.kind == FaultKind::Restart);
+        let names = |kind| faults.iter().any(|allowance| allowance.kind == kind);
+
+        let is_unnamed = |node: &_| faults.iter().all(|allowance| allowance.node != Some(*node));
+        self.assumptions.clients.retain(is_unnamed);
+        self.assumptions.reliable.retain(is_unnamed);
+        if names(FaultKind::Intervention) {
+            self.assumptions.excluded.clear();
+        }
+
+        // A crash that is chosen without a restart may be permanent.
+        if restarts.is_empty() && (names(FaultKind::Crash) || names(FaultKind::PowerLoss)) {
+            self.assumptions.stops = self.assumptions.stops.max(chosen.in_all());
+        }
+
+        // Restarts are free.
+        let budget = Budget::new(faults, chosen.in_all());
+        self.assumptions.faults = budget.in_all();
+        FaultSpace { budget, is_restricted: true, free_actions: 0, ..self }
+    }
+
+    pub fn has_kind(&self, kind: FaultKind) -> bool {
+        self.budget.allowances().iter().any(|allowance| allowance.kind == kind)
+    }
+
+    /// Whether a custom fault is an operation of the workload.
+    pub fn is_action(&self, key: &str) -> bool {
+        self.actions.contains(&key)
+    }
+
+    /// Whether a fault only postpones a client's next request.
+    pub fn is_postponement(&self, fault: &Fault) -> bool {
+        let Fault::Pause { node, place: InjectionPoint::Before(Anchor::Fires(_)), .. } = fault else { return false };
+        self.assumptions.clients.contains(node)
+    }
+
+    /// How many faults these are. Recoveries, postponements and the first actions are free.
+    pub fn count(&self, faults: &[Fault]) -> u8 {
+        let counted = faults.iter().filter(|fault| !fault.is_recovery() && !self.is_postponement(fault)).count();
+        let is_action = |fault: &&Fault| matches!(fault, Fault::Intervention { key, .. } if self.is_action(key));
+        let free = faults.iter().filter(is_action).count().min(self.free_actions.into());
+        (counted - free).min(u8::MAX.into()) as u8
+    }
+
+    /// Why the assumptions exclude these faults, whether or not they end.
+    pub fn breach(&self, faults: &[Fault]) -> Option<Breach> {
+        let most = self.assumptions.faults;
+        let too_many = (self.count(faults) > most).then_some(Breach::TooManyFaults(most));
+        faults.iter().find_map(|fault| breach(&self.assumptions, fault)).or(too_many)
+    }
+
+    /// Whether the user's choice of kinds, if there is one, allows these faults together.
+    pub fn is_chosen(&self, faults: &[Fault]) -> bool {
+        !self.is_restricted || self.budget.allows(faults)
+    }
+
+    pub fn contains(&self, faults: &[Fault]) -> bool {
+        self.is_chosen(faults) && self.breach(faults).is_none()
+    }
+}

@@ -1,0 +1,118 @@
+//! The rules for delivery, connections and fsyncs, apart from any representation of the state.
+//!
+//! The simulator and the timed model checker both call them, so that a proof is about the runs that the simulator has.
+
+use super::network::{NodeSet, set_of};
+use super::node::Node;
+use super::role::Effect;
+use super::trace::{Loss, NodeId};
+use serde::Serialize;
+use std::collections::VecDeque;
+
+/// The shape of a partition.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Cut {
+    groups: Vec<NodeSet>,
+    is_one_way: bool,
+}
+
+impl Cut {
+    pub fn new(groups: &[Vec<NodeId>], is_one_way: bool) -> Cut {
+        Cut { groups: groups.iter().map(|group| set_of(group)).collect(), is_one_way }
+    }
+
+    pub fn groups(&self) -> &[NodeSet] {
+        &self.groups
+    }
+
+    pub fn is_one_way(&self) -> bool {
+        self.is_one_way
+    }
+
+    /// A node in no group reaches all others. A one-way partition blocks only what its first group sends.
+    pub fn blocks(&self, from: NodeId, to: NodeId) -> bool {
+        let group = |node: NodeId| self.groups.iter().position(|set| set & (1 << node.0) != 0);
+        match (group(from), group(to)) {
+            (Some(from), Some(to)) => from != to && (!self.is_one_way || from == 0),
+            _ => false,
+        }
+    }
+}
+
+/// What becomes of a message that is due.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Delivery {
+    Arrives,
+    Lost(Loss),
+    /// Blocked on its connection by a partition or by an earlier message.
+    Held,
+}
+
+/// The facts that decide a message's [`Delivery`].
+#[derive(Clone, Copy)]
+pub struct Transit {
+    pub is_connected: bool,
+    /// Whether it has already reached a paused node's inbox.
+    pub has_arrived: bool,
+    /// Whether a partition blocks its link.
+    pub is_cut: bool,
+    /// Whether it must wait for an earlier message on its connection.
+    pub is_queued: bool,
+    pub is_receiver_down: bool,
+}
+
+impl Transit {
+    #[inline]
+    pub fn delivery(self) -> Delivery {
+        let is_blocked = self.is_cut && !self.has_arrived;
+        if self.is_connected && (is_blocked || self.is_queued) {
+            Delivery::Held
+        } else if is_blocked {
+            Delivery::Lost(Loss::Partitioned)
+        } else if self.is_receiver_down {
+            Delivery::Lost(Loss::ReceiverDown)
+        } else {
+            Delivery::Arrives
+        }
+    }
+}
+
+/// The state of a message's link at the moment when it is sent.
+#[derive(Clone, Copy)]
+pub enum Route {
+    Datagram {
+        is_cut: bool,
+    },
+    /// It is half open if the receiver has crashed, and the sender has not noticed.
+    Connection {
+        is_half_open: bool,
+    },
+}
+
+impl Route {
+    /// Why the message will not arrive, whatever happens later.
+    #[inline]
+    pub fn loss(self) -> Option<Loss> {
+        match self {
+            Route::Datagram { is_cut } => is_cut.then_some(Loss::Partitioned),
+            Route::Connection { is_half_open } => is_half_open.then_some(Loss::ConnectionBroken),
+        }
+    }
+}
+
+/// Whether a reset tells the surviving end of a connection about a crash. Otherwise only the connection timeout does.
+#[inline]
+pub fn is_reset_delivered(is_powered_off: bool, is_cut: bool) -> bool {
+    !is_powered_off && !is_cut
+}
+
+/// Begins an fsync. Returns the last record that it covers and the effects that wait for it, or `None` if the node has never
+/// written, in which case nothing waits.
+pub fn begin_fsync<Record>(last: Option<Record>, pending: &mut VecDeque<Effect>) -> Option<(Record, Vec<Effect>)> {
+    Some((last?, pending.drain(..).collect()))
+}
+
+/// Crashes a process. A power loss keeps only the first `kept` of its unsynced writes; any other crash keeps them all.
+pub fn crash(node: &mut dyn Node, kept: Option<usize>) {
+    node.crash(kept.unwrap_or(node.unsynced()));
+}

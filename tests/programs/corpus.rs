@@ -1,0 +1,43 @@
+//! The [corpus](corpus/README.md) of broken programs: its witnesses, and the search on the half that it is tuned on.
+
+use super::*;
+use crate::broken::{Broken, HELD_OUT, TUNING};
+use faultline::scenario::assumed::in_force;
+use faultline::scenario::assumptions::breach;
+use faultline::sim::fault::Fault;
+
+#[test]
+fn every_witness_is_inside_the_assumptions_and_violates_only_the_broken_design() {
+    for Broken { file, source, property, faults, witness } in [TUNING, HELD_OUT].into_iter().flat_map(Broken::all) {
+        let run = run_of(&source, &witness);
+        assert!(violated(&run).contains(&&*property), "{file}");
+        assert_eq!(violated(&run_of(&source, "")), [""; 0], "{file}");
+        assert_eq!(violated(&run_of(&source, &format!("fix=on&{witness}"))), [""; 0], "{file}");
+
+        let scenario = &run.scenario;
+        let assumptions = in_force(scenario, &run.topology);
+        let is_action = |fault: &Fault| matches!(fault, Fault::Intervention { key, .. } if scenario.protocol.requests().contains(key));
+        let counted = scenario.faults.iter().filter(|fault| !fault.is_recovery() && !is_action(fault));
+        assert!(counted.count() == usize::from(faults) && faults <= assumptions.faults, "{file}");
+        assert!(scenario.faults.iter().all(|fault| breach(&assumptions, fault).is_none()), "{file}");
+    }
+}
+
+mod slow {
+    use super::*;
+    use faultline::search::default_search::STEPS_DEFAULT;
+
+    const MISSES: [&str; 0] = [];
+
+    #[test]
+    #[ignore = "slow"]
+    fn the_default_search_finds_the_bugs_of_the_tuning_half() {
+        let mut missed = Vec::new();
+        for Broken { file, source, .. } in Broken::all(TUNING) {
+            let verdict = headline(&verdicts_of(&source, "", STEPS_DEFAULT));
+            assert_ne!(verdict, Verdict::Verified, "{file}");
+            missed.extend((verdict != Verdict::Violated).then_some(file));
+        }
+        assert_eq!(missed, MISSES);
+    }
+}
