@@ -50,7 +50,16 @@ pub const AREAS: &[Area] = &[
     Area { name: "pictures", tests: Tests::Browser(&["charts", "logs", "look", "replication", "ring", "views"]) },
     Area {
         name: "player",
-        tests: Tests::Browser(&["access", "fault-menu", "hidden", "next", "phone", "slow-renders", "standing"]),
+        tests: Tests::Browser(&[
+            "access",
+            "fault-menu",
+            "hidden",
+            "next",
+            "phone",
+            "scrubber",
+            "slow-renders",
+            "standing",
+        ]),
     },
     Area {
         name: "searches",
