@@ -124,7 +124,7 @@ test("question, answer, verdict, picture and controls share one screen", async (
   for (const locale of ["zh-CN", "en"]) {
     const visit = await laboratory(browser, site, "1/redis-lock-pause", { ...phone, locale, viewport: { width: 390, height: 800 } });
     const { page } = visit;
-    await page.locator(".button.fix").first().waitFor();
+    await page.locator(".fixes-run").first().waitFor();
     for (const part of [".question", ".answer-box", ".verdict-line", "#flow", ".caption", "#scrubber", "#play", "#default-search", "#open-legend"]) {
       assert.ok(await isInSight(page.locator(part)), `${locale}: ${part}`);
     }

@@ -57,10 +57,11 @@ test("a fault's chip removes it, and Undo brings it back", async () => {
   const { page } = visit;
   await page.locator(".fault-chip button").click();
   await page.locator(".verdict-line.is-held").waitFor();
-  assert.equal(await page.locator(".fault-chip, .button.fix").count(), 0);
+  assert.equal(await page.locator(".fault-chip, .fixes-run").count(), 0);
   await page.locator("#undo").click();
   await page.locator(".verdict-line.is-violated").waitFor();
-  await page.locator(".button.fix").first().waitFor();
+  await page.locator(".fixes-run").first().waitFor();
+  assert.equal(await page.locator(".button.fix").count(), 0, "only a search makes a fix green");
   visit.assertQuiet();
   await visit.close();
 });

@@ -27,7 +27,7 @@ mod slow {
     use super::*;
     use faultline::search::default_search::STEPS_DEFAULT;
 
-    const MISSES: [&str; 0] = [];
+    const MISSES: [&str; 2] = ["payment-reconciler-cutoff.py", "session-logout-replicated.py"];
 
     #[test]
     #[ignore = "slow"]

@@ -1,7 +1,6 @@
 //! Programs in the playground's language, run as ordinary protocols.
 
 mod assumptions;
-#[path = "../support/broken.rs"]
 mod broken;
 #[path = "../support/command.rs"]
 mod command;

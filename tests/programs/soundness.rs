@@ -146,13 +146,14 @@ mod slow {
     use super::*;
 
     /// An example, its fix, and a safeguard with its replacement. Each mutant violates a property with two faults or fewer.
-    const MUTANTS: [(&str, &str, &str, &str); 10] = [
+    const MUTANTS: [(&str, &str, &str, &str); 11] = [
         ("pay.py", "send-key=on", "order if SEND_KEY else unique()", "unique()"),
         ("pay.py", "send-key=on", "while True:", "for attempt in range(3):"),
         ("cache.py", "set-nx=on", "nx=SET_NX", "nx=False"),
         ("cache.py", "set-nx=on", "Redis(persist=True)", "Redis()"),
         ("oversell.py", "for-update=on", "for_update=FOR_UPDATE", "for_update=False"),
         ("oversell.py", "for-update=on", "if left > 0:", "if True:"),
+        ("lock.py", "fencing=on", "Redis(persist=True)", "Redis()"),
         ("outbox.py", "outbox=on", "shipped = durable(set())", "shipped = set()"),
         ("outbox.py", "outbox=on", "except (Timeout, Failed):", "except Failed:"),
         ("consumer.py", "inbox=on", "                return\n", "                pass\n"),

@@ -29,7 +29,11 @@ const SEVERAL_FAULTS: [Case; 6] = [
         "cut=proposer1,acceptor1/proposer2,acceptor3@0ms+10ms&crash=acceptor2@3.5ms&restart=acceptor2@3.6ms",
     ),
     ("fenced-lease.py", "persist=off", "delay=worker1:write:store+13s&crash=redis@1s&restart=redis@2s&until=30s"),
-    ("two-pauses.py", "latency=5ms", "pause=worker@500ms+900ms&pause=worker@after:set:redis*5+900ms&until=1min"),
+    (
+        "two-pauses.py",
+        "latency=5ms",
+        "pause=worker@before:set:redis+900ms&pause=worker@before:set:redis*5+900ms&until=1min",
+    ),
 ];
 
 fn searched(file: &str, query: &str) -> Verdicts {
@@ -119,12 +123,6 @@ fn delays_that_only_reorder_messages_are_labelled() {
 }
 
 #[test]
-fn a_fault_beyond_the_assumptions_states_the_threshold_that_was_found() {
-    let verdicts = verdicts_of(&design("intermediate-queue.py"), "grace=on", 400_000);
-    assert!(verdicts.beyond[0].sentence.en.contains("over 10 min"), "{verdicts:#?}");
-}
-
-#[test]
 fn sql_that_is_not_modelled_is_never_verified() {
     for file in ["declared-key.py", "where-list.py", "change-key.py"] {
         let verdicts = verdicts_of(&design(file), "", 20_000);
@@ -148,6 +146,13 @@ mod slow {
     #[ignore = "slow"]
     fn a_violation_that_the_model_checker_finds_replays() {
         assert_eq!(headline(&checked("fenced-lease.py", "persist=off")), Verdict::Violated);
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn a_fault_beyond_the_assumptions_states_the_threshold_that_was_found() {
+        let verdicts = searched("intermediate-queue.py", "grace=on");
+        assert!(verdicts.beyond[0].sentence.en.ends_with("any pause of 10 min or more."), "{verdicts:#?}");
     }
 
     #[test]

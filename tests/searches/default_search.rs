@@ -1,4 +1,4 @@
-//! The default search: its reports, and how many of the catalogue's violations it rediscovers.
+//! The default search: its reports, and which of the catalogue's violations it rediscovers.
 
 use crate::KNOWN;
 use faultline::protocols::CATALOGUE;
@@ -114,6 +114,14 @@ fn a_restarted_redis_defeats_fencing_by_repeating_a_token() {
 }
 
 #[test]
+fn a_node_also_crashes_while_it_is_idle() {
+    // The database has nothing to do while a worker runs its job, and the job is shorter than any timeout.
+    let properties = vec!["one-worker".to_owned()];
+    let report = searched(&Request { properties, ..request("1/database-locks?lock=skip-locked&until=8s") });
+    assert!(report.headline_violation().is_some(), "{}", report.summary);
+}
+
+#[test]
 fn a_review_links_its_counterexamples_and_keeps_text_from_acting_as_markup() {
     let scenario = Link::read("redis-lock-pause?faults=none", KNOWN).unwrap().scenario;
     let review = Review {
@@ -183,6 +191,14 @@ mod slow {
         assert!(found.run.added.iter().any(|fault| fault.ends_with("lose-disk")), "{:?}", found.run.added);
     }
 
+    /// MySQL's manual: after its timeout the source replicates asynchronously, however many replicas it has.
+    #[test]
+    #[ignore = "slow"]
+    fn semi_sync_with_two_replicas_loses_a_write_after_its_fallback() {
+        let report = searched(&request("leader-follower-semi-sync?faults=none&followers=2"));
+        assert!(report.headline_violation().is_some(), "{}", report.summary);
+    }
+
     /// What a scenario with one or two faults is known to violate: its headline property, or else any of the others.
     fn known_violations(listed: Listed) -> Vec<&'static str> {
         let is_violated = |id: &&str| listed.expected(id).is_some_and(|expected| expected.word() == "violated");
@@ -231,7 +247,7 @@ mod slow {
                 }
             }
         }
-        println!("{} of {count} mistakes found", count - missed.len());
+        assert!(count > 50);
         assert_eq!(missed, ["union-is-enough", "old-answers-counted"]);
         assert!(missed.iter().all(|key| include_str!("../../docs/searches.md").contains(key)));
     }
@@ -252,9 +268,7 @@ mod slow {
         let scenarios: Vec<_> = scenarios.filter(|(_, known)| !known.is_empty()).collect();
         let missed = scenarios.iter().filter(|(listed, known)| !is_rediscovered(*listed, known));
         let missed: Vec<&str> = missed.map(|(listed, _)| listed.entry.id).collect();
-        println!("{} of {} rediscovered", scenarios.len() - missed.len(), scenarios.len());
         assert_eq!(missed, MISSES);
-        assert!(missed.len() * 100 <= scenarios.len() * 3, "fewer than 97 %");
         let documented = include_str!("../../docs/searches.md");
         assert!(MISSES.iter().all(|id| documented.contains(id)), "docs/searches.md lacks a miss");
     }

@@ -38,8 +38,15 @@ fn explore_stops_at_its_step_limit_with_the_counterexamples_so_far() {
 #[test]
 fn explore_reports_its_coverage() {
     let (code, out, err) = cli_with_catalogue(&["explore", "1/2pc?until=5s", "--faults", "crash", "--at-most", "1"]);
+    // The chosen crash is inside the assumptions, and without a restart it blocks the databases.
+    assert_eq!((code, err.as_str()), (UNEXPECTED, ""));
+    assert!(out.contains("violated      nobody-stays-in-doubt\n"), "{out}");
+
+    let safety = ["explore", "1/2pc?until=5s", "--faults", "crash", "--at-most", "1", "--property", "agreement"];
+    let (code, out, err) = cli_with_catalogue(&safety);
     assert_eq!((code, err.as_str()), (FINE, ""));
     assert!(out.contains("with at most 1 crash, each simulated for 5 s; not a proof beyond that"), "{out}");
+
     let from = ["explore", "2pc", "--from", "1/2pc?until=5s&crash=c@4ms&t=1s", "--steps", "9999", "--json"];
     let report: Value = serde_json::from_str(&cli_with_catalogue(&from).1).unwrap();
     assert_eq!((&report["from_us"], &report["at_most"]), (&1_000_000.into(), &2.into()));

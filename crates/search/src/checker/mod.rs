@@ -151,6 +151,7 @@ struct Level {
     /// The states that are not expanded yet, in the order of their IDs, each with its depth.
     queue: VecDeque<(State, u32)>,
     queue_bytes: u64,
+    longest_queue: usize,
     /// Where runs end if clocks advance. A stored timestamp keeps a poller from ever repeating a state.
     horizon: Instant,
     /// Those of the searches before it.
@@ -204,6 +205,11 @@ impl Checker {
 
     pub fn is_done(&self) -> bool {
         self.statistics.end.is_some()
+    }
+
+    /// Whether the states that wait to be expanded are becoming fewer. Most of the search is then behind it.
+    pub fn is_converging(&self) -> bool {
+        self.level.queue.len() * 10 < self.level.longest_queue * 9
     }
 
     /// Whether a finished search is a proof. Messages take no time in the model, which keeps the order of events only
@@ -369,15 +375,17 @@ impl Checker {
         if is_new {
             self.level.queue_bytes += state.bytes() as u64;
             self.level.queue.push_back((state.clone(), depth));
+            self.level.longest_queue = self.level.longest_queue.max(self.level.queue.len());
         }
         id
     }
 
     /// A search that cannot end in a proof uses an eighth of its budget. So does that of a protocol in Rust, whose workload
-    /// is too large for a proof with faults.
+    /// is too large for a proof with faults. One that is about to end in a proof may exceed its budget.
     fn work_max(&self) -> u64 {
         match self.can_prove() && self.model.space.is_program() {
             _ if self.is_refining => self.limits.work_max / REFINEMENT_SHARE,
+            true if self.is_converging() => self.limits.work_max.saturating_mul(2),
             true => self.limits.work_max,
             false => self.limits.work_max / 8,
         }

@@ -54,6 +54,8 @@ pub(super) struct Script {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Cue {
     Event(Scheduled),
+    /// The node starts or restarts, which the driver does not schedule like other events.
+    Start(NodeId),
     /// The message runs into a partition, and waits on its connection.
     Blocked(MessageName),
     /// The next event starts an instant, from which the ends of later faults are timed.
@@ -261,7 +263,8 @@ impl<'a> ScriptWriter<'a> {
         let arrives = |message| Cue::Event(Scheduled::Arrives(name(message)));
 
         match step {
-            Move::Reach(_) | Move::Miss(_) | Move::Apply(Action::Start(_) | Action::Arrive(_), _) => {}
+            Move::Reach(_) | Move::Miss(_) | Move::Apply(Action::Arrive(_), _) => {}
+            Move::Apply(Action::Start(node), _) => cues.push(Cue::Start(node)),
             Move::Wait(_) => {
                 let doomed = state.network.in_flight().filter(|(_, flight)| state.is_doomed(space, flight));
                 cues.extend(doomed.map(|(message, _)| arrives(message)));

@@ -87,6 +87,8 @@ struct Log {
     trace: Trace,
     /// The events that have happened and that no cue has been matched with, each with its time.
     unmatched: Vec<(Scheduled, Instant)>,
+    /// Likewise for the starts of nodes.
+    started: Vec<NodeId>,
     /// When faults began, by their index.
     began: Vec<(usize, Instant)>,
 }
@@ -118,6 +120,7 @@ impl Attempt<'_> {
             self.settle()?;
             match cue {
                 Cue::Instant => starts_instant = true,
+                Cue::Start(node) => self.await_start(node)?,
                 Cue::Blocked(name) => self.release(name)?,
                 Cue::Event(event) => {
                     let at = self.await_event(event, position)?;
@@ -147,6 +150,13 @@ impl Attempt<'_> {
         let mut choices = self.driver.choices();
         choices.retain(|choice| choice.due < Instant::START + OPEN);
         choices
+    }
+
+    /// Runs until the node has started, but not beyond the present instant.
+    fn await_start(&mut self, node: NodeId) -> Result<(), Stop> {
+        while !self.log.started.contains(&node) && self.next_instant() == Some(self.driver.now()) && self.advance()? {}
+        self.log.started.retain(|other| *other != node);
+        Ok(())
     }
 
     /// Runs until the event has happened, and returns its time.
@@ -263,6 +273,8 @@ impl Attempt<'_> {
                     self.hold(name)?
                 }
                 Scheduled::Arrives(_) => {}
+                // An overdue event happens in this instant, so the fault cannot wait for the next.
+                _ if self.lateness.is_some() && !is_end && next.due <= self.driver.now() => at = self.driver.now(),
                 _ => {
                     let just_before = Instant::from_micros(next.due.as_micros().saturating_sub(GAP.as_micros()));
                     at = at.min(earliest.max(just_before));
@@ -350,6 +362,7 @@ impl Recorder for Log {
             }
             StepKind::Durable(_) => Scheduled::Syncs(node),
             StepKind::Disconnected(peer) => Scheduled::Disconnects { node, peer },
+            StepKind::Start => return self.started.push(node),
             StepKind::Strike(index) => return self.began.push((index.into(), at)),
             _ => return,
         };

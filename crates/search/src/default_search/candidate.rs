@@ -89,8 +89,7 @@ impl Candidate {
         // A copy that arrives at once finds its original still being handled.
         let is_duplicate = matches!(self.faults.last(), Some(Fault::Duplicate { .. }));
         let first = (is_permanent || is_duplicate).then_some(self.begins);
-        // The extremes first, then the middles: a budget that runs out has still covered the whole range.
-        let ordered = first.into_iter().chain(spread(&instants)).enumerate();
+        let ordered = first.into_iter().chain(instants.into_iter().rev()).enumerate();
         let extremes = usize::from(first.is_some()) + usize::from(is_permanent);
         let ended = |(index, at)| {
             let rank = self.rank + 1 + rank_of(index);
@@ -131,19 +130,4 @@ impl Candidate {
 
         Some(Candidate { faults, ends: at, is_open: false, ..*self })
     }
-}
-
-/// The last item, then the middle of the rest, then the middles of the halves, and so on.
-fn spread<T: Copy>(items: &[T]) -> Vec<T> {
-    let Some((last, rest)) = items.split_last() else { return Vec::new() };
-    let mut spread = vec![*last];
-    let mut ranges = std::collections::VecDeque::from([rest]);
-    while let Some(range) = ranges.pop_front() {
-        let (before, after) = range.split_at(range.len() / 2);
-        if let Some((middle, after)) = after.split_first() {
-            spread.push(*middle);
-            ranges.extend([before, after]);
-        }
-    }
-    spread
 }

@@ -8,7 +8,7 @@ use crate::verdicts::{Verdict, Verdicts};
 use faultline_check::PropertyKind;
 use faultline_scenario::assumptions::Breach;
 use faultline_scenario::program::unreached_lines;
-use faultline_scenario::words::{instant, span};
+use faultline_scenario::words::instant;
 use faultline_sim::time::{Instant, Span};
 use faultline_text::{Text, say};
 use faultline_text::{counted, grouped};
@@ -159,7 +159,7 @@ impl Coverage {
 
         let from = instant(self.from.unwrap_or(Instant::START));
         let to = instant(self.to);
-        let longest = span(self.longest);
+        let longest = self.longest.short();
         let limits = vec![
             (
                 Text::new("Time range", "时间范围"),

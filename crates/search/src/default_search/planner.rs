@@ -10,9 +10,11 @@ use faultline_scenario::assumptions::Breach;
 use faultline_scenario::durations::Durations;
 use faultline_sim::fault::Fault;
 use faultline_sim::fault_kind::FaultKind;
+use faultline_sim::fingerprint::{Hasher, hash_into};
 use faultline_sim::name::Anchor;
+use faultline_sim::partitions::Sides;
 use faultline_sim::time::{Instant, Span};
-use faultline_sim::trace::{NodeId, StepKind, Trace};
+use faultline_sim::trace::{StepKind, Trace};
 use std::collections::BTreeSet;
 
 /// What a second fault costs in rank if it hits a step that also occurs without the first.
@@ -51,9 +53,9 @@ pub(super) struct Planner {
     beyond: Frontier,
     /// The classes of steps in the scenario's own run.
     usual: BTreeSet<u64>,
-    /// A pair is tried once for each kind and node of the first fault, and kind and site of the second.
+    /// A pair is tried once for each kind and target of the first fault, and kind and site of the second.
     /// The flag says whether the workload is postponed.
-    paired: BTreeSet<(Section, Source, Option<NodeId>, u64, bool)>,
+    paired: BTreeSet<(Section, Source, u64, u64, bool)>,
 }
 
 impl Planner {
@@ -198,17 +200,24 @@ impl Planner {
         // A heuristic: each pair of classes is tried once, at its first occurrence. It misses a pair that needs a later
         // occurrence, or another timing of the first fault.
         let fault = if first.resumes.is_some() { first.faults.last() } else { first.faults.first() };
-        let node = fault.and_then(|fault| fault.node().or(fault.message().map(|message| message.to)));
-        let key = |site: &Site| (section, first.kind, node, site.class, first.resumes.is_some());
+        let target = fault.map_or(0, |fault| target_of(setup, fault));
+        let key = |site: &Site| (section, first.kind, target, site.class, first.resumes.is_some());
         sites.retain(|site| site.rank == 0 && self.paired.insert(key(site)));
 
+        let clients = &setup.space.assumptions.clients;
         let target = self.scope.target(setup, execution, &sites);
         for kind in self.kinds.clone().into_iter().filter(|kind| is_noticed(setup, *kind)) {
             for (second, site) in target.faults(kind) {
-                if setup.is_program() && is_redundant(&second, site) {
+                if setup.is_program() && is_redundant(setup, &second, site) {
                     continue;
                 }
-                let penalty = if self.usual.contains(&site.class) { UNRELATED_PENALTY } else { 0 };
+
+                // A crash right after a response tests what the client was promised.
+                let is_response = matches!(site.anchor, Anchor::Sends(name) if clients.contains(&name.to));
+                let is_promising = is_response && kind.kind == FaultKind::Crash;
+                let second = Candidate { is_promising, ..second };
+
+                let penalty = if self.usual.contains(&site.class) && !is_promising { UNRELATED_PENALTY } else { 0 };
                 let postponement = if first.resumes.is_some() { POSTPONED_PENALTY } else { 0 };
                 self.push(setup, second.after(first, penalty + postponement));
             }
@@ -234,6 +243,18 @@ impl Scope {
     }
 }
 
+/// A hash of the faulty node, of a message's receiver, or of the sides of a built-in protocol's partial partition.
+fn target_of(setup: &Setup, fault: &Fault) -> u64 {
+    let mut hasher = Hasher::fast();
+    match fault {
+        Fault::Partition { groups, .. } if is_partial(setup, groups) && !setup.is_program() => {
+            hash_into(groups, &mut hasher)
+        }
+        _ => hash_into(&fault.node().or(fault.message().map(|message| message.to)), &mut hasher),
+    }
+    hasher.finish()
+}
+
 /// Nothing notices a jump of a clock that is never read.
 fn is_noticed(setup: &Setup, source: Source) -> bool {
     source.kind != FaultKind::ClockJump || setup.reads_clock
@@ -241,12 +262,16 @@ fn is_noticed(setup: &Setup, source: Source) -> bool {
 
 /// Whether another second fault at this site does nearly the same to a program, whose plan should be small enough to
 /// finish. The sampler and the model checker try these too.
-fn is_redundant(second: &Candidate, site: &Site) -> bool {
+fn is_redundant(setup: &Setup, second: &Candidate, site: &Site) -> bool {
     match &second.faults[..] {
         [Fault::PowerLoss { .. }] => !matches!(site.anchor, Anchor::Writes(_)),
-        [Fault::Partition { groups, .. }] => groups.iter().all(|side| side.len() > 1),
+        [Fault::Partition { groups, .. }] => is_partial(setup, groups) || groups.iter().all(|side| side.len() > 1),
         _ => false,
     }
+}
+
+fn is_partial(setup: &Setup, sides: &Sides) -> bool {
+    sides.iter().map(Vec::len).sum::<usize>() < setup.topology.nodes.len()
 }
 
 /// The step after the one at which the candidate's last fault was injected, or at which its workload resumes.

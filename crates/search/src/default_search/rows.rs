@@ -12,7 +12,6 @@ use faultline_protocol::{Parameter, Value};
 use faultline_scenario::assumptions::stated;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::program::warnings;
-use faultline_scenario::words::span;
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Span;
 use faultline_text::{Text, counted, grouped, say};
@@ -207,7 +206,7 @@ impl Search {
     }
 
     fn notes(&self) -> Vec<Text> {
-        let longest = span(self.longest_partition);
+        let longest = self.longest_partition.short();
         let partition = (self.longest_partition > Span::ZERO && !self.is_verified())
             .then(|| say!("Partitions of up to {longest} were tried.", "尝试过的网络分区最长为 {longest}。"));
         let Some(checker) = &self.checker else { return Vec::from_iter(partition) };

@@ -1,7 +1,7 @@
 //! How the default search divides its budget among the plan, the sampler, random walks and the model checker.
 
 use super::planner::Section;
-use super::search::Search;
+use super::search::{Search, Walker};
 
 /// A step of a timed run costs about as much as this many transitions of the model checker.
 pub(super) const STEP_COST: u64 = 2;
@@ -40,7 +40,7 @@ impl Search {
         let has_singles = self.wants(Section::Singles);
         let has_pairs = self.wants(Section::Pairs);
         let has_samples = samples < self.samples_max();
-        let has_walks = self.walker.is_some();
+        let has_walks = self.wants_walks();
 
         // Faults beyond the assumptions get an eighth of the plan's steps throughout.
         let has_beyond = self.wants_beyond();
@@ -48,8 +48,9 @@ impl Search {
             return Some(Work::Run(Section::Beyond));
         }
 
-        // Walks begin early, because timed runs rarely get through several elections.
-        if has_walks && self.steps() >= quarter / 8 && walks < self.steps() {
+        // A protocol's walks begin early, because timed runs rarely get through several elections. A program's come last,
+        // because few of them replay with the faults that it assumes.
+        if has_walks && !self.setup.is_program() && self.steps() >= quarter / 8 && walks < self.steps() {
             return Some(Work::Walk);
         }
 
@@ -88,13 +89,18 @@ impl Search {
             && self.findings.unsettled_beyond(&self.setup).contains(&true)
     }
 
+    pub(super) fn wants_walks(&self) -> bool {
+        !matches!(self.walker, Walker::Done) && !self.is_verified()
+    }
+
     fn wants_check(&self) -> bool {
         self.checker.as_ref().map_or(self.is_checkable, |checker| !checker.is_done())
     }
 
-    /// A proof may not finish, so after two fifths of its budget it waits until the plan has.
+    /// A proof may not finish, so after two fifths of its budget it waits until the plan has, unless its end is in sight.
     fn checker_yields(&self) -> bool {
-        self.checker_work() >= self.options.checker.work_max / 5 * 2
+        let is_converging = self.checker.as_ref().is_some_and(|checker| checker.is_converging());
+        self.checker_work() >= self.options.checker.work_max / 5 * 2 && !is_converging
     }
 
     /// Whether the model checker and the plan have together used the checker's budget.

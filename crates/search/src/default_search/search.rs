@@ -65,8 +65,7 @@ pub struct Search {
     pub(super) checker: Option<Checker>,
     /// Whether the model checker applies.
     pub(super) is_checkable: bool,
-    /// Random walks that are still to be taken.
-    pub(super) walker: Option<random_walk::Search>,
+    pub(super) walker: Walker,
     /// Their budget, in steps of a timed run.
     pub(super) walks_max: u64,
     /// The IDs of the properties that the walks check.
@@ -82,6 +81,13 @@ pub struct Search {
     pub(super) spent: Spent,
     pub(super) request: Request,
     pub(super) options: Options,
+}
+
+/// The random walks. They begin only when it is their turn, because the page downloads their code on first use.
+pub(super) enum Walker {
+    Planned,
+    Running(Box<random_walk::Search>),
+    Done,
 }
 
 pub(super) struct Truncated {
@@ -126,11 +132,7 @@ impl Search {
         let singles = base.steps() + findings.examine(&setup, scope, &[], &base, true);
         findings.note_pending(&setup, &[], &base);
 
-        let walks_max = walks_max(&setup, request, is_initial);
-        let open = setup.properties.iter().zip(findings.unsettled()).filter_map(|(it, is_open)| is_open.then_some(*it));
-        let open: Vec<_> = open.filter(|it| walks_max > 0 && it.kind != PropertyKind::Sometimes).collect();
-        let walker = random_walk::for_default_search(&setup.scenario, &open, walks_max / WALK_STEP_COST);
-
+        let walks_max = if is_initial { walks_max(&setup, request, &base) } else { 0 };
         let mut search = Search {
             untriggered: first_untriggered(&setup.scenario, &base),
             truncated: base.limit.clone().map(|limit| Truncated { runs: 1, faults: 0, limit }),
@@ -144,9 +146,9 @@ impl Search {
             walks: 0,
             latest: Vec::new(),
             checker: None,
-            walked: walker.iter().flat_map(|walker| walker.properties()).map(|property| property.id).collect(),
-            walks_max: if walker.is_some() { walks_max } else { 0 },
-            walker,
+            walked: Vec::new(),
+            walks_max,
+            walker: if walks_max > 0 { Walker::Planned } else { Walker::Done },
             recorded: Vec::new(),
             longest_partition: Span::ZERO,
             longest_delay: Span::ZERO,
@@ -359,8 +361,18 @@ impl Search {
         }
     }
 
+    fn begin_walks(&mut self) {
+        let all = self.setup.properties.iter().zip(self.findings.unsettled());
+        let open = all.filter(|(it, is_open)| *is_open && it.kind != PropertyKind::Sometimes);
+        let open: Vec<_> = open.map(|(it, _)| *it).collect();
+
+        let walker = random_walk::for_default_search(&self.setup.scenario, &open, self.walks_max / WALK_STEP_COST);
+        self.walked = walker.iter().flat_map(|walker| walker.properties()).map(|property| property.id).collect();
+        self.walker = walker.map_or(Walker::Done, |walker| Walker::Running(Box::new(walker)));
+    }
+
     fn walk(&mut self) {
-        let Some(walker) = &mut self.walker else { return };
+        let Walker::Running(walker) = &mut self.walker else { return self.begin_walks() };
         let status = walker.run_slice(1);
         self.walks = walker.walks();
         self.spent.walks = walker.steps() * WALK_STEP_COST;
@@ -381,7 +393,7 @@ impl Search {
         }
 
         if status != SearchStatus::Searching {
-            self.walker = None;
+            self.walker = Walker::Done;
         }
     }
 
@@ -420,7 +432,7 @@ impl Search {
 
     /// Whether all that was planned inside the assumptions is done.
     pub(super) fn is_finished(&self) -> bool {
-        let is_sampled = self.spent.samples >= self.samples_max() && self.walker.is_none();
+        let is_sampled = self.spent.samples >= self.samples_max() && !self.wants_walks();
         (self.planner.is_complete() && is_sampled) || self.is_verified()
     }
 
@@ -447,15 +459,20 @@ fn sources(setup: &Setup, request: &Request) -> Vec<Source> {
 }
 
 /// The budget of the random walks, in steps of a timed run. They start in the initial state and choose their own faults.
-fn walks_max(setup: &Setup, request: &Request, is_initial: bool) -> u64 {
+fn walks_max(setup: &Setup, request: &Request, base: &Execution) -> u64 {
+    let Scenario { protocol, values, .. } = &setup.scenario;
+    let is_untimed = |property: &&Property| protocol.holds_without_timing(values, property);
     let assumptions = &setup.space.assumptions;
     let is_asynchronous = assumptions.pause_max.is_none() && assumptions.delay_max.is_none() && !setup.reads_clock;
+    // A walk loses single requests and responses, which a connection does not.
+    let uses_datagrams = base.trace().messages.iter().all(|message| !message.connected);
+
     match setup.is_program() {
-        _ if !is_initial || !request.pairs || request.only.is_some() || setup.space.is_restricted => 0,
-        false => request.steps_max,
+        _ if !request.pairs || request.only.is_some() || setup.space.is_restricted => 0,
+        false if setup.properties.iter().any(is_untimed) => request.steps_max,
         // A program's walk usually has more faults than it assumes.
-        true if is_asynchronous && setup.looks_beyond => request.steps_max / 16,
-        true => 0,
+        true if is_asynchronous && uses_datagrams && setup.looks_beyond => request.steps_max / 16,
+        _ => 0,
     }
 }
 

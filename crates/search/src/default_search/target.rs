@@ -46,7 +46,8 @@ impl Target<'_> {
         let mut seen = BTreeSet::new();
         for site in self.sites {
             for (point, penalty) in self.points(source.kind, site) {
-                let faults = self.setup.injector.faults(source.kind, point, &magnitudes).into_iter().enumerate();
+                let faults = self.setup.injector.faults(source.kind, point, &magnitudes).into_iter();
+                let faults = faults.chain(self.partial_partition(source.kind, site, &magnitudes)).enumerate();
                 for (index, fault) in faults.filter(|(_, fault)| affects(fault, site) && seen.insert(fault.clone())) {
                     let penalty = penalty + magnitude_penalty(source.kind, index);
                     all.push((self.candidate(source, fault, site, penalty), site));
@@ -57,8 +58,6 @@ impl Target<'_> {
     }
 
     /// The points at which a kind of fault aims at a site, each with its penalty in rank.
-    ///
-    /// A node crashes or pauses only at its own steps. The sampler also tries it while it is idle.
     fn points(&self, kind: FaultKind, site: &Site) -> Vec<(Point, u32)> {
         use FaultKind::*;
         let here = Point::Node(site.node(), injection_point(site));
@@ -71,6 +70,12 @@ impl Target<'_> {
             (Partition | OneWayPartition, Anchor::Receives(_)) => vec![Point::Network(site.gap)],
             // Between reading its clock or a response and acting on it.
             (Pause, Anchor::Sends(_)) => vec![Point::Node(site.node(), InjectionPoint::Before(site.anchor)), here],
+            // Before a timer fires, the other nodes are often idle. A crash then loses their state, but no message.
+            (Crash, Anchor::Fires(_)) => {
+                let others = self.setup.injector.nodes().filter(|node| *node != site.node());
+                let idle = others.map(|node| (Point::Node(node, InjectionPoint::At(site.gap)), 1));
+                return std::iter::once((here, 0)).chain(idle).collect();
+            }
             (Crash | PowerLoss | Pause, _) | (DiskStall, Anchor::Writes(_)) => vec![here],
             // A handler reads the clock when it starts.
             (ClockJump | ClockRate, _) if site.is_event() => vec![here],
@@ -90,6 +95,19 @@ impl Target<'_> {
             _ => Vec::new(),
         };
         points.into_iter().zip(0..).collect()
+    }
+
+    /// Separates a message's sender from all the receivers of its kind, such as a primary from its replicas, and leaves the
+    /// other links up.
+    fn partial_partition(&self, kind: FaultKind, site: &Site, magnitudes: &Longest) -> Option<Fault> {
+        let (FaultKind::Partition, Anchor::Receives(message), 0) = (kind, site.anchor, site.rank) else { return None };
+        let names = self.trace.messages.iter().map(|sent| sent.name);
+        let alike = names.filter(|name| name.from == message.from && name.kind == message.kind && name.to != name.from);
+        let receivers: BTreeSet<NodeId> = alike.map(|name| name.to).collect();
+
+        let groups = vec![vec![message.from], receivers.into_iter().collect()];
+        let partition = Fault::Partition { groups, one_way: false, at: site.gap, lasting: magnitudes.partition() };
+        (message.to != message.from).then_some(partition)
     }
 
     fn candidate(&self, source: Source, fault: Fault, site: &Site, penalty: u32) -> Candidate {

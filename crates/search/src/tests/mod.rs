@@ -107,7 +107,7 @@ fn a_default_search_that_runs_out_of_budget_verifies_nothing() {
 fn the_checker_alone_proves_a_design_up_to_the_fault_that_breaks_it() {
     for (source, property) in [(PAYMENT, "charged-once"), (DELIVERY, "delivered")] {
         for (query, faults_tolerated) in [(BROKEN, 0), (CORRECT, 2)] {
-            let link = link(source, query);
+            let link = link(source, &format!("{query}&assume.faults=2"));
             let scenario = &link.scenario;
             let properties = [scenario.property(property).expect("a property")];
             let faults = FaultSpace::assumed(scenario, &scenario.protocol.topology(&scenario.values), 2);

@@ -26,11 +26,11 @@ pub fn Suggestions(AppProps { app }: &AppProps) -> Html {
     let suggestions = player.entry.map_or(&[][..], |spec| spec.0.suggestions);
     offers.retain(|offer| suggestions.iter().any(|suggestion| suggestion.name == offer.name));
     let (fixes, others): (Vec<_>, Vec<_>) = offers.iter().partition(|offer| offer.purpose == Purpose::Fix);
-    // Green promises a fix, so it waits until the suggestion has been tried on this run.
+    // The icon waits until the suggestion has been tried on this run. Green is kept for a fix that survives the search.
     let is_tried = purpose::is_current(player);
     let buttons = fixes.into_iter().chain(others).filter_map(|offer| {
         let is_fix = is_tried && offer.purpose == Purpose::Fix;
-        let class = if is_fix { "button fix" } else { "button" };
+        let class = if is_fix { "button fixes-run" } else { "button" };
         offer_button(app, offer, class, is_fix.then(|| icon(icon::FIX)))
     });
     let undo = player.history.next_undo().map(|edit| {

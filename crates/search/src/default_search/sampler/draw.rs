@@ -207,7 +207,8 @@ impl<'a> Draw<'a> {
 
     fn clock_jump(&mut self) -> Option<Drawn> {
         let (node, place, begins) = self.node_point()?;
-        let size = self.duration(begins, None);
+        // Unlike a long pause, a large jump does not make the run longer.
+        let size = if self.random.one_in(2) { self.long() } else { self.duration(begins, None) };
         let by_micros = self.random.signed(size.as_micros());
         Some(Drawn::lasting(Span::ZERO, begins, Fault::ClockJump { node, place, by_micros }))
     }
@@ -334,6 +335,13 @@ impl<'a> Draw<'a> {
         self.random.logarithmic(SHORTEST, self.setup.topology.base_latency.times(16).max(SHORTEST))
     }
 
+    /// Far beyond every timeout.
+    fn long(&mut self) -> Span {
+        let outlasting = self.durations.outlasting();
+        let drawn = self.random.logarithmic(outlasting, outlasting.times(LONG_FACTOR).max(LONG_MIN));
+        self.capped(drawn)
+    }
+
     /// How long a fault that begins then lasts, within the assumptions' limit if there is one.
     fn duration(&mut self, begins: Instant, limit: Option<Span>) -> Span {
         let outlasting = self.durations.outlasting();
@@ -349,7 +357,7 @@ impl<'a> Draw<'a> {
                 let timeout = self.timeout();
                 self.random.uniform(SHORTEST, timeout.times(3))
             }
-            9 if self.allows_long => self.random.logarithmic(outlasting, outlasting.times(LONG_FACTOR).max(LONG_MIN)),
+            9 if self.allows_long => self.long(),
             _ => self.random.uniform(SHORTEST, outlasting.times(2)),
         };
 
