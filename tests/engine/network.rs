@@ -177,6 +177,17 @@ fn a_pause_overlapping_a_short_partition_breaks_no_connection() {
 }
 
 #[test]
+fn a_node_that_restarts_behind_a_partition_is_heard_once_that_heals() {
+    let played = stage(&[vec![(Start, vec![Tell(B, "hello")])], idle()])
+        .fault(cut(&[&[A], &[B]], 10, Some(20)))
+        .fault(Fault::Crash { node: A, place: at(15) })
+        .fault(Fault::Restart { node: A, place: at(20) })
+        .run();
+    assert_eq!(played.seen(B).iter().filter(|seen| *seen == "hello from a").count(), 2);
+    assert!(played.trace.end() < instant(40), "it waited for the connection timeout");
+}
+
+#[test]
 fn a_second_pause_keeps_the_inbox_of_the_first() {
     let played = stage(&[vec![(Start, vec![Tell(B, "one"), Tell(B, "two")])], idle()])
         .fault(Fault::Pause { node: B, place: at(1), lasting: Span::millis(4) })

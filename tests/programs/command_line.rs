@@ -141,3 +141,24 @@ fn first_drafts_that_are_pasted_or_do_arithmetic_with_the_clock_get_their_verdic
         assert!(code == expected && !output.contains("violated      no-errors"), "{output}");
     }
 }
+
+#[test]
+fn require_proof_fails_a_design_that_is_only_sampled() {
+    let code = |file: &str, command: &str| run(file, design(file).as_bytes(), command).0;
+    let sampled = "explore FILE?assume.faults=1 --steps 40000";
+    assert_eq!(code("clock-poller.py", &format!("{sampled} --require-complete")), 0);
+    assert_eq!(code("clock-poller.py", &format!("{sampled} --require-proof")), 3);
+    assert_eq!(code("identical-events.py", "explore FILE --steps 40000 --require-proof"), 0);
+}
+
+#[test]
+fn a_chosen_crash_without_a_restart_is_inside_the_assumptions() {
+    let (code, output) = run("blocking.py", source_of("commit.py").as_bytes(), "explore FILE --faults crash=1");
+    assert!(code == 1 && output.contains("violated      nobody-in-doubt"), "{output}");
+}
+
+#[test]
+fn a_sweep_does_not_verify_a_pool_that_queued_retries_exceed() {
+    let (code, output) = run("pool.py", design("retries-pile-up.py").as_bytes(), "sweep FILE --vary pool=4,8");
+    assert!(code == 1 && output.contains("is violated in 2 of 2 configurations"), "{output}");
+}

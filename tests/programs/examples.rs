@@ -104,6 +104,17 @@ mod slow {
 
     #[test]
     #[ignore = "slow"]
+    fn no_sample_with_two_faults_refutes_a_fixed_example() {
+        let fixed = SHALLOW.into_iter().chain(DEEP).map(|(file, _, fix)| (file, format!("{fix}=on")));
+        for (file, query) in fixed.chain([(BLOCKING, String::new())]) {
+            let request = Request { steps_max: 100_000, ..Request::of(&link_of(source_of(file), &query)) };
+            let verdicts = Search::new(&request, KNOWN).unwrap().sample_only(crate::sampling::SEED);
+            assert!(verdicts.rows.iter().all(|row| row.counterexample.is_none()), "{file}: {verdicts:#?}");
+        }
+    }
+
+    #[test]
+    #[ignore = "slow"]
     fn the_budget_that_finds_a_bug_does_not_find_it_after_the_fix() {
         let budgets = SHALLOW.map(|bug| (bug, SHALLOW_STEPS)).into_iter().chain(DEEP.map(|bug| (bug, DEEP_STEPS)));
         for ((file, property, fix), steps_max) in budgets {

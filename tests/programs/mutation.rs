@@ -26,6 +26,18 @@ fn the_safeguards_of_a_fixed_design_are_told_apart() {
 }
 
 #[test]
+fn only_a_proof_shows_that_a_safeguard_makes_no_difference() {
+    let request =
+        Request { steps_max: 40_000, ..Request::of(&link_of(&design("snowflake.py"), "fix=on&assume.faults=1")) };
+    let mut mutation = Mutation::new(&request, KNOWN).unwrap();
+    while !mutation.advance(10_000) {}
+
+    // The design reads a clock, so no variant has a proof.
+    let outcomes: Vec<_> = mutation.report().safeguards.iter().map(|it| it.outcome.word()).collect();
+    assert!(outcomes.contains(&"no-violation-found") && !outcomes.contains(&"no-difference"), "{outcomes:?}");
+}
+
+#[test]
 fn a_broken_design_is_not_weakened() {
     let report = mutated(source_of("oversell.py"), "");
     assert!(report.safeguards.is_empty() && report.original.is_some_and(|original| original.has_violation()));

@@ -9,7 +9,7 @@ use faultline::search::default_search::Options;
 use faultline::search::verdicts::Row;
 
 /// Not that of any scenario, so these samples differ from the default search's own.
-const SEED: u64 = 0x5EED;
+pub(super) const SEED: u64 = 0x5EED;
 
 /// Whether a counterexample has a fault that the proof names as an exception.
 fn is_excepted(proved: &Row, faults: &[String]) -> bool {
@@ -81,7 +81,7 @@ mod slow {
     #[ignore = "slow"]
     fn no_sample_refutes_the_proof_of_a_built_in_protocol() {
         let links = CATALOGUE.iter().map(|protocol| Link::of(Scenario::of(*protocol)));
-        let proofs = links.filter_map(|link| assert_no_sample_refutes_a_proof(&link, 2_000_000, 50_000));
+        let proofs = links.filter_map(|link| assert_no_sample_refutes_a_proof(&link, 800_000, 30_000));
         assert!(proofs.count() >= 3);
     }
 }

@@ -164,7 +164,7 @@ mod slow {
     #[test]
     #[ignore = "slow"]
     fn short_pauses_break_no_connection() {
-        assert!(!searched("pause-loses-reply.py", "").has_violation());
+        assert_eq!(headline(&searched("pause-loses-reply.py", "")), Verdict::Verified);
         assert!(!searched("two-pauses.py", "latency=5ms&assume.max-pause=100ms").has_violation());
     }
 }

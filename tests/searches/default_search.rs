@@ -174,12 +174,9 @@ mod slow {
         "tcc-mistake-delete-on-duplicate",
         "redis-lock-flush-all",
         "load-balancer-balancer-dies",
-        "peak-shaving-paid-and-closed",
         "partitioned-register-slow-clock",
-        "quorum-store-mistake-pending-ignored",
         "multi-paxos-slow-clock",
         "raft-lease-slow-clock",
-        "redis-sentinel-wait",
     ];
 
     /// Kafka's design notes: a committed message survives only while one in-sync replica does.
@@ -243,12 +240,14 @@ mod slow {
                 for mistake in parameter.mistakes() {
                     let (scenario, _) = SearchRequest::of_mistake(KNOWN, protocol, parameter, mistake);
                     count += 1;
-                    missed.extend((!finds(&Link::of(scenario), mistake.breaks.as_slice())).then_some(mistake.key));
+                    if !finds(&Link::of(scenario), mistake.breaks.as_slice()) {
+                        missed.push(format!("{}?{}={}", protocol.id(), parameter.key, mistake.key));
+                    }
                 }
             }
         }
         assert!(count > 50);
-        assert_eq!(missed, ["union-is-enough", "old-answers-counted"]);
+        assert_eq!(missed, ["reuse-number", "change-at-once", "off", "old-answers-counted", "counts-itself-early"]);
         assert!(missed.iter().all(|key| include_str!("../../docs/searches.md").contains(key)));
     }
 

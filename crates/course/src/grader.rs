@@ -248,7 +248,7 @@ impl<'a> Program<'a> {
         let mut scope = vec![statement(&scenario)];
         scope.extend(coverage.iter().any(|row| row.verified_faults.is_some()).then_some(VERIFIED));
         if coverage.iter().any(is_sampled) {
-            let longest = span(partition);
+            let longest = partition.short();
             let partitions = say!("Partitions of up to {longest} were tried.", "尝试过的网络分区最长为 {longest}。");
             scope.extend([SAMPLED].into_iter().chain((partition > Span::ZERO).then_some(partitions)));
         }

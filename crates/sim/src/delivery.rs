@@ -241,8 +241,24 @@ impl World {
                 self.network.latency(self.seed, &reset_name(crashed, survivor, ordinal), LATENCY_RESET_RESENT);
             if self.now + latency < detected_at {
                 self.notify(crashed, survivor, self.now + latency, false);
+                self.follow_reset(crashed, survivor, self.now + latency);
             }
         }
+    }
+
+    /// Brings forward the messages of a new connection, which were waiting for the old one to time out.
+    fn follow_reset(&mut self, from: NodeId, to: NodeId, reset_at: Instant) {
+        let Some(channel) = self.network.channels.get_mut(&(from, to)) else { return };
+        let mut last = reset_at;
+        for &index in &channel.queue {
+            let scheduled = self.event_queue.iter().find(|(_, action)| **action == Action::Deliver(index));
+            let (Some((&due, _)), Some(flight)) = (scheduled, self.flights.get(&index)) else { continue };
+
+            last = flight.earliest.max(last + Span::micros(1));
+            self.event_queue.remove(&due);
+            self.event_queue.insert(Due::message(last, &flight.name, 0), Action::Deliver(index));
+        }
+        channel.last_due = last;
     }
 
     /// Schedules the disconnect at the surviving end of a connection.

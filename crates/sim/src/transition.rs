@@ -194,20 +194,20 @@ impl World {
         self.next_message += 1;
 
         let plain = self.now + self.network.latency(self.seed, &name, 0);
-        let due = message_faults.delayed.iter().fold(plain, |due, (_, by)| due + *by);
+        let earliest = message_faults.delayed.iter().fold(plain, |due, (_, by)| due + *by);
         let (due, loss) = if connected {
-            self.enqueue(from, to, index, due)
+            self.enqueue(from, to, index, earliest)
         } else if message_faults.dropped.is_some() {
-            (due, Some(Loss::Dropped))
+            (earliest, Some(Loss::Dropped))
         } else {
-            (due, Route::Datagram { is_cut: self.network.is_cut(from, to) }.loss())
+            (earliest, Route::Datagram { is_cut: self.network.is_cut(from, to) }.loss())
         };
 
         let duplicate = if connected { None } else { message_faults.duplicated };
         let message = Message { name, payload: payload.clone(), connected, sent: 0, due: plain, ends: Vec::new() };
         recorder.message(index, message);
         let copies = 1 + u8::from(duplicate.is_some());
-        self.flights.insert(index, Flight { name, payload, connected, loss, copies, arrived: 0 });
+        self.flights.insert(index, Flight { name, payload, connected, loss, copies, arrived: 0, earliest });
         self.event_queue.insert(Due::message(due, &name, 0), Action::Deliver(index));
         self.step(from, StepKind::Send(index), recorder);
 

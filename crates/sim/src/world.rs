@@ -73,6 +73,8 @@ pub(super) struct Flight {
     /// The number of copies in flight. `arrived` of them are in a paused node's inbox.
     pub copies: u8,
     pub arrived: u8,
+    /// When it would arrive if it did not have to wait on its connection.
+    pub earliest: Instant,
 }
 
 /// An fsync in progress.

@@ -235,7 +235,9 @@ impl Attempt<'_> {
 
     fn hold(&mut self, message: MessageName) -> Result<(), Stop> {
         let is_delayed = |fault: &Fault| matches!(fault, Fault::Delay { message: other, .. } if *other == message);
-        if self.plan.faults.iter().any(is_delayed) {
+        // A delay of the script may end before the message's turn, and is then prolonged by a second one.
+        let (scripted, added) = self.plan.faults.split_at(self.script.faults.len());
+        if added.iter().chain(scripted.iter().filter(|fault| is_open(fault))).any(is_delayed) {
             return Ok(());
         }
         self.plan.faults.push(Fault::Delay { message, by: OPEN });
@@ -319,18 +321,27 @@ impl Attempt<'_> {
     }
 
     fn end(&mut self, index: usize, at: Instant) {
-        let fault = &mut self.plan.faults[index];
-        let began = match *fault {
+        let began = match self.plan.faults[index] {
             Fault::Crash { node, .. } | Fault::PowerLoss { node, .. } => {
                 return self.plan.faults.push(Fault::Restart { node, place: InjectionPoint::At(at) });
             }
             Fault::Delay { message, .. } | Fault::Duplicate { message, .. } => {
-                self.log.trace.messages.iter().find(|sent| sent.name == message).map(|sent| sent.due)
+                let sent = self.log.trace.messages.iter().find(|sent| sent.name == message);
+                sent.map(|sent| sent.due + self.delay_of(message))
             }
             _ => self.log.began.iter().find(|(other, _)| *other == index).map(|(_, at)| *at),
         };
 
-        set_length(fault, at.since(began.unwrap_or(at)).max(GAP));
+        set_length(&mut self.plan.faults[index], at.since(began.unwrap_or(at)).max(GAP));
+    }
+
+    /// The delays of a message whose lengths are chosen already. A further delay or a duplicate is timed from their end.
+    fn delay_of(&self, name: MessageName) -> Span {
+        let chosen = self.plan.faults.iter().filter_map(|fault| match *fault {
+            Fault::Delay { message, by } if message == name && by != OPEN => Some(by),
+            _ => None,
+        });
+        chosen.fold(Span::ZERO, |sum, by| sum + by)
     }
 
     fn end_open_faults(&mut self) {

@@ -72,12 +72,15 @@ impl Planner {
         };
 
         let target = scope.target(setup, base, &sites);
-        for kind in planner.kinds.clone() {
-            for (candidate, _) in target.faults(kind) {
-                if scope.from.is_none_or(|from| candidate.begins > from) {
-                    planner.push(setup, candidate);
-                }
-            }
+        let mut singles: Vec<_> =
+            planner.kinds.iter().flat_map(|kind| target.faults(*kind)).map(|(it, _)| it).collect();
+        // A built-in protocol's budget ends long before its plan does.
+        if setup.is_program() {
+            singles.extend(target.partial_partitions());
+        }
+
+        for candidate in singles.into_iter().filter(|it| scope.from.is_none_or(|from| it.begins > from)) {
+            planner.push(setup, candidate);
         }
         planner
     }
@@ -197,6 +200,14 @@ impl Planner {
         execution: &Execution,
         mut sites: Vec<Site>,
     ) {
+        // What a fault holds up later meets a node that has lost its memory. Which message is held matters, so these pairs
+        // are tried for every such fault.
+        let holds_up = matches!(first.kind.kind, FaultKind::Delay | FaultKind::Pause | FaultKind::Partition);
+        if holds_up && first.is_open && setup.is_program() {
+            let amnesias = self.scope.target(setup, execution, &sites).amnesias();
+            amnesias.into_iter().for_each(|second| self.push(setup, second.after(first, 0)));
+        }
+
         // A heuristic: each pair of classes is tried once, at its first occurrence. It misses a pair that needs a later
         // occurrence, or another timing of the first fault.
         let fault = if first.resumes.is_some() { first.faults.last() } else { first.faults.first() };
@@ -264,7 +275,9 @@ fn is_noticed(setup: &Setup, source: Source) -> bool {
 /// finish. The sampler and the model checker try these too.
 fn is_redundant(setup: &Setup, second: &Candidate, site: &Site) -> bool {
     match &second.faults[..] {
+        [Fault::Crash { node, .. }] => *node != site.node(),
         [Fault::PowerLoss { .. }] => !matches!(site.anchor, Anchor::Writes(_)),
+        [Fault::Partition { one_way: true, .. }] => site.is_connected,
         [Fault::Partition { groups, .. }] => is_partial(setup, groups) || groups.iter().all(|side| side.len() > 1),
         _ => false,
     }

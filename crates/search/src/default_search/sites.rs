@@ -13,7 +13,7 @@ pub(super) struct Site {
     pub step: Step,
     /// Just after the previous instant at which anything happened.
     pub gap: Instant,
-    /// Whether it sends a message on a connection.
+    /// Whether it sends or receives a message on a connection.
     pub is_connected: bool,
     pub class: u64,
     /// 0 for the first of its class; it grows with the logarithm of the repetitions.
@@ -82,7 +82,8 @@ pub(super) fn sites(trace: &Trace, first: usize, to: Instant) -> Vec<Site> {
             *seen += 1;
             (*seen - 1, 0)
         });
-        let is_connected = matches!(step.kind, StepKind::Send(index) if trace.message(index).connected);
+        let is_connected =
+            matches!(step.kind, StepKind::Send(index) | StepKind::Deliver(index) if trace.message(index).connected);
         sites.push(Site { anchor, step, gap, is_connected, class, rank: rank_of(*subject) + rank_of(*count) });
         *count += 1;
     }

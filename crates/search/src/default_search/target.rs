@@ -10,6 +10,9 @@ use faultline_protocol::protocol::{Argument, ArgumentKind};
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::name::Anchor;
+use faultline_sim::partitions::all_shapes;
+use faultline_sim::payload::Tone;
+use faultline_sim::rules::Cut;
 use faultline_sim::time::{Span, TICK};
 use faultline_sim::trace::{NodeId, StepKind, Trace};
 use std::collections::BTreeSet;
@@ -18,6 +21,8 @@ use std::collections::BTreeSet;
 const SHORT_JUMP: Span = Span::millis(5);
 /// How many subjects (keys, orders) a protocol's own fault is tried on.
 const SUBJECTS_MAX: usize = 3;
+/// Many nodes have thousands of partial partitions. The sampler draws the others.
+const PARTIAL_PARTITIONS_MAX: usize = 64;
 
 /// The run into which faults are injected.
 pub(super) struct Target<'a> {
@@ -108,6 +113,52 @@ impl Target<'_> {
         let groups = vec![vec![message.from], receivers.into_iter().collect()];
         let partition = Fault::Partition { groups, one_way: false, at: site.gap, lasting: magnitudes.partition() };
         (message.to != message.from).then_some(partition)
+    }
+
+    /// A crash with an immediate restart just after each kind of response, so that its sender forgets what it has said.
+    pub fn amnesias(&self) -> Vec<Candidate> {
+        let amnesia = |site: &Site| {
+            let StepKind::Send(index) = site.step.kind else { return None };
+            let message = Some(self.trace.message(index)).filter(|it| it.payload.tone() == Tone::Reply)?;
+
+            // A crash would take a message on a connection with it.
+            let (place, begins) = match message.connected {
+                true => (InjectionPoint::At(message.due + TICK + TICK), message.due + TICK + TICK),
+                false => (InjectionPoint::After(site.anchor), site.step.at),
+            };
+            let node = site.node();
+            let restart = Fault::Restart { node, place: InjectionPoint::At(begins + TICK) };
+            let faults = vec![Fault::Crash { node, place }, restart];
+            Some(Candidate::new(faults, FaultKind::Crash.into(), begins, begins + TICK))
+        };
+        self.sites.iter().filter(|site| site.rank == 0).filter_map(amnesia).collect()
+    }
+
+    /// The two-sided partitions that leave some nodes on neither side, from the first message on. Of those that block the
+    /// same links of this run, it has one.
+    pub fn partial_partitions(&self) -> Vec<Candidate> {
+        let Some(site) = self.sites.iter().find(|site| matches!(site.anchor, Anchor::Receives(_))) else {
+            return Vec::new();
+        };
+        let links: BTreeSet<_> = self.trace.messages.iter().map(|sent| (sent.name.from, sent.name.to)).collect();
+        let count = self.setup.topology.nodes.len();
+        let lasting = (!self.allows_permanent).then_some(self.longest);
+
+        let mut classes = BTreeSet::new();
+        let mut candidates = Vec::new();
+        for (groups, one_way) in all_shapes(count).into_iter().filter(|(sides, one_way)| sides.len() == 2 && !one_way) {
+            let cut = Cut::new(&groups, one_way);
+            let blocked: Vec<_> = links.iter().filter(|(from, to)| cut.blocks(*from, *to)).collect();
+
+            // The ordinary partitions come first, and are planned elsewhere.
+            if !blocked.is_empty() && classes.insert(blocked) && groups.concat().len() < count {
+                let partition = Fault::Partition { groups, one_way, at: site.gap, lasting };
+                candidates.push(self.candidate(FaultKind::Partition.into(), partition, site, 1));
+            }
+        }
+
+        candidates.truncate(PARTIAL_PARTITIONS_MAX);
+        candidates
     }
 
     fn candidate(&self, source: Source, fault: Fault, site: &Site, penalty: u32) -> Candidate {

@@ -72,10 +72,11 @@ fn take_any(walk: &mut Walk, number: u32, context: &Context, draws: &mut Draws) 
         return;
     }
 
+    let requests: Vec<_> = context.requests.iter().copied().filter(|request| draws.uses(request)).collect();
     let mut causes: Vec<Cause> = match draws.place("kind of step", 10) {
         0 => vec![Cause::LosesPower(draws.among("whose power", &context.nodes))],
-        1 if !context.requests.is_empty() => {
-            let request = draws.among("request", &context.requests);
+        1 if !requests.is_empty() => {
+            let request = draws.among("request", &requests);
             draws.request_causes(request, &context.nodes)
         }
         2..5 => timers(walk).into_iter().map(|(_, timer)| timer).collect(),

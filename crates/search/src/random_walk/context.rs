@@ -10,6 +10,9 @@ use faultline_sim::random::{draw, one_of};
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
 
+/// How many walks come before the first that may use any operation.
+const SIMPLE_WALKS: u64 = 500;
+
 pub(super) struct Context {
     topology: Topology,
     pub seed: u64,
@@ -41,17 +44,19 @@ pub(super) struct Draws {
     seed: u64,
     walk: u64,
     count: u64,
+    /// Whether the walk, and every branch of it, may use operations with arguments.
+    has_arguments: bool,
 }
 
 impl Draws {
     pub fn new(seed: u64, walk: u64) -> Draws {
-        Draws { seed, walk, count: 0 }
+        Draws { seed, walk, count: 0, has_arguments: walk > SIMPLE_WALKS && !walk.is_multiple_of(3) }
     }
 
     /// An independent stream for part of this walk.
     pub fn branch(&mut self) -> Draws {
         self.count += 1;
-        Draws::new(draw(self.seed, "branch", &[self.walk]), self.count)
+        Draws { seed: draw(self.seed, "branch", &[self.walk]), walk: self.count, count: 0, ..*self }
     }
 
     /// An index below `of`.
@@ -74,9 +79,10 @@ impl Draws {
         [1, 3, 6][one_of(draw(self.seed, kind, &[self.walk]), 3) as usize]
     }
 
-    /// Whether this walk uses an operation. A membership change in every walk would hide the bugs of a stable cluster.
+    /// Whether this walk uses an operation. The first walks use none with arguments, such as a membership change: it can fill
+    /// a log slot just as a command does, and would then look like part of the bug.
     pub fn uses(&self, request: &CustomFault) -> bool {
-        one_of(draw(self.seed, request.key, &[self.walk, 0]), 2) == 0
+        request.arguments.is_empty() || self.has_arguments
     }
 
     /// The same request for every node, starting at a random one. The first that accepts it executes it.

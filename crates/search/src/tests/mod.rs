@@ -102,6 +102,17 @@ fn a_default_search_that_runs_out_of_budget_verifies_nothing() {
     assert_eq!(search.report().status, Status::Incomplete);
 }
 
+#[test]
+fn a_programs_random_walk_is_replayed_as_a_timed_run() {
+    let scenario = link(PAYMENT, BROKEN).scenario;
+    let properties = [scenario.property("charged-once").expect("a property")];
+    let mut walks = random_walk::for_default_search(&scenario, &properties, 50_000).expect("walks");
+    walks.run_slice(u64::MAX);
+
+    let [found] = walks.found() else { panic!("no counterexample in {} walks", walks.walks()) };
+    assert!(!found.is_order_only() && !found.added.is_empty());
+}
+
 /// In the default search, timed runs find these violations before the checker begins.
 #[test]
 fn the_checker_alone_proves_a_design_up_to_the_fault_that_breaks_it() {
