@@ -179,6 +179,14 @@ mod slow {
         "raft-lease-slow-clock",
     ];
 
+    /// Likewise for the deliberate mistakes.
+    const MISSED_MISTAKES: [&str; 4] = [
+        "paxos?mistake=reuse-number",
+        "multi-paxos?mistake=change-at-once",
+        "raft?own-entry-first=off",
+        "raft?mistake=old-answers-counted",
+    ];
+
     /// Kafka's design notes: a committed message survives only while one in-sync replica does.
     #[test]
     #[ignore = "slow"]
@@ -247,7 +255,7 @@ mod slow {
             }
         }
         assert!(count > 50);
-        assert_eq!(missed, ["reuse-number", "change-at-once", "off", "old-answers-counted", "counts-itself-early"]);
+        assert_eq!(missed, MISSED_MISTAKES);
         assert!(missed.iter().all(|key| include_str!("../../docs/searches.md").contains(key)));
     }
 

@@ -1,10 +1,12 @@
-//! What the catalogue knows about a scenario. It words a search's question and its report, and never chooses a run.
+//! What the catalogue knows about a scenario. It words the default search's question and its report, and never chooses its runs.
 
 use crate::fault_injection::SearchRequest;
 use faultline_check::Property;
+use faultline_protocol::ScenarioSpec;
 use faultline_protocol::parameter::{Choice, Parameter, Value};
 use faultline_scenario::Scenario;
-use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::catalogue::{Catalogue, Listed};
+use faultline_sim::fault::Fault;
 use faultline_text::{Text, say};
 
 /// A catalogue scenario in which a deliberate mistake violates a property.
@@ -46,4 +48,19 @@ pub(crate) fn recorded(scenario: &Scenario, catalogue: Catalogue) -> Vec<Recorde
         Some(Recorded { property: mistake.breaks?, clause })
     };
     mistakes(scenario).filter_map(recorded).collect()
+}
+
+/// The custom faults and operations that the scenarios of a deliberate mistake use, if one is switched on. The walks before a
+/// timed fault injection keep to them, so that they demonstrate the mistake. The default search does not.
+pub(crate) fn operations(scenario: &Scenario) -> Option<Vec<&'static str>> {
+    let protocol = scenario.protocol;
+    let demonstrates =
+        |entry: &&ScenarioSpec| mistakes(scenario).any(|(it, choice)| entry.parameters.contains(&(it.key, choice.key)));
+    let mut entries = protocol.entries().iter().filter(demonstrates).peekable();
+    entries.peek()?;
+
+    let faults = entries.flat_map(|entry| Listed { protocol, entry }.scenario().faults);
+    Some(
+        faults.filter_map(|fault| if let Fault::Intervention { key, .. } = fault { Some(key) } else { None }).collect(),
+    )
 }

@@ -257,7 +257,11 @@ impl Attempt<'_> {
     fn time_fault(&mut self, position: usize, index: usize, after: Span) -> Result<(), Stop> {
         let is_end = matches!(self.script.cues[position], Cue::End(..));
         if let Some(at) = self.plan.instants[position] {
-            while self.driver.now() < at && self.next_instant().is_some_and(|next| next <= at) && self.advance()? {}
+            // A delayed message has its own cue, which may come after other events of the same instant.
+            let awaits_cue =
+                is_end && self.lateness.is_some() && matches!(self.plan.faults[index], Fault::Delay { .. });
+            let is_due = |next: Instant| next < at || (next == at && !awaits_cue);
+            while self.driver.now() < at && self.next_instant().is_some_and(is_due) && self.advance()? {}
             self.instant = at.max(self.instant);
             return Ok(());
         }

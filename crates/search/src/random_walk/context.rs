@@ -10,9 +10,6 @@ use faultline_sim::random::{draw, one_of};
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
 
-/// How many walks come before the first that may use any operation.
-const SIMPLE_WALKS: u64 = 500;
-
 pub(super) struct Context {
     topology: Topology,
     pub seed: u64,
@@ -49,8 +46,8 @@ pub(super) struct Draws {
 }
 
 impl Draws {
-    pub fn new(seed: u64, walk: u64) -> Draws {
-        Draws { seed, walk, count: 0, has_arguments: walk > SIMPLE_WALKS && !walk.is_multiple_of(3) }
+    pub fn new(seed: u64, walk: u64, has_arguments: bool) -> Draws {
+        Draws { seed, walk, count: 0, has_arguments }
     }
 
     /// An independent stream for part of this walk.
@@ -79,8 +76,7 @@ impl Draws {
         [1, 3, 6][one_of(draw(self.seed, kind, &[self.walk]), 3) as usize]
     }
 
-    /// Whether this walk uses an operation. The first walks use none with arguments, such as a membership change: it can fill
-    /// a log slot just as a command does, and would then look like part of the bug.
+    /// Whether this walk uses an operation.
     pub fn uses(&self, request: &CustomFault) -> bool {
         request.arguments.is_empty() || self.has_arguments
     }

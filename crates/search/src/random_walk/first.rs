@@ -4,7 +4,7 @@
 use super::{Replay, Search, SearchParameters};
 use crate::fault_injection::{self, Report, SearchRequest, SearchStatus, StopCondition};
 use crate::share::Share;
-use crate::teaching::mistakes;
+use crate::teaching::{self, mistakes};
 use faultline_check::{Property, PropertyKind};
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
@@ -63,7 +63,13 @@ pub fn walks(parameters: &fault_injection::SearchParameters, share: Share) -> Op
     }
     .without_timing_properties();
     let applies = is_initial && *aim == StopCondition::First && !parameters.properties.is_empty();
-    applies.then(|| Search { walks_max, ..Search::new(parameters) })
+    let mut search = applies.then(|| Search { walks_max, ..Search::new(parameters) })?;
+
+    if let Some(keys) = teaching::operations(scenario) {
+        search.context.requests.retain(|request| keys.contains(&request.key));
+        search.has_chosen_operations = true;
+    }
+    Some(search)
 }
 
 /// The walks of the default search, which wants a counterexample for each property.

@@ -30,6 +30,8 @@ use shrink::Shrinker;
 
 /// The default step budget: about ten seconds in a browser with one worker.
 pub const STEPS_MAX: u64 = 1_500_000;
+/// How many walks come before the first that may use any operation.
+const SIMPLE_WALKS: u64 = 500;
 
 /// The parameters of a search.
 pub struct SearchParameters {
@@ -69,6 +71,8 @@ pub struct Search {
     parameters: SearchParameters,
     context: Context,
     replay: Replay,
+    /// Whether the caller has narrowed the context's operations, so that every walk uses them all.
+    has_chosen_operations: bool,
     /// The number of the last walk that may be taken. Unlike a step budget, it does not depend on the number of workers.
     walks_max: u64,
     /// The properties that are not violated yet.
@@ -103,6 +107,7 @@ impl Search {
             parameters,
             context,
             replay: Replay::InOrder,
+            has_chosen_operations: false,
             walks_max: u64::MAX,
             open,
             status,
@@ -170,7 +175,11 @@ impl Search {
         }
 
         self.walks += 1;
-        let mut draws = Draws::new(self.context.seed, self.last);
+
+        // An operation with arguments, such as a membership change, can fill a log slot just as a command does. It would then
+        // look like part of the bug, so the first walks have none.
+        let has_arguments = self.has_chosen_operations || (self.last > SIMPLE_WALKS && !self.last.is_multiple_of(3));
+        let mut draws = Draws::new(self.context.seed, self.last, has_arguments);
         let walk = walker::walk_on(self.context.start(&self.open), &self.context, draws.branch(), u32::MAX);
         self.exchanges += walk.steps.last().map_or(0, |step| step.exchange.into());
         self.steps += walk.events();
