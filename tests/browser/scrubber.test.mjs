@@ -8,7 +8,8 @@ import { idle } from "./lib/wait.mjs";
 
 /** A page script that records, in every frame, the timeline's widest blank strip and its position. */
 function watchTimeline() {
-  window.watched = { frames: 0, widest: 0, places: [] };
+  const watched = { frames: 0, widest: 0, places: [] };
+  window.watched = watched;
   const gap = (side) => {
     const from = document.querySelector("#flow svg.paper").getBoundingClientRect().left + Number(side.getAttribute("x"));
     const to = from + Number(side.getAttribute("width"));
