@@ -72,7 +72,16 @@ pub const AREAS: &[Area] = &[
     },
     Area {
         name: "pages",
-        tests: Tests::Browser(&["chapter-phone", "chapters", "front", "hosting", "interview", "manual", "pages"]),
+        tests: Tests::Browser(&[
+            "chapter-phone",
+            "chapters",
+            "front",
+            "hosting",
+            "interview",
+            "manual",
+            "pages",
+            "scroll",
+        ]),
     },
     Area { name: "tools", tests: Tests::Browser(&["history", "shop"]) },
     Area { name: "npm", tests: Tests::Browser(&["package", "package-plugins"]) },
