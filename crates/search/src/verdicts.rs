@@ -4,7 +4,7 @@ use crate::fault_injection::Counterexample;
 use faultline_check::{Property, PropertyKind};
 use faultline_scenario::Scenario;
 use faultline_scenario::program::{NO_ERRORS, Warning, warnings};
-use faultline_text::{Text, say};
+use faultline_text::{Text, counted, grouped, say};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,6 +31,8 @@ pub struct Row {
     pub threshold: Option<Text>,
     /// The most faults with which the model checker has verified it.
     pub verified_faults: Option<u8>,
+    /// What its proof leaves out, in parentheses that follow the word "verified". Empty if there is nothing, or no proof.
+    pub exceptions: Text,
     /// Whether the search did all that it planned for this property.
     pub is_complete: bool,
 }
@@ -105,6 +107,7 @@ impl Row {
             counterexample: None,
             threshold: None,
             verified_faults: None,
+            exceptions: Text::NONE,
             is_complete,
         }
     }
@@ -119,6 +122,14 @@ impl Row {
 
     pub(crate) fn verified(property: &Property, detail: Text) -> Row {
         Row::new(property, Verdict::Verified, detail, true)
+    }
+
+    /// A proof with every assumed fault.
+    pub(crate) fn proved(property: &Property, exceptions: Text, states: u64) -> Row {
+        let number = grouped(states);
+        let states = counted(states, "state");
+        let detail = say!("verified{exceptions}: {states}", "已验证{}：{number} 个状态", exceptions.zh);
+        Row { exceptions, ..Row::verified(property, detail) }
     }
 
     pub(crate) fn no_violation(property: &Property, detail: Text, is_complete: bool) -> Row {
@@ -236,12 +247,10 @@ impl Verdicts {
         }
     }
 
-    /// It repeats the exceptions that a verified row has between its first word and its number of states.
     fn proof_headline(&self) -> Text {
-        let detail = self.rows.iter().find(|row| row.verified_faults.is_some()).map(|row| &row.detail);
-        let en = detail.and_then(|detail| detail.en.strip_prefix("verified")?.rsplit_once(':')).unwrap_or_default().0;
-        let zh = detail.and_then(|detail| detail.zh.strip_prefix("已验证")?.rsplit_once('：')).unwrap_or_default().0;
-        say!("Verified under the assumptions{en}", "在假设范围内已验证{zh}")
+        let exceptions = self.rows.iter().map(|row| &row.exceptions).find(|it| **it != Text::NONE);
+        let exceptions = exceptions.cloned().unwrap_or(Text::NONE);
+        say!("Verified under the assumptions{exceptions}", "在假设范围内已验证{}", exceptions.zh)
     }
 
     /// Whether every property was checked as far as planned.

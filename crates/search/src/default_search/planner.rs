@@ -74,9 +74,8 @@ impl Planner {
         let target = scope.target(setup, base, &sites);
         let mut singles: Vec<_> =
             planner.kinds.iter().flat_map(|kind| target.faults(*kind)).map(|(it, _)| it).collect();
-        // A built-in protocol's budget ends long before its plan does.
-        if setup.is_program() {
-            singles.extend(target.partial_partitions());
+        if can_finish(setup) {
+            singles.extend(target.initial_partial_partitions());
         }
 
         for candidate in singles.into_iter().filter(|it| scope.from.is_none_or(|from| it.begins > from)) {
@@ -94,8 +93,7 @@ impl Planner {
     }
 
     fn push(&mut self, setup: &Setup, candidate: Candidate) {
-        // A program's plan should finish, so it leaves a second fault's intermediate durations to the sampler.
-        let is_sampled = candidate.is_pair && candidate.is_intermediate && setup.is_program();
+        let is_sampled = candidate.is_pair && candidate.is_intermediate && can_finish(setup);
         if is_sampled || !setup.space.is_chosen(&candidate.faults) {
             return;
         }
@@ -203,7 +201,7 @@ impl Planner {
         // What a fault holds up later meets a node that has lost its memory. Which message is held matters, so these pairs
         // are tried for every such fault.
         let holds_up = matches!(first.kind.kind, FaultKind::Delay | FaultKind::Pause | FaultKind::Partition);
-        if holds_up && first.is_open && setup.is_program() {
+        if holds_up && first.is_open && can_finish(setup) {
             let amnesias = self.scope.target(setup, execution, &sites).amnesias();
             amnesias.into_iter().for_each(|second| self.push(setup, second.after(first, 0)));
         }
@@ -219,7 +217,7 @@ impl Planner {
         let target = self.scope.target(setup, execution, &sites);
         for kind in self.kinds.clone().into_iter().filter(|kind| is_noticed(setup, *kind)) {
             for (second, site) in target.faults(kind) {
-                if setup.is_program() && is_redundant(setup, &second, site) {
+                if can_finish(setup) && is_redundant(setup, &second, site) {
                     continue;
                 }
 
@@ -254,11 +252,18 @@ impl Scope {
     }
 }
 
-/// A hash of the faulty node, of a message's receiver, or of the sides of a built-in protocol's partial partition.
+/// Whether the plan is meant to finish within the budget, as a program's is. It then has room for rare kinds of fault, and
+/// leaves near-duplicates and a second fault's intermediate durations to the sampler. A built-in protocol's budget ends long
+/// before its plan does, so there only the order of the candidates matters.
+fn can_finish(setup: &Setup) -> bool {
+    setup.is_program()
+}
+
+/// A hash of the faulty node, of a message's receiver, or of the sides of a partial partition.
 fn target_of(setup: &Setup, fault: &Fault) -> u64 {
     let mut hasher = Hasher::fast();
     match fault {
-        Fault::Partition { groups, .. } if is_partial(setup, groups) && !setup.is_program() => {
+        Fault::Partition { groups, .. } if is_partial(setup, groups) && !can_finish(setup) => {
             hash_into(groups, &mut hasher)
         }
         _ => hash_into(&fault.node().or(fault.message().map(|message| message.to)), &mut hasher),
@@ -271,8 +276,7 @@ fn is_noticed(setup: &Setup, source: Source) -> bool {
     source.kind != FaultKind::ClockJump || setup.reads_clock
 }
 
-/// Whether another second fault at this site does nearly the same to a program, whose plan should be small enough to
-/// finish. The sampler and the model checker try these too.
+/// Whether another second fault at this site does nearly the same. The sampler and the model checker try these too.
 fn is_redundant(setup: &Setup, second: &Candidate, site: &Site) -> bool {
     match &second.faults[..] {
         [Fault::Crash { node, .. }] => *node != site.node(),

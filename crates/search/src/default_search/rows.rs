@@ -83,13 +83,7 @@ impl Search {
             (None, Some(proof))
                 if proof.faults == self.setup.space.budget.in_all() && !self.setup.space.is_restricted =>
             {
-                let exclusions = self.exclusions(proof);
-                let number = grouped(proof.states);
-                let states = counted(proof.states, "state");
-                Row::verified(
-                    property,
-                    say!("verified{exclusions}: {states}", "已验证{}：{number} 个状态", exclusions.zh),
-                )
+                Row::proved(property, self.exclusions(proof), proof.states)
             }
             (None, _) => Row::no_violation(property, self.extent(property, proof), is_finished),
         };

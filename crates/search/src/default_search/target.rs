@@ -52,7 +52,7 @@ impl Target<'_> {
         for site in self.sites {
             for (point, penalty) in self.points(source.kind, site) {
                 let faults = self.setup.injector.faults(source.kind, point, &magnitudes).into_iter();
-                let faults = faults.chain(self.partial_partition(source.kind, site, &magnitudes)).enumerate();
+                let faults = faults.chain(self.cut_from_receivers(source.kind, site, &magnitudes)).enumerate();
                 for (index, fault) in faults.filter(|(_, fault)| affects(fault, site) && seen.insert(fault.clone())) {
                     let penalty = penalty + magnitude_penalty(source.kind, index);
                     all.push((self.candidate(source, fault, site, penalty), site));
@@ -104,7 +104,7 @@ impl Target<'_> {
 
     /// Separates a message's sender from all the receivers of its kind, such as a primary from its replicas, and leaves the
     /// other links up.
-    fn partial_partition(&self, kind: FaultKind, site: &Site, magnitudes: &Longest) -> Option<Fault> {
+    fn cut_from_receivers(&self, kind: FaultKind, site: &Site, magnitudes: &Longest) -> Option<Fault> {
         let (FaultKind::Partition, Anchor::Receives(message), 0) = (kind, site.anchor, site.rank) else { return None };
         let names = self.trace.messages.iter().map(|sent| sent.name);
         let alike = names.filter(|name| name.from == message.from && name.kind == message.kind && name.to != name.from);
@@ -136,7 +136,7 @@ impl Target<'_> {
 
     /// The two-sided partitions that leave some nodes on neither side, from the first message on. Of those that block the
     /// same links of this run, it has one.
-    pub fn partial_partitions(&self) -> Vec<Candidate> {
+    pub fn initial_partial_partitions(&self) -> Vec<Candidate> {
         let Some(site) = self.sites.iter().find(|site| matches!(site.anchor, Anchor::Receives(_))) else {
             return Vec::new();
         };
