@@ -65,6 +65,10 @@ impl ServiceData<'_> {
             Anomaly::Late(Operation::Try) => Text::new("reserved after Cancel", "Cancel 之后才预留"),
             Anomaly::Late(_) => Text::new("applied after its compensation", "补偿之后才执行"),
             Anomaly::UndoneWithoutEffect => Text::new("undid an unapplied step", "撤销了未执行的操作"),
+            Anomaly::BelowZero if self.reserved() < 0 => {
+                let reserved = self.reserved();
+                joined(&alert, &say!("reserved = {reserved}", "预留 = {reserved}"))
+            }
             _ if self.business.orders > 2 => alert.clone(),
             _ => joined(&alert, &self.last_change()),
         };
