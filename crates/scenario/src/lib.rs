@@ -16,6 +16,7 @@ pub mod narration;
 pub mod next;
 pub mod node_map;
 pub mod notation;
+pub mod outline;
 pub mod parsing;
 pub mod program;
 pub mod replay;

@@ -3,6 +3,7 @@
 use super::Scenario;
 use super::key_event::{KeyEvent, key_events};
 use super::monitors::RunMonitors;
+use super::outline::Outline;
 use super::replay::Replay;
 use super::story::Story;
 use faultline_check::chart::{self, Chart};
@@ -49,6 +50,7 @@ pub struct Run {
     pub(super) precomputed: Option<Precomputed>,
     /// Derived when a picture first asks for it: searches never do.
     pub(super) story: OnceLock<Story>,
+    pub(super) outline: OnceLock<Outline>,
 }
 
 /// Results that need the message payloads, which the worker does not send to the page.
@@ -161,6 +163,11 @@ impl Run {
     /// What a picture of the run shows: bands, labels, key steps and the decisive event.
     pub fn story(&self) -> &Story {
         self.story.get_or_init(|| Story::of(self))
+    }
+
+    /// The run as a short list of steps.
+    pub fn outline(&self) -> &Outline {
+        self.outline.get_or_init(|| Outline::of(self, &[]))
     }
 
     /// The protocol's measurements of the run.
@@ -359,6 +366,7 @@ impl IncrementalRun {
             snapshots: self.snapshots,
             precomputed: None,
             story: OnceLock::new(),
+            outline: OnceLock::new(),
             trace,
             ending,
             verdicts,

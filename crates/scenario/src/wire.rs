@@ -185,6 +185,7 @@ impl WireRun {
             snapshots: Vec::new(),
             precomputed: Some(self.precomputed),
             story: OnceLock::new(),
+            outline: OnceLock::new(),
             scenario,
         })
     }

@@ -59,6 +59,30 @@ pub enum Picture {
     Panel,
 }
 
+/// How a run is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Diagram {
+    /// A numbered sequence diagram of the run's [outline](crate::outline).
+    Steps,
+    /// A space-time diagram.
+    Timeline,
+}
+
+impl Diagram {
+    pub const ALL: [Diagram; 2] = [Diagram::Steps, Diagram::Timeline];
+
+    /// Its key in links. It is not reserved: a parameter with this name takes precedence.
+    pub const KEY: &str = "picture";
+
+    pub fn word(self) -> &'static str {
+        match self {
+            Diagram::Steps => "steps",
+            Diagram::Timeline => "timeline",
+        }
+    }
+}
+
 /// The time range to play. A missing bound means the start or the end of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Range {
@@ -100,6 +124,8 @@ pub struct Link {
     pub repeats: bool,
     /// Shows only this picture. The host page narrates the run and moves the playhead.
     pub only: Option<Picture>,
+    /// `None` leaves the choice to the page or the command.
+    pub picture: Option<Diagram>,
     /// The first eight hexadecimal digits of the run's digest when the link was made.
     pub digest: Option<u32>,
     /// A notice about extra text that the parser ignored.
@@ -124,6 +150,7 @@ impl Link {
             readonly: false,
             repeats: false,
             only: None,
+            picture: None,
             digest: None,
             note: None,
         }
@@ -207,6 +234,7 @@ impl PartialEq for Link {
             && self.theme == other.theme
             && (self.embed, self.readonly, self.repeats) == (other.embed, other.readonly, other.repeats)
             && (self.only, self.is_puzzle) == (other.only, other.is_puzzle)
+            && self.picture == other.picture
             && self.digest == other.digest
     }
 }

@@ -2,7 +2,7 @@
 
 use super::sanitize::Sanitized;
 use super::{
-    BYTES_MAX, KEYS, Link, Picture, Range, SECTION_BYTES_MAX, SECTIONS_MAX, Theme, VERSION, beside, faults_of,
+    BYTES_MAX, Diagram, KEYS, Link, Picture, Range, SECTION_BYTES_MAX, SECTIONS_MAX, Theme, VERSION, beside, faults_of,
 };
 use crate::assumed::{self, Assumed};
 use crate::catalogue::Catalogue;
@@ -224,6 +224,7 @@ fn read_option(
         "readonly" => link.readonly = one_of(value, &[("1", true), ("0", false), ("readonly", true)])?,
         "loop" => link.repeats = one_of(value, &[("1", true), ("0", false), ("loop", true)])?,
         "only" => link.only = Some(one_of(value, &[("messages", Picture::Messages), ("panel", Picture::Panel)])?),
+        Diagram::KEY => link.picture = Some(one_of(value, &Diagram::ALL.map(|it| (it.word(), it)))?),
         "about" => {
             let ids: Vec<_> = link.scenario.protocol.properties().iter().map(|known| (known.id, known.id)).collect();
             link.scenario.about = Some(About::only(one_of(value, &ids)?));
@@ -237,7 +238,7 @@ fn read_option(
 
 fn known_keys(protocol: &'static dyn Protocol) -> impl Iterator<Item = &'static str> + Clone {
     let parameters = protocol.parameters().iter().map(|parameter| parameter.key);
-    let options = KEYS.into_iter().filter(|known| *known != "packed");
+    let options = KEYS.into_iter().filter(|known| *known != "packed").chain([Diagram::KEY]);
     parameters.chain(options).chain(FAULTS.iter().map(|(key, _)| *key))
 }
 

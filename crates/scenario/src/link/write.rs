@@ -1,6 +1,6 @@
 //! The canonical text form of a link.
 
-use super::{Link, Picture, Theme, VERSION, beside, faults_of};
+use super::{Diagram, Link, Picture, Theme, VERSION, beside, faults_of};
 use crate::catalogue::{Listed, scenarios_of};
 use crate::notation::Notation;
 use crate::program::CODE;
@@ -80,6 +80,9 @@ impl Link {
             None => {}
         }
         let protocol = self.scenario.protocol;
+        if let Some(picture) = self.picture.filter(|_| self.scenario.values.get(Diagram::KEY).is_none()) {
+            parts.push(format!("{}={}", Diagram::KEY, picture.word()));
+        }
         if self.digest.is_some() || self.scenario.version != protocol.version() || self.scenario.own_source().is_some()
         {
             parts.push(format!("model={}", self.scenario.version));

@@ -18,6 +18,7 @@ use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, FaultIndex, MessageIndex, NodeId};
 use faultline_text::Text;
 use observation::Observation;
+pub(crate) use observation::{category, hash, term};
 
 /// The longest run that is replayed for its story. A longer one is drawn from its trace alone, without folding.
 pub const EVENTS_MAX: EventIndex = 12_000;
@@ -25,7 +26,7 @@ pub const EVENTS_MAX: EventIndex = 12_000;
 /// See the module documentation.
 #[derive(Clone, Debug, Default)]
 pub struct Story {
-    /// Whether the run was replayed. If not, `bands`, `expiries`, `arrows` and `changes` are empty.
+    /// Whether the run was replayed. If not, `bands`, `expiries`, `arrows`, `changes` and `scores` are empty.
     pub is_detailed: bool,
     /// The key steps in ascending order; the decisive event is one of them.
     pub steps: Vec<EventIndex>,
@@ -42,6 +43,8 @@ pub struct Story {
     pub arrows: Vec<ArrowStory>,
     /// In ascending order of events.
     pub changes: Vec<Change>,
+    /// For each event, how much it tells a reader that is new.
+    pub scores: Vec<u32>,
 }
 
 /// The explanation of a failure.
@@ -68,6 +71,8 @@ pub struct BandSpan {
     pub from: Instant,
     /// None if it lasts to the end of the run.
     pub to: Option<Instant>,
+    /// The first event at or after its end.
+    pub last_event: Option<EventIndex>,
 }
 
 /// The point between two events at which a TTL or a lease expired.
@@ -131,11 +136,11 @@ impl Story {
         let story = Story { steps, decisive, cause, faults, note, ..Story::default() };
         let Some(observation) = observation else { return story };
         let folded = folding::folded(run, &observation, &story);
-        let Observation { mut arrows, bands, expiries, changes, .. } = observation;
+        let Observation { mut arrows, bands, expiries, changes, scores, .. } = observation;
         for (arrow, is_folded) in arrows.iter_mut().zip(folded) {
             arrow.is_folded = is_folded;
         }
-        Story { is_detailed: true, bands, expiries, arrows, changes, ..story }
+        Story { is_detailed: true, bands, expiries, arrows, changes, scores, ..story }
     }
 
     /// The events that the state after this one depends on, in ascending order. `None` if the run is too long.

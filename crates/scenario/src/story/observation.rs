@@ -60,11 +60,11 @@ struct Tracked {
 }
 
 /// FNV-1a of a text without its digits, so that "term 2" and "term 3" are in one category.
-pub(super) fn category(seed: u32, text: &str) -> u32 {
+pub(crate) fn category(seed: u32, text: &str) -> u32 {
     hash(seed, &mut text.bytes().filter(|byte| !byte.is_ascii_digit()))
 }
 
-pub(super) fn hash(seed: u32, bytes: &mut dyn Iterator<Item = u8>) -> u32 {
+pub(crate) fn hash(seed: u32, bytes: &mut dyn Iterator<Item = u8>) -> u32 {
     bytes.fold(0x811c_9dc5 ^ seed.wrapping_mul(0x9e37_79b9), |hash, byte| {
         (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193)
     })
@@ -212,10 +212,11 @@ impl Observation {
         if let Some(open) = tracked.band.take() {
             let open = &mut self.bands[open];
             open.to = Some(at.max(open.from));
+            open.last_event = Some(event);
         }
         if let Some(band) = band {
             tracked.band = Some(self.bands.len());
-            self.bands.push(BandSpan { node, band, event, from: at, to: None });
+            self.bands.push(BandSpan { node, band, event, from: at, to: None, last_event: None });
         }
         true
     }
@@ -233,8 +234,8 @@ pub(super) fn trigger(run: &Run, event: EventIndex) -> Option<EventIndex> {
     }
 }
 
-/// The protocol's term for a kind of message, without its gloss.
-fn term(run: &Run, kind: &'static str) -> Text {
+/// The protocol's term for a kind of message or timer, without its gloss.
+pub(crate) fn term(run: &Run, kind: &'static str) -> Text {
     match run.scenario.protocol.terms().iter().find(|term| term.kind == kind) {
         Some(term) => Text { en: term.label.en.clone(), zh: without_gloss(&term.label.zh).to_owned().into() },
         None => Text::same(kind),

@@ -1,0 +1,238 @@
+//! Pairs requests with responses, and gathers the exchanges that happen together into waves.
+
+use super::Source;
+use crate::story::{category, term};
+use faultline_protocol::card::MessageLabel;
+use faultline_sim::payload::Tone;
+use faultline_sim::sorted::SortedMap;
+use faultline_sim::time::{Instant, Span};
+use faultline_sim::trace::{EventIndex, Message, MessageIndex, NodeId, StepKind};
+use std::borrow::Cow;
+use std::ops::Range;
+
+/// Messages of one kind belong to one wave if each is sent within this many latencies of the one before.
+const WAVE_LATENCIES: u64 = 3;
+/// The most exchanges in a wave.
+const WAVE_MAX: usize = 16;
+/// How many messages back a response looks for its request.
+const LOOKBACK_MESSAGES: usize = 200;
+/// How many events after a handler its fsync is looked for.
+const LOOKAHEAD_EVENTS: usize = 32;
+
+/// A message that is no response, or one whose request is unknown.
+pub(super) struct Exchange {
+    pub request: MessageIndex,
+    pub response: Option<MessageIndex>,
+}
+
+/// Exchanges of one kind at about the same time, from one sender or to one receiver.
+pub(super) struct Wave {
+    pub exchanges: Vec<Exchange>,
+    /// Equal for the waves that repeat one another.
+    pub kind: u32,
+}
+
+pub(super) struct Traffic {
+    /// In the order of their first messages.
+    pub waves: Vec<Wave>,
+    /// For each message, the request that it answers.
+    pub requests: Vec<Option<MessageIndex>>,
+    /// For each message, the index of its wave.
+    pub wave_of: Vec<usize>,
+}
+
+impl<'a> Source<'a> {
+    pub fn message(self, index: MessageIndex) -> &'a Message {
+        self.run.trace.message(index)
+    }
+
+    pub fn label(self, index: MessageIndex) -> Cow<'a, MessageLabel> {
+        match self.story.arrows.get(index as usize) {
+            Some(arrow) => Cow::Borrowed(&arrow.label),
+            None => Cow::Owned(MessageLabel::of(term(self.run, self.message(index).name.kind))),
+        }
+    }
+
+    /// The event that sends a message.
+    pub fn sent(self, index: MessageIndex) -> EventIndex {
+        self.run.trace.event_of(self.message(index).sent)
+    }
+
+    /// The messages that these events send.
+    pub fn sent_in(self, events: Range<EventIndex>) -> Range<MessageIndex> {
+        let trace = &self.run.trace;
+        let before = |event: EventIndex| {
+            let step = trace.events.get(event as usize).copied().unwrap_or(u32::MAX);
+            trace.messages.partition_point(|message| message.sent < step) as MessageIndex
+        };
+        before(events.start)..before(events.end)
+    }
+
+    /// The events that deliver or lose a message.
+    pub fn ends(self, index: MessageIndex) -> impl Iterator<Item = EventIndex> + use<'a> {
+        self.message(index).ends.iter().map(move |end| self.run.trace.event_of(*end))
+    }
+
+    pub fn is_lost(self, index: MessageIndex) -> bool {
+        self.ends(index).any(|end| matches!(self.kind(end), StepKind::Lose(..)))
+    }
+
+    pub fn kind(self, event: EventIndex) -> StepKind {
+        self.run.trace.event(event).kind
+    }
+
+    pub fn at(self, event: EventIndex) -> Instant {
+        self.run.trace.event(event).at
+    }
+
+    pub fn latencies(self, count: u64) -> Span {
+        self.run.topology.base_latency.times(count)
+    }
+
+    /// The message that an event handles: the one delivered, or the one whose handler waited for this fsync.
+    pub fn handled(self, event: EventIndex) -> Option<MessageIndex> {
+        match self.kind(self.trigger_at_node(event)) {
+            StepKind::Deliver(message) | StepKind::Lose(message, _) => Some(message),
+            _ => None,
+        }
+    }
+
+    /// The event itself, or for an fsync the event that began to write.
+    pub fn trigger_at_node(self, mut event: EventIndex) -> EventIndex {
+        let trace = &self.run.trace;
+        while let StepKind::Durable(record) = self.kind(event) {
+            // Records are numbered in the order of their writes, and written at the time that they name.
+            let latest = trace.event_at(trace.local(record).due).min(event.saturating_sub(1));
+            let writes = |it: &EventIndex| trace.steps_of(*it).iter().any(|step| step.kind == StepKind::Write(record));
+            match (0..=latest).rfind(writes).filter(|earlier| *earlier < event) {
+                Some(earlier) => event = earlier,
+                None => break,
+            }
+        }
+        event
+    }
+
+    /// The event that completes an fsync which this one began.
+    pub fn synced(self, event: EventIndex) -> Option<EventIndex> {
+        let mut later = (event + 1..self.run.len()).take(LOOKAHEAD_EVENTS);
+        later.find(|it| matches!(self.kind(*it), StepKind::Durable(_)) && self.trigger_at_node(*it) == event)
+    }
+
+    /// The event that sent the message which this one handles. For a timer or an action, it is the node's latest delivery.
+    pub fn cause(self, event: EventIndex) -> Option<EventIndex> {
+        let node = self.run.trace.event(event).node;
+        let is_delivery = |it: &EventIndex| {
+            let step = self.run.trace.event(*it);
+            step.node == node && matches!(step.kind, StepKind::Deliver(message) if !self.label(message).is_routine)
+        };
+        match self.handled(event) {
+            Some(message) => Some(self.sent(message)),
+            None => (0..event).rev().take(LOOKBACK_MESSAGES).find(is_delivery),
+        }
+    }
+
+    /// The message that the sender of this one was handling.
+    pub fn parent(self, index: MessageIndex) -> Option<MessageIndex> {
+        self.handled(self.sent(index))
+    }
+
+    /// Equal for nodes whose names differ only in a number.
+    pub fn role(self, node: NodeId) -> u32 {
+        category(0, &self.run.topology.nodes[node.index()].title.en)
+    }
+}
+
+impl Traffic {
+    pub fn of(source: Source) -> Traffic {
+        let mut traffic = Traffic { waves: Vec::new(), requests: Vec::new(), wave_of: Vec::new() };
+        let mut latest: SortedMap<u32, usize> = SortedMap::new();
+
+        for index in 0..source.run.trace.messages.len() as MessageIndex {
+            let request = request_of(source, index).filter(|request| traffic.answer(*request, index));
+            traffic.requests.push(request);
+            if let Some(request) = request {
+                traffic.wave_of.push(traffic.wave_of[request as usize]);
+                continue;
+            }
+
+            let name = source.message(index).name;
+            let kind = category(category(0, name.kind), &source.label(index).short.en);
+            let wave = latest.get(&kind).copied().filter(|wave| traffic.waves[*wave].admits(source, index));
+            let wave = wave.unwrap_or_else(|| {
+                traffic.waves.push(Wave { exchanges: Vec::new(), kind: kind ^ source.role(name.from) });
+                traffic.waves.len() - 1
+            });
+
+            traffic.waves[wave].exchanges.push(Exchange { request: index, response: None });
+            traffic.wave_of.push(wave);
+            latest.insert(kind, wave);
+        }
+        traffic
+    }
+
+    pub fn is_response(&self, message: MessageIndex) -> bool {
+        self.requests[message as usize].is_some()
+    }
+
+    pub fn wave(&self, message: MessageIndex) -> &Wave {
+        &self.waves[self.wave_of[message as usize]]
+    }
+
+    pub fn response(&self, request: MessageIndex) -> Option<MessageIndex> {
+        self.wave(request).exchanges.iter().find(|exchange| exchange.request == request)?.response
+    }
+
+    /// Records a response, unless the request has one already.
+    fn answer(&mut self, request: MessageIndex, response: MessageIndex) -> bool {
+        let mut exchanges = self.waves[self.wave_of[request as usize]].exchanges.iter_mut();
+        let open = exchanges.find(|exchange| exchange.request == request && exchange.response.is_none());
+        open.map(|exchange| exchange.response = Some(response)).is_some()
+    }
+}
+
+impl Wave {
+    pub fn messages(&self) -> impl Iterator<Item = MessageIndex> {
+        self.exchanges.iter().flat_map(|exchange| [Some(exchange.request), exchange.response]).flatten()
+    }
+
+    fn admits(&self, source: Source, index: MessageIndex) -> bool {
+        let name = source.message(index).name;
+        let names = || self.exchanges.iter().map(|exchange| source.message(exchange.request).name);
+        // A request that waits for the previous one's delivery is part of a sequence.
+        let is_concurrent = source.ends(self.exchanges[0].request).all(|end| end > source.sent(index));
+        let is_broadcast = is_concurrent && names().all(|other| other.from == name.from && other.to != name.to);
+        let is_gathering = names().all(|other| other.to == name.to && other.from != name.from);
+
+        let sent_at = |message| source.at(source.sent(message));
+        let is_close =
+            |last: &Exchange| sent_at(index).since(sent_at(last.request)) <= source.latencies(WAVE_LATENCIES);
+        (is_broadcast || is_gathering) && self.exchanges.len() < WAVE_MAX && self.exchanges.last().is_some_and(is_close)
+    }
+}
+
+/// The request that a message answers: the one with its call number, or the one that its sender
+/// was handling, or else an earlier one about the same subject.
+fn request_of(source: Source, index: MessageIndex) -> Option<MessageIndex> {
+    let message = source.message(index);
+    let is_request = |other: &MessageIndex| {
+        let other = source.message(*other);
+        (other.name.from, other.name.to) == (message.name.to, message.name.from) && other.payload.tone() != Tone::Reply
+    };
+    let mut earlier = (0..index).rev().take(LOOKBACK_MESSAGES).filter(is_request);
+
+    match (message.payload.tone(), message.payload.call(), source.parent(index).filter(is_request)) {
+        (Tone::Request, ..) => None,
+        (_, Some(call), _) => earlier.find(|other| source.message(*other).payload.call() == Some(call)),
+        (_, None, Some(parent)) => Some(parent),
+        (_, None, None) => {
+            let has_arrived = |other| !source.is_lost(other) && source.ends(other).any(|end| end < source.sent(index));
+            let is_open = |other: &MessageIndex| {
+                let request = source.message(*other);
+                request.payload.tone() == Tone::Request
+                    && request.name.subject == message.name.subject
+                    && has_arrived(*other)
+            };
+            earlier.find(is_open)
+        }
+    }
+}

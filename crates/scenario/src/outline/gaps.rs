@@ -1,0 +1,65 @@
+//! What lies between the rows, and whether it gets a row of its own as a fold.
+
+use super::Source;
+use super::exchanges::Traffic;
+use super::order::Part;
+use faultline_sim::sorted::sort_by_key;
+use faultline_sim::time::Span;
+use faultline_sim::trace::{EventIndex, MessageIndex};
+use std::ops::Range;
+
+/// A fold has a row if it has this many waves, of which routine ones count half. At the start or in a long gap, one is enough.
+const FOLD_WAVES_MIN: usize = 3;
+/// A gap is long if it lasts this many latencies, and this part of the time up to the last row.
+const LONG_LATENCIES: u64 = 100;
+const LONG_DIVISOR: u64 = 4;
+
+pub(super) struct Gap {
+    /// From the first event of the part before it to that of the next.
+    pub events: Range<EventIndex>,
+    /// Those of them that follow everything in the rows above.
+    pub unshared: Range<EventIndex>,
+    /// The messages that its events send, and that have no row.
+    pub hidden: Vec<MessageIndex>,
+    /// How long it lasts, if it is long.
+    pub lasts: Option<Span>,
+    pub has_row: bool,
+}
+
+/// One before each part, and one after the last.
+pub(super) fn between(source: Source, traffic: &Traffic, parts: &[Part]) -> Vec<Gap> {
+    let mut shown: Vec<MessageIndex> =
+        parts.iter().flat_map(|it| [it.messages(), it.unordered.clone()].concat()).collect();
+    sort_by_key(&mut shown, |message| *message);
+
+    let end = parts.iter().map(Part::end).filter(|end| *end <= source.last).max().unwrap_or(0);
+    let long = source.latencies(LONG_LATENCIES).max(Span::micros(source.at(end).as_micros() / LONG_DIVISOR));
+    let is_timed = source.run.scenario.schedule.is_none();
+
+    let mut gaps = Vec::new();
+    let mut from = 0;
+    let mut ended = 0;
+    for next in parts.iter().map(Some).chain([None]) {
+        let is_first = gaps.is_empty();
+        let to = next.map_or(source.run.len(), |part| part.start().event.max(from));
+        let hidden: Vec<_> = source.sent_in(from..to).filter(|it| shown.binary_search(it).is_err()).collect();
+        let lasts = next.map(|part| source.start_of(part).since(source.at(ended)));
+        let lasts = lasts.filter(|lasts| *lasts >= long && is_timed && !is_first);
+
+        let begins_wave = |it: &&MessageIndex| traffic.wave(**it).exchanges[0].request == **it;
+        let waves = hidden.iter().filter(begins_wave).filter(|it| source.sent(**it) >= ended);
+        let halves: usize = waves.map(|it| if source.label(*it).is_routine { 1 } else { 2 }).sum();
+        let is_full = halves / 2 >= if is_first || lasts.is_some() { 1 } else { FOLD_WAVES_MIN };
+
+        // A fault or a timeout explains the wait before it.
+        let is_unexplained = lasts.is_some() && next.is_some_and(|part| !part.messages().is_empty());
+        let is_in_story = next.is_some_and(|part| !part.is_verdict()) && ended < source.last;
+        let has_row = is_in_story && (is_full || is_unexplained);
+        let unshared = if is_first { 0..to } else { ended + 1..to };
+        gaps.push(Gap { events: from..to, unshared, hidden, lasts, has_row });
+
+        from = to;
+        ended = next.map_or(ended, |part| part.end().max(ended));
+    }
+    gaps
+}

@@ -1,0 +1,317 @@
+//! The words on a row.
+
+use super::exchanges::Traffic;
+use super::gaps::Gap;
+use super::order::is_late;
+use super::{Arrow, Ending, Leg, Source};
+use crate::story::{category, term};
+use crate::untriggered::untriggered;
+use crate::words::{Words, clock_jump, span};
+use faultline_check::{PropertyKind, Verdict};
+use faultline_protocol::card::literal;
+use faultline_sim::fault::Fault;
+use faultline_sim::sorted::sort_by_key;
+use faultline_sim::time::Span;
+use faultline_sim::trace::{EventIndex, Loss, MessageIndex, StepKind};
+use faultline_text::{Text, grouped, say};
+
+/// How many kinds of message a fold names.
+const FOLD_KINDS_MAX: usize = 2;
+
+impl Source<'_> {
+    /// A fault or a local event in a few words, or else its narration.
+    pub fn local_label(self, event: EventIndex) -> Text {
+        self.term_of(event).unwrap_or_else(|| {
+            // A program's narration says what a task has changed only once that is on disk.
+            let narration = self.run.scene(event).narration;
+            let synced =
+                self.synced(event).filter(|_| self.run.scenario.own_source().is_some() && !names_timeout(&narration));
+            synced.map_or(narration, |synced| self.run.scene(synced).narration)
+        })
+    }
+
+    /// The standard name of a fault or a local event, if it has one. It does not name the node.
+    pub fn term_of(self, event: EventIndex) -> Option<Text> {
+        let run = self.run;
+        let fault = |index| run.scenario.faults.get(usize::from(index));
+        Some(match self.kind(event) {
+            StepKind::Strike(index) => fault(index).map_or(Text::NONE, |fault| self.fault_label(fault)),
+            StepKind::Heal(index) => match fault(index) {
+                Some(Fault::Pause { .. }) => Text::new("Resumed", "恢复运行"),
+                Some(Fault::Partition { .. }) => Text::new("Partition healed", "网络分区恢复"),
+                _ => Text::new("Latency is back to normal", "网络延迟恢复正常"),
+            },
+            // A program's timers have no names of their own.
+            StepKind::Fire(timer) if run.scenario.protocol.source().is_none() => {
+                Some(term(run, run.trace.local(timer).name.kind)).filter(names_timeout)?
+            }
+            StepKind::Disconnected(peer) => {
+                let peer = run.topology.display_name(peer);
+                say!("Connection to {peer} lost", "与{peer:#}的连接断开")
+            }
+            _ => return None,
+        })
+    }
+
+    fn fault_label(self, fault: &Fault) -> Text {
+        let words = Words::new(self.run.scenario.protocol, &self.run.topology);
+        match fault {
+            Fault::Crash { .. } => Text::new("Crashed", "宕机"),
+            Fault::PowerLoss { .. } => Text::new("Power loss: unsynced writes are gone", "断电，未刷盘的写入丢失"),
+            Fault::Restart { .. } => Text::new("Restarted", "重启"),
+            Fault::Pause { lasting, .. } => {
+                let lasting = span(*lasting);
+                say!("Paused for {lasting}", "停顿 {lasting}")
+            }
+            Fault::Partition { groups, one_way: true, .. } => {
+                let (first, others) = groups.split_at(groups.len().min(1));
+                let [from, to] = [first, others].map(|sides| self.names(&sides.concat()));
+                say!("One-way partition: {from} cannot reach {to}", "单向分区：{from:#}发不到{to:#}")
+            }
+            Fault::Partition { groups, .. } => {
+                let sides = joined(groups.iter().map(|side| self.names(side)), " | ");
+                say!("Partition: {sides}", "网络分区：{}", sides.zh)
+            }
+            Fault::SlowLink { from, to, by, .. } => {
+                let [from, to] = [from, to].map(|node| self.run.topology.display_name(*node));
+                let by = span(*by);
+                say!("Slow link from {from} to {to}: +{by}", "{from:#}到{to:#}的延迟增加 {by}")
+            }
+            Fault::ClockJump { by_micros, .. } => {
+                let jump = clock_jump(*by_micros);
+                say!("Clock jumps {jump}", "时钟{jump:#}")
+            }
+            Fault::ClockRate { error_ppm, .. } => {
+                let percent = f64::from(error_ppm.unsigned_abs()) / 10_000.0;
+                let drift = if *error_ppm < 0 { Text::new("slow", "慢") } else { Text::new("fast", "快") };
+                say!("Clock runs {percent}% {drift}", "时钟偏{drift:#} {percent}%")
+            }
+            Fault::Intervention { key, arguments, .. } => words.custom_fault(key, arguments),
+            _ => words.step(fault),
+        }
+    }
+
+    /// Whether a timer is a timeout, and not a pause between two requests.
+    pub fn is_timeout(self, event: EventIndex) -> bool {
+        match self.run.scenario.protocol.source() {
+            Some(_) => names_timeout(&self.local_label(event)),
+            None => self.term_of(event).is_some(),
+        }
+    }
+
+    /// "4 × create → created lock-1 … lock-4", "commit (lost: partition)". `end` is an event at which a message ends.
+    pub fn arrow_label(self, traffic: &Traffic, arrow: &Arrow, end: Option<EventIndex>) -> Text {
+        let Arrow { messages, responses, leg, .. } = arrow;
+        let sender = |message: &MessageIndex| self.message(*message).name.from;
+        let is_broadcast = messages.iter().all(|it| sender(it) == sender(&messages[0]));
+
+        let label = self.summary(messages);
+        let label = if is_broadcast { label } else { times(messages.len(), &label) };
+        let label = match self.remark(messages, *leg, end) {
+            Some(remark) => say!("{label} ({remark})", "{}（{}）", label.zh, remark.zh),
+            None => label,
+        };
+        if responses.is_empty() {
+            return label;
+        }
+
+        // A broadcast's responses are counted, unless every receiver gives the same.
+        let kinds = by_kind(responses, &|message| category(0, &self.label(message).long.en));
+        let is_counted = is_broadcast && (kinds.len() > 1 || responses.len() < messages.len());
+        let named = kinds
+            .iter()
+            .map(|kind| if is_counted { times(kind.len(), &self.summary(kind)) } else { self.summary(kind) });
+
+        // Those that come too late to matter are only hinted at.
+        let answered = messages.iter().filter_map(|it| traffic.response(*it)).count();
+        let more = (is_counted && answered > responses.len()).then_some(Text::same("…"));
+        let responses = joined(named.chain(more), ", ");
+        say!("{label} → {responses}", "{} → {}", label.zh, responses.zh)
+    }
+
+    fn remark(self, messages: &[MessageIndex], leg: Leg, end: Option<EventIndex>) -> Option<Text> {
+        let lost: Vec<MessageIndex> = messages.iter().copied().filter(|it| self.is_lost(*it)).collect();
+        match (leg, &lost[..]) {
+            (Leg::Departure, _) if is_late(self, messages[0]) => Some(Text::new("delayed", "延迟")),
+            (Leg::Departure, _) => Some(Text::new("in flight", "在途")),
+            (Leg::Arrival, []) => Some(self.arrival(messages[0], end)),
+            (Leg::Whole, []) => None,
+            (_, [first, ..]) if lost.len() == messages.len() => {
+                let reason =
+                    self.loss(*first).filter(|reason| lost.iter().all(|it| self.loss(*it).as_ref() == Some(reason)));
+                reason.or(Some(Text::new("lost", "丢失")))
+            }
+            _ => {
+                let receivers = self.names(&lost.iter().map(|it| self.message(*it).name.to).collect::<Vec<_>>());
+                Some(say!("does not reach {receivers}", "未送达{receivers:#}"))
+            }
+        }
+    }
+
+    /// The labels of similar messages: one if they are equal, and otherwise the first and the last.
+    fn summary(self, messages: &[MessageIndex]) -> Text {
+        let mut labels: Vec<Text> = Vec::new();
+        for label in messages.iter().map(|message| self.label(*message).long.clone()) {
+            if !labels.contains(&label) {
+                labels.push(label);
+            }
+        }
+
+        let short = |message: &MessageIndex| self.label(*message).short.clone();
+        let is_mixed = labels.iter().any(|label| category(0, &label.en) != category(0, &labels[0].en));
+        match &labels[..] {
+            [] => Text::NONE,
+            [only] => only.clone(),
+            _ if is_mixed && messages.iter().all(|it| short(it) == short(&messages[0])) => short(&messages[0]),
+            [first, between @ .., last] => {
+                let separator = if between.is_empty() { " / " } else { " … " };
+                let abridged =
+                    |first: &str, last: &str| format!("{first}{separator}{}", without_common_words(first, last));
+                Text { en: abridged(&first.en, &last.en).into(), zh: abridged(&first.zh, &last.zh).into() }
+            }
+        }
+    }
+
+    fn loss(self, message: MessageIndex) -> Option<Text> {
+        let loss = |end| if let StepKind::Lose(_, loss) = self.kind(end) { Some(loss) } else { None };
+        Some(match self.ends(message).find_map(loss)? {
+            Loss::Dropped => Text::new("dropped", "丢失"),
+            Loss::Partitioned => Text::new("lost: partition", "因分区丢失"),
+            Loss::ReceiverDown => Text::new("lost: receiver is down", "接收方已宕机"),
+            Loss::ConnectionBroken => Text::new("lost: connection broken", "连接已断开"),
+        })
+    }
+
+    fn arrival(self, message: MessageIndex, end: Option<EventIndex>) -> Text {
+        match end {
+            _ if self.ends(message).next() != end => Text::new("duplicate", "重复投递"),
+            Some(end) if is_late(self, message) && self.run.scenario.schedule.is_none() => {
+                let late = self.at(end).since(self.message(message).due).short();
+                say!("arrives {late} late", "迟到 {late}")
+            }
+            _ => Text::new("arrives", "到达"),
+        }
+    }
+
+    /// "Over 30 s: 12 × SET NX → nil", "30 s later".
+    pub fn fold_label(self, traffic: &Traffic, gap: &Gap) -> Text {
+        let requests: Vec<MessageIndex> = gap.hidden.iter().copied().filter(|it| !traffic.is_response(*it)).collect();
+        let mut kinds = by_kind(&requests, &|message| category(0, &self.label(message).short.en));
+        sort_by_key(&mut kinds, |kind| (self.label(kind[0]).is_routine, usize::MAX - kind.len()));
+
+        let others: usize = kinds.iter().skip(FOLD_KINDS_MAX).map(Vec::len).sum();
+        let others =
+            (others > 0).then(|| grouped(others as u64)).map(|count| say!("{count} more", "另有 {count} 条消息"));
+        let named = kinds.iter().take(FOLD_KINDS_MAX).map(|kind| self.repeats(traffic, kind, gap.events.end));
+        let messages = joined(named.chain(others), ", ");
+
+        match gap.lasts.map(Span::short) {
+            Some(lasts) if kinds.is_empty() => say!("{lasts} later", "{lasts} 后"),
+            Some(lasts) => say!("Over {lasts}: {messages}", "{lasts} 内：{}", messages.zh),
+            None => messages,
+        }
+    }
+
+    /// Requests of one kind, with their response if they all get the same before the fold's `end`.
+    fn repeats(self, traffic: &Traffic, requests: &[MessageIndex], end: EventIndex) -> Text {
+        let response =
+            |request| traffic.response(request).filter(|it| !self.is_lost(*it) && self.ends(*it).any(|it| it < end));
+        let common = |label: &dyn Fn(MessageIndex) -> Option<Text>| {
+            label(requests[0]).filter(|first| requests.iter().all(|it| label(*it).as_ref() == Some(first)))
+        };
+        let short = |message| self.label(message).short.clone();
+        let label =
+            common(&|it| Some(short(it))).unwrap_or_else(|| term(self.run, self.message(requests[0]).name.kind));
+        let label = if requests.len() > 1 { times(requests.len(), &label) } else { label };
+
+        let response = common(&|it| response(it).map(|it| self.label(it).long.clone()))
+            .filter(|_| !self.label(requests[0]).is_routine);
+        match response {
+            Some(response) => say!("{label} → {response}", "{} → {}", label.zh, response.zh),
+            None if requests.iter().all(|it| self.is_lost(*it)) => say!("{label} (lost)", "{}（丢失）", label.zh),
+            None => label,
+        }
+    }
+
+    /// `None` if a pass would say nothing, because a fault never triggered or the run was cut short.
+    pub fn ending(self) -> Option<Ending> {
+        match self.run.asked()?.verdict {
+            Verdict::Violated { .. } => Some(Ending::Violated),
+            Verdict::NotYet { .. } => Some(Ending::Unmet),
+            Verdict::Holds if self.run.asked()?.property.kind == PropertyKind::Sometimes => Some(Ending::Reached),
+            Verdict::Holds if untriggered(self.run).next().is_none() && !self.run.ending.is_limit() => {
+                Some(Ending::Holds)
+            }
+            Verdict::Holds | Verdict::NotSeen => None,
+        }
+    }
+
+    /// Why the headline property fails. A picture has no source beside it, so a program's reason keeps only its values.
+    pub fn verdict_detail(self) -> Text {
+        let Some(note) = &self.run.story().note else { return Text::NONE };
+        let values =
+            |reason: &str, colon| reason.split_once(colon).map(|(_, values)| values.to_owned()).unwrap_or_default();
+        match note.text.en.split_once(" is false") {
+            Some((line, _)) if line.starts_with("Line ") => {
+                Text { en: values(&note.text.en, ": ").into(), zh: values(&note.text.zh, "：").into() }
+            }
+            _ => note.text.clone(),
+        }
+    }
+
+    pub fn verdict_label(self) -> Text {
+        match (&self.run.story().note, self.run.asked()) {
+            (Some(note), _) => note.heading.clone(),
+            (None, Some(asked)) => self.run.verdict_text(asked, self.run.len() - 1).clone(),
+            (None, None) => Text::NONE,
+        }
+    }
+}
+
+/// "Client 1: holds the lock".
+pub fn titled(names: &Text, label: &Text) -> Text {
+    if *names == Text::NONE { label.clone() } else { say!("{names}: {label}", "{}：{}", names.zh, label.zh) }
+}
+
+fn names_timeout(label: &Text) -> bool {
+    let label = label.en.to_ascii_lowercase();
+    ["timeout", "times out", "timed out", "expir", "deadline"].iter().any(|word| label.contains(word))
+}
+
+fn times(count: usize, label: &Text) -> Text {
+    let count = grouped(count as u64);
+    say!("{count} × {label}", "{count} × {}", label.zh)
+}
+
+/// Groups messages by a key, in the order of first occurrence.
+fn by_kind(messages: &[MessageIndex], key: &dyn Fn(MessageIndex) -> u32) -> Vec<Vec<MessageIndex>> {
+    let mut kinds: Vec<(u32, Vec<MessageIndex>)> = Vec::new();
+    for message in messages {
+        let key = key(*message);
+        match kinds.iter_mut().find(|(own, _)| *own == key) {
+            Some((_, kind)) => kind.push(*message),
+            None => kinds.push((key, vec![*message])),
+        }
+    }
+    kinds.into_iter().map(|(_, kind)| kind).collect()
+}
+
+pub(super) fn joined(parts: impl Iterator<Item = Text>, separator: &str) -> Text {
+    let zh = match separator {
+        ", " => "、",
+        "; " => "；",
+        _ => separator,
+    };
+    let join = |all: Text, next: Text| Text {
+        en: [&all.en, separator, &next.en].concat().into(),
+        zh: [&all.zh, zh, &next.zh].concat().into(),
+    };
+    parts.reduce(join).unwrap_or_else(|| literal(""))
+}
+
+/// The end of `last`, from the first word in which it differs from `first`.
+fn without_common_words<'a>(first: &str, last: &'a str) -> &'a str {
+    let common = first.split_inclusive(' ').zip(last.split_inclusive(' ')).take_while(|(one, other)| one == other);
+    let length: usize = common.map(|(word, _)| word.len()).sum();
+    Some(&last[length..]).filter(|rest| !rest.is_empty()).unwrap_or(last)
+}

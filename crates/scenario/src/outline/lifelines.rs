@@ -1,0 +1,126 @@
+//! The state of each column from row to row.
+
+use super::order::{Item, Moment, Part, Phase};
+use super::{Column, Lifeline, Source};
+use faultline_protocol::card::Band;
+use faultline_sim::recorder::Status;
+use faultline_sim::rules::Cut;
+use faultline_sim::time::Instant;
+use faultline_sim::trace::{EventIndex, FaultIndex, NodeId, StepKind, StretchKind};
+
+pub(super) struct Lifelines<'a> {
+    source: Source<'a>,
+    parts: &'a [Part],
+    columns: &'a [Column],
+    /// For each node, how far its history has been told.
+    told: Vec<Moment>,
+    /// The partitions in force.
+    cuts: Vec<(FaultIndex, Cut)>,
+}
+
+impl<'a> Lifelines<'a> {
+    pub fn new(source: Source<'a>, parts: &'a [Part], columns: &'a [Column]) -> Lifelines<'a> {
+        let told = vec![Moment { event: 0, phase: Phase::Before }; source.run.topology.nodes.len()];
+        Lifelines { source, parts, columns, told, cuts: Vec::new() }
+    }
+
+    /// After the fold that ends with this event, and comes before the part at `position`.
+    pub fn after_fold(&mut self, position: usize, event: EventIndex) -> Vec<Lifeline> {
+        self.advance(None, position, Moment { event, phase: Phase::After });
+        self.state()
+    }
+
+    pub fn after_part(&mut self, position: usize) -> Vec<Lifeline> {
+        let part = &self.parts[position];
+        if let Item::Local(event) = part.items[0] {
+            self.update_cuts(event);
+        }
+
+        let phase = if matches!(part.items[0], Item::Expiry(_)) { Phase::Before } else { Phase::After };
+        self.advance(Some(part), position + 1, Moment { event: part.end(), phase });
+        self.state()
+    }
+
+    fn update_cuts(&mut self, event: EventIndex) {
+        match (self.source.kind(event), self.source.partition(event)) {
+            (StepKind::Strike(index), Some(sides)) => self.cuts.push((index, Cut::new(sides, false))),
+            (StepKind::Heal(index), _) => self.cuts.retain(|(own, _)| *own != index),
+            _ => {}
+        }
+    }
+
+    /// Tells each node's history up to `until`, but not what the parts from `next` on show there.
+    fn advance(&mut self, part: Option<&Part>, next: usize, until: Moment) {
+        let source = self.source;
+        for node in self.columns.iter().flat_map(|column| &column.nodes) {
+            let is_own = |(own, moment): &(NodeId, Moment)| (own == node).then_some(*moment);
+
+            // A handler's fsync belongs to its row.
+            let latest = part.and_then(|part| part.moments.iter().filter_map(is_own).max());
+            let synced = latest.and_then(|latest| source.synced(latest.event));
+            let until = synced.map_or(until, |event| until.max(Moment { event, phase: Phase::After }));
+
+            let later = self.parts[next..].iter().filter(|part| !part.is_verdict());
+            let limit = later.flat_map(|part| &part.moments).filter_map(is_own).min().map(|moment| match moment {
+                Moment { phase: Phase::Sending, .. }
+                    if latest.is_some_and(|it| it.event >= source.trigger_at_node(moment.event)) =>
+                {
+                    moment
+                }
+                Moment { event, phase: Phase::Before } => {
+                    Moment { event: event.saturating_sub(1), phase: Phase::After }
+                }
+                Moment { event, .. } => Moment { event, phase: Phase::Before },
+            });
+
+            let told = &mut self.told[node.index()];
+            *told = limit.map_or(until, |limit| limit.min(until)).max(*told);
+        }
+    }
+
+    fn state(&self) -> Vec<Lifeline> {
+        let source = self.source;
+        let band_of = |node: &NodeId| band_at(source, *node, self.told[node.index()]);
+        let lifeline = |(index, column): (usize, &Column)| {
+            let node = column.nodes[0];
+            let band = band_of(&node).filter(|band| column.nodes.iter().all(|other| band_of(other) == Some(*band)));
+            let neighbour = self.columns.get(index + 1).map(|next| next.nodes[0]);
+            let has_wall = neighbour.is_some_and(|other| self.cuts.iter().any(|(_, cut)| cut.blocks(node, other)));
+            Lifeline {
+                status: status_at(source, node, self.told[node.index()]),
+                band: band.map(|it| it.kind),
+                has_wall,
+            }
+        };
+        self.columns.iter().enumerate().map(lifeline).collect()
+    }
+}
+
+impl Moment {
+    /// Whether something has happened by then that the replay noticed at this event, and that happened at this time.
+    fn has_seen(self, source: Source, event: EventIndex, at: Instant) -> bool {
+        event < self.event || (event == self.event && (self.phase > Phase::Before || at < source.at(event)))
+    }
+}
+
+fn band_at<'a>(source: Source<'a>, node: NodeId, moment: Moment) -> Option<&'a Band> {
+    let mut spans = source.story.bands.iter().rev().filter(|span| span.node == node);
+    let span = spans.find(|span| moment.has_seen(source, span.event, span.from))?;
+
+    let has_ended = span.to.zip(span.last_event).is_some_and(|(to, event)| moment.has_seen(source, event, to));
+    let is_observed = (moment.event as usize) < source.story.scores.len();
+    (is_observed && !has_ended).then_some(&span.band)
+}
+
+fn status_at(source: Source, node: NodeId, moment: Moment) -> Status {
+    let has_happened = |event: EventIndex| moment.has_seen(source, event, source.at(event));
+    let stretches = source.run.trace.stretches.iter();
+    let mut current =
+        stretches.filter(|it| it.node == node && has_happened(it.from) && !it.to.is_some_and(has_happened));
+    let status = current.find_map(|stretch| match stretch.what {
+        StretchKind::Down => Some(Status::Down),
+        StretchKind::Paused => Some(Status::Paused),
+        StretchKind::Condition(_) => None,
+    });
+    status.unwrap_or(Status::Running)
+}

@@ -1,0 +1,227 @@
+//! The outline of a run: about a dozen rows that tell what happened, in what order, and why it went wrong.
+//!
+//! It has no geometry, so the sequence diagram, Mermaid and the terminal all show the same rows. It takes four stages:
+//!
+//! 1. [`exchanges`] pairs requests with responses, and gathers those that happen together, such as a broadcast.
+//! 2. [`weights`] ranks them by how much they tell, and [`selection`] keeps as many as fit.
+//! 3. [`order`] merges what is kept into as few rows as it can without misstating the order of events at any node.
+//! 4. [`rows`] words those rows, and folds the rest.
+//!
+//! `docs/page.md` has the rules as a reader sees them.
+
+mod columns;
+mod effects;
+mod exchanges;
+mod gaps;
+mod labels;
+mod lifelines;
+mod novelty;
+mod order;
+mod rows;
+mod selection;
+mod weights;
+
+pub use labels::titled;
+
+use crate::run::Run;
+use crate::story::{EVENTS_MAX, Story};
+use faultline_protocol::card::BandKind;
+use faultline_sim::driver::Limits;
+use faultline_sim::payload::Tone;
+use faultline_sim::recorder::Status;
+use faultline_sim::time::Instant;
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
+use faultline_text::Text;
+use std::ops::Range;
+
+/// See the module documentation.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Outline {
+    pub columns: Vec<Column>,
+    pub rows: Vec<Row>,
+    /// The events at which the playhead rests on a row, in ascending order.
+    pub steps: Vec<EventIndex>,
+    /// The folds that are open.
+    pub opened: Vec<Range<EventIndex>>,
+}
+
+/// One node, or several that take the same part in every row.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Column {
+    pub nodes: Vec<NodeId>,
+    /// "Redis", "Clients 3–5".
+    pub name: Text,
+}
+
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Row {
+    pub kind: RowKind,
+    /// Folds and the verdict have none.
+    pub number: Option<u32>,
+    /// Where the playhead shows this row. It never decreases from one row to the next.
+    pub event: EventIndex,
+    /// `None` in a run that has only an order.
+    pub at: Option<Instant>,
+    /// "SET NX → OK", "Paused for 40 s".
+    pub label: Text,
+    /// "Client 1 to Redis", "Client 1". Empty if the row has no node, or its label names it.
+    pub subject: Text,
+    /// What a verdict adds to its label.
+    pub detail: Text,
+    /// The label with its nodes and its effects: "Client 1 to Redis: SET NX → OK [Redis: lock = Client 1]".
+    pub sentence: Text,
+    /// Whether it causes the violation.
+    pub is_culprit: bool,
+    /// The state of each column after it.
+    pub lifelines: Vec<Lifeline>,
+    pub effects: Vec<Effect>,
+    /// The messages that it stands for without showing each, or that follow it and have no row.
+    pub fold: Option<Fold>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum RowKind {
+    Messages(Arrow),
+    /// A fault begins or ends at these columns.
+    Fault(Vec<usize>),
+    /// A timeout, an expiry or a broken connection at these columns.
+    Local(Vec<usize>),
+    /// Folded messages, a long gap, or both.
+    Fold,
+    Verdict(Ending),
+}
+
+/// Messages from one or more columns to one or more others.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Arrow {
+    pub from: Vec<usize>,
+    pub to: Vec<usize>,
+    /// The columns among `to` that get nothing, because their message is lost.
+    pub lost: Vec<usize>,
+    pub leg: Leg,
+    pub tone: Tone,
+    pub messages: Vec<MessageIndex>,
+    /// The column of each message's receiver.
+    pub receivers: Vec<usize>,
+    /// The responses that share the row.
+    pub responses: Vec<MessageIndex>,
+}
+
+/// Which part of a message's way a row shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Leg {
+    Whole,
+    /// It is sent, and ends in a later row, if at all.
+    Departure,
+    /// It is delivered or lost.
+    Arrival,
+}
+
+/// A band that begins at a row.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Effect {
+    pub columns: Vec<usize>,
+    /// Of those columns' nodes. Empty if only some of a column's nodes have the band; the label then names them.
+    pub names: Text,
+    pub label: Text,
+    pub kind: BandKind,
+}
+
+/// What became of the headline property.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Ending {
+    Violated,
+    /// A liveness property is still pending when the run ends.
+    Unmet,
+    Holds,
+    /// The run gets into the situation that a reachability property names.
+    Reached,
+}
+
+impl Ending {
+    pub fn sign(self) -> &'static str {
+        match self {
+            Ending::Violated => "✗",
+            Ending::Unmet => "!",
+            Ending::Holds => "✓",
+            Ending::Reached => "•",
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Lifeline {
+    pub status: Status,
+    pub band: Option<BandKind>,
+    /// Whether a partition separates this column from the next.
+    pub has_wall: bool,
+}
+
+impl Lifeline {
+    /// Of a node that is running, before anything has happened.
+    pub const IDLE: Lifeline = Lifeline { status: Status::Running, band: None, has_wall: false };
+}
+
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Fold {
+    /// Opening the fold shows each message that these events send.
+    pub events: Range<EventIndex>,
+    pub messages: u32,
+}
+
+/// A run with what is known about its cards and labels. The story of a long run covers only its beginning.
+#[derive(Clone, Copy)]
+struct Source<'a> {
+    run: &'a Run,
+    story: &'a Story,
+    /// The event that the outline leads up to.
+    decisive: EventIndex,
+    /// The last event that may have a row without being a fault. The outline of a failure ends with it.
+    last: EventIndex,
+}
+
+/// How much of a run is replayed if the whole is too long for a story.
+const BEGINNING_EVENTS: EventIndex = EVENTS_MAX / 4;
+
+impl Outline {
+    /// The outline with these folds open. [`Run::outline`] keeps the one with none.
+    pub fn of(run: &Run, opened: &[Range<EventIndex>]) -> Outline {
+        if run.is_empty() {
+            return Outline::default();
+        }
+
+        let limits = Limits { events_max: BEGINNING_EVENTS, ..Limits::default() };
+        let beginning = (!run.story().is_detailed).then(|| Run::within(run.scenario.clone(), limits));
+        let story = beginning.as_ref().unwrap_or(run).story();
+        let is_calm = run.scenario.faults.is_empty() && run.story().note.is_none();
+        let decisive = if is_calm { story.decisive } else { run.story().decisive };
+        let observed = story.scores.len().saturating_sub(1) as EventIndex;
+        let last = if run.story().note.is_some() { decisive } else { observed.max(decisive) };
+        let source = Source { run, story, decisive, last };
+
+        let traffic = exchanges::Traffic::of(source);
+        let plan = selection::plan(source, &traffic, opened);
+        let columns = columns::of(source, &plan.parts);
+        let rows = rows::write(source, &traffic, &plan, &columns);
+
+        let mut steps: Vec<EventIndex> =
+            rows.iter().filter(|row| row.kind != RowKind::Fold).map(|row| row.event).collect();
+        steps.dedup();
+        Outline { columns, rows, steps, opened: opened.to_vec() }
+    }
+
+    /// How many rows have happened when the playhead is at this event.
+    pub fn reached(&self, event: EventIndex) -> usize {
+        self.rows.partition_point(|row| row.event <= event)
+    }
+}

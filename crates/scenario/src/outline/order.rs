@@ -1,0 +1,360 @@
+//! Merges events into rows without misstating their order.
+//!
+//! It starts with one part for each send, delivery and local event, in the run's order. Two parts merge only if everything
+//! between them can move out of the way. A part never moves past another that shares a node with it and happens earlier
+//! there, so every column reads in its true order, and the rows respect happens-before.
+
+use super::Source;
+use super::exchanges::Traffic;
+use crate::story::category;
+use faultline_sim::fault::Fault;
+use faultline_sim::sorted::sort_by_key;
+use faultline_sim::time::Instant;
+use faultline_sim::trace::{EventIndex, Loss, MessageIndex, NodeId, StepKind};
+
+/// A message that arrives this many latencies late, or a response that takes this long, has a row of its own.
+const LATE_LATENCIES: u64 = 50;
+/// One row would misstate when a message arrives that is under way for this many latencies.
+const SLOW_LATENCIES: u64 = 8;
+/// Events on several nodes are simultaneous within this many latencies.
+const SIMULTANEOUS_LATENCIES: u64 = 2;
+/// This many similar messages to one node share a row even if their values differ.
+const CROWD_MIN: usize = 3;
+
+/// Where a message is lost in transit. No node sees that, so it has no order among a node's events.
+const NETWORK: NodeId = NodeId(u8::MAX);
+
+/// A point in a node's history.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Moment {
+    pub event: EventIndex,
+    pub phase: Phase,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Phase {
+    /// An expiry, which has no event of its own.
+    Before,
+    During,
+    /// The sends of one handler have no order among themselves.
+    Sending,
+    After,
+}
+
+/// Something that has a row, or shares one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Item {
+    Send(MessageIndex),
+    /// A delivery or a loss.
+    End(MessageIndex, EventIndex),
+    /// A fault, a timer or a broken connection.
+    Local(EventIndex),
+    /// By its index in the story.
+    Expiry(usize),
+    Verdict(EventIndex),
+}
+
+/// A future row.
+#[derive(Clone)]
+pub(super) struct Part {
+    pub items: Vec<Item>,
+    pub moments: Vec<(NodeId, Moment)>,
+    /// Responses that only repeat one of its own, and that their receiver did not wait for. Its label counts them.
+    pub unordered: Vec<MessageIndex>,
+    /// Both ends of each of its messages count, even if one is in another part.
+    first: EventIndex,
+    last: EventIndex,
+    /// The event at which it begins a partition, and the last at which it loses a message to one.
+    cuts: Option<EventIndex>,
+    is_cut_at: Option<EventIndex>,
+}
+
+impl Part {
+    fn of(source: Source, item: Item) -> Part {
+        let trace = &source.run.trace;
+        let (event, phase) = match item {
+            Item::Send(message) => (source.sent(message), Phase::Sending),
+            Item::End(_, event) | Item::Local(event) => (event, Phase::During),
+            Item::Expiry(index) => (source.story.expiries[index].event, Phase::Before),
+            Item::Verdict(event) => (event, Phase::After),
+        };
+        let node = match item {
+            Item::Send(message) => source.message(message).name.from,
+            Item::Expiry(index) => source.story.expiries[index].node,
+            Item::End(..) if matches!(source.kind(event), StepKind::Lose(_, loss) if loss != Loss::ReceiverDown) => {
+                NETWORK
+            }
+            _ => trace.event(event).node,
+        };
+
+        let (first, last) = match item {
+            Item::Send(message) | Item::End(message, _) if !is_late(source, message) => {
+                (source.sent(message), source.ends(message).next().unwrap_or(event).max(event))
+            }
+            _ => (event, event),
+        };
+        let cuts = matches!(item, Item::Local(_) if source.partition(event).is_some()).then_some(event);
+        let is_cut =
+            matches!(item, Item::End(..)) && matches!(source.kind(event), StepKind::Lose(_, Loss::Partitioned));
+        let moments = vec![(node, Moment { event, phase })];
+        Part {
+            items: vec![item],
+            moments,
+            unordered: Vec::new(),
+            first,
+            last,
+            cuts,
+            is_cut_at: is_cut.then_some(event),
+        }
+    }
+
+    fn absorb(&mut self, later: Part) {
+        self.items.extend(later.items);
+        self.moments.extend(later.moments);
+        self.first = self.first.min(later.first);
+        self.last = self.last.max(later.last);
+        self.is_cut_at = self.is_cut_at.max(later.is_cut_at);
+    }
+
+    pub fn is_verdict(&self) -> bool {
+        matches!(self.items[0], Item::Verdict(_))
+    }
+
+    /// Its earliest moment.
+    pub fn start(&self) -> Moment {
+        self.moments.iter().map(|(_, moment)| *moment).min().unwrap_or(Moment { event: 0, phase: Phase::Before })
+    }
+
+    /// The event of its latest moment.
+    pub fn end(&self) -> EventIndex {
+        self.moments.iter().map(|(_, moment)| moment.event).max().unwrap_or(0)
+    }
+
+    /// Each of its messages once, in the order of their items.
+    pub fn messages(&self) -> Vec<MessageIndex> {
+        let mut messages = Vec::new();
+        for item in &self.items {
+            if let Item::Send(message) | Item::End(message, _) = item
+                && !messages.contains(message)
+            {
+                messages.push(*message);
+            }
+        }
+        messages
+    }
+
+    /// Whether it shows this event, or the one whose fsync this completes.
+    pub fn is_at(&self, source: Source, event: EventIndex) -> bool {
+        let trigger = source.trigger_at_node(event);
+        self.items.iter().any(|item| match *item {
+            Item::End(_, own) | Item::Local(own) => own == trigger,
+            Item::Verdict(own) => own == event,
+            Item::Send(_) | Item::Expiry(_) => false,
+        })
+    }
+
+    pub fn is_whole(&self, message: MessageIndex) -> bool {
+        self.items.contains(&Item::Send(message))
+            && self.items.iter().any(|item| matches!(item, Item::End(own, _) if *own == message))
+    }
+
+    fn must_precede(&self, other: &Part) -> bool {
+        let precedes = |(node, moment): &(NodeId, Moment)| {
+            other
+                .moments
+                .iter()
+                .any(|(other_node, other_moment)| node == other_node && *node != NETWORK && moment < other_moment)
+        };
+        let causes_loss = self.cuts.is_some() && self.cuts < other.is_cut_at;
+
+        // The verdict is no event, so it can wait for the rest of an exchange.
+        !self.is_verdict() && (self.last < other.first || causes_loss || self.moments.iter().any(precedes))
+    }
+}
+
+/// Whether a message is delayed, slowed, held on its connection or waits for a paused node.
+pub(super) fn is_late(source: Source, index: MessageIndex) -> bool {
+    let message = source.message(index);
+    let mut faults = source.run.scenario.faults.iter();
+    let end = source.ends(index).next().map_or(source.run.trace.end(), |end| source.at(end));
+    faults.any(|fault| matches!(fault, Fault::Delay { message: name, .. } if *name == message.name))
+        || end.max(message.due).since(message.due) > source.latencies(LATE_LATENCIES)
+}
+
+pub(super) struct Order<'a> {
+    source: Source<'a>,
+    traffic: &'a Traffic,
+    pub parts: Vec<Part>,
+}
+
+impl<'a> Order<'a> {
+    /// Each message is one part if nothing happens at its nodes while it is in flight, and otherwise one for each end.
+    pub fn of(source: Source<'a>, traffic: &'a Traffic, messages: &[MessageIndex], others: &[Item]) -> Order<'a> {
+        let ends = |message: MessageIndex| source.ends(message).map(move |end| Item::End(message, end));
+        let items = messages.iter().flat_map(|message| [Item::Send(*message)].into_iter().chain(ends(*message)));
+        let mut parts: Vec<Part> = items.chain(others.iter().copied()).map(|item| Part::of(source, item)).collect();
+        sort_by_key(&mut parts, Part::start);
+        let mut order = Order { source, traffic, parts };
+
+        // The fastest go first, so that it is the overtaken message that takes two rows.
+        let flight =
+            |message| source.ends(message).next().map(|end| source.at(end).since(source.at(source.sent(message))));
+        let mut prompt: Vec<MessageIndex> = messages.iter().copied().filter(|it| !is_late(source, *it)).collect();
+        sort_by_key(&mut prompt, |message| flight(*message));
+        for message in prompt {
+            let Some(end) = ends(message).next() else { continue };
+            let is_adjacent = order.find(Item::Send(message)).map(|index| index + 1) == order.find(end);
+            if is_adjacent || flight(message) <= Some(source.latencies(SLOW_LATENCIES)) {
+                order.merge(Item::Send(message), end);
+            }
+        }
+        order
+    }
+
+    /// Merges the requests of each wave, then their responses into them, and then whatever else is alike.
+    pub fn gather(&mut self, messages: &[MessageIndex]) {
+        let source = self.source;
+        let (responses, requests): (Vec<_>, Vec<_>) = messages.iter().partition(|it| self.traffic.is_response(**it));
+        self.merge_alike(&requests);
+
+        for &response in &responses {
+            let Some(request) = self.traffic.requests[response as usize] else { continue };
+            let Some(arrival) = source.ends(request).next() else { continue };
+            let took = source.at(source.sent(response)).since(source.at(arrival));
+            let is_whole = self.parts.iter().any(|part| part.is_whole(response)) && !source.is_lost(response);
+            if is_whole && took <= source.latencies(LATE_LATENCIES) {
+                self.merge(Item::End(request, arrival), Item::Send(response));
+            }
+        }
+
+        // A server's responses lie between the requests that it handles, until they share their rows.
+        self.merge_alike(&requests);
+
+        let is_apart = |response: &MessageIndex| {
+            let part = self.find(Item::Send(*response)).map(|index| &self.parts[index]);
+            part.is_some_and(|part| part.messages().iter().all(|it| self.traffic.is_response(*it)))
+        };
+        let apart: Vec<MessageIndex> = responses.into_iter().filter(is_apart).collect();
+        self.merge_alike(&apart);
+
+        let is_local = |item: &Item| matches!(item, Item::Local(_) | Item::Expiry(_));
+        let locals: Vec<Item> = self.parts.iter().map(|part| part.items[0]).filter(is_local).collect();
+        self.merge_each(&locals);
+    }
+
+    fn merge_alike(&mut self, messages: &[MessageIndex]) {
+        let is_wanted = |item: &Item| matches!(item, Item::Send(it) | Item::End(it, _) if messages.contains(it));
+        let leaders: Vec<Item> = self.parts.iter().map(|part| part.items[0]).filter(is_wanted).collect();
+        self.merge_each(&leaders);
+    }
+
+    /// Merges the part of each item into that of the nearest earlier one that is alike, if the order allows it.
+    fn merge_each(&mut self, items: &[Item]) {
+        for (position, later) in items.iter().enumerate() {
+            for earlier in items[..position].iter().rev() {
+                if self.are_alike(*earlier, *later) && self.merge(*earlier, *later) {
+                    break;
+                }
+            }
+        }
+    }
+
+    fn are_alike(&self, one: Item, other: Item) -> bool {
+        let source = self.source;
+        let is_close = |one: Instant, other: Instant| other.since(one) <= source.latencies(SIMULTANEOUS_LATENCIES);
+        let is_whole = |message| self.parts.iter().any(|part| part.is_whole(message));
+
+        match (one, other) {
+            (Item::Send(one), Item::Send(other)) => self.share_label(one, other) && is_whole(one) == is_whole(other),
+            (Item::End(one, _), Item::End(other, _)) => {
+                self.share_label(one, other) && source.is_lost(one) == source.is_lost(other)
+            }
+            (Item::Expiry(one), Item::Expiry(other)) => {
+                let [one, other] = [one, other].map(|index| &source.story.expiries[index]);
+                one.label == other.label && is_close(one.at, other.at)
+            }
+            (Item::Local(one), Item::Local(other)) => {
+                source.node_of(one) != source.node_of(other)
+                    && is_close(source.at(one), source.at(other))
+                    && source.term_of(one).is_some_and(|term| Some(term) == source.term_of(other))
+            }
+            _ => false,
+        }
+    }
+
+    /// Whether one label can stand for two messages. Only those of one sender may differ in their fate or their response.
+    fn share_label(&self, one: MessageIndex, other: MessageIndex) -> bool {
+        let source = self.source;
+        let traffic = self.traffic;
+        if one == other || traffic.wave_of[one as usize] != traffic.wave_of[other as usize] {
+            return false;
+        }
+        if source.message(one).name.from == source.message(other).name.from && !traffic.is_response(one) {
+            return true;
+        }
+
+        // With few senders, whose value comes first is often the point.
+        let is_crowd = traffic.wave(one).exchanges.len() >= CROWD_MIN;
+        let content = |message: MessageIndex| {
+            let label = source.label(message);
+            (category(0, &label.long.en), (!is_crowd).then(|| label.long.en.clone()))
+        };
+        let outcome = |message| (source.is_lost(message), traffic.response(message).map(content));
+        let sent_at = |message| source.at(source.sent(message));
+        (is_crowd || sent_at(one) == sent_at(other)) && content(one) == content(other) && outcome(one) == outcome(other)
+    }
+
+    fn find(&self, item: Item) -> Option<usize> {
+        self.parts.iter().position(|part| part.items.contains(&item))
+    }
+
+    /// Merges the parts with these items, if the order allows it.
+    fn merge(&mut self, one: Item, other: Item) -> bool {
+        let Some((one, other)) = self.find(one).zip(self.find(other)).filter(|(one, other)| one != other) else {
+            return false;
+        };
+        let (first, last) = (one.min(other), one.max(other));
+
+        // What must precede the last part moves ahead of the merged one, and the rest stays behind it.
+        let mut preceding = vec![last];
+        for between in (first + 1..last).rev() {
+            if preceding.iter().any(|later| self.parts[between].must_precede(&self.parts[*later])) {
+                if self.parts[first].must_precede(&self.parts[between]) {
+                    return false;
+                }
+                preceding.push(between);
+            }
+        }
+
+        let later = self.parts.remove(last);
+        let moved: Vec<Part> = preceding[1..].iter().map(|index| self.parts.remove(*index)).collect();
+        self.parts[first].absorb(later);
+        moved.into_iter().for_each(|part| self.parts.insert(first, part));
+        true
+    }
+}
+
+impl<'a> Source<'a> {
+    pub fn start_of(self, part: &Part) -> Instant {
+        match part.items[0] {
+            Item::Expiry(index) => self.story.expiries[index].at,
+            _ => self.at(part.start().event),
+        }
+    }
+
+    /// The sides of the partition that begins at this event.
+    pub fn partition(self, event: EventIndex) -> Option<&'a [Vec<NodeId>]> {
+        let StepKind::Strike(index) = self.kind(event) else { return None };
+        match self.run.scenario.faults.get(usize::from(index))? {
+            Fault::Partition { groups, .. } => Some(groups),
+            _ => None,
+        }
+    }
+
+    /// Whether a fault begins or ends at this event.
+    pub fn is_fault(self, event: EventIndex) -> bool {
+        let (StepKind::Strike(index) | StepKind::Heal(index)) = self.kind(event) else { return false };
+        let fault = self.run.scenario.faults.get(usize::from(index));
+        fault.is_some_and(|fault| fault.message().is_none() && !matches!(fault, Fault::First { .. }))
+    }
+}

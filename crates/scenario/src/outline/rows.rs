@@ -1,0 +1,216 @@
+//! Turns a plan into rows: their words, their numbers, and where the playhead rests on each.
+
+use super::effects::Effects;
+use super::exchanges::Traffic;
+use super::gaps::Gap;
+use super::labels::{joined, titled};
+use super::lifelines::Lifelines;
+use super::order::{Item, Part};
+use super::selection::Plan;
+use super::{Arrow, Column, Effect, Ending, Fold, Leg, Lifeline, Row, RowKind, Source};
+use faultline_sim::time::Instant;
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
+use faultline_text::{Text, say};
+
+struct Writer<'a> {
+    source: Source<'a>,
+    traffic: &'a Traffic,
+    columns: &'a [Column],
+    lifelines: Lifelines<'a>,
+    effects: Effects<'a>,
+    rows: Vec<Row>,
+}
+
+pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Plan, columns: &[Column]) -> Vec<Row> {
+    let lifelines = Lifelines::new(source, parts, columns);
+    let effects = Effects::new(source, parts, columns);
+    let mut writer = Writer { source, traffic, columns, lifelines, effects, rows: Vec::new() };
+
+    let events = playhead_events(source, parts);
+    for (position, gap) in gaps.iter().enumerate() {
+        writer.gap(position, gap, events.get(position).copied());
+        if let Some(part) = parts.get(position) {
+            writer.part(position, part, events[position]);
+        }
+    }
+    writer.tick();
+
+    let numbered = writer.rows.iter_mut().filter(|row| !matches!(row.kind, RowKind::Fold | RowKind::Verdict(_)));
+    numbered.zip(1..).for_each(|(row, number)| row.number = Some(number));
+    writer.rows
+}
+
+/// For each part, the latest of its events that comes before the next part's.
+fn playhead_events(source: Source, parts: &[Part]) -> Vec<EventIndex> {
+    // The page opens at the decisive event, which must show the row that has it.
+    let opening =
+        parts.iter().rposition(|part| part.start().event <= source.decisive && part.is_at(source, source.decisive));
+
+    let mut events = vec![0; parts.len()];
+    let mut limit = source.run.len() - 1;
+    for (position, part) in parts.iter().enumerate().rev() {
+        if Some(position) == opening {
+            limit = limit.min(source.decisive);
+        }
+        let own = part.moments.iter().map(|(_, moment)| moment.event);
+        events[position] = own.filter(|event| *event <= limit).max().unwrap_or(limit);
+
+        // The verdict appears together with its cause.
+        limit = if part.is_verdict() { events[position] } else { events[position].saturating_sub(1) };
+    }
+    events
+}
+
+impl Writer<'_> {
+    fn gap(&mut self, position: usize, gap: &Gap, next: Option<EventIndex>) {
+        let messages = gap.hidden.len() as u32;
+        let fold = (messages > 0).then(|| Fold { events: gap.events.clone(), messages });
+        if !gap.has_row {
+            if let Some(row) = self.rows.last_mut() {
+                row.fold = row.fold.take().into_iter().chain(fold).reduce(|own, after| Fold {
+                    events: own.events.start.min(after.events.start)..own.events.end.max(after.events.end),
+                    messages: own.messages + after.messages,
+                });
+            }
+            return;
+        }
+
+        let last = gap.events.end.saturating_sub(1);
+        let previous = self.rows.last().map_or(0, |row| row.event);
+        let event = last.min(next.unwrap_or(last)).max(previous);
+        let state = (self.lifelines.after_fold(position, last), self.effects.of_fold(&gap.unshared));
+        let label = self.source.fold_label(self.traffic, gap);
+        let row = self.row(RowKind::Fold, event, label, Text::NONE, state);
+        self.rows.push(Row { fold, ..row });
+    }
+
+    fn part(&mut self, position: usize, part: &Part, event: EventIndex) {
+        let source = self.source;
+        let nodes = part.moments.iter().map(|(node, _)| *node);
+        let nodes: Vec<NodeId> = nodes.filter(|node| node.index() < source.run.topology.nodes.len()).collect();
+        let columns = self.columns_of(&nodes);
+        let names = source.names(&nodes);
+
+        let (kind, label, subject) = match part.items[0] {
+            Item::Send(_) | Item::End(..) => self.arrow(part),
+            Item::Local(own) if source.node_of(own).is_none() => {
+                (RowKind::Fault(Vec::new()), source.local_label(own), Text::NONE)
+            }
+            Item::Local(own) if source.is_fault(own) => (RowKind::Fault(columns), source.local_label(own), names),
+            Item::Local(own) => (RowKind::Local(columns), source.local_label(own), names),
+            Item::Expiry(index) => (RowKind::Local(columns), source.story.expiries[index].label.clone(), names),
+            Item::Verdict(_) => {
+                (RowKind::Verdict(source.ending().unwrap_or(Ending::Unmet)), source.verdict_label(), Text::NONE)
+            }
+        };
+
+        let failure = source.run.story().note.as_ref().filter(|note| note.is_violation);
+        let is_culprit = !part.is_verdict() && failure.is_some_and(|note| part.is_at(source, note.event));
+        let at = self.time_of(part);
+        let messages = part.messages().len() as u32;
+        let fold = (messages > 2).then(|| Fold { events: part.start().event..part.end() + 1, messages });
+
+        let state = (self.lifelines.after_part(position), self.effects.of_part(part));
+        let row = self.row(kind, event, label, subject, state);
+        self.rows.push(Row { is_culprit, at, fold, ..row });
+    }
+
+    /// When a part begins. One that began before the previous row has no time, so that the times read in order.
+    fn time_of(&self, part: &Part) -> Option<Instant> {
+        let at = self.source.start_of(part);
+        let previous = self.rows.iter().rev().find_map(|row| row.at);
+        (self.source.run.scenario.schedule.is_none() && !part.is_verdict() && previous <= Some(at)).then_some(at)
+    }
+
+    /// The last row of a run in which the headline property holds.
+    fn tick(&mut self) {
+        let ending = self.source.ending().filter(|_| self.source.run.story().note.is_none());
+        let Some((last, ending)) = self.rows.last().zip(ending) else { return };
+        let state = (last.lifelines.clone(), Vec::new());
+        let row = self.row(RowKind::Verdict(ending), last.event, self.source.verdict_label(), Text::NONE, state);
+        self.rows.push(row);
+    }
+
+    /// With its label, and the names of its senders and receivers.
+    fn arrow(&self, part: &Part) -> (RowKind, Text, Text) {
+        let source = self.source;
+        let all = part.messages();
+        let is_response =
+            |it: &&MessageIndex| self.traffic.requests[**it as usize].is_some_and(|request| all.contains(&request));
+        let (responses, messages): (Vec<_>, Vec<MessageIndex>) = all.iter().partition(is_response);
+        let responses = [responses, part.unordered.clone()].concat();
+
+        let end = part.items.iter().find_map(|item| if let Item::End(_, event) = item { Some(*event) } else { None });
+        let leg = match (part.items.contains(&Item::Send(messages[0])), end) {
+            (true, Some(_)) => Leg::Whole,
+            (true, None) => Leg::Departure,
+            (false, _) => Leg::Arrival,
+        };
+
+        let senders: Vec<NodeId> = messages.iter().map(|it| source.message(*it).name.from).collect();
+        let receivers: Vec<NodeId> = messages.iter().map(|it| source.message(*it).name.to).collect();
+        let lost = messages.iter().filter(|it| leg != Leg::Departure && source.is_lost(**it));
+        let arrow = Arrow {
+            from: self.columns_of(&senders),
+            to: self.columns_of(&receivers),
+            lost: self.columns_of(&lost.map(|it| source.message(*it).name.to).collect::<Vec<_>>()),
+            receivers: receivers.iter().flat_map(|node| self.columns_of(&[*node])).collect(),
+            leg,
+            tone: source.message(messages[0]).payload.tone(),
+            messages,
+            responses,
+        };
+
+        let label = source.arrow_label(self.traffic, &arrow, end);
+        let [from, to] = [senders, receivers].map(|nodes| source.names(&nodes));
+        (RowKind::Messages(arrow), label, say!("{from} to {to}", "{from:#}发给{to:#}"))
+    }
+
+    fn columns_of(&self, nodes: &[NodeId]) -> Vec<usize> {
+        let has_one = |index: &usize| self.columns[*index].nodes.iter().any(|node| nodes.contains(node));
+        (0..self.columns.len()).filter(has_one).collect()
+    }
+
+    fn row(
+        &self,
+        kind: RowKind,
+        event: EventIndex,
+        label: Text,
+        subject: Text,
+        state: (Vec<Lifeline>, Vec<Effect>),
+    ) -> Row {
+        let (lifelines, effects) = state;
+        let is_implied = label.en.contains(&*subject.en) && !matches!(kind, RowKind::Messages(_));
+        let subject = if is_implied { Text::NONE } else { subject };
+        let detail = if matches!(kind, RowKind::Verdict(_)) { self.source.verdict_detail() } else { Text::NONE };
+
+        let mut sentence = match &kind {
+            RowKind::Verdict(ending) => joined([Text::same(ending.sign()), label.clone()].into_iter(), " "),
+            _ if is_implied => label.clone(),
+            _ => titled(&subject, &label),
+        };
+        if detail != Text::NONE {
+            sentence = say!("{sentence}. {detail}", "{}。{}", sentence.zh, detail.zh);
+        }
+        if !effects.is_empty() {
+            let effects = joined(effects.iter().map(|effect| titled(&effect.names, &effect.label)), "; ");
+            sentence = say!("{sentence} [{effects}]", "{}【{}】", sentence.zh, effects.zh);
+        }
+
+        let is_culprit = false;
+        Row {
+            kind,
+            number: None,
+            event,
+            at: None,
+            label,
+            subject,
+            detail,
+            sentence,
+            is_culprit,
+            lifelines,
+            effects,
+            fold: None,
+        }
+    }
+}
