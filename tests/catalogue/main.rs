@@ -26,6 +26,7 @@ mod resting;
 mod resting_frame;
 mod run_length;
 mod side_by_side;
+mod steps;
 mod subjects;
 mod table_of_events;
 mod windows;

@@ -1,7 +1,8 @@
 //! `faultline grade`: one answer in detail, or many as a table.
 
 use super::options::{self, Parsed};
-use super::program::{is_program, underlined, write_counterexample};
+use super::program::{is_program, underlined};
+use super::steps;
 use super::table::write_table;
 use super::{FINE, Failure, UNEXPECTED, exercises, help, host, input};
 use clap::{Arg, ArgAction, ArgMatches, Command};
@@ -135,7 +136,7 @@ fn write_details(
         Grade::Failed(failure) => {
             writeln!(out, "Failed: {}.", grade.summary())?;
             failure.faults.iter().try_for_each(|fault| writeln!(out, "    + {fault}"))?;
-            write_counterexample(&failure.link, failure.at, catalogue, out)?;
+            steps::write(&steps::run(&failure.link, None, catalogue)?, out)?;
             writeln!(out, "    {}\n    {}", failure.why, failure.link)?;
         }
         Grade::Undecided { link, .. } => writeln!(out, "Undecided, in {}\n    {link}", grade.summary())?,

@@ -37,6 +37,7 @@ mod sample;
 mod schedule;
 mod search_report;
 mod shop;
+mod steps;
 mod sweep;
 mod table;
 #[cfg(test)]

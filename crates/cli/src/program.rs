@@ -3,19 +3,12 @@
 use super::{FINE, Failure, help, input, options};
 use clap::Command;
 use faultline_scenario::Scenario;
-use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::program::{CODE, Error, Location, PATH, Warning, code_of};
 use faultline_scenario::run::Run;
-use faultline_scenario::story::Story;
 use faultline_search::default_search::Coverage;
 use faultline_sim::show::Panel;
-use faultline_sim::trace::{EventIndex, StepKind};
-use faultline_text::counted;
 use std::io::Write;
-
-/// The most events of a counterexample that are printed.
-const EVENTS_PRINTED: usize = 50;
 
 pub(super) fn link_command() -> Command {
     Command::new("link").about("Print the link of a program or a scenario").arg(options::scenario()).after_help(help::notes(
@@ -97,52 +90,6 @@ pub(super) fn write_warnings(warnings: &[Warning], scenario: &Scenario, out: &mu
     for Warning { line, column, length, message, .. } in warnings {
         let code = underlined(source, Location { line: *line, column: *column, length: *length });
         writeln!(out, "\nWarning on line {line}: {message}\n{code}")?;
-    }
-    Ok(())
-}
-
-/// The events to print of those that a violation depends on. If they are too many, those before the first fault are left
-/// out first, and then those in the middle.
-fn printed(run: &Run, until: EventIndex) -> Vec<EventIndex> {
-    let mut events = Story::causes(run, until).unwrap_or_else(|| (0..=until).collect());
-    // Folding a single event would save nothing.
-    let single = events.windows(2).filter(|pair| pair[1] - pair[0] == 2).map(|pair| pair[0] + 1);
-    events.extend(single.filter(|event| run.trace.event(*event).kind != StepKind::Start).collect::<Vec<_>>());
-    events.sort_unstable();
-    let first_fault = run.trace.struck.iter().flatten().min().map_or(0, |step| run.trace.event_of(*step));
-    let before = events.partition_point(|event| *event < first_fault);
-    events.drain(..before.min(events.len().saturating_sub(EVENTS_PRINTED)));
-    if events.len() > EVENTS_PRINTED {
-        events.drain(EVENTS_PRINTED / 2..events.len() - EVENTS_PRINTED / 2);
-    }
-    events
-}
-
-/// Prints a program's counterexample event by event, each with the last line that it ran.
-pub(super) fn write_counterexample(
-    link: &str,
-    until: u32,
-    catalogue: Catalogue,
-    out: &mut dyn Write,
-) -> Result<(), Failure> {
-    let scenario = Link::read(link, catalogue)?.scenario;
-    let Some(source) = scenario.protocol.source() else { return Ok(()) };
-    let run = Run::of(scenario);
-    let mut next = 0;
-    for scene in printed(&run, until).into_iter().map(|event| run.scene(event)) {
-        let skipped = (next..scene.event).filter(|event| run.trace.event(*event).kind != StepKind::Start).count();
-        if skipped > 0 {
-            writeln!(out, "    {:>10}  ({} folded)", "…", counted(skipped as u64, "event"))?;
-        }
-        next = scene.event + 1;
-        writeln!(out, "    {:>10}  {}", scene.at.to_string(), scene.narration)?;
-        let is_sync = matches!(run.trace.event(scene.event).kind, StepKind::Durable(_));
-        if let [Panel::Program(marks), ..] = &scene.panels[..]
-            && let Some(line) = marks.ran.last().filter(|_| !is_sync)
-        {
-            let text = source.text().lines().nth(usize::from(*line).saturating_sub(1)).unwrap_or_default();
-            writeln!(out, "{line:>20} | {}", text.trim().replace(char::is_control, " "))?;
-        }
     }
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! The verdicts of a search, as text and as JSON. Every command that searches reports them alike.
 
-use super::{Failure, program, search_exit_code};
+use super::{Failure, program, search_exit_code, steps};
 use clap::ArgMatches;
 use faultline_export::json;
 use faultline_scenario::Scenario;
@@ -65,7 +65,7 @@ pub(super) fn write_counterexample(row: &Row, catalogue: Catalogue, out: &mut dy
     writeln!(out, "\nviolated      {}", found.property)?;
     found.added.iter().try_for_each(|fault| writeln!(out, "    + {fault}"))?;
     row.threshold.iter().try_for_each(|threshold| writeln!(out, "    {threshold}"))?;
-    program::write_counterexample(&found.link, found.at, catalogue, out)?;
+    steps::write(&steps::run(&found.link, Some(&found.property), catalogue)?, out)?;
     Ok(writeln!(out, "    at event {}: {}\n    {}", found.at, found.why, found.link)?)
 }
 

@@ -5,9 +5,11 @@ use faultline_picture::Orientation;
 use faultline_picture::flow::Layout;
 use faultline_picture::flow::ruler::RULER_RIGHT_PX;
 use faultline_picture::panel::Dock;
+use faultline_picture::steps::stage;
 use faultline_picture::svg::{self, ColourScheme, TOKENS};
 use faultline_picture::text_metrics::wrapped;
 use faultline_scenario::catalogue::Listed;
+use faultline_scenario::link::Diagram;
 use faultline_scenario::run::Run;
 use faultline_text::Language;
 use std::fmt::Write;
@@ -29,6 +31,8 @@ const BOLD: f64 = 1.08;
 const BETWEEN_PX: f64 = 18.0;
 /// The largest scale relative to the page. Cards are usually displayed at half size.
 const SCALE_MAX: f64 = 1.3;
+/// At a larger one, the subject would not fit beside the steps.
+const STEPS_SCALE: f64 = 1.2;
 /// The least height of a lane before scaling.
 const LANE_PX_MIN: f64 = 56.0;
 
@@ -63,7 +67,12 @@ pub fn write(listed: Listed, run: &Run, language: Language) -> String {
     for (number, text) in lines.iter().enumerate() {
         line("said", BREADCRUMB_PX.0 + (number + 1) as f64 * leading, letter, text);
     }
-    let (flow, scale) = flow(run, language, wide, high - top);
+    let (flow, scale) = match stage::suited_to(run) {
+        Diagram::Steps => {
+            (stage::preview(run, language, (wide / STEPS_SCALE, (high - top) / STEPS_SCALE)), STEPS_SCALE)
+        }
+        _ => flow(run, language, wide, high - top),
+    };
     card.push_str(&format!("<g transform=\"translate(0 {top}) scale({scale})\">\n{flow}</g>\n</svg>\n"));
     with_literal_colours(&card)
 }

@@ -14,13 +14,14 @@ mod palette;
 mod picture;
 mod shiviz;
 mod sql;
+mod steps;
 mod table;
 #[cfg(test)]
 mod tests;
 pub mod wire;
 
 use faultline_picture::svg::ColourScheme;
-use faultline_scenario::link::{Link, Range};
+use faultline_scenario::link::{Diagram, Link, Range};
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::say;
@@ -134,7 +135,11 @@ impl<'a> Export<'a> {
 
     /// Writes the run in a format. Fails if the range is too long for it, or if the run has nothing that it describes.
     pub fn write(&self, form: Form) -> Result<String, Text> {
+        let has_steps = self.link.picture == Some(Diagram::Steps);
         match form {
+            Form::Picture if has_steps => Ok(steps::figure(self, steps::WIDTH_PX)),
+            Form::Small if has_steps => Ok(steps::figure(self, steps::SMALL_PX)),
+            Form::Mermaid if has_steps => Ok(mermaid::write_steps(self)),
             Form::Picture => picture::write(self),
             Form::Small => picture::write_small(self),
             Form::Animation => animated::write(self),

@@ -1,8 +1,9 @@
-//! Mermaid sequence diagram export (<https://mermaid.js.org/syntax/sequenceDiagram.html>). Its arrows are horizontal,
-//! so each is placed where its message arrives and labelled with the time it was sent.
+//! Mermaid sequence diagram export (<https://mermaid.js.org/syntax/sequenceDiagram.html>), of a run's steps or of all its
+//! events. Its arrows are horizontal, so an event's is placed where its message arrives and labelled with the time it was sent.
 
 use super::{Export, too_long};
 use faultline_picture::table::Table;
+use faultline_scenario::outline::{Leg, RowKind, titled};
 use faultline_scenario::words::exactly;
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::Tone;
@@ -60,6 +61,61 @@ pub(super) fn write(export: &Export) -> Result<String, Text> {
     Ok(text)
 }
 
+/// The rows of the run's outline, with its columns as participants.
+pub(super) fn write_steps(export: &Export) -> String {
+    let outline = export.run.outline();
+    let words = |text: &Text| escaped(text.in_language(export.language));
+    let id = |column: &usize| id(export.run.topology.name(outline.columns[*column].nodes[0]));
+    let all: Vec<usize> = (0..outline.columns.len()).collect();
+    let over = |columns: &[usize]| match if columns.is_empty() { &all } else { columns } {
+        [first, .., last] => format!("{},{}", id(first), id(last)),
+        columns => columns.iter().map(id).collect(),
+    };
+
+    let mut text = opening(export);
+    for (index, column) in outline.columns.iter().enumerate() {
+        put(&mut text, format_args!("participant {} as {}", id(&index), words(&column.name)));
+    }
+
+    for row in outline.rows.iter().filter(|row| export.part.contains(row.event)) {
+        let number = row.number.map_or_else(String::new, |number| format!("{number}. "));
+        let label = words(&row.label);
+        match &row.kind {
+            RowKind::Messages(arrow) => {
+                // Mermaid's arrows have two ends, so only the first of a row has the label.
+                let mut label = format!("{number}{label}");
+                for (from, to) in arrow.from.iter().flat_map(|from| arrow.to.iter().map(move |to| (from, to))) {
+                    let line = match arrow.tone {
+                        _ if arrow.lost.contains(to) => "-x",
+                        _ if arrow.leg == Leg::Departure => "--)",
+                        Tone::Reply => "-->>",
+                        _ => "->>",
+                    };
+                    put(&mut text, format_args!("{}{line}{}: {label}", id(from), id(to)));
+                    label = "#8203;".to_owned();
+                }
+            }
+            RowKind::Fault(columns) | RowKind::Local(columns) => {
+                put(&mut text, format_args!("Note over {}: {number}{label}", over(columns)));
+            }
+            RowKind::Verdict(_) => put(&mut text, format_args!("Note over {}: {}", over(&[]), words(&row.sentence))),
+            _ => put(&mut text, format_args!("Note over {}: {label}", over(&[]))),
+        }
+        for effect in &row.effects {
+            let label =
+                if effect.columns.len() > 1 { titled(&effect.names, &effect.label) } else { effect.label.clone() };
+            put(&mut text, format_args!("Note over {}: {}", over(&effect.columns), words(&label)));
+        }
+    }
+    text
+}
+
+fn opening(export: &Export) -> String {
+    let mut text = format!("%% {}\nsequenceDiagram\n", export.address);
+    put(&mut text, format_args!("accTitle: {}", escaped(&export.title())));
+    text
+}
+
 struct Diagram<'a> {
     export: &'a Export<'a>,
     table: Table<'a>,
@@ -67,9 +123,8 @@ struct Diagram<'a> {
 
 impl Diagram<'_> {
     fn heading(&self) -> String {
-        let Export { run, address, language, .. } = self.export;
-        let mut text = format!("%% {address}\nsequenceDiagram\n");
-        put(&mut text, format_args!("accTitle: {}", escaped(&self.export.title())));
+        let Export { run, language, .. } = self.export;
+        let mut text = opening(self.export);
         for spec in &run.topology.nodes {
             let title = without_gloss(spec.title.in_language(*language));
             let id = id(spec.name);
@@ -174,7 +229,7 @@ fn id(name: &str) -> String {
     if RESERVED.contains(&name) { format!("{name}_") } else { name.to_owned() }
 }
 
-/// Escapes Mermaid syntax: `;` ends a statement, `#` starts an entity and `<` an element.
+/// Escapes Mermaid syntax: `;` and a line break end a statement, `#` starts an entity and `<` an element.
 fn escaped(label: &str) -> String {
     let mut text = String::new();
     for letter in label.chars() {
@@ -183,6 +238,7 @@ fn escaped(label: &str) -> String {
             ';' => text.push_str("#59;"),
             '<' => text.push_str("#lt;"),
             '>' => text.push_str("#gt;"),
+            letter if letter.is_control() => text.push(' '),
             letter => text.push(letter),
         }
     }

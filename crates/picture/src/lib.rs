@@ -19,6 +19,7 @@ pub mod panel;
 pub mod path;
 pub mod repeat;
 pub mod shop;
+pub mod steps;
 pub mod svg;
 pub mod table;
 #[cfg(test)]

@@ -139,10 +139,6 @@ pub fn write_in(layout: &Layout, flow: &FlowLayout, view: &View) -> String {
     if view.at.is_none() {
         layers.playhead.clear();
     }
-    let (language, font) = match flow.language {
-        Language::English => ("en", "system-ui, sans-serif"),
-        Language::SimplifiedChinese => ("zh-Hans", "'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif"),
-    };
     let Extras { style, over, beneath: (beneath, beneath_px) } = &view.extras;
     let (width, flow_px) = layout.size();
     let top = view.title_px(width);
@@ -152,21 +148,48 @@ pub fn write_in(layout: &Layout, flow: &FlowLayout, view: &View) -> String {
     for (line, number) in view.title_lines(width).iter().zip(0u32..) {
         words(&mut text, "caption", TITLE_PX.2, TITLE_PX.2 + TITLE_PX.0 + f64::from(number) * TITLE_PX.1, line);
     }
-    let [top, flow_px, w, h] = [top, flow_px, width, height].map(written);
+    let [top, flow_px] = [top, flow_px].map(written);
     text += &format!(
         "\n<g transform=\"translate(0 {top})\">{}{over}\n<g transform=\"translate(0 {flow_px})\">{beneath}</g></g>\n",
         layout.compose(&layers)
     );
-    let (text, dark) = inline_styles(&text, view.inks);
-    let rules =
-        if dark.is_empty() && style.is_empty() { String::new() } else { format!("<style>\n{dark}{style}</style>\n") };
-    format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"paper\" role=\"img\" width=\"{w}\" height=\"{h}\" \
-         viewBox=\"0 0 {w} {h}\" lang=\"{language}\" font-family=\"{font}\" font-size=\"13\">\n\
-         <title>{}</title>\n<metadata>{}</metadata>\n{rules}{text}</svg>\n",
-        escaped(view.title),
-        escaped(view.address),
-    )
+    let document =
+        Document { size: (width, height), language: flow.language, title: view.title, address: view.address };
+    document.write(&text, view.inks, style)
+}
+
+/// What a standalone file says about itself.
+pub(crate) struct Document<'a> {
+    pub size: (f64, f64),
+    pub language: Language,
+    pub title: &'a str,
+    pub address: &'a str,
+}
+
+impl Document<'_> {
+    /// The file with these elements, whose styles are inlined, and with this further CSS.
+    pub fn write(&self, elements: &str, colour_scheme: ColourScheme, style: &str) -> String {
+        let (language, font) = match self.language {
+            Language::English => ("en", "system-ui, sans-serif"),
+            Language::SimplifiedChinese => {
+                ("zh-Hans", "'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif")
+            }
+        };
+        let [w, h] = [self.size.0, self.size.1].map(written);
+        let (text, dark) = inline_styles(elements, colour_scheme);
+        let rules = if dark.is_empty() && style.is_empty() {
+            String::new()
+        } else {
+            format!("<style>\n{dark}{style}</style>\n")
+        };
+        format!(
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"paper\" role=\"img\" width=\"{w}\" height=\"{h}\" \
+             viewBox=\"0 0 {w} {h}\" lang=\"{language}\" font-family=\"{font}\" font-size=\"13\">\n\
+             <title>{}</title>\n<metadata>{}</metadata>\n{rules}{text}</svg>\n",
+            escaped(self.title),
+            escaped(self.address),
+        )
+    }
 }
 
 /// Writes marks, lower layers first. Marks of a layer with the same classes share one path, because elements are

@@ -44,6 +44,8 @@ pub(super) struct Checked {
     pub summary: String,
     /// The link of the design, and its verdicts.
     pub searched: Option<(String, Verdicts)>,
+    /// The steps of its first counterexample, each with its number unless it is a fold.
+    pub steps: Vec<(Option<u32>, String)>,
     pub annotations: Vec<Annotation>,
     /// What `explore` prints for a single design.
     pub text: String,
@@ -160,6 +162,7 @@ impl Checked {
             outcome: Outcome::Invalid,
             summary: "It cannot be searched.".to_owned(),
             searched: None,
+            steps: Vec::new(),
             annotations: Vec::new(),
             text: String::new(),
             json: json!({}),
@@ -223,6 +226,11 @@ impl Checked {
             _ => (Outcome::Incomplete, format!("Not verified. {}", searched.report.summary)),
         };
         self.annotate(opened, &verdicts, program.fence.max(1), options.requirement.requires_complete());
+
+        if let Some(found) = verdicts.rows.iter().find_map(|row| row.counterexample.as_ref()) {
+            let run = crate::steps::run(&found.link, Some(&found.property), catalogue)?;
+            self.steps = crate::steps::rows(&run).map(|row| (row.number, row.sentence.to_string())).collect();
+        }
 
         // Links open on the site. JSON keeps them as `explore` prints them for a single design.
         let url = |link: &str| {

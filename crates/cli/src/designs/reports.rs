@@ -102,7 +102,7 @@ fn markdown_link(name: &str, link: &str) -> String {
     }
 }
 
-fn markdown_section(Checked { place, title, outcome, summary, searched, text, .. }: &Checked) -> String {
+fn markdown_section(Checked { place, title, outcome, summary, searched, steps, text, .. }: &Checked) -> String {
     let sign = match outcome {
         Outcome::NoViolation | Outcome::FailsAsExpected => "✓",
         Outcome::Incomplete => Verdict::NotChecked.sign(),
@@ -127,6 +127,16 @@ fn markdown_section(Checked { place, title, outcome, summary, searched, text, ..
             found.unwrap_or_default()
         ));
     }
+
+    // A fold continues the item above it, so that the list keeps the picture's numbers.
+    if !steps.is_empty() {
+        lines.push("\nThe first counterexample:\n".to_owned());
+    }
+    lines.extend(steps.iter().map(|(number, sentence)| match number {
+        Some(number) => format!("{number}. {}", escaped(sentence)),
+        None => format!("*… {}*", escaped(sentence)),
+    }));
+
     let beyond = verdicts.beyond.iter().map(|beyond| {
         format!(
             "{BEYOND}: {} {}",

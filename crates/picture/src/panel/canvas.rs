@@ -1,6 +1,5 @@
 //! SVG text for a panel, with a copy of its words for screen readers.
 
-use crate::flow::FlowLayout;
 use crate::svg::Style;
 use crate::text_metrics::BOLD;
 use faultline_scenario::run::Run;
@@ -18,8 +17,8 @@ pub(super) struct Canvas<'a> {
 }
 
 impl<'a> Canvas<'a> {
-    pub fn new(flow: &FlowLayout<'a>) -> Canvas<'a> {
-        Canvas { run: flow.run, language: flow.language, svg: String::new(), description: Vec::new() }
+    pub fn new(run: &'a Run, language: Language) -> Canvas<'a> {
+        Canvas { run, language, svg: String::new(), description: Vec::new() }
     }
 
     pub fn name(&self, node: NodeId) -> Text {

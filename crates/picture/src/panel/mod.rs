@@ -6,11 +6,13 @@ mod painter;
 mod queue;
 pub mod ring;
 mod shards;
+mod subject;
 mod sum;
 mod tables;
 mod views;
 
 pub use painter::{Drawing, Painter};
+pub use subject::Subject;
 
 use crate::flow::lanes::LANE_GAP_PX_MIN;
 use crate::flow::ruler::RULER_RIGHT_PX;
@@ -72,6 +74,14 @@ impl Kind {
         })
     }
 
+    /// Whether it adds little to the cards, so that a small picture does without it.
+    fn is_optional(self, run: &Run) -> bool {
+        let scenario = &run.scenario;
+        let is_about_waiting =
+            scenario.about.as_ref().is_some_and(|about| scenario.protocol.shown_by(about.property) == ShownBy::Queue);
+        self == Kind::Sum || (self == Kind::Lock && !is_about_waiting)
+    }
+
     fn key(self) -> &'static str {
         match self {
             Kind::Queue | Kind::Lock => "queue",
@@ -113,12 +123,7 @@ impl Dock {
             Kind::Tables { lanes } => TABLES_PX + lanes as f64 * LANE_PX,
         };
         let lanes = RULER_RIGHT_PX + run.topology.nodes.len() as f64 * LANE_GAP_PX_MIN + 4.0;
-        let scenario = &run.scenario;
-        let is_about_waiting =
-            scenario.about.as_ref().is_some_and(|about| scenario.protocol.shown_by(about.property) == ShownBy::Queue);
-        // These add little to the cards, so a small picture does without them.
-        let is_optional = kind == Kind::Sum || (kind == Kind::Lock && !is_about_waiting);
-        let least = match (is_down, is_optional) {
+        let least = match (is_down, kind.is_optional(run)) {
             (true, true) => 424.0,
             (true, false) => strip + 200.0,
             (false, true) => (strip + lanes).max(460.0),

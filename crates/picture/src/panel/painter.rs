@@ -2,10 +2,10 @@
 
 use super::canvas::{self, Canvas};
 use super::{Dock, Kind, queue, ring, shards, sum, tables, views};
-use crate::flow::{FlowLayout, Layout, Orientation};
-use faultline_scenario::run::Scene;
+use crate::flow::{Area, FlowLayout, Layout, Orientation};
+use faultline_scenario::run::{Run, Scene};
 use faultline_sim::show::Panel;
-use faultline_text::Text;
+use faultline_text::{Language, Text};
 
 /// A panel in one scene.
 #[derive(Default)]
@@ -25,10 +25,22 @@ pub struct Painter {
 impl Painter {
     pub fn draw(&mut self, layout: &Layout, flow: &FlowLayout, scene: &Scene) -> Drawing {
         let Some(Dock { kind, area, .. }) = layout.panel else { return Drawing::default() };
-        let mut canvas = Canvas::new(flow);
         // A strip's title lines up with the column of cards, where there is one.
         let column = if layout.geometry.orientation == Orientation::Right { layout.cards } else { 0.0 };
-        let mut background = Canvas::new(flow);
+        self.draw_in(flow.run, flow.language, kind, (area, column), scene)
+    }
+
+    pub(super) fn draw_in(
+        &mut self,
+        run: &Run,
+        language: Language,
+        kind: Kind,
+        room: (Area, f64),
+        scene: &Scene,
+    ) -> Drawing {
+        let (area, column) = room;
+        let mut canvas = Canvas::new(run, language);
+        let mut background = Canvas::new(run, language);
         let drawn = scene.panels.iter().find_map(|panel| {
             match (panel, kind) {
                 (Panel::Queue(queue), Kind::Queue | Kind::Lock) => {

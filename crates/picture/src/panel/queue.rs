@@ -1,4 +1,4 @@
-//! A lock as a strip of tiles: clients that wrongly believe they hold it, its holder, and its waiters in order.
+//! A lock as a strip or a list of tiles: clients that wrongly believe they hold it, its holder, and its waiters in order.
 
 use super::Kind;
 use super::canvas::{Canvas, MUTED, STRONG};
@@ -17,6 +17,10 @@ use faultline_text::{Text, say};
 pub(super) const HEIGHT_PX: f64 = 64.0;
 /// The least and the greatest distance from one tile to the next.
 const PITCH_PX: (f64, f64) = (66.0, 232.0);
+/// In a list: where its tiles begin, the distance from one to the next, and the most that it has.
+const LIST_TOP_PX: f64 = 50.0;
+const LIST_PITCH_PX: f64 = 60.0;
+const LIST_TILES_MAX: usize = 6;
 
 struct Tile {
     class: &'static str,
@@ -38,6 +42,15 @@ fn both(text: Text) -> [Text; 2] {
 
 fn token(token: Option<u64>) -> Option<String> {
     token.map(|token| format!("token {token}"))
+}
+
+/// A sequential znode without its session's prefix and its padding: `lock-3`.
+fn short_tag(tag: &str) -> Text {
+    let mut parts = tag.rsplit('-');
+    match (parts.next().and_then(|number| number.parse::<u64>().ok()), parts.next()) {
+        (Some(number), Some(name)) => say!("{name}-{number}", "{name}-{number}"),
+        _ => say!("{tag}", "{tag}"),
+    }
 }
 
 impl Tile {
@@ -79,6 +92,15 @@ impl Tile {
         Tile { tag: waiter.entry.clone(), watches, ..Tile::of(canvas, waiter.node, class, state) }
     }
 
+    /// An entry that is gone, although a waiter has not heard of that yet.
+    fn deleted(canvas: &Canvas, queue: &Queue, present: &[Tile]) -> Option<Tile> {
+        queue.waiters.iter().find_map(|waiter| {
+            let WaitsOn::Watch { entry, of: Some(owner) } = &waiter.waits_on else { return None };
+            let tile = Tile::of(canvas, *owner, "lost", both(Text::new("deleted", "已删除")));
+            present.iter().all(|tile| tile.node != Some(*owner)).then(|| Tile { tag: Some(entry.clone()), ..tile })
+        })
+    }
+
     fn draw(&self, canvas: &mut Canvas, area: Area, now: Instant) {
         svg::rect(&mut canvas.svg, &format!("place {}", self.class), area, 8.0);
         let margin = if area.width < 110.0 { 4.0 } else { 10.0 };
@@ -91,7 +113,7 @@ impl Tile {
         let state = Style { class: state, ..MUTED };
         let time_left = self.lease.map(|lease| value_text(&FieldValue::Lease(lease), now));
         let lines = [
-            (name, middle - 4.0, &self.name, self.tag.as_ref().map(|tag| say!("{tag}", "{tag}"))),
+            (name, middle - 4.0, &self.name, self.tag.as_deref().map(short_tag)),
             (state, middle + 11.0, canvas.fitting(state, &self.state, room), time_left),
         ];
         for (style, y, text, beside) in lines {
@@ -134,15 +156,69 @@ fn tiles(canvas: &Canvas, queue: &Queue, scene: &Scene) -> Vec<Tile> {
     tiles
 }
 
-/// With a `column` of some width the title is to the left of the tiles, and otherwise above them.
-pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (queue, kind): (&Queue, Kind), scene: &Scene) {
-    let (title, subtitle) = match kind {
+/// The title and the subtitle.
+fn heading(kind: Kind) -> (Text, Text) {
+    match kind {
         Kind::Queue => (
             Text::new("Lock queue", "锁的等待队列"),
             Text::new("Holder, then waiters in order", "持有者在前，等待者排队"),
         ),
         _ => (Text::new("Lock", "锁"), Text::new("Holder and waiters", "持有者与等待者")),
+    }
+}
+
+/// Replaces the tiles beyond this many with one that counts them.
+fn abridge(tiles: &mut Vec<Tile>, fitting: usize) {
+    if tiles.len() > fitting {
+        let more = tiles.split_off(fitting - 1).len();
+        tiles.push(Tile::plain(say!("+{more}", "+{more}"), both(Text::new("more", "个"))));
+    }
+}
+
+/// The height of a list for this many clients.
+pub(super) fn list_height(clients: usize) -> f64 {
+    LIST_TOP_PX + clients.clamp(2, LIST_TILES_MAX) as f64 * LIST_PITCH_PX
+}
+
+/// The tiles one below the other, with an arrow from each waiter to the entry that it watches.
+pub(super) fn draw_list(canvas: &mut Canvas, area: Area, (queue, kind): (&Queue, Kind), scene: &Scene) {
+    let (title, subtitle) = heading(kind);
+    canvas.say(Style::NAME, (14.0, 22.0), &title, area.width - 28.0);
+    canvas.say(MUTED, (14.0, 38.0), &subtitle, area.width - 28.0);
+
+    let mut tiles = tiles(canvas, queue, scene);
+    tiles.splice(0..0, Tile::deleted(canvas, queue, &tiles));
+    abridge(&mut tiles, (((area.height - LIST_TOP_PX) / LIST_PITCH_PX).round() as usize).max(2));
+    let width = area.width - 14.0 - 12.0 * (LIST_TILES_MAX + 1) as f64;
+    let place = |index: usize| Area {
+        x: 14.0,
+        y: LIST_TOP_PX + index as f64 * LIST_PITCH_PX,
+        width,
+        height: LIST_PITCH_PX - 12.0,
     };
+
+    let mut arrows = Path::default();
+    for (index, tile) in tiles.iter().enumerate() {
+        let own = place(index);
+        tile.draw(canvas, own, scene.at);
+        let Some(watched) = tiles.iter().position(|other| other.node.is_some() && other.node == tile.watches) else {
+            continue;
+        };
+
+        // Arrows nest by the distance that they span, so none crosses another.
+        let edge = own.x + own.width;
+        let x = edge + 8.0 + 12.0 * index.abs_diff(watched) as f64;
+        let from = own.y + own.height * 0.3;
+        let to = place(watched).y + own.height * 0.7;
+        arrows.to(edge, from).line(x, from).line(x, to).line(edge + 1.0, to);
+        arrows.to(edge + 6.0, to - 4.0).line(edge + 1.0, to).line(edge + 6.0, to + 4.0);
+    }
+    svg::path(&mut canvas.svg, "awaits", arrows);
+}
+
+/// With a `column` of some width the title is to the left of the tiles, and otherwise above them.
+pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (queue, kind): (&Queue, Kind), scene: &Scene) {
+    let (title, subtitle) = heading(kind);
     let row = if column > 0.0 {
         svg::rect(&mut canvas.svg, "column", Area { width: column, height: area.height - 1.0, ..area }, 0.0);
         canvas.say(Style::NAME, (14.0, 28.0), &title, column - 20.0);
@@ -153,11 +229,7 @@ pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (queue, kin
         Area { x: 4.0, y: 18.0, width: area.width - 2.0, height: 41.0 }
     };
     let mut tiles = tiles(canvas, queue, scene);
-    let fitting = ((row.width / PITCH_PX.0) as usize).max(2);
-    if tiles.len() > fitting {
-        let more = tiles.split_off(fitting - 1).len();
-        tiles.push(Tile::plain(say!("+{more}", "+{more}"), both(Text::new("more", "个"))));
-    }
+    abridge(&mut tiles, ((row.width / PITCH_PX.0) as usize).max(2));
     let pitch = (row.width / tiles.len() as f64).min(PITCH_PX.1).floor();
     let gap = if pitch < 120.0 { 8.0 } else { 26.0 };
     let mut previous = None;

@@ -1,0 +1,60 @@
+//! A counterexample as the rows of its outline, for the terminal and for Markdown reports.
+
+use super::Failure;
+use faultline_scenario::About;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::outline::{Leg, Row, RowKind};
+use faultline_scenario::run::Run;
+use faultline_scenario::words::instant;
+use faultline_sim::show::Panel;
+use faultline_sim::trace::StepKind;
+use std::io::Write;
+
+/// The run of a counterexample, about the property that it violates if that is known.
+pub(super) fn run(link: &str, property: Option<&str>, catalogue: Catalogue) -> Result<Run, Failure> {
+    let mut scenario = Link::read(link, catalogue)?.scenario;
+    if let Some(property) = property.and_then(|id| scenario.property(id).ok()) {
+        scenario.about = Some(About::only(property.id));
+    }
+    Ok(Run::of(scenario))
+}
+
+/// The rows without the verdict, which every report states in its own way.
+pub(super) fn rows(run: &Run) -> impl Iterator<Item = &Row> {
+    run.outline().rows.iter().filter(|row| !matches!(row.kind, RowKind::Verdict(_)))
+}
+
+/// Prints each row, and below it the last line of a program that it ran.
+pub(super) fn write(run: &Run, out: &mut dyn Write) -> Result<(), Failure> {
+    for row in rows(run) {
+        let number = row.number.map_or_else(|| "…".to_owned(), |number| format!("{number}."));
+        let at = row.at.map(instant).unwrap_or_default();
+        writeln!(out, "    {number:>3} {at:>8}  {}", row.sentence.en.replace(char::is_control, " "))?;
+
+        if let Some((line, text)) = last_line(run, row) {
+            writeln!(out, "{line:>22} | {}", text.trim().replace(char::is_control, " "))?;
+        }
+    }
+    Ok(())
+}
+
+/// Of a message, that is the last line of its handler.
+fn last_line(run: &Run, row: &Row) -> Option<(u16, &'static str)> {
+    let source = run.scenario.protocol.source()?;
+    let trace = &run.trace;
+    let handled = match &row.kind {
+        RowKind::Messages(arrow) if arrow.leg == Leg::Whole => trace.message(arrow.messages[0]).ends.first(),
+        RowKind::Fold => return None,
+        _ => None,
+    };
+
+    // A built-in component has no lines, so its caller's are shown.
+    let events = handled.map(|step| trace.event_of(*step)).into_iter().chain([row.event]);
+    let mut events = events.filter(|event| !matches!(trace.event(*event).kind, StepKind::Durable(_)));
+    let line = events.find_map(|event| match &run.scene(event).panels[..] {
+        [Panel::Program(marks), ..] => marks.ran.last().copied(),
+        _ => None,
+    })?;
+    Some((line, source.text().lines().nth(usize::from(line).saturating_sub(1))?))
+}

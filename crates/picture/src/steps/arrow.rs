@@ -1,0 +1,83 @@
+//! A row's arrow: a dot at each sender, and a head or a cross at each receiver.
+
+use super::{Grid, Strip};
+use crate::flow::Area;
+use crate::path::Path;
+use crate::svg;
+use faultline_scenario::outline::{Arrow, Leg};
+
+/// Half the height of an arrow with its head.
+pub(super) const REACH_PX: f64 = 5.0;
+const HEAD_PX: f64 = 9.0;
+const DOT_PX: f64 = 3.0;
+/// A head stops at the edge of a band's bar.
+const CLEARANCE_PX: f64 = 4.0;
+/// How far the arrow of a message to the sender's own column reaches out.
+const LOOP_PX: f64 = 22.0;
+
+/// +1 if a receiver is reached from the left, and otherwise -1.
+fn direction(arrow: &Arrow, to: usize) -> f64 {
+    if arrow.from.iter().any(|from| *from < to) { 1.0 } else { -1.0 }
+}
+
+/// Where a message waits between the row that sends it and the row in which it ends: just short of its receiver.
+pub(super) fn waiting_point(grid: Grid, arrow: &Arrow, to: usize) -> f64 {
+    grid.x(to) - direction(arrow, to) * (grid.pitch * 0.35).min(60.0)
+}
+
+/// The left and right ends of what is drawn.
+pub(super) fn extent(grid: Grid, arrow: &Arrow) -> (f64, f64) {
+    let senders = arrow.from.iter().map(|from| grid.x(*from));
+    let receivers = arrow.to.iter().map(|to| grid.x(*to));
+    let waiting = arrow.to.iter().map(|to| waiting_point(grid, arrow, *to));
+    let points: Vec<f64> = match arrow.leg {
+        Leg::Departure => senders.chain(waiting).collect(),
+        Leg::Arrival => waiting.chain(receivers).collect(),
+        _ if arrow.from == arrow.to && arrow.to.len() == 1 => receivers.flat_map(|x| [x, x + LOOP_PX]).collect(),
+        _ => senders.chain(receivers).collect(),
+    };
+    points.iter().fold((f64::MAX, f64::MIN), |(left, right), x| (left.min(*x), right.max(*x)))
+}
+
+pub(super) fn draw(strip: &mut Strip, grid: Grid, arrow: &Arrow, tone: &str, y: f64) {
+    let (left, right) = extent(grid, arrow);
+    let mut ends = (left, right);
+    let mut tips = Path::default();
+    let mut rings = Path::default();
+    let mut crosses = Path::default();
+
+    for from in arrow.from.iter().filter(|_| arrow.leg != Leg::Arrival) {
+        tips.circle(grid.x(*from), y, DOT_PX);
+    }
+    for &to in &arrow.to {
+        let direction = direction(arrow, to);
+        let x = grid.x(to) - direction * CLEARANCE_PX;
+        if arrow.leg != Leg::Whole {
+            rings.circle(waiting_point(grid, arrow, to), y, DOT_PX);
+        }
+        if arrow.leg == Leg::Departure {
+            continue;
+        }
+
+        let base = x - direction * HEAD_PX;
+        if arrow.lost.contains(&to) {
+            crosses.stroke((base, y - 4.5), (x, y + 4.5)).stroke((base, y + 4.5), (x, y - 4.5));
+        } else {
+            tips.outline(&[(x, y), (base, y - 4.0), (base, y + 4.0)]);
+        }
+        if grid.x(to) == left && direction < 0.0 {
+            ends.0 = base;
+        } else if grid.x(to) == right && direction > 0.0 {
+            ends.1 = base;
+        }
+    }
+
+    let mut shaft = Path::default();
+    shaft.stroke((ends.0, y), (ends.1, y));
+    for (class, path) in [("shaft", shaft), ("tip", tips), ("waits", rings), ("cross", crosses)] {
+        if !path.is_empty() {
+            svg::path(&mut strip.svg, &format!("arrow {tone} {class}"), path);
+        }
+    }
+    strip.boxes.push(Area { x: left, y: y - REACH_PX, width: right - left, height: 2.0 * REACH_PX });
+}

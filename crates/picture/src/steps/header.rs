@@ -1,0 +1,49 @@
+//! The columns' names. If they are too wide for their columns, they alternate between several tiers.
+
+use super::strip::{Block, SMALL_STRONG, STRONG};
+use super::{Grid, Strip};
+use crate::flow::Area;
+use crate::path::Path;
+use crate::svg;
+use crate::text_metrics::wrapped;
+use faultline_scenario::outline::Column;
+
+const PADDING_PX: f64 = 4.0;
+const GAP_PX: f64 = 4.0;
+const BOX_PX_MAX: f64 = 150.0;
+/// The most lines of a name before another tier is added.
+const LINES_MAX: usize = 2;
+
+pub(super) fn draw(grid: Grid, columns: &[Column]) -> Strip {
+    let names: Vec<&str> = columns.iter().map(|column| column.name.in_language(grid.language)).collect();
+    let style = if grid.is_narrow { SMALL_STRONG } else { STRONG };
+
+    // The outer boxes may reach only to the picture's edges, so each tier adds half a column on either side.
+    let width_in = |tiers: usize| (grid.pitch * (tiers + 1) as f64 / 2.0 - GAP_PX).min(grid.room());
+    let fit = |tiers: &usize| {
+        let room = width_in(*tiers) - PADDING_PX;
+        let fits = |lines: Vec<String>| lines.len() <= LINES_MAX && lines.iter().all(|line| style.width(line) <= room);
+        names.iter().all(|name| fits(wrapped(name, room, style.size)))
+    };
+    let tiers = (1..names.len()).find(fit).unwrap_or(names.len().max(1));
+    let width = width_in(tiers);
+
+    let blocks: Vec<Block> = names.iter().map(|name| Block::of(name, style, width - PADDING_PX)).collect();
+    let height = blocks.iter().map(Block::height).fold(0.0, f64::max) + 2.0 * PADDING_PX;
+    let top = |index: usize| 2.0 * GAP_PX + (index % tiers) as f64 * (height + GAP_PX);
+    let mut strip = Strip { height: top(0) + tiers as f64 * (height + GAP_PX) - GAP_PX, ..Strip::default() };
+
+    let mut lines = Path::default();
+    for index in 0..blocks.len() {
+        lines.stroke((grid.x(index), top(index) + height), (grid.x(index), strip.height));
+    }
+    svg::path(&mut strip.svg, "hatch", lines);
+
+    for (index, block) in blocks.iter().enumerate() {
+        let width = width.min(BOX_PX_MAX.max(block.width + 4.0 * PADDING_PX));
+        let area = Area { x: grid.place(grid.x(index), width), y: top(index), width, height };
+        svg::rect(&mut strip.svg, "card idle", area, 8.0);
+        strip.write(block, "", area.x + width / 2.0, area.y + (height - block.height()) / 2.0);
+    }
+    strip
+}

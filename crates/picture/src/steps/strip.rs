@@ -1,0 +1,91 @@
+//! A horizontal strip of the diagram, and text that wraps within it.
+
+use crate::flow::Area;
+use crate::svg::{self, Style};
+use crate::text_metrics::{BOLD, wrapped};
+
+pub(super) const LABEL: Style = Style { class: "middle", size: 13.0 };
+pub(super) const STRONG: Style = Style { class: "heading middle", size: 13.0 * BOLD };
+pub(super) const SMALL: Style = Style { class: "small middle", size: 12.0 };
+pub(super) const SMALL_STRONG: Style = Style { class: "heading small middle", size: 12.0 * BOLD };
+
+/// It has room for Han characters, whose fonts are taller.
+pub(super) const LINE_PX: f64 = 19.0;
+const BASELINE_PX: f64 = 14.0;
+
+/// SVG elements in coordinates that start at the strip's top left.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Strip {
+    pub svg: String,
+    pub height: f64,
+    /// The bounds of every line of text and every arrow.
+    pub boxes: Vec<Area>,
+}
+
+/// Wrapped text.
+pub(super) struct Block {
+    lines: Vec<String>,
+    style: Style<'static>,
+    pub width: f64,
+}
+
+impl Block {
+    pub fn of(text: &str, style: Style<'static>, room: f64) -> Block {
+        let mut lines = lines(text, style, room);
+
+        // Lines of about equal length read better than a long one and a single word.
+        if lines.len() > 1 {
+            let even = style.width(text) / lines.len() as f64;
+            let narrower = [1.1, 1.25].map(|slack| wrapped(text, (even * slack).min(room), style.size));
+            let fits =
+                |other: &Vec<String>| other.len() == lines.len() && other.iter().all(|line| style.width(line) <= room);
+            lines = narrower.into_iter().find(fits).unwrap_or(lines);
+        }
+
+        let width = lines.iter().map(|line| style.width(line)).fold(0.0, f64::max);
+        Block { lines, style, width }
+    }
+
+    pub fn height(&self) -> f64 {
+        self.lines.len() as f64 * LINE_PX
+    }
+}
+
+/// A word that is wider than a line, such as a program's identifier, is broken anywhere.
+fn lines(text: &str, style: Style, room: f64) -> Vec<String> {
+    let mut lines = Vec::new();
+    for mut line in wrapped(text, room, style.size).into_iter().filter(|line| !line.is_empty()) {
+        let overflow = |line: &str| {
+            let mut letters = line.char_indices().skip(1);
+            letters
+                .find(|(index, letter)| style.width(&line[..index + letter.len_utf8()]) > room)
+                .map(|(index, _)| index)
+        };
+        while let Some(index) = overflow(&line) {
+            let rest = line.split_off(index);
+            lines.push(std::mem::replace(&mut line, rest));
+        }
+        lines.push(line);
+    }
+    lines
+}
+
+impl Strip {
+    /// Writes a block that is centred on `x`, from `top` down. `tone` is the class of its colour.
+    pub(super) fn write(&mut self, block: &Block, tone: &str, x: f64, top: f64) {
+        let class = format!("{tone} {}", block.style.class);
+        for (line, number) in block.lines.iter().zip(0u32..) {
+            let y = top + f64::from(number) * LINE_PX;
+            let width = block.style.width(line);
+            svg::words(&mut self.svg, class.trim_start(), x, y + BASELINE_PX, line);
+            self.boxes.push(Area { x: x - width / 2.0, y, width, height: LINE_PX });
+        }
+    }
+
+    /// The same in a rounded box that has this class.
+    pub(super) fn write_boxed(&mut self, block: &Block, (shape, tone): (&str, &str), area: Area) {
+        svg::rect(&mut self.svg, shape, area, (area.height / 2.0).min(if block.lines.len() > 1 { 8.0 } else { 12.0 }));
+        self.write(block, tone, area.x + area.width / 2.0, area.y + (area.height - block.height()) / 2.0);
+    }
+}

@@ -1,0 +1,227 @@
+//! The outline of a run, and its sequence diagram.
+
+use crate::{KNOWN, run, runs};
+use faultline::export::{Export, Form};
+use faultline::picture::flow::Area;
+use faultline::picture::steps::Steps;
+use faultline::scenario::link::Link;
+use faultline::scenario::outline::{Arrow, Leg, Outline, RowKind};
+use faultline::scenario::run::Run;
+use faultline::sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
+use faultline::text::Language;
+
+fn sentences(outline: &Outline) -> Vec<String> {
+    outline.rows.iter().map(|row| row.sentence.to_string()).collect()
+}
+
+/// Each phrase is in a later row than the one before it.
+#[track_caller]
+fn assert_tells(link: &str, phrases: &[&str]) {
+    let all = sentences(run(link).outline());
+    let mut rows = all.iter();
+    for phrase in phrases {
+        assert!(rows.any(|row| row.contains(phrase)), "{link} lacks “{phrase}” in its place:\n{}", all.join("\n"));
+    }
+}
+
+fn arrows(outline: &Outline) -> impl Iterator<Item = &Arrow> {
+    outline.rows.iter().filter_map(|row| if let RowKind::Messages(arrow) = &row.kind { Some(arrow) } else { None })
+}
+
+#[test]
+fn an_outline_tells_the_causes_in_order() {
+    assert_tells(
+        "1/redis-lock-pause",
+        &[
+            "Client 1 to Redis: SET lock NX PX 30000 → OK",
+            "Client 1: Paused for 40 s",
+            "× SET NX → nil",
+            "TTL expires",
+            "Client 2 to Redis: SET lock NX PX 30000 → OK",
+            "Client 2 to Storage",
+            "Client 1: Resumed",
+            "Client 1 to Storage",
+            "✗",
+        ],
+    );
+    assert_tells("1/raft-stale-read", &["Partition", "Server 2: Leader", "counter = 2", "read → counter = 1", "✗"]);
+    assert_tells("1/rate-limiter-get-then-incr", &["2 × GET → 1", "INCR → 2", "INCR → 3", "✗"]);
+    assert_tells("1/redlock-pause-fenced", &["TTL expires", "token 2", "token 1", "stale token", "✓"]);
+}
+
+#[test]
+fn a_delayed_message_has_a_row_at_each_end() {
+    assert_tells(
+        "1/cache-beside-database-late-fill",
+        &["SET price 100 (delayed)", "DEL price", "SET price 100 (arrives"],
+    );
+}
+
+#[test]
+fn sequential_requests_are_no_broadcast() {
+    assert_tells(
+        "1/saga-last-step-refused",
+        &["to Orders: compensate", "to Payments: compensate", "to Stock: compensate"],
+    );
+}
+
+#[test]
+fn a_quorum_is_not_undercounted() {
+    assert_tells("1/redlock-calm", &["to Redis 1–5: SET lock NX PX 30000 → OK: acquired"]);
+}
+
+#[test]
+fn nodes_that_behave_alike_share_a_column_and_the_sides_of_a_partition_are_adjacent() {
+    let herd = run("1/zookeeper-lock-herd");
+    let names: Vec<&str> = herd.outline().columns.iter().map(|column| &*column.name.en).collect();
+    assert_eq!(names, ["Client 1", "Clients 2–5", "ZooKeeper", "Storage"]);
+
+    let stale = run("1/raft-stale-read");
+    let last = stale.outline().rows.last().unwrap();
+    assert_eq!(last.lifelines.iter().filter(|lifeline| lifeline.has_wall).count(), 1);
+}
+
+#[test]
+fn a_run_that_is_too_long_for_a_story_has_an_outline() {
+    assert!(!run("1/raft").story().is_detailed);
+    assert_tells("1/raft", &["RequestVote", "AppendEntries"]);
+}
+
+#[test]
+fn opening_every_fold_shows_every_message() {
+    let run = run("1/redis-lock-pause");
+    let mut outline = run.outline().clone();
+    for _ in 0..run.trace.messages.len() {
+        let Some(fold) = outline.rows.iter().find_map(|row| row.fold.clone()) else { break };
+        outline = Outline::of(&run, &[&outline.opened[..], &[fold.events]].concat());
+    }
+
+    for message in 0..run.trace.messages.len() as MessageIndex {
+        assert!(
+            arrows(&outline).any(|it| it.messages.contains(&message) || it.responses.contains(&message)),
+            "{message}"
+        );
+    }
+}
+
+#[test]
+fn exports_have_the_steps_only_if_the_link_says_so() {
+    let export = |text: &str, form| {
+        let link = Link::read(text, KNOWN).unwrap();
+        Export::of(&Run::of(link.scenario.clone()), &link).unwrap().write(form).unwrap()
+    };
+
+    let mermaid = export("1/zookeeper-lock-herd?picture=steps", Form::Mermaid);
+    assert!(mermaid.lines().count() < 30 && mermaid.contains("as Clients 2–5"), "{mermaid}");
+    assert!(mermaid.contains("NodeDeleted lock-0"), "{mermaid}");
+    assert!(export("1/zookeeper-lock-herd", Form::Mermaid).lines().count() > 100);
+
+    // The answer is about the scenario's own settings.
+    assert!(export("1/redis-lock-pause?picture=steps", Form::Picture).contains(">A stale write."));
+    assert!(!export("1/redis-lock-pause?picture=steps&fencing=on", Form::Picture).contains(">A stale write."));
+    assert!(!export("1/redis-lock-pause", Form::Picture).contains(">A stale write."));
+}
+
+/// What the requests of a row do at each node: the event, and whether it is a send, which follows that event's delivery.
+fn moments(run: &Run, arrow: &Arrow) -> Vec<(NodeId, (EventIndex, bool))> {
+    let trace = &run.trace;
+    let mut all = Vec::new();
+    for message in arrow.messages.iter().map(|index| trace.message(*index)) {
+        if arrow.leg != Leg::Arrival {
+            all.push((message.name.from, (trace.event_of(message.sent), true)));
+        }
+        if let [end] = message.ends[..]
+            && arrow.leg != Leg::Departure
+            && matches!(trace.steps[end as usize].kind, StepKind::Deliver(_))
+        {
+            all.push((message.name.to, (trace.event_of(end), false)));
+        }
+    }
+    all
+}
+
+#[test]
+fn every_column_reads_in_its_true_order() {
+    for (listed, run) in runs() {
+        let id = listed.entry.id;
+        let outline = run.outline();
+        let rows: Vec<_> = arrows(outline).map(|arrow| moments(run, arrow)).collect();
+        for (index, later) in rows.iter().enumerate() {
+            for (node, moment) in rows[..index].iter().flatten() {
+                assert!(later.iter().all(|(other, own)| other != node || own >= moment), "{id}: arrow {index}");
+            }
+        }
+
+        assert!(outline.rows.is_sorted_by_key(|row| row.event), "{id}");
+        assert!(outline.rows.iter().filter_map(|row| row.at).is_sorted(), "{id}");
+    }
+}
+
+#[test]
+fn every_fault_and_every_violation_has_a_row() {
+    for (listed, run) in runs() {
+        let id = listed.entry.id;
+        let outline = run.outline();
+        for (fault, _) in run.scenario.faults.iter().zip(&run.trace.struck).filter(|(_, steps)| !steps.is_empty()) {
+            let has_row = match (fault.message(), fault.node()) {
+                (Some(name), _) => arrows(outline)
+                    .flat_map(|arrow| arrow.messages.iter().chain(&arrow.responses))
+                    .any(|message| run.trace.message(*message).name == name),
+                (_, Some(node)) if !fault.is_recovery() => outline.rows.iter().any(|row| {
+                    matches!(&row.kind, RowKind::Fault(columns) if columns.iter().any(|it| outline.columns[*it].nodes.contains(&node)))
+                }),
+                _ => true,
+            };
+            assert!(has_row, "{id}: {fault:?}");
+        }
+
+        // The page opens with the cause and the verdict in view.
+        if run.story().note.as_ref().is_some_and(|note| note.is_violation) {
+            let shown = &outline.rows[..outline.reached(run.story().decisive)];
+            assert!(shown.iter().any(|row| row.is_culprit && !row.label.en.is_empty()), "{id}");
+            assert!(shown.iter().any(|row| matches!(row.kind, RowKind::Verdict(_))), "{id}");
+        }
+    }
+}
+
+#[test]
+fn four_outlines_of_five_have_at_most_fourteen_rows() {
+    let short = runs().iter().filter(|(_, run)| run.outline().rows.len() <= 14).count();
+    assert!(short * 5 >= runs().len() * 4, "{short} of {}", runs().len());
+}
+
+fn overlap(one: &Area, other: &Area) -> bool {
+    let shared = |from: f64, length: f64, other_from: f64, other_length: f64| {
+        (from + length).min(other_from + other_length) - from.max(other_from) > 0.5
+    };
+    shared(one.x, one.width, other.x, other.width) && shared(one.y, one.height, other.y, other.height)
+}
+
+#[test]
+fn nothing_overlaps_or_leaves_the_picture() {
+    for (listed, run) in runs() {
+        for width in [360.0, 390.0, 680.0, 1366.0] {
+            for language in [Language::English, Language::SimplifiedChinese] {
+                let steps = Steps::of(run.outline(), width, language);
+                for (number, strip) in [&steps.header].into_iter().chain(&steps.rows).enumerate() {
+                    let place = || format!("{} at {width} px in {language:?}, strip {number}", listed.entry.id);
+                    for (index, area) in strip.boxes.iter().enumerate() {
+                        let is_inside =
+                            area.x >= 0.0 && area.x + area.width <= width && area.y + area.height <= strip.height;
+                        assert!(is_inside, "{}: {area:?}", place());
+                        assert!(
+                            !strip.boxes[..index].iter().any(|other| overlap(area, other)),
+                            "{}: {area:?}",
+                            place()
+                        );
+                    }
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_negative_reservation_is_named_as_such() {
+    assert_tells("1/tcc-mistake-reply-before-fsync", &["Power loss", "Below zero: reserved = -1"]);
+}
