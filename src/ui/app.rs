@@ -48,7 +48,8 @@ pub fn App() -> Html {
             still: environment::prefers_reduced_motion(),
             framed: environment::is_framed(),
         };
-        Store(Shared::new(address::first(&environment::fragment(), browser)))
+        let state = address::first(&environment::fragment(), browser);
+        Store(Shared::new(State { preferred_picture: environment::picture(), ..state }))
     });
     let state = reducer.0.clone();
     let now = use_mut_ref(|| state.clone());

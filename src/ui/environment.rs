@@ -3,12 +3,14 @@
 //! Storage may be blocked, and is never used in an iframe.
 
 use super::views::Breakpoint;
+use faultline::scenario::link::Diagram;
 use faultline::state::Theme;
 use faultline::text::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HashChangeEvent, HtmlElement, Performance, Storage, Url, Window};
 
 /// Storage keys of the user's preferences. `boot.js` reads them before the first paint.
+const PICTURE_KEY: &str = "faultline.picture";
 const THEME_KEY: &str = "faultline.theme";
 const LANGUAGE_KEY: &str = "faultline.language";
 
@@ -135,6 +137,15 @@ pub fn theme() -> Theme {
         Some("dark") => Theme::Dark,
         _ => Theme::Auto,
     }
+}
+
+/// The picture that the user prefers to the one that suits a run.
+pub fn picture() -> Option<Diagram> {
+    Diagram::ALL.into_iter().find(|picture| stored(PICTURE_KEY).as_deref() == Some(picture.word()))
+}
+
+pub fn remember_picture(picture: Option<Diagram>) {
+    store(PICTURE_KEY, picture.map(Diagram::word));
 }
 
 pub fn stored(key: &str) -> Option<String> {

@@ -27,7 +27,7 @@ after(async () => {
 
 /** Runs `use` on a page of the site, which must log no error and make no failing request. */
 async function visiting(path, use, options = {}) {
-  const visit = await open(browser, "about:blank", { origins: [new URL(site).origin], reducedMotion: "reduce", ...options });
+  const visit = await open(browser, "about:blank", { origins: [new URL(site).origin], reducedMotion: "reduce", picture: null, ...options });
   try {
     visit.context.setDefaultTimeout(timeout);
     await visit.page.goto(site + path);

@@ -25,6 +25,7 @@ pub const JOURNEYS: &[&str] = &[
     "puzzles",
     "rig",
     "sleeps",
+    "steps",
     "story",
     "verdicts",
     "worker-download",

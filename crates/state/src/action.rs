@@ -8,12 +8,14 @@ use super::{PlayerState, Section, Speed, Theme, Unfolded, presenting, scheduling
 use faultline_picture::axis::Scale;
 use faultline_protocol::{Protocol, Value};
 use faultline_scenario::assumed::Assumed;
+use faultline_scenario::link::Diagram;
 use faultline_scenario::run::{Run, Scene};
 use faultline_shop::Design;
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Span;
 use faultline_sim::trace::EventIndex;
 use faultline_text::{Language, Text};
+use std::ops::Range;
 use std::rc::Rc;
 
 /// One change of the page's state.
@@ -68,6 +70,10 @@ pub enum Action {
     Compare(Option<&'static dyn Protocol>),
     /// Compares the run with an earlier one.
     CompareEarlier(Shared<Run>),
+    /// Switches to another picture of the run.
+    Picture(Diagram),
+    /// Opens the fold of these events among the steps; `None` closes all.
+    OpenFold(Option<Range<EventIndex>>),
     /// Compresses the time axis, or shows it to scale.
     Scale(Scale),
     /// Opens a section below the run, or closes it.

@@ -1,5 +1,7 @@
 //! Scenario edits and their descriptions.
 
+pub(crate) mod apply;
+
 use super::Change;
 use faultline_protocol::{Parameter, ParameterKind, Protocol, Value};
 use faultline_scenario::run::Run;

@@ -4,6 +4,7 @@ pub mod action;
 pub mod address;
 pub mod breaking;
 mod deprecated;
+mod diagram;
 pub mod edit;
 pub mod embedding;
 pub mod exploring;
@@ -38,7 +39,7 @@ pub use crate::deprecated::root::*;
 use exploring::inquiry::Inquiry;
 use faultline_protocol::ScenarioSpec;
 use faultline_protocol::comparison::Comparison;
-use faultline_scenario::link::Picture;
+use faultline_scenario::link::{Diagram, Picture};
 use faultline_scenario::parsing::ParseError;
 use faultline_scenario::run::Run;
 use faultline_scenario::talk::Talk;
@@ -190,6 +191,10 @@ pub struct State {
     pub language: Language,
     pub theme: Theme,
     pub frame: Frame,
+    /// The picture that the link names, or that the user has switched to since.
+    pub picture: Option<Diagram>,
+    /// The picture for links that name none, once the user has chosen one.
+    pub preferred_picture: Option<Diagram>,
     /// The route.
     #[doc(alias = "route")]
     pub place: Route,

@@ -11,8 +11,9 @@ use faultline_picture::thumbnail::Thumbnail;
 use faultline_protocol::entry::Change as Suggested;
 use faultline_protocol::{Parameter, Protocol, Value};
 use faultline_scenario::Scenario;
-use faultline_scenario::link;
+use faultline_scenario::link::{self, Diagram};
 use faultline_scenario::next::Before;
+use faultline_scenario::outline::Outline;
 use faultline_scenario::replay::Replay;
 use faultline_scenario::run::{Run, SNAPSHOT_EVERY_EVENTS, Scene};
 use faultline_scenario::side_by_side::carry;
@@ -72,6 +73,10 @@ pub struct PlayerState {
     pub author: Shared<Scenario>,
     pub run: Shared<Run>,
     pub axis: Shared<Axis>,
+    /// The picture that suits the run as it was opened. An edit does not switch pictures.
+    pub suited_picture: Diagram,
+    /// The run's outline, if the user has opened a fold.
+    pub unfolded: Option<Shared<Outline>>,
     /// The scene at the playhead, or the previous one until that is computed.
     pub scene: Shared<Scene>,
     /// Whether the scene is stale and its replacement is pending.
@@ -140,6 +145,8 @@ impl PlayerState {
             as_written: entry.is_some(),
             author: Shared::new(scenario),
             axis: Shared::new(Axis::of(&run, Scale::Folded)),
+            suited_picture: Diagram::Steps,
+            unfolded: None,
             scene: Shared::new(run.scene(0)),
             behind: false,
             replay: Shared::new(RefCell::default()),
@@ -356,6 +363,7 @@ impl PlayerState {
         self.axis = self.axis_of(&run, self.axis.scale());
         self.run = run;
         self.before = None;
+        self.unfolded = None;
         self.replay = Shared::new(RefCell::default());
         self.took_micros = None;
         self.cursor = EventIndex::MAX;

@@ -1,7 +1,7 @@
 //! The reducer.
 
 use super::action::{Action, Move};
-use super::edit::{Edited, edit};
+use super::edit::{apply, edit};
 use super::exploring::{command, design};
 use super::history::UndoEntry;
 use super::player::{EARLIER_MAX, PlayerState, Popover, Preview};
@@ -14,7 +14,6 @@ use faultline_scenario::Scenario;
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
-use faultline_text::say;
 use std::rc::Rc;
 
 impl State {
@@ -123,21 +122,21 @@ impl State {
                 let is_setting =
                     matches!(change, Change::Set(..) | Change::Seed(_) | Change::Until(_) | Change::Remove(_));
                 let follows = is_setting && !player.playing && player.cursor == playhead::resting_event(&player.run);
-                if self.change(&change, None) && follows {
+                if apply::change(self, &change, None) && follows {
                     self.bench.rest();
                 }
             }
             Action::Inject(change) => {
                 let digest = player.run.digest;
-                self.change(&change, None);
+                apply::change(self, &change, None);
                 if self.bench.run.digest != digest && !matches!(change, Change::Remove(_)) {
-                    self.continue_playback();
+                    apply::continue_playback(self);
                 }
             }
             Action::Try(name, change) => {
                 self.bench.sheet = false;
-                if self.change(&change, Some(name)) {
-                    self.continue_playback();
+                if apply::change(self, &change, Some(name)) {
+                    apply::continue_playback(self);
                 }
             }
             Action::Arrived { whole, took_micros } => player.complete(whole, took_micros),
@@ -150,8 +149,8 @@ impl State {
             }
             Action::Explore(command) => command::act(self, command),
             Action::Choose(command) => scheduling::act(self, command),
-            Action::Undo => self.undo_or_redo(false),
-            Action::Redo => self.undo_or_redo(true),
+            Action::Undo => apply::undo_or_redo(self, false),
+            Action::Redo => apply::undo_or_redo(self, true),
             Action::Rerun(rerun) => {
                 *player = (*rerun).clone();
                 self.strip = None;
@@ -176,6 +175,13 @@ impl State {
                 player.has_settings = true;
                 player.section = Some(Section::Compare);
             }
+            Action::Picture(picture) => {
+                player.leave();
+                player.choosing = None;
+                self.picture = Some(picture);
+                self.preferred_picture = self.bench.preference(picture);
+            }
+            Action::OpenFold(events) => player.unfold(events),
             Action::Scale(scale) => player.rescale(scale),
             Action::Open(section) => {
                 if section.is_some_and(Section::is_settings) {
@@ -245,13 +251,18 @@ impl State {
             player.playing = false;
             player.touched = player.cursor != playhead::resting_event(&player.run);
         }
-        if player.run.story().is_step(player.cursor) {
+        if self.stops().contains(&self.bench.cursor) {
             self.say_scene();
         }
     }
 
     /// A manual step of the playhead.
     pub fn step(&mut self, by: Move) {
+        let stop = match by {
+            Move::NextBeat => Some(self.next_stop().unwrap_or(self.bench.run.len().saturating_sub(1))),
+            Move::PreviousBeat => Some(self.previous_stop().unwrap_or(0)),
+            _ => None,
+        };
         let player = &mut self.bench;
         player.touch();
         player.playing = false;
@@ -264,7 +275,7 @@ impl State {
             let text = crate::sentence::node(&player.run, &player.scene, node);
             return self.say(text);
         }
-        let event = playhead::destination(&player.run, player.cursor, by);
+        let event = stop.unwrap_or_else(|| playhead::destination(&player.run, player.cursor, by));
         player.selection = match player.selection {
             Selection::Node { node, .. } => Selection::Node { node, event },
             _ => Selection::None,
@@ -282,59 +293,8 @@ impl State {
         });
     }
 
-    fn past(&self, edit: Text) -> UndoEntry {
+    pub(crate) fn past(&self, edit: Text) -> UndoEntry {
         UndoEntry { scenario: self.bench.run.scenario.clone(), at: self.bench.at(), event: self.bench.cursor, edit }
-    }
-
-    /// Continues playback, or jumps to the outcome under reduced motion. A finished run replays from where the edit
-    /// takes effect.
-    fn continue_playback(&mut self) {
-        let player = &mut self.bench;
-        // A picture-only embed has no pause button.
-        if self.still || self.frame.only.is_some() {
-            return player.seek(playhead::resting_event(&player.run).min(player.plays_to()).max(player.cursor));
-        }
-        if player.cursor >= playhead::resting_event(&player.run).min(player.plays_to())
-            && let Some(before) = &player.before
-        {
-            player.seek(playhead::telling(before, &player.run));
-        }
-        player.playing = !player.is_played();
-    }
-
-    /// Applies an edit and reruns the scenario; the old run stays as a ghost. A named suggestion has its own undo
-    /// button, so it gets no toast. Returns whether the edit was valid.
-    fn change(&mut self, change: &Change, name: Option<Text>) -> bool {
-        match edit(&self.bench.run, change) {
-            Err(why) => {
-                self.notify(why);
-                return false;
-            }
-            Ok(Edited { scenario, what, keeps_past }) => {
-                // An edit on the front page continues on the scenario's page.
-                if self.place == Route::Front {
-                    self.place = Route::Scenario;
-                    self.visits += 1;
-                }
-                let past = self.past(name.clone().unwrap_or_else(|| what.clone()));
-                let cursor = self.bench.cursor;
-                let at = past.at;
-                self.bench.history.edited(past);
-                let run = partial_run::begin(scenario);
-                self.bench.install(run, |new, old| match keeps_past {
-                    true => playhead::after_edit(old, new, cursor),
-                    false => playhead::at_instant(new, at),
-                });
-                let new_verdict =
-                    self.bench.before.as_ref().and_then(|before| playhead::edit_notice(before, &self.bench.run));
-                self.say(match new_verdict.filter(|_| name.is_none()) {
-                    Some(notice) => say!("{what}. {notice}.", "{}。{}。", what.zh, notice.zh),
-                    None => what,
-                });
-                self.saying.notice = name.is_none();
-            }
-        }
-        true
     }
 
     /// Restores the link's original run, as an undoable edit.
@@ -349,23 +309,6 @@ impl State {
         let at = past.at;
         self.bench.history.edited(past);
         self.bench.install(partial_run::begin(scenario), |new, _| playhead::at_instant(new, at));
-    }
-
-    /// Undoes or redoes an edit, and restores its playhead.
-    fn undo_or_redo(&mut self, forward: bool) {
-        let now = self.past(Text::same(""));
-        let history = &mut self.bench.history;
-        let past = if forward { history.redo(now) } else { history.undo(now) };
-        let Some(past) = past else {
-            return self.notify(if forward { words::NOTHING_TO_REDO } else { words::NOTHING_TO_UNDO });
-        };
-        let run = partial_run::begin(past.scenario);
-        self.bench.install(run, |new, _| playhead::at_event(new, past.event, past.at));
-        let edit = past.edit;
-        self.say(match forward {
-            true => say!("Redone: {edit}", "已重做：{}", edit.zh),
-            false => say!("Undone: {edit}", "已撤销：{}", edit.zh),
-        });
     }
 }
 
@@ -393,7 +336,7 @@ impl PlayerState {
     }
 
     /// Shows another run; the old one becomes its ghost and an earlier run.
-    fn install(&mut self, run: Shared<Run>, place: impl FnOnce(&Run, &Run) -> EventIndex) {
+    pub(crate) fn install(&mut self, run: Shared<Run>, place: impl FnOnce(&Run, &Run) -> EventIndex) {
         self.touch();
         let old = self.run.clone();
         self.earlier.retain(|(earlier, _)| earlier.digest != run.digest);

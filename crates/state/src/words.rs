@@ -28,6 +28,7 @@ words! {
     SKIP: "Skip to the run", "跳到时序图";
 
     PANELS: "Panels", "面板";
+    SETTINGS_USED: "Settings used", "所用参数";
     KEYS_HINT: "Arrow keys, Space and Enter work while the message flow has focus.",
         "时序图获得焦点后，可使用方向键、空格键和回车键操作。";
     MARKS: "Symbols and terms in this run", "本次运行中的符号与术语";

@@ -165,7 +165,7 @@ impl Host {
                 .text("link", &link)
         };
         self.post(step("step"));
-        if moved && player.run.story().is_step(player.cursor) {
+        if moved && state.stops().contains(&player.cursor) {
             self.post(step("beat").text("words", player.scene.narration.in_language(state.language)));
         }
         // Seeking backwards does not retract a verdict.

@@ -3,6 +3,8 @@
 use crate::ui::context::{AppContext, Dispatcher};
 use crate::ui::faults::targets;
 use crate::ui::presenting::present;
+use crate::ui::views::steps::point_at_playhead;
+use faultline::scenario::link::Diagram;
 use faultline::state::{Action, Move};
 use web_sys::Element;
 use yew::prelude::*;
@@ -17,7 +19,13 @@ pub fn on_flow(app: &AppContext) -> Callback<KeyboardEvent> {
             return;
         }
         let player = &app.state.bench;
+        let has_steps = app.state.diagram() == Diagram::Steps;
         let action = match (event.key().as_str(), event.shift_key()) {
+            ("ArrowDown" | "ArrowRight", _) if has_steps => Action::Move(Move::NextBeat),
+            ("ArrowUp" | "ArrowLeft", _) if has_steps => Action::Move(Move::PreviousBeat),
+            ("Enter", _) if has_steps => {
+                Action::Point(point_at_playhead(player).unwrap_or_else(|| targets::at_selection(player)))
+            }
             ("ArrowUp", _) => Action::Move(Move::NodeAbove),
             ("ArrowDown", _) => Action::Move(Move::NodeBelow),
             (" ", _) if player.playing => Action::Pause,

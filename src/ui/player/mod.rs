@@ -2,6 +2,7 @@
 
 pub mod caption;
 pub mod keys;
+mod picture_switch;
 pub mod scrubber;
 pub mod step_bar;
 pub mod transport;
@@ -11,6 +12,7 @@ use super::playhead::Playhead;
 use super::{environment, scheduler};
 use faultline::picture::axis::Axis;
 use faultline::picture::pace::{px_per_second, rest_ms};
+use faultline::scenario::link::Diagram;
 use faultline::scenario::run::{Run, Scene};
 use faultline::sim::trace::EventIndex;
 use faultline::state::Action;
@@ -32,6 +34,10 @@ struct PlayerInput {
     /// Whether the scene at the playhead, and so its narration, is still being computed.
     behind: bool,
     cursor: EventIndex,
+    /// The next event at which playback pauses.
+    next_stop: Option<EventIndex>,
+    /// Whether nothing is drawn between two stops, so that the playhead jumps.
+    jumps: bool,
     /// The event at which playback ends.
     last: EventIndex,
     /// The playback rate; 1 is normal.
@@ -83,9 +89,9 @@ impl Loop {
 
     fn advance(&mut self, input: &PlayerInput, passed_ms: f64, now_ms: f64) {
         let px_of = |event: EventIndex| input.axis.px(input.run.trace.event(event).at);
-        let step = input.run.story().next_step(input.cursor);
+        let step = input.next_stop;
         let stop = step.unwrap_or(input.last).min(input.last);
-        let (position, reached) = if self.reduced_motion {
+        let (position, reached) = if self.reduced_motion || input.jumps {
             (px_of(stop), stop)
         } else {
             let next_stop = self.next_stop.filter(|(to, _)| *to == stop);
@@ -138,7 +144,10 @@ pub fn use_player(app: &AppContext) {
         let speed = f64::from(player.speed.0) / 100.0;
         let language = app.language();
         let behind = player.behind;
-        let fresh = PlayerInput { run, axis, scene, behind, cursor, last: player.stops_at(), speed, language };
+        let next_stop = player.playing.then(|| app.state.next_stop()).flatten();
+        let jumps = app.state.diagram() == Diagram::Steps;
+        let last = player.stops_at();
+        let fresh = PlayerInput { run, axis, scene, behind, cursor, next_stop, jumps, last, speed, language };
         let slot = use_mut_ref(|| None::<Rc<RefCell<PlayerInput>>>);
         let mut slot = slot.borrow_mut();
         match &*slot {

@@ -4,6 +4,8 @@ use crate::ui::context::AppContext;
 use crate::ui::icon::{self, icon};
 use faultline::check::Verdict;
 use faultline::say;
+use faultline::scenario::link::Diagram;
+use faultline::scenario::outline::Row;
 use faultline::sim::trace::EventIndex;
 use faultline::state::Action;
 use yew::prelude::*;
@@ -13,24 +15,33 @@ const BUTTONS_MAX: usize = 20;
 
 pub fn step_bar(app: &AppContext) -> Html {
     let player = &app.state.bench;
+    let name = |number: usize, count: usize| app.text(&say!("Step {number} of {count}", "第 {number} / {count} 步"));
+
+    // The steps are their own buttons.
+    if app.state.diagram() == Diagram::Steps {
+        let outline = player.outline();
+        let numbered = |rows: &[Row]| rows.iter().filter(|row| row.number.is_some()).count();
+        let reached = numbered(&outline.rows[..outline.reached(player.cursor)]);
+        return html! { <div class="step-bar brief"><small>{ name(reached, numbered(&outline.rows)) }</small></div> };
+    }
+
     let steps = &player.run.story().steps;
     let reached = steps.partition_point(|step| *step <= player.cursor);
     let count = steps.len();
-    let name = |number: usize| app.text(&say!("Step {number} of {count}", "第 {number} / {count} 步"));
     let button = |(index, &event): (usize, &EventIndex)| {
         let mut verdicts = player.run.verdicts.iter();
         let violates = verdicts.any(|result| matches!(result.verdict, Verdict::Violated { at, .. } if at == event));
         let class = classes!((index < reached).then_some("reached"), violates.then_some("violates"));
         let onclick = app.dispatcher.on(move |_: MouseEvent| Action::Go(event));
         html! {
-            <button {class} aria-label={name(index + 1)} aria-current={(index + 1 == reached).then_some("step")} {onclick}>
+            <button {class} aria-label={name(index + 1, count)} aria-current={(index + 1 == reached).then_some("step")} {onclick}>
                 if violates { { icon(icon::CLOSE) } }
             </button>
         }
     };
     html! {
         <div class="step-bar">
-            <small>{ name(reached) }</small>
+            <small>{ name(reached, count) }</small>
             if count <= BUTTONS_MAX { <div>{ for steps.iter().enumerate().map(button) }</div> }
         </div>
     }

@@ -1,5 +1,6 @@
 //! The playback controls: previous, play and next, and the timeline with the scrubber. An embed has its few tools there too.
 
+use super::picture_switch::picture_switch;
 use super::scrubber::use_scrubber;
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::deferred::{Content, Deferred};
@@ -72,6 +73,7 @@ pub fn Timeline(AppProps { app }: &AppProps) -> Html {
                 { scrubber }
                 if state.strip.is_some() { { strip(app) } }
             </div>
+            if !state.frame.embedded { <Deferred content={Content::Static(app.clone(), picture_switch)} /> }
             // A phone presents from the Share dialog.
             if !state.frame.embedded && !app.breakpoint.is_phone() { { full_screen(app) } }
         </div>

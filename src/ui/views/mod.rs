@@ -12,6 +12,7 @@ pub mod mailboxes;
 pub mod marks;
 pub mod measures;
 pub mod ring;
+pub mod steps;
 pub mod verdicts;
 
 use super::context::Dispatcher;

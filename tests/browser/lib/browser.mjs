@@ -45,18 +45,27 @@ export function launch({ args = [] } = {}) {
   });
 }
 
+function choosePicture(picture) {
+  try {
+    if (self === top && !localStorage.getItem("faultline.picture")) localStorage.setItem("faultline.picture", picture);
+  } catch {
+    // This page has no storage.
+  }
+}
+
 /**
  * Opens a page in a fresh profile and listens to it from its first request.
  *
  * Options are those of Playwright's `browser.newContext` (viewport, locale, colorScheme, reducedMotion, …), and
  * `origins`: every origin that a request may go to, beside the page's own. Without `serviceWorkers: "allow"` the page is
  * not kept for times without a network, so that tests see every request and may stand in for its answer.
+ * `picture` is the one that the visitor has chosen before. Most tests are about the timeline; null is a new visitor.
  * With `warm`, the URL of a site that may be cached, the profile is one that earlier visits to that site have warmed up.
  *
  * Returns `page`, `context`, `complaints` (console errors and warnings, uncaught errors, failed and foreign requests),
  * `requests` (the address of each), `assertQuiet()`, and `close()`.
  */
-export async function open(browser, url, { origins = [], clock = instantRenders, warm, ...options } = {}) {
+export async function open(browser, url, { origins = [], clock = instantRenders, warm, picture = "timeline", ...options } = {}) {
   const usual = { viewport: { width: 1440, height: 900 }, locale: "en", serviceWorkers: "block" };
   async function create(settings) {
     const context = await browser.newContext(settings);
@@ -67,6 +76,7 @@ export async function open(browser, url, { origins = [], clock = instantRenders,
   }
   const isReused = warm && !isBenchmark && clock === instantRenders && options.serviceWorkers !== "allow";
   const { context, page, release } = await (isReused ? reusedProfile : freshProfile)(create, { ...usual, ...options }, warm);
+  if (picture) await page.addInitScript(choosePicture, picture);
   const listeners = [];
   const listen = (event, listener) => listeners.push([event, listener]) && context.on(event, listener);
   const complaints = [];

@@ -6,6 +6,10 @@ use crate::files::CHAPTERS_FOLDER;
 use crate::first_frame::{Sizes, caption, flow};
 use faultline_check::Verdict;
 use faultline_index::subjects::subject_of;
+use faultline_picture::Orientation;
+use faultline_picture::opening::opening_with_faults;
+use faultline_picture::steps::stage;
+use faultline_scenario::link::Diagram;
 use faultline_scenario::run::{PropertyVerdict, Run};
 use faultline_scenario::settings::non_default;
 use faultline_scenario::window::left_open;
@@ -13,13 +17,19 @@ use faultline_state::figures::answering;
 use faultline_state::headline::{Headline, Line, further_failures};
 use faultline_state::verdict::decided_at;
 use faultline_state::words;
-use faultline_text::Text;
+use faultline_text::{Language, Text};
 use maud::{Markup, html};
 
 /// These follow from static/run.css, for a question and an answer of typical length.
-const SIZES: Sizes =
-    Sizes { phone: (376.0, 480.0), desktop: (1390.0, 598.0), draw: faultline_picture::opening::opening_with_faults };
+const SIZES: Sizes = Sizes { phone: (376.0, 480.0), desktop: (1390.0, 598.0), draw: opening };
 const SIZES_BESIDE_SOURCE: Sizes = Sizes { desktop: (888.0, SIZES.desktop.1), ..SIZES };
+
+fn opening(run: &Run, language: Language, orientation: Orientation, size: (f64, f64)) -> String {
+    match stage::suited_to(run) {
+        Diagram::Steps => stage::opening(run, language, size),
+        _ => opening_with_faults(run, language, orientation, size),
+    }
+}
 
 /// The first frame, laid out like `src/ui/page/scenario/mod.rs`. Readers without scripts see the exported picture and all verdicts
 /// in place of the stage.
@@ -27,7 +37,8 @@ pub(super) fn frame(page: &Page, run: &Run) -> Markup {
     let edition = page.edition;
     let protocol = page.listed.protocol;
     let (_, other_path, other_name) = edition.other();
-    let has_source = protocol.source().is_some();
+    let has_steps = stage::suited_to(run) == Diagram::Steps;
+    let has_source = protocol.source().is_some() && !has_steps;
     let sizes = if has_source { SIZES_BESIDE_SOURCE } else { SIZES };
     html! {
         div.app.first-frame {
@@ -46,7 +57,7 @@ pub(super) fn frame(page: &Page, run: &Run) -> Markup {
                             span.quiet {}
                         }
                         (caption(run, edition.language))
-                        div.step-bar {}
+                        div.step-bar.brief[has_steps] {}
                         div.stage-body { (flow(run, edition.language, &sizes)) }
                         div.time { div.rails { div.scrubber {} } }
                     }
@@ -73,7 +84,9 @@ fn lead(page: &Page, run: &Run) -> Markup {
             div.answer-box {
                 div.answer-text {
                     p.answer { b { (edition.words(&words::ANSWER)) } " " (page.answer) }
-                    @if let Some(settings) = non_default(&run.scenario) { p.small.settings { (edition.words(&settings)) } }
+                    @if let Some(settings) = non_default(&run.scenario) {
+                        details.small.settings { summary { (edition.words(&words::SETTINGS_USED)) } (edition.words(&settings)) }
+                    }
                     @if let Some(window) = left_open(run) { p.small { (edition.words(&window)) } }
                     @if !figures.is_empty() { ul.figures-asked { @for figure in &figures { li { (edition.words(figure)) } } } }
                     @if let Some(id) = chapter {

@@ -5,6 +5,7 @@ mod comparison;
 use super::exploring::inquiry::{self, SubmittedTask};
 use super::shared::Shared;
 use super::{Browser, PlayerState, Route, ScenarioHandle, Section, State, Theme, partial_run, presenting};
+use faultline_picture::steps::stage::suited_to;
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::{self, Link};
 use faultline_scenario::parsing::ParseError;
@@ -54,6 +55,8 @@ pub fn first(text: &str, Browser { language, theme, still, framed }: Browser) ->
         language,
         theme,
         frame: Default::default(),
+        picture: None,
+        preferred_picture: None,
         place: Route::Front,
         bench: PlayerState::open(listed.scenario(), Some(ScenarioHandle(listed.entry))),
         unfolded: Default::default(),
@@ -225,6 +228,7 @@ fn front(state: &mut State, query: &str) {
         show_on_front(state, opening().entry.id);
     }
     state.frame = Default::default();
+    state.picture = None;
     state.bench.rest();
 }
 
@@ -270,9 +274,11 @@ fn open(state: &mut State, link: Link) {
     state.frame.repeats = link.repeats || is_embed && state.frame.repeats;
     state.frame.only = link.only.or(state.frame.only.filter(|_| is_embed)).filter(|_| state.frame.embedded);
     state.frame.read_only = link.readonly || is_embed && state.frame.read_only;
+    state.picture = link.picture.or(state.picture.filter(|_| is_embed));
     let warning = link.warning();
     let mut player = PlayerState::open(link.scenario.clone(), link.entry.map(ScenarioHandle));
     player.as_written = link.is_as_written(CATALOGUE);
+    player.suited_picture = suited_to(&player.run);
     player.expected = link.digest;
     let whole = link.digest.filter(|_| !partial_run::is_begun(&player.run));
     player.warning = warning.or_else(|| whole.and_then(|digest| link::mismatch(digest, player.run.digest)));
@@ -365,6 +371,7 @@ fn link_of(state: &State) -> Link {
     link.readonly = state.frame.read_only;
     link.repeats = state.frame.repeats;
     link.only = state.frame.only;
+    link.picture = state.picture;
     link
 }
 
@@ -387,5 +394,9 @@ pub fn full_page_link(state: &State, usual: Language) -> String {
 /// The link to share, with the run's digest and optionally the current time.
 pub fn to_share(state: &State, from_here: bool) -> Link {
     let at = from_here.then(|| state.bench.at());
-    link_of(state).sharing(&state.bench.run, at).unframed()
+    let mut link = Link { picture: Some(state.chosen_diagram()), ..link_of(state) };
+
+    // The recipient gets the same verdicts by running the same search. A counterexample is shared as a plain run.
+    link.view.extend(state.default_search().filter(|_| state.bench.beside.is_none()).map(|_| SEARCH.to_owned()));
+    link.sharing(&state.bench.run, at).unframed()
 }

@@ -74,7 +74,9 @@ fn answer(app: &AppContext) -> Html {
     html! {
         <>
             <p class="answer"><b>{ app.text(&words::ANSWER) }</b>{ " " }{ app.text(&spec.0.answer) }</p>
-            if let Some(settings) = non_default(&player.run.scenario) { <p class="small settings">{ app.text(&settings) }</p> }
+            if let Some(settings) = non_default(&player.run.scenario) {
+                <details class="small settings"><summary>{ app.text(&words::SETTINGS_USED) }</summary>{ app.text(&settings) }</details>
+            }
             if let Some(window) = left_open(&player.run) { <p class="small">{ app.text(&window) }</p> }
         </>
     }

@@ -24,14 +24,21 @@ use crate::ui::playground::source::SourcePane;
 use crate::ui::views::Breakpoint;
 use crate::ui::views::companion::Companion;
 use crate::ui::views::flow::Flow;
+use crate::ui::views::steps::StepsView;
 use actions::actions;
 use drawer::Drawer;
-use faultline::scenario::link::Picture;
+use faultline::scenario::link::{Diagram, Picture};
 use faultline::state::words;
+use faultline::text::Text;
 use header::header;
 use sections::sections;
 pub use suggestions::SECTION_ID;
 use yew::prelude::*;
+
+const STEPS_HINT: Text = Text::new(
+    "Arrow keys move from step to step. Space plays or pauses. Enter opens the fault menu for the current step.",
+    "方向键切换步骤，空格键播放或暂停，回车键打开当前步骤的故障菜单。",
+);
 
 #[component]
 pub fn ScenarioPage(AppProps { app }: &AppProps) -> Html {
@@ -52,11 +59,12 @@ pub fn ScenarioPage(AppProps { app }: &AppProps) -> Html {
     }
 }
 
-/// A catalogue program's source takes the closed drawer's place on a wide screen, and follows the run on others.
+/// A catalogue program's source takes the closed drawer's place beside a wide timeline, and otherwise follows the run.
 fn with_source(app: &AppContext) -> Html {
     let pane = |app: &AppContext| html! { <SourcePane app={app.clone()} /> };
     let pane = Some(html! { <Deferred content={Content::Full(app.clone(), pane)} /> });
-    let (beside, below) = if app.breakpoint == Breakpoint::Wide { (pane, None) } else { (None, pane) };
+    let has_room = app.breakpoint == Breakpoint::Wide && app.state.diagram() == Diagram::Timeline;
+    let (beside, below) = if has_room { (pane, None) } else { (None, pane) };
     html! { <>{ screen(app, Classes::new(), beside.unwrap_or_default()) }{ below }</> }
 }
 
@@ -116,15 +124,21 @@ fn picture(app: &AppContext) -> Html {
     let breaking = state.bench.breaking;
     let is_compared = state.bench.beside.as_ref().is_some_and(|saved| saved.is_compared);
     let has_room = !is_compared && (!state.frame.embedded || state.frame.only == Some(Picture::Panel));
+    let has_steps = state.diagram() == Diagram::Steps;
+    let hint = if has_steps { STEPS_HINT } else { words::FLOW_HINT };
     html! {
         <div class="stage-body">
             <div id={FLOW_ID} class={classes!("flow", breaking.then_some("breaking"))} tabindex="0" role="group"
                 aria-label={app.text(&words::FLOW)} aria-describedby="flow-keys"
                 onkeydown={keys::on_flow(app)}>
-                <Flow ctx={app.view_context()} touch_draws={breaking} />
+                if has_steps {
+                    <StepsView app={app.clone()} />
+                } else {
+                    <Flow ctx={app.view_context()} touch_draws={breaking} />
+                }
             </div>
             if has_room { <Companion app={app.clone()} /> }
-            <p id="flow-keys" class="unseen">{ app.text(&words::FLOW_HINT) }</p>
+            <p id="flow-keys" class="unseen">{ app.text(&hint) }</p>
             if is_compared { <OriginalRun app={app.clone()} /> }
         </div>
     }

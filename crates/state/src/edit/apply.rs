@@ -1,0 +1,73 @@
+//! Applies an edit to the state, undoes it, and plays on to its consequence.
+
+use super::{Edited, edit};
+use crate::{Change, Route, State, partial_run, playhead, words};
+use faultline_text::{Text, say};
+
+/// Continues playback, or jumps to the outcome under reduced motion. A finished run replays from where the edit
+/// takes effect.
+pub(crate) fn continue_playback(state: &mut State) {
+    let player = &mut state.bench;
+    // A picture-only embed has no pause button.
+    if state.still || state.frame.only.is_some() {
+        return player.seek(playhead::resting_event(&player.run).min(player.plays_to()).max(player.cursor));
+    }
+    if player.cursor >= playhead::resting_event(&player.run).min(player.plays_to())
+        && let Some(before) = &player.before
+    {
+        player.seek(playhead::telling(before, &player.run));
+    }
+    player.playing = !player.is_played();
+}
+
+/// Applies an edit and reruns the scenario; the old run stays as a ghost. A named suggestion has its own undo
+/// button, so it gets no toast. Returns whether the edit was valid.
+pub(crate) fn change(state: &mut State, change: &Change, name: Option<Text>) -> bool {
+    match edit(&state.bench.run, change) {
+        Err(why) => {
+            state.notify(why);
+            return false;
+        }
+        Ok(Edited { scenario, what, keeps_past }) => {
+            // An edit on the front page continues on the scenario's page.
+            if state.place == Route::Front {
+                state.place = Route::Scenario;
+                state.visits += 1;
+            }
+            let past = state.past(name.clone().unwrap_or_else(|| what.clone()));
+            let cursor = state.bench.cursor;
+            let at = past.at;
+            state.bench.history.edited(past);
+            let run = partial_run::begin(scenario);
+            state.bench.install(run, |new, old| match keeps_past {
+                true => playhead::after_edit(old, new, cursor),
+                false => playhead::at_instant(new, at),
+            });
+            let new_verdict =
+                state.bench.before.as_ref().and_then(|before| playhead::edit_notice(before, &state.bench.run));
+            state.say(match new_verdict.filter(|_| name.is_none()) {
+                Some(notice) => say!("{what}. {notice}.", "{}。{}。", what.zh, notice.zh),
+                None => what,
+            });
+            state.saying.notice = name.is_none();
+        }
+    }
+    true
+}
+
+/// Undoes or redoes an edit, and restores its playhead.
+pub(crate) fn undo_or_redo(state: &mut State, forward: bool) {
+    let now = state.past(Text::same(""));
+    let history = &mut state.bench.history;
+    let past = if forward { history.redo(now) } else { history.undo(now) };
+    let Some(past) = past else {
+        return state.notify(if forward { words::NOTHING_TO_REDO } else { words::NOTHING_TO_UNDO });
+    };
+    let run = partial_run::begin(past.scenario);
+    state.bench.install(run, |new, _| playhead::at_event(new, past.event, past.at));
+    let edit = past.edit;
+    state.say(match forward {
+        true => say!("Redone: {edit}", "已重做：{}", edit.zh),
+        false => say!("Undone: {edit}", "已撤销：{}", edit.zh),
+    });
+}

@@ -1,0 +1,36 @@
+//! The switch between the run's pictures.
+
+use crate::ui::context::AppContext;
+use crate::ui::environment;
+use crate::ui::icon::{self, icon};
+use faultline::scenario::link::Diagram;
+use faultline::state::Action;
+use faultline::text::Text;
+use yew::prelude::*;
+
+pub fn picture_switch(app: &AppContext) -> Html {
+    let shown = app.state.diagram();
+    let button = |(picture, name, sign): (Diagram, Text, &'static str)| {
+        let preference = app.state.bench.preference(picture);
+        let onclick = app.dispatcher.on(move |_: MouseEvent| {
+            environment::remember_picture(preference);
+            Action::Picture(picture)
+        });
+        let name = app.text(&name);
+        html! {
+            <button id={format!("show-{}", picture.word())} aria-label={name.clone()} title={name.clone()} aria-pressed={(picture == shown).to_string()} {onclick}>
+                { icon(sign) }<span>{ name }</span>
+            </button>
+        }
+    };
+
+    let pictures = [
+        (Diagram::Steps, Text::new("Steps", "步骤"), icon::STEPS),
+        (Diagram::Timeline, Text::new("Timeline", "时间线"), icon::TIMELINE),
+    ];
+    html! {
+        <div class="picture-switch" role="group" aria-label={app.text(&Text::new("Picture", "视图"))}>
+            { for pictures.map(button) }
+        </div>
+    }
+}

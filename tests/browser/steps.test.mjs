@@ -1,0 +1,139 @@
+// Steps: reading a run as a numbered sequence diagram, by mouse, touch and keyboard.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { address, copiedLink, follow, laboratory, panel, press } from "./lib/laboratory.mjs";
+import { browser, site } from "./lib/stage.mjs";
+
+const phone = { viewport: { width: 390, height: 740 }, isMobile: true, hasTouch: true, locale: "zh-CN" };
+
+/** Runs `use` on a run's page, as a visitor who has never chosen a picture. */
+async function visiting(link, use, options = {}) {
+  const visit = await laboratory(browser, site, link, { picture: null, ...options });
+  try {
+    await use(visit.page, visit);
+    visit.assertQuiet();
+  } finally {
+    await visit.close();
+  }
+}
+
+const rows = (page) => page.locator(".sequence li");
+const row = (page, hasText) => rows(page).filter({ hasText }).first();
+const current = (page, hasText) => page.locator(".sequence li[aria-current]", { hasText }).waitFor();
+
+test("a run opens on its steps, with the violation in view, and reads as a list", () =>
+  visiting("1/redis-lock-pause", async (page) => {
+    await current(page, "Client 1 to Storage");
+    const verdict = await row(page, "Newer data was overwritten").boundingBox();
+    const picture = await page.locator("#flow").boundingBox();
+    assert.ok(verdict.y + verdict.height <= picture.y + picture.height);
+
+    const list = await page.getByRole("list", { name: "Steps of the run" }).ariaSnapshot();
+    assert.match(list, /1\. \(0 ms\) Client 1 to Redis: SET lock NX PX 30000 → OK/);
+    assert.match(list, /Client 1: Paused for 40 s/);
+  }));
+
+test("the keyboard steps from row to row, and Play stops at the violation", () =>
+  visiting("1/cache-beside-database-late-fill", async (page) => {
+    await current(page, "arrives");
+    await press(page, "ArrowUp");
+    await current(page, "DEL price");
+    assert.ok(await row(page, "stale price").evaluate((item) => item.classList.contains("to-come")));
+
+    await press(page, " ");
+    await current(page, "arrives");
+    await press(page, "Home", "ArrowDown", "ArrowDown", "Enter");
+    await page.locator(".popover").waitFor();
+  }));
+
+test("a fold opens in place, and closes again", () =>
+  visiting("1/redis-lock-pause", async (page) => {
+    const fold = page.locator(".sequence li.fold button");
+    await fold.waitFor();
+    const before = await rows(page).count();
+    await fold.click();
+    await page.locator("#close-folds").waitFor();
+    assert.ok((await rows(page).count()) > before + 10);
+
+    await page.locator("#close-folds").click();
+    await fold.waitFor();
+    assert.equal(await rows(page).count(), before);
+  }));
+
+test("a tap on a row or a node injects a fault", () =>
+  visiting(
+    "1/2pc-all-yes",
+    async (page) => {
+      await row(page, "prepare").tap();
+      await page.locator("[role=menuitem]", { hasText: "丢" }).first().tap();
+      await address(page, /drop=/);
+      await row(page, /丢失|未送达/).waitFor();
+
+      await page.getByRole("button", { name: "向协调者注入故障" }).tap();
+      await page.locator("[role=menuitem]", { hasText: "宕机" }).first().tap();
+      await row(page, "协调者：宕机").waitFor();
+    },
+    phone,
+  ));
+
+test("a link names its picture, and the page remembers the visitor's choice", () =>
+  visiting(
+    "1/redis-lock-pause",
+    async (page) => {
+      await rows(page).first().waitFor();
+      await panel(page);
+      assert.match(await copiedLink(page), /picture=steps/);
+      await page.keyboard.press("Escape");
+
+      await page.locator("#show-timeline").click();
+      await address(page, /picture=timeline/);
+      await follow(page, "1/2pc-all-yes");
+      await page.locator("h1.question", { hasText: /2PC/ }).waitFor();
+      await page.locator("#flow .renderer").waitFor();
+      await follow(page, "1/2pc-all-yes?picture=steps");
+      await rows(page).first().waitFor();
+    },
+    { permissions: ["clipboard-read", "clipboard-write"] },
+  ));
+
+test("an embed has the timeline unless its link says otherwise, and so does a run about load", () =>
+  visiting("1/service-chain-outage-stays", async (page) => {
+    await page.locator("#flow .renderer").waitFor();
+    await follow(page, "1/redis-lock-pause?embed=1&picture=steps");
+    await rows(page).first().waitFor();
+    await follow(page, "1/redis-lock-pause?embed=1");
+    await page.locator("#flow .renderer").waitFor();
+  }));
+
+/** The texts that are too small, leave their row, or overlap another text or an arrow, in the browser's fonts. */
+function flaws() {
+  const share = (one, other) =>
+    Math.min(one.right, other.right) - Math.max(one.left, other.left) > 1 && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 1;
+  return [...document.querySelectorAll(".sequence-diagram svg")].flatMap((picture) => {
+    const marks = [...picture.querySelectorAll("text, .tip, .cross")].map((mark) => [mark, mark.getBoundingClientRect()]);
+    const bounds = picture.getBoundingClientRect();
+    const isFlawed = ([text, box]) =>
+      text.tagName === "text" &&
+      (parseFloat(getComputedStyle(text).fontSize) < 12 ||
+        box.left < bounds.left ||
+        box.right > bounds.right ||
+        marks.some(([other, own]) => other !== text && share(box, own)));
+    return marks.filter(isFlawed).map(([text]) => text.textContent);
+  });
+}
+
+for (const [width, locale] of [[390, "zh-CN"], [390, "en"], [1366, "en"]]) {
+  test(`no text overlaps at ${width} px in ${locale}`, () =>
+    visiting(
+      "1/zookeeper-lock-herd",
+      async (page) => {
+        for (const [id, phrase] of [["zookeeper-lock-herd", "NodeDeleted"], ["raft-figure-8", "RequestVote"], ["tcc-asks-again", "Confirm"]]) {
+          await follow(page, `1/${id}`);
+          await row(page, phrase).waitFor();
+          assert.deepEqual(await page.evaluate(flaws), [], id);
+        }
+      },
+      { viewport: { width, height: 768 }, locale },
+    ));
+}
