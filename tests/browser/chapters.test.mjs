@@ -283,7 +283,7 @@ test("a post has a chapter whole or one stage of it, and that stores nothing", a
   const stage = await author.page.locator("#embed textarea").inputValue();
   await author.close();
 
-  const visit = await open(browser, `${site.url}fault-line.js`);
+  const visit = await open(browser, `${site.url}fault-line.js`, { picture: null });
   const { page } = visit;
   await page.route("**/post", (route) => route.fulfill({ contentType: "text/html", body: stage + whole }));
   await page.goto(`${site.url}post`);

@@ -29,7 +29,7 @@ test("the link is copied with one press, under a picture of what is sent", async
   assert.equal(await page.locator("#from-here").isChecked(), true);
   assert.match(await copiedLink(page), /[?]t=[0-9.]+[mu]s&.*digest=[0-9a-f]{8}$/);
   await page.locator("#from-here").uncheck();
-  assert.match(await copiedLink(page), /#1[/]2pc-coordinator-dies[?]model=\d+&digest=[0-9a-f]{8}$/);
+  assert.match(await copiedLink(page), /#1[/]2pc-coordinator-dies[?]picture=timeline&model=\d+&digest=[0-9a-f]{8}$/);
   const picture = page.waitForEvent("download");
   await page.locator("a#save").click();
   assert.equal((await picture).suggestedFilename(), "faultline-2pc-coordinator-dies.png");

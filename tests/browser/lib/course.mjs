@@ -14,7 +14,7 @@ export const phone = { viewport: { width: 390, height: 760 }, hasTouch: true, is
  * @param {(page: import("playwright-core").Page) => Promise<unknown>} act
  */
 export async function studying(path, act, options = {}) {
-  const visit = await open(browser, site.url + path, { reducedMotion: "reduce", warm: site.url, ...options });
+  const visit = await open(browser, site.url + path, { reducedMotion: "reduce", warm: site.url, picture: null, ...options });
   try {
     await act(visit.page);
     visit.assertQuiet();

@@ -9,7 +9,7 @@ use faultline_sim::trace::{NodeId, StretchKind};
 use faultline_text::Language;
 
 /// A panel is drawn about this wide, and then enlarged. The least scale brings its smallest text to 12 px.
-const PANEL_PX: f64 = 350.0;
+const PANEL_PX: f64 = 380.0;
 const SCALES: (f64, f64) = (1.1, 1.6);
 const TOP_PX: f64 = 10.0;
 
