@@ -61,7 +61,7 @@ pub(super) fn draw(text: &mut String, grid: Grid, lifelines: &[Lifeline], flight
     for x in flights {
         flying.stroke((*x, top), (*x, bottom));
     }
-    for (class, path) in [("lifeline", running), ("lifeline dead", down), ("partition", walls), ("flight", flying)] {
+    for (class, path) in [("stem", running), ("stem dead", down), ("partition", walls), ("flight", flying)] {
         if !path.is_empty() {
             svg::path(text, class, path);
         }
