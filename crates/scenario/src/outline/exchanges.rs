@@ -1,7 +1,7 @@
 //! Pairs requests with responses, and gathers the exchanges that happen together into waves.
 
 use super::Source;
-use crate::story::{category, term};
+use crate::story::{category, term, trigger};
 use faultline_protocol::card::MessageLabel;
 use faultline_sim::payload::Tone;
 use faultline_sim::sorted::SortedMap;
@@ -99,15 +99,10 @@ impl<'a> Source<'a> {
 
     /// The event itself, or for an fsync the event that began to write.
     pub fn trigger_at_node(self, mut event: EventIndex) -> EventIndex {
-        let trace = &self.run.trace;
-        while let StepKind::Durable(record) = self.kind(event) {
-            // Records are numbered in the order of their writes, and written at the time that they name.
-            let latest = trace.event_at(trace.local(record).due).min(event.saturating_sub(1));
-            let writes = |it: &EventIndex| trace.steps_of(*it).iter().any(|step| step.kind == StepKind::Write(record));
-            match (0..=latest).rfind(writes).filter(|earlier| *earlier < event) {
-                Some(earlier) => event = earlier,
-                None => break,
-            }
+        while let StepKind::Durable(_) = self.kind(event)
+            && let Some(write) = trigger(self.run, event)
+        {
+            event = write;
         }
         event
     }

@@ -18,7 +18,7 @@ use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, FaultIndex, MessageIndex, NodeId};
 use faultline_text::Text;
 use observation::Observation;
-pub(crate) use observation::{category, hash, term};
+pub(crate) use observation::{category, hash, term, trigger};
 
 /// The longest run that is replayed for its story. A longer one is drawn from its trace alone, without folding.
 pub const EVENTS_MAX: EventIndex = 12_000;

@@ -223,7 +223,7 @@ impl Observation {
 }
 
 /// The event that sent the message which this one delivers or loses, or that wrote the record which it syncs.
-pub(super) fn trigger(run: &Run, event: EventIndex) -> Option<EventIndex> {
+pub(crate) fn trigger(run: &Run, event: EventIndex) -> Option<EventIndex> {
     let trace = &run.trace;
     match trace.event(event).kind {
         StepKind::Deliver(message) | StepKind::Lose(message, _) => Some(trace.event_of(trace.message(message).sent)),
