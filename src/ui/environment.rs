@@ -9,8 +9,10 @@ use faultline::text::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HashChangeEvent, HtmlElement, Performance, Storage, Url, Window};
 
-/// Storage keys of the user's preferences. `boot.js` reads them before the first paint.
+/// The storage key of the picture that the user prefers.
 const PICTURE_KEY: &str = "faultline.picture";
+
+/// Storage keys of the user's theme and language. `boot.js` reads them before the first paint.
 const THEME_KEY: &str = "faultline.theme";
 const LANGUAGE_KEY: &str = "faultline.language";
 
