@@ -200,8 +200,8 @@ fn at_database(context: &EventContext, here: &Text) -> Option<Text> {
         }
         Some(Message::Update { price: new, .. }) if context.writes("commit") => {
             say!(
-                "{here} starts committing {new}; reads still see {price}",
-                "{here:#}开始提交 {new}，此时查询读到的仍是 {price}"
+                "{here} writes {new}; reads see {price} until the commit",
+                "{here:#}写入 {new}，提交完成前查询读到的仍是 {price}"
             )
         }
         Some(Message::Update { .. }) => {

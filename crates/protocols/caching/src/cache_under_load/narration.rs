@@ -172,10 +172,13 @@ fn loaded(context: &EventContext, found: Found, here: &Text) -> Text {
     let count = |kind| context.sent::<Message>().filter(|(_, message)| message.kind() == kind).count();
     match (found, context.sends("fill")) {
         (Found::Row, true) => match count("value") {
-            0 => say!("{here} fills the cache", "{here:#}回填缓存"),
-            1 => say!("{here} fills the cache and responds", "{here:#}回填缓存并返回结果"),
+            0 => say!("{here} sends a cache fill", "{here:#}发起缓存回填"),
+            1 => say!("{here} sends a cache fill and responds", "{here:#}发起缓存回填并返回结果"),
             reads => {
-                say!("{here} fills the cache and responds to {reads} reads", "{here:#}回填缓存，并响应 {reads} 个请求")
+                say!(
+                    "{here} sends a cache fill and responds to {reads} reads",
+                    "{here:#}发起缓存回填，并响应 {reads} 个请求"
+                )
             }
         },
         (Found::Row, false) => say!(

@@ -167,14 +167,15 @@ fn at_instance(context: &EventContext, instance: &Instance, here: &Text) -> Opti
             "SET NX 成功，{here:#}带着幂等键调用支付渠道"
         ),
         (Message::Redis(Redis::Answer { reply: redis::Reply::Ok, .. }), _) => {
-            say!("SET NX succeeds, so {here} charges the customer", "SET NX 成功，于是{here:#}发起扣款")
+            say!("{here} sees the OK for its SET NX and charges the customer", "{here:#}收到 SET NX 的 OK，发起扣款")
         }
         (_, Step::InsertAndCharge) => {
             say!("{here} sends the insert and the charge as one transaction", "{here:#}在同一个事务里插入记录并扣款")
         }
         (_, Step::Charge) => say!("{here} charges the customer without checking again", "{here:#}不再检查，直接扣款"),
-        (_, Step::Insert | Step::Record | Step::Finish) => {
-            say!("{here} stores the response under the idempotency key", "{here:#}把响应保存到这个幂等键下")
+        (_, Step::Insert) => say!("{here} tries to insert the idempotency record", "{here:#}尝试插入幂等记录"),
+        (_, Step::Record | Step::Finish) => {
+            say!("{here} asks the database to store the response", "{here:#}请求数据库保存响应")
         }
         (_, Step::Look) => say!("{here} looks up the idempotency key", "{here:#}按幂等键查记录"),
         (_, Step::Claim) => say!("{here} first tries to claim the key", "{here:#}先尝试抢占该幂等键"),

@@ -74,9 +74,12 @@ impl Event<'_> {
         match (&response.page, token) {
             (Page::PleaseLogIn, Some(token)) => match token.key {
                 None => say!("{here} rejects the unsigned token", "令牌没有签名，{here:#}拒绝接受"),
+                Some(key) if self.accepts_key(key) => {
+                    say!("{here} rejects the expired token", "令牌已过期，{here:#}拒绝接受")
+                }
                 Some(key) => say!(
-                    "{here} rejects the token: it has expired, or key {key} is not accepted",
-                    "{here:#}拒绝该令牌：令牌已过期，或签名密钥 {key} 不受信任"
+                    "{here} rejects the token, because it doesn't accept signing key {key}",
+                    "{here:#}拒绝该令牌：签名密钥 {key} 不受信任"
                 ),
             },
             (Page::PleaseLogIn, None) => {
@@ -94,6 +97,10 @@ impl Event<'_> {
             }
             _ => say!("{here} invalidates {session}", "{here:#}删除{session:#}"),
         }
+    }
+
+    fn accepts_key(&self, key: u32) -> bool {
+        role::<Server>(self.context.before, self.node).is_some_and(|server| server.keys().accepted().contains(&key))
     }
 
     pub(super) fn server_timer(&self, timer: ServerTimer) -> Option<Text> {
@@ -236,6 +243,9 @@ impl Event<'_> {
                     "The session is saved, and {here} caches it locally and responds",
                     "会话已保存，{here:#}存入本地缓存并返回响应"
                 )
+            }
+            (_, Some(_), _) if self.settings.keeping == Storage::Above && self.mutated_in_place(number) => {
+                say!("{here} responds, but the new item was not saved", "{here:#}返回响应，但新加的商品没有保存")
             }
             (_, Some(_), _) => say!("The session is saved, and {here} responds", "会话已保存，{here:#}返回响应"),
             (_, None, Some(Command::Hset { .. })) if self.mutated_in_place(number) => say!(
