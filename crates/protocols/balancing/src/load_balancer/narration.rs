@@ -1,6 +1,7 @@
 //! Narration: one sentence per event.
 
 use super::balancer::Balancer;
+use super::client::Client;
 use super::message::{Arrival, Finished, Message, Timer};
 use super::provider::Provider;
 use super::seen::Seen;
@@ -120,7 +121,7 @@ impl Event<'_> {
                 Some(_) => {
                     let left = balancer(self.context.after, self.node)?.awaited().count();
                     say!(
-                        "{sender} responds to request {number}; {here} still has {left} in flight",
+                        "{sender} responds to request {number}; {here} now has {left} in flight",
                         "{sender:#} 处理完请求 {number}；{here:#} 的在途请求剩 {left} 个"
                     )
                 }
@@ -273,6 +274,12 @@ impl Event<'_> {
     fn disconnected(&self, peer: NodeId) -> Option<Text> {
         let here = &self.here;
         let name = self.context.display_name(peer);
+        if self.context.runs::<Client>().is_some() {
+            return Some(say!(
+                "The clients lose their connections to {name} and retry any requests in flight there",
+                "客户端与 {name:#} 的连接断开，如有在途请求则重试"
+            ));
+        }
         let before = balancer(self.context.before, self.node)?;
         let index = before.settings().provider_index(peer)?;
         let lost = before.awaited().filter(|(_, awaited)| awaited.provider == index).count();
@@ -344,6 +351,14 @@ fn reason(settings: &Settings, seen: &Seen, key: u32) -> Text {
         Algorithm::NginxSmooth | Algorithm::DubboSmooth => {
             say!("it has the highest current weight", "它的当前权重（current weight）最大")
         }
+        Algorithm::LeastActive if settings.balancers > 1 => say!(
+            "it has the fewest requests in flight from this balancer ({in_flight})",
+            "本负载均衡器发往该节点的在途请求最少（{in_flight} 个）"
+        ),
+        Algorithm::LeastConnections if settings.balancers > 1 => say!(
+            "it has the fewest requests in flight from this balancer ({in_flight}) relative to its weight",
+            "按权重折算后，本负载均衡器发往该提供者的在途请求最少（{in_flight} 个）"
+        ),
         Algorithm::LeastActive => {
             say!("it has the fewest requests in flight ({in_flight})", "该节点的在途请求最少（{in_flight} 个）")
         }

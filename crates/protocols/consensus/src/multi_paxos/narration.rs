@@ -23,6 +23,9 @@ fn server(context: &EventContext) -> Option<Text> {
     if after.leadership().is_some() && (after.applied > before.applied || after.ahead.len() > before.ahead.len()) {
         return chosen(before, after);
     }
+    if let Some(sentence) = unchecked_apply(context, before, after) {
+        return Some(sentence);
+    }
     if let (Some(leadership), None) = (before.leadership(), after.leadership()) {
         let old = leadership.number;
         let (Message::Refuse { promised: new }
@@ -67,6 +70,26 @@ fn server(context: &EventContext) -> Option<Text> {
     }
 }
 
+/// Narrates a follower applying a slot that it accepted under another leader's proposal number.
+fn unchecked_apply(context: &EventContext, before: &Server, after: &Server) -> Option<Text> {
+    if after.settings.mistake != Mistake::NoticeWithoutNumber {
+        return None;
+    }
+    let (Message::Accept { number, .. } | Message::Heartbeat { number, .. }) = context.delivered::<Message>()? else {
+        return None;
+    };
+    let (slot, proposal) = (before.applied + 1..=after.applied)
+        .filter_map(|slot| Some((slot, *after.written.accepted.get(&slot)?)))
+        .find(|(_, proposal)| proposal.number != *number)?;
+    let me = context.display_name(context.step().node);
+    let command = describe(after, proposal.command);
+    let old = proposal.number;
+    Some(say!(
+        "{me} applies {command} in slot {slot}, although it accepted it under {old}, not the leader's {number}",
+        "{me:#}执行了槽位 {slot} 中的{command:#}，但其提案编号是 {old}，而不是 Leader 的 {number}"
+    ))
+}
+
 /// Narrates the end of phase 1, and the slots that the new leader recovers.
 fn becomes_leader(me: &Text, before: &Server, after: &Server, number: String) -> Text {
     let recovered = after.written.accepted.iter().filter(|(slot, _)| **slot > before.applied);
@@ -84,6 +107,14 @@ fn becomes_leader(me: &Text, before: &Server, after: &Server, number: String) ->
         _ if after.settings.mistake == Mistake::ReportsIgnored => say!(
             "A majority has promised {number}: {me} becomes leader but ignores the reported proposals",
             "多数派已承诺 {number}：{me:#}成为 Leader，却忽略了 Promise 返回的提案"
+        ),
+        _ if after.settings.mistake == Mistake::OwnReportOnly => say!(
+            "A majority has promised {number}: {me} becomes leader but recovers only from its own log",
+            "多数派已承诺 {number}：{me:#}成为 Leader，却只根据自己的日志恢复"
+        ),
+        _ if after.settings.mistake == Mistake::NewCommandsFirst => say!(
+            "A majority has promised {number}: {me} becomes leader but gives new commands priority over reported ones",
+            "多数派已承诺 {number}：{me:#}成为 Leader，却让新命令优先于 Promise 返回的命令"
         ),
         (0, 0) => say!(
             "A majority has promised {number}: {me} becomes leader, and new commands need only phase 2",
@@ -237,7 +268,7 @@ fn delivered(context: &EventContext, from: &Text, message: &Message, before: &Se
         (Message::Following { lacks, .. }, _) => {
             let count = lacks.len();
             Some(say!(
-                "{from} is missing some slots ({count}), so {me} resends them",
+                "{from} is missing {count} of the slots, which {me} resends",
                 "{from:#}缺少 {count} 个槽位，由{me:#}补发"
             ))
         }

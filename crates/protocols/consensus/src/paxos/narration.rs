@@ -124,6 +124,7 @@ impl Event<'_> {
         let Proposal { number, value } = proposal;
         let kept = self.context.ran::<Acceptor>()?.0.state();
         let accepts = self.context.runs::<Acceptor>()?.0.state().accepted == Some(proposal);
+        let promises = self.context.runs::<Acceptor>()?.0.state().promised == Some(number);
         Some(match kept.promised {
             Some(promised) if promised > number && accepts => say!(
                 "{here} accepts {value} ({number}), breaking its promise for {promised}",
@@ -140,6 +141,10 @@ impl Event<'_> {
             Some(promised) if promised == number => say!(
                 "{here} has made no promise higher than {number}, so it accepts {value}",
                 "{here:#}没有承诺过更大的编号，于是接受 {value}"
+            ),
+            _ if !promises => say!(
+                "{here} accepts {value} ({number}) without raising its promised number",
+                "{here:#}接受 {value}（{number}），却没有提高自己承诺的编号"
             ),
             _ => say!(
                 "{here} missed Prepare {number} but may still accept {value}; accepting also counts as a promise",
@@ -182,8 +187,8 @@ impl Event<'_> {
                 "{all} 个接受者中有 {count} 个以编号 {number} 接受了 {value}。达到 {needed} 个才算选定"
             ),
             (_, Some(other)) => say!(
-                "{here} persists {value}, but this has no effect: {other} has already been chosen",
-                "{here:#}将 {value} 落盘，但不影响结果：已选定的是 {other}"
+                "{here} persists {value}, but {other} has already been chosen",
+                "{here:#}将 {value} 落盘，但此前已选定 {other}"
             ),
             _ => say!(
                 "{here} also persists {value}, which is already chosen",
@@ -291,6 +296,10 @@ impl Event<'_> {
                 "{here} has {counted} of the {needed} promises it needs",
                 "{here:#}需要 {needed} 个承诺，已收到 {counted} 个"
             ),
+            false if after.settings().mistake == Mistake::AnyAnswer => say!(
+                "{here} counts a stale Promise for {number} towards proposal {current}",
+                "{here:#}把针对提案 {number} 的过期承诺计入了提案 {current}"
+            ),
             false => say!(
                 "{here} ignores a stale Promise for {number}: it is now preparing {current}",
                 "{here:#}忽略针对提案 {number} 的过期承诺：当前编号是 {current}"
@@ -307,6 +316,10 @@ impl Event<'_> {
         let all = before.settings().acceptors;
         let reported = promises.values().copied().chain([last]).flatten().max_by_key(|proposal| proposal.number);
         match reported {
+            None if count == 1 => say!(
+                "1 acceptor of {all} has promised and reports no accepted value, so {here} proposes its own value, {own}",
+                "{all} 个接受者中有 1 个做出承诺，且没有接受过提案，于是{here:#}提议自己的值 {own}"
+            ),
             None => say!(
                 "{count} of {all} acceptors have promised and none reports an accepted value, so {here} proposes its own value, {own}",
                 "{all} 个接受者中已有 {count} 个做出承诺，而且都没有接受过提案：{here:#}可以提议自己的值 {own}"

@@ -36,11 +36,16 @@ pub fn request_vote(
         return Some(ignored(me, candidate));
     }
     match (after.written.vote, previous_vote) {
+        (Some(vote), Some(other)) if vote == from && other != from => Some(say!(
+            "{me} votes for {candidate}, although it has already voted in term {term}",
+            "{me:#}在任期 {term} 已投过票，却又投给{candidate:#}"
+        )),
         (Some(vote), _) if vote == from && before.would_vote(last) => {
             Some(say!("{me} votes for {candidate} in term {term}", "{me:#}在任期 {term} 投票给{candidate:#}"))
         }
         (Some(kept), None) if before.term() < term => {
-            let kept = context.display_name(kept);
+            let kept =
+                if kept == context.step().node { Text::new("itself", "自己") } else { context.display_name(kept) };
             Some(say!(
                 "{me} denies the vote: it never cleared its vote for {kept} from an earlier term",
                 "{me:#}拒绝投票：它仍保留着在旧任期投票给{kept:#}的记录"

@@ -71,6 +71,9 @@ fn server(context: &EventContext) -> Option<Text> {
             ),
         });
     }
+    if let Some(sentence) = unchecked_commit(context, before, after) {
+        return Some(sentence);
+    }
     if before.leadership().is_some() && after.leadership().is_none() {
         return Some(match after.term() > before.term() {
             true => say!(
@@ -178,6 +181,23 @@ fn unsafe_commit(context: &EventContext, before: &Server, after: &Server) -> Opt
     })
 }
 
+/// Describes a follower committing an entry that the consistency check has not covered.
+fn unchecked_commit(context: &EventContext, before: &Server, after: &Server) -> Option<Text> {
+    let (Message::Append(append) | Message::Heartbeat(append)) = context.delivered::<Message>()? else {
+        return None;
+    };
+    let index = after.commit;
+    let is_checked =
+        before.written.log.has(append.previous) && index <= append.previous.index + append.entries.len() as u32;
+    (index > before.commit && !is_checked).then(|| {
+        let me = context.display_name(context.step().node);
+        say!(
+            "{me} commits its own entry {index} without checking that it matches the leader's",
+            "{me:#}未确认自己的日志 {index} 与 Leader 一致，就提交了它"
+        )
+    })
+}
+
 fn timer(context: &EventContext, after: &Server) -> Option<Text> {
     let me = context.display_name(context.step().node);
     let term = after.term();
@@ -224,8 +244,8 @@ fn durable(context: &EventContext, after: &Server) -> Option<Text> {
             "{me:#}的新任期已落盘，拒绝 AppendEntries：索引 {asked} 不匹配"
         )),
         (Record::Term { .. }, Some(Message::Appended { .. })) => Some(say!(
-            "{me} has persisted the new term, and responds to the leader",
-            "{me:#}的新任期已落盘，响应 Leader"
+            "{me} has persisted currentTerm and votedFor, and responds to the leader",
+            "{me:#}已将 currentTerm 和 votedFor 落盘，随后响应 Leader"
         )),
         (Record::State(snapshot), _) => {
             let last = snapshot.last.index;
@@ -318,6 +338,12 @@ fn append_entries(
     let last = after.written.log.last();
     if !after.written.log.has(old_last) {
         let first = before.written.log.agrees_up_to(&after.written.log) + 1;
+        if before.written.log.has(last) {
+            return Some(say!(
+                "{me} truncates its log from index {first}, although no entry conflicts",
+                "日志并没有冲突，{me:#}却从索引 {first} 起截断了日志"
+            ));
+        }
         return Some(say!(
             "{me} truncates its log from index {first} to match {from}'s",
             "{me:#}从索引 {first} 起截断日志，以{from:#}的日志为准"
@@ -325,6 +351,12 @@ fn append_entries(
     }
     if last != old_last {
         return stored(&me, last, after);
+    }
+    if before.term() == after.term() && before.written.vote.is_some() && after.written.vote.is_none() {
+        return Some(say!(
+            "{me} hears from {from} and clears votedFor, although the term hasn't changed",
+            "{me:#}收到{from:#}的心跳，任期未变却清空了 votedFor"
+        ));
     }
     let commit = after.commit;
     Some(match commit > before.commit {
