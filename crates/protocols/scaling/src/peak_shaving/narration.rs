@@ -342,6 +342,8 @@ fn fired_at_database(context: &EventContext, database: &OrderDatabase) -> Option
             "Buyer {buyer}'s transaction decrements the stock row to {left}",
             "买家 {buyer} 的事务把该行的库存扣减到 {left}"
         )
+    } else if context.writes("refusal") && database.tables.rows.len() > 1 {
+        say!("Buyer {buyer}'s bucket is empty, so the order is rejected", "该分桶库存不足，买家 {buyer} 的订单被拒绝")
     } else if context.writes("refusal") {
         say!(
             "The item is out of stock, so buyer {buyer}'s order is rejected",

@@ -42,7 +42,7 @@ fn at_client(context: &EventContext, client: &Client, here: &Text) -> Option<Tex
             }
             (Some(Message::Reply { reply: Reply::Ask(_), .. }), _) => {
                 say!(
-                    "{here} gets an ASK redirect, so it sends ASKING to {to} and retries just this command there",
+                    "{here} gets an ASK redirect, so it sends ASKING to {to} and retries this command there",
                     "{here:#}收到 ASK 重定向，先向{to:#}发送 ASKING，再发送这条命令"
                 )
             }
@@ -284,7 +284,7 @@ fn at_mover(context: &EventContext, mover: &Mover) -> Option<Text> {
                 Some(say!("The migrator replays {changes} from the binlog", "迁移程序回放 binlog 中的 {count} 条变更"))
             }
             (Stage::Stop, _) if is_new => Some(say!(
-                "Writes stay blocked until the migrator has replayed the last {changes}",
+                "Writes stay blocked until the migrator has replayed {changes} from the binlog",
                 "还剩 {count} 条增量变更，追平之前保持停写"
             )),
             _ => reported(context, mover),

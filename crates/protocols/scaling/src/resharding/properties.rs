@@ -188,8 +188,8 @@ fn no_step_back((commits, seen): &mut (Commits, SortedMap<(NodeId, Key), u32>), 
         return MonitorOutput::Unchanged;
     }
     MonitorOutput::Broken(say!(
-        "the client reads a version of row {key} older than one it has already seen",
-        "客户端先读到第 {key} 行的新版本，之后又读到了旧版本"
+        "the client reads a version of row {key} older than one it has read or written",
+        "客户端已读到或写入第 {key} 行的新版本，之后却读到了旧版本"
     ))
 }
 

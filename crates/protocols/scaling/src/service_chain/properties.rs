@@ -34,7 +34,7 @@ pub mod property {
         eventually("recovers", "The system eventually recovers: most requests succeed", "系统最终恢复，多数请求成功")
             .so_far("Most requests are failing", "最近的请求多数失败")
             .broken("The system never recovered", "系统始终没有恢复")
-            .held("Recovered: most requests succeeded", "最近的请求多数成功")
+            .held("Recovered: most requests now succeed", "最近的请求多数成功")
             .source("Bronson 2021: a metastable failure outlasts its trigger");
     pub const GOODPUT: PropertySpec = always(
         "goodput",
@@ -173,8 +173,8 @@ fn goodput((done, answered_before): &mut (u32, u32), view: &View) -> MonitorOutp
         return MonitorOutput::Unchanged;
     }
     MonitorOutput::Broken(say!(
-        "The database executed {GOODPUT_CALLS} calls, but only {useful} of the requests succeeded",
-        "数据库处理了 {GOODPUT_CALLS} 次调用，同期成功的请求只有 {useful} 个"
+        "The database executed {GOODPUT_CALLS} calls, and in that time {useful} of the requests succeeded",
+        "数据库处理了 {GOODPUT_CALLS} 次调用，同期成功的请求为 {useful} 个"
     ))
 }
 
@@ -208,7 +208,7 @@ fn one_order(ordered: &mut BTreeSet<u32>, view: &View) -> MonitorOutput {
 
 fn breaker_probes(_: &mut (), view: &View) -> MonitorOutput {
     let Some((Some(service), _)) = view.node::<Service>(view.step.node) else { return MonitorOutput::Unchanged };
-    match service.breakers.iter().find_map(Breaker::overdue) {
+    match service.breakers.iter().find_map(Breaker::overdue).map(|span| span.short()) {
         Some(span) => MonitorOutput::Broken(say!(
             "The breaker opened {span} ago and still allows no probe",
             "熔断器已打开 {span}，仍未放行探测调用"

@@ -56,8 +56,8 @@ fn at_client(context: &EventContext, client: &Client, here: &Text) -> Option<Tex
     Some(match (client.reads(*id), competitors_guess(client)) {
         (shown, _) if shown != *id => say!("JavaScript shows {id} as {shown}", "JavaScript 把 {id} 显示成了 {shown}"),
         (_, Some((difference, orders))) => say!(
-            "The competitor's two IDs differ by {difference}, and {orders} orders were placed in between",
-            "竞争对手的两个 ID 相差 {difference}，其间实际有 {orders} 笔订单"
+            "The competitor's two IDs differ by {difference}, and {orders} orders were placed after the first",
+            "竞争对手的两个 ID 相差 {difference}，第一笔之后实际有 {orders} 笔订单"
         ),
         _ => say!("Order {request} gets ID {id}", "订单 {request} 拿到 ID {id}"),
     })

@@ -209,8 +209,8 @@ pub fn competitors_guess(client: &Client) -> Option<(u128, u32)> {
 fn discreet(_: &mut (), view: &View) -> MonitorOutput {
     match client(view).and_then(competitors_guess) {
         Some((difference, orders)) if difference == orders.into() => MonitorOutput::Broken(say!(
-            "the competitor's two IDs differ by {orders}, which is exactly the number of orders placed in between",
-            "竞争对手的两个 ID 相差 {orders}，正是其间的订单数"
+            "the competitor's two IDs differ by {orders}, exactly the number of orders placed after the first",
+            "竞争对手的两个 ID 相差 {orders}，正是第一笔之后的订单数"
         )),
         _ => MonitorOutput::Unchanged,
     }

@@ -77,8 +77,8 @@ fn at_application(context: &EventContext, application: &Application) -> Option<T
         let list = listed(application.list()?);
         Some(match application.misses() {
             Some(_) => say!(
-                "The search returns {list}, without the change that was just saved",
-                "列表显示：{}。刚保存的内容不在其中",
+                "The search returns {list}, and misses a saved change",
+                "列表显示：{}。已保存的变更不在其中",
                 list.zh
             ),
             None => say!("The search returns {list}", "列表显示：{}", list.zh),
