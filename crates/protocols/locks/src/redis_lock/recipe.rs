@@ -114,6 +114,11 @@ impl SingleInstance {
         self.awaited.is_some_and(|awaited| awaited.attempts > 1)
     }
 
+    /// Whether the pending request is the `PEXPIRE` after a `SET NX`.
+    pub(super) fn is_setting_ttl(&self) -> bool {
+        self.awaited.is_some_and(|awaited| awaited.request == Request::Expire)
+    }
+
     /// Whether a renewal is in flight or waits to be resent.
     pub(super) fn is_renewing(&self) -> bool {
         self.renewal.is_some()

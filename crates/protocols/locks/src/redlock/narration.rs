@@ -154,8 +154,8 @@ fn on_response(event: &Event, from: NodeId, reply: &Reply) -> Option<Text> {
             "{node:#}已在过半节点上加锁成功，但锁的有效期已过，于是释放锁"
         ),
         (Stage::Asking, Stage::Waiting) => say!(
-            "{node} can no longer reach a majority, so it releases the locks it acquired and will retry",
-            "{node:#}已无法在过半节点上加锁，先解锁，稍后重试"
+            "{node} can no longer reach a majority, so it abandons this attempt and will retry",
+            "{node:#}已无法在过半节点上加锁，放弃本次尝试，稍后重试"
         ),
         (Stage::LookingAgain(_), Stage::LookingAgain(_)) if *reply != Reply::Ok => say!(
             "{node} rechecks the lock on {server} and now has {agreed} of the {quorum} required confirmations",
@@ -199,8 +199,8 @@ fn on_client_timer(event: &Event, timer: Timer) -> Option<Text> {
             "{node:#}解锁超时；未收到解锁请求的节点会一直保留锁，直到过期"
         ),
         (Timer::Reply(_), ..) => say!(
-            "{node} times out without a majority, so it releases the locks it acquired and will retry",
-            "{node:#}等待超时，未能在多数节点上加锁，于是释放已获取的锁，稍后重试"
+            "{node} times out without a majority, so it abandons this attempt and will retry",
+            "{node:#}等待超时，未能在多数节点上加锁，于是放弃本次尝试，稍后重试"
         ),
     })
 }

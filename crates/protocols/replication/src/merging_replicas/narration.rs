@@ -120,7 +120,7 @@ fn updated(here: &Text, update: Update, before: &State, after: &State) -> Text {
         (State::LastWrite(held), _) => {
             let time = stamp(held);
             say!(
-                "{here} overwrites the value with timestamp {time}: {shown}",
+                "the whole value is replaced by “{shown}”, timestamped {time}",
                 "{here:#}以时间戳 {time} 覆盖整个值：{shown_zh}"
             )
         }
@@ -138,7 +138,7 @@ fn refused(here: &Text, update: Update, value: &Value) -> Text {
         }
         _ if value.allows(update) => {
             say!(
-                "{here} rejects the sale: there is still stock, but the local quota is exhausted",
+                "{here} rejects the sale: it still shows stock, but has no quota of its own",
                 "{here:#}显示仍有库存，但本地没有配额，拒绝出售"
             )
         }
@@ -214,7 +214,7 @@ fn remark(before: &Snapshot, theirs: &Snapshot, after: &Snapshot) -> Option<Text
     }
     if let Some(item) = history.revived(&value) {
         let Text { en, zh } = item.text();
-        return Some(say!("Removing {en} has no effect", "对{zh}的删除未生效"));
+        return Some(say!("The removal of {en} is lost", "对{zh}的删除丢失了"));
     }
     if before.history == *history {
         let stale = Item::ALL.into_iter().find(|item| theirs.state.value().has(*item) && !value.has(*item));

@@ -122,7 +122,7 @@ fn nothing_lost(here: &Text, value: &Value, history: &History) -> Option<Text> {
     let author = display_name(value.object(), dot.replica);
     let Text { en, zh } = update.text();
     Some(say!(
-        "{author} saved {en}, but {here} discarded it even though no user had undone the change",
+        "{here} discarded {en}, which was saved on {author} and never undone",
         "{author:#}保存的{zh}被{here:#}丢弃，而用户从未撤销这次更新"
     ))
 }

@@ -160,7 +160,7 @@ fn quorum_event(context: &EventContext, here: &Text) -> Option<Text> {
                 (None, _, value) => {
                     let value = value?;
                     say!(
-                        "{here} has a quorum of responses, and returns the latest value, {value}",
+                        "{here} has a quorum of responses, and returns the newest among them, {value}",
                         "{here:#}收到的响应已达到 Quorum，返回其中的最新值 {value}"
                     )
                 }

@@ -133,6 +133,9 @@ impl Scene<'_> {
             (Some(stamp), Verb::Write(value)) => {
                 say!("{me} assigns {value} the timestamp {stamp}", "{me:#}给 {value} 打上时间戳 {stamp}")
             }
+            (Some(_), _) if self.has_mistake(Mistake::NoTombstone) => {
+                say!("{me} creates a tombstone that no replica will keep", "{me:#}生成墓碑，但各副本都不会保留")
+            }
             (Some(stamp), _) => {
                 say!("{me} creates a tombstone with timestamp {stamp}", "{me:#}生成墓碑，时间戳 {stamp}")
             }
@@ -241,7 +244,7 @@ impl Scene<'_> {
             (None, true) => Text::new("stores the write as a hint", "把这次写入存成 hint"),
             (None, false) => Text::new("stores no hint", "不存 hint"),
         };
-        say!("No ACK arrives from {unresponsive}, so {me} {then}", "{unresponsive:#}没有确认，{me:#}{then:#}")
+        say!("No ACK arrives from {unresponsive}; {me} {then}", "{unresponsive:#}没有确认，{me:#}{then:#}")
     }
 
     fn persisted(&self, Record { change, disk }: &Record) -> Text {

@@ -223,7 +223,7 @@ pub const ALL: &[Term] = &[
     ),
     term(
         "session-expiry",
-        Text::new("session expiry", "会话到期检查"),
+        Text::new("expiry check", "会话到期检查"),
         Text::new("Expires sessions that have timed out.", "清理已超时的会话。"),
     ),
     term(

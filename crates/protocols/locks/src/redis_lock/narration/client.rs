@@ -86,11 +86,8 @@ impl Event<'_> {
                     "{node:#}等待释放通知，锁将在 {left} 后过期"
                 )
             }
-            (Stage::Asking, Stage::Asking) if self.moment.sends("pexpire") => {
-                say!(
-                    "{node} has the lock and sends PEXPIRE to set its TTL",
-                    "{node:#}拿到锁，再用 PEXPIRE 设置过期时间"
-                )
+            (Stage::Asking, Stage::Asking) if after.recipe().is_setting_ttl() => {
+                say!("{node} has the lock, but no TTL until PEXPIRE", "{node:#}拿到锁，还需 PEXPIRE 设置过期时间")
             }
             (Stage::Asking, Stage::Asking) if self.moment.sends("subscribe") => {
                 say!(
