@@ -232,6 +232,14 @@ impl<P: Probe> Watch<P> for OneWay {
                 _ => continue,
             };
             if let (Some(one), Some(other)) = (self.confirmed.get(transaction), self.cancelled.get(transaction)) {
+                if one == other {
+                    let here = service_name::<P>(view, *one);
+                    return MonitorOutput::Broken(say!(
+                        "{here} both confirmed and cancelled order {transaction:#}",
+                        "{}服务对订单 {transaction:#} 既执行了 Confirm，又执行了 Cancel",
+                        here.zh
+                    ));
+                }
                 let one = service_name::<P>(view, *one);
                 let other = service_name::<P>(view, *other);
                 return MonitorOutput::Broken(say!(

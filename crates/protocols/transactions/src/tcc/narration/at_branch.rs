@@ -17,8 +17,11 @@ impl Event<'_> {
         let (before, _) = self.context.ran::<Branch>()?;
         let number = participant_number(self.node).unwrap_or(1);
         let had_reserved = before.table().has_reserved(transaction);
+        // A crash during the event can cut off the write, so check the table too.
+        let reserves = !had_reserved
+            && self.context.runs::<Branch>().is_some_and(|(after, _)| after.table().has_reserved(transaction));
         Some(match message {
-            Message::Try { .. } if self.context.sends("tried") && self.writes() => say!(
+            Message::Try { .. } if self.context.sends("tried") && (self.writes() || reserves) => say!(
                 "{here} reports success for order {transaction:#} before the reservation is on disk: a power failure \
                  now would lose it",
                 "订单 {transaction:#} 的预留记录还没落盘，{here:#}就返回 Try 成功：此时断电会丢失这条记录"

@@ -164,7 +164,7 @@ impl Event<'_> {
                 "The initiator learns that order {transaction:#} is rolled back",
                 "发起方得知订单 {transaction:#} 已回滚"
             ),
-            Message::Result { .. } => say!("The initiator ignores a duplicate result", "发起方忽略重复的结果"),
+            Message::Result { .. } => say!("The initiator ignores any further result", "发起方忽略后到的结果"),
             _ => return None,
         })
     }

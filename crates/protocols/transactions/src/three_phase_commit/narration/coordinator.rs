@@ -68,14 +68,15 @@ impl Event<'_> {
                 Body::Ack { .. } | Body::State { .. },
                 Some(Phase::PreCommitting { .. }),
                 Some(Phase::Decided { outcome: Outcome::Commit, .. }),
-            ) => say!(
+            )
+            | (Body::Ack { .. }, Some(Phase::PreCommitting { .. }), None) => say!(
                 "Enough participants are in PRECOMMIT, so the coordinator decides to commit order {transaction:#}",
                 "已有足够的参与者进入 PRECOMMIT，协调者决定提交订单 {transaction:#}"
             ),
             (Body::Refuse { .. }, Some(Phase::PreCommitting { .. }), Some(Phase::Ending { .. })) => say!(
                 "{from} rejects preCommit. Others may be in PRECOMMIT, so the coordinator collects all states before \
-                 it aborts",
-                "{from:#}拒绝 preCommit。可能有参与者处于 PRECOMMIT，协调者先收集状态，再回滚"
+                 it decides",
+                "{from:#}拒绝 preCommit。可能有参与者处于 PRECOMMIT，协调者先收集状态，再作决定"
             ),
             (
                 _,
@@ -84,6 +85,10 @@ impl Event<'_> {
             ) => say!(
                 "{from} cannot commit, so the coordinator aborts order {transaction:#}. The abort must reach any participants in PRECOMMIT before they time out and commit",
                 "{from:#}无法提交，协调者回滚订单 {transaction:#}；处于 PRECOMMIT 的参与者超时后会自行提交，abort 必须在此之前送达"
+            ),
+            (_, Some(Phase::Ending { .. }), Some(Phase::Ending { .. })) if self.has_quorums() => say!(
+                "{from} responds; the coordinator needs a commit quorum or an abort quorum to decide",
+                "{from:#}已响应；达到提交或回滚的 Quorum，协调者才能作出决定"
             ),
             (_, Some(Phase::Ending { .. }), Some(Phase::Ending { .. })) => say!(
                 "{from} responds; the coordinator can abort only when no participant is left in PRECOMMIT",

@@ -104,8 +104,8 @@ impl Event<'_> {
                 say!("{here} is already in PREABORT and acknowledges again", "{here:#}已处于 PREABORT，再次返回 ack")
             }
             (Some(_), Some(LocalState::PreAborted)) => say!(
-                "{here} enters PREABORT and no longer counts towards a commit quorum",
-                "{here:#}进入 PREABORT，不再计入提交票数"
+                "{here} enters PREABORT and must no longer count towards a commit quorum",
+                "{here:#}进入 PREABORT，此后不应再计入提交票数"
             ),
             (Some(_), Some(LocalState::PreCommitted)) => say!(
                 "{here} is in PRECOMMIT, so it cannot count towards an abort quorum",

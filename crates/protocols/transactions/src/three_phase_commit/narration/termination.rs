@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::components::order_cards::applied;
+use crate::three_phase_commit::settings::Mistake;
 
 impl Event<'_> {
     pub(super) fn state_request(&self, from: &Text, transaction: Transaction, is_query: bool) -> Text {
@@ -59,6 +60,7 @@ impl Event<'_> {
         let state = reported.word();
         if let Some(outcome) = after.and_then(|site| site.state.decided()).filter(|_| before.state.decided().is_none())
         {
+            let skips_move = self.settings().is_some_and(|settings| settings.mistake == Mistake::CommitWithoutMoving);
             return Some(match (reported.decided(), outcome) {
                 (Some(_), Outcome::Commit) => say!(
                     "{from} has already committed order {transaction:#}, so {here} commits too",
@@ -68,6 +70,10 @@ impl Event<'_> {
                     "{from} has already aborted order {transaction:#}, so {here} aborts too",
                     "{from:#}已回滚订单 {transaction:#}，{here:#}也随之回滚"
                 ),
+                (None, Outcome::Commit) if skips_move && !self.has_quorums() => say!(
+                    "{here} decides to commit order {transaction:#} without ensuring that all participants are in PRECOMMIT",
+                    "{here:#}没有确保所有参与者都进入 PRECOMMIT，就决定提交订单 {transaction:#}"
+                ),
                 (None, Outcome::Commit) => say!(
                     "{here} counts enough participants in PRECOMMIT and decides to commit order {transaction:#}",
                     "{here:#}确认已有足够的参与者处于 PRECOMMIT，决定提交订单 {transaction:#}"
@@ -75,7 +81,7 @@ impl Event<'_> {
                 (None, Outcome::Abort) => say!(
                     "{here} concludes that no participant can have committed order {transaction:#}, and decides to \
                      abort",
-                    "{here:#}确定没有任何参与者提交过订单 {transaction:#}，决定回滚"
+                    "{here:#}认为没有任何参与者提交过订单 {transaction:#}，决定回滚"
                 ),
             });
         }

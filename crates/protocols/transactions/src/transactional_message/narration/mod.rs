@@ -172,9 +172,16 @@ impl Narrator<'_> {
         let here = self.here;
         let log = self.context.ran::<Broker>()?.0.log();
         let before = log.resolved_at(half);
-        let is_rejected = log.half(half).is_some() && self.context.written().next().is_none();
+        let wrote_nothing = self.context.written().next().is_none();
+        // Memory changes without a write only if a crash cuts the event short.
+        let is_interrupted = wrote_nothing && self.context.runs::<Broker>()?.0.log() != log;
+        let is_rejected = wrote_nothing && log.half(half).is_some();
         let resolves_copy = self.context.runs::<Broker>()?.0.log().halves().count() < log.halves().count();
         Some(match (outcome, before) {
+            (Some(_), _) if is_interrupted => say!(
+                "{here} receives the outcome of order {transaction:#} from {from}, but has not written it to disk yet",
+                "{here:#}收到{from:#}对订单 {transaction:#} 的二次确认，但尚未落盘",
+            ),
             (Some(_), _) if is_rejected => say!(
                 "The immunity time for order {transaction:#} has expired, so {here} rejects the outcome from {from} \
                  and waits for a check-back",

@@ -101,8 +101,8 @@ impl Event<'_> {
                 "{here:#}收到订单 {transaction:#} 的 commit，却没有 prepared 记录，这笔写入丢失"
             ),
             (Outcome::Abort, None, None) => say!(
-                "{here} has not seen order {transaction:#}, but records the abort so that a late prepare is rejected",
-                "{here:#}尚未处理过订单 {transaction:#}，但仍记录回滚，以便拒绝迟到的 prepare"
+                "{here} has no record of order {transaction:#}, but logs the abort: a late prepare must be rejected",
+                "{here:#}查不到订单 {transaction:#}，但仍记录回滚：迟到的 prepare 应当被拒绝"
             ),
             _ => return None,
         })
