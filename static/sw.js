@@ -66,6 +66,8 @@ async function stands({ origin, pathname, hash }) {
 
 /** What earlier versions kept, once no page is open that may still want a part of one. */
 async function forget(coming) {
+  // The new page may take long to come. This resolves when it has.
+  await clients.get(coming);
   // By then the page is gone in whose place the new one came.
   await new Promise((resolve) => setTimeout(resolve, 2000));
   const names = await caches.keys();

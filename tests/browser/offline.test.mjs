@@ -133,7 +133,12 @@ test("a new version takes over at once and whole, and what an open page still ne
     await page.goto(site.url);
     await started(page);
     assert.ok((await module(page)).includes(hash), "the visitor has a network, and an old page");
-    await untilInPage(page, "the new version is kept too", async () => (await caches.keys()).length === 2 && !(await navigator.serviceWorker.getRegistration()).installing);
+    // An installed worker waits while the old one is busy, which would still answer a reload with the old page.
+    await untilInPage(page, "the new version has taken over", async () => {
+      if ((await caches.keys()).length < 2) return false;
+      const { installing, waiting, active } = await navigator.serviceWorker.getRegistration();
+      return !installing && !waiting && active.state === "activated";
+    });
     assert.ok((await versions(page)).includes(before), "the open page may still want a part");
     site.down = true;
     await page.reload();
