@@ -177,6 +177,8 @@ pub struct Function {
     /// Each with the hidden global that holds its default value. A method's first parameter is `self`.
     pub parameters: Vec<(Symbol, Option<u16>)>,
     pub is_method: bool,
+    /// Whether it has a `return` with a value.
+    pub has_result: bool,
     /// The parameters after this many, not counting `self`, are keywords. Only a component's method has any.
     pub positional_max: usize,
     pub locals: usize,
@@ -207,6 +209,7 @@ impl Function {
     /// A function that has no code yet.
     pub fn new(name: Symbol, parameters: Vec<(Symbol, Option<u16>)>, is_method: bool) -> Function {
         Function {
+            has_result: false,
             name,
             parameters,
             is_method,
@@ -359,6 +362,11 @@ impl Module {
 
     pub fn symbol(&self, name: &str) -> Option<Symbol> {
         self.symbols.iter().position(|own| own == name).map(|index| Symbol(index as u16))
+    }
+
+    /// Whether a function of this name returns a value, so that its `None` is a result and not a mere acknowledgement.
+    pub fn has_result(&self, name: Symbol) -> bool {
+        self.functions.iter().any(|function| function.name == name && function.has_result)
     }
 
     /// The names of all methods, each once.

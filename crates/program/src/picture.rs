@@ -88,6 +88,10 @@ pub fn message(system: &System, message: &Message) -> Option<(String, String)> {
     let sent = Item::message(&*message.payload)?;
     let method = system.module.name(sent.method);
     let content = system.content(sent, message.name.to.0);
+    let has_result = match system.component(message.name.from.0) {
+        Some(_) => matches!(method, "get" | "read"),
+        None => system.module.has_result(sent.method),
+    };
     Some(match sent.body {
         Body::Request { .. } => {
             match is_statement(system, message).then(|| database::wordings(system, sent, message.name.to.0)).flatten() {
@@ -95,9 +99,7 @@ pub fn message(system: &System, message: &Message) -> Option<(String, String)> {
                 None => (format!("{method}({content})"), method.to_owned()),
             }
         }
-        Body::Response { .. } if content == "None" && !matches!(method, "get" | "read") => {
-            ("OK".to_owned(), "OK".to_owned())
-        }
+        Body::Response { .. } if content == "None" && !has_result => ("OK".to_owned(), "OK".to_owned()),
         Body::Response { .. } => (content.clone(), content),
         Body::Failure { .. } | Body::Misuse { .. } => {
             (content.clone(), content.split(':').next().unwrap_or_default().to_owned())

@@ -152,6 +152,7 @@ impl Body<'_> {
         }
 
         function.live = live_after(&self.code);
+        function.has_result = self.has_result;
         function.locals = self.locals_max;
         function.code = self.code;
     }
